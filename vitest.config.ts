@@ -31,15 +31,28 @@ const sources = {
   '@goethe/server': pathTo('packages/server/src/index.ts'),
 }
 
-// Kinds of test files, the longest first: a long one begun last would leave the other cores idle.
-const kinds = ['/conformance/', '/conformance.', '/real-data.', '.e2e.', '.int.', '']
-const kindOf = ({ moduleId }: TestSpecification) =>
-  kinds.findIndex((mark) => moduleId.includes(mark))
+// Marks of test files, the longest first: a long one begun last would leave the other cores idle.
+const longest = [
+  '/web-client.e2e.',
+  '/real-data.',
+  '/kubernetes-cluster.',
+  '/console.e2e.',
+  '/conformance/',
+  'conformance.',
+  '/segment-level.',
+  '/simulation.',
+  '.e2e.',
+  '.int.',
+  '',
+]
+const groupOf = ({ project }: TestSpecification) => project.config.sequence.groupOrder
+const rankOf = ({ moduleId }: TestSpecification) =>
+  longest.findIndex((mark) => moduleId.includes(mark))
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
     const sorted = await super.sort(files)
-    return sorted.sort((first, second) => kindOf(first) - kindOf(second))
+    return sorted.sort((a, b) => groupOf(a) - groupOf(b) || rankOf(a) - rankOf(b))
   }
 }
 
@@ -75,7 +88,7 @@ export default defineConfig({
           expect: { poll: { timeout: 240_000 } },
           maxWorkers: availableParallelism() + 2,
           // After all others.
-          sequence: { sequencer: LongestFirst, groupOrder: 1 },
+          sequence: { groupOrder: 1 },
         },
       },
     ],
