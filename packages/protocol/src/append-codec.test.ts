@@ -2,7 +2,7 @@ import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fieldsOf, part, streamedPart } from '../tests-support/arbitraries.js'
-import { anyBytes, expectDecision } from '../tests-support/damage.js'
+import { anyBytes, cutsOf, expectDecision } from '../tests-support/damage.js'
 import { among, unknownFields } from '../tests-support/unknown-fields.js'
 import {
   type SentAppend,
@@ -101,7 +101,7 @@ describe('requests of appends', () => {
     fc.assert(
       fc.property(parts, (given) => {
         const bytes = encodeAppends(given)
-        for (let length = 0; length < bytes.length; length++) {
+        for (const length of cutsOf(bytes)) {
           expectDecision(decodeAppends, bytes.subarray(0, length))
         }
       }),

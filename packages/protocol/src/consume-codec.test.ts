@@ -2,7 +2,7 @@ import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { command, factsOf, fieldsOf, report } from '../tests-support/arbitraries.js'
-import { anyBytes, expectDecision } from '../tests-support/damage.js'
+import { anyBytes, cutsOf, expectDecision } from '../tests-support/damage.js'
 import { among, unknownFields } from '../tests-support/unknown-fields.js'
 import {
   type ConsumeCommand,
@@ -58,7 +58,7 @@ describe('requests of Consume', () => {
     fc.assert(
       fc.property(command, (given) => {
         const bytes = encodeConsumeCommand(given)
-        for (let length = 0; length < bytes.length; length++) {
+        for (const length of cutsOf(bytes)) {
           expectDecision(decodeConsumeCommand, bytes.subarray(0, length))
         }
       }),
@@ -100,7 +100,7 @@ describe('answers of Consume', () => {
     fc.assert(
       fc.property(report, (given) => {
         const bytes = encodeConsumeReport(given)
-        for (let length = 0; length < bytes.length; length++) {
+        for (const length of cutsOf(bytes)) {
           expectDecision((cut) => comparable(decodeConsumeReport(cut)), bytes.subarray(0, length))
         }
       }),

@@ -3,7 +3,7 @@ import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { error, factsOf, receipt, streamedReceipt } from '../tests-support/arbitraries.js'
-import { anyBytes, expectDecision } from '../tests-support/damage.js'
+import { anyBytes, cutsOf, expectDecision } from '../tests-support/damage.js'
 import { among, unknownFields } from '../tests-support/unknown-fields.js'
 import { receiptToMessage } from './convert.js'
 import { errorToMessage } from './error-details.js'
@@ -85,7 +85,7 @@ describe('answers to appends', () => {
     fc.assert(
       fc.property(outcomes, (given) => {
         const bytes = encodeOutcomes(given)
-        for (let length = 0; length < bytes.length; length++) {
+        for (const length of cutsOf(bytes)) {
           expectDecision(decodeOutcomes, bytes.subarray(0, length))
         }
       }),

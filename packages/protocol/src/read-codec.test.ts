@@ -3,7 +3,7 @@ import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { block, describedBlock, readMessage } from '../tests-support/arbitraries.js'
-import { anyBytes, expectDecision } from '../tests-support/damage.js'
+import { anyBytes, cutsOf, expectDecision } from '../tests-support/damage.js'
 import { among, unknownFields } from '../tests-support/unknown-fields.js'
 import { type ReadResponse, EventBlockSchema, ReadResponseSchema } from './gen/goethe/v1/read_pb.js'
 import { type ReadMessage, decodeRead, encodeRead } from './read-codec.js'
@@ -94,7 +94,7 @@ describe('answers of Read', () => {
     fc.assert(
       fc.property(readMessage, (given) => {
         const bytes = encodeRead(given)
-        for (let length = 0; length < bytes.length; length++) {
+        for (const length of cutsOf(bytes)) {
           expectDecision((cut) => comparable(decodeRead(cut)), bytes.subarray(0, length))
         }
       }),

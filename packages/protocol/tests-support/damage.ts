@@ -32,3 +32,10 @@ function outcomeOf(decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array): u
     return (error as Error).message
   }
 }
+
+/** Where to cut bytes off: everywhere, except that the middle of a long message gets about 300 cuts. */
+export function cutsOf({ length }: Uint8Array): number[] {
+  const step = Math.ceil(length / 300)
+  const all = Array.from({ length }, (_, at) => at)
+  return all.filter((at) => at < 300 || at >= length - 100 || at % step === 0)
+}
