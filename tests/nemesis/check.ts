@@ -10,7 +10,7 @@ const refusals = ['GOETHE_READ_ONLY', 'GOETHE_LIMIT', 'GOETHE_NOT_LEADER']
 /** Returns a sentence for each problem, or nothing if there is none. */
 export async function whatIsWrong(cluster: NemesisCluster, work: Workload): Promise<string[]> {
   const problems = work.brokenOff.map((error) => `A reader or consumer ended: ${error}`)
-  const copies = await Promise.all(cluster.members.map(({ address }) => copyAt(address)))
+  const copies = await steadyCopies(cluster)
   for (const [index, { name }] of cluster.members.entries()) {
     const { exported, found } = copies[index]!
     if (exported !== copies[0]!.exported) problems.push(`${name} exports other bytes`)
@@ -37,6 +37,16 @@ interface Copy {
   readonly exported: string
   /** The problems that `verify` reports. */
   readonly found: readonly string[]
+}
+
+/** A merge of blocks changes how an export groups its events, so copies count if none happened between them. */
+async function steadyCopies({ members }: NemesisCluster): Promise<Copy[]> {
+  for (let before = ''; ;) {
+    const copies = await Promise.all(members.map(({ address }) => copyAt(address)))
+    const hashes = copies.map(({ exported }) => exported)
+    if (new Set(hashes).size === 1 || hashes.join() === before) return copies
+    before = hashes.join()
+  }
 }
 
 async function copyAt(address: string): Promise<Copy> {

@@ -195,6 +195,7 @@ export class ReadSource implements RangeSource {
       topics: selectorToMessage(topics),
       match: queryToMessage(match),
       attributes: true,
+      mergedBlocks: true,
       reverse,
       follow,
       consistency: consistencyToMessage(consistency),
@@ -207,9 +208,8 @@ export class ReadSource implements RangeSource {
   /** Notes where a new stream has to continue. */
   #note(ranges: readonly BlockRange[]): void {
     for (const { count } of ranges) this.#left -= count
-    const { block, from, to } = ranges.at(-1)!
-    if (this.#request.reverse) this.#from = block.firstId + BigInt(from) - 1n
-    else this.#from = { after: block.firstId + BigInt(to) - 1n }
+    const { firstId, lastId } = ranges.at(-1)!
+    this.#from = this.#request.reverse ? firstId - 1n : { after: lastId }
   }
 
   /**

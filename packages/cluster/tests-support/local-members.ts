@@ -39,6 +39,9 @@ const times = {
 export class LocalMembers {
   readonly coordination = new CoordinatorMemory()
   readonly running = new Map<string, LocalMember>()
+  /** While this is true, no timeout of a member ends, however busy the machine is. */
+  isTimeStopped = false
+  #time = { nowMs: performance.now(), realMs: performance.now() }
   readonly #cut = new Set<string>()
   readonly #isolated = new Set<string>()
   readonly #waiting = new Set<() => void>()
@@ -122,6 +125,34 @@ export class LocalMembers {
       }
       await new Promise<void>((resolve) => this.#waiting.add(resolve))
     }
+  }
+
+  /** Waits until all members are in sync with a leader, and then stops the time, so that it stays. */
+  async steadyLeader(): Promise<LocalMember> {
+    for (;;) {
+      const leader = await this.leader()
+      const { inSync, epoch } = leader.member.status
+      const all = [...this.running.values()]
+      if (
+        inSync.length === all.length &&
+        all.every(
+          (one) =>
+            one.member.status.epoch === epoch &&
+            one.member.status.appliedLsn === leader.member.status.appliedLsn,
+        )
+      ) {
+        this.isTimeStopped = true
+        return leader
+      }
+      await new Promise((resolve) => setTimeout(resolve, times.heartbeatMs))
+    }
+  }
+
+  nowMs(): number {
+    const realMs = performance.now()
+    const passedMs = this.isTimeStopped ? 0 : realMs - this.#time.realMs
+    this.#time = { nowMs: this.#time.nowMs + passedMs, realMs }
+    return this.#time.nowMs
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -213,7 +244,7 @@ export class LocalMember {
       },
       flushMs: 50,
       clock,
-      nowMs: () => performance.now(),
+      nowMs: () => cluster.nowMs(),
       random: () => Math.random(),
       newId: randomUUID,
     })
@@ -233,6 +264,18 @@ export class LocalMember {
    * Opens the log of a follower when it has applied everything that the leader has applied so far.
    */
   async follow(): Promise<EventLog> {
+    await this.#caughtUp()
+    this.log = await EventLog.open(this.level)
+    return this.log
+  }
+
+  /** The log of any member, with everything that the leader has applied so far. */
+  async readable(): Promise<EventLog> {
+    await this.#caughtUp()
+    return (this.log ??= await EventLog.open(this.level, { readOnly: true }))
+  }
+
+  async #caughtUp(): Promise<void> {
     const { member: leading } = await this.cluster.leader()
     const { appliedLsn } = leading.status
     while (this.member.status.appliedLsn < appliedLsn) {
@@ -243,8 +286,6 @@ export class LocalMember {
         })
       })
     }
-    this.log = await EventLog.open(this.level)
-    return this.log
   }
 
   /** Stops the member without telling the others. */
@@ -265,7 +306,9 @@ export class LocalMember {
   }
 
   async #openLog(): Promise<void> {
-    await this.log?.close()
+    const before = this.log
+    this.log = undefined
+    await before?.close()
     this.log = await EventLog.open(this.level)
     this.cluster.changed()
   }

@@ -113,7 +113,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async #begin({ readOnly }: CheckedOptions): Promise<void> {
-    const { feed, time, retention, committer, space, labels, labelMerges, format } = this.#parts
+    const { feed, time, retention, committer, space, labels, labelMerges, blockMerges, format } =
+      this.#parts
     try {
       await feed.findEnd()
       await labels.load(format.hasAttributes)
@@ -126,6 +127,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       time.begin(feed.lastId)
       retention.start()
       labelMerges.start()
+      blockMerges.start()
     } else void committer.close(readOnly)
   }
 
@@ -344,10 +346,12 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async #close(): Promise<void> {
-    const { retention, groups, committer, recent, feed, space, store, labelMerges } = this.#parts
+    const { retention, groups, committer, recent, feed, space, store, labelMerges, blockMerges } =
+      this.#parts
     this.#parts.access.close()
     await retention.close()
     await labelMerges.close()
+    await blockMerges.close()
     await groups.close(closedError())
     await committer.close(closedError)
     recent.close(closedError())

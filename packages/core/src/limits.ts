@@ -6,6 +6,9 @@
  */
 export const blockBytesMax = 128 * 1024
 
+/** The same for a block with types or tags: a query reads a whole block for each event that it finds. */
+export const labelledBlockBytesMax = 32 * 1024
+
 /** Largest event accepted by default. */
 export const eventBytesMaxDefault = 16 * 1024 * 1024
 
@@ -244,7 +247,25 @@ export const clockStepMsMax = 60_000
 export const clockDoubtedMs = 24 * 60 * 60 * 1000
 
 /**
- * Upper limit of the events in a block, which have consecutive ids: the smallest event takes one
- * byte.
+ * Blocks that a merge looks at. Of a topic that gets a single event at a time, a block then has as many
+ * events as one of a large append.
  */
-export const blockEventsMax = 1024 * 1024
+export const mergedBlocks = 1024
+
+/** The same if the blocks are of many topics. Appends wait while the merge is written. */
+export const mergedBlocksMax = 4096
+
+/** So many of the newest blocks are not merged: readers at the end of the log are likely to read them. */
+export const unmergedBlocks = 1024
+
+/** Fewer blocks of a topic than this are not worth a merge. */
+export const mergedBlocksMin = 8
+
+/** Larger blocks are not merged: for them, a key of their own costs little. */
+export const smallBlockBytes = 4096
+
+/** Blocks that a merged commit names: a trim of one topic rewrites the entry, and queries decode it. */
+export const mergedNamesMax = 256
+
+/** Bytes of the merged blocks of a commit: a reader of several topics has all of them in memory. */
+export const mergedBytesMax = 4 * 1024 * 1024

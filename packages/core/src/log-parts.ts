@@ -4,6 +4,7 @@ import { AnswerCache } from './state/answer-cache.js'
 import { AppendValidator } from './append/append-validator.js'
 import type { Clock } from './clock.js'
 import { BlockCache } from './state/block-cache.js'
+import { BlockMerges } from './upkeep/block-merges.js'
 import { ByteCache } from './byte-cache.js'
 import { Committer } from './append/committer.js'
 import { ConsumerGroups } from './consumer/consumer-groups.js'
@@ -34,6 +35,7 @@ import { TopicCache } from './state/topic-cache.js'
 import { TopicStates } from './state/topic-state.js'
 import type { TrimContext } from './upkeep/trim.js'
 import { WriteFeed } from './state/write-feed.js'
+import { Rewrites } from './upkeep/rewrites.js'
 
 export class LogParts {
   readonly store: Store
@@ -48,6 +50,7 @@ export class LogParts {
   readonly answerCache: AnswerCache
   readonly labels: LabelIndex
   readonly labelMerges: LabelMerges
+  readonly blockMerges: BlockMerges
   readonly validator: AppendValidator
   readonly committer: Committer
   readonly cursors: CursorStore
@@ -59,6 +62,7 @@ export class LogParts {
   readonly space: SpaceRecovery
   /** Counters since the log was opened. */
   readonly counts = { commits: 0, events: 0, bytes: 0, clockBehindMs: 0 }
+  readonly #rewrites = new Rewrites()
   readonly #clock: Clock
   readonly #intervalNs: bigint
   readonly #emitter: TypedEmitter<LogEventMap>
@@ -107,6 +111,18 @@ export class LogParts {
     )
     this.committer = this.#newCommitter(producers, options)
     this.labelMerges = new LabelMerges({ store, index: labels, committer: this.committer })
+    this.blockMerges = new BlockMerges({
+      store,
+      format,
+      committer: this.committer,
+      clock: options.clock,
+      rewrites: this.#rewrites,
+      intervalNs: this.#intervalNs,
+      throughId: meta.mergedThroughId,
+    })
+    this.feed.onBlocks = (count) => {
+      this.blockMerges.noteBlocks(count)
+    }
     this.access = new LogAccess(options.readOnly, meta.import, () => this.committer.failure)
     this.cursors = new CursorStore(store, this.format, this.committer)
     this.readers = this.#newReaders()
@@ -137,6 +153,7 @@ export class LogParts {
       store: this.store,
       states: this.states,
       committer: this.committer,
+      rewrites: this.#rewrites,
       intervalNs: this.#intervalNs,
       lastId: () => this.feed.lastId,
       now: () => this.time.now(),

@@ -71,6 +71,7 @@ async function create(store: Store, options: CheckedOptions): Promise<LogMeta> {
     index: { intervalMs: options.intervalMs ?? indexIntervalMsDefault, complete: true },
     import: undefined,
     time: undefined,
+    mergedThroughId: 0n,
   }
   try {
     await store.write(newMetaOperations(store, meta))

@@ -12,6 +12,7 @@ import {
   retentionIntervalMsDefault,
 } from './limits.js'
 import { describeValue } from './arguments/names.js'
+import type { KeepFormat } from './store/store-format.js'
 
 /** Options for opening an EventLog. */
 export interface EventLogOptions {
@@ -55,10 +56,11 @@ export interface EventLogOptions {
   readOnly?: boolean | (() => GoetheError) | undefined
   /**
    * Returns why the log must keep its format for now, for example because other programs that read
-   * the store do not know the next one. The log then rejects appends and cursors that need the next
-   * format with this error. Default: the log changes its format when needed.
+   * the store do not know the next one. For 'attributes', the log then rejects appends and cursors that
+   * need the next format with this error. For 'merges', it leaves small blocks as they are.
+   * Default: the log changes its format when needed.
    */
-  keepFormat?: (() => GoetheError | undefined) | undefined
+  keepFormat?: KeepFormat | undefined
   /** Default: the clock of the machine. */
   clock?: Clock | undefined
   /**
@@ -87,7 +89,7 @@ export interface CheckedOptions {
   retentionIntervalMs: number
   /** Returns the error for writes; set only if the log is read-only. */
   readOnly: (() => GoetheError) | undefined
-  keepFormat: () => GoetheError | undefined
+  keepFormat: KeepFormat
   clock: Clock
   retentionNow: () => bigint
   trustClock: boolean

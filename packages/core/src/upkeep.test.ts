@@ -74,10 +74,9 @@ describe('upkeep at the same time', () => {
       const opened = await openLog()
       await using log = opened.log
       for (let index = 0; index < 5; index++) await log.append('a', one)
-      await together(
-        opened,
-        befores.map((before) => () => log.trim('a', { before })),
-      )
+      await together(opened, [
+        () => Promise.all(befores.map((before) => log.trim('a', { before }))),
+      ])
       expect(await sequences(log, 'a')).toEqual([5])
       expect(await problemsOf(log)).toEqual([])
     }
@@ -92,7 +91,9 @@ describe('upkeep at the same time', () => {
         { topic: 'b', payloads: events(2) },
       ])
     }
-    await together(opened, [() => log.trim('a', { before: 5 }), () => log.trim('b', { before: 5 })])
+    await together(opened, [
+      () => Promise.all(['a', 'b'].map((topic) => log.trim(topic, { before: 5 }))),
+    ])
     expect(await sequences(log, 'a')).toEqual([5, 6])
     expect(await sequences(log, 'b')).toEqual([5, 6])
     expect(await problemsOf(log)).toEqual([])

@@ -485,7 +485,7 @@ export class LogMachine {
       expect(described.first?.sequence).toBe(live[0]?.sequence)
       expect(described.last.id).toBe(events.at(-1)!.id)
       expect(described.last.sequence).toBe(lastSequence)
-      if (trimmed === 0) expect(described.bytes).toBe(bytesOf(live))
+      expect(described.bytes).toBe(bytesOf(live))
       const buckets = await this.#log.histogram(topic)
       expect(buckets.reduce((sum, { count }) => sum + count, 0)).toBe(live.length)
       const width = BigInt(this.#log.status().indexIntervalMs) * 1_000_000n

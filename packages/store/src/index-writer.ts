@@ -30,6 +30,8 @@ interface IndexWriterOptions {
   readonly flushBytes: number
   /** Called when the buffer is this large. */
   onFull(): void
+  /** Called when a large value is no longer in use. */
+  onUnused(bytes: number): void
   onFailure(cause: unknown): void
 }
 
@@ -167,18 +169,22 @@ export class IndexWriter {
     const replacing = entries.filter(({ replaces }) => replaces)
     if (replacing.length === 0) return
     const { index, pointers, segments } = this.#options
-    const names = replacing.map(({ key }) => Buffer.from(key).toString('latin1'))
     const stored = await index.getMany(replacing.map(({ key }) => key))
+    const current = new Map<string, Uint8Array | undefined>()
+    let at = 0
     // The same key may occur several times.
-    const current = new Map(names.map((name, at) => [name, stored[at]]))
-    for (const [at, { value }] of replacing.entries()) {
-      const before = current.get(names[at]!)
-      current.set(names[at]!, value)
+    for (const { key, value, replaces } of entries) {
+      if (!replaces && (value === undefined || !pointers.isMarked(value))) continue
+      const name = Buffer.from(key).toString('latin1')
+      const found = replaces ? stored[at++] : undefined
+      const before = current.has(name) ? current.get(name) : found
+      current.set(name, value)
       const place = before && pointers.decode(before)
       const segment = place && segments.find(place.segment)
       if (segment === undefined) continue
       segment.live -= place!.length
       segment.hasUnused = true
+      this.#options.onUnused(place!.length)
     }
   }
 }

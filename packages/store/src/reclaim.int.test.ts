@@ -47,3 +47,29 @@ it('records that change often take no space in segments', async () => {
   expect(await database.get(block!)).toHaveLength(2000)
   expect(database.space).toMatchObject({ usedBytes: 2000 })
 })
+
+it.for(['stays open', 'closes'])(
+  'frees the space of deleted values if the store %s and nothing is written',
+  async (then) => {
+    await using folder = await tempFolder()
+    await using level = new SegmentLevel(folder.path, { largeBytes: 100, segmentBytes: 8 * 1024 })
+    for (let at = 0; at < 43; at++) await level.put(`key ${at}`, 'x'.repeat(1000))
+    await level.close()
+    await level.open()
+    await level.clear()
+    if (then === 'closes') await level.close()
+    await expect.poll(() => readdir(join(folder.path, 'segments'))).toHaveLength(2)
+  },
+)
+
+it('counts a value as unused that one batch writes and deletes', async () => {
+  await using folder = await tempFolder()
+  await using database = logDatabase(folder.path)
+  const key = Buffer.from('!events!orders:1')
+  await database.batch([
+    { type: 'put', key, value: new Uint8Array(3000) },
+    { type: 'del', key },
+  ])
+  expect(await database.get(key)).toBeUndefined()
+  expect(database.space).toMatchObject({ usedBytes: 0 })
+})

@@ -12,7 +12,7 @@ import type { ValueReader } from './value-reader.js'
 import { walk } from './walk.js'
 import type { Writer } from './writer.js'
 
-interface ReclaimContext {
+export interface StoreParts {
   readonly segments: Segments
   readonly pointers: Pointers
   readonly values: ValueReader
@@ -32,7 +32,7 @@ const restMax = 0.01
  * Returns the segments. They can go once the tables of LevelDB have the new places.
  */
 export async function evacuate(
-  context: ReclaimContext,
+  context: StoreParts,
   sealed: readonly Segment[],
 ): Promise<Segment[]> {
   const readable = sealed.filter(({ isDamaged }) => !isDamaged)
@@ -43,7 +43,7 @@ export async function evacuate(
   return freed
 }
 
-async function evacuateOne(context: ReclaimContext, segment: Segment): Promise<void> {
+async function evacuateOne(context: StoreParts, segment: Segment): Promise<void> {
   for await (const values of valuesOf(segment)) await move(context, segment, values)
 }
 
@@ -85,7 +85,7 @@ async function* valuesOf(segment: Segment): AsyncGenerator<LargeValue[], void, u
 
 /** Writes those of the values again that are still in use. */
 async function move(
-  { index, pointers, values, writer }: ReclaimContext,
+  { index, pointers, values, writer }: StoreParts,
   segment: Segment,
   candidates: readonly LargeValue[],
 ): Promise<void> {

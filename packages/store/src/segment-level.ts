@@ -10,16 +10,15 @@ import { lockDirectory } from '@goethe/directory-lock'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { type AbstractIteratorOptions, AbstractLevel, AbstractSnapshot } from 'abstract-level'
 import { ClassicLevel } from 'classic-level'
-import { eraseUnused } from './erasure.js'
 import type { Index } from './index-writer.js'
 import { Pointers, markBytes } from './pointer.js'
-import { evacuate } from './reclaim.js'
+import { Upkeep } from './upkeep.js'
+import type { StoreParts } from './reclaim.js'
 import { replay } from './replay.js'
-import { unlessDamaged } from './segment.js'
 import { SegmentBatch } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
 import { Segments } from './segments.js'
-import { type Position, type StoreState, readState, writeState } from './store-state.js'
+import { type Position, type StoreState, readState } from './store-state.js'
 import { ValueReader } from './value-reader.js'
 import { WrittenOnce } from './written-once.js'
 import { type WriteOperation, Writer, type WriterOptions } from './writer.js'
@@ -61,9 +60,6 @@ const writeBufferSize = 64 * 1024 * 1024
 /** The store has LevelDB write a table when its buffer has this size. */
 const flushBytes = writeBufferSize / 2
 
-/** LevelDB compares keys byte by byte, so this one comes after every other. */
-const beyondAllKeys = new Uint8Array(1024).fill(255)
-
 /** Number of keys that `clear` deletes at a time. */
 const clearKeysMax = 1000
 
@@ -71,12 +67,8 @@ const clearKeysMax = 1000
 const lockKey = Symbol.for('@goethe/core/directory-lock')
 
 /** What an open database consists of. */
-interface Parts {
-  readonly index: Index
-  readonly segments: Segments
-  readonly pointers: Pointers
-  readonly values: ValueReader
-  readonly writer: Writer
+interface Parts extends StoreParts {
+  readonly upkeep: Upkeep
 }
 
 export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K, V> {
@@ -84,15 +76,6 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly #settings: Pick<WriterOptions, 'largeBytes' | 'segmentBytes' | 'writtenOnce'>
   readonly #isLocked: boolean
   #parts: Parts | undefined
-  #state: StoreState | undefined
-  #storing: Promise<void> = Promise.resolve()
-  /** The last flush, or the space that it frees. It never rejects. */
-  #upkeep: Promise<void> | undefined
-  #isDue = false
-  #mustErase = false
-  /** The erasure in progress. It never rejects. */
-  #erasing: Promise<void> | undefined
-  #isClosing = false
   #unlock: () => void = () => undefined
 
   constructor(
@@ -168,35 +151,23 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         ...this.#settings,
         flushBytes,
         position,
-        onFirstWrite: () => this.#store({ isClean: false }),
-        onFull: () => {
-          this.#isDue = true
-          this.#upkeep ??= this.#maintain().finally(() => {
-            this.#upkeep = undefined
-          })
-        },
+        onFirstWrite: () => this.#opened.upkeep.beforeFirstWrite(),
+        onFull: () => this.#parts?.upkeep.begin(),
+        onUnused: (bytes) => this.#parts?.upkeep.noteUnused(bytes),
       })
     let writer = writerAt(state.flushed)
     if (!state.isClean) {
       const position = await replay(segments, state.flushed, (group) => writer.repeat(group))
       writer = writerAt(position)
     }
-    this.#state = state
-    this.#parts = { index, segments, pointers, values: new ValueReader(segments, pointers), writer }
-    this.#isClosing = false
-    if (state.mustErase) this.#erase()
+    const parts = { index, segments, pointers, values: new ValueReader(segments, pointers), writer }
+    this.#parts = { ...parts, upkeep: new Upkeep(parts, state, this.#settings.segmentBytes) }
   }
 
   async _close(): Promise<void> {
-    const { index, segments, writer } = this.#opened
-    this.#isClosing = true
-    await writer.close()
-    await this.#upkeep
-    await this.#erasing
+    const { index, segments, upkeep } = this.#opened
     try {
-      if (this.#state?.isClean === false && writer.failure === undefined) {
-        await this.#store({ ...(await this.#flush()), isClean: true })
-      }
+      await upkeep.close()
     } finally {
       await index.close()
       await segments.close()
@@ -305,13 +276,17 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return this.#opened.index.approximateSize(first!, last!)
   }
 
-  /** Frees the space of deleted entries between two keys, and erases everything that was deleted. */
-  async compactRange<Key = K>(start: Key, end: Key, options?: KeyOptions): Promise<void> {
+  /**
+   * Frees the space of deleted entries between two keys. Unless `erases` is false, also erases
+   * everything that was deleted from the segments.
+   */
+  async compactRange<Key = K>(
+    start: Key,
+    end: Key,
+    options?: KeyOptions & { erases?: boolean },
+  ): Promise<void> {
     const [first, last] = this.#encodeKeys([start, end], options)
-    await this.#flush(first, last)
-    if (!this.#opened.segments.all.some(({ hasUnused }) => hasUnused)) return
-    this.#mustErase = true
-    this.#erase()
+    await this.#opened.upkeep.compact(first!, last!, options?.erases !== false)
   }
 
   get #opened(): Parts {
@@ -329,88 +304,6 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   #write(operations: readonly WriteOperation[], sync: boolean): Promise<void> {
     return operations.length === 0 ? Promise.resolve() : this.#opened.writer.write(operations, sync)
-  }
-
-  /** Changes what the store remembers, one change at a time. */
-  #store(changes: Partial<StoreState>): Promise<void> {
-    const { segments } = this.#opened
-    const store = async (): Promise<void> => {
-      const before = this.#state!
-      // Two flushes may run at the same time, and the earlier one may end last.
-      const isOutdated = (changes.flushed?.group ?? Infinity) < before.flushed.group
-      const { flushed, segments: facts } = isOutdated ? before : { ...before, ...changes }
-      const kept = facts.filter(({ number }) => segments.has(number))
-      this.#state = { ...before, ...changes, flushed, segments: kept }
-      await writeState(segments.directory, this.#state)
-    }
-    const stored = this.#storing.then(store)
-    this.#storing = stored.catch(nothing)
-    return stored
-  }
-
-  /**
-   * Has LevelDB write its buffer to a table, and compact a range. Resolves with the place up to which the
-   * tables have everything.
-   */
-  #flush(
-    start: Bytes = beyondAllKeys,
-    end: Bytes = beyondAllKeys,
-  ): Promise<Pick<StoreState, 'flushed' | 'segments'>> {
-    const { writer, index } = this.#opened
-    return writer.flush(() => index.compactRange(start, end))
-  }
-
-  /** Has LevelDB write a table, and frees the space that nobody uses any more. */
-  async #maintain(): Promise<void> {
-    const { segments } = this.#opened
-    try {
-      while (this.#isDue && !this.#isClosing) {
-        this.#isDue = false
-        const done = await this.#flush()
-        await this.#store(done)
-        const sealed = segments.all.filter(({ number }) => number < done.flushed.segment)
-        const freed = await evacuate(this.#opened, sealed)
-        if (freed.length === 0) continue
-        const moved = await this.#flush()
-        segments.detach(freed)
-        await this.#store(moved)
-        segments.remove(freed)
-      }
-    } catch {
-      // The next write reports a broken disk, and the next flush tries again.
-    }
-  }
-
-  /** Erases in the background what nobody can read any more. */
-  #erase(): void {
-    this.#erasing ??= this.#eraseAll()
-      // The next erasure tries again, at the latest when the store opens.
-      .catch(nothing)
-      .finally(() => {
-        this.#erasing = undefined
-        if (this.#mustErase) this.#erase()
-      })
-  }
-
-  async #eraseAll(): Promise<void> {
-    const { segments, writer, ...others } = this.#opened
-    this.#mustErase = false
-    await this.#upkeep
-    if (segments.current?.hasUnused === true) await writer.rotate()
-    const done = await this.#flush()
-    await this.#store({ ...done, mustErase: true })
-    let isErased = true
-    for (const segment of segments.all) {
-      if (this.#isClosing) return
-      if (!segment.hasUnused || segment.number >= done.flushed.segment) continue
-      segment.hasUnused = false
-      const erasing = eraseUnused(segment, { ...others, readers: segments.readers })
-      if (await unlessDamaged(segment, erasing)) continue
-      segment.hasUnused = true
-      isErased = false
-    }
-    // Otherwise the store tries again when it opens.
-    if (isErased) await this.#store({ mustErase: false })
   }
 
   /** Locks the directory, unless somebody has done so. */

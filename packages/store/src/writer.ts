@@ -41,6 +41,8 @@ export interface WriterOptions {
   onFirstWrite(): Promise<void>
   /** Called when a flush is due. */
   onFull(): void
+  /** Called when a large value is no longer in use. */
+  onUnused(bytes: number): void
 }
 
 interface Write {

@@ -26,7 +26,7 @@ export interface TopicDescription {
   last: EventPlace
   /** Number of events that still exist. */
   count: number
-  /** Payload bytes of the events that still exist, accurate to one block. */
+  /** Payload bytes of the events that still exist. */
   bytes: number
   /** The retention of the topic; null if it keeps all events. */
   retention: Retention | null
@@ -65,7 +65,7 @@ export interface HistogramBucket {
   start: Date
   /** Number of events. */
   count: number
-  /** Bytes of payload. */
+  /** Bytes of payload. If a part of the topic was trimmed, those of the first bucket are accurate to one block. */
   bytes: number
 }
 

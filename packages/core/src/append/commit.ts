@@ -26,7 +26,7 @@ import { intervalStart } from '../format/index-entry.js'
 import { conflictWith } from './conflicts.js'
 import { FreshEvents } from './fresh-events.js'
 import type { Keyspaces } from '../store/keyspace.js'
-import { blockBytesMax, blocksPerEntryMax } from '../limits.js'
+import { blockBytesMax, blocksPerEntryMax, labelledBlockBytesMax } from '../limits.js'
 import { ProducerDraft } from './producer-draft.js'
 import { producerName } from '../state/producer-states.js'
 import type { ProducerResults } from '../format/producers.js'
@@ -355,7 +355,8 @@ class Planner {
 }
 
 function isFull({ sizeBytes, attributesBytes }: OpenBlock, moreBytes: number): boolean {
-  return sizeBytes + attributesBytes + moreBytes > blockBytesMax
+  const bytesMax = attributesBytes > 0 ? labelledBlockBytesMax : blockBytesMax
+  return sizeBytes + attributesBytes + moreBytes > bytesMax
 }
 
 type Refusal = { expect: Expectation; draft: TopicDraft } | { error: GoetheError }

@@ -1,4 +1,4 @@
-import { PriorityQueue } from './priority-queue.js'
+import { PriorityQueue } from '../priority-queue.js'
 import type { Task } from './progress.js'
 
 /** An event that waits for a retry. */

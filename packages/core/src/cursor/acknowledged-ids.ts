@@ -22,10 +22,11 @@ export async function withIds(
   let lastId = record.id
   const range = { ...within(prefix), gte: appendId(prefix, record.id + 1n) }
   for await (const [key, value] of store.scan(range)) {
-    const { firstId, firstSequence, lastSequence, lastId: end } = decodeBlock(topic, key, value)
+    const block = decodeBlock(topic, key, value)
+    const { firstId, firstSequence, lastSequence, lastId: end } = block
     for (; found < acknowledged.length && acknowledged[found]!.to <= lastSequence; found++) {
       const inBlock = acknowledged[found]!.to - firstSequence
-      acknowledged[found]!.toId = inBlock < 0 ? firstId - 1n : firstId + BigInt(inBlock)
+      acknowledged[found]!.toId = inBlock < 0 ? firstId - 1n : block.idAt(inBlock)
     }
     lastId = end
     if (found === acknowledged.length) return { ...record, acknowledged }

@@ -1,24 +1,41 @@
+/** Makes new blocks of the events of others. */
+import type { LogEvent } from '../api/log-event.js'
 import { Block, blockHeaderBytes, encodeBlock, payloadBytesInBlock } from './block.js'
+import type { BlockRange } from './block-range.js'
 import { encodeAttributes } from './encode-attributes.js'
+import { encodeIds } from './merged-ids.js'
 
 /**
- * Copies some events into blocks of their own, by their ascending indexes. Consecutive events share a
- * block. With `attributes` false, leaves out types, tags and metadata.
+ * Copies events into blocks of their own. Events with consecutive ids share a block. With `attributes`
+ * false, leaves out types, tags and metadata.
  */
-export function partsOf(block: Block, indexes: readonly number[], attributes = true): Block[] {
-  const events = block.pick(indexes)
+export function partsOf(range: BlockRange, attributes = true): Block[] {
+  const events = range.events()
   const parts: Block[] = []
-  for (let from = 0, to = 1; from < indexes.length; from = to++) {
-    while (to < indexes.length && indexes[to] === indexes[to - 1]! + 1) to++
+  for (let from = 0, to = 1; from < events.length; from = to++) {
+    while (to < events.length && events[to]!.id === events[to - 1]!.id + 1n) to++
     const some = events.slice(from, to)
-    const { id, sequence } = some[0]!
-    const payloads = some.map(({ payload }) => payload)
-    const size = payloads.reduce((sum, { length }) => sum + payloadBytesInBlock(length), 0)
-    const own = attributes
-      ? encodeAttributes(some.map((event) => event.attributes)).bytes
-      : undefined
-    const bytes = encodeBlock(id, sequence, payloads, blockHeaderBytes + size, own)
-    parts.push(new Block(block.topic, bytes, some))
+    const bytes = encodeEvents(some, { attributes })
+    parts.push(new Block(range.block.topic, bytes, attributes ? some : undefined))
   }
   return parts
+}
+
+/** Encodes consecutive events of a topic as one block. Only that of `isMerged` may have gaps in its ids. */
+export function encodeEvents(
+  events: readonly LogEvent[],
+  { isMerged = false, attributes = true },
+): Uint8Array {
+  const { id, sequence } = events[0]!
+  const payloads = events.map(({ payload }) => payload)
+  const size = payloads.reduce(
+    (sum, { length }) => sum + payloadBytesInBlock(length),
+    blockHeaderBytes,
+  )
+  const ids = isMerged ? encodeIds(events.map((event) => event.id)) : undefined
+  const encoded =
+    attributes && events.some((event) => event.attributes !== undefined)
+      ? encodeAttributes(events.map((event) => event.attributes)).bytes
+      : undefined
+  return encodeBlock(id, sequence, payloads, size, encoded, ids)
 }

@@ -25,10 +25,26 @@ export class BlockRange {
 
   /** The events of a block with ids from `firstId` up to and including `lastId`; may be none. */
   static between(block: Block, firstId: bigint, lastId: bigint): BlockRange {
-    const { count } = block
-    const from = firstId <= block.firstId ? 0 : Math.min(Number(firstId - block.firstId), count)
-    const to = lastId >= block.lastId ? count : Math.max(Number(lastId - block.firstId) + 1, from)
+    const from = block.indexOf(firstId)
+    const to = lastId >= block.lastId ? block.count : block.indexOf(lastId + 1n)
     return new BlockRange(block, from, Math.max(to, from))
+  }
+
+  /** Those of these events with ids from `firstId` up to and including `lastId`; may be none. */
+  within(firstId: bigint, lastId: bigint): BlockRange {
+    const clipped = BlockRange.between(this.block, firstId, lastId)
+    const from = Math.max(this.from, clipped.from)
+    return new BlockRange(this.block, from, Math.max(Math.min(this.to, clipped.to), from))
+  }
+
+  /** The id of the first event of the part, whether a query matched it or not. */
+  get firstId(): bigint {
+    return this.block.idAt(this.from)
+  }
+
+  /** The id of the last event of the part. */
+  get lastId(): bigint {
+    return this.block.idAt(this.to - 1)
   }
 
   get count(): number {

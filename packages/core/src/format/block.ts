@@ -1,13 +1,14 @@
 /**
- * A block holds the events that one append or group commit stored in one topic: consecutive events
- * under one key. Its bytes are this protobuf message, always with the fields in this order, so that
- * servers can send them unchanged to clients in any language:
+ * A block holds consecutive events of one topic under one key: those that one append or group commit
+ * stored, or those of many small blocks that were merged. Its bytes are this protobuf message, always
+ * with the fields in this order, so that servers can send them unchanged to clients in any language:
  *
  *     message EventBlock {
  *       fixed64 first_id = 1;        // id of the first event; event i has first_id + i
  *       fixed64 first_sequence = 2;  // sequence of the first event; event i has first_sequence + i
  *       fixed32 count = 3;
  *       fixed32 checksum = 4;        // CRC-32 of all bytes but this field's (tag and value)
+ *       repeated uint64 id_gaps = 7; // only in merged blocks; see merged-ids.ts
  *       BlockAttributes attributes = 6;  // missing if no event has any; see block-attributes.ts
  *       repeated bytes payloads = 5;
  *     }
@@ -19,6 +20,7 @@ import { BlockError } from './block-error.js'
 import { crc32, crc32WithStart } from './crc32.js'
 import type { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
+import { decodeIds } from './merged-ids.js'
 
 const firstIdTag = 0x09
 const firstSequenceTag = 0x11
@@ -26,6 +28,7 @@ const countTag = 0x1d
 const checksumTag = 0x25
 const payloadTag = 0x2a
 const attributesTag = 0x32
+const idsTag = 0x3a
 
 const firstIdAt = 1
 const firstSequenceAt = 10
@@ -51,7 +54,8 @@ function varintBytes(value: number): number {
 
 /**
  * Encodes a block; `sizeBytes` is the size of the header plus `payloadBytesInBlock` of each
- * payload. `attributes` are the bytes of `encodeAttributes`; undefined for events without.
+ * payload. `attributes` are the bytes of `encodeAttributes`; undefined for events without. `ids` are
+ * those of `encodeIds`, for a merged block.
  */
 export function encodeBlock(
   firstId: bigint,
@@ -59,9 +63,11 @@ export function encodeBlock(
   payloads: readonly Uint8Array[],
   sizeBytes: number,
   attributes?: Uint8Array,
+  ids?: Uint8Array,
 ): Uint8Array {
+  const idBytes = ids === undefined ? 0 : payloadBytesInBlock(ids.length)
   const attributeBytes = attributes === undefined ? 0 : payloadBytesInBlock(attributes.length)
-  const bytes = new Uint8Array(sizeBytes + attributeBytes)
+  const bytes = new Uint8Array(sizeBytes + idBytes + attributeBytes)
   const view = new DataView(bytes.buffer)
   bytes[0] = firstIdTag
   view.setBigUint64(firstIdAt, firstId, true)
@@ -71,6 +77,7 @@ export function encodeBlock(
   view.setUint32(countAt, payloads.length, true)
   bytes[checksumFieldAt] = checksumTag
   let at = blockHeaderBytes
+  if (ids !== undefined) at = putField(bytes, at, idsTag, ids)
   if (attributes !== undefined) at = putField(bytes, at, attributesTag, attributes)
   for (const payload of payloads) at = putField(bytes, at, payloadTag, payload)
   view.setUint32(checksumAt, checksumOf(bytes), true)
@@ -117,6 +124,8 @@ export class Block {
   readonly count: number
   #events: LogEvent[] | undefined
   #attributes: BlockAttributes | undefined
+  /** How far each id of a merged block is from the first one. */
+  #distances: Float64Array | undefined
 
   /**
    * Does not verify the checksum, which is fine for bytes that this process just wrote. For bytes
@@ -158,8 +167,43 @@ export class Block {
     return block
   }
 
+  /** True if the events were appended one by one, so that their ids are not consecutive. */
+  get isMerged(): boolean {
+    return this.bytes[blockHeaderBytes] === idsTag
+  }
+
   get lastId(): bigint {
-    return this.firstId + BigInt(this.count - 1)
+    return this.idAt(this.count - 1)
+  }
+
+  /** The id of the event with this index. */
+  idAt(index: number): bigint {
+    return this.firstId + BigInt(this.isMerged ? this.#idDistances[index]! : index)
+  }
+
+  /** The index of the first event with this id or a higher one; `count` if there is none. */
+  indexOf(id: bigint): number {
+    if (id <= this.firstId) return 0
+    const distance = Number(id - this.firstId)
+    if (!this.isMerged) return Math.min(distance, this.count)
+    const distances = this.#idDistances
+    let low = 0
+    let high = this.count
+    while (low < high) {
+      const middle = (low + high) >>> 1
+      if (distances[middle]! < distance) low = middle + 1
+      else high = middle
+    }
+    return low
+  }
+
+  /** The index of the first event from which the ids are consecutive up to this index. */
+  consecutiveFrom(index: number): number {
+    if (!this.isMerged) return 0
+    const distances = this.#idDistances
+    let from = index
+    while (from > 0 && distances[from - 1] === distances[from]! - 1) from--
+    return from
   }
 
   get lastSequence(): number {
@@ -168,7 +212,20 @@ export class Block {
 
   /** Payload bytes, without tags and lengths. */
   get payloadBytes(): number {
-    return this.events().reduce((bytes, event) => bytes + event.payload.length, 0)
+    return this.payloadBytesBefore(this.count)
+  }
+
+  /** Payload bytes of the events before an index. */
+  payloadBytesBefore(index: number): number {
+    const { bytes } = this
+    let sum = 0
+    for (let left = index, at = this.#payloadsAt; left > 0; left--) {
+      if (bytes[at] !== payloadTag) throw new BlockError(framing)
+      const { from, to } = fieldAt(bytes, at)
+      sum += to - from
+      at = to
+    }
+    return sum
   }
 
   /** The block's events. All readers share them, so they are decoded only once. */
@@ -188,9 +245,9 @@ export class Block {
     const isMany = indexes.length * 4 > this.count
     const events = isMany ? this.events() : this.#events
     if (events !== undefined) return indexes.map((index) => events[index]!)
-    const { bytes, topic, firstId, firstSequence } = this
+    const { bytes, topic, firstSequence } = this
     const attributes = this.attributes?.pick(indexes)
-    let at = attributes === undefined ? blockHeaderBytes : fieldAt(bytes, blockHeaderBytes).to
+    let at = this.#payloadsAt
     let next = 0
     return indexes.map((index, number) => {
       let payload = bytes
@@ -207,14 +264,19 @@ export class Block {
         }
         at = field.to
       }
-      const id = firstId + BigInt(index)
-      return new LogEvent(id, firstSequence + index, topic, payload, attributes?.[number])
+      return new LogEvent(
+        this.idAt(index),
+        firstSequence + index,
+        topic,
+        payload,
+        attributes?.[number],
+      )
     })
   }
 
   /** The types, tags and metadata of the events; undefined if none of them has any. */
   get attributes(): BlockAttributes | undefined {
-    if (!this.#hasAttributes) return undefined
+    if (!this.hasAttributes) return undefined
     return (this.#attributes ??= this.#decodeAttributes())
   }
 
@@ -223,28 +285,45 @@ export class Block {
    * other field than payloads.
    */
   withoutAttributes(): Block {
-    if (!this.#hasAttributes) return this
+    if (!this.hasAttributes) return this
     const { bytes, topic } = this
-    const payloads = bytes.subarray(fieldAt(bytes, blockHeaderBytes).to)
-    const plain = new Uint8Array(blockHeaderBytes + payloads.length)
-    plain.set(bytes.subarray(0, blockHeaderBytes))
-    plain.set(payloads, blockHeaderBytes)
+    const payloads = bytes.subarray(this.#payloadsAt)
+    const start = bytes.subarray(0, this.#attributesAt)
+    const plain = new Uint8Array(start.length + payloads.length)
+    plain.set(start)
+    plain.set(payloads, start.length)
     new DataView(plain.buffer).setUint32(checksumAt, checksumOf(plain), true)
     return new Block(topic, plain)
   }
 
-  get #hasAttributes(): boolean {
-    return this.bytes[blockHeaderBytes] === attributesTag
+  get #idDistances(): Float64Array {
+    if (this.#distances !== undefined) return this.#distances
+    const { from, to } = fieldAt(this.bytes, blockHeaderBytes)
+    return (this.#distances = decodeIds(this.bytes.subarray(from, to), this.count))
+  }
+
+  get #attributesAt(): number {
+    return this.isMerged ? fieldAt(this.bytes, blockHeaderBytes).to : blockHeaderBytes
+  }
+
+  get hasAttributes(): boolean {
+    return this.bytes[this.#attributesAt] === attributesTag
+  }
+
+  /** The offset of the first payload. */
+  get #payloadsAt(): number {
+    const at = this.#attributesAt
+    return this.bytes[at] === attributesTag ? fieldAt(this.bytes, at).to : at
   }
 
   #attributesOfAll(): readonly (EventAttributes | undefined)[] | undefined {
-    if (this.count > 1 || !this.#hasAttributes) return this.attributes?.events()
-    const { from, to } = fieldAt(this.bytes, blockHeaderBytes)
+    if (this.count > 1 || !this.hasAttributes) return this.attributes?.events()
+    const { from, to } = fieldAt(this.bytes, this.#attributesAt)
     return [attributesOfOne(this.bytes.subarray(from, to))]
   }
 
   #decodeAttributes(): BlockAttributes {
-    const { from, to } = fieldAt(this.bytes, blockHeaderBytes)
+    const { from, to } = fieldAt(this.bytes, this.#attributesAt)
     return new BlockAttributes(this.bytes.subarray(from, to), this.count)
   }
 
@@ -253,9 +332,10 @@ export class Block {
     const { buffer, byteOffset } = bytes
     const end = bytes.length
     const attributes = this.#attributesOfAll()
+    const distances = this.isMerged ? this.#idDistances : undefined
     const events = new Array<LogEvent>(to - from)
     let id = this.firstId + BigInt(from)
-    let at = attributes === undefined ? blockHeaderBytes : fieldAt(bytes, blockHeaderBytes).to
+    let at = this.#payloadsAt
     for (let index = 0; index < to; index++) {
       if (at >= end || bytes[at++] !== payloadTag) throw new BlockError(framing)
       let length = bytes[at++]!
@@ -273,6 +353,7 @@ export class Block {
       if (index >= from) {
         const payload = new Uint8Array(buffer as ArrayBuffer, byteOffset + at, length)
         const sequence = this.firstSequence + index
+        if (distances !== undefined) id = this.firstId + BigInt(distances[index]!)
         events[index - from] = new LogEvent(id++, sequence, topic, payload, attributes?.[index])
       }
       at += length

@@ -10,10 +10,11 @@ export interface SequenceRange {
  * acknowledged after a consumer's committed position.
  */
 export class SequenceRanges {
+  /** No range changes, because records share them. */
   readonly #ranges: SequenceRange[]
 
   constructor(ranges: readonly SequenceRange[] = []) {
-    this.#ranges = ranges.map((range) => ({ ...range }))
+    this.#ranges = ranges.map(({ from, to, toId }) => ({ from, to, toId }))
   }
 
   /** Number of sequences in the set. */
@@ -22,7 +23,7 @@ export class SequenceRanges {
   }
 
   toArray(): SequenceRange[] {
-    return this.#ranges.map((range) => ({ ...range }))
+    return this.#ranges.slice()
   }
 
   has(sequence: number): boolean {
@@ -46,8 +47,7 @@ export class SequenceRanges {
     const before = this.#ranges[first]
     if (before?.to === from - 1 && to + 1 < (this.#ranges[first + 1]?.from ?? Infinity)) {
       // The usual case: the next one in order.
-      before.to = to
-      before.toId = toId
+      this.#ranges[first] = { from: before.from, to, toId }
       return
     }
     let behind = first

@@ -70,9 +70,7 @@ export class AnswerScan implements BlockScan {
   #note(ranges: BlockRange[]): BlockRange[] {
     const found = this.#found
     if (found === undefined) return ranges
-    const parts = ranges.flatMap(({ block, from, to, picked }) => {
-      return partsOf(block, picked ?? Array.from({ length: to - from }, (_, index) => from + index))
-    })
+    const parts = ranges.flatMap((range) => partsOf(range))
     for (const part of parts) {
       found.push(part)
       this.#size.events += part.count

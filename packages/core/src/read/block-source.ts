@@ -66,9 +66,9 @@ export class BlockSource {
       const wasLive = this.#live
       const ranges = wasLive ? this.#nextRecent() : await this.#nextStored()
       if (ranges.length > 0) {
-        const { block } = ranges.at(-1)!
-        this.#last = { id: block.lastId, sequence: block.lastSequence }
-        this.#nextId = block.lastId + 1n
+        const { block, lastId: id, to } = ranges.at(-1)!
+        this.#last = { id, sequence: block.firstSequence + to - 1 }
+        this.#nextId = id + 1n
         return ranges
       }
       // Commits that arrived during the scan come first; only then does the reader wait.

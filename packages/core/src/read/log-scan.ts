@@ -1,10 +1,13 @@
 /**
  * Reads the blocks of several topics from the store, in the order of the log. The `commits` entries
- * name the blocks of each commit; the scan reads those whose topics match.
+ * name the blocks of each commit; the scan reads those whose topics match. If blocks were merged since
+ * their commits were read, it reads the commits again.
  */
 import { BlockRange } from '../format/block-range.js'
 import { type BlockName, decodeCommit } from '../format/commit-record.js'
-import { type KeyRange, appendId } from '../store/keyspace.js'
+import type { Block } from '../format/block.js'
+import { RangeOrder, inReadOrder, neededAt } from './range-order.js'
+import { appendId, within } from '../store/keyspace.js'
 import { type TopicFilter, matches } from '../state/recent.js'
 import { ReadSize } from '../store/read-size.js'
 import type { Store } from '../store/store.js'
@@ -36,10 +39,14 @@ interface LogScanOptions {
 export class LogScan implements BlockScan {
   readonly #store: Store
   readonly #filter: TopicFilter
-  readonly #id: bigint
+  /** The next id to read. */
+  #id: bigint
   readonly #reverse: boolean
   #scan: StoreScan | undefined
   #names: BlockName[] = []
+  #order: RangeOrder
+  /** The last block that was not as its commit says. */
+  #changed: BlockName | undefined
   readonly #size: ReadSize
   readonly #skippedMax: number
   #skipped = 0
@@ -57,6 +64,7 @@ export class LogScan implements BlockScan {
     this.#store = store
     this.#filter = filter
     this.#id = id
+    this.#order = new RangeOrder(reverse)
     this.#reverse = reverse
   }
 
@@ -69,8 +77,15 @@ export class LogScan implements BlockScan {
     for (;;) {
       const names = await this.#nextNames()
       if (names.length === 0) return []
-      const ranges = await this.#read(names)
-      if (ranges.length > 0) return ranges
+      if (!(await this.#read(names))) {
+        await this.#beginAgain()
+        continue
+      }
+      const [next] = this.#names
+      const ranges = this.#order.takeBefore(next && neededAt(next, this.#reverse))
+      if (ranges.length === 0) continue
+      this.#id = this.#order.endOf(ranges.at(-1)!) + (this.#reverse ? -1n : 1n)
+      return ranges
     }
   }
 
@@ -86,7 +101,7 @@ export class LogScan implements BlockScan {
       if (entries.length === 0) return []
       const listed = entries.flatMap(([key, value]) => {
         const names = reading('commits', key, undefined, () => decodeCommit(value))
-        return this.#reverse ? names.reverse() : names
+        return inReadOrder(names, this.#reverse)
       })
       this.#names = listed.filter(({ topic, lastId }) => {
         return (this.#reverse || lastId >= this.#id) && matches(this.#filter, topic)
@@ -96,29 +111,45 @@ export class LogScan implements BlockScan {
     return this.#names.splice(0, this.#size.next)
   }
 
-  async #read(names: BlockName[]): Promise<BlockRange[]> {
+  /** Continues with the commits as they are now. */
+  async #beginAgain(): Promise<void> {
+    await this.#scan?.close()
+    this.#scan = undefined
+    this.#names = []
+    this.#order = new RangeOrder(this.#reverse)
+    // The next block of a topic may begin with events that were read before.
+    this.#topics.clear()
+  }
+
+  /** Returns false if blocks were merged since their commits were read. */
+  async #read(names: BlockName[]): Promise<boolean> {
     const { events } = this.#store.keyspaces
     await this.#meet(names)
     const keys = names.map(({ topic, lastId }) => appendId(events.topicPrefix(topic), lastId))
     const values = await this.#store.getMany(keys)
-    const ranges: BlockRange[] = []
     let bytes = 0
-    for (const [index, { topic, lastId }] of names.entries()) {
+    for (const [index, name] of names.entries()) {
       const value = values[index]
-      if (value === undefined) {
-        await this.#missing(topic, lastId)
-        continue
+      if (value === undefined && (await this.#isRemoved(name))) continue
+      const isNew = this.#changed?.lastId !== name.lastId
+      // A block that is still missing after its commit was read again is reported as damaged.
+      const block =
+        value === undefined && isNew
+          ? undefined
+          : decodeBlock(name.topic, keys[index]!, value ?? new Uint8Array(0))
+      if (block === undefined || (isNew && block.isMerged && name.merged === undefined)) {
+        this.#changed = name
+        return false
       }
-      bytes += value.length
-      const range = await this.#range(topic, keys[index]!, value)
-      if (range.count > 0) ranges.push(range)
+      bytes += block.bytes.length
+      this.#order.add(await this.#range(block))
     }
     this.#size.note(names.length, bytes)
-    return ranges
+    return true
   }
 
-  async #range(topic: string, key: Uint8Array, value: Uint8Array): Promise<BlockRange> {
-    const block = decodeBlock(topic, key, value)
+  async #range(block: Block): Promise<BlockRange> {
+    const { topic } = block
     const seen = this.#topics.get(topic)!
     if (!this.#reverse) {
       const { before } = seen
@@ -148,29 +179,22 @@ export class LogScan implements BlockScan {
     }
   }
 
-  /**
-   * A commit may name a block that no longer exists, because it was trimmed or its topic was
-   * deleted meanwhile. Otherwise throws GOETHE_CORRUPT.
-   */
-  async #missing(topic: string, lastId: bigint): Promise<void> {
+  /** True if a block that a commit names was trimmed meanwhile, or deleted with its topic. */
+  async #isRemoved({ topic, lastId }: BlockName): Promise<boolean> {
     const key = this.#store.keyspaces.topics.key(topic)
     const bytes = await this.#store.get(key)
-    if (bytes === undefined) return
+    if (bytes === undefined) return true
     const record = reading('topics', key, topic, () => decodeTopicRecord(bytes))
-    if (record.createdId > lastId || record.trimmed.id >= lastId) return
-    const { events } = this.#store.keyspaces
-    decodeBlock(topic, appendId(events.topicPrefix(topic), lastId), new Uint8Array(0))
+    return record.createdId > lastId || record.trimmed.id >= lastId
   }
 
   async #open(): Promise<StoreScan> {
     const { commits } = this.#store.keyspaces
-    const all = commits.range()
+    const { gte, lt } = within(commits.prefix)
+    const from = commits.idKey(this.#id)
     // A scan that may end soon reads little at a time.
     const size = this.#skippedMax === Infinity ? {} : { bytesAtATime: fewBytes }
-    if (!this.#reverse) return this.#store.scan({ ...all, gte: commits.idKey(this.#id) }, size)
-    const from: KeyRange = { ...all, gte: commits.idKey(this.#id) }
-    const holder = await this.#store.first(from)
-    const range = holder === undefined ? all : { gte: commits.prefix, lte: holder[0] }
-    return this.#store.scan(range, { ...size, reverse: true })
+    if (this.#reverse) return this.#store.scanBack({ gte, lt }, from, size)
+    return this.#store.scan({ gte: from, lt }, size)
   }
 }

@@ -2,19 +2,17 @@
  * Reads the blocks that may have an event that matches a query, in the order of the log or in
  * reverse. The label index tells which ones; readers then filter their events.
  */
-import type { Block } from '../format/block.js'
+import { beyondAllIds } from '../arguments/position.js'
 import type { BlockCache } from '../state/block-cache.js'
-import { BlockRange } from '../format/block-range.js'
-import { type BlockName, decodeCommit } from '../format/commit-record.js'
+import type { BlockRange } from '../format/block-range.js'
 import type { BlockSpan, LabelSearch } from '../labels/label-search.js'
-import { appendId, trailingId } from '../store/keyspace.js'
+import { trailingId } from '../store/keyspace.js'
 import { matchedBlocksAtATime } from '../limits.js'
-import { type TopicFilter, matches } from '../state/recent.js'
+import type { TopicFilter } from '../state/recent.js'
 import type { Store } from '../store/store.js'
-import type { StoreEntry } from '../store/store-scan.js'
 import type { TopicStates } from '../state/topic-state.js'
-import { type BlockScan, decodeBlock } from './topic-scan.js'
-import { reading } from '../store/stored-entry.js'
+import { labelledBlocks } from './labelled-blocks.js'
+import type { BlockScan } from './topic-scan.js'
 
 export interface MatchScanOptions {
   store: Store
@@ -29,16 +27,22 @@ export interface MatchScanOptions {
   scan(id: bigint): BlockScan
 }
 
+/** Reads a span of many blocks, whose events lie between two ids. */
+interface SpanScan {
+  readonly blocks: BlockScan
+  readonly firstId: bigint
+  readonly lastId: bigint
+}
+
 export class MatchScan implements BlockScan {
   readonly #options: MatchScanOptions
   #spans: BlockSpan[] = []
   /** Where the next search begins; undefined once there is nothing more to find. */
   #next: bigint | undefined
   #begun = false
-  /** The first id of the part of the log that was searched last, or in reverse the last one. */
+  /** The next id to read. What the index finds may overlap what was read before. */
   #from: bigint
-  /** Reads a span of many blocks. */
-  #scan: { blocks: BlockScan; span: BlockSpan } | undefined
+  #scan: SpanScan | undefined
 
   constructor(options: MatchScanOptions) {
     this.#options = options
@@ -47,9 +51,11 @@ export class MatchScan implements BlockScan {
 
   async next(): Promise<BlockRange[]> {
     for (;;) {
-      const ranges =
+      const found =
         this.#scan === undefined ? await this.#nextBlocks() : await this.#nextInSpan(this.#scan)
-      if (ranges === undefined || ranges.length > 0) return ranges ?? []
+      if (found === undefined) return []
+      const ranges = this.#unread(found)
+      if (ranges.length > 0) return ranges
     }
   }
 
@@ -59,6 +65,18 @@ export class MatchScan implements BlockScan {
     await scan?.blocks.close()
   }
 
+  #unread(ranges: readonly BlockRange[]): BlockRange[] {
+    const { reverse } = this.#options
+    const unread: BlockRange[] = []
+    for (const range of ranges) {
+      const part = reverse ? range.within(0n, this.#from) : range.within(this.#from, beyondAllIds)
+      if (part.count === 0) continue
+      this.#from = reverse ? part.firstId - 1n : part.lastId + 1n
+      unread.push(part)
+    }
+    return unread
+  }
+
   /** Returns undefined at the end. */
   async #nextBlocks(): Promise<BlockRange[] | undefined> {
     const [span] = this.#spans
@@ -66,9 +84,9 @@ export class MatchScan implements BlockScan {
     if (span.first !== span.last) {
       this.#spans.shift()
       const { reverse, scan } = this.#options
-      const start = reverse ? span.last : await this.#beginOf(span.first)
-      // The span may have begun before the search, if segments were merged meanwhile.
-      this.#scan = { blocks: scan(this.#further(start, this.#from)), span }
+      const firstId = await this.#beginOf(span.first)
+      const blocks = scan(this.#further(reverse ? span.last : firstId, this.#from))
+      this.#scan = { blocks, firstId, lastId: span.last }
       return []
     }
     const end = this.#spans.findIndex(({ first, last }) => first !== last)
@@ -85,8 +103,7 @@ export class MatchScan implements BlockScan {
     if (this.#next === undefined) return undefined
     const begin = this.#next
     const { spans, next } = reverse ? await search.preceding(begin) : await search.following(begin)
-    const from = reverse ? begin - 1n : begin + 1n
-    this.#from = this.#further(from, id)
+    this.#from = this.#further(reverse ? begin - 1n : begin + 1n, this.#from)
     this.#next = next
     this.#spans = reverse ? [...spans].reverse() : [...spans]
     return []
@@ -97,71 +114,23 @@ export class MatchScan implements BlockScan {
     return this.#options.reverse === one < other ? one : other
   }
 
-  /** Reads single blocks by their ids; leaves out those of other topics and removed ones. */
+  /** Reads single blocks by their ids, without trimmed events. */
   async #read(ids: readonly bigint[]): Promise<BlockRange[]> {
-    const { states, filter, id, reverse } = this.#options
-    const names =
-      typeof filter === 'string'
-        ? ids.map((lastId) => ({ topic: filter, lastId }))
-        : (await this.#names(ids)).filter(({ topic }) => matches(filter, topic))
+    const { states } = this.#options
     const ranges: BlockRange[] = []
-    for (const block of await this.#blocks(names)) {
-      const state = states.peek(block.topic) ?? (await states.load(block.topic))
-      const kept = state.trimmed.id + 1n
-      const range = reverse
-        ? BlockRange.between(block, kept, id)
-        : BlockRange.between(block, id > kept ? id : kept, block.lastId)
-      if (range.count > 0) ranges.push(range)
+    for (const range of await labelledBlocks(this.#options, ids)) {
+      const { topic } = range.block
+      const { trimmed } = states.peek(topic) ?? (await states.load(topic))
+      ranges.push(range.within(trimmed.id + 1n, beyondAllIds))
     }
     return ranges
   }
 
-  /** The blocks that still exist. */
-  #blocks(names: readonly BlockName[]): Promise<Block[]> {
-    const { store, cache } = this.#options
-    const { events } = store.keyspaces
-    return cache.load(names, async (missing) => {
-      const keys = missing.map(({ topic, lastId }) => appendId(events.topicPrefix(topic), lastId))
-      const values = await store.getMany(keys)
-      return values.map((value, index) => {
-        return value && decodeBlock(missing[index]!.topic, keys[index]!, value)
-      })
-    })
-  }
-
-  /** Finds the topics of blocks, which the commits know. */
-  async #names(ids: readonly bigint[]): Promise<BlockName[]> {
-    const commits = new Map<bigint, BlockName[]>()
-    const wanted = new Set(ids)
-    await Promise.all(
-      ids.map(async (id) => {
-        const found = await this.#commitOf(id)
-        if (found === undefined || commits.has(trailingId(found[0]))) return
-        const [key, value] = found
-        const names = reading('commits', key, undefined, () => decodeCommit(value))
-        commits.set(
-          trailingId(key),
-          names.filter(({ lastId }) => wanted.has(lastId)),
-        )
-      }),
-    )
-    const byId = new Map([...commits.values()].flat().map((name) => [name.lastId, name]))
-    return ids.flatMap((id) => byId.get(id) ?? [])
-  }
-
-  /** The first commit that ends with this id or a higher one. */
-  #commitOf(id: bigint): Promise<StoreEntry | undefined> {
-    const { commits } = this.#options.store.keyspaces
-    return this.#options.store.first({ ...commits.range(), gte: commits.idKey(id) })
-  }
-
-  /** The lowest id after the last id of the block that contains this id. */
+  /** An id after the block that contains this id. */
   async #behind(id: bigint): Promise<bigint> {
-    const found = await this.#commitOf(id)
-    if (found === undefined) return id + 1n
-    const [key, value] = found
-    const names = reading('commits', key, undefined, () => decodeCommit(value))
-    return (names.find(({ lastId }) => lastId >= id)?.lastId ?? id) + 1n
+    const { commits } = this.#options.store.keyspaces
+    const found = await this.#options.store.first({ ...commits.range(), gte: commits.idKey(id) })
+    return (found === undefined ? id : trailingId(found[0])) + 1n
   }
 
   /** An id before which no event of the span is. */
@@ -174,18 +143,13 @@ export class MatchScan implements BlockScan {
     return found === undefined ? 0n : trailingId(found[0]) + 1n
   }
 
-  async #nextInSpan({
-    blocks,
-    span,
-  }: {
-    blocks: BlockScan
-    span: BlockSpan
-  }): Promise<BlockRange[]> {
+  async #nextInSpan({ blocks, firstId, lastId }: SpanScan): Promise<BlockRange[]> {
     const ranges = await blocks.next()
+    const last = ranges.at(-1)
     const { reverse } = this.#options
-    const isBeyond = ({ block: { lastId } }: BlockRange): boolean =>
-      reverse ? lastId < span.first : lastId > span.last
-    if (ranges.length === 0 || ranges.some(isBeyond)) await this.close()
-    return ranges.filter((range) => !isBeyond(range))
+    if (last === undefined || (reverse ? last.firstId <= firstId : last.lastId >= lastId)) {
+      await this.close()
+    }
+    return ranges.map((range) => range.within(firstId, lastId))
   }
 }

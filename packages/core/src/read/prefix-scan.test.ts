@@ -2,12 +2,13 @@ import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { assertForSeeds, randomTimeout } from '../../tests-support/seeds.js'
 import { EventLog, type LogEvent } from '../index.js'
+import { withoutMerges } from '../../tests-support/without-merges.js'
 
 const describe = ({ topic, sequence, id }: LogEvent) => `${topic} ${sequence} ${id}`
 
 it('reads what a filter leaves of the whole log', { timeout: randomTimeout }, async () => {
   await assertForSeeds(6, async (random) => {
-    await using log = await EventLog.open(new MemoryLevel())
+    await using log = await EventLog.open(new MemoryLevel(), withoutMerges)
     const events = async (count: number) => {
       for (let done = 0; done < count; done++) {
         await log.append(`other/${done % 3}`, new Uint8Array(1))
@@ -46,7 +47,7 @@ it('reads what a filter leaves of the whole log', { timeout: randomTimeout }, as
 })
 
 it('misses nothing that is appended while it reads, and then follows', async () => {
-  await using log = await EventLog.open(new MemoryLevel())
+  await using log = await EventLog.open(new MemoryLevel(), withoutMerges)
   const append = async (from: number, to: number) => {
     for (let at = from; at < to; at++) {
       await log.append(at % 20 === 0 ? `own/${at % 3}` : 'other', `${at}`)
@@ -65,7 +66,7 @@ it('misses nothing that is appended while it reads, and then follows', async () 
 
 it('leaves no iterator open, whenever it is closed', async () => {
   const database = new MemoryLevel()
-  await using log = await EventLog.open(database)
+  await using log = await EventLog.open(database, withoutMerges)
   for (const topic of ['own/1', 'own/2']) await log.append(topic, 'x')
   for (let at = 0; at < 2100; at++) await log.append('other', 'x')
   for (const topic of ['own/1', 'own/2']) await log.append(topic, 'x')

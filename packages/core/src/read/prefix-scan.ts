@@ -8,14 +8,18 @@ import { readAheadBytes } from '../limits.js'
 import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
 import { LogScan } from './log-scan.js'
+import { RangeOrder } from './range-order.js'
 import { topicNames } from './topic-catalog.js'
 import { type BlockScan, ReverseTopicScan, TopicScan } from './topic-scan.js'
 
-/** So many blocks of other topics in a row are skipped. */
-const skippedMax = 1000
-
-/** More topics are not merged: each needs a scan of its own. */
-const topicsMax = 100
+/**
+ * After so many blocks of other topics in a row, the topics are read side by side, unless there are more than
+ * `topics`: each needs a scan of its own.
+ */
+const stages = [
+  { skipped: 1000, topics: 100 },
+  { skipped: 30_000, topics: 3000 },
+]
 
 interface PrefixScanOptions {
   readonly store: Store
@@ -34,13 +38,14 @@ export class PrefixScan implements BlockScan {
   /** Where another scan would continue. */
   #id: bigint
   #listed: LogScan | undefined
-  #merged: MergedScan | undefined
+  #merged: TopicsScan | undefined
+  #stage = 0
   #isClosed = false
 
   constructor(options: PrefixScanOptions) {
     this.#options = options
     this.#id = options.id
-    this.#listed = this.#scanCommits(skippedMax)
+    this.#listed = this.#scanCommits()
   }
 
   async next(): Promise<BlockRange[]> {
@@ -48,17 +53,15 @@ export class PrefixScan implements BlockScan {
     const listed = this.#listed!
     const ranges = await listed.next()
     const last = ranges.at(-1)
-    if (last !== undefined) {
-      const { block } = last
-      this.#id = this.#options.reverse ? block.firstId - 1n : block.lastId + 1n
-    }
+    if (last !== undefined) this.#id = this.#options.reverse ? last.firstId - 1n : last.lastId + 1n
     if (last !== undefined || !listed.isSparse) return ranges
     await listed.close()
     const { store, prefix } = this.#options
+    const topicsMax = stages[this.#stage++]!.topics
     const topics = await topicNames(store, prefix, undefined, topicsMax + 1)
     if (this.#isClosed) return []
     if (topics.length > topicsMax) this.#listed = this.#scanCommits()
-    else this.#merged = await MergedScan.open(topics, { ...this.#options, id: this.#id })
+    else this.#merged = await TopicsScan.open(topics, { ...this.#options, id: this.#id })
     return this.next()
   }
 
@@ -68,32 +71,39 @@ export class PrefixScan implements BlockScan {
     await this.#merged?.close()
   }
 
-  #scanCommits(max?: number): LogScan {
+  #scanCommits(): LogScan {
     const { store, prefix, reverse, needed } = this.#options
     const filter = (topic: string): boolean => topic.startsWith(prefix)
-    return new LogScan(store, filter, this.#id, { reverse, needed, skippedMax: max })
+    return new LogScan(store, filter, this.#id, {
+      reverse,
+      needed,
+      skippedMax: stages[this.#stage]?.skipped,
+    })
   }
 }
 
-/** A topic with its next blocks. */
+/** A topic that is being read. */
 interface Lane {
   readonly scan: BlockScan
-  ranges: BlockRange[]
+  /** The id of the last event that was read, until the reader has got it. */
+  end: bigint | undefined
 }
 
-/** Reads the blocks of several topics in the order of their ids. No two of them overlap. */
-class MergedScan implements BlockScan {
-  readonly #lanes: Lane[]
+/** Reads the blocks of several topics in the order of their events. */
+class TopicsScan implements BlockScan {
+  #lanes: readonly Lane[]
+  readonly #order: RangeOrder
   readonly #lastId: bigint
   readonly #reverse: boolean
 
   private constructor(lanes: Lane[], { lastId, reverse }: PrefixScanOptions) {
     this.#lanes = lanes
+    this.#order = new RangeOrder(reverse)
     this.#lastId = lastId
     this.#reverse = reverse
   }
 
-  static async open(topics: readonly string[], options: PrefixScanOptions): Promise<MergedScan> {
+  static async open(topics: readonly string[], options: PrefixScanOptions): Promise<TopicsScan> {
     const { store, states, id, lastId, reverse, needed } = options
     const size = { needed, bytesAtATime: readAheadBytes / topics.length }
     const loaded = await Promise.all(topics.map((topic) => states.load(topic)))
@@ -101,21 +111,19 @@ class MergedScan implements BlockScan {
       scan: reverse
         ? new ReverseTopicScan(store, state, id < lastId ? id : lastId, size)
         : new TopicScan(store, state, id, size),
-      ranges: [],
+      end: undefined,
     }))
-    return new MergedScan(lanes, options)
+    return new TopicsScan(lanes, options)
   }
 
   async next(): Promise<BlockRange[]> {
     await this.#fill()
-    const ranges: BlockRange[] = []
-    // Stops when the next block of some topic is not known.
-    while (this.#lanes.length > 0 && this.#lanes.every((lane) => lane.ranges.length > 0)) {
-      const [first] = this.#lanes
-      ranges.push(first!.ranges.shift()!)
-      this.#sortIn()
-    }
-    return ranges
+    const ends = this.#lanes.map(({ end }) => end!)
+    if (ends.length === 0) return []
+    // Up to here, the next events of all topics are known.
+    const end = ends.reduce((one, other) => (one > other === this.#reverse ? one : other))
+    for (const lane of this.#lanes) if (lane.end === end) lane.end = undefined
+    return this.#order.takeBefore(this.#reverse ? end - 1n : end + 1n)
   }
 
   async close(): Promise<void> {
@@ -124,31 +132,17 @@ class MergedScan implements BlockScan {
 
   /** Reads the next blocks of topics that have none left, and drops those that have ended. */
   async #fill(): Promise<void> {
-    const empty = this.#lanes.filter(({ ranges }) => ranges.length === 0)
-    if (empty.length === 0) return
     await Promise.all(
-      empty.map(async (lane) => {
-        const ranges = await lane.scan.next()
-        lane.ranges = ranges.filter(({ block }) => block.firstId <= this.#lastId)
-        if (lane.ranges.length === 0) await lane.scan.close()
+      this.#lanes.map(async (lane) => {
+        if (lane.end !== undefined) return
+        for (const range of await lane.scan.next()) {
+          const part = range.within(0n, this.#lastId)
+          if (part.count > 0) lane.end = this.#order.endOf(part)
+          this.#order.add(part)
+        }
+        if (lane.end === undefined) await lane.scan.close()
       }),
     )
-    const left = this.#lanes.filter(({ ranges }) => ranges.length > 0)
-    this.#lanes.splice(0, this.#lanes.length, ...left.sort((one, other) => this.#order(one, other)))
-  }
-
-  /** Moves the first lane to its place after its first block was taken. */
-  #sortIn(): void {
-    const lane = this.#lanes.shift()!
-    let at = 0
-    if (lane.ranges.length > 0) {
-      while (at < this.#lanes.length && this.#order(this.#lanes[at]!, lane) < 0) at++
-    }
-    this.#lanes.splice(at, 0, lane)
-  }
-
-  #order(one: Lane, other: Lane): number {
-    const isBefore = one.ranges[0]!.block.firstId < other.ranges[0]!.block.firstId
-    return isBefore === this.#reverse ? 1 : -1
+    this.#lanes = this.#lanes.filter(({ end }) => end !== undefined)
   }
 }

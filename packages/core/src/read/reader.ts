@@ -129,7 +129,12 @@ class BoundedRanges {
     if (to === undefined && limit === Infinity && match === undefined) return ranges
     const bounded: BlockRange[] = []
     for (const range of ranges) {
-      let part = to === undefined ? range : this.#upTo(range, to)
+      let part =
+        to === undefined
+          ? range
+          : reverse
+            ? range.within(to + 1n, range.lastId)
+            : range.within(0n, to - 1n)
       if (part.count < range.count) this.#ended = true
       if (match !== undefined) part = part.matching(match)
       if (withoutCopiesIn !== undefined) part = part.withoutCopies(withoutCopiesIn)
@@ -139,15 +144,6 @@ class BoundedRanges {
       if (this.#ended || this.#left === 0) break
     }
     return bounded
-  }
-
-  #upTo(range: BlockRange, to: bigint): BlockRange {
-    const { block } = range
-    const clipped = this.#bounds.reverse
-      ? BlockRange.between(block, to + 1n, block.lastId)
-      : BlockRange.between(block, block.firstId, to - 1n)
-    const from = Math.max(range.from, clipped.from)
-    return new BlockRange(block, from, Math.max(Math.min(range.to, clipped.to), from))
   }
 }
 

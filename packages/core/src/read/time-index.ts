@@ -4,10 +4,10 @@
  */
 import { isGoetheError } from '../errors.js'
 import type { Block } from '../format/block.js'
-import { type IndexEntry, decodeIndexEntry } from '../format/index-entry.js'
-import { type KeyRange, within } from '../store/keyspace.js'
+import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
+import { type KeyRange, trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
-import { decodeBlock } from './topic-scan.js'
+import { decodeBlock, firstKeptId } from './topic-scan.js'
 import { reading } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
 
@@ -52,18 +52,19 @@ async function intervalOfSequence(
   intervalNs: bigint,
   sequence: number,
 ): Promise<{ low: Bound; high: Bound }> {
-  const { trimmed, record } = state
-  let low: Bound = trimmed
+  const { trimmed } = state
+  let low: Bound = { id: firstKeptId(state) - 1n, sequence: trimmed.sequence }
   let high: Bound = { id: state.lastId, sequence: state.lastSequence }
-  const firstId = low.id > 0n ? low.id : (record?.createdId ?? 0n)
   // Numbers of intervals. The interval `below` and all earlier ones end before the sequence.
-  let below = firstId / intervalNs - 1n
+  let below = low.id / intervalNs - 1n
   let above = high.id / intervalNs
+  let isIndexed = true
   while (above - below > 1n) {
     const middle = (below + above) / 2n
     const entry = await firstIndexEntry(store, state, (middle < 0n ? 0n : middle) * intervalNs)
     if (entry === undefined) {
       above = middle
+      isIndexed = false
     } else if (entry.lastSequence < sequence) {
       below = entry.lastId / intervalNs
       low = { id: entry.lastId, sequence: entry.lastSequence }
@@ -74,12 +75,14 @@ async function intervalOfSequence(
       }
     }
   }
-  return { low, high }
+  // Intervals without events may lie between them.
+  const before = intervalStart(high.id, intervalNs) - 1n
+  return { low: low.id < before && isIndexed ? { ...low, id: before } : low, high }
 }
 
 /**
- * Searches by interpolation and bisection in turn, so that unevenly spread events do not slow it
- * down.
+ * Searches by interpolation, and by bisection after a guess that was not good. A guess that falls into a pause
+ * between events moves the bound over the whole pause, so that the time between bursts does not matter.
  */
 async function idWithin(
   store: Store,
@@ -89,30 +92,38 @@ async function idWithin(
   sequence: number,
 ): Promise<bigint> {
   const { lt } = within(state.eventsPrefix)
-  for (let round = 0; ; round++) {
+  for (let [round, eventsBefore] = [0, Infinity]; ; round++) {
     const width = high.id - low.id
-    const share = (sequence - low.sequence) / (high.sequence - low.sequence)
-    const step =
-      round % 2 === 0 && Number.isFinite(share)
-        ? (width * BigInt(Math.floor(share * 1_000_000))) / 1_000_000n
-        : width / 2n
+    const events = high.sequence - low.sequence
+    const isGood = events > 0 && (round % 3 < 2 || 2 * events <= eventsBefore)
+    const step = isGood ? (width * BigInt(sequence - low.sequence)) / BigInt(events) : width / 2n
+    eventsBefore = events
     const guess = low.id + (step > 0n ? step : 1n)
     const block = await firstReadable(store, state, { gte: state.eventKey(guess), lt })
-    if (block === undefined) {
-      high = { id: guess - 1n, sequence: high.sequence }
-      if (high.id <= low.id) return low.id + 1n
-      continue
-    }
-    if (block.lastSequence < sequence) {
+    if (block !== undefined && block.lastSequence < sequence) {
       low = { id: block.lastId, sequence: block.lastSequence }
-    } else if (block.firstSequence <= sequence) {
-      return block.firstId + BigInt(sequence - block.firstSequence)
+    } else if (block !== undefined && block.firstSequence <= sequence) {
+      return block.idAt(sequence - block.firstSequence)
     } else {
-      high = { id: guess - 1n, sequence: block.firstSequence - 1 }
+      const last = block === undefined ? high.sequence : block.firstSequence - 1
+      const isPause = last === high.sequence
+      high = {
+        id: isPause ? await blockEndBefore(store, state, guess) : guess - 1n,
+        sequence: last,
+      }
     }
     // The bounds have met, so the event is missing; the next one is the nearest.
     if (high.id <= low.id) return low.id + 1n
   }
+}
+
+/** The last id of the last block that ends before an id; 0n if there is none. */
+async function blockEndBefore(store: Store, state: TopicState, id: bigint): Promise<bigint> {
+  const range = { gte: state.eventsPrefix, lt: state.eventKey(id) }
+  for await (const [key] of store.scan(range, { reverse: true, keysOnly: true, limit: 1 })) {
+    return trailingId(key)
+  }
+  return 0n
 }
 
 /** The first block of a range that is not damaged, so that events after damaged ones can be found. */

@@ -1,4 +1,3 @@
-import type { EventReference } from '../api/cursor-api.js'
 import type { TopicDescription, TopicsOptions } from '../api/topic-api.js'
 import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
 import { dateOf } from '../clock.js'
@@ -9,7 +8,7 @@ import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
 import { TopicScan, onceOf } from './topic-scan.js'
-import type { TopicState, TopicStates } from '../state/topic-state.js'
+import type { FirstEvent, TopicState, TopicStates } from '../state/topic-state.js'
 
 /** Lists topic names in byte order, starting after `after`. */
 export async function topicNames(
@@ -79,24 +78,27 @@ export async function describeTopic(store: Store, state: TopicState): Promise<To
   return {
     topic,
     createdAt: dateOf(state.record?.createdId ?? 0n),
-    first: first && { ...first, time: dateOf(first.id) },
+    first: first && { id: first.id, sequence: first.sequence, time: dateOf(first.id) },
     last: { id: lastId, sequence: lastSequence, time: dateOf(lastId) },
     count: lastSequence - trimmed.sequence,
-    bytes: bytes - trimmed.bytes,
+    bytes: bytes - trimmed.bytes - (first?.trimmedBytes ?? 0),
     retention: state.record?.retention ?? null,
   }
 }
 
-async function firstOf(store: Store, state: TopicState): Promise<EventReference | undefined> {
+/** Finds the first event of a topic that was not trimmed. */
+export async function firstOf(store: Store, state: TopicState): Promise<FirstEvent | undefined> {
   const { record, trimmed } = state
-  if (record !== undefined && trimmed.sequence === 0) return { id: record.createdId, sequence: 1 }
+  if (state.first?.trimmedId === trimmed.id) return state.first
+  if (record !== undefined && trimmed.sequence === 0) {
+    return { id: record.createdId, sequence: 1, trimmedId: trimmed.id, trimmedBytes: 0 }
+  }
   const [range] = await onceOf(new TopicScan(store, state, 0n, { needed: 1 }))
-  return (
-    range && {
-      id: range.block.firstId + BigInt(range.from),
-      sequence: range.block.firstSequence + range.from,
-    }
-  )
+  if (range === undefined) return undefined
+  const { block, from, firstId: id } = range
+  const trimmedBytes = block.payloadBytesBefore(from)
+  state.first = { id, sequence: block.firstSequence + from, trimmedId: trimmed.id, trimmedBytes }
+  return state.first
 }
 
 /** Throws ArgumentError for invalid options of `topics`. */

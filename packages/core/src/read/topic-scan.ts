@@ -156,11 +156,10 @@ export class ReverseTopicScan implements BlockScan {
    * contains it.
    */
   async #open(): Promise<StoreScan> {
-    const { gte, lt } = within(this.#state.eventsPrefix)
-    const options = { reverse: true, ...this.#size }
-    if (this.#lastId >= this.#state.lastId) return this.#store.scan({ gte, lt }, options)
-    const holder = await this.#store.first({ gte: this.#state.eventKey(this.#lastId), lt })
-    return this.#store.scan(holder === undefined ? { gte, lt } : { gte, lte: holder[0] }, options)
+    const { eventsPrefix, lastId } = this.#state
+    const range = within(eventsPrefix)
+    if (this.#lastId >= lastId) return this.#store.scan(range, { reverse: true, ...this.#size })
+    return this.#store.scanBack(range, this.#state.eventKey(this.#lastId), this.#size)
   }
 }
 

@@ -79,15 +79,9 @@ export class Recent {
     this.#wake(blocks, ordinal)
   }
 
-  /** Replaces a block whose content has changed. */
-  replace(block: Block): void {
-    const isSame = ({ topic, lastId }: Block): boolean =>
-      topic === block.topic && lastId === block.lastId
-    const at = this.#commits.findIndex(({ blocks }) => blocks.some(isSame))
-    if (at === -1) return
-    const { blocks, bytes } = this.#commits[at]!
-    const replaced = blocks.map((other) => (isSame(other) ? block : other))
-    this.#commits[at] = { blocks: replaced, bytes }
+  /** Drops all commits, because events have changed. Readers that need them return to the store. */
+  clear(): void {
+    this.#dropTo(0, 0)
   }
 
   /**

@@ -1,3 +1,4 @@
+import type { EventReference } from '../api/cursor-api.js'
 import { Block } from '../format/block.js'
 import { GoetheError } from '../errors.js'
 import { type IndexEntry, decodeIndexEntry } from '../format/index-entry.js'
@@ -8,6 +9,13 @@ import { nameBytes } from '../arguments/names.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
+
+export interface FirstEvent extends EventReference {
+  /** The last trimmed event when this one was looked up. */
+  readonly trimmedId: bigint
+  /** Payload bytes of trimmed events that are still in the block. */
+  readonly trimmedBytes: number
+}
 
 /** The state of a topic that appends and reads need, as of the last commit. */
 export class TopicState {
@@ -22,6 +30,8 @@ export class TopicState {
   lastSequence = 0
   /** Payload bytes of all events ever appended. */
   bytes = 0
+  /** The first event that was not trimmed, if it was looked up. */
+  first: FirstEvent | undefined
 
   constructor(topic: string, store: Store) {
     const name = nameBytes('topic', topic)

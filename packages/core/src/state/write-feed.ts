@@ -20,6 +20,7 @@ import type { StoreFormat } from '../store/store-format.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import type { TopicCache } from './topic-cache.js'
 import type { TopicState, TopicStates } from './topic-state.js'
+import { isRedacted } from '../format/redaction-mark.js'
 
 interface WriteFeedContext {
   readonly store: Store
@@ -42,6 +43,8 @@ export class WriteFeed {
   }
   /** The last id of the log that readers may see; 0n for an empty one. */
   lastId = 0n
+  /** Called with the number of new blocks of a write. */
+  onBlocks: (count: number) => void = () => undefined
 
   constructor(context: WriteFeedContext) {
     this.#context = context
@@ -67,14 +70,16 @@ export class WriteFeed {
     const { events, commits, index, topics, producers, labels, meta } =
       this.#context.store.keyspaces
     const blocks: Block[] = []
-    const endBefore = this.lastId
+    let endId = this.lastId
     for (const { type, encodedKey: key, encodedValue: value } of operations) {
       if (!(key instanceof Uint8Array)) continue
       const put = type === 'put' && value instanceof Uint8Array ? value : undefined
       if (events.owns(key)) {
         if (put === undefined) this.#removed(key)
-        else if (trailingId(key) > endBefore) blocks.push(this.#block(events.topic(key), put))
-        else this.#rewritten(key, put)
+        else if (trailingId(key) > endId) {
+          endId = trailingId(key)
+          blocks.push(this.#block(events.topic(key), put))
+        } else this.#rewritten(key, put)
       } else if (index.owns(key)) {
         if (put !== undefined) this.#indexed(index.topic(key), put)
       } else if (topics.owns(key)) {
@@ -84,10 +89,13 @@ export class WriteFeed {
         this.#context.producers.replace(producers.text(key), results)
       } else if (commits.owns(key)) {
         if (put !== undefined) this.#committed(key)
+        else this.#context.removed.noteCommit(key)
       } else if (labels.owns(key)) this.#context.labels.noteWrite(key, put)
       else if (put !== undefined && meta.owns(key)) this.#context.format.noteWrite(key, put)
     }
-    if (blocks.length > 0) this.#context.recent.add(blocks)
+    if (blocks.length === 0) return
+    this.#context.recent.add(blocks)
+    this.onBlocks(blocks.length)
   }
 
   #committed(key: Uint8Array): void {
@@ -113,13 +121,15 @@ export class WriteFeed {
     this.#context.removed.noteBlock(key)
   }
 
-  /** Events of an old block were redacted: their content must go from memory and disk. */
+  /** An old block was merged, trimmed or redacted. Redacted content must go from memory and disk. */
   #rewritten(key: Uint8Array, bytes: Uint8Array): void {
     const { store, recent, removed } = this.#context
     this.#forget(key)
+    const { attributes, firstId } = new Block(store.keyspaces.events.topic(key), bytes)
+    if (attributes?.hasMetadata !== true || !attributes.events().some(isRedacted)) return
     this.#context.answerCache.changes++
-    recent.replace(new Block(store.keyspaces.events.topic(key), bytes))
-    removed.noteRewritten(key)
+    recent.clear()
+    removed.noteRedacted(key, firstId)
   }
 
   #forget(key: Uint8Array): void {

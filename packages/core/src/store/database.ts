@@ -64,7 +64,11 @@ export interface Database {
    * Rewrites the entries between two keys without the deleted ones. Only LevelDB and its relatives
    * have this.
    */
-  compactRange?(start: Uint8Array, end: Uint8Array, options: EncodingOptions): Promise<void>
+  compactRange?(
+    start: Uint8Array,
+    end: Uint8Array,
+    options: EncodingOptions & { erases?: boolean },
+  ): Promise<void>
   /**
    * Only for a replicated database: the local database below it, and the prefix of its keys there.
    * Each replica frees its disk space by itself.

@@ -1,7 +1,9 @@
 /**
- * The log's metadata: its format, its id, its index, its retention time, and an import in progress.
+ * The log's metadata: its format, its id, its index, its retention time, an import in progress, and how far
+ * small blocks were merged.
  */
 import { GoetheError } from '../errors.js'
+import { formatMax, formatMin } from './format-number.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import {
   type StoredRetentionTime,
@@ -10,10 +12,6 @@ import {
 } from '../format/retention-time-record.js'
 import type { Store, StoreOperation } from './store.js'
 import { reading } from './stored-entry.js'
-
-/** The formats that this version reads; see store-format.ts. */
-const formatMin = 1
-const formatMax = 4
 
 export interface IndexMeta {
   intervalMs: number
@@ -37,6 +35,8 @@ export interface LogMeta {
   import: ImportMeta | undefined
   /** Undefined unless the clock was wrong, or the log did not trust it. */
   time: StoredRetentionTime | undefined
+  /** The blocks up to this id were merged if they were small. */
+  mergedThroughId: bigint
 }
 
 declare const crypto: { getRandomValues(bytes: Uint8Array): Uint8Array }
@@ -56,8 +56,8 @@ export function randomLogId(): string {
  */
 export async function readMeta(store: Store): Promise<LogMeta | undefined> {
   const { meta, commits } = store.keyspaces
-  const [format, log, index, imported, time] = await store.getMany(
-    ['format', 'log', 'index', 'import', 'time'].map((name) => meta.key(name)),
+  const [format, log, index, imported, time, merged] = await store.getMany(
+    ['format', 'log', 'index', 'import', 'time', 'merged'].map((name) => meta.key(name)),
   )
   if (format === undefined) {
     if ((await store.first(commits.range())) === undefined) return undefined
@@ -84,6 +84,7 @@ export async function readMeta(store: Store): Promise<LogMeta | undefined> {
     index: { intervalMs: indexReader.number(), complete: indexReader.number() === 1 },
     import: imported && decodeImport(readMetaEntry(store, 'import', imported)),
     time: time && readRetentionTime(readMetaEntry(store, 'time', time)),
+    mergedThroughId: merged === undefined ? 0n : readMetaEntry(store, 'merged', merged).id(),
   }
 }
 
@@ -124,6 +125,10 @@ export function importMetaOperation(store: Store, imported: ImportMeta): StoreOp
 
 export function retentionTimeOperation(store: Store, time: StoredRetentionTime): StoreOperation {
   return put(store, 'time', writeRetentionTime(time))
+}
+
+export function mergedThroughOperation(store: Store, id: bigint): StoreOperation {
+  return put(store, 'merged', new RecordWriter().id(id))
 }
 
 function put(store: Store, name: string, writer: RecordWriter): StoreOperation {

@@ -1,12 +1,12 @@
 /** Tracks events that were removed from the store, by any writer, and still take disk space. */
-import { type KeyRange, type Keyspace, compareBytes, within } from './keyspace.js'
+import { type KeyRange, type Keyspace, appendId, compareBytes, within } from './keyspace.js'
 import { compactionTopicsMax } from '../limits.js'
 import { idBytes } from '../format/record.js'
 
-/** Two keys with no entries between them. */
+/** Two keys; the removed entries lie between them. */
 export type EmptyRange = Required<Pick<KeyRange, 'gte' | 'lte'>>
 
-/** The removed events of a topic: all events up to some key. */
+/** Where the removed events of a topic are. */
 export interface RemovedRange {
   readonly topic: string
   readonly range: EmptyRange
@@ -19,9 +19,14 @@ export interface RemovedRange {
 
 const separator = 0x3a // ':'
 
+/** Stands for the commits in place of a topic. No topic can have this name. */
+const ofCommits = '*'
+
 export class RemovedEvents {
   readonly #events: Keyspace
-  readonly #ranges = new Map<string, RemovedRange>()
+  /** A range that must be erased does not grow by others, because erasing takes much longer. */
+  readonly #erased = new Map<string, RemovedRange>()
+  readonly #others = new Map<string, RemovedRange>()
   /** Called when a range was added or has grown. */
   onChange: () => void = () => undefined
 
@@ -29,48 +34,57 @@ export class RemovedEvents {
     this.#events = events
   }
 
-  /** Records that a block was removed, which was one of the oldest of its topic. */
+  /** Records that a block was trimmed, or merged with others. */
   noteBlock(key: Uint8Array): void {
     // A compaction also deletes keys to mark its range; those do not belong to blocks.
     if (key.at(-idBytes - 1) !== separator) return
-    const topic = this.#events.topic(key)
-    const before = this.#ranges.get(topic)
-    if (before !== undefined && compareBytes(key, before.range.lte) <= 0) return
-    const gte = before?.range.gte ?? this.#events.topicPrefix(topic)
-    this.#put({ topic, range: { gte, lte: key }, mustErase: before?.mustErase ?? false })
+    // Without its last byte, a key sorts before itself.
+    const range = { gte: key.slice(0, -1), lte: key }
+    this.add({ topic: this.#events.topic(key), range, mustErase: false })
   }
 
-  /** Records that the content of a block was replaced: all bytes of the old one must go. */
-  noteRewritten(key: Uint8Array): void {
+  noteCommit(key: Uint8Array): void {
+    this.add({ topic: ofCommits, range: { gte: key, lte: key }, mustErase: false })
+  }
+
+  /**
+   * Records that events of a block were redacted. All bytes of the old block must go, and those of the
+   * blocks of which it was merged.
+   */
+  noteRedacted(key: Uint8Array, firstId: bigint): void {
     const topic = this.#events.topic(key)
-    const before = this.#ranges.get(topic)?.range
-    const gte = before === undefined || compareBytes(key, before.gte) < 0 ? key : before.gte
-    const lte = before === undefined || compareBytes(key, before.lte) > 0 ? key : before.lte
-    this.#put({ topic, range: { gte, lte }, mustErase: true })
+    const gte = appendId(this.#events.topicPrefix(topic), firstId - 1n)
+    this.add({ topic, range: { gte, lte: key }, mustErase: true })
   }
 
   /** Records that a topic was deleted. Some of its events may have been removed long before. */
   noteTopic(topic: string): void {
     const { gte, lt: lte } = within(this.#events.topicPrefix(topic))
-    this.#put({ topic, range: { gte, lte }, mustErase: true })
+    this.#others.delete(topic)
+    this.add({ topic, range: { gte, lte }, mustErase: true })
   }
 
-  /** The ranges that wait for a compaction, oldest first. */
+  /** The ranges that wait for a compaction, the most urgent first. */
   ranges(): RemovedRange[] {
-    return [...this.#ranges.values()]
+    return [...this.#erased.values(), ...this.#others.values()]
   }
 
-  /** Drops a range after its compaction, unless more events were removed since. */
-  take(range: RemovedRange): void {
-    if (this.#ranges.get(range.topic) === range) this.#ranges.delete(range.topic)
+  /** Takes a range out for its compaction, with what was added to it meanwhile. */
+  take(removed: RemovedRange): RemovedRange {
+    const ranges = removed.mustErase ? this.#erased : this.#others
+    const current = ranges.get(removed.topic)
+    ranges.delete(removed.topic)
+    return current ?? removed
   }
 
-  #put(range: RemovedRange): void {
-    this.#ranges.set(range.topic, range)
+  add({ topic, range, mustErase }: RemovedRange): void {
+    const ranges = mustErase ? this.#erased : this.#others
+    const before = ranges.get(topic)?.range ?? range
+    const gte = compareBytes(range.gte, before.gte) < 0 ? range.gte : before.gte
+    const lte = compareBytes(range.lte, before.lte) > 0 ? range.lte : before.lte
+    ranges.set(topic, { topic, range: { gte, lte }, mustErase })
     // The store's own compaction will free the dropped range later.
-    if (this.#ranges.size > compactionTopicsMax) {
-      this.#ranges.delete(this.#ranges.keys().next().value!)
-    }
+    if (ranges.size > compactionTopicsMax) ranges.delete(ranges.keys().next().value!)
     this.onChange()
   }
 }

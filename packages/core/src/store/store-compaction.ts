@@ -57,8 +57,8 @@ export class StoreCompaction {
   }
 
   /** Frees the space of deleted entries, except for a rest that LevelDB does not reach. */
-  compact({ gte, lte }: EmptyRange): Promise<void> {
-    return this.#database.compactRange(this.#unused(gte), this.#unused(lte), views)
+  compact({ gte, lte }: EmptyRange, erases = false): Promise<void> {
+    return this.#database.compactRange(this.#unused(gte), this.#unused(lte), { ...views, erases })
   }
 
   /**
@@ -74,7 +74,7 @@ export class StoreCompaction {
     batch.del(this.#unused(range.gte), views)
     batch.del(this.#unused(range.lte), views)
     await batch.write({ sync: false })
-    await this.compact(range)
+    await this.compact(range, true)
   }
 
   #unused(key: Uint8Array): Uint8Array {

@@ -1,35 +1,20 @@
-/**
- * The format of a store. It tells earlier programs what they would misread, so that they refuse the log:
- *
- * | format | events may have attributes, cursors several topics | large values are in segments |
- * | ------ | -------------------------------------------------- | ---------------------------- |
- * | 1      |                                                    |                              |
- * | 2      | yes                                                |                              |
- * | 3      |                                                    | yes                          |
- * | 4      | yes                                                | yes                          |
- *
- * The first event with attributes, or the first cursor over several topics, changes the format in the same
- * batch. A database with segments does when the log opens.
- */
+/** Changes the format of a log when a write needs that. */
 import { GoetheError } from '../errors.js'
+import { attributesStep, formatMin, has, mergedStep, segmentsStep } from './format-number.js'
 import { compareBytes } from './keyspace.js'
 import { formatOperation, readFormat } from './meta.js'
 import type { Store, StoreOperation } from './store.js'
 
-/** The highest format of a log that several machines share: each has its own segments, if any. */
-export const sharedFormatMax = 2
-
-/** What is added to the format of a log if its database has segments. */
-const segmentsStep = 2
+/** Returns why the log must not begin to store this yet, if it must not. */
+export type KeepFormat = (change: 'attributes' | 'merges') => GoetheError | undefined
 
 export class StoreFormat {
   readonly #store: Store
   readonly #key: Uint8Array
-  /** Returns why the log must keep its format for now, if it must. */
-  readonly #keep: () => GoetheError | undefined
+  readonly #keep: KeepFormat
   #version: number
 
-  constructor(store: Store, version: number, keep: () => GoetheError | undefined) {
+  constructor(store: Store, version: number, keep: KeepFormat) {
     this.#store = store
     this.#key = store.keyspaces.meta.key('format')
     this.#version = version
@@ -37,22 +22,41 @@ export class StoreFormat {
   }
 
   get hasAttributes(): boolean {
-    return this.#version % 2 === 0
+    return has(this.#version, attributesStep)
   }
 
   /** The reason to refuse what would change the format, if there is one. */
   refusal(): GoetheError | undefined {
-    return this.hasAttributes ? undefined : this.#keep()
+    return this.hasAttributes ? undefined : this.#keep('attributes')
   }
 
   /** The operation to write with the first events that have attributes. */
   forAttributes(): StoreOperation[] {
-    return this.hasAttributes ? [] : [formatOperation(this.#store, this.#version + 1)]
+    return this.hasAttributes ? [] : [this.#with(attributesStep)]
   }
 
   /** The operation to write with a cursor over several topics, or one that has dead letters to handle. */
   forLogCursors(): StoreOperation[] {
     return this.forAttributes()
+  }
+
+  /** True if the log may have merged blocks. */
+  get hasMerged(): boolean {
+    return has(this.#version, mergedStep)
+  }
+
+  /** False while the log must keep a format without merged blocks. */
+  get allowsMerges(): boolean {
+    return this.hasMerged || this.#keep('merges') === undefined
+  }
+
+  /** The operation to write with a merged block. */
+  forMerges(): StoreOperation[] {
+    return this.hasMerged ? [] : [this.#with(mergedStep)]
+  }
+
+  #with(step: number): StoreOperation {
+    return formatOperation(this.#store, this.#version + step)
   }
 
   /** Takes note of a written meta entry. */
@@ -63,7 +67,7 @@ export class StoreFormat {
 
 /** The format of a new log on this store. */
 export function newFormat(store: Store): number {
-  return store.root.supports.segments === true ? 1 + segmentsStep : 1
+  return store.root.supports.segments === true ? formatMin + segmentsStep : formatMin
 }
 
 /**
@@ -72,7 +76,7 @@ export function newFormat(store: Store): number {
  */
 export function formatOn(store: Store, format: number): number {
   const hasSegments = store.root.supports.segments === true
-  if (format <= segmentsStep) return hasSegments ? format + segmentsStep : format
+  if (!has(format, segmentsStep)) return hasSegments ? format + segmentsStep : format
   if (hasSegments) return format
   throw new GoetheError(
     'GOETHE_FORMAT',

@@ -33,6 +33,8 @@ export class StoreScan {
   readonly #countRead: () => void
   readonly #iterator: DatabaseIterator
   readonly #size: ReadSize
+  /** What `peek` has read. */
+  #ahead: StoreEntry[] | undefined
 
   /** `countRead` is called for each read. */
   constructor(root: Database, range: KeyRange, options: ScanOptions, countRead: () => void) {
@@ -51,8 +53,17 @@ export class StoreScan {
     })
   }
 
+  /** Returns the next entry without taking it; undefined at the end. */
+  async peek(): Promise<StoreEntry | undefined> {
+    this.#ahead = await this.next()
+    return this.#ahead[0]
+  }
+
   /** The next entries; an empty array at the end. */
   async next(): Promise<StoreEntry[]> {
+    const ahead = this.#ahead
+    this.#ahead = undefined
+    if (ahead !== undefined) return ahead
     this.#countRead()
     try {
       const entries = (await this.#iterator.nextv(this.#size.next)) as StoreEntry[]

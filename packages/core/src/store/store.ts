@@ -13,7 +13,7 @@ import {
   views,
 } from './database.js'
 import { ArgumentError, GoetheError } from '../errors.js'
-import { type KeyRange, type Keyspaces, keyspaces } from './keyspace.js'
+import { type KeyRange, type Keyspaces, compareBytes, keyspaces } from './keyspace.js'
 import { orderedWritesMax } from '../limits.js'
 import { describeValue } from '../arguments/names.js'
 import { claim, releaseClaim } from './store-claim.js'
@@ -123,6 +123,27 @@ export class Store {
     return new StoreScan(this.root, range, options, () => {
       this.reads++
     })
+  }
+
+  /** Reads a range in reverse, from the first entry at or after `key`, or from its end. */
+  async scanBack(
+    range: Required<Pick<KeyRange, 'gte' | 'lt'>>,
+    key: Uint8Array,
+    options: ScanOptions = {},
+  ): Promise<StoreScan> {
+    for (;;) {
+      const holder = await this.first({ gte: key, lt: range.lt })
+      const { gte } = range
+      const scan = this.scan(holder === undefined ? range : { gte, lte: holder[0] }, {
+        ...options,
+        reverse: true,
+      })
+      if (holder === undefined) return scan
+      const first = await scan.peek()
+      if (first !== undefined && compareBytes(first[0], holder[0]) === 0) return scan
+      // The entry was removed or merged with a later one before the scan began.
+      await scan.close()
+    }
   }
 
   /** A snapshot of the database, if it supports snapshots. */

@@ -6,7 +6,7 @@
 import type { ByteSink, ExportOptions, TransferResult } from '../api/upkeep-api.js'
 import { checkOptions, checkSignal } from '../arguments/arguments.js'
 import { Block } from '../format/block.js'
-import { decodeCommit } from '../format/commit-record.js'
+import { type BlockName, decodeCommit } from '../format/commit-record.js'
 import { contentHash } from '../format/content-hash.js'
 import { ArgumentError, GoetheError, abortedError } from '../errors.js'
 import { appendId, trailingId } from '../store/keyspace.js'
@@ -17,6 +17,10 @@ import type { StoreEntry } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
 import { reading } from '../store/stored-entry.js'
 import { type FrameType, encodeFrame } from '../format/transfer-frame.js'
+import { partsOf } from '../format/block-parts.js'
+import { BlockRange } from '../format/block-range.js'
+import { blocksPerEntryMax } from '../limits.js'
+import { RangeOrder, inReadOrder, neededAt } from '../read/range-order.js'
 
 /**
  * The versions of exports. Earlier programs must reject what they would misread:
@@ -178,30 +182,56 @@ class Exporter {
     for await (const [key, value] of this.#scan({ gte: from, lte: to })) {
       if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
       const names = reading('commits', key, undefined, () => decodeCommit(value))
-      const blocks: { topic: string; bytes: Uint8Array }[] = []
-      for (const { topic, lastId } of names) {
-        const bytes = await this.#block(topic, lastId)
-        if (bytes !== undefined) blocks.push({ topic, bytes })
-      }
-      const writer = new RecordWriter().id(trailingId(key)).number(blocks.length)
-      for (const { topic, bytes } of blocks) writer.text(topic).bytes(bytes)
-      await this.#write('commit', writer)
+      await this.#commit(trailingId(key), names)
       const { onProgress } = this.#options
       onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: trailingId(key) })
     }
   }
 
-  /** Returns a block's verified bytes; undefined if it was trimmed after its commit was read. */
-  async #block(topic: string, lastId: bigint): Promise<Uint8Array | undefined> {
+  /**
+   * Merged blocks become small ones again, which every version of Goethe knows. Their commit may then
+   * need several frames, and may have events of the export before.
+   */
+  async #commit(id: bigint, names: BlockName[]): Promise<void> {
+    const order = new RangeOrder(false)
+    let blocks: Block[] = []
+    for (const [index, { topic, lastId }] of inReadOrder(names, false).entries()) {
+      const block = lastId > this.#after ? await this.#block(topic, lastId) : undefined
+      if (block !== undefined) order.add(BlockRange.between(block, this.#after + 1n, lastId))
+      const next = names[index + 1]
+      for (const range of order.takeBefore(next && neededAt(next, false))) {
+        for (const part of range.block.isMerged ? partsOf(range) : [range.block]) {
+          if (blocks.length === blocksPerEntryMax) {
+            await this.#writeCommit(blocks.at(-1)!.lastId, blocks)
+            blocks = []
+          }
+          blocks.push(part)
+        }
+      }
+    }
+    await this.#writeCommit(id, blocks)
+  }
+
+  async #writeCommit(id: bigint, blocks: readonly Block[]): Promise<void> {
+    const size = blocks.reduce(
+      (sum, { topic, bytes }) => sum + 3 * topic.length + bytes.length + 16,
+      32,
+    )
+    const writer = new RecordWriter(size).id(id).number(blocks.length)
+    for (const block of blocks) {
+      writer.text(block.topic).bytes(block.bytes)
+      this.#events += block.count
+      this.#bytes += block.payloadBytes
+    }
+    await this.#write('commit', writer)
+  }
+
+  /** Returns a verified block; undefined if it was trimmed after its commit was read. */
+  async #block(topic: string, lastId: bigint): Promise<Block | undefined> {
     const { events, topics } = this.#store.keyspaces
     const key = appendId(events.topicPrefix(topic), lastId)
     const bytes = await this.#store.get(key, this.#snapshot)
-    if (bytes !== undefined) {
-      const block = reading('events', key, topic, () => Block.decode(topic, bytes))
-      this.#events += block.count
-      this.#bytes += block.payloadBytes
-      return bytes
-    }
+    if (bytes !== undefined) return reading('events', key, topic, () => Block.decode(topic, bytes))
     const recordKey = topics.key(topic)
     const value = await this.#store.get(recordKey)
     const record = value && reading('topics', recordKey, topic, () => decodeTopicRecord(value))

@@ -2,12 +2,14 @@ import type { Committer } from '../append/committer.js'
 import { queueBytesPerPayload } from '../limits.js'
 import { type ImportMeta, importMetaOperation } from '../store/meta.js'
 import type { Store, StoreOperation } from '../store/store.js'
+import type { StoreFormat } from '../store/store-format.js'
 
 /** Size of a batch in bytes. */
 const batchBytes = 4 * 1024 * 1024
 
 export interface ImportBatchContext {
   store: Store
+  format: StoreFormat
   committer: Committer
   onProgress(imported: ImportMeta): void
 }
@@ -20,6 +22,8 @@ export class ImportBatch {
   #bytes = 0
   /** The id of the last imported event, including the next batch. */
   throughId: bigint
+  /** True once the import has something that needs the format with attributes. */
+  hasAttributes = false
 
   constructor(context: ImportBatchContext, logId: string, throughId: bigint) {
     this.#context = context
@@ -45,7 +49,10 @@ export class ImportBatch {
     await this.#context.committer.commit({
       parts: [],
       bytes: queueBytesPerPayload,
-      operations: () => operations,
+      operations: () => [
+        ...(this.hasAttributes ? this.#context.format.forAttributes() : []),
+        ...operations,
+      ],
     })
     this.#context.onProgress(imported)
   }

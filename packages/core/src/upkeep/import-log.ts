@@ -6,6 +6,7 @@
 import type { ImportOptions, TransferResult } from '../api/upkeep-api.js'
 import { checkOptions, checkSignal } from '../arguments/arguments.js'
 import { Block } from '../format/block.js'
+import { partsOf } from '../format/block-parts.js'
 import { indexEntriesOf } from '../format/block-index.js'
 import { commitKey, encodeCommitLabels } from '../labels/label-records.js'
 import { encodeCommit } from '../format/commit-record.js'
@@ -19,6 +20,7 @@ import { describeValue } from '../arguments/names.js'
 import { RecordReader } from '../format/record.js'
 import { reading } from '../store/stored-entry.js'
 import { type Frame, decodeFrames } from '../format/transfer-frame.js'
+import { BlockRange } from '../format/block-range.js'
 
 export interface ImportContext extends ImportBatchContext, RecordsContext {
   intervalNs: bigint
@@ -183,7 +185,8 @@ class Importer {
       // A copy, because the source may change or reuse its bytes.
       const bytes = reader.bytes().slice()
       const key = keyspaces.events.key(topic)
-      blocks.push(reading('events', key, topic, () => Block.decode(topic, bytes)))
+      const block = reading('events', key, topic, () => Block.decode(topic, bytes))
+      blocks.push(...eventsAfter(batch.throughId, block))
     }
     // The log already has this commit, from the interrupted import or an earlier export.
     if (id <= batch.throughId) return
@@ -201,7 +204,7 @@ class Importer {
     const before = topicBytes.get(topic) ?? state.bytes
     const hashes = block.attributes?.hashes()
     if (hashes !== undefined) {
-      for (const operation of this.#context.format.forAttributes()) batch.add(operation, 0)
+      batch.hasAttributes = true
       const key = commitKey(this.#context.store.keyspaces.labels, block.lastId)
       const value = encodeCommitLabels([{ id: block.lastId, hashes }])
       batch.add({ type: 'put', key, value }, value.length)
@@ -221,6 +224,15 @@ class Importer {
     await batch.write({ complete: true })
     this.#context.onCursors()
   }
+}
+
+/**
+ * The events of a block that the log does not have yet. A commit may have others as well, if it was merged
+ * since the export before.
+ */
+function eventsAfter(id: bigint, block: Block): Block[] {
+  const from = block.indexOf(id + 1n)
+  return from === 0 ? [block] : partsOf(new BlockRange(block, from, block.count))
 }
 
 /** The third field of an end frame, after the numbers of events and bytes. */

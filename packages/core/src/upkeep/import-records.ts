@@ -10,7 +10,6 @@ import type { ImportBatch } from './import-batch.js'
 import { type Keyspace, compareBytes } from '../store/keyspace.js'
 import { ProducerResults } from '../format/producers.js'
 import type { Store } from '../store/store.js'
-import type { StoreFormat } from '../store/store-format.js'
 import { StoredBeside } from './stored-beside.js'
 import { reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, encodeTopicRecord } from '../format/topic-record.js'
@@ -19,7 +18,6 @@ import { type TrimContext, deleteTopic, trimThrough } from './trim.js'
 
 export interface RecordsContext {
   store: Store
-  format: StoreFormat
   states: TopicStates
   /** The parts of the log that trimming and deleting topics use. */
   trim: TrimContext
@@ -70,11 +68,12 @@ export class RecordsImport {
     }
     onTopic(topic, record.retention)
     const state = known?.createdId === record.createdId ? await states.load(topic) : undefined
-    this.topicBytes.set(topic, Math.max(state?.bytes ?? 0, record.trimmed.bytes))
-    const isTrimmedFurther = state !== undefined && state.trimmed.id > record.trimmed.id
-    const value = isTrimmedFurther
-      ? encodeTopicRecord({ ...record, trimmed: state.trimmed })
-      : bytes.slice()
+    // The blocks of the two logs may differ, and with them the sizes of what was trimmed.
+    const bytesBefore = Math.max(state?.bytes ?? 0, record.trimmed.bytes)
+    const hasTrimmed = state !== undefined && state.trimmed.id >= record.trimmed.id
+    const trimmed = hasTrimmed ? state.trimmed : { ...record.trimmed, bytes: bytesBefore }
+    this.topicBytes.set(topic, hasTrimmed ? state.bytes : bytesBefore)
+    const value = encodeTopicRecord({ ...record, trimmed })
     this.#batch.add({ type: 'put', key, value }, key.length + value.length)
   }
 
@@ -86,9 +85,7 @@ export class RecordsImport {
   async cursor(topic: string, consumer: string, bytes: Uint8Array): Promise<void> {
     const key = this.#context.store.keyspaces.cursors.nameKey(topic, consumer)
     const record = reading('cursors', key, topic, () => decodeCursor(topic, bytes))
-    if (needsLogCursors(topic, record)) {
-      for (const operation of this.#context.format.forLogCursors()) this.#batch.add(operation, 0)
-    }
+    if (needsLogCursors(topic, record)) this.#batch.hasAttributes = true
     await this.#put(this.#cursors, topic, key, bytes)
   }
 

@@ -26,8 +26,10 @@ import {
   segmentKey,
 } from '../labels/label-records.js'
 import { distribute, joined, partBitsFor, withoutFrequent } from '../labels/label-parts.js'
+import { decodeCommit } from '../format/commit-record.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store, StoreOperation } from '../store/store.js'
+import type { StoreEntry } from '../store/store-scan.js'
 import { reading } from '../store/stored-entry.js'
 
 interface LabelMergesContext {
@@ -141,11 +143,11 @@ export class LabelMerges {
     )
   }
 
-  /** Drops the segments before the first commit that still exists. */
+  /** Drops the segments before the first block that still exists. */
   async #dropRemoved(): Promise<void> {
     const { store, index } = this.#context
     const first = await store.first(store.keyspaces.commits.range())
-    const firstId = first === undefined ? 0n : trailingId(first[0])
+    const firstId = first === undefined ? 0n : firstBlockId(first)
     const removed = index.segments.filter(({ lastId }) => lastId < firstId)
     if (removed.length === 0) return
     await this.#write(() => removed.flatMap((segment) => this.#replaced(segment)))
@@ -192,6 +194,13 @@ export class LabelMerges {
       ...(prepare !== undefined && { alone: true, prepare }),
     })
   }
+}
+
+/** The lowest id by which the index may know a block of a commit. */
+function firstBlockId([key, value]: StoreEntry): bigint {
+  const blocks = reading('commits', key, undefined, () => decodeCommit(value))
+  const ids = blocks.map(({ lastId, merged }) => merged?.firstId ?? lastId)
+  return ids.reduce((one, other) => (one < other ? one : other), trailingId(key))
 }
 
 /** The entries of consecutive parts; parts without labels have none. */

@@ -11,15 +11,17 @@ import { describeValue } from '../arguments/names.js'
 import { checkSelector } from '../arguments/position.js'
 import { EventAttributes } from '../api/event-attributes.js'
 import { ArgumentError } from '../errors.js'
-import type { Block } from '../format/block.js'
-import { blockHeaderBytes, encodeBlock, payloadBytesInBlock } from '../format/block.js'
-import { encodeAttributes } from '../format/encode-attributes.js'
+import { LogEvent } from '../api/log-event.js'
+import { dateOf } from '../clock.js'
+import { encodeEvents } from '../format/block-parts.js'
+import { isRedacted, redactionMark } from '../format/redaction-mark.js'
 import type { BlockRange } from '../format/block-range.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
 import { redactReasonMax } from '../limits.js'
 import { decodeBlock } from '../read/topic-scan.js'
 import type { Reader } from '../read/reader.js'
-import { views } from '../store/database.js'
+import { within } from '../store/keyspace.js'
+import { replaceBlock } from './rewrites.js'
 import type { StoreFormat } from '../store/store-format.js'
 import type { TrimContext } from './trim.js'
 
@@ -35,11 +37,12 @@ export async function redactEvents(
   options: RedactOptions,
 ): Promise<RedactResult> {
   const { query, reason } = checkRedact(topics, options)
-  const at = new Date(Number(context.now() / 1_000_000n)).toISOString()
-  const mark = JSON.stringify({ redacted: { at, reason } })
+  const mark = redactionMark(dateOf(context.now()), reason)
   let count = 0
   for await (const ranges of context.read(topics, query).blocks()) {
-    for (const range of ranges) count += await redactIn(context, range, query, mark)
+    for (const range of ranges) {
+      count += await context.rewrites.run(() => redactIn(context, range, query, mark))
+    }
   }
   return { count }
 }
@@ -64,59 +67,42 @@ export function checkRedact(
   return { query, reason }
 }
 
-/** Returns the number of redacted events. */
+/** Redacts the block that has these events now. Returns the number of redacted events. */
 async function redactIn(
-  context: RedactContext,
-  { block: { topic, lastId }, from, to }: BlockRange,
+  { store, states, format, committer }: RedactContext,
+  { block: { topic }, lastId }: BlockRange,
   query: CheckedQuery,
   mark: string,
 ): Promise<number> {
-  const { store, states, format, committer } = context
+  const state = await states.load(topic)
+  const found = await store.first({ ...within(state.eventsPrefix), gte: state.eventKey(lastId) })
+  // The events were trimmed meanwhile.
+  if (found === undefined) return 0
+  const block = decodeBlock(topic, ...found)
+  const events = [...block.events()]
+  const from = block.indexOf(state.trimmed.id + 1n)
   let count = 0
+  let removedBytes = 0
+  for (const index of block.attributes?.matching(query, from, block.count) ?? []) {
+    const { id, sequence, type, payload, tags, attributes } = events[index]!
+    if (isRedacted(attributes) && payload.length === 0 && tags.length === 0) continue
+    const marked = new EventAttributes(type, [], mark)
+    events[index] = new LogEvent(id, sequence, topic, new Uint8Array(0), marked)
+    removedBytes += payload.length
+    count++
+  }
+  if (count === 0) return 0
   await committer.change(async () => {
-    const state = await states.load(topic)
-    const key = state.eventKey(lastId)
-    const value = await store.get(key)
-    // The block was trimmed meanwhile.
-    if (value === undefined || state.record === undefined) return []
-    const block = decodeBlock(topic, key, value)
-    const all = block.attributes?.events() ?? []
-    const matched = (block.attributes?.matching(query, from, to) ?? []).filter(
-      (index) => all[index]?.metadata?.['redacted'] === undefined,
-    )
-    if (matched.length === 0) return []
-    const { bytes, removed } = redacted(block, new Set(matched), mark)
-    const { trimmed } = state.record
-    const record = { ...state.record, trimmed: { ...trimmed, bytes: trimmed.bytes + removed } }
-    count = matched.length
+    const { record } = await states.load(topic)
+    if (record === undefined) return []
+    // The payloads that are gone no longer count as bytes of the topic.
+    const trimmed = { ...record.trimmed, bytes: record.trimmed.bytes + removedBytes }
+    const value = encodeTopicRecord({ ...record, trimmed })
     return [
       ...format.forAttributes(),
-      { type: 'put', key, value: bytes, options: { ...views, replaces: true } },
-      // The payloads that are gone no longer count as bytes of the topic.
-      { type: 'put', key: store.keyspaces.topics.key(topic), value: encodeTopicRecord(record) },
+      replaceBlock(found[0], encodeEvents(events, { isMerged: block.isMerged })),
+      { type: 'put', key: store.keyspaces.topics.key(topic), value },
     ]
   })
   return count
-}
-
-function redacted(
-  block: Block,
-  matched: ReadonlySet<number>,
-  mark: string,
-): { bytes: Uint8Array; removed: number } {
-  let removed = 0
-  let sizeBytes = blockHeaderBytes
-  const payloads: Uint8Array[] = []
-  const attributes: (EventAttributes | undefined)[] = []
-  for (const [index, event] of block.events().entries()) {
-    const isMatched = matched.has(index)
-    const payload = isMatched ? new Uint8Array(0) : event.payload
-    if (isMatched) removed += event.payload.length
-    payloads.push(payload)
-    sizeBytes += payloadBytesInBlock(payload.length)
-    attributes.push(isMatched ? new EventAttributes(event.type, [], mark) : event.attributes)
-  }
-  const { firstId, firstSequence } = block
-  const encoded = encodeAttributes(attributes).bytes
-  return { bytes: encodeBlock(firstId, firstSequence, payloads, sizeBytes, encoded), removed }
 }

@@ -1,9 +1,11 @@
 /** Finds the events of a topic that exceed its retention. */
 import { trailingId, within } from '../store/keyspace.js'
-import { blockEventsMax } from '../limits.js'
+import { isGoetheError } from '../errors.js'
 import type { RetentionTime } from './retention-time.js'
 import { idOfSequence } from '../read/time-index.js'
+import { firstOf } from '../read/topic-catalog.js'
 import { decodeBlock } from '../read/topic-scan.js'
+import type { Store } from '../store/store.js'
 import type { TopicState } from '../state/topic-state.js'
 import type { TrimContext } from './trim.js'
 
@@ -49,18 +51,25 @@ async function beyondAge(
   ageMs: number,
   time: RetentionTime,
 ): Promise<BeyondRetention> {
-  const scan = store.scan(within(state.eventsPrefix), { keysOnly: true, limit: 1 })
-  for await (const [key] of scan) {
-    // The key has the id of the block's last event; the id of its first event is at most this much
-    // lower.
-    const firstId = trailingId(key) - BigInt(blockEventsMax)
-    const through = time.idOfAge(ageMs)
-    if (firstId <= through) return { throughId: through, isHeld: false }
-    const byClock = through + BigInt(time.aheadMs) * 1_000_000n
-    return { throughId: undefined, isHeld: firstId <= byClock }
-  }
-  return { throughId: undefined, isHeld: false }
+  const firstId = await firstIdOf(store, state)
+  if (firstId === undefined) return { throughId: undefined, isHeld: false }
+  const through = time.idOfAge(ageMs)
+  if (firstId <= through) return { throughId: through, isHeld: false }
+  const byClock = through + BigInt(time.aheadMs) * 1_000_000n
+  return { throughId: undefined, isHeld: firstId <= byClock }
 }
+
+/** The id of the first event. If its block is damaged, that of the last event in it. */
+async function firstIdOf(store: Store, state: TopicState): Promise<bigint | undefined> {
+  try {
+    return (await firstOf(store, state))?.id
+  } catch (error) {
+    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    const found = await store.first(within(state.eventsPrefix))
+    return found && trailingId(found[0])
+  }
+}
+
 /**
  * Reads only the blocks that will be trimmed: from the start of the topic until the rest is small
  * enough.
@@ -73,11 +82,18 @@ async function beyondBytes(
   let excess = state.bytes - state.trimmed.bytes - bytes
   let through = state.trimmed.id
   if (excess <= 0) return through
-  for await (const [key, value] of store.scan(within(state.eventsPrefix))) {
+  const range = { ...within(state.eventsPrefix), gte: state.eventKey(through + 1n) }
+  for await (const [key, value] of store.scan(range)) {
     const block = decodeBlock(state.topic, key, value)
-    excess -= block.payloadBytes
-    if (excess < 0) break
-    through = block.lastId
+    // The events of a merged block go one by one, as they would have before.
+    const parts = block.isMerged
+      ? block.events().map(({ id, payload }) => ({ lastId: id, payloadBytes: payload.length }))
+      : [block]
+    for (const { lastId, payloadBytes } of parts) {
+      excess -= payloadBytes
+      if (excess < 0) return through
+      through = lastId
+    }
   }
   return through
 }

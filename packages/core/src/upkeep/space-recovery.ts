@@ -1,10 +1,10 @@
 /**
  * Frees the disk space of removed events in the background: for a deleted topic at once, otherwise
- * once they take enough space. It compacts one part after the other and pauses after each for as
- * long as it took, so that the store has time for its own work.
+ * once they take enough space. It compacts one part after the other, with pauses.
  */
 import { type Clock, elapsedMsOf } from '../clock.js'
 import { leftovers } from './leftovers.js'
+import { Pace } from './pace.js'
 import {
   closingCompactionMs,
   compactionBytesMin,
@@ -20,12 +20,12 @@ export class SpaceRecovery {
   readonly #removed: RemovedEvents
   readonly #clock: Clock
   readonly #elapsedMs: () => number
+  readonly #pace: Pace
   readonly #compaction: StoreCompaction | undefined
   /** Ranges that are too small for a compaction. If a range grows, a new object replaces it. */
   readonly #small = new WeakSet<RemovedRange>()
   #cancelLeftovers: (() => void) | undefined
   #cancelNext: (() => void) | undefined
-  #endRest: (() => void) | undefined
   #work: Promise<void> = Promise.resolve()
   #isClosed = false
 
@@ -34,6 +34,7 @@ export class SpaceRecovery {
     this.#removed = removed
     this.#clock = clock
     this.#elapsedMs = elapsedMsOf(clock)
+    this.#pace = new Pace(clock)
     this.#compaction = StoreCompaction.of(store.root)
   }
 
@@ -42,6 +43,7 @@ export class SpaceRecovery {
     const compaction = this.#compaction
     if (compaction === undefined) return
     this.#removed.onChange = () => {
+      if (this.#isClosed) return
       this.#cancelNext ??= this.#after(compactionDelayMs, () => {
         this.#cancelNext = undefined
         return this.#compactRemoved(compaction, () => !this.#isClosed)
@@ -58,7 +60,7 @@ export class SpaceRecovery {
     this.#isClosed = true
     this.#cancelLeftovers?.()
     this.#cancelNext?.()
-    this.#endRest?.()
+    this.#pace.end()
     await this.#work
     if (this.#compaction === undefined) return
     const { closesFiles } = this.#store
@@ -79,12 +81,17 @@ export class SpaceRecovery {
   async #compactRemoved(compaction: StoreCompaction, mayGoOn: () => boolean): Promise<void> {
     for (const removed of this.#removed.ranges()) {
       if (!mayGoOn()) return
-      const { range, mustErase } = removed
+      const { mustErase } = removed
       if (!mustErase && !(await this.#isWorthwhile(compaction, removed))) continue
-      const done = await this.#inParts(compaction, range, mayGoOn, (part) =>
-        mustErase ? compaction.erase(part) : compaction.compact(part),
-      )
-      if (done) this.#removed.take(removed)
+      const taken = this.#removed.take(removed)
+      let isDone = false
+      try {
+        isDone = await this.#inParts(compaction, taken.range, mayGoOn, (part) =>
+          mustErase ? compaction.erase(part) : compaction.compact(part),
+        )
+      } finally {
+        if (!isDone) this.#removed.add(taken)
+      }
     }
   }
 
@@ -114,23 +121,9 @@ export class SpaceRecovery {
   ): Promise<boolean> {
     for await (const part of compaction.parts(range)) {
       if (!mayGoOn()) return false
-      const begunMs = this.#elapsedMs()
-      await run(part)
-      await this.#rest(Math.floor(this.#elapsedMs() - begunMs))
+      await this.#pace.run(() => run(part))
     }
     return true
-  }
-
-  /** Pauses; ends early when the log closes. */
-  async #rest(restMs: number): Promise<void> {
-    if (restMs <= 0 || this.#isClosed) return
-    await new Promise<void>((resolve) => {
-      const cancel = this.#clock.setTimer(resolve, restMs, 'background')
-      this.#endRest = () => {
-        cancel()
-        resolve()
-      }
-    })
   }
 }
 

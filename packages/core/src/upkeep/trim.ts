@@ -4,21 +4,19 @@
  * limited number of blocks in one atomic batch, so a crash between two steps leaves a shorter trim.
  */
 import type { TrimResult } from '../api/topic-api.js'
-import { Block } from '../format/block.js'
-import { withoutBlocks } from './commit-edit.js'
+import type { Rewrites } from './rewrites.js'
+import { planTrim } from './trim-plan.js'
 import type { Committer } from '../append/committer.js'
 import { allTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { selects } from '../arguments/position.js'
 import { decodeCursor } from '../format/cursor-entry.js'
 import { GoetheError } from '../errors.js'
-import { intervalStart } from '../format/index-entry.js'
 import { within } from '../store/keyspace.js'
 import { deletesPerBatch, producerExpiryMs, queueBytesPerPayload } from '../limits.js'
 import { ProducerResults } from '../format/producers.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { existingTopic } from '../read/topic-catalog.js'
-import { type Trimmed, encodeTopicRecord } from '../format/topic-record.js'
-import { decodeBlock } from '../read/topic-scan.js'
+import { encodeTopicRecord } from '../format/topic-record.js'
 import { reading } from '../store/stored-entry.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 
@@ -26,6 +24,7 @@ export interface TrimContext {
   store: Store
   states: TopicStates
   committer: Committer
+  rewrites: Rewrites
   intervalNs: bigint
   /** The last id of the log. */
   lastId(): bigint
@@ -120,105 +119,27 @@ function hasNewEvents(topic: string, lastId: bigint): GoetheError {
   )
 }
 
-/**
- * Removes at most `deletesPerBatch` blocks, or none if it may not when its turn comes. Returns true if nothing
- * is left to remove.
- */
-async function trimStep(
+/** Removes some blocks, or none if it may not when its turn comes. Returns true if nothing is left to remove. */
+function trimStep(
   context: TrimContext,
   topic: string,
   throughId: bigint,
   mayTrim = (): boolean => true,
 ): Promise<boolean> {
-  let done = false
-  await context.committer.change(async () => {
-    if (!mayTrim()) return []
-    const plan = await planTrim(context, await context.states.load(topic), throughId)
-    done = plan.done
-    return plan.operations
+  const { store, states, committer, rewrites } = context
+  return rewrites.run(async () => {
+    const plan = await planTrim(context, await states.load(topic), throughId)
+    if (plan === undefined) return true
+    let isDone = false
+    await committer.change(async () => {
+      const { record } = await states.load(topic)
+      if (record === undefined || !mayTrim()) return []
+      isDone = plan.isLast
+      const value = encodeTopicRecord({ ...record, trimmed: plan.trimmed })
+      return [...plan.operations, { type: 'put', key: store.keyspaces.topics.key(topic), value }]
+    })
+    return isDone
   })
-  return done
-}
-
-async function planTrim(
-  context: TrimContext,
-  state: TopicState,
-  throughId: bigint,
-): Promise<{ operations: StoreOperation[]; done: boolean }> {
-  const { store } = context
-  const { record, topic } = state
-  const through = throughId < state.lastId ? throughId : state.lastId
-  if (record === undefined || through <= record.trimmed.id) return { operations: [], done: true }
-  const { keys, trimmed, done } = await gone(store, state, through)
-  const commits = await withoutBlocks(
-    store,
-    topic,
-    keys.map(({ lastId }) => lastId),
-    context.lastId(),
-  )
-  const index = await staleIndex(context, state, trimmed.id)
-  const operations: StoreOperation[] = [
-    ...keys.map(({ key }): StoreOperation => ({ type: 'del', key })),
-    ...commits,
-    ...index,
-    {
-      type: 'put',
-      key: store.keyspaces.topics.key(topic),
-      value: encodeTopicRecord({ ...record, trimmed }),
-    },
-  ]
-  return { operations, done: done && index.length < deletesPerBatch }
-}
-
-/**
- * Finds the next blocks to delete, because all of their events go, and the topic's trimmed start
- * after that.
- */
-async function gone(
-  store: Store,
-  state: TopicState,
-  through: bigint,
-): Promise<{ keys: { key: Uint8Array; lastId: bigint }[]; trimmed: Trimmed; done: boolean }> {
-  const keys: { key: Uint8Array; lastId: bigint }[] = []
-  let trimmed: Trimmed = { ...state.trimmed }
-  for await (const [key, value] of store.scan(within(state.eventsPrefix))) {
-    const { id: lastId } = store.keyspaces.events.topicAndId(key)
-    if (lastId > through) {
-      const block = decodeBlock(state.topic, key, value)
-      const inBlock = through < block.firstId ? 0 : Number(through - block.firstId) + 1
-      trimmed = { ...trimmed, id: through, sequence: block.firstSequence + inBlock - 1 }
-      return { keys, trimmed, done: true }
-    }
-    keys.push({ key, lastId })
-    const { lastSequence, bytes } = sizeOf(state, value)
-    trimmed = { id: lastId, sequence: lastSequence, bytes: trimmed.bytes + bytes }
-    if (keys.length === deletesPerBatch) return { keys, trimmed, done: false }
-  }
-  return { keys, trimmed: { ...trimmed, id: through, sequence: state.lastSequence }, done: true }
-}
-
-/** A damaged block must be removable too; then its size in bytes counts. */
-function sizeOf(state: TopicState, value: Uint8Array): { lastSequence: number; bytes: number } {
-  try {
-    const block = Block.decode(state.topic, value)
-    return { lastSequence: block.lastSequence, bytes: block.payloadBytes }
-  } catch {
-    return { lastSequence: state.trimmed.sequence, bytes: value.length }
-  }
-}
-
-/** Index entries of the intervals before the first remaining event. */
-async function staleIndex(
-  { store, intervalNs }: TrimContext,
-  state: TopicState,
-  trimmedId: bigint,
-): Promise<StoreOperation[]> {
-  const { gte } = within(state.indexPrefix)
-  const lt = state.indexKey(intervalStart(trimmedId, intervalNs))
-  const scan = store.scan({ gte, lt }, { keysOnly: true, limit: deletesPerBatch })
-  const operations: StoreOperation[] = []
-  for await (const [key] of scan) operations.push({ type: 'del', key })
-  return operations
 }
 
 /**

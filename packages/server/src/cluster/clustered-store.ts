@@ -326,7 +326,7 @@ export class ClusteredStore implements LogStore {
       const log = await EventLog.open(level, {
         ...logOptions,
         retentionNow: () => time.now(),
-        keepFormat: () => whyKeepFormat(member.status.members.members),
+        keepFormat: (change) => whyKeepFormat(member.status.members.members, change),
         ...(!leads && { readOnly: () => this.#refusals.elsewhere(), index: {} }),
       })
       log.on('error', (error) => {

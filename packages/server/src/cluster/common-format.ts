@@ -8,9 +8,13 @@ import { logFormatMax } from '@goethe/core/contract'
  */
 export function whyKeepFormat(
   members: readonly Pick<MemberView, 'member' | 'suspected' | 'report'>[],
+  change: 'attributes' | 'merges',
 ): GoetheError | undefined {
   const earlier = members
-    .filter(({ suspected, report }) => !suspected && (report.logFormat ?? 1) < logFormatMax)
+    .filter(({ suspected, report: { logFormat = 1 } }) =>
+      // Nobody waits for merges, so they also wait for a member that may come back.
+      change === 'merges' ? logFormat < logFormatMax : !suspected && logFormat === 1,
+    )
     .map(({ member }) => member)
   if (earlier.length === 0) return undefined
   return new GoetheError(

@@ -73,7 +73,7 @@ async function readPage(
   let bytes = 0
   let more = false
   for await (const some of log.read(topics, { ...options, follow: false }).blocks()) {
-    for (const range of some) ranges.push(...sentRanges(range, read.attributes, read.reverse))
+    for (const range of some) ranges.push(...sentRanges(range, read))
     bytes = bytesIn(ranges)
     more = bytes >= pageBytes
     if (more) break

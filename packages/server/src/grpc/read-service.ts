@@ -66,7 +66,7 @@ async function answerRead(
   request: messages.ReadRequest,
 ): Promise<void> {
   const topics = notEmpty(selectorFromMessage(request.topics), 'Which topics to read')
-  const { follow, attributes, reverse } = request
+  const { follow } = request
   const from = positionFromMessage(request.from)
   let reader = log.read(topics, readOptions(request, from, signal))
   // Only the start of a read needs this. Later, a read that follows does not fail for lack of it.
@@ -87,7 +87,7 @@ async function answerRead(
     stream.sendMetadata(headers)
     if (beganAfter !== undefined) await write(stream, { ranges: [], beganAfter }, signal)
     for await (const ranges of reader.blocks()) {
-      const sent = ranges.flatMap((range) => sentRanges(range, attributes, reverse))
+      const sent = ranges.flatMap((range) => sentRanges(range, request))
       for (const part of messagesOf(sent)) {
         context.metrics.read('grpc', eventsIn(part), bytesIn(part))
         await write(stream, { ranges: part, beganAfter: undefined }, signal)

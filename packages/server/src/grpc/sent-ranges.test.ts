@@ -50,7 +50,9 @@ describe('the ranges that a client gets', () => {
       fc.property(given, ({ block, picked, reverse }) => {
         const range = new BlockRange(block, 0, block.count, picked)
         const expected = reverse ? [...range.events()].reverse() : range.events()
-        expect(received(sentRanges(range, true, reverse), reverse)).toEqual(expected)
+        expect(
+          received(sentRanges(range, { attributes: true, mergedBlocks: false, reverse }), reverse),
+        ).toEqual(expected)
       }),
     )
   })
@@ -59,7 +61,7 @@ describe('the ranges that a client gets', () => {
     fc.assert(
       fc.property(given, ({ block, picked, reverse }) => {
         const range = new BlockRange(block, 0, block.count, picked)
-        const sent = sentRanges(range, false, reverse)
+        const sent = sentRanges(range, { attributes: false, mergedBlocks: false, reverse })
         for (const part of sent) expect(part.block.attributes).toBeUndefined()
         const texts = received(sent, reverse).map((event) => event.text())
         const expected = range.events().map((event) => event.text())
@@ -70,8 +72,30 @@ describe('the ranges that a client gets', () => {
 
   it('are stored blocks, unchanged, where all events belong to the read', () => {
     const range = new BlockRange(blockOf(['Placed', 'Paid']), 1, 2)
-    expect(sentRanges(range, true, false)).toEqual([range])
+    expect(sentRanges(range, { attributes: true, mergedBlocks: false, reverse: false })).toEqual([
+      range,
+    ])
     const plain = new BlockRange(blockOf([undefined]), 0, 1)
-    expect(sentRanges(plain, false, false)[0]!.block).toBe(plain.block)
+    expect(
+      sentRanges(plain, { attributes: false, mergedBlocks: false, reverse: false })[0]!.block,
+    ).toBe(plain.block)
+  })
+
+  it('are merged blocks only for a client that knows them', () => {
+    const payloads = [Buffer.from('a'), Buffer.from('b'), Buffer.from('c')]
+    const bytes = encodeBlock(
+      10n,
+      1,
+      payloads,
+      blockHeaderBytes + 9,
+      undefined,
+      Uint8Array.of(0, 8),
+    )
+    const range = new BlockRange(new Block('orders', bytes), 0, 3)
+    const sent = (mergedBlocks: boolean) =>
+      sentRanges(range, { attributes: true, mergedBlocks, reverse: false })
+    expect(sent(true)).toEqual([range])
+    expect(sent(false).map(({ block }) => block.isMerged)).toEqual([false, false])
+    expect(received(sent(false), false).map(({ id }) => id)).toEqual([10n, 11n, 20n])
   })
 })

@@ -1,16 +1,25 @@
 /** The blocks of a read in the form in which its client gets them. */
 import { BlockRange, partsOf } from '@goethe/core/contract'
+import type { messages } from '@goethe/protocol'
+
+/** What a client knows of blocks, and the order of its read. */
+type Receiver = Pick<messages.ReadRequest, 'attributes' | 'mergedBlocks' | 'reverse'>
 
 /**
- * Returns what to send for a range. That is the stored block, unless only some of its events match
- * the read. Consecutive events that match then become a block of their own, in the order of the
- * read. `attributes` is false for a client that knows only blocks without attributes.
+ * Returns what to send for a range. That is the stored block, unless only some of its events match the read,
+ * or it was merged and is of little use to the client. Events with consecutive ids then become a block of their
+ * own, in the order of the read.
  */
-export function sentRanges(range: BlockRange, attributes: boolean, reverse: boolean): BlockRange[] {
-  const { block, from, to, picked } = range
-  if (picked === undefined) {
+export function sentRanges(
+  range: BlockRange,
+  { attributes, mergedBlocks, reverse }: Receiver,
+): BlockRange[] {
+  const { block, from, to, picked, count } = range
+  // A read of several topics gets a merged block in many small parts.
+  const isUseful = !block.isMerged || (mergedBlocks && 2 * count > block.count)
+  if (picked === undefined && isUseful) {
     return attributes ? [range] : [new BlockRange(block.withoutAttributes(), from, to)]
   }
-  const blocks = partsOf(block, picked, attributes)
+  const blocks = partsOf(range, attributes)
   return (reverse ? blocks.reverse() : blocks).map((part) => new BlockRange(part, 0, part.count))
 }

@@ -1,6 +1,6 @@
 import { Block } from '../../format/block.js'
 import { indexEntriesOf } from '../../format/block-index.js'
-import type { IndexEntry } from '../../format/index-entry.js'
+import { type IndexEntry, intervalStart } from '../../format/index-entry.js'
 import { nothingTrimmed } from '../../format/topic-record.js'
 import type { VerifyStep } from '../../api/upkeep-api.js'
 import { type Phase, type VerifyReads, decoded, problem } from './verify-reads.js'
@@ -53,7 +53,7 @@ export async function* checkBlocks(
     const [key, value] = entry
     const { topic, id } = events.topicAndId(key)
     if (walk?.topic !== topic) {
-      if (walk !== undefined) yield* endOfInterval(walk)
+      if (walk !== undefined) yield* endOfInterval(walk, intervalNs)
       const record = await reads.record(topic)
       if (record === undefined) {
         const message = 'The topic has events, but its topic record is missing'
@@ -77,14 +77,14 @@ export async function* checkBlocks(
     }
     for (const message of problemsOf(walk, block, id)) yield problem('events', topic, key, message)
     for (const interval of indexEntriesOf(block, intervalNs, walk.bytes)) {
-      if (walk.pending?.start !== interval.start) yield* endOfInterval(walk)
+      if (walk.pending?.start !== interval.start) yield* endOfInterval(walk, intervalNs)
       walk.pending = interval
       walk.bytes = interval.bytes
     }
     walk.lastId = block.lastId
     walk.lastSequence = block.lastSequence
   }
-  if (walk !== undefined) yield* endOfInterval(walk)
+  if (walk !== undefined) yield* endOfInterval(walk, intervalNs)
 }
 
 function* problemsOf(walk: TopicWalk, block: Block, id: bigint): Generator<string> {
@@ -99,9 +99,10 @@ function* problemsOf(walk: TopicWalk, block: Block, id: bigint): Generator<strin
   if (block.firstId <= walk.lastId) yield 'The block overlaps the one before it'
 }
 
-function* endOfInterval(walk: TopicWalk): Generator<Interval> {
+function* endOfInterval(walk: TopicWalk, intervalNs: bigint): Generator<Interval> {
   const { topic, pending, trimmedId, lastSequence } = walk
-  if (pending === undefined) return
+  // A trim removes the entries of earlier intervals, although a block may have events of several.
+  if (pending === undefined || pending.start < intervalStart(trimmedId, intervalNs)) return
   const isTrimmed = pending.lastId <= trimmedId
   yield { type: 'interval', topic, ...pending, isTrimmed, isComplete: lastSequence >= 0 }
 }

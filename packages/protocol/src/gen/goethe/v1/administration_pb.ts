@@ -126,7 +126,7 @@ export type DescribeTopicResponse = Message<"goethe.v1.DescribeTopicResponse"> &
   count: bigint;
 
   /**
-   * Payload bytes of the events that still exist, accurate to one block.
+   * Payload bytes of the events that still exist.
    *
    * @generated from field: uint64 bytes = 6;
    */

@@ -1,11 +1,11 @@
 /** A binary heap, smallest item first. */
 export class PriorityQueue<Item> {
-  readonly #orderOf: (item: Item) => number
+  readonly #orderOf: (item: Item) => number | bigint
   /** Heap order: no parent is larger than its children. */
   #items: Item[] = []
 
   /** `orderOf` returns the number by which items are compared. */
-  constructor(orderOf: (item: Item) => number) {
+  constructor(orderOf: (item: Item) => number | bigint) {
     this.#orderOf = orderOf
   }
 

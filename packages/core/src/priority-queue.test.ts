@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { checking } from '../../tests-support/seeds.js'
+import { checking } from '../tests-support/seeds.js'
 import { PriorityQueue } from './priority-queue.js'
 
 it('gives back the smallest item of those that are in it, whatever the order of the calls', () => {

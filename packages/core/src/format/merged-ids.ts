@@ -1,0 +1,49 @@
+/**
+ * The ids of a merged block, whose events were appended one by one: for each event after the first, a
+ * varint (LEB128) of how far its id is from the next free one.
+ */
+import { BlockError } from './block-error.js'
+
+/** Encodes ascending ids. */
+export function encodeIds(ids: readonly bigint[]): Uint8Array {
+  const bytes: number[] = []
+  for (let index = 1; index < ids.length; index++) {
+    let gap = Number(ids[index]! - ids[index - 1]!) - 1
+    for (; gap >= 0x80; gap = Math.floor(gap / 0x80)) bytes.push((gap % 0x80) | 0x80)
+    bytes.push(gap)
+  }
+  return Uint8Array.from(bytes)
+}
+
+/** Returns how far each id is from the first one. */
+export function decodeIds(bytes: Uint8Array, count: number): Float64Array {
+  const distances = new Float64Array(count)
+  let distance = 0
+  let at = 0
+  for (let index = 1; index < count; index++) {
+    let scale = 1
+    distance++
+    for (;;) {
+      const part = bytes[at++]
+      if (part === undefined) throw new BlockError('its ids end before its events')
+      distance += (part & 0x7f) * scale
+      if (part < 0x80) break
+      scale *= 0x80
+    }
+    distances[index] = distance
+  }
+  if (at !== bytes.length) throw new BlockError('it has more ids than events')
+  return distances
+}
+
+/** Whether one of the ids is this far from the first one. */
+export function hasDistance(bytes: Uint8Array, wanted: number): boolean {
+  let distance = 0
+  for (let at = 0; distance < wanted && at < bytes.length; distance++) {
+    for (let scale = 1, part = 0x80; part >= 0x80; scale *= 0x80) {
+      part = bytes[at++] ?? 0
+      distance += (part & 0x7f) * scale
+    }
+  }
+  return distance === wanted
+}

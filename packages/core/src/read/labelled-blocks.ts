@@ -1,0 +1,97 @@
+/**
+ * Reads the events that the label index has found. The index knows a block by the id of its last event, also
+ * after the block has become a part of a merged one.
+ */
+import type { Block } from '../format/block.js'
+import { BlockRange } from '../format/block-range.js'
+import { type BlockName, decodeCommit } from '../format/commit-record.js'
+import { hasDistance } from '../format/merged-ids.js'
+import type { BlockCache } from '../state/block-cache.js'
+import { type TopicFilter, matches } from '../state/recent.js'
+import { appendId, compareBytes } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import { reading } from '../store/stored-entry.js'
+import { decodeBlock } from './topic-scan.js'
+
+interface LabelledContext {
+  store: Store
+  cache: BlockCache
+  filter: TopicFilter
+}
+
+/**
+ * Returns the events of the blocks that ended with these ids, without those of other topics and removed ones.
+ * A part of a merged block may begin with some earlier events, but no other event lies within it.
+ */
+export async function labelledBlocks(
+  context: LabelledContext,
+  ids: readonly bigint[],
+): Promise<BlockRange[]> {
+  const { filter } = context
+  const found = new Map<bigint, BlockRange>()
+  const names =
+    typeof filter === 'string'
+      ? new Map(ids.map((lastId) => [lastId, { topic: filter, lastId }]))
+      : await namesOf(context, ids)
+  await read(context, names, found)
+  // The others may have been merged, even after their commit was read.
+  const missing = [...names.keys()].filter((id) => !found.has(id))
+  if (missing.length > 0) {
+    await read(context, await namesOf(context, missing), found)
+  }
+  return ids.flatMap((id) => found.get(id) ?? [])
+}
+
+async function read(
+  { store, cache }: LabelledContext,
+  names: ReadonlyMap<bigint, BlockName>,
+  found: Map<bigint, BlockRange>,
+): Promise<void> {
+  const { events } = store.keyspaces
+  const blocks = await cache.load([...new Set(names.values())], async (missing) => {
+    const keys = missing.map(({ topic, lastId }) => appendId(events.topicPrefix(topic), lastId))
+    const values = await store.getMany(keys)
+    return values.map((value, at) => value && decodeBlock(missing[at]!.topic, keys[at]!, value))
+  })
+  const byId = new Map<bigint, Block>(blocks.map((block) => [block.lastId, block]))
+  for (const [id, { lastId }] of names) {
+    const block = byId.get(lastId)
+    if (block === undefined) continue
+    const index = block.indexOf(id)
+    if (block.idAt(index) !== id) continue
+    found.set(id, new BlockRange(block, block.consecutiveFrom(index), index + 1))
+  }
+}
+
+/** Finds the blocks that have these events, as the commits tell. */
+async function namesOf(
+  { store, filter }: LabelledContext,
+  ids: readonly bigint[],
+): Promise<Map<bigint, BlockName>> {
+  const { commits } = store.keyspaces
+  const entries = await Promise.all(
+    ids.map((id) => store.first({ ...commits.range(), gte: commits.idKey(id) })),
+  )
+  const names = new Map<bigint, BlockName>()
+  let last: { value: Uint8Array; blocks: BlockName[] } | undefined
+  for (const [index, id] of ids.entries()) {
+    const [key, value] = entries[index] ?? []
+    if (key === undefined || value === undefined) continue
+    if (last === undefined || compareBytes(last.value, value) !== 0) {
+      last = { value, blocks: reading('commits', key, undefined, () => decodeCommit(value)) }
+    }
+    const name = holderOf(id, last.blocks)
+    if (name !== undefined && matches(filter, name.topic)) names.set(id, name)
+  }
+  return names
+}
+
+function holderOf(id: bigint, blocks: readonly BlockName[]): BlockName | undefined {
+  const around = blocks.filter(
+    ({ lastId, merged }) => lastId >= id && (merged?.firstId ?? lastId) <= id,
+  )
+  if (around.length === 1) return around[0]
+  return around.find(({ lastId, merged }) => {
+    return lastId === id || hasDistance(merged!.ids, Number(id - merged!.firstId))
+  })
+}

@@ -1,0 +1,38 @@
+import { type Clock, elapsedMsOf } from '../clock.js'
+
+/** Background work pauses after each step for as long as it took, so that the store has time for its own work. */
+export class Pace {
+  readonly #clock: Clock
+  readonly #elapsedMs: () => number
+  #endPause: (() => void) | undefined
+  #isEnded = false
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+    this.#elapsedMs = elapsedMsOf(clock)
+  }
+
+  async run<Result>(step: () => Promise<Result>): Promise<Result> {
+    const begunMs = this.#elapsedMs()
+    const result = await step()
+    await this.#pause(Math.floor(this.#elapsedMs() - begunMs))
+    return result
+  }
+
+  /** Ends the current pause, and leaves out later ones. */
+  end(): void {
+    this.#isEnded = true
+    this.#endPause?.()
+  }
+
+  async #pause(pauseMs: number): Promise<void> {
+    if (pauseMs <= 0 || this.#isEnded) return
+    await new Promise<void>((resolve) => {
+      const cancel = this.#clock.setTimer(resolve, pauseMs, 'background')
+      this.#endPause = () => {
+        cancel()
+        resolve()
+      }
+    })
+  }
+}

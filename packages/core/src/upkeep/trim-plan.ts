@@ -1,0 +1,107 @@
+/** Decides what one step of a trim removes. */
+import { Block } from '../format/block.js'
+import { encodeEvents } from '../format/block-parts.js'
+import { intervalStart } from '../format/index-entry.js'
+import type { Trimmed } from '../format/topic-record.js'
+import { blockBytesMax, deletesPerBatch } from '../limits.js'
+import { decodeBlock } from '../read/topic-scan.js'
+import type { TopicState } from '../state/topic-state.js'
+import { trailingId, within } from '../store/keyspace.js'
+import type { Store, StoreOperation } from '../store/store.js'
+import { withoutBlocks } from './commit-edit.js'
+import { replaceBlock } from './rewrites.js'
+
+interface PlanContext {
+  store: Store
+  intervalNs: bigint
+  lastId(): bigint
+}
+
+interface TrimPlan {
+  /** Without the record of the topic. */
+  readonly operations: StoreOperation[]
+  readonly trimmed: Trimmed
+  readonly isLast: boolean
+}
+
+/** Returns undefined if there is nothing to remove. */
+export async function planTrim(
+  context: PlanContext,
+  state: TopicState,
+  throughId: bigint,
+): Promise<TrimPlan | undefined> {
+  const { store } = context
+  const through = throughId < state.lastId ? throughId : state.lastId
+  if (state.record === undefined || through <= state.trimmed.id) return undefined
+  const { gone, ...plan } = await planBlocks(store, state, through)
+  const operations: StoreOperation[] = [
+    ...gone.map((id): StoreOperation => ({ type: 'del', key: state.eventKey(id) })),
+    ...plan.operations,
+    ...(await withoutBlocks(store, state.topic, gone, context.lastId())),
+    ...(await staleIndex(context, state, plan.trimmed.id)),
+  ]
+  return { ...plan, operations }
+}
+
+/** `gone` has the last ids of the blocks of which all events go. */
+async function planBlocks(
+  store: Store,
+  state: TopicState,
+  through: bigint,
+): Promise<TrimPlan & { gone: bigint[] }> {
+  const { topic, lastSequence } = state
+  const gone: bigint[] = []
+  let { trimmed } = state
+  // LevelDB would otherwise walk through everything that earlier steps have deleted.
+  const range = { ...within(state.eventsPrefix), gte: state.eventKey(trimmed.id + 1n) }
+  // Reads little at a time, because appends wait while this process checks a block.
+  for await (const [key, value] of store.scan(range, { bytesAtATime: blockBytesMax })) {
+    const id = trailingId(key)
+    if (id > through) return { gone, ...cut(decodeBlock(topic, key, value), key, trimmed, through) }
+    gone.push(id)
+    trimmed = behind(topic, value, { ...trimmed, id })
+    if (gone.length === deletesPerBatch && id < through) {
+      return { gone, operations: [], trimmed, isLast: false }
+    }
+  }
+  trimmed = { ...trimmed, id: through, sequence: lastSequence }
+  return { gone, operations: [], trimmed, isLast: true }
+}
+
+/**
+ * Ends a trim at a block that stays. Readers skip its trimmed events. A merged block is written without
+ * them, because their own blocks would have gone.
+ */
+function cut(block: Block, key: Uint8Array, { bytes }: Trimmed, id: bigint): TrimPlan {
+  const kept = block.indexOf(id + 1n)
+  const trimmed = { id, sequence: block.firstSequence + kept - 1, bytes }
+  if (kept === 0 || !block.isMerged) return { operations: [], trimmed, isLast: true }
+  trimmed.bytes += block.payloadBytesBefore(kept)
+  const rest = encodeEvents(block.slice(kept, block.count), { isMerged: true })
+  return { operations: [replaceBlock(key, rest)], trimmed, isLast: true }
+}
+
+/** What is trimmed after one more block. A damaged block must be removable too; then its size counts. */
+function behind(topic: string, value: Uint8Array, { id, sequence, bytes }: Trimmed): Trimmed {
+  try {
+    const block = Block.decode(topic, value)
+    return { id, sequence: block.lastSequence, bytes: bytes + block.payloadBytes }
+  } catch {
+    return { id, sequence, bytes: bytes + value.length }
+  }
+}
+
+/** Index entries of the intervals before the first remaining event. */
+async function staleIndex(
+  { store, intervalNs }: PlanContext,
+  state: TopicState,
+  trimmedId: bigint,
+): Promise<StoreOperation[]> {
+  const gte = state.indexKey(intervalStart(state.trimmed.id, intervalNs))
+  const lt = state.indexKey(intervalStart(trimmedId, intervalNs))
+  const operations: StoreOperation[] = []
+  for await (const [key] of store.scan({ gte, lt }, { keysOnly: true })) {
+    operations.push({ type: 'del', key })
+  }
+  return operations
+}
