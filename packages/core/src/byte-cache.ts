@@ -32,11 +32,14 @@ export class ByteCache {
   }
 
   set(key: string, value: object, bytes: number): void {
-    this.delete(key)
-    this.#entries.set(key, { value, bytes, isUsed: false })
-    this.#bytes += bytes
+    const before = this.#entries.get(key)
+    this.#entries.set(key, { value, bytes, isUsed: before !== undefined })
+    this.#bytes += bytes - (before?.bytes ?? 0)
+    if (this.#bytes <= this.#bytesMax) return
+    // Frees a little more, because each walk through a map first passes what earlier ones have deleted.
+    const kept = this.#bytesMax - Math.floor(this.#bytesMax / 256)
     for (const [next, entry] of this.#entries) {
-      if (this.#bytes <= this.#bytesMax) break
+      if (this.#bytes <= kept) break
       this.delete(next)
       if (entry.isUsed) this.#again(next, entry)
     }

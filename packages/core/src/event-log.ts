@@ -349,6 +349,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const { retention, groups, committer, recent, feed, space, store, labelMerges, blockMerges } =
       this.#parts
     this.#parts.access.close()
+    this.#parts.throttle.end()
     await retention.close()
     await labelMerges.close()
     await blockMerges.close()

@@ -204,6 +204,9 @@ export const deletesPerBatch = 500
  */
 export const compactionBytesMin = 8 * 1024 * 1024
 
+/** Or once they are this many, however small: each read of their range walks past all of them. */
+export const compactionEntriesMin = 50_000
+
 /**
  * Bytes compacted at a time. Each part flushes a write buffer before it is full. If many write
  * buffers filled up during one long compaction, appends would have to wait.

@@ -36,6 +36,7 @@ import { TopicStates } from './state/topic-state.js'
 import type { TrimContext } from './upkeep/trim.js'
 import { WriteFeed } from './state/write-feed.js'
 import { Rewrites } from './upkeep/rewrites.js'
+import { TrimThrottle } from './upkeep/trim-throttle.js'
 
 export class LogParts {
   readonly store: Store
@@ -51,6 +52,7 @@ export class LogParts {
   readonly labels: LabelIndex
   readonly labelMerges: LabelMerges
   readonly blockMerges: BlockMerges
+  readonly throttle: TrimThrottle
   readonly validator: AppendValidator
   readonly committer: Committer
   readonly cursors: CursorStore
@@ -78,7 +80,7 @@ export class LogParts {
     const cache = new ByteCache(options.cacheBytesMax)
     this.topicCache = new TopicCache(cache)
     this.blockCache = new BlockCache(cache)
-    this.answerCache = new AnswerCache(cache)
+    this.answerCache = new AnswerCache(cache, this.ages)
     this.labels = new LabelIndex(store, cache)
     this.#clock = options.clock
     this.#intervalNs = BigInt(meta.index.intervalMs) * 1_000_000n
@@ -102,6 +104,7 @@ export class LogParts {
       blockCache,
       answerCache,
     })
+    this.throttle = new TrimThrottle(options.clock, () => this.counts.bytes)
     this.space = new SpaceRecovery(store, removed, options.clock)
     this.validator = new AppendValidator(
       options.eventBytesMax,
@@ -155,6 +158,7 @@ export class LogParts {
       committer: this.committer,
       rewrites: this.#rewrites,
       intervalNs: this.#intervalNs,
+      throttle: this.throttle,
       lastId: () => this.feed.lastId,
       now: () => this.time.now(),
       forgetCursors: (topic) => {
@@ -201,6 +205,7 @@ export class LogParts {
       store: this.store,
       format: this.format,
       ages: this.ages,
+      answers: this.answerCache,
       findConflict: (conflict) => this.readers.firstConflict(conflict),
       states: this.states,
       producers,

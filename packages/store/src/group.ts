@@ -100,7 +100,8 @@ export function encodeGroup(
     operationBytes += goesBehind ? varintSize(length) + 4 : sizeOf(operation.value)
     if (goesBehind) valueBytes += length
   }
-  const head = new Uint8Array(groupHeaderBytes + operationBytes)
+  // Every byte is written below.
+  const head = Buffer.allocUnsafe(groupHeaderBytes + operationBytes)
   const values: Uint8Array[] = []
   const large: (Omit<LargeValue, 'type' | 'key'> | undefined)[] = []
   const view = viewOf(head)

@@ -3,6 +3,7 @@ import type { ClassicLevel } from 'classic-level'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
 import type { Position } from './store-state.js'
+import { clearTimeout, setTimeout } from 'node:timers'
 
 export type Index = ClassicLevel<Uint8Array, Uint8Array>
 
@@ -44,12 +45,20 @@ const entriesMax = 10_000
 /** Writes that may wait for LevelDB. */
 const waitingMax = 1000
 
+/** While nobody reads, small writes wait for others: a batch costs much more than an entry. */
+const gatherMs = 20
+const gatheredMax = 32
+
 export class IndexWriter {
   readonly #options: IndexWriterOptions
   #queue: (Entries | (() => void))[] = []
   #working: Promise<void> | undefined
   #applied: Position
   #bufferBytes = 0
+  #flushes = 0
+  #timer: NodeJS.Timeout | undefined
+  /** True if somebody has read since the last write, and so will probably read after the next one. */
+  #isAwaited = false
   #hasFailed = false
 
   constructor(options: IndexWriterOptions) {
@@ -73,7 +82,15 @@ export class IndexWriter {
 
   add(entries: Entries): void {
     this.#queue.push(entries)
-    this.#working ??= this.#work()
+    if (this.#working !== undefined) return
+    if (
+      this.#isAwaited ||
+      entries.entries.length >= gatheredMax ||
+      this.#queue.length >= gatheredMax
+    )
+      this.#begin()
+    else this.#timer ??= setTimeout(() => this.#begin(), gatherMs)
+    this.#isAwaited = false
   }
 
   /**
@@ -81,6 +98,8 @@ export class IndexWriter {
    * That is at once if nothing waits.
    */
   after<Result>(run: () => Result): Result | Promise<Result> {
+    this.#isAwaited = true
+    this.#begin()
     if (this.#working === undefined) return run()
     return new Promise((resolve, reject) => {
       this.#queue.push(() => {
@@ -95,12 +114,24 @@ export class IndexWriter {
 
   /** Resolves when nothing waits. */
   async settled(): Promise<void> {
+    this.#begin()
     await this.#working
   }
 
-  /** Call this when LevelDB is about to write its buffer to a table. */
-  noteFlush(): void {
+  /** LevelDB is about to write its buffer to a table. Until `endFlush`, it gets only what is durable. */
+  beginFlush(): void {
     this.#bufferBytes = 0
+    this.#flushes++
+  }
+
+  endFlush(): void {
+    this.#flushes--
+  }
+
+  #begin(): void {
+    clearTimeout(this.#timer)
+    this.#timer = undefined
+    if (this.#queue.length > 0) this.#working ??= this.#work()
   }
 
   async #work(): Promise<void> {
@@ -135,11 +166,10 @@ export class IndexWriter {
       const entries = some.flatMap((one) => one.entries)
       await this.#forget(entries)
       const { segments, flushBytes, onFull } = this.#options
-      if (this.#bufferBytes >= flushBytes) {
-        onFull()
-        // The next write may make LevelDB write a table with everything before it.
-        await segments.sync()
-      }
+      const isFull = this.#bufferBytes >= flushBytes
+      if (isFull) onFull()
+      // LevelDB may write a table with these entries.
+      if (isFull || this.#flushes > 0) await segments.sync()
       await this.#write(entries)
       this.#applied = some.at(-1)!.position
     } catch (cause) {

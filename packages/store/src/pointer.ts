@@ -40,7 +40,7 @@ export class Pointers {
   }
 
   encode({ segment, offset, length, checksum }: Place): Uint8Array {
-    const bytes = new Uint8Array(pointerBytes)
+    const bytes = Buffer.allocUnsafe(pointerBytes)
     bytes.set(this.#mark)
     const view = viewOf(bytes)
     view.setUint32(12, segment, true)

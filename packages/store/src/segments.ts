@@ -110,7 +110,9 @@ export class Segments {
     if (!this.#isNamed) await this.#syncNames(this.#current!.number)
     for (const segment of this.#unsynced) {
       await segment.sync()
-      if (segment !== this.#current) this.#unsynced.delete(segment)
+      // It may have grown during the sync.
+      if (segment !== this.#current && segment.durable >= segment.end)
+        this.#unsynced.delete(segment)
     }
   }
 

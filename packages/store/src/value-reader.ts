@@ -9,6 +9,10 @@ import type { Segments } from './segments.js'
 const gapBytesMax = 16 * 1024
 const runBytesMax = 1024 * 1024
 
+/** The property that tells the log the CRC-32 of a value, so that it need not read all bytes again. */
+const knownCrc32 = Symbol.for('@goethe/core/crc32')
+const notedBytesMin = 8192
+
 interface Run {
   readonly segment: number
   readonly from: number
@@ -92,7 +96,11 @@ function runsOf(places: readonly (Place | undefined)[]): Run[] {
 function valueIn(bytes: Buffer, run: Run, place: Place, segments: Segments): Buffer {
   const begin = place.offset - run.from
   const value = bytes.subarray(begin, begin + place.length)
-  if (value.length === place.length && crc32(value) === place.checksum) return value
+  if (value.length === place.length && crc32(value) === place.checksum) {
+    return value.length < notedBytesMin
+      ? value
+      : Object.defineProperty(value, knownCrc32, { value: place.checksum })
+  }
   const what = value.length < place.length ? 'the file ends' : 'a value does not match its checksum'
   throw damageAt(segments.find(place.segment)!, place, what)
 }

@@ -17,6 +17,8 @@ import type { Segment } from './segment.js'
 import type { Segments } from './segments.js'
 import type { Position, StoreState } from './store-state.js'
 import type { WrittenOnce } from './written-once.js'
+import { setImmediate } from 'node:timers'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 
 type Flushed = Pick<StoreState, 'flushed' | 'segments'>
 
@@ -60,6 +62,8 @@ interface Task {
 /** Bytes of batches that share a write, unless a single one is larger. */
 const writeBytesMax = 8 * 1024 * 1024
 
+const busyMsMax = 10
+
 export class Writer {
   readonly #options: WriterOptions
   readonly #index: IndexWriter
@@ -70,8 +74,8 @@ export class Writer {
   #group: number
   #durable: number
   #failure: GoetheError | undefined
-  /** Number of callers that need every write to be synced. */
-  #syncing = 0
+  /** Since when the event loop has had no turn; undefined if it has had one since the last write. */
+  #busySinceMs: number | undefined
 
   constructor(options: WriterOptions) {
     this.#options = options
@@ -135,19 +139,17 @@ export class Writer {
     const { segments } = this.#options
     // Most of it, while writes go on.
     await segments.sync()
-    this.#syncing++
+    const flushed = await this.exclusively(async () => {
+      if (this.#failure !== undefined) throw this.#failure
+      this.#index.beginFlush()
+      return { flushed: this.#index.applied, segments: segments.facts }
+    })
     try {
-      // Later writes are synced, and those before this task are made durable here.
-      const flushed = await this.exclusively(async () => {
-        if (this.#failure !== undefined) throw this.#failure
-        await segments.sync()
-        this.#index.noteFlush()
-        return { flushed: this.#index.applied, segments: segments.facts }
-      })
+      await segments.sync()
       await writeTable()
       return flushed
     } finally {
-      this.#syncing--
+      this.#index.endFlush()
     }
   }
 
@@ -182,7 +184,7 @@ export class Writer {
   async #work(): Promise<void> {
     this.#isWriting = true
     // Batches of the same turn share a write.
-    await Promise.resolve()
+    await this.#turn()
     while (this.#waiting.length > 0) {
       const [first] = this.#waiting
       if ('run' in first!) {
@@ -192,6 +194,15 @@ export class Writer {
       } else await this.#write(this.#take())
     }
     this.#isWriting = false
+  }
+
+  /** Writes without a sync end at once. A loop of them must not keep timers and requests waiting. */
+  #turn(): Promise<void> {
+    if (this.#busySinceMs === undefined) {
+      this.#busySinceMs = performance.now()
+      setImmediate(() => (this.#busySinceMs = undefined))
+    } else if (performance.now() - this.#busySinceMs > busyMsMax) return nextTurn()
+    return Promise.resolve()
   }
 
   #take(): Write[] {
@@ -218,7 +229,7 @@ export class Writer {
       const segment = await this.#segment()
       const groups = this.#encode(writes, segment)
       const bytes = groups.reduce((sum, group) => sum + group.bytes, 0)
-      const sync = this.#syncing > 0 || writes.some((write) => write.sync)
+      const sync = writes.some((write) => write.sync)
       const { segments, segmentBytes } = this.#options
       if (sync && !segments.isSyncedBefore) await segments.sync()
       const begin = segment.end

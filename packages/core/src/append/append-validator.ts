@@ -79,17 +79,26 @@ export function checkAppend(
   events: Payload | NewEvent | readonly (Payload | NewEvent)[],
   conditions: AppendConditions | undefined,
 ): AppendPart {
-  const list = checkEvents(events)
+  const { payloads, attributes } = checkEvents(events)
   if (conditions === undefined) {
-    return { topic, ...list, expect: undefined, producer: undefined, time: undefined }
+    return {
+      topic,
+      payloads,
+      attributes,
+      expect: undefined,
+      unless: undefined,
+      producer: undefined,
+      time: undefined,
+    }
   }
   checkOptions(conditions, ['expect', 'unless', 'producer', 'time', 'signal'])
   const { expect, unless, producer, time } = conditions
   return {
     topic,
-    ...list,
+    payloads,
+    attributes,
     expect: checkExpectation(expect),
-    ...(unless !== undefined && { unless: checkConflict(topic, unless) }),
+    unless: unless === undefined ? undefined : checkConflict(topic, unless),
     producer: checkProducer(producer),
     time: checkTime(time),
   }

@@ -30,7 +30,6 @@ import { blockBytesMax, blocksPerEntryMax, labelledBlockBytesMax } from '../limi
 import { ProducerDraft } from './producer-draft.js'
 import { producerName } from '../state/producer-states.js'
 import type { ProducerResults } from '../format/producers.js'
-import { views } from '../store/database.js'
 import type { StoreOperation } from '../store/store.js'
 import { type OpenBlock, type Placed, TopicDraft, type TopicHead } from './topic-draft.js'
 import { encodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
@@ -277,7 +276,8 @@ class Planner {
       const encoded = attributes && encodeAttributes(attributes)
       const value = encodeBlock(firstId, firstSequence, payloads, sizeBytes, encoded?.bytes)
       const put: StoreOperation = { type: 'put', key: state.eventKey(lastId), value }
-      if (value.length >= largeBytes) put.options = { ...views, checksum: crc32OfBlock(value) }
+      if (value.length >= largeBytes)
+        put.options = { keyEncoding: 'view', valueEncoding: 'view', checksum: crc32OfBlock(value) }
       blocks.push(put)
       if (encoded !== undefined) labels.push({ id: lastId, hashes: encoded.hashes })
       names.push({ topic: state.topic, lastId })

@@ -25,6 +25,7 @@ import { WorkPreparation } from './work-preparation.js'
 import { WorkQueue } from './work-queue.js'
 import { Work, type WorkOptions } from './work.js'
 import { copyOf, outOfOrder, refusalBehind, writeFailure } from './write-failure.js'
+import type { AnswerCache } from '../state/answer-cache.js'
 
 /** The result of a commit, for events and metrics. */
 export interface Commit {
@@ -42,6 +43,7 @@ interface CommitterOptions {
   states: TopicStates
   producers: ProducerStates
   ages: LabelAges
+  answers: AnswerCache
   /** Finds the first stored event that prevents an append. */
   findConflict(conflict: CheckedConflict): Promise<LogEvent | undefined>
   clock: Clock
@@ -74,9 +76,10 @@ export class Committer {
     this.#options = options
     this.#elapsedMs = elapsedMsOf(options.clock)
     this.#queue = new WorkQueue(options.queueBytesMax)
-    const { states, producers, ages, findConflict } = options
+    const { states, producers, ages, answers, findConflict } = options
     this.#conflicts = new Conflicts({
       ages,
+      answers,
       lastId: () => this.#underWay.lastId ?? options.lastId(),
       headOf: (topic) => this.#underWay.head(topic) ?? states.peek(topic),
       find: findConflict,
@@ -240,8 +243,10 @@ export class Committer {
     for (const [index, work] of works.entries()) {
       const outcome = plan.outcomes[index]!
       work.settle()
-      if (Array.isArray(outcome)) work.resolve(outcome)
-      else work.reject(outcome)
+      if (Array.isArray(outcome)) {
+        this.#conflicts.noteWritten(work.parts, outcome[0])
+        work.resolve(outcome)
+      } else work.reject(outcome)
     }
     if (plan.events === 0) return
     const { events, bytes, lastId } = plan

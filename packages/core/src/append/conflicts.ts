@@ -5,11 +5,14 @@
 import type { AppendPart, CheckedConflict } from './append-part.js'
 import { GoetheError } from '../errors.js'
 import type { LabelAges } from '../state/label-ages.js'
-import type { LogEvent } from '../api/log-event.js'
+import { LogEvent } from '../api/log-event.js'
 import type { TopicHead } from './topic-draft.js'
+import type { Receipt } from '../api/append-api.js'
+import type { AnswerCache } from '../state/answer-cache.js'
 
 interface ConflictsContext {
   ages: LabelAges
+  answers: AnswerCache
   /** The last id of the log after the commits in flight. */
   lastId(): bigint
   /** The end of a topic after the commits in flight; undefined if it is not known. */
@@ -49,6 +52,29 @@ export class Conflicts {
   refusal({ topic, unless }: AppendPart): GoetheError | undefined {
     const event = unless && this.#found.get(unless)
     return event && conflictWith(topic, event)
+  }
+
+  /**
+   * Takes note of an append that is written. Its condition has proved that its events are the next ones that
+   * match, so the next decision need not search for them.
+   */
+  noteWritten(parts: readonly AppendPart[], receipt: Receipt | undefined): void {
+    // The condition of one part says nothing about the other parts.
+    if (parts.length !== 1) return
+    const { topic, unless, payloads, attributes } = parts[0]!
+    if (unless?.query === undefined || receipt!.repeated) return
+    if (unless.selector.type !== 'topic' || unless.selector.topic !== topic) return
+    const { firstId, firstSequence } = receipt!
+    const events = payloads.map((payload, at) => {
+      return new LogEvent(
+        firstId + BigInt(at),
+        firstSequence + at,
+        topic,
+        payload,
+        attributes?.[at],
+      )
+    })
+    this.#context.answers.extend(unless.query, unless.after, events)
   }
 
   /** Drops what was read. Call this after each planned commit. */

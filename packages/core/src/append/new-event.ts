@@ -28,13 +28,19 @@ export function checkEvents(events: unknown): AppendedEvents {
   // A new array, because the caller may change its own at once.
   const payloads = new Array<Uint8Array>(list.length)
   let attributes: (EventAttributes | undefined)[] | undefined
+  let checkedType: string | undefined
   for (let index = 0; index < list.length; index++) {
     const event = list[index]
     if (event instanceof Uint8Array) payloads[index] = event
     else if (typeof event === 'string') payloads[index] = bytesOf(event, 'The text of a payload')
     else {
-      const { payload, attributes: own } = checkEvent(event)
-      payloads[index] = payload
+      checkFields(event)
+      const { type, data, payload, tags, metadata } = event
+      payloads[index] = checkContent(data, payload)
+      // Successive events often have the same type.
+      if (type !== undefined && type !== checkedType) checkLabel("An event's type", type)
+      checkedType = type
+      const own = checkAttributes(type, tags, metadata)
       if (own !== undefined) (attributes ??= new Array(list.length).fill(undefined))[index] = own
     }
   }
@@ -43,10 +49,24 @@ export function checkEvents(events: unknown): AppendedEvents {
 
 const fields: ReadonlySet<string> = new Set(['type', 'data', 'payload', 'tags', 'metadata'])
 
-function checkEvent(event: unknown): {
-  payload: Uint8Array
-  attributes: EventAttributes | undefined
-} {
+/** Whether the value has some fields of an event, and no others. Appends check very many. */
+function isEvent(event: unknown): boolean {
+  let count = 0
+  for (const name in event as object) {
+    const isKnown =
+      name === 'type' ||
+      name === 'tags' ||
+      name === 'data' ||
+      name === 'payload' ||
+      name === 'metadata'
+    if (!isKnown) return false
+    count++
+  }
+  return count > 0
+}
+
+function checkFields(event: unknown): asserts event is NewEvent {
+  if (isEvent(event)) return
   const names = typeof event === 'object' && event !== null ? Object.keys(event) : []
   if (names.length === 0 || Array.isArray(event)) {
     throw new ArgumentError(
@@ -61,14 +81,13 @@ function checkEvent(event: unknown): {
         'object as JSON, write { data: object }',
     )
   }
-  const { type, data, payload, tags, metadata } = event as NewEvent
+}
+
+function checkContent(data: unknown, payload: Payload | undefined): Uint8Array {
   if (data !== undefined && payload !== undefined) {
     throw new ArgumentError("An event has either 'data' or 'payload', not both")
   }
-  return {
-    payload: data === undefined ? checkPayload(payload) : jsonBytes('data', data),
-    attributes: checkAttributes(type, tags, metadata),
-  }
+  return data === undefined ? checkPayload(payload) : jsonBytes('data', data)
 }
 
 function checkPayload(payload: Payload | undefined): Uint8Array {
@@ -79,16 +98,15 @@ function checkPayload(payload: Payload | undefined): Uint8Array {
 }
 
 function checkAttributes(
-  type: unknown,
+  type: string | undefined,
   tags: unknown,
   metadata: unknown,
 ): EventAttributes | undefined {
   if (type === undefined && tags === undefined && metadata === undefined) return undefined
-  if (type !== undefined) checkLabel("An event's type", type)
   const own = checkTags(tags)
   const json = metadata === undefined ? undefined : checkMetadata(metadata)
   if (type === undefined && own.length === 0 && json === undefined) return undefined
-  return new EventAttributes(type as string | undefined, own, json)
+  return new EventAttributes(type, own, json)
 }
 
 /** Throws ArgumentError unless the value is an array of tags. Returns each tag once. */
@@ -97,18 +115,19 @@ function checkTags(tags: unknown): readonly string[] {
   if (!Array.isArray(tags)) {
     throw new ArgumentError(`'tags' is an array of strings; got ${describeValue(tags)}`)
   }
-  for (const tag of tags as unknown[]) checkLabel('A tag', tag)
-  const own = each(tags as string[])
+  const given = (tags as string[]).slice()
+  for (let at = 0; at < given.length; at++) checkLabel('A tag', given[at])
+  const own = given.length > tagsMax || hasRepeats(given) ? [...new Set(given)] : given
   if (own.length <= tagsMax) return own
   throw new ArgumentError(`An event can have at most ${tagsMax} tags; got ${own.length}`)
 }
 
-/** Each text once, in a new array. For the few tags of an event, comparing them is faster than a set. */
-function each(texts: readonly string[]): string[] {
-  if (texts.length > tagsMax) return [...new Set(texts)]
-  const own: string[] = []
-  for (const text of texts) if (!own.includes(text)) own.push(text)
-  return own
+/** For the few tags of an event, comparing them is faster than a set. */
+function hasRepeats(texts: readonly string[]): boolean {
+  for (let at = 1; at < texts.length; at++) {
+    for (let before = 0; before < at; before++) if (texts[before] === texts[at]) return true
+  }
+  return false
 }
 
 function checkMetadata(metadata: unknown): string {

@@ -18,8 +18,12 @@ export function anyOf(queries: readonly (CheckedQuery | undefined)[]): CheckedQu
 
 /** A text that is equal for equal queries. */
 export function textOfQuery(query: CheckedQuery | undefined): string {
-  const terms = query?.items.map(({ types, tags }) => {
-    return [types?.map(({ text }) => text), tags.map(({ text }) => text)]
-  })
-  return JSON.stringify(terms) ?? ''
+  // No label has a control character.
+  let text = ''
+  for (const { types = [], tags } of query?.items ?? []) {
+    for (const type of types) text += `${type.text}\u0001`
+    for (const tag of tags) text += `${tag.text}\u0002`
+    text += '\u0003'
+  }
+  return text
 }

@@ -4,12 +4,7 @@ import { ArgumentError } from '../errors.js'
 import { checkOptions } from './arguments.js'
 import { checkLabel } from './event-label.js'
 import { describeValue } from './names.js'
-
-declare class TextEncoder {
-  encode(text: string): Uint8Array
-}
-
-const encoder = new TextEncoder()
+import { bytesOfText } from '../text/utf8.js'
 
 /** A type or a tag, also in UTF-8, as blocks store it. */
 export interface Term {
@@ -73,8 +68,10 @@ function checkTerms(name: string, what: string, texts: readonly string[]): Term[
       `'${name}' of a query is an array of at least one string; leave it out to match any`,
     )
   }
-  return [...new Set(texts as string[])].map((text) => {
-    checkLabel(what, text)
-    return { text, bytes: encoder.encode(text) }
-  })
+  return (texts.length === 1 ? [...(texts as string[])] : [...new Set(texts as string[])]).map(
+    (text) => {
+      checkLabel(what, text)
+      return { text, bytes: bytesOfText(text) }
+    },
+  )
 }

@@ -1,12 +1,7 @@
 import { ArgumentError } from '../errors.js'
 import { nameBytesMax } from '../limits.js'
 import { escapeTopic } from './topic-escape.js'
-
-declare class TextEncoder {
-  encode(text: string): Uint8Array
-}
-
-const encoder = new TextEncoder()
+import { bytesOfText } from '../text/utf8.js'
 
 // Forbidden characters: control characters of ASCII and Latin-1, the separator ':', and lone
 // surrogates, which UTF-8 cannot encode.
@@ -34,7 +29,7 @@ export function nameBytes(kind: NameKind, name: unknown): Uint8Array {
   if (kind === 'topic' && name === '*') {
     throw new ArgumentError("A topic cannot have the name '*', which means all topics")
   }
-  const bytes = encoder.encode(name)
+  const bytes = bytesOfText(name)
   if (bytes.length > nameBytesMax) {
     throw new ArgumentError(
       `A ${kind} can have at most ${nameBytesMax} bytes of UTF-8; got ${bytes.length} ` +

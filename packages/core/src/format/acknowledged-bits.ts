@@ -2,11 +2,11 @@
  * The acknowledged events after a cursor's position, with one bit for each event. Thousands of events may
  * be under way, and each acknowledgement stores the record of the cursor.
  *
- * The bits begin right after the position, the first in the lowest bit of the first byte. They are
- * stored in parts: the number of zero bytes, the number of bytes ff, the number of other bytes, and those
- * bytes.
+ * The ranges are divided into pages, so that a change encodes only its own page again. A page has a sequence,
+ * and the bits of the events after it, the first in the lowest bit of the first byte. They are stored in
+ * parts: the number of zero bytes, the number of bytes ff, the number of other bytes, and those bytes.
  */
-import type { RecordReader, RecordWriter } from './record.js'
+import { type RecordReader, RecordWriter } from './record.js'
 import type { SequenceRange } from './sequence-ranges.js'
 
 const full = 0xff
@@ -20,17 +20,56 @@ interface Part {
   readonly others: number[]
 }
 
-/** `ranges` ascend and begin after the position. */
-export function writeAcknowledged(
-  writer: RecordWriter,
-  position: number,
-  ranges: readonly SequenceRange[],
-): void {
-  const parts = partsOf(position, ranges)
-  writer.number(parts.length)
-  for (const { zeros, full, others } of parts) {
-    writer.number(zeros).number(full).bytes(Uint8Array.from(others))
+/** A page has the ranges that begin within so many sequences. */
+const pageSequences = 512
+
+interface Page {
+  readonly ranges: readonly SequenceRange[]
+  readonly bytes: Uint8Array
+}
+
+/** Encoded pages by their first range. Ranges never change, and successive records share most of them. */
+const pages = new WeakMap<SequenceRange, Page>()
+
+/** `ranges` ascend. */
+export function writeAcknowledged(writer: RecordWriter, ranges: readonly SequenceRange[]): void {
+  const encoded: Uint8Array[] = []
+  for (let from = 0; from < ranges.length;) {
+    const page = pageAt(ranges, from)
+    encoded.push(page.bytes)
+    from += page.ranges.length
   }
+  writer.number(encoded.length).reserve(encoded.reduce((sum, { length }) => sum + length, 4))
+  for (const bytes of encoded) writer.raw(bytes)
+}
+
+function pageAt(all: readonly SequenceRange[], from: number): Page {
+  const first = all[from]!
+  const end = (Math.floor(first.from / pageSequences) + 1) * pageSequences
+  const isBehind = (index: number): boolean => index >= all.length || all[index]!.from >= end
+  const known = pages.get(first)
+  if (known !== undefined && isBehind(from + known.ranges.length) && isAt(all, from, known.ranges))
+    return known
+  let to = from
+  while (!isBehind(to)) to++
+  const ranges = all.slice(from, to)
+  const parts = partsOf(first.from - 1, ranges)
+  const writer = new RecordWriter().number(first.from - 1).number(parts.length)
+  for (const { zeros, full, others } of parts) {
+    writer.number(zeros).number(full).bytes(new Uint8Array(others))
+  }
+  const page = { ranges, bytes: writer.fields() }
+  pages.set(first, page)
+  return page
+}
+
+function isAt(
+  all: readonly SequenceRange[],
+  from: number,
+  some: readonly SequenceRange[],
+): boolean {
+  for (let at = 0; at < some.length; at++) if (all[from + at] !== some[at]) return false
+  return true
 }
 
 function partsOf(position: number, ranges: readonly SequenceRange[]): Part[] {
@@ -78,9 +117,13 @@ function bits(first: number, last: number): number {
 }
 
 /** The ids of the ranges are not stored: `toId` is 0. */
-export function readAcknowledged(reader: RecordReader, position: number): SequenceRange[] {
+export function readAcknowledged(reader: RecordReader): SequenceRange[] {
+  return Array.from({ length: reader.number() }, () => readPage(reader)).flat()
+}
+
+function readPage(reader: RecordReader): SequenceRange[] {
   const ranges: SequenceRange[] = []
-  let next = position + 1
+  let next = reader.number() + 1
   const add = (count: number): void => {
     const before = ranges.at(-1)
     if (before?.to === next - 1) before.to += count

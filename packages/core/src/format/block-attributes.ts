@@ -17,6 +17,7 @@ import { EventAttributes } from '../api/event-attributes.js'
 import { BlockError } from './block-error.js'
 import { labelHash } from './label-hash.js'
 import type { CheckedQuery, QueryTerms } from '../arguments/event-query.js'
+import { textOfBytes } from '../text/utf8.js'
 
 declare class TextDecoder {
   constructor(encoding?: 'utf-8', options?: { ignoreBOM: boolean })
@@ -35,23 +36,24 @@ export const metadataTag = 0x2a
  * Decodes the attributes of a block with one event, which take a fraction of the time of many: most
  * applications append single events.
  */
-export function attributesOfOne(bytes: Uint8Array): EventAttributes | undefined {
-  const all = decoder.decode(bytes)
-  // In ASCII, characters and bytes have the same places.
-  if (all.length !== bytes.length) return new BlockAttributes(bytes, 1).events()[0]
+export function attributesOfOne(
+  bytes: Uint8Array,
+  begin: number,
+  end: number,
+): EventAttributes | undefined {
   let type: string | undefined
   let metadata = ''
   const tags: string[] = []
-  for (let at = 0; at < bytes.length;) {
+  for (let at = begin; at < end;) {
     const tag = bytes[at]!
     const length = bytes[at + 1]!
     const from = at + 2
     // The length takes several bytes.
-    if (!(length < 0x80)) return new BlockAttributes(bytes, 1).events()[0]
+    if (!(length < 0x80)) return new BlockAttributes(bytes.subarray(begin, end), 1).events()[0]
     at = from + length
-    if (tag === typesTag) type = all.slice(from, at)
-    else if (tag === tagsTag) tags.push(all.slice(from, at))
-    else if (tag === metadataTag) metadata = all.slice(from, at)
+    if (tag === typesTag) type = textOfBytes(bytes, from, at)
+    else if (tag === tagsTag) tags.push(textOfBytes(bytes, from, at))
+    else if (tag === metadataTag) metadata = textOfBytes(bytes, from, at)
   }
   if (type === undefined && tags.length === 0 && metadata === '') return undefined
   return new EventAttributes(type, tags.length === 0 ? none : tags, metadata || undefined)
@@ -167,10 +169,12 @@ export class BlockAttributes {
     if (wanted.length === 0) return found
     const { typeOf, tagsOf } = this.#decodeNumbers()
     for (let index = 0, at = 0; index < to; index++) {
-      const end = at + 1 + (tagsOf[at] ?? 0)
-      if (index >= from) {
-        const type = typeOf[index] ?? 0
-        if (wanted.some((item) => isWanted(item, type, tagsOf, at + 1, end))) found.push(index)
+      const end = at + 1 + (at < tagsOf.length ? tagsOf[at]! : 0)
+      const type = index < typeOf.length ? typeOf[index]! : 0
+      for (let item = 0; item < wanted.length && index >= from; item++) {
+        if (!isWanted(wanted[item]!, type, tagsOf, at + 1, end)) continue
+        found.push(index)
+        break
       }
       at = end
     }
@@ -200,9 +204,10 @@ export class BlockAttributes {
     for (let at = 0; at < places.length; at += 2) {
       const from = places[at]!
       if (places[at + 1]! - from !== length) continue
-      let same = 0
-      while (same < length && this.#bytes[from + same] === text[same]) same++
-      if (same === length) return at / 2
+      // Tags often differ only at their end.
+      let last = length - 1
+      while (last >= 0 && this.#bytes[from + last] === text[last]) last--
+      if (last < 0) return at / 2
     }
     return -1
   }
@@ -241,7 +246,7 @@ export class BlockAttributes {
   #text(places: Places, number: number): string {
     const [from, to] = [places[2 * number], places[2 * number + 1]]
     if (from === undefined) throw missingLabel()
-    return decoder.decode(this.#bytes.subarray(from, to))
+    return textOfBytes(this.#bytes, from, to!)
   }
 
   #texts(places: Places): string[] {
@@ -325,9 +330,9 @@ function isWanted(
   to: number,
 ): boolean {
   if (types !== undefined && !types.includes(type)) return false
-  for (const tag of tags) {
+  for (let index = 0; index < tags.length; index++) {
     let at = from
-    while (at < to && tagsOf[at] !== tag) at++
+    while (at < to && tagsOf[at] !== tags[index]) at++
     if (at === to) return false
   }
   return true
@@ -369,13 +374,20 @@ class FieldReader {
 
   /** The numbers of a field; none if it is missing. */
   numbers([from = 0, to = 0]: Places): number[] {
-    const numbers: number[] = []
+    const numbers = new Array<number>(to - from)
+    let count = 0
     this.#at = from
-    while (this.#at < to) numbers.push(this.#number())
+    while (this.#at < to) numbers[count++] = this.#number()
+    numbers.length = count
     return numbers
   }
 
   #number(): number {
+    const first = this.#bytes[this.#at]!
+    if (first < 0x80) {
+      this.#at++
+      return first
+    }
     let value = 0
     let scale = 1
     for (;;) {

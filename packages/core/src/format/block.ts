@@ -17,10 +17,16 @@
  */
 import { BlockAttributes, attributesOfOne } from './block-attributes.js'
 import { BlockError } from './block-error.js'
-import { crc32, crc32WithStart } from './crc32.js'
+import { crc32Of, crc32WithStart } from './crc32.js'
 import type { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 import { decodeIds } from './merged-ids.js'
+import {
+  putUint32LittleEndian,
+  putUint64LittleEndian,
+  uint32LittleEndian,
+  uint64LittleEndian,
+} from './fixed-integers.js'
 
 const firstIdTag = 0x09
 const firstSequenceTag = 0x11
@@ -35,6 +41,9 @@ const firstSequenceAt = 10
 const countAt = 19
 const checksumFieldAt = 23
 const checksumAt = 24
+
+/** A store that has computed the CRC-32 of a value while it read it may tell so by this property. */
+const knownCrc32 = Symbol.for('@goethe/core/crc32')
 
 /** Bytes of a block before its attributes and payloads. */
 export const blockHeaderBytes = 28
@@ -68,19 +77,19 @@ export function encodeBlock(
   const idBytes = ids === undefined ? 0 : payloadBytesInBlock(ids.length)
   const attributeBytes = attributes === undefined ? 0 : payloadBytesInBlock(attributes.length)
   const bytes = new Uint8Array(sizeBytes + idBytes + attributeBytes)
-  const view = new DataView(bytes.buffer)
   bytes[0] = firstIdTag
-  view.setBigUint64(firstIdAt, firstId, true)
+  putUint64LittleEndian(bytes, firstIdAt, firstId)
   bytes[firstSequenceAt - 1] = firstSequenceTag
-  view.setBigUint64(firstSequenceAt, BigInt(firstSequence), true)
+  putUint32LittleEndian(bytes, firstSequenceAt, firstSequence)
+  putUint32LittleEndian(bytes, firstSequenceAt + 4, firstSequence / 2 ** 32)
   bytes[countAt - 1] = countTag
-  view.setUint32(countAt, payloads.length, true)
+  putUint32LittleEndian(bytes, countAt, payloads.length)
   bytes[checksumFieldAt] = checksumTag
   let at = blockHeaderBytes
   if (ids !== undefined) at = putField(bytes, at, idsTag, ids)
   if (attributes !== undefined) at = putField(bytes, at, attributesTag, attributes)
   for (const payload of payloads) at = putField(bytes, at, payloadTag, payload)
-  view.setUint32(checksumAt, checksumOf(bytes), true)
+  putUint32LittleEndian(bytes, checksumAt, checksumOf(bytes))
   return bytes
 }
 
@@ -99,20 +108,19 @@ function putField(bytes: Uint8Array, begin: number, tag: number, value: Uint8Arr
 }
 
 function checksumOf(bytes: Uint8Array): number {
-  const header = crc32(bytes.subarray(0, checksumFieldAt))
-  return crc32(bytes.subarray(blockHeaderBytes), header)
+  const header = crc32Of(bytes, 0, checksumFieldAt)
+  return crc32Of(bytes, blockHeaderBytes, bytes.length, header)
 }
 
 /**
- * Returns the CRC-32 of a whole block that this process has encoded. Takes it from the checksum inside, so
- * that a store that keeps it need not read the block again.
+ * Returns the CRC-32 of a whole block if it is intact. Takes it from the checksum inside, so that
+ * the log and a store with checksums of its own need not both read all bytes.
  */
 export function crc32OfBlock(bytes: Uint8Array): number {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  const start = crc32(bytes.subarray(0, checksumFieldAt))
-  const whole = crc32(bytes.subarray(checksumFieldAt, blockHeaderBytes), start)
+  const start = crc32Of(bytes, 0, checksumFieldAt)
+  const whole = crc32Of(bytes, checksumFieldAt, blockHeaderBytes, start)
   const behind = bytes.length - blockHeaderBytes
-  return crc32WithStart(view.getUint32(checksumAt, true), start, whole, behind)
+  return crc32WithStart(uint32LittleEndian(bytes, checksumAt), start, whole, behind)
 }
 
 /** A stored block: the fields of its header, and its bytes. */
@@ -132,12 +140,13 @@ export class Block {
    * from a store, use `decode`. Pass the events if they are known.
    */
   constructor(topic: string, bytes: Uint8Array, events?: LogEvent[]) {
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
     this.topic = topic
     this.bytes = bytes
-    this.firstId = view.getBigUint64(firstIdAt, true)
-    this.firstSequence = Number(view.getBigUint64(firstSequenceAt, true))
-    this.count = view.getUint32(countAt, true)
+    this.firstId = uint64LittleEndian(bytes, firstIdAt)
+    this.firstSequence =
+      uint32LittleEndian(bytes, firstSequenceAt) +
+      uint32LittleEndian(bytes, firstSequenceAt + 4) * 2 ** 32
+    this.count = uint32LittleEndian(bytes, countAt)
     this.#events = events
   }
 
@@ -154,9 +163,9 @@ export class Block {
     ) {
       throw new BlockError('its header does not begin with the fields of a block')
     }
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-    const stored = view.getUint32(checksumAt, true)
-    const actual = checksumOf(bytes)
+    const stored = uint32LittleEndian(bytes, checksumAt)
+    const known = (bytes as { [knownCrc32]?: number })[knownCrc32]
+    const actual = known !== undefined && known === crc32OfBlock(bytes) ? stored : checksumOf(bytes)
     if (stored !== actual) {
       throw new BlockError(
         `its checksum is ${hexadecimal(actual)} but ${hexadecimal(stored)} was stored`,
@@ -178,6 +187,7 @@ export class Block {
 
   /** The id of the event with this index. */
   idAt(index: number): bigint {
+    if (index === 0) return this.firstId
     return this.firstId + BigInt(this.isMerged ? this.#idDistances[index]! : index)
   }
 
@@ -237,6 +247,8 @@ export class Block {
   slice(from: number, to: number): LogEvent[] {
     if (this.#events !== undefined) return this.#events.slice(from, to)
     if (from === 0 && to === this.count) return this.events()
+    // One event is not worth decoding the attributes of all.
+    if (to - from === 1 && this.hasAttributes) return this.pick([from])
     return this.#decodeEvents(from, to)
   }
 
@@ -292,7 +304,7 @@ export class Block {
     const plain = new Uint8Array(start.length + payloads.length)
     plain.set(start)
     plain.set(payloads, start.length)
-    new DataView(plain.buffer).setUint32(checksumAt, checksumOf(plain), true)
+    putUint32LittleEndian(plain, checksumAt, checksumOf(plain))
     return new Block(topic, plain)
   }
 
@@ -319,7 +331,7 @@ export class Block {
   #attributesOfAll(): readonly (EventAttributes | undefined)[] | undefined {
     if (this.count > 1 || !this.hasAttributes) return this.attributes?.events()
     const { from, to } = fieldAt(this.bytes, this.#attributesAt)
-    return [attributesOfOne(this.bytes.subarray(from, to))]
+    return [attributesOfOne(this.bytes, from, to)]
   }
 
   #decodeAttributes(): BlockAttributes {

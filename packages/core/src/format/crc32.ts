@@ -15,7 +15,12 @@ function zlibCrc32(): Crc32 | undefined {
 }
 
 /** The portable implementation: eight tables, eight bytes a step (Kounavis and Berry, 2005). */
-export function tableCrc32(): Crc32 {
+export function tableCrc32(): (
+  bytes: Uint8Array,
+  seed?: number,
+  from?: number,
+  to?: number,
+) => number {
   const tables = Array.from({ length: 8 }, () => new Uint32Array(256))
   for (let byte = 0; byte < 256; byte++) {
     let crc = byte
@@ -38,10 +43,10 @@ export function tableCrc32(): Crc32 {
     Uint32Array,
     Uint32Array,
   ]
-  return (bytes, seed = 0) => {
+  return (bytes, seed = 0, from = 0, to = bytes.length) => {
     let crc = ~seed
-    let at = 0
-    for (const end = bytes.length - 7; at < end; at += 8) {
+    let at = from
+    for (const end = to - 7; at < end; at += 8) {
       const low =
         crc ^ (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24))
       crc =
@@ -54,13 +59,24 @@ export function tableCrc32(): Crc32 {
         t1[bytes[at + 6]!]! ^
         t0[bytes[at + 7]!]!
     }
-    for (; at < bytes.length; at++) crc = (crc >>> 8) ^ t0[(crc ^ bytes[at]!) & 0xff]!
+    for (; at < to; at++) crc = (crc >>> 8) ^ t0[(crc ^ bytes[at]!) & 0xff]!
     return ~crc >>> 0
   }
 }
 
+const portable = tableCrc32()
+
 /** The fastest CRC-32 that this runtime offers. */
-export const crc32: Crc32 = zlibCrc32() ?? tableCrc32()
+export const crc32: Crc32 = zlibCrc32() ?? portable
+
+/** For fewer bytes, making a view and calling zlib takes longer than the portable code. */
+const nativeBytesMin = 256
+
+/** The CRC-32 of the bytes from `from` to `to`, which is excluded. */
+export function crc32Of(bytes: Uint8Array, from: number, to: number, seed = 0): number {
+  if (to - from < nativeBytesMin) return portable(bytes, seed, from, to)
+  return crc32(bytes.subarray(from, to), seed)
+}
 
 /**
  * Returns the CRC-32 of bytes that begin differently: `crc` is theirs if they begin with something whose
@@ -68,32 +84,24 @@ export const crc32: Crc32 = zlibCrc32() ?? tableCrc32()
  * not be read again.
  */
 export function crc32WithStart(crc: number, before: number, after: number, bytes: number): number {
-  if (bytes !== lastShift.bytes) lastShift = { bytes, factor: shiftBy(bytes) }
-  return (crc ^ product(lastShift.factor, before ^ after)) >>> 0
-}
-
-/** Appends to one topic are often of the same size. */
-let lastShift = { bytes: 0, factor: 0x80000000 }
-
-/** x to the power of 8 times `bytes`: a factor moves a CRC-32 past so many bytes. */
-function shiftBy(bytes: number): number {
-  let factor = 0x80000000
-  // x to the power of 8, which is squared for each bit of the number.
-  let power = 0x00800000
-  for (let rest = bytes; rest > 0; rest = Math.floor(rest / 2)) {
-    if (rest % 2 === 1) factor = product(power, factor)
-    power = product(power, power)
+  let difference = before ^ after
+  for (let rest = bytes, bit = 0; rest > 0; rest >>>= 1, bit++) {
+    if (rest & 1) difference = product(shifts[bit]!, difference)
   }
-  return factor
+  return (crc ^ difference) >>> 0
 }
+
+/** x to the power of 8, 16, 32 and so on: factors that move a CRC-32 past 1, 2, 4 and so on bytes. */
+const shifts = new Int32Array(32).fill(0x00800000)
+for (let bit = 1; bit < 32; bit++) shifts[bit] = product(shifts[bit - 1]!, shifts[bit - 1]!)
 
 /** The product of two polynomials modulo that of the CRC-32. Their highest bit is the constant term. */
 function product(one: number, other: number): number {
   let result = 0
   let shifted = other
   for (let bit = 31; bit >= 0; bit--) {
-    if ((one >>> bit) & 1) result ^= shifted
-    shifted = shifted & 1 ? (shifted >>> 1) ^ 0xedb88320 : shifted >>> 1
+    result ^= shifted & -((one >>> bit) & 1)
+    shifted = (shifted >>> 1) ^ (0xedb88320 & -(shifted & 1))
   }
-  return result >>> 0
+  return result
 }

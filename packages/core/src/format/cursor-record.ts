@@ -77,7 +77,7 @@ export function encodeCursorRecord(record: CursorRecord, mayHaveBits = false): U
     writePostponed(writer, record.postponed ?? { storedAt: 0n, ranges: [] })
   }
   if (record.replays !== undefined || hasBits) writeReplays(writer, record.replays ?? [])
-  if (hasBits) writeAcknowledged(writer, record.sequence, record.acknowledged)
+  if (hasBits) writeAcknowledged(writer, record.acknowledged)
   return writer.seal()
 }
 
@@ -106,7 +106,7 @@ export function decodeCursorRecord(bytes: Uint8Array): CursorRecord {
     replays: reader.ended ? undefined : readReplays(reader),
   }
   if (record.replays?.length === 0) record.replays = undefined
-  if (!reader.ended) record.acknowledged = readAcknowledged(reader, record.sequence)
+  if (!reader.ended) record.acknowledged = readAcknowledged(reader)
   return record
 }
 

@@ -6,12 +6,7 @@
 import type { EventAttributes } from '../api/event-attributes.js'
 import { metadataTag, tagsOfTag, tagsTag, typeOfTag, typesTag } from './block-attributes.js'
 import { endOfHash, hashOfNothing, hashWith, labelHash } from './label-hash.js'
-
-declare class TextEncoder {
-  encode(text: string): Uint8Array
-}
-
-const encoder = new TextEncoder()
+import { bytesOfText } from '../text/utf8.js'
 
 interface EncodedAttributes {
   /** Valid until the next call. */
@@ -24,32 +19,52 @@ interface EncodedAttributes {
 export function encodeAttributes(
   events: readonly (EventAttributes | undefined)[],
 ): EncodedAttributes {
-  const typeOf: number[] = []
-  const tagsOf: number[] = []
+  const { length } = events
   let tagCount = 0
   let hasMetadata = false
+  for (let index = 0; index < length; index++) {
+    const event = events[index]
+    if (event === undefined) continue
+    tagCount += event.tags.length
+    if (event.metadataJson !== undefined) hasMetadata = true
+  }
   writer.begin()
-  labels.begin('type', events.length)
-  for (const event of events) {
-    typeOf.push(event?.type === undefined ? 0 : 1 + labels.add(event.type))
-    tagCount += event?.tags.length ?? 0
-    hasMetadata ||= event?.metadataJson !== undefined
-  }
-  const types = labels.hashes
-  labels.begin('tag', tagCount)
-  for (const event of events) {
-    tagsOf.push(event?.tags.length ?? 0)
-    if (event !== undefined) for (const tag of event.tags) tagsOf.push(labels.add(tag))
-  }
-  if (types.length > 0) writer.numbers(typeOfTag, typeOf)
-  if (tagCount > 0) writer.numbers(tagsOfTag, tagsOf)
+  typeOf.begin()
+  tagsOf.begin()
+  labels.begin(length + tagCount)
+  writeTypes(events)
+  const types = labels.count
+  if (tagCount > 0) writeTags(events, tagCount)
+  if (types > 0) writer.field(typeOfTag, typeOf.buffer, typeOf.at)
+  if (tagCount > 0) writer.field(tagsOfTag, tagsOf.buffer, tagsOf.at)
   if (hasMetadata) for (const event of events) writer.text(metadataTag, event?.metadataJson ?? '')
-  const hashes = new Uint32Array(types.length + labels.hashes.length)
-  hashes.set(types)
-  hashes.set(labels.hashes, types.length)
-  return { bytes: writer.bytes(), hashes }
+  return { bytes: writer.buffer.subarray(0, writer.at), hashes: labels.hashes() }
 }
 
+function writeTypes(events: readonly (EventAttributes | undefined)[]): void {
+  typeOf.reserve(numberBytesMax * events.length)
+  let last: string | undefined
+  let number = 0
+  for (let index = 0; index < events.length; index++) {
+    const type = events[index]?.type
+    // Successive events often have the same type.
+    if (type !== last) number = type === undefined ? 0 : 1 + labels.add(typesTag, type)
+    last = type
+    typeOf.number(number)
+  }
+}
+
+function writeTags(events: readonly (EventAttributes | undefined)[], tagCount: number): void {
+  const types = labels.count
+  tagsOf.reserve(numberBytesMax * (events.length + tagCount))
+  for (let index = 0; index < events.length; index++) {
+    const tags = events[index]?.tags ?? []
+    tagsOf.number(tags.length)
+    for (let at = 0; at < tags.length; at++) tagsOf.number(labels.add(tagsTag, tags[at]!) - types)
+  }
+}
+
+const numberBytesMax = 5
 const keptBytesMax = 64 * 1024
 
 /** Writes length-delimited protobuf fields. */
@@ -63,28 +78,21 @@ class FieldWriter {
     this.at = 0
   }
 
-  bytes(): Uint8Array {
-    return this.buffer.subarray(0, this.at)
-  }
-
   /** Returns how many bytes the text has. */
   text(tag: number, text: string): number {
-    const bytes = encoder.encode(text)
-    this.reserve(bytes.length + 12)
-    this.buffer[this.at++] = tag
-    this.#number(bytes.length)
-    this.buffer.set(bytes, this.at)
-    this.at += bytes.length
+    const bytes = bytesOfText(text)
+    this.field(tag, bytes, bytes.length)
     return bytes.length
   }
 
-  numbers(tag: number, numbers: readonly number[]): void {
-    let size = 0
-    for (const number of numbers) size += varintSize(number)
-    this.reserve(size + 12)
+  field(tag: number, bytes: Uint8Array, length: number): void {
+    this.reserve(1 + numberBytesMax + length)
     this.buffer[this.at++] = tag
-    this.#number(size)
-    for (const number of numbers) this.#number(number)
+    this.number(length)
+    const { buffer, at } = this
+    if (length > 64) buffer.set(bytes.subarray(0, length), at)
+    else for (let index = 0; index < length; index++) buffer[at + index] = bytes[index]!
+    this.at += length
   }
 
   reserve(size: number): void {
@@ -94,7 +102,7 @@ class FieldWriter {
     this.buffer = larger
   }
 
-  #number(value: number): void {
+  number(value: number): void {
     while (value >= 0x80) {
       this.buffer[this.at++] = (value & 0x7f) | 0x80
       value >>>= 7
@@ -103,103 +111,87 @@ class FieldWriter {
   }
 }
 
-function varintSize(value: number): number {
-  let size = 1
-  for (let rest = value; rest >= 0x80; rest >>>= 7) size++
-  return size
-}
-
-/** Writes each type or tag of a block once, and gives it a number: 0, 1, 2 … */
+/** Writes each type and tag of a block once, and gives it a number: 0, 1, 2 and so on. */
 class Labels {
-  readonly #writer: FieldWriter
-  #kind: keyof typeof hashOfNothing = 'type'
-  #last: string | undefined
-  #lastNumber = 0
-  #hash = 0
-  /** The hash of each label. */
-  hashes: number[] = []
-  /** Where the text of each label begins and ends, one after the other. */
-  #places: number[] = []
+  count = 0
+  #hashes = new Uint32Array(0)
+  /** Where the field of each label begins. */
+  #places = new Int32Array(0)
   /** 1 + the number of a label, at the first free place from its hash on. */
-  #slots = new Uint32Array(16)
-  #mask = 15
+  #slots = new Int32Array(0)
+  #mask = 0
 
-  constructor(writer: FieldWriter) {
-    this.#writer = writer
-  }
-
-  /** Begins with the types or the tags of a block, of which there are `count` at most. */
-  begin(kind: 'type' | 'tag', count: number): void {
-    this.#kind = kind
-    this.#last = undefined
-    this.hashes = []
-    this.#places = []
+  /** Begins with a block that has at most so many labels. */
+  begin(count: number): void {
     let size = 16
     while (size < 2 * count) size *= 2
     if (this.#slots.length < size || this.#slots.length > keptBytesMax) {
-      this.#slots = new Uint32Array(size)
+      this.#slots = new Int32Array(size)
+      this.#hashes = new Uint32Array(size / 2)
+      this.#places = new Int32Array(size / 2)
     } else this.#slots.fill(0, 0, size)
     this.#mask = size - 1
+    this.count = 0
   }
 
-  add(text: string): number {
-    // Successive events often have the same type.
-    if (text === this.#last) return this.#lastNumber
-    this.#last = text
-    const begin = this.#writer.at
-    const from = this.#write(text)
-    const end = this.#writer.at
-    const hash = this.#hash
+  hashes(): Uint32Array {
+    return this.#hashes.slice(0, this.count)
+  }
+
+  add(tag: number, text: string): number {
+    const begin = writer.at
+    const hash = writeLabel(tag, text)
+    const slots = this.#slots
     let slot = hash & this.#mask
-    for (let found = this.#slots[slot]!; found > 0; found = this.#slots[slot]!) {
-      if (this.hashes[found - 1] === hash && this.#isSame(found - 1, from, end)) {
-        this.#writer.at = begin
-        return (this.#lastNumber = found - 1)
+    for (let found = slots[slot]!; found > 0; found = slots[slot]!) {
+      if ((this.#hashes[found - 1]! | 0) === hash && isRepeated(this.#places[found - 1]!, begin)) {
+        writer.at = begin
+        return found - 1
       }
       slot = (slot + 1) & this.#mask
     }
-    this.#places.push(from, end)
-    this.#slots[slot] = this.hashes.push(hash)
-    return (this.#lastNumber = this.hashes.length - 1)
+    this.#places[this.count] = begin
+    this.#hashes[this.count] = hash
+    slots[slot] = this.count + 1
+    return this.count++
   }
+}
 
-  /** Writes the field of a label, and its hash to `#hash`. Returns where the text begins. */
-  #write(text: string): number {
-    const tag = this.#kind === 'type' ? typesTag : tagsTag
-    const writer = this.#writer
-    const { length } = text
-    writer.reserve(length + 12)
-    const { buffer, at } = writer
-    let hash: number = hashOfNothing[this.#kind]
-    let index = 0
-    for (; index < length && length < 0x80; index++) {
-      const code = text.charCodeAt(index)
-      if (code >= 0x80) break
-      buffer[at + 2 + index] = code
-      hash = hashWith(hash, code)
-    }
-    if (index === length) {
-      buffer[at] = tag
-      buffer[at + 1] = length
-      writer.at = at + 2 + length
-      this.#hash = endOfHash(hash)
-      return at + 2
-    }
+/** Writes the field of a label. Returns its hash as a signed number, which needs no memory of its own. */
+function writeLabel(tag: number, text: string): number {
+  const { length } = text
+  writer.reserve(length + 2)
+  const { buffer, at } = writer
+  let hash = (tag === typesTag ? hashOfNothing.type : hashOfNothing.tag) | 0
+  let bits = length
+  for (let index = 0; index < length; index++) {
+    const code = text.charCodeAt(index)
+    bits |= code
+    buffer[at + 2 + index] = code
+    hash = hashWith(hash, code)
+  }
+  // A character or the length takes more than one byte.
+  if (bits >= 0x80) {
     const size = writer.text(tag, text)
-    const from = writer.at - size
-    this.#hash = labelHash(this.#kind, writer.buffer, from, writer.at)
-    return from
+    return (
+      labelHash(tag === typesTag ? 'type' : 'tag', writer.buffer, writer.at - size, writer.at) | 0
+    )
   }
+  buffer[at] = tag
+  buffer[at + 1] = length
+  writer.at = at + 2 + length
+  return endOfHash(hash) | 0
+}
 
-  #isSame(number: number, from: number, to: number): boolean {
-    const begin = this.#places[2 * number]!
-    if (this.#places[2 * number + 1]! - begin !== to - from) return false
-    const { buffer } = this.#writer
-    for (let at = from; at < to; at++) if (buffer[at] !== buffer[begin + at - from]) return false
-    return true
-  }
+/** Whether the field that was written last, from `begin` on, equals an earlier one. */
+function isRepeated(earlier: number, begin: number): boolean {
+  const { buffer, at: end } = writer
+  for (let at = begin; at < end; at++) if (buffer[at] !== buffer[earlier + at - begin]) return false
+  return true
 }
 
 /** Shared by all blocks, because new memory for each costs more than the encoding of a small one. */
 const writer = new FieldWriter()
-const labels = new Labels(writer)
+const typeOf = new FieldWriter()
+const tagsOf = new FieldWriter()
+const labels = new Labels()

@@ -4,37 +4,29 @@
  * than all other work on them.
  */
 
+/** Converts between bigints and numbers, several times as fast as arithmetic does. */
+const scratch = new DataView(new ArrayBuffer(8))
+
 /** Writes 8 bytes, most significant first, so that the bytes sort like the numbers. */
 export function putUint64BigEndian(bytes: Uint8Array, at: number, value: bigint): void {
-  let high = Number(value >> 32n)
-  let low = Number(value & 0xffff_ffffn)
-  for (let index = 3; index >= 0; index--) {
-    bytes[at + index] = high
-    bytes[at + 4 + index] = low
-    high >>>= 8
-    low >>>= 8
-  }
+  scratch.setBigUint64(0, value)
+  for (let index = 0; index < 8; index++) bytes[at + index] = scratch.getUint8(index)
 }
 
 export function uint64BigEndian(bytes: Uint8Array, at: number): bigint {
-  let high = 0
-  let low = 0
-  for (let index = 0; index < 4; index++) {
-    high = high * 0x100 + bytes[at + index]!
-    low = low * 0x100 + bytes[at + 4 + index]!
-  }
-  return (BigInt(high) << 32n) | BigInt(low)
+  for (let index = 0; index < 8; index++) scratch.setUint8(index, bytes[at + index]!)
+  return scratch.getBigUint64(0)
 }
 
 /** Writes 8 bytes, least significant first. */
 export function putUint64LittleEndian(bytes: Uint8Array, at: number, value: bigint): void {
-  putUint32LittleEndian(bytes, at, Number(value & 0xffff_ffffn))
-  putUint32LittleEndian(bytes, at + 4, Number(value >> 32n))
+  scratch.setBigUint64(0, value, true)
+  for (let index = 0; index < 8; index++) bytes[at + index] = scratch.getUint8(index)
 }
 
 export function uint64LittleEndian(bytes: Uint8Array, at: number): bigint {
-  const high = uint32LittleEndian(bytes, at + 4)
-  return (BigInt(high) << 32n) | BigInt(uint32LittleEndian(bytes, at))
+  for (let index = 0; index < 8; index++) scratch.setUint8(index, bytes[at + index]!)
+  return scratch.getBigUint64(0, true)
 }
 
 export function putUint32LittleEndian(bytes: Uint8Array, at: number, value: number): void {

@@ -1,4 +1,15 @@
 import { Block } from './block.js'
+import { EventAttributes } from '../api/event-attributes.js'
+import { LogEvent } from '../api/log-event.js'
+
+/** An event without the view of its payload, which takes more memory than everything else. */
+interface EventPlace extends Pick<LogEvent, 'id' | 'sequence' | 'attributes'> {
+  readonly offset: number
+  readonly length: number
+}
+
+const bytesPerPlace = 100
+const bytesPerAttributes = 250
 
 /**
  * The bytes of many small blocks of a topic, one after the other. An object for each of them would
@@ -10,6 +21,11 @@ export class JoinedBlocks {
   /** Where each block ends. */
   readonly #ends: number[] = []
   #events = 0
+  #lastId: bigint | undefined
+  /** What `decoded` has found out about the first `#decodedBlocks` blocks. */
+  readonly #places: EventPlace[] = []
+  #decodedBlocks = 0
+  #placesBytes = 0
 
   constructor(topic: string) {
     this.topic = topic
@@ -30,12 +46,12 @@ export class JoinedBlocks {
 
   /** Bytes of memory. */
   get capacity(): number {
-    return this.#bytes.length
+    return this.#bytes.length + this.#placesBytes
   }
 
   /** The id of the last event; undefined if there is none. */
   get lastId(): bigint | undefined {
-    return this.length === 0 ? undefined : this.at(this.length - 1).lastId
+    return this.#lastId
   }
 
   /** Adds blocks, which come after all others. */
@@ -54,6 +70,36 @@ export class JoinedBlocks {
       this.#ends.push(at)
       this.#events += count
     }
+    this.#lastId = blocks.at(-1)?.lastId ?? this.#lastId
+  }
+
+  /** The events from an id on. Decodes each block only once, however often the events are read. */
+  decoded(firstId: bigint): LogEvent[] {
+    for (; this.#decodedBlocks < this.length; this.#decodedBlocks++) {
+      for (const event of this.at(this.#decodedBlocks).events()) this.#note(event)
+    }
+    const { buffer } = this.#bytes
+    const events: LogEvent[] = []
+    for (const { id, sequence, offset, length, attributes } of this.#places) {
+      if (events.length === 0 && id < firstId) continue
+      const payload = new Uint8Array(buffer, offset, length)
+      events.push(new LogEvent(id, sequence, this.topic, payload, attributes && copyOf(attributes)))
+    }
+    return events
+  }
+
+  #note({ id, sequence, payload, attributes: own }: LogEvent): void {
+    const before = this.#places.at(-1)?.attributes
+    const attributes = own && before && isSame(own, before) ? before : own
+    this.#places.push({
+      id,
+      sequence,
+      offset: payload.byteOffset,
+      length: payload.length,
+      attributes,
+    })
+    this.#placesBytes += bytesPerPlace
+    if (own !== undefined && attributes === own) this.#placesBytes += bytesPerAttributes + own.size
   }
 
   at(index: number): Block {
@@ -74,4 +120,19 @@ export class JoinedBlocks {
     }
     return low
   }
+}
+
+function isSame(one: EventAttributes, other: EventAttributes): boolean {
+  return (
+    one.type === other.type &&
+    one.metadataJson === other.metadataJson &&
+    one.tags.length === other.tags.length &&
+    one.tags.every((tag, at) => tag === other.tags[at])
+  )
+}
+
+/** Attributes keep their metadata once it is parsed, and a reader may change that object. */
+function copyOf(attributes: EventAttributes): EventAttributes {
+  const { type, tags, metadataJson } = attributes
+  return metadataJson === undefined ? attributes : new EventAttributes(type, tags, metadataJson)
 }

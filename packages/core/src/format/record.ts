@@ -3,27 +3,20 @@
  * CRC-32, because a store may return flipped bits. Numbers are LEB128 varints, ids and times are 8
  * bytes little-endian, text is its length in bytes followed by UTF-8.
  */
-import { crc32 } from './crc32.js'
+import { crc32Of } from './crc32.js'
 import {
   putUint32LittleEndian,
   putUint64LittleEndian,
   uint32LittleEndian,
   uint64LittleEndian,
 } from './fixed-integers.js'
-
-declare class TextEncoder {
-  encode(text: string): Uint8Array
-}
-declare class TextDecoder {
-  constructor(label?: string, options?: { fatal?: boolean; ignoreBOM?: boolean })
-  decode(bytes: Uint8Array): string
-}
-
-const encoder = new TextEncoder()
-const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
+import { bytesOfText, textOfBytes } from '../text/utf8.js'
 
 /** Bytes of an id or a time. */
 export const idBytes = 8
+
+/** So many are copied one by one; see fixed-integers.ts. */
+const fewWords = 16
 
 /** Describes the damage of a record; the caller adds which record it is. */
 export class RecordError extends Error {}
@@ -42,7 +35,7 @@ export class RecordWriter {
   }
 
   number(value: number): this {
-    this.#reserve(8)
+    this.reserve(8)
     while (value >= 0x80) {
       this.#bytes[this.#at++] = (value % 0x80) | 0x80
       value = Math.floor(value / 0x80)
@@ -52,7 +45,7 @@ export class RecordWriter {
   }
 
   id(value: bigint): this {
-    this.#reserve(8)
+    this.reserve(8)
     putUint64LittleEndian(this.#bytes, this.#at, value)
     this.#at += 8
     return this
@@ -62,27 +55,49 @@ export class RecordWriter {
     return this.number(value.length).raw(value)
   }
 
+  /** Numbers of 4 bytes each, after their count. */
+  words(values: Uint32Array): this {
+    const { length } = values
+    this.number(length)
+    if (length > fewWords)
+      return this.raw(new Uint8Array(values.buffer, values.byteOffset, 4 * length))
+    this.reserve(4 * length)
+    for (let index = 0; index < length; index++, this.#at += 4) {
+      putUint32LittleEndian(this.#bytes, this.#at, values[index]!)
+    }
+    return this
+  }
+
   /** Appends fields that are already encoded. */
   raw(value: Uint8Array): this {
-    this.#reserve(value.length)
+    this.reserve(value.length)
     this.#bytes.set(value, this.#at)
     this.#at += value.length
     return this
   }
 
   text(value: string): this {
-    return this.bytes(encoder.encode(value))
+    return this.bytes(bytesOfText(value))
+  }
+
+  /** The fields so far, for `raw` of another record. */
+  fields(): Uint8Array {
+    return this.#bytes.slice(0, this.#at)
   }
 
   /** Returns the record's bytes with their checksum. */
   seal(): Uint8Array {
-    this.#reserve(4)
-    const checksum = crc32(this.#bytes.subarray(0, this.#at))
+    this.reserve(4)
+    const checksum = crc32Of(this.#bytes, 0, this.#at)
     putUint32LittleEndian(this.#bytes, this.#at, checksum)
-    return this.#bytes.slice(0, this.#at + 4)
+    const end = this.#at + 4
+    // A large record that nearly fills its memory is not worth a copy.
+    const isFull = end > 1024 && this.#bytes.length - end < end / 16
+    return isFull ? this.#bytes.subarray(0, end) : this.#bytes.slice(0, end)
   }
 
-  #reserve(bytes: number): void {
+  /** Makes room for so many more bytes. */
+  reserve(bytes: number): void {
     if (this.#at + bytes <= this.#bytes.length) return
     const larger = new Uint8Array(Math.max(this.#bytes.length * 2, this.#at + bytes))
     larger.set(this.#bytes)
@@ -107,7 +122,7 @@ export class RecordReader {
     if (verified) return
     if (this.#end < 0) throw new RecordError(`it has ${bytes.length} bytes, fewer than a checksum`)
     const stored = uint32LittleEndian(bytes, this.#end)
-    if (crc32(bytes.subarray(0, this.#end)) !== stored) {
+    if (crc32Of(bytes, 0, this.#end) !== stored) {
       throw new RecordError('its checksum does not match its bytes')
     }
   }
@@ -150,6 +165,17 @@ export class RecordReader {
     return this.raw(this.number())
   }
 
+  words(): Uint32Array {
+    const length = this.number()
+    if (length > fewWords) return new Uint32Array(new Uint8Array(this.raw(4 * length)).buffer)
+    this.#require(4 * length)
+    const values = new Uint32Array(length)
+    for (let index = 0; index < length; index++, this.#at += 4) {
+      values[index] = uint32LittleEndian(this.#bytes, this.#at)
+    }
+    return values
+  }
+
   /** The next bytes, without a length before them. */
   raw(length: number): Uint8Array {
     this.#require(length)
@@ -159,7 +185,9 @@ export class RecordReader {
   }
 
   text(): string {
-    return decoder.decode(this.bytes())
+    const length = this.number()
+    this.skip(length)
+    return textOfBytes(this.#bytes, this.#at - length, this.#at)
   }
 
   #require(bytes: number): void {

@@ -17,6 +17,7 @@ const limits = {
   matchedBlocksAtATime: 3,
   scannedEventsMax: 4,
   shortTopicEventsMax: 12,
+  labelAgesMax: 20,
 }
 
 let EventLog: typeof EventLogClass
@@ -90,6 +91,36 @@ describe('the index of types and tags', () => {
       expect(problems).toEqual([])
       await log.close()
     })
+  })
+})
+
+it('decisions see every event, also those that they find in memory', async () => {
+  await assertForSeeds(6, async (random) => {
+    await using log = await EventLog.open(new MemoryLevel())
+    const tag = () => `order:${random.int(1, 25)}`
+    const decide = async (): Promise<void> => {
+      const match = { tags: [tag()] }
+      const seen = await log.read('a', { match }).toArray()
+      const decision = { type: 'Decided', ...match, data: seen.map(({ sequence }) => sequence) }
+      const events = random.chance(0.3) ? [decision, { tags: [tag()] }] : [decision]
+      await log
+        .append('a', events, { unless: { match, after: seen.at(-1)?.id } })
+        .catch((error: { code: string }) => {
+          if (error.code !== 'GOETHE_CONFLICT') throw error
+        })
+    }
+    const other = () => log.append(random.pick(topics), { tags: [tag()] })
+    for (let step = 0; step < 50; step++) {
+      await Promise.all(Array.from({ length: 4 }, () => (random.chance(0.7) ? decide() : other())))
+      const match = { tags: [tag()] }
+      const all = await log.read({ prefix: 'a' }).toArray()
+      const own = all.filter((event) => isMatch(match, event))
+      expect(JSON.stringify(await log.read('a', { match }).toArray())).toBe(JSON.stringify(own))
+      for (const [at, { data }] of own.entries()) {
+        const before = own.slice(0, at).map(({ sequence }) => sequence)
+        expect(data ?? before).toEqual(before)
+      }
+    }
   })
 })
 

@@ -18,21 +18,42 @@ export function partOf(hash: number, partBits: number): number {
  */
 export function distribute({ hashes, ids }: Postings, skipped: number, bits: number): Postings[] {
   if (bits === 0) return [{ hashes, ids }]
-  const counts = new Uint32Array(2 ** bits)
-  for (const hash of hashes) counts[(hash << skipped) >>> (32 - bits)]!++
-  const parts = Array.from(counts, (count) => ({
-    hashes: new Uint32Array(count),
-    ids: new BigUint64Array(count),
+  const { length } = hashes
+  const shift = 32 - bits
+  const next = new Int32Array(2 ** bits + 1)
+  for (let index = 0; index < length; index++) next[1 + ((hashes[index]! << skipped) >>> shift)]!++
+  for (let part = 1; part < next.length; part++) next[part]! += next[part - 1]!
+  const sorted = { hashes: new Uint32Array(length), ids: new BigUint64Array(length) }
+  const parts = Array.from({ length: 2 ** bits }, (_, part) => ({
+    hashes: sorted.hashes.subarray(next[part], next[part + 1]),
+    ids: sorted.ids.subarray(next[part], next[part + 1]),
   }))
-  counts.fill(0)
+  scatter({ hashes, ids }, sorted, next, skipped, shift)
+  return parts
+}
+
+/** Copies each label to the next free place of its part. */
+function scatter(
+  from: Postings,
+  to: Postings,
+  next: Int32Array,
+  skipped: number,
+  shift: number,
+): void {
+  // As small integers, the numbers need no memory of their own on the way.
+  const [hashes, ids] = [wordsOf(from.hashes), wordsOf(from.ids)]
+  const [newHashes, newIds] = [wordsOf(to.hashes), wordsOf(to.ids)]
   for (let index = 0; index < hashes.length; index++) {
     const hash = hashes[index]!
-    const part = (hash << skipped) >>> (32 - bits)
-    const at = counts[part]!++
-    parts[part]!.hashes[at] = hash
-    parts[part]!.ids[at] = ids[index]!
+    const at = next[(hash << skipped) >>> shift]!++
+    newHashes[at] = hash
+    newIds[2 * at] = ids[2 * index]!
+    newIds[2 * at + 1] = ids[2 * index + 1]!
   }
-  return parts
+}
+
+function wordsOf({ buffer, byteOffset, byteLength }: ArrayBufferView): Int32Array {
+  return new Int32Array(buffer, byteOffset, byteLength / 4)
 }
 
 /** Joins the labels of several segments, which are in the order of the log. */

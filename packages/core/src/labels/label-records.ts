@@ -79,7 +79,7 @@ export function readKey(
 export function encodeCommitLabels(blocks: readonly BlockLabels[]): Uint8Array {
   const size = blocks.reduce((sum, { hashes }) => sum + 12 + 4 * hashes.length, 8)
   const writer = new RecordWriter(size).number(blocks.length)
-  for (const { id, hashes } of blocks) writer.id(id).number(hashes.length).raw(bytesOf(hashes))
+  for (const { id, hashes } of blocks) writer.id(id).words(hashes)
   return writer.seal()
 }
 
@@ -88,7 +88,7 @@ export function decodeCommitLabels(bytes: Uint8Array): BlockLabels[] {
   const reader = new RecordReader(bytes)
   return Array.from({ length: reader.number() }, () => {
     const id = reader.id()
-    return { id, hashes: hashesOf(reader.raw(4 * reader.number())) }
+    return { id, hashes: reader.words() }
   })
 }
 
@@ -116,23 +116,14 @@ export interface Postings {
 export const rangeMark = 2n ** 63n
 
 export function encodePart({ hashes, ids }: Postings): Uint8Array {
-  return new RecordWriter(16 + 12 * hashes.length)
-    .number(hashes.length)
-    .raw(bytesOf(hashes))
-    .raw(bytesOf(ids))
-    .seal()
+  return new RecordWriter(16 + 12 * hashes.length).words(hashes).raw(bytesOf(ids)).seal()
 }
 
 /** Throws RecordError if the bytes are damaged. */
 export function decodePart(bytes: Uint8Array): Postings {
   const reader = new RecordReader(bytes)
-  const count = reader.number()
-  const hashes = hashesOf(reader.raw(4 * count))
-  return { hashes, ids: new BigUint64Array(copyOf(reader.raw(8 * count))) }
-}
-
-function hashesOf(bytes: Uint8Array): Uint32Array {
-  return new Uint32Array(copyOf(bytes))
+  const hashes = reader.words()
+  return { hashes, ids: new BigUint64Array(copyOf(reader.raw(8 * hashes.length))) }
 }
 
 /** A copy of its own, because the bytes may begin at any offset, but arrays of numbers may not. */
@@ -143,6 +134,6 @@ function copyOf(bytes: Uint8Array): ArrayBuffer {
 }
 
 /** The numbers are little-endian on all machines that JavaScript runs on today. */
-function bytesOf(numbers: Uint32Array | BigUint64Array): Uint8Array {
+function bytesOf(numbers: BigUint64Array): Uint8Array {
   return new Uint8Array(numbers.buffer, numbers.byteOffset, numbers.byteLength)
 }

@@ -6,7 +6,6 @@ import type { CheckedQuery } from '../arguments/event-query.js'
 import { partsOf } from '../format/block-parts.js'
 import type { Block } from '../format/block.js'
 import { BlockRange } from '../format/block-range.js'
-import { JoinedBlocks } from '../format/joined-blocks.js'
 import type { Answer, AnswerCache } from '../state/answer-cache.js'
 import { isTooLong } from '../state/topic-cache.js'
 import type { TopicState } from '../state/topic-state.js'
@@ -38,17 +37,17 @@ export class AnswerScan implements BlockScan {
     const { cache, state, query } = options
     const { topic } = state
     this.#options = options
-    const { changes } = cache
-    this.#answer = cache.get(topic, query) ?? { events: new JoinedBlocks(topic), upTo: 0n, changes }
+    this.#answer = cache.get(topic, query) ?? cache.begin(topic, query)
     this.#upTo = this.#answer.upTo
     this.#held = new HeldScan(this.#answer.events, state, 0n, false)
   }
 
   async next(): Promise<BlockRange[]> {
-    const { query, search } = this.#options
+    const { cache, state, query, search } = this.#options
     if (this.#search === undefined) {
       const held = await this.#held.next()
       if (held.length > 0) return held.map((range) => range.matchedBy(query))
+      if (this.#upTo > 0n && cache.isComplete(state, query, this.#upTo)) return []
       this.#search = search(this.#upTo + 1n)
     }
     for (;;) {
@@ -82,17 +81,17 @@ export class AnswerScan implements BlockScan {
 
   /** Extends the answer, unless another read has done so meanwhile. */
   #keep(): void {
-    const { cache, state, query, lastId } = this.#options
+    const { cache, lastId } = this.#options
     const answer = this.#answer
     if (answer.upTo !== this.#upTo) return
     if (this.#found === undefined) {
-      cache.drop(state.topic, query)
+      cache.drop(answer)
       return
     }
     answer.events.add(...this.#found)
     // The search may also have found events that were appended after it began.
     const foundId = this.#found.at(-1)?.lastId ?? 0n
     answer.upTo = foundId > lastId ? foundId : lastId
-    cache.keep(state.topic, query, answer)
+    cache.keep(answer)
   }
 }

@@ -35,9 +35,12 @@ const batchEvents = 256
 export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
   readonly #open: OpenSource
   readonly #bounds: ReaderBounds
+  readonly #inMemory: (() => LogEvent[] | undefined) | undefined
   readonly #running = new Set<AsyncIterator<unknown>>()
 
-  constructor(open: OpenSource, bounds: ReaderBounds) {
+  /** `inMemory` returns all events of the read if the log has them at hand. */
+  constructor(open: OpenSource, bounds: ReaderBounds, inMemory?: () => LogEvent[] | undefined) {
+    this.#inMemory = inMemory
     this.#open = open
     this.#bounds = bounds
   }
@@ -71,6 +74,8 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
   }
 
   async toArray(): Promise<Event[]> {
+    const known = this.#inMemory?.()
+    if (known !== undefined) return known as Event[]
     const all: Event[] = []
     for await (const events of this.batches()) for (const event of events) all.push(event)
     return all

@@ -31,6 +31,7 @@ import { MatchScan, type MatchScanOptions } from './match-scan.js'
 import { type BlockScan, ReverseTopicScan, TopicScan, firstKeptId, onceOf } from './topic-scan.js'
 import { type TopicCache, isShort } from '../state/topic-cache.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
+import { matchesEvent } from '../arguments/event-match.js'
 
 interface ReadersContext {
   store: Store
@@ -82,7 +83,31 @@ export class Readers {
       const { match, limit } = bounds
       return this.#open(selector, from, { reverse, follow, signal, match, limit })
     }
-    return new Reader(open, bounds)
+    const isWhole = from.type === 'start' && bounds.to === undefined && bounds.limit === Infinity
+    if (
+      selector.type !== 'topic' ||
+      !isWhole ||
+      reverse ||
+      follow ||
+      consistency === 'linearizable'
+    ) {
+      return new Reader(open, bounds)
+    }
+    return new Reader(open, bounds, () =>
+      signal?.aborted ? undefined : this.#inMemory(selector.topic, bounds.match),
+    )
+  }
+
+  /** What a decision reads is mostly in memory, because the decision before has read it too. */
+  #inMemory(topic: string, match: CheckedQuery | undefined): LogEvent[] | undefined {
+    const { states, topicCache, answerCache, assertOpen } = this.#context
+    assertOpen()
+    const state = states.peek(topic)
+    if (state === undefined) return undefined
+    const firstId = firstKeptId(state)
+    if (!isShort(state)) return match && answerCache.events(state, match, firstId)
+    const events = topicCache.events(state, firstId)
+    return match === undefined ? events : events?.filter((event) => matchesEvent(match, event))
   }
 
   /** Reads the events that match a query, also dead letters, with the stored blocks. */

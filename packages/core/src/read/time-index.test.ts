@@ -1,5 +1,5 @@
 import { MemoryLevel } from 'memory-level'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { EventLog } from '../index.js'
 import { manualClock } from '../testing.js'
 
@@ -23,4 +23,19 @@ it('reads back from a sequence, also from the first one and from one that is gon
     expect(await back(before)).toEqual([before])
     expect((await log.seek('a', before, { nearest: 'previous' }))?.sequence).toBe(before)
   }
+})
+
+it('finds each sequence with few reads, however long the pauses between bursts are', async () => {
+  const clock = manualClock()
+  const database = new MemoryLevel<string, string>()
+  await using log = await EventLog.open(database, { clock })
+  for (let at = 0; at < 1000; at++) {
+    clock.advance(at % 10 > 0 ? 1 : at % 30 > 0 ? 600_000 : at * 200_000)
+    await log.append('a', one)
+  }
+  const reads = vi.spyOn(database, 'iterator')
+  for (let sequence = 1; sequence <= 1000; sequence += 3) {
+    expect((await log.seek('a', sequence))?.sequence).toBe(sequence)
+  }
+  expect(reads.mock.calls.length / 334).toBeLessThan(10)
 })

@@ -55,29 +55,47 @@ async function intervalOfSequence(
   const { trimmed } = state
   let low: Bound = { id: firstKeptId(state) - 1n, sequence: trimmed.sequence }
   let high: Bound = { id: state.lastId, sequence: state.lastSequence }
-  // Numbers of intervals. The interval `below` and all earlier ones end before the sequence.
-  let below = low.id / intervalNs - 1n
-  let above = high.id / intervalNs
-  let isIndexed = true
-  while (above - below > 1n) {
-    const middle = (below + above) / 2n
-    const entry = await firstIndexEntry(store, state, (middle < 0n ? 0n : middle) * intervalNs)
-    if (entry === undefined) {
-      above = middle
-      isIndexed = false
-    } else if (entry.lastSequence < sequence) {
-      below = entry.lastId / intervalNs
-      low = { id: entry.lastId, sequence: entry.lastSequence }
-    } else {
-      above = middle
-      if (entry.lastSequence < high.sequence) {
-        high = { id: entry.lastId, sequence: entry.lastSequence }
-      }
+  // Intervals before `from` end before the sequence. None from `to` on has events before that of `high`.
+  let from = intervalStart(low.id + 1n, intervalNs)
+  let to = intervalStart(high.id, intervalNs)
+  for (let round = 0; from < to; round++) {
+    const share = BigInt(sequence - low.sequence)
+    const step =
+      round % 2 === 0
+        ? ((to - from) * share) / BigInt(high.sequence - low.sequence)
+        : (to - from) / 2n
+    const back = BigInt(entriesAtATime / 2) * intervalNs
+    const start = step > back ? intervalStart(from + step - back, intervalNs) : from
+    const entries = await indexEntries(store, state, start, to)
+    const before = entries.filter((entry) => entry.sequence < sequence)
+    const after = entries[before.length]
+    if (after !== undefined) high = after
+    if (before.length === 0) to = start
+    else {
+      low = before.at(-1)!
+      from = before.length < entriesAtATime ? to : intervalStart(low.id, intervalNs) + intervalNs
     }
   }
-  // Intervals without events may lie between them.
-  const before = intervalStart(high.id, intervalNs) - 1n
-  return { low: low.id < before && isIndexed ? { ...low, id: before } : low, high }
+  return { low, high }
+}
+
+/** Entries of the index that one read fetches. */
+const entriesAtATime = 16
+
+/** The last events of the first intervals that start from `from` on and before `to`. */
+async function indexEntries(
+  store: Store,
+  state: TopicState,
+  from: bigint,
+  to: bigint,
+): Promise<Bound[]> {
+  const range = { gte: state.indexKey(from), lt: state.indexKey(to) }
+  const bounds: Bound[] = []
+  for await (const entry of store.scan(range, { limit: entriesAtATime })) {
+    const { lastId, lastSequence } = readIndexEntry(state.topic, ...entry)
+    bounds.push({ id: lastId, sequence: lastSequence })
+  }
+  return bounds
 }
 
 /**
@@ -106,7 +124,7 @@ async function idWithin(
       return block.idAt(sequence - block.firstSequence)
     } else {
       const last = block === undefined ? high.sequence : block.firstSequence - 1
-      const isPause = last === high.sequence
+      const isPause = last === high.sequence || block!.firstId - guess > width / 64n
       high = {
         id: isPause ? await blockEndBefore(store, state, guess) : guess - 1n,
         sequence: last,
@@ -142,16 +160,6 @@ async function firstReadable(
     }
   }
   return undefined
-}
-
-async function firstIndexEntry(
-  store: Store,
-  state: TopicState,
-  start: bigint,
-): Promise<IndexEntry | undefined> {
-  const { lt } = within(state.indexPrefix)
-  const found = await store.first({ gte: state.indexKey(start), lt })
-  return found && readIndexEntry(state.topic, ...found)
 }
 
 /** Returns the last index entry whose interval starts before `start`. */

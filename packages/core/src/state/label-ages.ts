@@ -54,6 +54,7 @@ export class LabelAges {
 
   /** False if no event after this id can match the query. */
   mayMatchAfter({ items }: CheckedQuery, after: bigint): boolean {
+    if (!this.#isOn) return true
     const isUsed = (labels: Map<string, bigint>, label: string): boolean =>
       (labels.get(label) ?? this.#floor) > after
     return items.some(
@@ -64,13 +65,12 @@ export class LabelAges {
   }
 
   #put(labels: Map<string, bigint>, label: string, id: bigint): void {
-    // Deleted first, so that the map keeps the order of the last use.
-    labels.delete(label)
     labels.set(label, id)
     if (labels.size <= labelAgesMax) return
-    const [oldest, lastUse] = labels.entries().next().value!
-    labels.delete(oldest)
-    if (lastUse > this.#floor) this.#floor = lastUse
+    // Forgets the older half at once: keeping the labels in order would cost each append more.
+    const middle = BigUint64Array.from(labels.values()).sort()[labels.size >> 1]!
+    for (const [known, lastUse] of labels) if (lastUse <= middle) labels.delete(known)
+    if (middle > this.#floor) this.#floor = middle
   }
 
   #forget(lastId: bigint): void {

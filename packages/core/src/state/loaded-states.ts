@@ -24,6 +24,9 @@ export class LoadedStates<State> {
   readonly #new = new Map<string, Entry<State>>()
   /** In the order of their turns: a state that was used since its last turn gets another. */
   readonly #proven = new Map<string, Entry<State>>()
+  /** The oldest states. A new iterator would first pass all entries that were deleted before them. */
+  readonly #oldestNew = this.#new.entries()
+  readonly #oldestProven = this.#proven.entries()
   #loads = 0
   readonly #loading = new Map<string, Promise<State>>()
   readonly #stale = new Set<string>()
@@ -97,7 +100,7 @@ export class LoadedStates<State> {
   #evict(): void {
     if (this.#pins > 0) return
     while (this.#new.size > this.#newMax) {
-      const [oldest, entry] = first(this.#new)!
+      const [oldest, entry] = this.#oldestNew.next().value!
       this.#new.delete(oldest)
       if (entry.isUsed || this.#hasRoom()) this.#prove(oldest, entry)
     }
@@ -110,7 +113,7 @@ export class LoadedStates<State> {
    */
   #hasRoom(): boolean {
     if (this.#proven.size < this.#max - this.#newMax) return true
-    const [next, entry] = first(this.#proven)!
+    const [next, entry] = this.#oldestProven.next().value!
     this.#proven.delete(next)
     if (!entry.isUsed) return true
     this.#prove(next, entry)
@@ -127,7 +130,3 @@ export class LoadedStates<State> {
 
 /** One in this many states may be new. */
 const newShare = 16
-
-function first<Value>(map: ReadonlyMap<string, Value>): [string, Value] | undefined {
-  return map.entries().next().value
-}

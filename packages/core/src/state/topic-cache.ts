@@ -7,6 +7,7 @@ import type { Block } from '../format/block.js'
 import { JoinedBlocks } from '../format/joined-blocks.js'
 import { shortTopicBytesMax, shortTopicEventsMax } from '../limits.js'
 import type { TopicState } from './topic-state.js'
+import type { LogEvent } from '../api/log-event.js'
 
 /** About how much memory a topic takes besides its blocks. */
 const bytesPerTopic = 500
@@ -40,6 +41,16 @@ export class TopicCache {
     } finally {
       if (isCurrent()) this.#loading.delete(topic)
     }
+  }
+
+  /** The events of a topic from an id on, if all of them are in memory. */
+  events({ topic, lastId }: TopicState, firstId: bigint): LogEvent[] | undefined {
+    const blocks = this.#get(topic)
+    if (blocks?.lastId !== lastId) return undefined
+    const { capacity } = blocks
+    const events = blocks.decoded(firstId)
+    if (blocks.capacity !== capacity) this.#keep(topic, blocks)
+    return events
   }
 
   /** Takes note of a new block at the end of its topic. */

@@ -20,7 +20,7 @@ import type { StoreFormat } from '../store/store-format.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import type { TopicCache } from './topic-cache.js'
 import type { TopicState, TopicStates } from './topic-state.js'
-import { isRedacted } from '../format/redaction-mark.js'
+import { mayHaveRedactions } from '../format/redaction-mark.js'
 
 interface WriteFeedContext {
   readonly store: Store
@@ -125,11 +125,11 @@ export class WriteFeed {
   #rewritten(key: Uint8Array, bytes: Uint8Array): void {
     const { store, recent, removed } = this.#context
     this.#forget(key)
-    const { attributes, firstId } = new Block(store.keyspaces.events.topic(key), bytes)
-    if (attributes?.hasMetadata !== true || !attributes.events().some(isRedacted)) return
+    const block = new Block(store.keyspaces.events.topic(key), bytes)
+    if (!mayHaveRedactions(block)) return
     this.#context.answerCache.changes++
     recent.clear()
-    removed.noteRedacted(key, firstId)
+    removed.noteRedacted(key, block.firstId)
   }
 
   #forget(key: Uint8Array): void {

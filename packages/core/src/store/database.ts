@@ -139,6 +139,8 @@ export interface DatabaseSnapshot {
 export interface DatabaseBatch {
   put(key: unknown, value: unknown, options?: OperationOptions): unknown
   del(key: unknown, options?: OperationOptions): unknown
+  /** Added by Goethe: takes all operations at once, without encodings. Returns false if it cannot. */
+  setBytes?(operations: readonly ByteOperation[]): boolean
   /** With `sync`, resolves once the batch is on the disk, if the database supports that. */
   write(options: { sync: boolean }): Promise<void>
   /** Drops a batch that was not written. */
@@ -157,6 +159,11 @@ export interface OperationOptions extends EncodingOptions {
   /** Added by Goethe: the CRC-32 of the value, for a database that keeps it. */
   checksum?: number | undefined
 }
+
+/** An operation with its complete key. */
+export type ByteOperation =
+  | { type: 'put'; key: Uint8Array; value: Uint8Array; options?: OperationOptions }
+  | { type: 'del'; key: Uint8Array; options?: OperationOptions }
 
 /** An operation as the `write` event reports it. */
 export interface WrittenOperation {

@@ -17,18 +17,7 @@
  */
 import { putUint64BigEndian, uint64BigEndian } from '../format/fixed-integers.js'
 import { idBytes } from '../format/record.js'
-
-declare class TextEncoder {
-  encode(text: string): Uint8Array
-}
-declare class TextDecoder {
-  constructor(encoding: 'utf-8', options: { ignoreBOM: true })
-  decode(bytes: Uint8Array): string
-}
-
-const encoder = new TextEncoder()
-// A name may start with a byte order mark, which the decoder must keep.
-const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+import { bytesOfText, textOfBytes } from '../text/utf8.js'
 
 const separator = 0x3a // ':'
 
@@ -61,7 +50,7 @@ export class Keyspace {
   /** `parentPrefix` is the prefix of the store if that is itself a sublevel, '' otherwise. */
   constructor(name: KeyspaceName, parentPrefix: string) {
     this.name = name
-    this.prefix = encoder.encode(`${parentPrefix}!${name}!`)
+    this.prefix = bytesOfText(`${parentPrefix}!${name}!`)
   }
 
   /** True if the key belongs to this sublevel. */
@@ -73,7 +62,7 @@ export class Keyspace {
   }
 
   key(rest: Uint8Array | string): Uint8Array {
-    return concatenate(this.prefix, typeof rest === 'string' ? encoder.encode(rest) : rest)
+    return concatenate(this.prefix, typeof rest === 'string' ? bytesOfText(rest) : rest)
   }
 
   idKey(id: bigint): Uint8Array {
@@ -96,7 +85,7 @@ export class Keyspace {
 
   /** The key without the sublevel's prefix, as text. */
   text(key: Uint8Array): string {
-    return decoder.decode(key.subarray(this.prefix.length))
+    return textOfBytes(key, this.prefix.length, key.length)
   }
 
   /** Topic and name of a `topic:name` key. */
@@ -108,7 +97,7 @@ export class Keyspace {
 
   /** The topic of a `topic:id` key. */
   topic(key: Uint8Array): string {
-    return decoder.decode(key.subarray(this.prefix.length, key.length - idBytes - 1))
+    return textOfBytes(key, this.prefix.length, key.length - idBytes - 1)
   }
 
   /** Topic and id (or time) of a `topic:id` key. */

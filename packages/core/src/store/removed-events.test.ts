@@ -5,19 +5,21 @@ import { RemovedEvents } from './removed-events.js'
 const { events } = keyspaces('')
 const block = (topic: string, id: bigint) => appendId(events.topicPrefix(topic), id)
 
-it('a topic has one range, from its start to the last block that was removed', () => {
+it('a topic has one range, from the first to the last block that was removed', () => {
   const removed = new RemovedEvents(events)
   for (const id of [5n, 9n, 7n]) removed.noteBlock(block('orders', id))
   removed.noteBlock(block('mails', 3n))
   expect(removed.ranges()).toEqual([
     {
       topic: 'orders',
-      range: { gte: events.topicPrefix('orders'), lte: block('orders', 9n) },
+      range: { gte: block('orders', 5n).slice(0, -1), lte: block('orders', 9n) },
+      entries: 3,
       mustErase: false,
     },
     {
       topic: 'mails',
-      range: { gte: events.topicPrefix('mails'), lte: block('mails', 3n) },
+      range: { gte: block('mails', 3n).slice(0, -1), lte: block('mails', 3n) },
+      entries: 1,
       mustErase: false,
     },
   ])
@@ -26,9 +28,8 @@ it('a topic has one range, from its start to the last block that was removed', (
 it('what was removed during a compaction waits for the next one', () => {
   const removed = new RemovedEvents(events)
   removed.noteBlock(block('orders', 5n))
-  const [taken] = removed.ranges()
+  removed.take(removed.ranges()[0]!)
   removed.noteBlock(block('orders', 6n))
-  removed.take(taken!)
   expect(removed.ranges()).toHaveLength(1)
   removed.take(removed.ranges()[0]!)
   expect(removed.ranges()).toEqual([])

@@ -15,6 +15,8 @@ export interface RemovedRange {
    * redacted.
    */
   readonly mustErase: boolean
+  /** Number of deleted entries, if they were counted. */
+  readonly entries?: number
 }
 
 const separator = 0x3a // ':'
@@ -40,11 +42,11 @@ export class RemovedEvents {
     if (key.at(-idBytes - 1) !== separator) return
     // Without its last byte, a key sorts before itself.
     const range = { gte: key.slice(0, -1), lte: key }
-    this.add({ topic: this.#events.topic(key), range, mustErase: false })
+    this.add({ topic: this.#events.topic(key), range, mustErase: false, entries: 1 })
   }
 
   noteCommit(key: Uint8Array): void {
-    this.add({ topic: ofCommits, range: { gte: key, lte: key }, mustErase: false })
+    this.add({ topic: ofCommits, range: { gte: key, lte: key }, mustErase: false, entries: 1 })
   }
 
   /**
@@ -77,12 +79,18 @@ export class RemovedEvents {
     return current ?? removed
   }
 
-  add({ topic, range, mustErase }: RemovedRange): void {
+  add({ topic, range, mustErase, entries = 0 }: RemovedRange): void {
     const ranges = mustErase ? this.#erased : this.#others
-    const before = ranges.get(topic)?.range ?? range
+    const known = ranges.get(topic)
+    const before = known?.range ?? range
     const gte = compareBytes(range.gte, before.gte) < 0 ? range.gte : before.gte
     const lte = compareBytes(range.lte, before.lte) > 0 ? range.lte : before.lte
-    ranges.set(topic, { topic, range: { gte, lte }, mustErase })
+    ranges.set(topic, {
+      topic,
+      range: { gte, lte },
+      mustErase,
+      entries: entries + (known?.entries ?? 0),
+    })
     // The store's own compaction will free the dropped range later.
     if (ranges.size > compactionTopicsMax) ranges.delete(ranges.keys().next().value!)
     this.onChange()

@@ -5,6 +5,7 @@
  */
 import type { Durability } from '../api/append-api.js'
 import {
+  type ByteOperation,
   type Database,
   type DatabaseBatch,
   type DatabaseSnapshot,
@@ -158,7 +159,8 @@ export class Store {
   async write(operations: readonly StoreOperation[], lazy = false): Promise<void> {
     const batch = this.root.batch()
     try {
-      for (const operation of operations) this.#add(batch, operation)
+      const isAdded = operations.every(isBytes) && batch.setBytes?.(operations) === true
+      if (!isAdded) for (const operation of operations) this.#add(batch, operation)
     } catch (error) {
       await batch.close()
       throw error
@@ -212,6 +214,12 @@ export class Store {
     } else if (options === undefined) batch.put(key, operation.value)
     else batch.put(key, operation.value, options)
   }
+}
+
+/** True for the operations of the log itself; those of an application may need encodings and prefixes. */
+function isBytes(operation: StoreOperation): operation is ByteOperation {
+  const { options } = operation
+  return options === undefined || options.checksum !== undefined || options.replaces === true
 }
 
 /** Throws GOETHE_INVALID_STORE if the database lacks a feature that the log needs. */

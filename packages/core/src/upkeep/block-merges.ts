@@ -43,7 +43,7 @@ export class BlockMerges {
 
   constructor(context: BlockMergesContext) {
     this.#context = context
-    this.#pace = new Pace(context.clock)
+    this.#pace = new Pace(context.clock, 'background')
     this.#throughId = context.throughId
   }
 

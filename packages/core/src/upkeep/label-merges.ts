@@ -72,34 +72,41 @@ export class LabelMerges {
   async #run(): Promise<void> {
     await this.#deleteReplaced()
     await this.#dropRemoved()
-    while (this.#isDue && !this.#isClosed) await this.#segmentOfCommits()
-    for (let level = 1; level < segmentLevelMax && !this.#isClosed; level++) {
-      const own = this.#context.index.segments.filter((segment) => segment.level === level)
-      if (own.length >= segmentsPerLevel) await this.#merge(own.slice(0, segmentsPerLevel))
+    while (!this.#isClosed) {
+      await this.#segmentOfCommits()
+      const sources = this.#nextSources()
+      if (sources !== undefined) await this.#merge(sources)
+      else if (!this.#isDue) return
     }
   }
 
-  /** Turns the labels of all commits so far into a segment, in one atomic write. */
+  /** The oldest segments of a level that has too many. */
+  #nextSources(): Segment[] | undefined {
+    for (let level = 1; level < segmentLevelMax; level++) {
+      const own = this.#context.index.segments.filter((segment) => segment.level === level)
+      if (own.length >= segmentsPerLevel) return own.slice(0, segmentsPerLevel)
+    }
+    return undefined
+  }
+
+  /** Turns the labels of all commits so far into a segment in one atomic write, if there are enough. */
   async #segmentOfCommits(): Promise<void> {
     const { store, index } = this.#context
     const { labels } = store.keyspaces
-    let operations: StoreOperation[] = []
-    await this.#write(
-      () => operations,
-      async () => {
-        const { recent } = index
-        const { lastId, blockCount: blocks } = recent
-        if (lastId === undefined) return
-        const all = recent.all()
-        const segment = { level: 1, lastId, blocks, partBits: partBitsFor(all.hashes.length) }
-        operations = partOperations(store, segment, 0, distribute(all, 0, segment.partBits))
-        operations.push(this.#put(segment))
-        const range = { gte: commitKey(labels, 0n), lte: commitKey(labels, lastId) }
-        for await (const [key] of store.scan(range, { keysOnly: true })) {
-          operations.push({ type: 'del', key })
-        }
-      },
-    )
+    const { lastId, blockCount: blocks } = index.recent
+    if (lastId === undefined || !this.#isDue) return
+    const all = index.recent.all()
+    const segment = { level: 1, lastId, blocks, partBits: partBitsFor(all.hashes.length) }
+    const operations = partOperations(store, segment, 0, distribute(all, 0, segment.partBits))
+    operations.push(this.#put(segment))
+    const gte = commitKey(labels, index.segments.at(-1)?.lastId ?? 0n)
+    for await (const [key] of store.scan(
+      { gte, lte: commitKey(labels, lastId) },
+      { keysOnly: true },
+    )) {
+      operations.push({ type: 'del', key })
+    }
+    await this.#write(() => operations)
   }
 
   /**
@@ -116,6 +123,8 @@ export class LabelMerges {
     const shared = Math.min(...sources.map((source) => source.partBits))
     for (let group = 0; group < 2 ** shared; group++) {
       if (this.#isClosed) return
+      // New labels must not fill the memory during a long merge.
+      await this.#segmentOfCommits()
       const all = await this.#parts(sources, group, shared)
       const first = group * 2 ** (partBits - shared)
       const parts = distribute(all, shared, partBits - shared)
@@ -186,12 +195,11 @@ export class LabelMerges {
     ]
   }
 
-  async #write(operations: () => StoreOperation[], prepare?: () => Promise<void>): Promise<void> {
+  async #write(operations: () => StoreOperation[]): Promise<void> {
     await this.#context.committer.commit({
       parts: [],
       bytes: queueBytesPerPayload,
       operations,
-      ...(prepare !== undefined && { alone: true, prepare }),
     })
   }
 }

@@ -2,12 +2,15 @@ import { type Clock, elapsedMsOf } from '../clock.js'
 
 /** Background work pauses after each step for as long as it took, so that the store has time for its own work. */
 export class Pace {
+  readonly #kind: 'background' | undefined
   readonly #clock: Clock
   readonly #elapsedMs: () => number
   #endPause: (() => void) | undefined
   #isEnded = false
 
-  constructor(clock: Clock) {
+  /** A pause of the kind 'background' does not keep the process running. */
+  constructor(clock: Clock, kind?: 'background') {
+    this.#kind = kind
     this.#clock = clock
     this.#elapsedMs = elapsedMsOf(clock)
   }
@@ -15,7 +18,7 @@ export class Pace {
   async run<Result>(step: () => Promise<Result>): Promise<Result> {
     const begunMs = this.#elapsedMs()
     const result = await step()
-    await this.#pause(Math.floor(this.#elapsedMs() - begunMs))
+    await this.pause(Math.floor(this.#elapsedMs() - begunMs))
     return result
   }
 
@@ -25,10 +28,10 @@ export class Pace {
     this.#endPause?.()
   }
 
-  async #pause(pauseMs: number): Promise<void> {
+  async pause(pauseMs: number): Promise<void> {
     if (pauseMs <= 0 || this.#isEnded) return
     await new Promise<void>((resolve) => {
-      const cancel = this.#clock.setTimer(resolve, pauseMs, 'background')
+      const cancel = this.#clock.setTimer(resolve, pauseMs, this.#kind)
       this.#endPause = () => {
         cancel()
         resolve()

@@ -8,6 +8,7 @@ import { Pace } from './pace.js'
 import {
   closingCompactionMs,
   compactionBytesMin,
+  compactionEntriesMin,
   compactionDelayMs,
   leftoversDelayMs,
 } from '../limits.js'
@@ -34,7 +35,7 @@ export class SpaceRecovery {
     this.#removed = removed
     this.#clock = clock
     this.#elapsedMs = elapsedMsOf(clock)
-    this.#pace = new Pace(clock)
+    this.#pace = new Pace(clock, 'background')
     this.#compaction = StoreCompaction.of(store.root)
   }
 
@@ -106,6 +107,7 @@ export class SpaceRecovery {
   }
 
   async #isWorthwhile(compaction: StoreCompaction, removed: RemovedRange): Promise<boolean> {
+    if ((removed.entries ?? 0) >= compactionEntriesMin) return true
     if (this.#small.has(removed)) return false
     if ((await compaction.sizeOf(removed.range)) >= compactionBytesMin) return true
     this.#small.add(removed)

@@ -10,9 +10,11 @@ import { trailingId, within } from '../store/keyspace.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { withoutBlocks } from './commit-edit.js'
 import { replaceBlock } from './rewrites.js'
+import type { TrimThrottle } from './trim-throttle.js'
 
 interface PlanContext {
   store: Store
+  throttle: TrimThrottle
   intervalNs: bigint
   lastId(): bigint
 }
@@ -33,7 +35,7 @@ export async function planTrim(
   const { store } = context
   const through = throughId < state.lastId ? throughId : state.lastId
   if (state.record === undefined || through <= state.trimmed.id) return undefined
-  const { gone, ...plan } = await planBlocks(store, state, through)
+  const { gone, ...plan } = await planBlocks(context, state, through)
   const operations: StoreOperation[] = [
     ...gone.map((id): StoreOperation => ({ type: 'del', key: state.eventKey(id) })),
     ...plan.operations,
@@ -45,7 +47,7 @@ export async function planTrim(
 
 /** `gone` has the last ids of the blocks of which all events go. */
 async function planBlocks(
-  store: Store,
+  { store, throttle }: PlanContext,
   state: TopicState,
   through: bigint,
 ): Promise<TrimPlan & { gone: bigint[] }> {
@@ -54,11 +56,13 @@ async function planBlocks(
   let { trimmed } = state
   // LevelDB would otherwise walk through everything that earlier steps have deleted.
   const range = { ...within(state.eventsPrefix), gte: state.eventKey(trimmed.id + 1n) }
+  throttle.begin()
   // Reads little at a time, because appends wait while this process checks a block.
   for await (const [key, value] of store.scan(range, { bytesAtATime: blockBytesMax })) {
     const id = trailingId(key)
     if (id > through) return { gone, ...cut(decodeBlock(topic, key, value), key, trimmed, through) }
     gone.push(id)
+    await throttle.afterRead(value.length)
     trimmed = behind(topic, value, { ...trimmed, id })
     if (gone.length === deletesPerBatch && id < through) {
       return { gone, operations: [], trimmed, isLast: false }

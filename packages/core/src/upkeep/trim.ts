@@ -19,12 +19,14 @@ import { existingTopic } from '../read/topic-catalog.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
 import { reading } from '../store/stored-entry.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
+import type { TrimThrottle } from './trim-throttle.js'
 
 export interface TrimContext {
   store: Store
   states: TopicStates
   committer: Committer
   rewrites: Rewrites
+  throttle: TrimThrottle
   intervalNs: bigint
   /** The last id of the log. */
   lastId(): bigint

@@ -1,0 +1,38 @@
+/** UTF-8 for names and labels. Most are short ASCII, for which the platform's codecs take ten times as long. */
+
+declare class TextEncoder {
+  encode(text: string): Uint8Array
+}
+declare class TextDecoder {
+  constructor(encoding: 'utf-8', options: { ignoreBOM: true })
+  decode(bytes: Uint8Array): string
+}
+
+const encoder = new TextEncoder()
+// A name may start with a byte order mark, which the decoder must keep.
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+
+/** V8 keeps arrays of up to this many bytes in its heap. */
+const shortMax = 64
+
+export function bytesOfText(text: string): Uint8Array {
+  const { length } = text
+  if (length > shortMax) return encoder.encode(text)
+  const bytes = new Uint8Array(length)
+  for (let at = 0; at < length; at++) {
+    const code = text.charCodeAt(at)
+    if (code >= 0x80) return encoder.encode(text)
+    bytes[at] = code
+  }
+  return bytes
+}
+
+/** Decodes the bytes from `from` to `to`, which is excluded. */
+export function textOfBytes(bytes: Uint8Array, from: number, to: number): string {
+  if (to - from > shortMax || to < from) return decoder.decode(bytes.subarray(from, to))
+  const codes = new Array<number>(to - from)
+  for (let at = from; at < to; at++) {
+    if ((codes[at - from] = bytes[at]!) >= 0x80) return decoder.decode(bytes.subarray(from, to))
+  }
+  return String.fromCharCode(...codes)
+}
