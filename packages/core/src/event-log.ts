@@ -66,7 +66,7 @@ import { redactEvents } from './upkeep/redact.js'
 import type { Reader } from './read/reader.js'
 import { withJson } from './api/result-json.js'
 import { checkRetention, storeRetention } from './upkeep/retention.js'
-import { checkTopics, describeTopic, existingTopic, topicNames } from './read/topic-catalog.js'
+import { checkTopics, existingTopic, topicNames } from './read/topic-catalog.js'
 import { type OwnDeleteOptions, deleteTopic, trimTopic } from './upkeep/trim.js'
 import { verifyLog } from './upkeep/verify/verify.js'
 import { Work } from './append/work.js'
@@ -207,8 +207,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#assertOpen()
     nameBytes('topic', topic)
     if (checkConsistencyOptions(options) === 'linearizable') await this.#parts.store.confirm()
-    const state = await existingTopic(this.#parts.states, topic)
-    return withJson(await describeTopic(this.#parts.store, state))
+    return withJson(await this.#parts.descriptions.describe(topic))
   }
 
   async histogram(

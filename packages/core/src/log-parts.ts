@@ -37,6 +37,7 @@ import type { TrimContext } from './upkeep/trim.js'
 import { WriteFeed } from './state/write-feed.js'
 import { Rewrites } from './upkeep/rewrites.js'
 import { TrimThrottle } from './upkeep/trim-throttle.js'
+import { TopicDescriptions } from './read/topic-descriptions.js'
 
 export class LogParts {
   readonly store: Store
@@ -53,6 +54,7 @@ export class LogParts {
   readonly labelMerges: LabelMerges
   readonly blockMerges: BlockMerges
   readonly throttle: TrimThrottle
+  readonly descriptions: TopicDescriptions
   readonly validator: AppendValidator
   readonly committer: Committer
   readonly cursors: CursorStore
@@ -87,6 +89,7 @@ export class LogParts {
     this.#emitter = emitter
     this.time = new RetentionTime(options, meta.time)
     this.states = new TopicStates(store)
+    this.descriptions = new TopicDescriptions(store, this.states)
     this.recent = new Recent(options.recentBytesMax)
     const producers = new ProducerStates(store)
     const removed = new RemovedEvents(store.keyspaces.events)
