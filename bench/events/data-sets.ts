@@ -6,6 +6,7 @@ import { batchSize, payloadBatches } from '../src/payloads'
 import type { DataSet, Scale } from '../src/scenario'
 import { eachInFlight } from './in-flight'
 import { taggedBatches } from './tagged-events'
+import { backgroundWork } from '../src/measure'
 
 export const plainTopic = 'orders'
 export const taggedTopic = 'tagged orders'
@@ -76,6 +77,7 @@ async function buildLog(directory: string, fill: (log: EventLog) => Promise<void
   await mkdir(directory, { recursive: true })
   const { db, log, close } = await openLog(directory, 'os')
   await fill(log)
+  await backgroundWork()
   await compact(db)
   await close()
 }

@@ -1,55 +1,79 @@
-import { logDatabase } from '@goethe/store'
-import { EventLog, type EventLogApi } from '@goethe/core'
+import type { EventLog } from '@goethe/core'
 import type { Contestant, Run, Scenario } from '../src/scenario'
+import { openLog } from '../src/stores/goethe'
+import { backgroundWork, cpuMsSince } from '../src/measure'
 
-/** Work on a log, which begins with opening it, and what the log has before. */
+type Work = (log: EventLog, size: number) => Promise<unknown>
+
+/** Work whose CPU time is measured, together with that of opening the log. */
+export interface Step {
+  name: string
+  /** How much more the larger size may cost: 12 if the work grows with it, and 1.3 if it does not. */
+  atMost: number
+  /** Calls `begin` if its first part does not count. */
+  work: (log: EventLog, size: number, begin: () => void) => Promise<unknown>
+}
+
+/** A log, and what is done with it, one step after the other. */
 export interface Row {
   name: string
   title: string
   /** The smaller of the two sizes. */
   size: number
-  /** How much more the larger size may cost: 12 if the work grows with it, and 1.3 if it does not. */
-  atMost: 12 | 1.3
-  /** Brings the log to its size. */
-  prepare?: (log: EventLogApi, size: number) => Promise<unknown>
-  work: (log: EventLogApi, size: number) => Promise<unknown>
+  prepare?: Work
+  steps: readonly Step[]
 }
-
-const metric = 'CPU ms'
-const [small, large] = ['n', '10 n']
 
 /** Compares the CPU time of the same work on two logs, one ten times as large as the other. */
 export function sizeScenario(row: Row): Scenario {
-  const { name, title, size, atMost } = row
+  const larger = { ...row, size: 10 * row.size }
+  return comparison(row, contestant('n', row), contestant('10 n', larger))
+}
+
+export function comparison(
+  { name, title, size, steps }: Row,
+  theirs: Contestant,
+  ours: Contestant,
+): Scenario {
   return {
     name,
     title: `${title}, n = ${size.toLocaleString('en-US')}`,
     unit: 'times/s',
-    contestants: [contestant(small, row, 1), contestant(large, row, 10)],
-    goals: [{ ours: large, theirs: small, metric, atMost }],
-    charted: [metric],
+    contestants: [theirs, ours],
+    goals: steps.map((step) => {
+      return { ours: ours.name, theirs: theirs.name, metric: metricOf(step), atMost: step.atMost }
+    }),
+    charted: steps.map(metricOf),
   }
 }
 
-function contestant(name: string, { size, prepare, work }: Row, factor: number): Contestant {
+export function contestant(name: string, { size, prepare, steps }: Row): Contestant {
   return {
     name,
     async run({ directory, scale }: Run) {
-      const events = Math.max(Math.round((scale.events(1_000_000) / 1_000_000) * size), 1) * factor
-      const filled = logDatabase(directory)
-      const first = await EventLog.open(filled, { durability: 'os' })
-      await prepare?.(first, events)
-      // Otherwise LevelDB would merge its files in the background of what is measured.
-      await filled.compactRange(new Uint8Array(0), new Uint8Array(100).fill(255))
-      // A new start has nothing in memory that the preparation has left there.
-      await first.close()
-      const before = process.cpuUsage()
-      const log = await EventLog.open(logDatabase(directory), { durability: 'os' })
-      await work(log, events)
-      const { user, system } = process.cpuUsage(before)
-      await log.close()
-      const cpuMs = (user + system) / 1000
-      return { rate: 1000 / cpuMs, metrics: { [metric]: cpuMs } }
+      const count = Math.round((scale.events(1_000_000) / 1_000_000) * size)
+      // A new start has nothing in memory that the step before has left there.
+      const onLog = async (work: (log: EventLog) => Promise<unknown> | undefined) => {
+        const { log, close } = await openLog(directory, 'os')
+        await work(log)
+        await backgroundWork()
+        await close()
+      }
+      await onLog((log) => prepare?.(log, count))
+      const metrics: Record<string, number> = {}
+      for (const step of steps) {
+        globalThis.gc?.()
+        let before = process.cpuUsage()
+        await onLog(async (log) => {
+          await step.work(log, count, () => (before = process.cpuUsage()))
+          metrics[metricOf(step)] = cpuMsSince(before)
+        })
+      }
+      return { rate: 1000 / Object.values(metrics).reduce((sum, ms) => sum + ms), metrics }
     },
   }
+}
+
+function metricOf({ name }: Step): string {
+  return `CPU ms to ${name}`
 }

@@ -1,165 +1,172 @@
 /** What must not cost more than the work that it does. */
 import type { EventLogApi } from '@goethe/core'
-import type { Row } from './grown-log'
+import { eachInFlight } from '../events/in-flight'
+import { mustEqual } from '../src/measure'
+import { appendBatches, appendLone, inFlight, payload, topic } from './fill'
+import type { Row, Step } from './grown-log'
 
-const payload = new Uint8Array(100)
-const inFlight = 500
+const grows = (name: string, work: Step['work']): Step => ({ name, atMost: 12, work })
+const stays = (name: string, work: Step['work']): Step => ({ name, atMost: 1.3, work })
+
+const open = stays('open', (log) => log.topics({ limit: 1 }))
+
+const read = grows('read', async (log, count) => {
+  let seen = 0
+  for await (const events of log.read(topic).batches()) seen += events.length
+  mustEqual('Events read', seen, count)
+})
+
+const verify = grows('verify', async (log) => {
+  for await (const step of log.verify()) if (step.type === 'problem') throw new Error(step.message)
+})
+
+const trim = grows('trim half', (log, count) => log.trim(topic, { before: count / 2 }))
+
+const seek = stays('find 2,000 by sequence', async (log, count) => {
+  for (let at = 0; at < 2000; at++) {
+    const sequence = 1 + ((at * 15_485_863) % count)
+    mustEqual('Sequence', (await log.seek(topic, sequence))?.sequence, sequence)
+  }
+})
+
+const seekByTime = stays('find 2,000 by time', async (log) => {
+  const { first, last } = await log.describe(topic)
+  for (let at = 0n; at < 2000n; at++) {
+    await log.seek(topic, first!.id + ((last.id - first!.id) * ((at * 7919n) % 2000n)) / 2000n)
+  }
+})
+
+const appendToEach = (log: EventLogApi, count: number): Promise<void> =>
+  eachInFlight(count, inFlight, (at) => log.append(`t${at}`, payload))
+
+export const batches: Row = {
+  name: 'batches',
+  title: 'n events in batches',
+  size: 500_000,
+  steps: [
+    grows('append', (log, count) => appendBatches(log, count)),
+    open,
+    read,
+    seekByTime,
+    seek,
+    grows('export', (log) => log.exportTo(() => undefined)),
+    trim,
+  ],
+}
+
+export const lone: Row = {
+  name: 'lone',
+  title: 'n events that were appended one by one',
+  size: 20_000,
+  prepare: appendLone,
+  steps: [read, verify, trim],
+}
+
+export const topics: Row = {
+  name: 'topics',
+  title: 'n topics',
+  size: 20_000,
+  prepare: appendToEach,
+  steps: [
+    grows('append to each', appendToEach),
+    open,
+    grows('describe each', async (log) => {
+      for (
+        let page = await log.topics();
+        page.length > 0;
+        page = await log.topics({ after: page.at(-1) })
+      ) {
+        await Promise.all(page.map((name) => log.describe(name)))
+      }
+    }),
+    grows('count events by time', (log) => log.histogram('*')),
+  ],
+}
 
 export const rows: readonly Row[] = [
+  batches,
+  lone,
+  topics,
   {
-    name: 'append',
-    title: 'append n events in batches',
+    name: 'bursts',
+    title: 'n events in bursts of 20,000, one every ten minutes',
     size: 500_000,
-    atMost: 12,
-    work: (log, count) => appendBatches(log, 'events', count),
+    prepare: (log, count) =>
+      appendBatches(log, count, (batch) => new Date(1.7e12 + Math.floor(batch / 20) * 600_000)),
+    steps: [seek],
   },
   {
-    name: 'scan',
-    title: 'read n events',
-    size: 500_000,
-    atMost: 12,
-    prepare: (log, count) => appendBatches(log, 'events', count),
-    work: (log) => readAll(log),
-  },
-  {
-    name: 'seek',
-    title: 'find 2,000 events by their sequence among n',
-    size: 200_000,
-    atMost: 1.3,
-    prepare: (log, count) => appendBatches(log, 'events', count),
-    work: async (log, count) => {
-      for (let at = 0; at < 2000; at++) await log.seek('events', 1 + ((at * 7919) % count))
+    name: 'retention',
+    title: 'n topics with a retention by age and nothing to remove',
+    size: 1000,
+    prepare: async (log, count) => {
+      await appendToEach(log, count)
+      for (let at = 0; at < count; at++) await log.setRetention(`t${at}`, { ageMs: 86_400_000 })
     },
-  },
-  {
-    name: 'open',
-    title: 'open a log of n events',
-    size: 200_000,
-    atMost: 1.3,
-    prepare: (log, count) => appendBatches(log, 'events', count),
-    work: (log) => log.describe('events'),
+    steps: [grows('enforce it', (log) => log.enforceRetention())],
   },
   {
     name: 'consume',
-    title: 'consume n events',
+    title: 'a consumer of n events',
     size: 20_000,
-    atMost: 12,
-    prepare: (log, count) => appendBatches(log, 'events', count),
-    work: async (log, count) => {
-      let last: Promise<void> | undefined
-      for await (const { event, ack } of log.consumer('events', 'worker')) {
-        last = ack()
-        if (event.sequence === count) break
-      }
-      await last
-    },
-  },
-  {
-    name: 'export',
-    title: 'export n events',
-    size: 200_000,
-    atMost: 12,
-    prepare: (log, count) => appendBatches(log, 'events', count),
-    work: (log) => log.exportTo(() => undefined),
-  },
-  {
-    name: 'trim',
-    title: 'trim half of n lone events',
-    size: 10_000,
-    atMost: 12,
-    prepare: (log, count) => appendEach(log, count, () => 'events'),
-    work: (log, count) => log.trim('events', { before: count / 2 }),
+    prepare: appendBatches,
+    steps: [
+      grows('consume', async (log, count) => {
+        for await (const { event, ack } of log.consumer(topic, 'worker')) {
+          const acknowledged = ack()
+          if (event.sequence === count) return acknowledged
+        }
+      }),
+    ],
   },
   {
     name: 'delete',
-    title: 'delete 20 topics that were appended to together with n others',
+    title: 'n topics that share their commits',
     size: 1000,
-    atMost: 1.3,
     prepare: async (log, count) => {
       const entries = Array.from({ length: count }, (_, at) => ({
         topic: `t${at}`,
         payloads: [payload],
       }))
       for (let round = 0; round < 5; round++) await log.appendAll(entries)
-      // The first deletion also erases the copies that the preparation has left in segments.
-      await log.deleteTopic(`t${count - 1}`)
     },
-    work: async (log) => {
-      for (let at = 0; at < 20; at++) await log.deleteTopic(`t${at}`)
-    },
-  },
-  {
-    name: 'topics-in-turn',
-    title: 'append to n topics in turn',
-    size: 20_000,
-    atMost: 12,
-    prepare: (log, count) => appendEach(log, count, (at) => `t${at}`),
-    work: (log, count) => appendEach(log, count, (at) => `t${at}`),
+    steps: [
+      stays('delete 20', async (log) => {
+        for (let at = 0; at < 20; at++) await log.deleteTopic(`t${at}`)
+      }),
+    ],
   },
   {
     name: 'prefix',
-    title: 'read ten events by prefix behind n others',
+    title: 'ten events behind n others',
     size: 50_000,
-    atMost: 1.3,
     prepare: async (log, count) => {
-      await appendEach(log, count, (at) => `other-${at % inFlight}`)
-      await appendEach(log, 10, (at) => `mine-${at}`)
+      await eachInFlight(count, inFlight, (at) => log.append(`other-${at % inFlight}`, payload))
+      await eachInFlight(10, 10, (at) => log.append(`mine-${at}`, payload))
     },
-    work: async (log) => {
-      for (let at = 0; at < 20; at++) await log.read({ prefix: 'mine-' }, { limit: 10 }).toArray()
-    },
-  },
-  {
-    name: 'histogram',
-    title: 'count the events of n topics by time',
-    size: 10_000,
-    atMost: 12,
-    prepare: (log, count) => appendEach(log, count, (at) => `t${at}`),
-    work: (log) => log.histogram('*'),
+    steps: [
+      stays('read them by prefix 200 times', async (log) => {
+        for (let at = 0; at < 200; at++)
+          await log.read({ prefix: 'mine-' }, { limit: 10 }).toArray()
+      }),
+    ],
   },
   {
     name: 'under-way',
-    title: 'begin n long jobs, and then acknowledge 200 others one by one',
+    title: 'n long jobs under way',
     size: 900,
-    atMost: 12,
-    prepare: (log) => appendBatches(log, 'events', 40_000),
-    work: async (log, count) => {
-      const options = { maxInFlight: 10_000 }
-      let seen = 0
-      for await (const { ack } of log.consumer('events', 'worker', options)) {
-        seen++
-        // Every second event is a long job.
-        if (seen <= 2 * count && seen % 2 === 0) void ack()
-        else if (seen > 2 * count) await ack()
-        if (seen === 2 * count + 200) break
-      }
-    },
+    prepare: (log) => appendBatches(log, 40_000),
+    steps: [
+      stays('acknowledge 2,000 others one by one', async (log, count, begin) => {
+        let seen = 0
+        for await (const { ack } of log.consumer(topic, 'worker', { maxInFlight: 10_000 })) {
+          if (++seen === 2 * count) begin()
+          // Every second event is a long job.
+          if (seen <= 2 * count && seen % 2 === 0) void ack()
+          else if (seen > 2 * count) await ack()
+          if (seen === 2 * count + 2000) break
+        }
+      }),
+    ],
   },
 ]
-
-async function appendBatches(log: EventLogApi, topic: string, count: number): Promise<void> {
-  const batch = Array<Uint8Array>(1000).fill(payload)
-  for (let at = 0; at < count; at += batch.length) {
-    await log.append(topic, batch.slice(0, count - at))
-  }
-}
-
-/** Appends one event after the other, some at a time. */
-async function appendEach(
-  log: EventLogApi,
-  count: number,
-  topicOf: (at: number) => string,
-): Promise<void> {
-  for (let at = 0; at < count; at += inFlight) {
-    const some = Math.min(inFlight, count - at)
-    await Promise.all(
-      Array.from({ length: some }, (_, next) => log.append(topicOf(at + next), payload)),
-    )
-  }
-}
-
-async function readAll(log: EventLogApi): Promise<void> {
-  for await (const _ of log.read('events').batches()) {
-    // Reading is the work.
-  }
-}

@@ -1,12 +1,39 @@
 import type { Suite } from '../src/suite'
-import { sizeScenario } from './grown-log'
-import { rows } from './rows'
+import { besideScenario } from './beside'
+import { appendBatches } from './fill'
+import { type Row, comparison, contestant, sizeScenario } from './grown-log'
+import { batches, lone, rows, topics } from './rows'
+
+const merged: Row = {
+  ...lone,
+  name: 'merged',
+  title: 'n events, appended one by one or in batches',
+  size: 1_000_000,
+  steps: lone.steps.map((step) => ({ ...step, atMost: 1.5 })),
+}
+
+const mergedScenario = comparison(
+  merged,
+  contestant('in batches', { ...merged, prepare: appendBatches }),
+  contestant('one by one', merged),
+)
 
 /** Measures how the CPU time of some work grows when the log is ten times as large. */
 export const sizeSuite: Suite = {
   name: 'size',
   description: 'Compares the cost of the same work on a log and on one ten times as large.',
-  scenarios: rows.map(sizeScenario),
+  scenarios: [...rows.map(sizeScenario), mergedScenario, besideScenario],
   prepare: () => Promise.resolve({}),
   results: { json: 'size.json', chart: 'size.svg' },
+}
+
+export const largeSuite: Suite = {
+  name: 'large',
+  description: 'The same with up to 100 million events and a million topics; needs 11 GB of disk.',
+  scenarios: [
+    { ...batches, size: 10_000_000 },
+    { ...topics, size: 100_000 },
+  ].map(sizeScenario),
+  prepare: () => Promise.resolve({}),
+  results: { json: 'large.json', chart: 'large.svg' },
 }

@@ -74,5 +74,8 @@ interface Compactable {
 
 /** Compacts a store, which would otherwise happen in the background during a measurement. */
 export async function compact(db: Compactable) {
-  await db.compactRange(Buffer.alloc(0), Buffer.alloc(1, 0xff), { keyEncoding: 'buffer' })
+  await db.compactRange(Buffer.alloc(0), Buffer.alloc(1, 0xff), {
+    keyEncoding: 'buffer',
+    ...{ erases: false },
+  })
 }

@@ -1,7 +1,7 @@
 import { clusterSuite } from '../cluster/suite'
 import { eventsSuite } from '../events/suite'
 import { serverSuite } from '../server/suite'
-import { sizeSuite } from '../size/suite'
+import { largeSuite, sizeSuite } from '../size/suite'
 import { embeddedSuite } from './embedded-suite'
 import type { Suite } from './suite'
 
@@ -12,4 +12,5 @@ export const suites: readonly Suite[] = [
   clusterSuite,
   eventsSuite,
   sizeSuite,
+  largeSuite,
 ]

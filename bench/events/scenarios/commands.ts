@@ -1,6 +1,6 @@
 import { Latencies } from '../../server/latencies'
 import { timedCalls } from '../../server/timed-calls'
-import { mustEqual } from '../../src/measure'
+import { mustEqual, rateOf } from '../../src/measure'
 import type { Contestant, RatioGoal, Run, Sample, Scenario } from '../../src/scenario'
 import { emmettGoethe, emmettPostgreSql, emmettSqlite } from '../contestants/emmett'
 import { eventsTable } from '../contestants/events-table'
@@ -54,6 +54,7 @@ async function measure(kind: OrderStoreKind, { directory, scale, verify }: Run):
   const store = await kind.open(directory)
   await store.fill(count)
   const addItem = (index: number) => store.addItem((index * step) % count)
+  const firstRate = await rateOf(count, () => eachInFlight(count, inFlight, addItem))
   const warmUp = await timedCalls(addItem, inFlight, scale.durationMs(2000))
   const latencies = new Latencies()
   const timed = async (index: number) => {
@@ -63,11 +64,11 @@ async function measure(kind: OrderStoreKind, { directory, scale, verify }: Run):
   }
   const { calls, perSecond } = await timedCalls(timed, inFlight, scale.durationMs(5000))
   if (verify) {
-    const expected = count * firstItems.length + warmUp.calls + calls
+    const expected = count * (firstItems.length + 1) + warmUp.calls + calls
     mustEqual('Items in all orders', await countItems(store, count), expected)
   }
   await store.close()
-  return { rate: perSecond, metrics: latencies.metrics() }
+  return { rate: perSecond, metrics: { ...latencies.metrics(), 'first commands/s': firstRate } }
 }
 
 /** Also checks that no event is missing, because `load` refuses such an order. */
