@@ -69,7 +69,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await page.getByLabel('Search topics').fill('GOOGLE/')
     await page.getByText('1 topic', { exact: true }).waitFor()
     await page.getByRole('link', { name: 'google/leveldb' }).click()
-    await page.getByRole('img', { name: /^444 events; the most, \d+, from 20/ }).waitFor()
+    await page.getByRole('img', { name: /^444 events, with a peak of \d+ at 20/ }).waitFor()
     const rows = page.locator('.events tbody tr')
     await rows.nth(99).waitFor()
     expect(await rows.count()).toBe(100)
@@ -182,6 +182,17 @@ describe.skipIf(!hasChromium)('the console', () => {
     await page.getByText('never gets the 2 events before it').waitFor()
     await page.getByRole('dialog').getByRole('button', { name: 'Move' }).click()
     await expect.poll(() => log.cursor('till', 'books').lag()).toBe(1)
+  })
+
+  test('draws the chart of a log whose index has days', async () => {
+    await using daily = await startServerProcess({
+      args: ['--index-interval', '1d', '--disk-reserve-bytes', '0'],
+    })
+    await using client = connect(daily.address)
+    for (const day of [1, 2])
+      await client.append('a', 'x', { time: new Date(Date.UTC(2026, 0, day)) })
+    await open('topics/a', daily)
+    await page.getByRole('img', { name: /^2 events/ }).waitFor()
   })
 
   test('names and payloads stay text', async () => {

@@ -68,6 +68,7 @@ async function take() {
   const browser = await chromium.launch({
     executablePath: '/usr/bin/chromium',
     chromiumSandbox: false,
+    args: ['--disable-quic', '--disable-background-networking', '--disable-component-update'],
   })
   mkdirSync(inRoot('docs/pictures'), { recursive: true })
   for (const { name, place, scheme = 'light', width = 1100 } of pictures) {

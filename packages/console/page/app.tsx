@@ -12,6 +12,7 @@ import { EventView } from './topics/event-view.js'
 import { filterOf } from './topics/event-filter.js'
 import { TopicList } from './topics/topic-list.js'
 import { TopicPage } from './topics/topic-page.js'
+import { loadIndexInterval } from './server/index-interval.js'
 
 const places = [
   { name: 'topics', title: 'Topics' },
@@ -95,7 +96,8 @@ function useCaller(): string | undefined {
   const [problem, setProblem] = useState<string>()
   useEffect(() => {
     call<Caller>('v1/caller').then(
-      (found) => {
+      async (found) => {
+        await loadIndexInterval()
         setProblem(undefined)
         caller.set(found)
       },

@@ -8,6 +8,8 @@ import { timeText, zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Bucket } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
+import { indexInterval } from '../server/index-interval.js'
+import { barWidth } from './bar-width.js'
 
 interface ActivityProps {
   readonly topic: string
@@ -18,13 +20,11 @@ interface ActivityProps {
   readonly lastMs: number
 }
 
-const dayMs = 86_400_000
-
 /** Events over time. Drag over the chart to choose a range, or click to go to a time. */
 export function Activity({ topic, from, to, firstMs, lastMs }: ActivityProps): JSX.Element {
   zone.use()
   const [beginMs, endMs] = [dateMs(from) ?? firstMs, dateMs(to) ?? lastMs]
-  const interval = intervalFor(endMs - beginMs)
+  const interval = barWidth(endMs - beginMs, indexInterval.value)
   const { result, problem } = useAnswer<{ buckets: Bucket[] }>(
     pathOf(['v1', 'topics', topic, 'histogram'], { from, to, interval }),
   )
@@ -39,7 +39,7 @@ export function Activity({ topic, from, to, firstMs, lastMs }: ActivityProps): J
   const label =
     most === undefined
       ? 'No events'
-      : `${plural(total, 'event')}; the most, ${countText(most.count)}, from ${timeText(most.start)} on`
+      : `${plural(total, 'event')}, with a peak of ${countText(most.count)} at ${timeText(most.start)}`
   return (
     <figure class="activity">
       <Problem text={problem} />
@@ -71,12 +71,6 @@ export function Activity({ topic, from, to, firstMs, lastMs }: ActivityProps): J
       </figcaption>
     </figure>
   )
-}
-
-/** The shortest interval with at most some hundred bars. The index of the log has one entry for each hour. */
-function intervalFor(spanMs: number): string {
-  if (spanMs <= 10 * dayMs) return '1h'
-  return spanMs <= 400 * dayMs ? '1d' : 'month'
 }
 
 function dateMs(text: string | undefined): number | undefined {

@@ -9,6 +9,8 @@ import { useAnswer } from '../parts/use-answer.js'
 import type { Bucket, TopicDescription } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { may } from '../server/rights.js'
+import { indexInterval } from '../server/index-interval.js'
+import { barWidth } from './bar-width.js'
 
 /** The names of so many topics are loaded and searched here; the server searches more by their beginning. */
 const namesMax = 10_000
@@ -164,7 +166,7 @@ function TopicActivity({
 }): JSX.Element | null {
   const beginMs = Date.parse(first!.time)
   const spanMs = Math.max(Date.parse(last.time) - beginMs, 1)
-  const interval = spanMs > 400 * 86_400_000 ? 'month' : spanMs > 10 * 86_400_000 ? '1d' : '1h'
+  const interval = barWidth(spanMs, indexInterval.value)
   const { result } = useAnswer<{ buckets: Bucket[] }>(
     pathOf(['v1', 'topics', topic, 'histogram'], { interval }),
   )
