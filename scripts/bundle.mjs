@@ -15,7 +15,12 @@ const { cacheFolder, filesIn, unlessDone } = await import('./unless-done.mjs')
 const event = process.env.npm_lifecycle_event
 const isDevelopersInstall =
   event === 'prepare' && process.env.npm_config_user_agent?.startsWith('pnpm/')
-if (!isDevelopersInstall) await bundle()
+// `npx goethe` in a clone also runs `prepare`, but uses the command that `npm start` has built.
+const usesBuiltCommand =
+  process.env.npm_command === 'exec' &&
+  event === 'prepare' &&
+  existsSync(join(root, 'packages/cli/dist/main.js'))
+if (!isDevelopersInstall && !usesBuiltCommand) await bundle()
 
 async function bundle() {
   const folder = join(root, 'bundle')
