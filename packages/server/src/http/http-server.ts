@@ -171,6 +171,8 @@ function serverOptions(
         allowUnionTypes: true,
         // Adds the description of the violated schema to errors.
         verbose: true,
+        // To compile the schema of schemas would delay the first request.
+        validateSchema: false,
       },
     },
   } as const
