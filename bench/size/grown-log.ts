@@ -62,7 +62,9 @@ export function contestant(name: string, { size, prepare, steps }: Row): Contest
       await onLog((log) => prepare?.(log, count))
       const metrics: Record<string, number> = {}
       for (const step of steps) {
+        // Other threads go on collecting the garbage of the step before.
         globalThis.gc?.()
+        await backgroundWork()
         let before = process.cpuUsage()
         await onLog(async (log) => {
           await step.work(log, count, () => (before = process.cpuUsage()))

@@ -30,7 +30,8 @@ export function decodeCursor(topics: string, bytes: Uint8Array): CursorRecord {
 
 /** Whether earlier programs cannot read the record of a cursor. */
 export function needsLogCursors(topics: string, { replays, acknowledged }: CursorRecord): boolean {
-  const hasBits = acknowledged.some(({ toId }) => toId === 0n)
+  // Ranges that were read from bits have no ids.
+  const hasBits = acknowledged[0]?.toId === 0n
   return isOverSeveral(topics) || replays !== undefined || hasBits
 }
 

@@ -12,6 +12,7 @@ export interface SequenceRange {
 export class SequenceRanges {
   /** No range changes, because records share them. */
   readonly #ranges: SequenceRange[]
+  #copy: readonly SequenceRange[] | undefined
 
   constructor(ranges: readonly SequenceRange[] = []) {
     this.#ranges = ranges.map(({ from, to, toId }) => ({ from, to, toId }))
@@ -22,8 +23,9 @@ export class SequenceRanges {
     return this.#ranges.reduce((count, { from, to }) => count + to - from + 1, 0)
   }
 
-  toArray(): SequenceRange[] {
-    return this.#ranges.slice()
+  /** The same array until the set changes. */
+  toArray(): readonly SequenceRange[] {
+    return (this.#copy ??= this.#ranges.slice())
   }
 
   has(sequence: number): boolean {
@@ -43,6 +45,7 @@ export class SequenceRanges {
 
   /** Adds sequences; the set may already contain some of them. */
   add({ from, to, toId }: SequenceRange): void {
+    this.#copy = undefined
     const first = this.#search(from - 1)
     const before = this.#ranges[first]
     if (before?.to === from - 1 && to + 1 < (this.#ranges[first + 1]?.from ?? Infinity)) {
@@ -64,7 +67,9 @@ export class SequenceRanges {
 
   /** Removes and returns the range that starts with this sequence, if there is one. */
   takeFrom(sequence: number): SequenceRange | undefined {
-    return this.#ranges[0]?.from === sequence ? this.#ranges.shift() : undefined
+    if (this.#ranges[0]?.from !== sequence) return undefined
+    this.#copy = undefined
+    return this.#ranges.shift()
   }
 
   /** The index of the first range that ends at or after the sequence. */

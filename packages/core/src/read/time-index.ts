@@ -110,14 +110,17 @@ async function idWithin(
   sequence: number,
 ): Promise<bigint> {
   const { lt } = within(state.eventsPrefix)
+  let counted: bigint | undefined
   for (let [round, eventsBefore] = [0, Infinity]; ; round++) {
     const width = high.id - low.id
     const events = high.sequence - low.sequence
     const isGood = events > 0 && (round % 3 < 2 || 2 * events <= eventsBefore)
     const step = isGood ? (width * BigInt(sequence - low.sequence)) / BigInt(events) : width / 2n
     eventsBefore = events
-    const guess = low.id + (step > 0n ? step : 1n)
+    const isCounted = isGood && counted !== undefined && counted > low.id && counted <= high.id
+    const guess = isCounted ? counted! : low.id + (step > 0n ? step : 1n)
     const block = await firstReadable(store, state, { gte: state.eventKey(guess), lt })
+    counted = block && (await countFrom(store, state, block, sequence))
     if (block !== undefined && block.lastSequence < sequence) {
       low = { id: block.lastId, sequence: block.lastSequence }
     } else if (block !== undefined && block.firstSequence <= sequence) {
@@ -126,13 +129,41 @@ async function idWithin(
       const last = block === undefined ? high.sequence : block.firstSequence - 1
       const isPause = last === high.sequence || block!.firstId - guess > width / 64n
       high = {
-        id: isPause ? await blockEndBefore(store, state, guess) : guess - 1n,
+        id:
+          isPause && counted === undefined ? await blockEndBefore(store, state, guess) : guess - 1n,
         sequence: last,
       }
     }
     // The bounds have met, so the event is missing; the next one is the nearest.
     if (high.id <= low.id) return low.id + 1n
   }
+}
+
+/**
+ * Guesses the block of a sequence by counting keys from another block on, as if all had its size. Returns its
+ * last id; undefined if that is too far away.
+ */
+async function countFrom(
+  store: Store,
+  state: TopicState,
+  block: Block,
+  sequence: number,
+): Promise<bigint | undefined> {
+  const distance = Math.floor((sequence - block.firstSequence) / block.count)
+  const limit = Math.abs(distance)
+  // Without segments, a scan of keys also reads the blocks from the disk.
+  if (limit === 0 || limit > (store.root.supports.segments === true ? 256 : 8)) return undefined
+  const { gte, lt } = within(state.eventsPrefix)
+  const key = state.eventKey(block.lastId)
+  const reverse = distance < 0
+  const scan = store.scan(reverse ? { gte, lt: key } : { gt: key, lt }, {
+    reverse,
+    limit,
+    keysOnly: true,
+  })
+  let last: Uint8Array | undefined
+  for await ([last] of scan);
+  return last && trailingId(last)
 }
 
 /** The last id of the last block that ends before an id; 0n if there is none. */

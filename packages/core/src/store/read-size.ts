@@ -23,6 +23,10 @@ export class ReadSize {
     return Math.max(Math.min(this.#fitting, this.#needed), 1)
   }
 
+  expectSmall(): void {
+    this.#fitting = readAheadBlocks
+  }
+
   note(entries: number, bytes: number): void {
     const fitting = Math.floor((this.#bytes * entries) / Math.max(bytes, 1))
     this.#fitting = Math.min(Math.max(fitting, 1), readAheadBlocks)

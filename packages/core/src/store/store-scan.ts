@@ -40,6 +40,8 @@ export class StoreScan {
   constructor(root: Database, range: KeyRange, options: ScanOptions, countRead: () => void) {
     this.#countRead = countRead
     this.#size = new ReadSize(options.needed, options.bytesAtATime)
+    // Keys are small, so the first read need not find out their size.
+    if (options.keysOnly === true) this.#size.expectSmall()
     const { reverse = false, limit = -1, keysOnly = false, snapshot } = options
     this.#iterator = openIterator(root, {
       ...range,
