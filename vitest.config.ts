@@ -97,8 +97,8 @@ export default defineConfig({
     isolate: false,
     sequence: { sequencer: LongestFirst },
     // Generous, for slow machines: a test waits for an event, and only a hang meets these.
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
     // The same for what only another process knows; vitest would give it a second.
     expect: { poll: { timeout: 25_000 } },
   },

@@ -193,6 +193,7 @@ describe.skipIf(!hasChromium)('the console', () => {
       await client.append('a', 'x', { time: new Date(Date.UTC(2026, 0, day)) })
     await open('topics/a', daily)
     await page.getByRole('img', { name: /^2 events/ }).waitFor()
+    expect(await page.locator('.problem').count()).toBe(0)
   })
 
   test('names and payloads stay text', async () => {

@@ -10,7 +10,7 @@ const names = ['goethe-0', 'goethe-1', 'goethe-2']
 
 it(
   'trims, merges, readers, cursors and exports stay right while leaders are killed',
-  { timeout: 4 * randomTimeout },
+  { timeout: randomTimeout },
   async () => {
     await assertForSeeds(1, async (random) => {
       await using folder = await tempFolder()

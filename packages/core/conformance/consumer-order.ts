@@ -120,7 +120,8 @@ export function consumerOrderTests({ group, test }: Suite): void {
         range(1, count).map((number) => of(4, `${number}`)),
       )
       await log.append('orders', of(5, 'other'))
-      const deliveries = start(log)
+      // The other event stays in flight, however long a slow machine needs for the rest.
+      const deliveries = start(log, { ackTimeoutMs: 3_600_000 })
       const first = await nextOf(deliveries)
       assertEqual((await nextOf(deliveries)).event.text(), 'other')
       const acks = [first.ack()]

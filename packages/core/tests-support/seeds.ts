@@ -17,7 +17,7 @@ export function runCount(runs: number): number {
 }
 
 /** The time-out of a random test: more runs take longer. */
-export const randomTimeout = 60_000 * Math.max(runsFactor, 1)
+export const randomTimeout = 180_000 * Math.max(runsFactor, 1)
 
 /** Parameters for fc.assert; its failures print the seed. */
 export function checking(runs: number): fc.Parameters<unknown> {

@@ -48,8 +48,9 @@ export function attributesOfOne(
     const tag = bytes[at]!
     const length = bytes[at + 1]!
     const from = at + 2
-    // The length takes several bytes.
-    if (!(length < 0x80)) return new BlockAttributes(bytes.subarray(begin, end), 1).events()[0]
+    // The length takes several bytes, or the event has a tag twice.
+    if (!(length < 0x80) || (tag === tagsOfTag && bytes[from] !== tags.length))
+      return new BlockAttributes(bytes.subarray(begin, end), 1).events()[0]
     at = from + length
     if (tag === typesTag) type = textOfBytes(bytes, from, at)
     else if (tag === tagsTag) tags.push(textOfBytes(bytes, from, at))
