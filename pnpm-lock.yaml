@@ -418,6 +418,9 @@ importers:
       '@goethe/directory-lock':
         specifier: workspace:^
         version: link:../directory-lock
+      '@goethe/store':
+        specifier: workspace:^
+        version: link:../store
       '@grpc/grpc-js':
         specifier: ^1.14.7
         version: 1.14.7

@@ -5,7 +5,8 @@
  *
  *     '!store!'    the content of the store: an event log
  *     '!cluster!'  'applied': the last applied entry (8 bytes lsn, 8 bytes epoch, CRC-32 of both)
- *                  'flushed': the same for the last entry of the last flush
+ *                  'flushed': the same for the last entry of the last flush; only without segments
+ *                  the journal, if the database has segments (`journal/journal-records.ts`)
  *
  * Entries are applied without a sync, because the journal has them. A database with segments keeps the
  * order of its writes even if the power fails: what it has when it opens is complete up to its note.
@@ -16,36 +17,18 @@
  */
 import { crc32 } from 'node:zlib'
 import { type Database, GoetheError } from '@goethe/core'
-import type { AbstractLevel, AbstractSnapshot } from 'abstract-level'
+import type { AbstractSnapshot } from 'abstract-level'
 import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
 import type { StoredEntry } from './journal/stored-entry.js'
 import type { SnapshotChunk } from './member/snapshot-source.js'
 import { decodeOperations } from './operation-codec.js'
 import { type Position, origin } from './replica/position.js'
+import { type LocalDatabase, type Write, views, writeBatch } from './local-database.js'
 
-const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
-/** The options of a put whose key may have a large value already. */
-const replacing = { ...views, replaces: true }
 const recordBytes = 20
-
-/** From this mean size of the values on, an array of operations costs less than a chained batch. */
-const largeValueBytes = 4096
 
 /** Bytes of a snapshot in each write. */
 const restoreBytes = 4 * 1024 * 1024
-
-/** The new value of a key, or undefined to delete it. */
-interface Write {
-  readonly key: Uint8Array
-  readonly value: Uint8Array | undefined
-  /** True if the key may have a large value already. */
-  readonly replaces?: boolean | undefined
-}
-
-/**
- * The full interface of an abstract-level store, because members use more of it than a log does.
- */
-type LocalDatabase = AbstractLevel<any, any, any> & Pick<Database, 'sync' | 'space'>
 
 export class AppliedStore {
   /** The member's local database. */
@@ -55,8 +38,8 @@ export class AppliedStore {
   readonly #appliedKey: Uint8Array
   readonly #flushedKey: Uint8Array
   readonly #syncFiles: () => Promise<void>
-  /** True if the default encodings of the database are `view`, so that writes need no options. */
-  readonly #usual: boolean
+  /** True if a database with segments still has a note of the last flush from its time without them. */
+  #hasOldNote = false
   #applied: Position = origin
   #flushedLsn = 0
   #writing: Promise<void> = Promise.resolve()
@@ -71,7 +54,6 @@ export class AppliedStore {
     this.#syncFiles = syncFiles
     const { store, cluster } = sublevelsOf(this.root)
     this.level = store
-    this.#usual = root.keyEncoding().name === 'view' && root.valueEncoding().name === 'view'
     const keyOf = (name: string): Uint8Array =>
       cluster.prefixKey(new TextEncoder().encode(name), 'view', true)
     this.#appliedKey = keyOf('applied')
@@ -89,9 +71,10 @@ export class AppliedStore {
     }
     await this.level.open()
     this.#applied = await this.positionAt()
-    const flushed =
-      this.root.sync === undefined ? await this.#noteAt(this.#flushedKey) : this.#applied
-    this.#flushedLsn = flushed.lsn
+    const flushed = await this.#noteAt(this.#flushedKey)
+    const hasSegments = this.root.sync !== undefined
+    this.#hasOldNote = hasSegments && flushed !== origin
+    this.#flushedLsn = hasSegments && flushed === origin ? this.#applied.lsn : flushed.lsn
   }
 
   /** The last applied entry, which readers see. */
@@ -169,7 +152,7 @@ export class AppliedStore {
           return await this.#restored(chunk.applied)
         }
         for (const [key, value] of chunk.entries) {
-          writes.push({ key: this.level.prefixKey(key, 'view', true), value })
+          writes.push({ type: 'put', key: this.level.prefixKey(key, 'view', true), value })
           bytes += key.length + value.length
         }
         if (bytes >= restoreBytes) await write()
@@ -183,10 +166,8 @@ export class AppliedStore {
   /** Writes the notes last, so that they never precede the data that they describe. */
   async #restored(applied: Position): Promise<Position> {
     const value = encodePosition(applied)
-    const notes = [
-      { key: this.#appliedKey, value },
-      { key: this.#flushedKey, value },
-    ]
+    const notes: Write[] = [{ type: 'put', key: this.#appliedKey, value }]
+    if (this.root.sync === undefined) notes.push({ type: 'put', key: this.#flushedKey, value })
     await (this.root.sync?.() ?? this.#syncFiles())
     await this.#write(notes, true)
     this.#applied = applied
@@ -214,7 +195,7 @@ export class AppliedStore {
       )
     }
     const writes = this.#writesOf(entries)
-    writes.push({ key: this.#appliedKey, value: encodePosition(last) })
+    writes.push({ type: 'put', key: this.#appliedKey, value: encodePosition(last) })
     await this.#write(writes)
     this.#applied = { lsn: last.lsn, epoch: last.epoch }
   }
@@ -225,61 +206,36 @@ export class AppliedStore {
     if (this.root.sync === undefined) {
       // Write the note last, so that it never precedes the data that it describes.
       await this.#syncFiles()
-      await this.#write([{ key: this.#flushedKey, value: encodePosition(position) }], true)
-    } else await this.root.sync()
+      await this.#write(
+        [{ type: 'put', key: this.#flushedKey, value: encodePosition(position) }],
+        true,
+      )
+    } else {
+      if (this.#hasOldNote) await this.#write([{ type: 'del', key: this.#flushedKey }])
+      this.#hasOldNote = false
+      await this.root.sync()
+    }
     this.#flushedLsn = position.lsn
   }
 
   #writesOf(entries: readonly StoredEntry[]): Write[] {
     const writes: Write[] = []
     for (const { operations } of entries) {
+      const usual = { ...views, within: operations }
       for (const operation of decodeOperations(operations)) {
         const key = this.level.prefixKey(operation.key, 'view', true)
-        if (operation.type === 'del') writes.push({ key, value: undefined })
-        else writes.push({ key, value: operation.value, replaces: operation.replaces })
+        if (operation.type === 'del') writes.push({ type: 'del', key })
+        else {
+          const options = operation.replaces === true ? { ...usual, replaces: true } : usual
+          writes.push({ type: 'put', key, value: operation.value, options })
+        }
       }
     }
     return writes
   }
 
-  /** Writes all or nothing. */
   #write(writes: readonly Write[], sync = false): Promise<void> {
-    let bytes = 0
-    for (const { value } of writes) bytes += value?.length ?? 0
-    return bytes >= largeValueBytes * writes.length
-      ? this.#writeArray(writes, sync)
-      : this.#writeChain(writes, sync)
-  }
-
-  /**
-   * Fast for large values, because their memory is freed right after the write, not at V8's next
-   * garbage collection.
-   */
-  #writeArray(writes: readonly Write[], sync: boolean): Promise<void> {
-    const operations = writes.map(({ key, value, replaces }) =>
-      value === undefined
-        ? { type: 'del' as const, key }
-        : { type: 'put' as const, key, value, replaces },
-    )
-    const options = { ...views, sync }
-    return this.root.batch<Uint8Array, Uint8Array>(operations, options)
-  }
-
-  /**
-   * Fast for many small values. It passes no options if the defaults are right, because handling
-   * them takes abstract-level as long as everything else.
-   */
-  #writeChain(writes: readonly Write[], sync: boolean): Promise<void> {
-    const batch = this.root.batch()
-    for (const { key, value, replaces } of writes) {
-      if (value !== undefined) {
-        if (replaces === true) batch.put(key, value, replacing)
-        else if (this.#usual) batch.put(key, value)
-        else batch.put(key, value, views)
-      } else if (this.#usual) batch.del(key)
-      else batch.del(key, views)
-    }
-    return batch.write({ sync })
+    return writeBatch(this.root, writes, sync)
   }
 
   /** Runs one write at a time, because the database may reorder concurrent ones. */

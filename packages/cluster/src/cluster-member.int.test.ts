@@ -146,7 +146,7 @@ describe('a cluster over real connections', () => {
     await using folder = await tempFolder()
     await using cluster = await TestCluster.start(folder.path)
     const [name] = await cluster.leader()
-    const path = join(folder.path, name, 'journal', '0000000000000001.journal')
+    const path = join(folder.path, name, 'journal', 'entries', 'segments', '0000000001.segment')
     // An incomplete group may be a write of the running member, so nobody else may remove it.
     await appendFile(path, new Uint8Array(10))
     const { size } = await stat(path)

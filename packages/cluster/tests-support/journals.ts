@@ -1,20 +1,20 @@
+import type { Database } from '@goethe/core'
+import { MemoryLevel } from 'memory-level'
 import type { Random } from '../../core/tests-support/random.js'
 import { type Disk } from '../src/journal/disk.js'
-import { Journal, type JournalOptions } from '../src/journal/journal.js'
+import { readMeta } from '../src/journal/journal-meta.js'
+import { Journal } from '../src/journal/journal.js'
 import type { StoredEntry } from '../src/journal/stored-entry.js'
 
-/** Opens a journal with fixed ids and salts. */
-export function openJournal(
-  disk: Disk,
-  options: Partial<Omit<JournalOptions, 'disk'>> = {},
-): Promise<Journal> {
-  let salt = 0x60e7e
-  return Journal.open({
-    disk,
-    newStoreId: () => '00010203-0405-4607-8809-0a0b0c0d0e0f',
-    newSalt: () => salt++,
-    ...options,
-  })
+const inMemory = new WeakMap<Disk, Database>()
+
+/** Opens a journal with a fixed id. By default its entries are in memory, and belong to the disk. */
+export async function openJournal(disk: Disk, given?: Database): Promise<Journal> {
+  const database = given ?? inMemory.get(disk) ?? new MemoryLevel()
+  inMemory.set(disk, database)
+  await database.open()
+  const fresh = { storeId: '00010203-0405-4607-8809-0a0b0c0d0e0f', isInStore: false }
+  return Journal.open({ disk, database, ...(await readMeta(disk, fresh)) })
 }
 
 /** Returns all entries of a journal, which it reads in small parts. */

@@ -5,17 +5,16 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { EventLog, GoetheError, systemClock } from '@goethe/core'
-import { ClassicLevel } from 'classic-level'
+import { logDatabase } from '@goethe/store'
 import type { Coordinator } from '../src/coordinator/coordinator.js'
 import { CoordinatorMemory } from '../src/coordinator/memory-coordinator.js'
 import type { AppliedStore } from '../src/applied-store.js'
-import { Journal } from '../src/journal/journal.js'
-import { nodeDisk } from '../src/journal/node-disk.js'
+import type { Journal } from '../src/journal/journal.js'
 import type { PeerLink } from '../src/member/peer-link.js'
 import { PeerSnapshots } from '../src/member/peer-snapshots.js'
 import { ReplicaDriver } from '../src/member/replica-driver.js'
 import { SnapshotSender } from '../src/member/snapshot-sender.js'
-import { StoreDirectory } from '../src/member/store-directory.js'
+import { MemberStorage } from '../src/member/member-storage.js'
 import type { PeerMessage } from '../src/replica/messages.js'
 import { type ReplicaLimits, defaultLimits, defaultTimes } from '../src/replica/options.js'
 import { ReplicatedLevel } from '../src/replicated-level.js'
@@ -183,18 +182,12 @@ export class LocalMember {
     const local = new LocalMember(cluster, name)
     const directory = join(cluster.folder, name)
     const clock = systemClock()
-    const disk = await nodeDisk(join(directory, 'journal'))
-    const newSalt = (): number => Math.floor(Math.random() * 2 ** 32)
-    const journal = await Journal.open({
-      disk,
-      newStoreId: randomUUID,
-      newSalt,
-      segmentBytes: 65_536,
-    })
-    const stores = await StoreDirectory.open({
+    const storage = await MemberStorage.open({
       directory,
-      database: (path) => new ClassicLevel(path, { keyEncoding: 'view', valueEncoding: 'view' }),
+      database: (path) =>
+        logDatabase(path, { prefix: '!store!', isLocked: true, segmentBytes: 256 * 1024 }),
     })
+    const { journal, stores } = storage
     const sender = new SnapshotSender({
       store: () => stores.current,
       leads: () => (local.leads ? local.member.status.epoch : undefined),
@@ -253,8 +246,7 @@ export class LocalMember {
     local.#serve(stores.current)
     local.#closing.push(
       () => sender.close(),
-      () => journal.close(),
-      () => stores.close(),
+      () => storage.close(),
       () => coordinator.close(),
     )
     return local

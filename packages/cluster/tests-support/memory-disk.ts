@@ -12,21 +12,16 @@ export interface Chooser {
   chance(probability: number): boolean
 }
 
-export type DiskCall = 'read' | 'write' | 'truncate' | 'sync' | 'open' | 'rename' | 'remove'
+export type DiskCall = 'read' | 'write' | 'sync' | 'open' | 'rename' | 'remove'
 
 /**
- * A file. Its buffer doubles when it is full, because a journal appends to its segments very often.
+ * A file. Its buffer doubles when it is full.
  */
 interface StoredFile {
   buffer: Uint8Array
   length: number
   /** The changes since the last sync, with the former content. */
   changes: Change[]
-  /**
-   * The changes that a failed sync has left. They can be read, but no later sync makes them
-   * durable.
-   */
-  lost: Change[]
 }
 
 interface Change {
@@ -45,13 +40,6 @@ export class MemoryDisk implements Disk {
   #changes: ((names: Map<string, StoredFile>) => void)[] = []
   /** Called before each call. It throws to make the call fail. */
   fault: ((call: DiskCall, name: string) => void) | undefined
-  /**
-   * If true, a failed sync drops its changes as Linux does: only writing them again makes them
-   * durable.
-   */
-  forgetsFailures = false
-  /** Number of successful syncs of files. */
-  syncs = 0
 
   list(): Promise<string[]> {
     return Promise.resolve([...this.#files.keys()])
@@ -63,7 +51,7 @@ export class MemoryDisk implements Disk {
       throw new Error(create ? `EEXIST: ${name}` : `ENOENT: ${name}`)
     }
     if (create) {
-      const file = { buffer: new Uint8Array(0), length: 0, changes: [], lost: [] }
+      const file = { buffer: new Uint8Array(0), length: 0, changes: [] }
       this.#change((names) => names.set(name, file))
     }
     return this.#open(name, this.#files.get(name)!)
@@ -120,18 +108,8 @@ export class MemoryDisk implements Disk {
         this.fault?.('write', name)
         write(file, position, new Uint8Array(Buffer.concat(parts)))
       },
-      truncate: async (length) => {
-        this.fault?.('truncate', name)
-        cut(file, length)
-      },
       sync: async () => {
-        try {
-          this.fault?.('sync', name)
-        } catch (error) {
-          if (this.forgetsFailures) file.lost.push(...file.changes.splice(0))
-          throw error
-        }
-        this.syncs++
+        this.fault?.('sync', name)
         file.changes = []
       },
       close: () => Promise.resolve(),
@@ -147,9 +125,6 @@ function write(file: StoredFile, position: number, bytes: Uint8Array): void {
   const end = position + bytes.length
   const before = contentOf(file).slice(position, end)
   file.changes.push({ position, bytes, before, lengthBefore: file.length })
-  file.lost = file.lost.filter(
-    (lost) => lost.position < position || lost.position + lost.bytes.length > end,
-  )
   if (end > file.buffer.length) {
     const larger = new Uint8Array(Math.max(end, file.buffer.length * 2))
     larger.set(contentOf(file))
@@ -159,23 +134,10 @@ function write(file: StoredFile, position: number, bytes: Uint8Array): void {
   file.length = Math.max(file.length, end)
 }
 
-function cut(file: StoredFile, length: number): void {
-  const before = contentOf(file).slice(length)
-  const change = { position: length, bytes: new Uint8Array(0), before, lengthBefore: file.length }
-  file.changes.push(change)
-  file.buffer.fill(0, length)
-  file.length = length
-}
-
 /** Keeps the durable content. Of the rest, it keeps everything up to some byte, or some sectors. */
 function crashFile(file: StoredFile, choose: Chooser): void {
-  const { changes, lost } = file
+  const { changes } = file
   file.changes = []
-  file.lost = []
-  for (const { position, bytes, before } of lost) {
-    file.buffer.fill(0, position, position + bytes.length)
-    file.buffer.set(before, position)
-  }
   for (const { position, before, lengthBefore } of changes.toReversed()) {
     file.buffer.fill(0, lengthBefore)
     file.buffer.set(before, position)

@@ -3,17 +3,11 @@
  * the copies of small values, which LevelDB has too.
  */
 import { sealGroup } from './group.js'
-import type { Index } from './index-writer.js'
-import { type Pointers, isSamePlace } from './pointer.js'
-import type { Readers } from './readers.js'
+import { isJournalKey } from './journal-entries.js'
+import { isSamePlace } from './pointer.js'
+import type { StoreParts } from './reclaim.js'
 import type { Segment } from './segment.js'
 import { walk } from './walk.js'
-
-interface Erasure {
-  readonly index: Index
-  readonly pointers: Pointers
-  readonly readers: Readers
-}
 
 /** A part of a segment. */
 interface Part {
@@ -26,17 +20,23 @@ interface Part {
  * segment, because recovery could not read it any more. Waits for readers that began earlier, which may
  * still see the values.
  */
-export async function eraseUnused(segment: Segment, erasure: Erasure): Promise<void> {
+export async function eraseUnused(
+  segment: Segment,
+  { index, pointers, segments, writer }: StoreParts,
+): Promise<void> {
+  const used: Part[] = []
   const unused: Part[] = []
   for await (const { offset, bytes, operations } of walk(segment)) {
     const large = operations.flatMap((operation) => (operation.type === 'large' ? operation : []))
-    const stored =
-      large.length === 0 ? [] : await erasure.index.getMany(large.map(({ key }) => key))
+    const isAllTrimmed = large.every(({ key }) => isJournalKey(key))
+    const stored = isAllTrimmed ? [] : await index.getMany(large.map(({ key }) => key))
     for (const [at, value] of large.entries()) {
-      const current = stored[at] && erasure.pointers.decode(stored[at])
+      const current = stored[at] && pointers.decode(stored[at])
       const place = { ...value, segment: segment.number, offset: offset + value.offset }
-      const isUsed = current !== undefined && isSamePlace(current, place)
-      if (!isUsed) unused.push({ offset: place.offset, length: value.length })
+      const part = { offset: place.offset, length: value.length }
+      if (current !== undefined && isSamePlace(current, place)) used.push(part)
+      // An earlier value is a part of a journal entry.
+      else if (value.offset >= 0) unused.push(part)
     }
     let hasCopies = false
     for (const operation of operations) {
@@ -48,7 +48,28 @@ export async function eraseUnused(segment: Segment, erasure: Erasure): Promise<v
     sealGroup(bytes, segment.salt)
     await segment.overwrite(offset, bytes)
   }
-  if (unused.length > 0) await erasure.readers.left()
-  for (const { offset, length } of unused) await segment.overwrite(offset, new Uint8Array(length))
+  if (unused.length > 0) {
+    // A loss of power must not bring back a value that was deleted just now.
+    await writer.sync()
+    await segments.readers.left()
+  }
+  used.sort((one, other) => one.offset - other.offset)
+  for (const { offset, length } of without(unused, used)) {
+    if (length > 0) await segment.overwrite(offset, new Uint8Array(length))
+  }
   await segment.syncAll()
+}
+
+/** Cuts holes into parts. Both are in ascending order. */
+function* without(parts: readonly Part[], holes: readonly Part[]): Generator<Part> {
+  let next = 0
+  for (const { offset, length } of parts) {
+    let from = offset
+    for (; next < holes.length && holes[next]!.offset < offset + length; next++) {
+      const hole = holes[next]!
+      if (hole.offset > from) yield { offset: from, length: hole.offset - from }
+      from = Math.max(from, hole.offset + hole.length)
+    }
+    yield { offset: from, length: offset + length - from }
+  }
 }

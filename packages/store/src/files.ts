@@ -3,11 +3,21 @@ import { close, fdatasync, ftruncate, open, read, readSync, writev, writevSync }
 import { open as openHandle } from 'node:fs/promises'
 import { promisify } from 'node:util'
 
-export const openFile = promisify(open) as (path: string, flags: number | string) => Promise<number>
+export const openFile = (path: string, flags: number | string): Promise<number> =>
+  promisify(open)(path, flags)
 export const closeFile = promisify(close)
-export const truncateFile = promisify(ftruncate)
+export const truncateFile = (file: number, length: number): Promise<void> =>
+  promisify(ftruncate)(file, length)
+
 /** Resolves when the written data would survive a loss of power. */
-export const syncFile = promisify(fdatasync)
+export function syncFile(file: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    fdatasync(file, (error) => {
+      if (error === null) resolve()
+      else reject(error)
+    })
+  })
+}
 
 /** Reads `length` bytes; fewer if the file ends before. */
 export async function readBytes(file: number, offset: number, length: number): Promise<Buffer> {

@@ -16,7 +16,8 @@
  *
  * An operation has 1 byte for its type (1 put, 2 delete, 3 put of a large value), then the key and, for
  * a put, the value. Keys and values are their length (a varint) and their bytes; of a large value, only
- * its length is there, and its CRC-32 (4 bytes).
+ * its length is there, and its CRC-32 (4 bytes). Type 4 puts a large value that the segment has already, and
+ * also says how many bytes before the group it begins (a varint).
  *
  * The bytes at both ends are not zero, because fresh parts of a file are zeros: see `tail.ts`.
  */
@@ -30,10 +31,12 @@ export type Operation =
       readonly value: Uint8Array
       /** The CRC-32 of the value, if the caller knows it. */
       readonly checksum?: number | undefined
+      /** The journal entry of which the value is a view; see `journal-entries.ts`. */
+      readonly within?: Uint8Array | undefined
     }
   | { readonly type: 'del'; readonly key: Uint8Array }
 
-/** An operation as a segment has it. `offset` counts from the beginning of the group. */
+/** An operation as a segment has it. `offset` counts from the beginning of the group, and may be negative. */
 export type StoredOperation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'del'; readonly key: Uint8Array }
@@ -52,7 +55,7 @@ const checksumAt = 36
 const endAt = 40
 const endBytes = 4
 const magic = 0x31736f67
-const types = { put: 1, del: 2, large: 3 } as const
+const types = { put: 1, del: 2, large: 3, earlier: 4 } as const
 const end = new Uint8Array([255, 255, 255, 255])
 
 export interface GroupHeader {
@@ -80,25 +83,33 @@ interface GroupPlace {
   readonly number: number
   readonly durable: number
   readonly salt: number
+  /** How many bytes before the group the segment has a value already, if it does. */
+  distanceOf?(value: Uint8Array, within: Uint8Array): number | undefined
 }
 
 /** `isLarge` tells which values go behind the operations. */
 export function encodeGroup(
   operations: readonly Operation[],
   isLarge: (key: Uint8Array, value: Uint8Array) => boolean,
-  { number, durable, salt }: GroupPlace,
+  { number, durable, salt, distanceOf }: GroupPlace,
 ): EncodedGroup {
   let operationBytes = 0
   let valueBytes = 0
-  const isPutLarge: boolean[] = []
+  /** For each large value its distance, or 0 if it goes behind the operations. */
+  const distances: (number | undefined)[] = []
   for (const operation of operations) {
     operationBytes += 1 + sizeOf(operation.key)
-    const goesBehind = operation.type === 'put' && isLarge(operation.key, operation.value)
-    isPutLarge.push(goesBehind)
-    if (operation.type === 'del') continue
-    const { length } = operation.value
-    operationBytes += goesBehind ? varintSize(length) + 4 : sizeOf(operation.value)
-    if (goesBehind) valueBytes += length
+    if (operation.type === 'del' || !isLarge(operation.key, operation.value)) {
+      distances.push(undefined)
+      if (operation.type === 'put') operationBytes += sizeOf(operation.value)
+      continue
+    }
+    const { value, within } = operation
+    const distance = (within && distanceOf?.(value, within)) ?? 0
+    distances.push(distance)
+    operationBytes += varintSize(value.length) + 4
+    if (distance > 0) operationBytes += varintSize(distance)
+    else valueBytes += value.length
   }
   // Every byte is written below.
   const head = Buffer.allocUnsafe(groupHeaderBytes + operationBytes)
@@ -108,9 +119,11 @@ export function encodeGroup(
   let at = groupHeaderBytes
   let offset = head.length
   for (const [index, operation] of operations.entries()) {
-    head[at++] = isPutLarge[index] ? types.large : types[operation.type]
+    const distance = distances[index]
+    if (distance === undefined) head[at++] = types[operation.type]
+    else head[at++] = distance > 0 ? types.earlier : types.large
     at = write(head, at, operation.key)
-    if (operation.type === 'del' || !isPutLarge[index]) {
+    if (operation.type === 'del' || distance === undefined) {
       large.push(undefined)
       if (operation.type === 'put') at = write(head, at, operation.value)
       continue
@@ -120,6 +133,11 @@ export function encodeGroup(
     at = writeVarint(head, at, length)
     view.setUint32(at, checksum, true)
     at += 4
+    if (distance > 0) {
+      at = writeVarint(head, at, distance)
+      large.push({ offset: -distance, length, checksum })
+      continue
+    }
     large.push({ offset, length, checksum })
     offset += length
     values.push(value)
@@ -190,8 +208,15 @@ export function decodeOperations(bytes: Uint8Array): StoredOperation[] {
       const length = number()
       const checksum = view.getUint32(at, true)
       at += 4
-      operations.push({ type: 'large', key, offset, length, checksum })
-      offset += length
+      const isEarlier = type === types.earlier
+      operations.push({
+        type: 'large',
+        key,
+        offset: isEarlier ? -number() : offset,
+        length,
+        checksum,
+      })
+      if (!isEarlier) offset += length
     }
   }
   return operations

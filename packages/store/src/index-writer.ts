@@ -4,6 +4,7 @@ import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
 import type { Position } from './store-state.js'
 import { clearTimeout, setTimeout } from 'node:timers'
+import { isJournalKey } from './journal-entries.js'
 
 export type Index = ClassicLevel<Uint8Array, Uint8Array>
 
@@ -205,6 +206,7 @@ export class IndexWriter {
     // The same key may occur several times.
     for (const { key, value, replaces } of entries) {
       if (!replaces && (value === undefined || !pointers.isMarked(value))) continue
+      if (isJournalKey(key)) continue
       const name = Buffer.from(key).toString('latin1')
       const found = replaces ? stored[at++] : undefined
       const before = current.has(name) ? current.get(name) : found

@@ -11,6 +11,7 @@ import type { Segments } from './segments.js'
 import type { ValueReader } from './value-reader.js'
 import { walk } from './walk.js'
 import type { Writer } from './writer.js'
+import { isJournalKey } from './journal-entries.js'
 
 export interface StoreParts {
   readonly segments: Segments
@@ -36,8 +37,10 @@ export async function evacuate(
   sealed: readonly Segment[],
 ): Promise<Segment[]> {
   const readable = sealed.filter(({ isDamaged }) => !isDamaged)
+  // The journal has a limit of its own.
+  const counted = context.segments.all.slice(0, sealed.length + 1)
   const freed: Segment[] = []
-  for (const segment of chooseSegments(context.segments.all, readable)) {
+  for (const segment of chooseSegments(counted, readable)) {
     if (await unlessDamaged(segment, evacuateOne(context, segment))) freed.push(segment)
   }
   return freed
@@ -69,7 +72,7 @@ async function* valuesOf(segment: Segment): AsyncGenerator<LargeValue[], void, u
   let bytes = 0
   for await (const { offset, operations } of walk(segment)) {
     for (const operation of operations) {
-      if (operation.type !== 'large') continue
+      if (operation.type !== 'large' || isJournalKey(operation.key)) continue
       // The bytes of the key are a part of what was read, which may be much more.
       const key = new Uint8Array(operation.key)
       values.push({ ...operation, key, offset: offset + operation.offset })

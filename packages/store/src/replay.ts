@@ -1,6 +1,7 @@
 /** Reads the groups behind a place, as a store does after a crash. */
 import { crc32 } from 'node:zlib'
 import {
+  type GroupHeader,
   type LargeValue,
   type StoredOperation,
   decodeGroupHeader,
@@ -33,18 +34,23 @@ export async function replay(
   const written = segments.all.filter(({ number }) => number >= from.segment)
   for (const [index, segment] of written.entries()) {
     const begin = segment.number === from.segment ? from.offset : 0
-    // After the end of a process, only the system may have the last groups.
-    await segment.syncAll()
     const bytes = await segment.read(begin, segment.end - begin)
-    let at = 0
-    for (;;) {
-      const group = groupAt(bytes, at, segment, position.group)
-      if (group === undefined) break
-      await use({ segment, offset: begin + at, operations: group.operations })
-      at += group.bytes
-      position = { segment: segment.number, offset: begin + at, group: group.number }
+    const groups = intactGroups(bytes, segment, position.group)
+    const at = groups.at(-1)?.end ?? 0
+    // Only the system's memory may have the last groups. If their sync failed, another one skips them.
+    const unsure = groups.find(({ header }) => header.number > groups.at(-1)!.header.durable)
+    if (unsure) await segment.overwrite(begin + unsure.at, bytes.subarray(unsure.at, at))
+    await segment.syncAll()
+    for (const group of groups) {
+      await use({ segment, offset: begin + group.at, operations: operationsOf(bytes, group) })
+      position = { segment: segment.number, offset: begin + group.end, group: group.header.number }
     }
     if (at === bytes.length) continue
+    if (bytes.subarray(at).every((byte) => byte === 0)) {
+      // If groups are missing here, the next segment shows it.
+      await segment.cut(begin + at)
+      continue
+    }
     const later = written.slice(index + 1)
     const isDurable = await hasDurable(later, position.group + 1)
     const { salt } = segment
@@ -53,8 +59,8 @@ export async function replay(
       throw damageAt(segment, { offset: begin + at }, 'the data there does not match its checksum')
     }
     // Without a sync, the power may fail when the system has written out later segments first.
-    await segment.cut(begin + at)
     await segments.drop(later)
+    await segment.cut(begin + at)
     break
   }
   return position
@@ -69,20 +75,40 @@ async function hasDurable(segments: readonly Segment[], group: number): Promise<
   return false
 }
 
-/** Returns undefined if no intact group begins there that follows the one with the number `before`. */
-function groupAt(bytes: Uint8Array, at: number, { salt }: Segment, before: number) {
-  const header = decodeGroupHeader(bytes, at, salt)
-  if (header === undefined || header.number !== before + 1) return undefined
-  const size = groupBytes(header)
-  if (at + size > bytes.length) return undefined
-  const from = at + groupHeaderBytes
-  const encoded = bytes.subarray(from, from + header.operationBytes)
-  if (crc32(encoded) !== header.checksum) return undefined
-  const operations = decodeOperations(encoded)
-  const isIntact = operations.every((operation) => {
-    return operation.type !== 'large' || isValueIntact(bytes, at, operation)
+/** A group within some bytes. */
+interface FoundGroup {
+  readonly header: GroupHeader
+  readonly at: number
+  readonly end: number
+}
+
+/** The intact groups at the beginning of the bytes that follow the one with the number `before`. */
+function intactGroups(bytes: Uint8Array, { salt }: Segment, before: number): FoundGroup[] {
+  const groups: FoundGroup[] = []
+  for (;;) {
+    const at = groups.at(-1)?.end ?? 0
+    const header = decodeGroupHeader(bytes, at, salt)
+    if (header?.number !== before + groups.length + 1) return groups
+    const group = { header, at, end: at + groupBytes(header) }
+    if (group.end > bytes.length || !isIntact(bytes, group)) return groups
+    groups.push(group)
+  }
+}
+
+function encodedOperations(bytes: Uint8Array, { header, at }: FoundGroup): Uint8Array {
+  return bytes.subarray(at + groupHeaderBytes, at + groupHeaderBytes + header.operationBytes)
+}
+
+function operationsOf(bytes: Uint8Array, group: FoundGroup): StoredOperation[] {
+  return decodeOperations(encodedOperations(bytes, group))
+}
+
+function isIntact(bytes: Uint8Array, group: FoundGroup): boolean {
+  if (crc32(encodedOperations(bytes, group)) !== group.header.checksum) return false
+  if (group.header.valueBytes === 0) return true
+  return operationsOf(bytes, group).every((one) => {
+    return one.type !== 'large' || one.offset < 0 || isValueIntact(bytes, group.at, one)
   })
-  return isIntact ? { operations, number: header.number, bytes: size } : undefined
 }
 
 function isValueIntact(

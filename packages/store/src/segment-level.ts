@@ -154,11 +154,16 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         onFirstWrite: () => this.#opened.upkeep.beforeFirstWrite(),
         onFull: () => this.#parts?.upkeep.begin(),
         onUnused: (bytes) => this.#parts?.upkeep.noteUnused(bytes),
+        onTrimmed: () => this.#parts?.upkeep.noteTrimmed(),
       })
     let writer = writerAt(state.flushed)
     if (!state.isClean) {
-      const position = await replay(segments, state.flushed, (group) => writer.repeat(group))
-      writer = writerAt(position)
+      try {
+        writer = writerAt(await replay(segments, state.flushed, (group) => writer.repeat(group)))
+      } catch (error) {
+        await segments.close()
+        throw error
+      }
     }
     const parts = { index, segments, pointers, values: new ValueReader(segments, pointers), writer }
     this.#parts = { ...parts, upkeep: new Upkeep(parts, state, this.#settings.segmentBytes) }
@@ -262,12 +267,9 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     }
   }
 
-  /** Makes everything durable that was written. */
+  /** Makes all writes durable that have resolved. Later ones go on meanwhile. */
   async sync(): Promise<void> {
-    const { segments, writer } = this.#opened
-    // Most of it, while writes go on.
-    await segments.sync()
-    await writer.exclusively(() => segments.sync())
+    await this.#opened.writer.sync()
   }
 
   /** Disk space of the entries between two keys, without large values. */

@@ -62,6 +62,7 @@ export class Segment {
   #file: Promise<number> | undefined
   /** Opened with `durableFlags`. */
   #durableFile: Promise<number> | undefined
+  #syncing: Promise<void> = Promise.resolve()
   #busy = 0
   /** The descriptor of `#file`, once it is open. */
   #descriptor: number | undefined
@@ -113,15 +114,27 @@ export class Segment {
 
   /** Makes everything durable that was written. */
   async sync(end = this.end): Promise<void> {
-    if (this.durable >= end) return
-    await this.#use(syncFile)
-    if (end > this.durable) this.durable = end
+    if (this.durable < end) await this.#afterSyncs(() => this.durable < end, end)
   }
 
   /** Like `sync`, for a file that another process may have written, or with replaced bytes. */
-  async syncAll(): Promise<void> {
-    await this.#use(syncFile)
-    this.durable = this.end
+  syncAll(): Promise<void> {
+    return this.#afterSyncs(() => true, 0)
+  }
+
+  /**
+   * The system reports a failed write to only one sync, and does not repeat it. So syncs run one at a time,
+   * and all fail after the first failure.
+   */
+  #afterSyncs(isNeeded: () => boolean, end: number): Promise<void> {
+    return this.#use((file) => {
+      return (this.#syncing = this.#syncing.then(async () => {
+        if (!isNeeded()) return
+        const written = Math.max(end, this.end)
+        await syncFile(file)
+        if (written > this.durable) this.durable = written
+      }))
+    })
   }
 
   /** Reads bytes; fewer if the file ends before. */
@@ -141,18 +154,16 @@ export class Segment {
 
   /** Removes the zeros at the end. */
   async trim(): Promise<void> {
-    if (this.#filled <= this.end) return
-    await this.#use((file) => truncateFile(file, this.end))
-    this.#filled = 0
+    if (this.#filled > this.end) await this.cut(this.end)
   }
 
   /** Drops everything from an offset on. */
   async cut(offset: number): Promise<void> {
     await this.#use((file) => truncateFile(file, offset))
-    await this.#use(syncFile)
     this.end = offset
-    this.durable = offset
+    this.durable = Math.min(this.durable, offset)
     this.#filled = 0
+    await this.syncAll()
   }
 
   /** Closes the file after the operations in progress; it opens again when needed. */

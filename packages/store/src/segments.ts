@@ -5,7 +5,7 @@ import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { closeFile, openFile, syncDirectory } from './files.js'
 import { Pace } from './pace.js'
 import { Readers } from './readers.js'
-import { Segment, segmentName, segmentNumber } from './segment.js'
+import { Segment, damageAt, segmentName, segmentNumber } from './segment.js'
 import { type SegmentFacts, type StoreState, stateName } from './store-state.js'
 
 /** Segments whose files stay open between reads. */
@@ -26,6 +26,7 @@ export class Segments {
    * others.
    */
   #named = 0
+  #reclaimedBytes = 0
   /** The current segment, and earlier ones whose end may not be durable. */
   readonly #unsynced = new Set<Segment>()
   /** Segments that only earlier readers still need. */
@@ -65,6 +66,13 @@ export class Segments {
     if (flushed.group > 0 && last === undefined) {
       throw missing(join(directory, segmentName(flushed.segment)))
     }
+    if (last !== undefined && last.end < flushed.offset) {
+      throw damageAt(
+        last,
+        { offset: last.end },
+        `it ends there, but ${flushed.offset} bytes were durable`,
+      )
+    }
     // The process may have ended before it removed the zeros at the end.
     if (isClean && last !== undefined) last.end = flushed.offset
     return segments
@@ -85,7 +93,7 @@ export class Segments {
   }
 
   get space(): SegmentSpace {
-    const space = { bytes: 0, usedBytes: 0, damaged: 0 }
+    const space = { bytes: 0, usedBytes: 0, reclaimedBytes: this.#reclaimedBytes, damaged: 0 }
     for (const { end, live, isDamaged } of this.#segments.values()) {
       space.bytes += end
       space.usedBytes += live
@@ -171,6 +179,7 @@ export class Segments {
       await segment.close()
       await rm(segment.path)
     }
+    if (segments.length > 0) await syncDirectory(this.directory)
     this.#current = this.all.at(-1)
   }
 
@@ -182,6 +191,7 @@ export class Segments {
   detach(segments: readonly Segment[]): void {
     for (const segment of segments) {
       this.#segments.delete(segment.number)
+      this.#reclaimedBytes += segment.end
       this.#removed.set(segment.number, segment)
     }
   }

@@ -34,6 +34,8 @@ export interface StoreState {
   readonly isClean: boolean
   /** True while unused values must be erased; see `erasure.ts`. */
   readonly mustErase: boolean
+  /** If only the segments before this one are left to erase. */
+  readonly eraseBefore?: number | undefined
   readonly segments: readonly SegmentFacts[]
 }
 

@@ -1,5 +1,5 @@
 /**
- * Decides what follows the last intact group of a segment: nothing, a write that a crash cut off, or
+ * Decides what follows the last intact group of a segment: a write that a crash cut off, or
  * damage. The store removes a cut-off write, because nobody got an acknowledgement that survives a loss
  * of power. It must not remove damaged groups, because it would lose what it has acknowledged.
  *
@@ -25,20 +25,21 @@ interface Tail {
 }
 
 /** Classifies what follows the last intact group. */
-export function tailAt({ bytes, begin, at, salt, before }: Tail): 'end' | 'torn' | 'damaged' {
-  if (isZero(bytes, at, bytes.length)) return at === bytes.length ? 'end' : 'torn'
-  const behind = groupsIn(bytes, at + 1, salt)
-  if (behind.length > 0) {
-    return behind.some(({ durable }) => durable > before) ? 'damaged' : 'torn'
-  }
+export function tailAt({ bytes, begin, at, salt, before }: Tail): 'torn' | 'damaged' {
+  if (groupsIn(bytes, at, salt).some(({ durable }) => durable > before)) return 'damaged'
   const header = decodeGroupHeader(bytes, at, salt)
+  // The segment before has lost its last groups.
+  if (header !== undefined && header.number > before + 1) return 'torn'
   const end = at + (header === undefined ? groupHeaderBytes : groupBytes(header))
-  if (end > bytes.length || bytes[end - 1] === 0) return 'torn'
-  return hasZeroSector(bytes, begin, at, end) ? 'torn' : 'damaged'
+  return isCutOff(bytes, at, end, begin) ? 'torn' : 'damaged'
 }
 
-/** True if a sector between `from` and `to`, or the part of a sector at either end, is zero. */
-function hasZeroSector(bytes: Uint8Array, begin: number, from: number, to: number): boolean {
+/**
+ * True if a write between `from` and `to` lacks its end, a sector, or the part of a sector at either end.
+ * `begin` is the offset of the bytes in their file.
+ */
+export function isCutOff(bytes: Uint8Array, from: number, to: number, begin = 0): boolean {
+  if (to > bytes.length || bytes[to - 1] === 0) return true
   for (let at = from; at < to;) {
     const sector = Math.floor((begin + at) / sectorBytes)
     const next = Math.min(to, (sector + 1) * sectorBytes - begin)

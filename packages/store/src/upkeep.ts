@@ -6,8 +6,8 @@ import { type StoreState, writeState } from './store-state.js'
 
 type Bytes = Uint8Array
 
-/** LevelDB compares keys byte by byte, so this one comes after every other. */
-const beyondAllKeys = new Uint8Array(1024).fill(255)
+/** A compaction of this key has nothing to do but to write the buffer: no text begins with it. */
+const beyondAllKeys = Uint8Array.of(255)
 
 /** Space is freed once deletions pause this long. Earlier, the store would copy what is deleted next. */
 const unusedDelayMs = 1000
@@ -22,7 +22,12 @@ export class Upkeep {
   #isDue = false
   #unusedBytes = 0
   #unusedTimer: NodeJS.Timeout | undefined
+  #trimmedTimer: NodeJS.Timeout | undefined
+  /** The first segment that the journal needed at the last checkpoint. */
+  #needed = 0
+  /** True if a caller has asked for an erasure that has not begun yet. */
   #mustErase = false
+  #isErasureDue = false
   /** The erasure in progress. It never rejects. */
   #erasing: Promise<void> | undefined
   #isClosing = false
@@ -56,6 +61,16 @@ export class Upkeep {
     this.#unusedTimer.refresh()
   }
 
+  /** Frees and erases the segments that the journal no longer needs. */
+  noteTrimmed(): void {
+    if (this.#trimmedTimer !== undefined || this.#isClosing) return
+    const look = async (): Promise<void> => {
+      this.#trimmedTimer = undefined
+      if ((await this.#parts.writer.firstNeeded()) > this.#needed) this.begin()
+    }
+    this.#trimmedTimer = setTimeout(() => void look().catch(nothing), unusedDelayMs).unref()
+  }
+
   async compact(start: Bytes, end: Bytes, erases: boolean): Promise<void> {
     await this.#flush(start, end)
     if (!erases || !this.#parts.segments.all.some(({ hasUnused }) => hasUnused)) return
@@ -74,8 +89,10 @@ export class Upkeep {
     }
     this.#isClosing = true
     clearTimeout(this.#unusedTimer)
+    clearTimeout(this.#trimmedTimer)
     await this.#upkeep
     await this.#erasing
+    if (this.#mustErase) await this.#store({ mustErase: true, eraseBefore: undefined })
     if (this.#state.isClean || writer.failure !== undefined) return
     await this.#store({ ...(await this.#flush()), isClean: true })
   }
@@ -115,13 +132,18 @@ export class Upkeep {
 
   /** Has LevelDB write a table, and frees the space that nobody uses any more. */
   async #maintain(): Promise<void> {
-    const { segments } = this.#parts
+    const { segments, writer } = this.#parts
     try {
       while (this.#isDue && !this.#isClosing) {
         this.#isDue = false
+        const needed = await writer.firstNeeded()
+        if (needed > this.#needed && this.#state.mustErase) this.#erase()
+        this.#needed = needed
         const done = await this.#flush()
         await this.#store(done)
-        const sealed = segments.all.filter(({ number }) => number < done.flushed.segment)
+        const sealed = segments.all.filter(
+          ({ number }) => number < Math.min(needed, done.flushed.segment),
+        )
         const freed = await evacuate(this.#parts, sealed)
         if (freed.length === 0) continue
         const moved = await this.#flush()
@@ -136,33 +158,38 @@ export class Upkeep {
 
   /** Erases in the background what nobody can read any more. */
   #erase(): void {
+    this.#isErasureDue = true
     this.#erasing ??= this.#eraseAll()
       // The next erasure tries again, at the latest when the store opens.
       .catch(nothing)
       .finally(() => {
         this.#erasing = undefined
-        if (this.#mustErase) this.#erase()
+        if (this.#isErasureDue && !this.#isClosing) this.#erase()
       })
   }
 
   async #eraseAll(): Promise<void> {
-    const { segments, writer, ...others } = this.#parts
+    const { segments, writer } = this.#parts
+    const left = this.#mustErase ? undefined : this.#state.eraseBefore
     this.#mustErase = false
+    this.#isErasureDue = false
     await this.#upkeep
-    if (segments.current?.hasUnused === true) await writer.rotate()
+    if (left === undefined && segments.current?.hasUnused === true) await writer.rotate()
+    const needed = await writer.firstNeeded()
     const done = await this.#flush()
-    await this.#store({ ...done, mustErase: true })
-    let isErased = true
+    const eraseBefore = left ?? done.flushed.segment
+    await this.#store({ ...done, mustErase: true, eraseBefore })
+    let isErased = needed >= eraseBefore
     for (const segment of segments.all) {
       if (this.#isClosing) return
-      if (!segment.hasUnused || segment.number >= done.flushed.segment) continue
+      if (!segment.hasUnused || segment.number >= Math.min(needed, eraseBefore)) continue
       segment.hasUnused = false
-      const erasing = eraseUnused(segment, { ...others, readers: segments.readers })
+      const erasing = eraseUnused(segment, this.#parts)
       if (await unlessDamaged(segment, erasing)) continue
       segment.hasUnused = true
       isErased = false
     }
-    // Otherwise the store tries again when it opens.
+    // Otherwise the store tries again when it opens, and when the journal needs fewer segments.
     if (isErased) await this.#store({ mustErase: false })
   }
 }

@@ -19,6 +19,7 @@ import type { Position, StoreState } from './store-state.js'
 import type { WrittenOnce } from './written-once.js'
 import { setImmediate } from 'node:timers'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { JournalEntries, isJournalKey } from './journal-entries.js'
 
 type Flushed = Pick<StoreState, 'flushed' | 'segments'>
 
@@ -45,6 +46,8 @@ export interface WriterOptions {
   onFull(): void
   /** Called when a large value is no longer in use. */
   onUnused(bytes: number): void
+  /** Called when an entry of the journal is deleted. */
+  onTrimmed(): void
 }
 
 interface Write {
@@ -67,10 +70,11 @@ const busyMsMax = 10
 export class Writer {
   readonly #options: WriterOptions
   readonly #index: IndexWriter
+  readonly #journal = new JournalEntries()
   #waiting: (Write | Task)[] = []
   #isWriting = false
   #hasWritten = false
-  /** The number of the last group, and of the last one that is known to be durable. */
+  /** The number of the last written group, and of the last one that is known to be durable. */
   #group: number
   #durable: number
   #failure: GoetheError | undefined
@@ -115,6 +119,25 @@ export class Writer {
     })
   }
 
+  /** Makes all writes durable that have resolved. Later ones go on meanwhile. */
+  async sync(): Promise<void> {
+    const group = this.#group
+    try {
+      await this.#options.segments.sync()
+    } catch (cause) {
+      throw this.#fail(cause)
+    }
+    if (group > this.#durable) this.#durable = group
+  }
+
+  /** Resolves with the first segment that the journal needs, or else with the current one. */
+  firstNeeded(): Promise<number> {
+    const { index, pointers, segments } = this.#options
+    return this.exclusively(async () => {
+      return (await this.#journal.firstSegment(index, pointers)) ?? segments.current?.number ?? 0
+    })
+  }
+
   /** Runs a task after all earlier writes, and before all later ones. */
   exclusively<Result>(work: () => Promise<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
@@ -138,14 +161,14 @@ export class Writer {
   async flush(writeTable: () => Promise<void>): Promise<Flushed> {
     const { segments } = this.#options
     // Most of it, while writes go on.
-    await segments.sync()
+    await this.sync()
     const flushed = await this.exclusively(async () => {
       if (this.#failure !== undefined) throw this.#failure
       this.#index.beginFlush()
       return { flushed: this.#index.applied, segments: segments.facts }
     })
     try {
-      await segments.sync()
+      await this.sync()
       await writeTable()
       return flushed
     } finally {
@@ -157,7 +180,7 @@ export class Writer {
   rotate(): Promise<void> {
     return this.exclusively(async () => {
       const { segments } = this.#options
-      await segments.sync()
+      await this.sync()
       await segments.current?.trim()
       const { number } = await segments.begin()
       const position = { segment: number, offset: 0, group: this.#group }
@@ -170,8 +193,9 @@ export class Writer {
   async repeat({ segment, offset, operations }: ReadGroup): Promise<void> {
     segment.hasUnused = true
     const entries = operations.map((operation): IndexEntry => {
-      if (operation.type === 'large') segment.live += operation.length
-      return this.#entryOf(operation, segment, offset, true)
+      const counts = !isJournalKey(operation.key)
+      if (operation.type === 'large' && counts) segment.live += operation.length
+      return this.#entryOf(operation, segment, offset, counts)
     })
     await this.#index.repeat(entries)
   }
@@ -241,6 +265,7 @@ export class Writer {
         await segment.cut(begin).catch(nothing)
         throw error
       }
+      this.#group += groups.length
       if (sync) {
         this.#durable = this.#group
         if (segment.end > segmentBytes / 2) segments.prepare()
@@ -263,17 +288,22 @@ export class Writer {
     return next
   }
 
-  #encode(writes: readonly Write[], { salt }: Segment): EncodedGroup[] {
+  #encode(writes: readonly Write[], { salt, number, end }: Segment): EncodedGroup[] {
     const { largeBytes, pointers, writtenOnce } = this.#options
     const isLarge = (key: Uint8Array, value: Uint8Array): boolean => {
+      if (isJournalKey(key)) return true
       return (value.length >= largeBytes && writtenOnce.has(key)) || pointers.isMarked(value)
     }
-    return writes.map(({ operations }) => {
-      return encodeGroup(operations, isLarge, {
-        number: ++this.#group,
-        durable: this.#durable,
-        salt,
-      })
+    let begin = end
+    const distanceOf = (value: Uint8Array, entry: Uint8Array): number | undefined => {
+      const offset = this.#journal.offsetOf(value, entry, number)
+      return offset === undefined ? undefined : begin - offset
+    }
+    return writes.map(({ operations }, at) => {
+      const place = { number: this.#group + at + 1, durable: this.#durable, salt, distanceOf }
+      const group = encodeGroup(operations, isLarge, place)
+      begin += group.bytes
+      return group
     })
   }
 
@@ -284,7 +314,7 @@ export class Writer {
     segment: Segment,
     begin: number,
   ) {
-    const { writtenOnce } = this.#options
+    const { writtenOnce, onTrimmed } = this.#options
     const entries: IndexEntry[] = []
     let offset = begin
     for (const [index, { operations }] of writes.entries()) {
@@ -292,9 +322,14 @@ export class Writer {
       for (const [at, operation] of operations.entries()) {
         const { type, key } = operation
         const value = large[at]
-        const replaces = writtenOnce.isReplaced(key, type, operation.replaces)
-        if (value !== undefined) segment.live += value.length
+        const isEntry = isJournalKey(key)
+        const replaces = !isEntry && writtenOnce.isReplaced(key, type, operation.replaces)
+        if (value !== undefined && !isEntry) segment.live += value.length
         else if (type === 'put') segment.hasUnused = true
+        if (isEntry && type === 'put') {
+          const place = { segment: segment.number, offset: offset + value!.offset }
+          this.#journal.add(key, operation.value, place)
+        } else if (isEntry) onTrimmed()
         const stored = value === undefined ? operation : ({ type: 'large', key, ...value } as const)
         entries.push(this.#entryOf(stored, segment, offset, replaces))
       }
@@ -319,7 +354,7 @@ export class Writer {
     return { key, value: this.#options.pointers.encode(place), replaces }
   }
 
-  #fail(cause: unknown): void {
+  #fail(cause: unknown): GoetheError {
     this.#failure ??=
       cause instanceof GoetheError
         ? cause
@@ -329,6 +364,7 @@ export class Writer {
               'what is stored',
             { cause },
           )
+    return this.#failure
   }
 }
 

@@ -20,7 +20,7 @@ export class WrittenOnce {
   }
 }
 
-function startsWith(key: Uint8Array, prefix: Uint8Array): boolean {
+export function startsWith(key: Uint8Array, prefix: Uint8Array): boolean {
   for (let at = 0; at < prefix.length; at++) if (key[at] !== prefix[at]) return false
   return true
 }

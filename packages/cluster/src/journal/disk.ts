@@ -1,5 +1,5 @@
 /**
- * The disk operations that the journal needs, for the files of one directory. They are an interface
+ * The disk operations for the small files beside the journal. They are an interface
  * so that tests can cut the power, fill the disk or flip a bit.
  */
 
@@ -10,8 +10,6 @@ export interface DiskFile {
   read(position: number, length: number): Promise<Uint8Array>
   /** Writes the parts one after the other, as one write. */
   write(position: number, parts: readonly Uint8Array[]): Promise<void>
-  /** Shortens the file, or extends it with zeros. */
-  truncate(length: number): Promise<void>
   /** Resolves when the written data and the file's length would survive a loss of power. */
   sync(): Promise<void>
   close(): Promise<void>

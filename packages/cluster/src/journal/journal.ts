@@ -1,46 +1,36 @@
 /**
- * The replicated write-ahead log on disk. The journal appends entries, each with a checksum, to
- * segments: files of about 64 MiB. Entries that arrive during a write share the next write. The
- * journal never overwrites data: a truncation appends a group that says where the log continues. A
- * crash can therefore only cut off the end, and the journal reports any other mismatch as damage.
- *
- * The journal has its own files instead of keys in the member's LevelDB, because keys halve the
- * throughput and write up to 40 % more bytes: each operation passes twice through LevelDB's log,
- * and through its tables before it is trimmed, while a segment is only deleted. Segments are not
- * allocated ahead: sparse files gain nothing, and files of zeros double the rate of small entries
- * on a busy disk, but cost so much CPU that three members on two cores became a tenth slower.
+ * The replicated write-ahead log. Its entries are values in a database with segments, usually the member's
+ * store. That database checks them, and recovers them after a crash. Entries that arrive during a write
+ * share the next write.
  */
-import { GoetheError } from '@goethe/core'
-import { type DurableFacts, noFacts } from '../replica/facts.js'
+import { type Database, GoetheError } from '@goethe/core'
 import { EpochHistory } from '../replica/epoch-history.js'
-import type { SizeMark } from '../replica/journal-sizes.js'
-import type { Position } from '../replica/position.js'
+import type { DurableFacts } from '../replica/facts.js'
+import { JournalSizes, type SizeMark } from '../replica/journal-sizes.js'
+import { type Position, origin } from '../replica/position.js'
 import type { Disk } from './disk.js'
-import { encodeGroup } from './group.js'
-import { type JournalMeta, metaName, readMeta, writeMeta } from './journal-meta.js'
-import { LiveEntries } from './live-entries.js'
-import { openSegments } from './open-segments.js'
-import { readEntries } from './read-entries.js'
-import { segmentName, segmentNumber } from './segment-header.js'
-import { type Segment, createSegment } from './segment.js'
+import { copyFiles, removeFiles } from './format-1/read-files.js'
+import { type EarlierMeta, type JournalMeta, writeMeta } from './journal-meta.js'
+import { JournalRecords, damagedJournal } from './journal-records.js'
 import type { StoredEntry } from './stored-entry.js'
 
 export interface JournalOptions {
+  /** The directory of the file `meta`. */
   readonly disk: Disk
-  /** Makes the store id, a UUID, for an empty directory. */
-  newStoreId(): string
-  /** Returns a random whole number below 2^32. */
-  newSalt(): number
-  /** True if the store beside the journal has segments; see `JournalMeta.format`. */
-  readonly besideSegments?: boolean
-  /** When a segment has grown to this size, a new one begins. Default 64 MiB. */
-  readonly segmentBytes?: number
-  /** Maximum bytes of entries in one group, unless a single append is larger. Default 8 MiB. */
-  readonly groupBytesMax?: number
+  readonly meta: JournalMeta
+  /** The content of that file, if an earlier version wrote it. */
+  readonly earlier?: EarlierMeta | undefined
+  /** The open database that has the entries. */
+  readonly database: Database
+  /** The last entry of a snapshot that has just replaced the store, and so may have no journal yet. */
+  readonly snapshot?: Position | undefined
 }
 
-const segmentBytesDefault = 64 * 1024 * 1024
-const groupBytesMaxDefault = 8 * 1024 * 1024
+/** Maximum bytes of entries in one write, unless a single append is larger. */
+const groupBytesMax = 8 * 1024 * 1024
+
+/** The precision with which entry sizes are remembered. */
+const sizeStepBytes = 1024 * 1024
 
 interface Step {
   /**
@@ -54,13 +44,14 @@ interface Step {
 
 export class Journal {
   readonly #disk: Disk
-  readonly #options: JournalOptions
-  readonly #live: LiveEntries
+  readonly #sizes = new JournalSizes(sizeStepBytes)
+  #records: JournalRecords
   #meta: JournalMeta
-  /** In ascending order. The journal writes to the last one. */
-  #segments: Segment[]
+  #version: number
+  /** Each change replaces it, so a read keeps the epochs with which it began. */
+  #epochs = new EpochHistory(origin)
   /** The epochs of the journal once all submitted steps are done. */
-  #submitted: EpochHistory
+  #submitted = new EpochHistory(origin)
   #steps: Step[] = []
   #running = false
   #working: Promise<void> | undefined
@@ -68,38 +59,52 @@ export class Journal {
   #failure: GoetheError | undefined
   #closing: Promise<void> | undefined
 
-  private constructor(
-    options: JournalOptions,
-    meta: JournalMeta,
-    segments: Segment[],
-    live: LiveEntries,
-  ) {
-    this.#options = options
-    this.#disk = options.disk
+  private constructor({ disk, meta, database }: JournalOptions) {
+    this.#disk = disk
     this.#meta = meta
-    this.#segments = segments
-    this.#live = live
-    this.#submitted = new EpochHistory(live.epochs.base, live.epochs.ends)
+    this.#version = meta.version
+    this.#records = new JournalRecords(database)
   }
 
   /**
-   * Opens the journal, or creates one in an empty directory, and verifies all of it. Removes a
-   * write that a crash cut off. Rejects with GOETHE_CORRUPT if durable data is damaged or missing,
-   * and with GOETHE_FORMAT if another version's format is found.
+   * Opens the journal, or creates it, and verifies all of it. Rejects with GOETHE_CORRUPT if durable data
+   * is damaged or missing.
    */
   static async open(options: JournalOptions): Promise<Journal> {
-    const { disk } = options
-    let meta = (await readMeta(disk)) ?? (await newMeta(options))
-    const { segments, live } = await openSegments(disk, meta)
-    if (segments.length === 0) {
-      const header = { number: 1, salt: options.newSalt(), previous: live.epochs.base }
-      segments.push(await createSegment(disk, header))
+    const { disk, earlier, snapshot } = options
+    const journal = new Journal(options)
+    if (earlier === undefined) await journal.#load(snapshot)
+    else {
+      // Earlier versions must not open the store once it has segments.
+      await writeMeta(disk, { ...earlier, format: 2 })
+      await copyFiles(disk, earlier, journal)
     }
-    if (options.besideSegments === true && meta.format === 1) {
-      meta = { ...meta, format: 2 }
-      await writeMeta(disk, meta)
+    // This also makes facts durable that a killed process has written.
+    await journal.#writeMeta()
+    await removeFiles(disk)
+    return journal
+  }
+
+  async #load(snapshot: Position | undefined): Promise<void> {
+    const head = await this.#records.head()
+    const { storeId, version } = this.#meta
+    if (head === undefined) {
+      if (version > 0 && snapshot === undefined) throw damagedJournal('its entries are missing')
+      await this.#writeMeta()
+      return this.reset(snapshot ?? origin)
     }
-    return new Journal(options, meta, segments, live)
+    if (head.storeId !== storeId)
+      throw damagedJournal('its file `meta` is missing, or is that of another member')
+    if (head.version < version) throw damagedJournal('it lacks writes that were durable')
+    this.#version = head.version
+    this.#epochs = new EpochHistory(head.base, head.ends)
+    this.#submitted = this.#epochs.copy()
+    await this.#records.keepOnly(this.#epochs)
+    for (let lsn = head.base.lsn + 1; lsn <= this.last.lsn;) {
+      for (const { operations } of await this.#records.read(this.#epochs, lsn, sizeStepBytes)) {
+        this.#sizes.append(lsn++, operations.length)
+      }
+    }
   }
 
   get meta(): JournalMeta {
@@ -111,17 +116,17 @@ export class Journal {
    * epoch.
    */
   get epochs(): EpochHistory {
-    return this.#live.epochs
+    return this.#epochs
   }
 
   /** The sizes of the durable entries' operations, in ascending order of lsn. */
   get sizes(): readonly SizeMark[] {
-    return this.#live.sizes.marks
+    return this.#sizes.marks
   }
 
   /** The position of the last durable entry; without entries, the position before the first one. */
   get last(): Position {
-    return this.#live.last
+    return this.#epochs.last
   }
 
   /**
@@ -147,26 +152,50 @@ export class Journal {
     this.#submitted.truncate(lsn)
     await this.#submit({
       run: async () => {
-        if (lsn < this.last.lsn) await this.#restart({ lsn, epoch: this.epochs.epochAt(lsn) })
+        const { last } = this
+        if (lsn >= last.lsn) return
+        const epochs = this.#epochs.copy()
+        epochs.truncate(lsn)
+        await this.#commit(epochs)
+        this.#sizes.truncate(lsn)
+        await this.#records.delete(lsn, last.lsn)
       },
     })
   }
 
-  /** Drops all entries and continues after `place`, the last position of a snapshot. */
-  async reset(place: Position): Promise<void> {
+  /**
+   * Drops all entries and continues after `place`, the last position of a snapshot. Before that,
+   * `replaceStore` runs while the journal neither reads nor writes, and returns the new store.
+   */
+  async reset(place: Position, replaceStore?: () => Promise<Database>): Promise<void> {
     this.#submitted = new EpochHistory(place)
     await this.#submit({
       run: async () => {
-        await this.#restart(place)
-        await this.#rotate()
-        await this.#trim(place.lsn + 1)
+        await Promise.allSettled(this.#reads)
+        const store = await replaceStore?.()
+        if (store && this.#meta.isInStore) this.#records = new JournalRecords(store)
+        await this.#commit(new EpochHistory(place))
+        this.#sizes.restart()
+        await this.#records.keepOnly(this.#epochs)
       },
     })
   }
 
-  /** Removes the segments in which all entries are below `lsn`. Always keeps the last segment. */
+  /** Removes the entries below `lsn`. A loss of power may bring them back. */
   async trim(lsn: number): Promise<void> {
-    await this.#submit({ run: () => this.#trim(lsn) })
+    const last = Math.min(lsn - 1, this.#submitted.last.lsn)
+    this.#submitted.trim(last)
+    await this.#submit({
+      run: async () => {
+        const { base } = this.#epochs
+        if (last <= base.lsn) return
+        this.#epochs = this.#epochs.copy()
+        this.#epochs.trim(last)
+        this.#sizes.trim(last)
+        await this.#write(this.#epochs)
+        await this.#records.delete(base.lsn, last)
+      },
+    })
   }
 
   /** Replaces the stored facts. Resolves when the new ones are durable. */
@@ -175,8 +204,7 @@ export class Journal {
   }
 
   /**
-   * Reads durable entries from `lsn` on: at least one, and about `bytesMax` bytes. It returns more
-   * if the entries were written together, because a group is read and verified as a whole.
+   * Reads durable entries from `lsn` on: at least one, and beyond that up to `bytesMax` bytes.
    *
    * Resolves to an empty array after the last entry, and to undefined if the journal no longer has
    * the entry. Rejects with GOETHE_CORRUPT if the entries are damaged.
@@ -184,10 +212,8 @@ export class Journal {
   async read(lsn: number, bytesMax: number): Promise<StoredEntry[] | undefined> {
     this.#assertOpen()
     if (lsn <= this.epochs.base.lsn) return undefined
-    const found = this.#live.find(lsn, bytesMax)
-    if (found === undefined) return []
-    const segment = this.#segments.find(({ header }) => header.number === found.segment)!
-    const reading = readEntries(segment, found, lsn)
+    if (lsn > this.last.lsn) return []
+    const reading = this.#records.read(this.#epochs, lsn, bytesMax)
     this.#reads.add(reading)
     try {
       return await reading
@@ -196,7 +222,7 @@ export class Journal {
     }
   }
 
-  /** Waits for pending writes and reads, then closes the files. */
+  /** Waits for pending writes and reads. The database stays open. */
   close(): Promise<void> {
     this.#closing ??= this.#close()
     return this.#closing
@@ -205,11 +231,7 @@ export class Journal {
   async #close(): Promise<void> {
     await this.#working
     await Promise.allSettled(this.#reads)
-    try {
-      if (this.#failure === undefined) await this.#writeMeta()
-    } finally {
-      await Promise.all(this.#segments.map(({ file }) => file.close()))
-    }
+    if (this.#failure === undefined) await this.#writeMeta()
   }
 
   #submit(step: Pick<Step, 'entries' | 'run'>): Promise<void> {
@@ -242,78 +264,40 @@ export class Journal {
 
   /** Takes the next step, and the appends after it that fit into the same group. */
   #nextSteps(): Step[] {
-    const max = this.#options.groupBytesMax ?? groupBytesMaxDefault
     let count = 0
     let bytes = 0
     while (count < this.#steps.length) {
       const { entries } = this.#steps[count]!
       if (entries === undefined) break
       bytes += entries.reduce((sum, { operations }) => sum + operations.length, 0)
-      if (count > 0 && bytes > max) break
+      if (count > 0 && bytes > groupBytesMax) break
       count++
     }
     return this.#steps.splice(0, Math.max(count, 1))
   }
 
   async #appendGroup(entries: readonly StoredEntry[]): Promise<void> {
-    const max = this.#options.segmentBytes ?? segmentBytesDefault
-    if (this.#segments.at(-1)!.end >= max) await this.#rotate()
-    const segment = this.#segments.at(-1)!
-    const offset = await this.#write(segment, encodeGroup('entries', entries, segment.header.salt))
-    this.#live.add(segment.header.number, offset, segment.end, entries)
+    const epochs = this.#epochs.copy()
+    for (const entry of entries) epochs.append(entry)
+    await this.#commit(epochs, entries)
+    for (const { lsn, operations } of entries) this.#sizes.append(lsn, operations.length)
   }
 
-  async #restart(place: Position): Promise<void> {
-    const mark = { lsn: place.lsn + 1, epoch: place.epoch, operations: new Uint8Array(0) }
-    const segment = this.#segments.at(-1)!
-    await this.#write(segment, encodeGroup('restart', [mark], segment.header.salt))
-    this.#live.restart(place)
+  /** Makes a change durable, and only then visible. */
+  async #commit(epochs: EpochHistory, entries?: readonly StoredEntry[]): Promise<void> {
+    this.#version++
+    await this.#write(epochs, entries)
+    await this.#records.sync()
+    this.#epochs = epochs
   }
 
-  async #write(segment: Segment, parts: readonly Uint8Array[]): Promise<number> {
-    const offset = segment.end
-    await segment.file.write(offset, parts)
-    await segment.file.sync()
-    for (const { length } of parts) segment.end += length
-    return offset
-  }
-
-  async #rotate(): Promise<void> {
-    const number = this.#segments.at(-1)!.header.number + 1
-    const header = { number, salt: this.#options.newSalt(), previous: this.last }
-    this.#segments.push(await createSegment(this.#disk, header))
-    // `meta` names the newest segment, so that a missing one is noticed.
-    await this.#writeMeta()
-  }
-
-  async #trim(lsn: number): Promise<void> {
-    for (;;) {
-      const oldest = this.#segments[0]!
-      const { number } = oldest.header
-      if (this.#segments.length === 1 || !this.#live.isBelow(number, lsn)) return
-      await this.#removeSegment(oldest)
-    }
-  }
-
-  async #removeSegment(segment: Segment): Promise<void> {
-    this.#live.dropSegment(segment.header.number)
-    this.#submitted.trim(this.epochs.base.lsn)
-    this.#segments.shift()
-    await Promise.allSettled(this.#reads)
-    await segment.file.close()
-    // Update `meta` before the removal. Otherwise a crash between the two would look like a lost
-    // segment.
-    await this.#writeMeta()
-    await this.#disk.remove(segmentName(segment.header.number))
-    await this.#disk.syncDirectory()
+  #write({ base, ends }: EpochHistory, entries: readonly StoredEntry[] = []): Promise<void> {
+    const { storeId } = this.#meta
+    return this.#records.write({ storeId, version: this.#version, base, ends }, entries)
   }
 
   async #writeMeta(facts = this.#meta.facts): Promise<void> {
-    const { header, end } = this.#segments.at(-1)!
-    const durable = { segment: header.number, offset: end }
-    const first = this.#segments[0]!.header.number
-    const { format, storeId } = this.#meta
-    const meta = { format, storeId, facts, first, durable }
+    const meta = { ...this.#meta, facts, version: this.#version }
     await writeMeta(this.#disk, meta)
     this.#meta = meta
   }
@@ -336,25 +320,6 @@ export class Journal {
     if (this.#closing !== undefined)
       throw new GoetheError('GOETHE_CLOSED', 'The journal was closed')
   }
-}
-
-async function newMeta(options: JournalOptions): Promise<JournalMeta> {
-  const names = await options.disk.list()
-  if (names.some((name) => segmentNumber(name) !== undefined)) {
-    throw new GoetheError(
-      'GOETHE_CORRUPT',
-      `The journal is damaged: its file \`${metaName}\` is missing`,
-    )
-  }
-  const meta: JournalMeta = {
-    format: options.besideSegments === true ? 2 : 1,
-    storeId: options.newStoreId(),
-    facts: noFacts,
-    first: 1,
-    durable: { segment: 0, offset: 0 },
-  }
-  await writeMeta(options.disk, meta)
-  return meta
 }
 
 function sameFailure({ code, message, cause }: GoetheError): GoetheError {

@@ -1,16 +1,6 @@
-import { constants } from 'node:fs'
 import { type FileHandle, mkdir, open, readdir, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Disk, DiskFile } from './disk.js'
-
-/**
- * On Linux, O_DSYNC makes each write durable before it returns. This saves the second trip through
- * the thread pool that fdatasync needs: small groups take 40 % less time when three members share a
- * disk and two busy cores. Other systems do not have the flag, or it promises less than fdatasync.
- */
-const writesAreDurable = process.platform === 'linux'
-const openFlags = constants.O_RDWR | (writesAreDurable ? constants.O_DSYNC : 0)
-const createFlags = openFlags | constants.O_CREAT | constants.O_EXCL
 
 /** Opens a directory of this machine, and creates it if it does not exist. */
 export async function nodeDisk(directory: string): Promise<Disk> {
@@ -18,7 +8,7 @@ export async function nodeDisk(directory: string): Promise<Disk> {
   return {
     list: () => readdir(directory),
     open: async (name, create = false) =>
-      new NodeFile(await open(join(directory, name), create ? createFlags : openFlags)),
+      new NodeFile(await open(join(directory, name), create ? 'wx+' : 'r+')),
     rename: (from, to) => rename(join(directory, from), join(directory, to)),
     remove: (name) => rm(join(directory, name)),
     async syncDirectory() {
@@ -34,8 +24,6 @@ export async function nodeDisk(directory: string): Promise<Disk> {
 
 class NodeFile implements DiskFile {
   readonly #handle: FileHandle
-  /** True if a change, by this process or an earlier one, still needs fdatasync to be durable. */
-  #unsynced = true
 
   constructor(handle: FileHandle) {
     this.#handle = handle
@@ -57,37 +45,18 @@ class NodeFile implements DiskFile {
   }
 
   async write(position: number, parts: readonly Uint8Array[]): Promise<void> {
-    if (!writesAreDurable) this.#unsynced = true
+    const bytes = Buffer.concat(parts)
     // The system may write fewer bytes than requested, for example when the disk is nearly full.
-    for (let rest = parts; rest.length > 0;) {
-      const { bytesWritten } = await this.#handle.writev(rest, position)
-      position += bytesWritten
-      rest = behind(rest, bytesWritten)
+    for (let at = 0; at < bytes.length;) {
+      at += (await this.#handle.write(bytes, at, bytes.length - at, position + at)).bytesWritten
     }
   }
 
-  truncate(length: number): Promise<void> {
-    this.#unsynced = true
-    return this.#handle.truncate(length)
-  }
-
-  async sync(): Promise<void> {
-    if (!this.#unsynced) return
-    await this.#handle.datasync()
-    this.#unsynced = false
+  sync(): Promise<void> {
+    return this.#handle.datasync()
   }
 
   close(): Promise<void> {
     return this.#handle.close()
   }
-}
-
-/** Returns what remains of the parts without their first `bytes` bytes. */
-export function behind(parts: readonly Uint8Array[], bytes: number): readonly Uint8Array[] {
-  const left: Uint8Array[] = []
-  for (const part of parts) {
-    if (bytes < part.length) left.push(part.subarray(bytes))
-    bytes = Math.max(0, bytes - part.length)
-  }
-  return left
 }

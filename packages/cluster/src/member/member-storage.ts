@@ -2,8 +2,11 @@
  * What a member has on disk: its journal and its store. They are opened together, because each
  * depends on the other.
  */
-import { randomInt, randomUUID } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
+import { GoetheError } from '@goethe/core'
+import { SegmentLevel } from '@goethe/store'
+import { readMeta } from '../journal/journal-meta.js'
 import type { Disk } from '../journal/disk.js'
 import { Journal } from '../journal/journal.js'
 import { nodeDisk } from '../journal/node-disk.js'
@@ -20,6 +23,8 @@ export class MemberStorage {
     readonly disk: Disk,
     readonly journal: Journal,
     readonly stores: StoreDirectory,
+    /** The database of the journal, if the store has no segments. */
+    private readonly own: SegmentLevel | undefined,
   ) {}
 
   /** Rejects with GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_LOCKED, or the error of the disk. */
@@ -28,21 +33,34 @@ export class MemberStorage {
     // process is writing.
     const stores = await StoreDirectory.open(options)
     let journal: Journal | undefined
+    let own: SegmentLevel | undefined
     try {
       const disk = await nodeDisk(join(options.directory, 'journal'))
-      const newSalt = (): number => randomInt(2 ** 32)
-      const besideSegments = stores.current.root.sync !== undefined
-      journal = await Journal.open({ disk, newStoreId: randomUUID, newSalt, besideSegments })
-      const { applied } = stores.current
+      const { root, applied } = stores.current
+      const hasSegments = root.space !== undefined
+      const { meta, earlier } = await readMeta(disk, {
+        storeId: randomUUID(),
+        isInStore: hasSegments,
+      })
+      if (!meta.isInStore) own = await openEntries(join(options.directory, 'journal', 'entries'))
+      else if (!hasSegments) {
+        throw new GoetheError(
+          'GOETHE_FORMAT',
+          `The store in ${options.directory} has segments: open it with a SegmentLevel`,
+        )
+      }
+      const snapshot = stores.isReplaced ? applied : undefined
+      journal = await Journal.open({ disk, meta, earlier, database: own ?? root, snapshot })
       const found = checkStoreAndJournal(applied, journal.epochs, stores.isReplaced)
       // The power failed after a snapshot had replaced the store and before the journal was reset.
       if (found === 'journal-follows') await journal.reset(applied)
       await stores.settle()
       await reapply(stores.current, journal)
-      return new MemberStorage(disk, journal, stores)
+      return new MemberStorage(disk, journal, stores, own)
     } catch (error) {
       // If the disk has failed, this may fail too. The lock must be released even then.
       await journal?.close().catch(() => undefined)
+      await own?.close().catch(() => undefined)
       await stores.close().catch(() => undefined)
       throw error
     }
@@ -50,10 +68,16 @@ export class MemberStorage {
 
   async close(): Promise<void> {
     try {
-      await this.journal.close()
+      await this.journal.close().finally(() => this.own?.close())
     } finally {
       // This releases the lock of the directory. Otherwise the member could not be opened again.
       await this.stores.close()
     }
   }
+}
+
+async function openEntries(directory: string): Promise<SegmentLevel> {
+  const database = new SegmentLevel(directory, { isLocked: true, writtenOnce: [] })
+  await database.open().catch((error: Error) => Promise.reject(error.cause ?? error))
+  return database
 }

@@ -41,6 +41,7 @@ interface ReplicaStorageOptions {
 }
 
 const recentBytesMaxDefault = 64 * 1024 * 1024
+const trimEntriesMin = 64
 
 export class ReplicaStorage {
   readonly #options: ReplicaStorageOptions
@@ -48,6 +49,8 @@ export class ReplicaStorage {
   readonly #snapshots: SnapshotIntake
   readonly #appliedListeners = new Set<(operations: Uint8Array) => void>()
   #applier: EntryApplier
+  #trimLsn = 0
+  #trimmedLsn = 0
   #stopFlush: () => void = () => undefined
 
   constructor(options: ReplicaStorageOptions) {
@@ -98,10 +101,17 @@ export class ReplicaStorage {
     this.#written(ticket, this.#options.journal.truncate(lsn))
   }
 
-  /** Removes the entries up to `lsn`, including that one. */
+  /** Removes the entries up to `lsn`, including that one: many at once, or with the next flush. */
   trim(lsn: number): void {
+    this.#trimLsn = lsn
+    if (lsn - this.#trimmedLsn >= trimEntriesMin) this.#trim()
+  }
+
+  #trim(): void {
+    if (this.#trimLsn <= this.#trimmedLsn) return
     const { work, journal } = this.#options
-    work.onDisk(journal.trim(lsn + 1))
+    this.#trimmedLsn = this.#trimLsn
+    work.onDisk(journal.trim(this.#trimLsn + 1))
   }
 
   persist(ticket: number, facts: DurableFacts): void {
@@ -171,6 +181,7 @@ export class ReplicaStorage {
     const { clock, flushMs, work } = this.#options
     const flush = (): void => {
       this.#flushLater()
+      this.#trim()
       work.onDisk(this.#applier.flush())
     }
     this.#stopFlush = clock.setTimer(flush, flushMs, 'background')

@@ -41,8 +41,10 @@ export class SnapshotIntake {
   async install(place: Position): Promise<void> {
     const { stores, journal, onReplace, onReplaced } = this.#options
     await onReplace()
-    await stores.replace()
-    await journal.reset(place)
+    await journal.reset(place, async () => {
+      await stores.replace()
+      return stores.current.root
+    })
     await stores.settle()
     onReplaced(stores.current)
   }

@@ -150,8 +150,11 @@ class LockedStore {
   }
 
   async close(): Promise<void> {
-    await this.store.close()
-    this.lock.release()
+    try {
+      await this.store.close()
+    } finally {
+      this.lock.release()
+    }
   }
 }
 

@@ -29,6 +29,10 @@ export class EpochHistory {
     return this.#ends.at(-1)!
   }
 
+  copy(): EpochHistory {
+    return new EpochHistory(this.base, this.ends)
+  }
+
   /** Adds an entry at the end. */
   append({ lsn, epoch }: Position): void {
     const last = this.last

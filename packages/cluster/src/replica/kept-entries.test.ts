@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { DrivenReplica, settledFacts } from '../../tests-support/driven-replica.js'
-import { defaultLimits } from './options.js'
+import { defaultLimits, defaultTimes } from './options.js'
 
 const limits = { ...defaultLimits, bytesKept: 200, bytesKeptMax: 500 }
 
 /** Member `a`, which leads epoch 6 with `c`. Entry 1 marks the epoch, and is applied. */
 function leader(): DrivenReplica {
-  const member = new DrivenReplica(settledFacts, { limits })
+  const member = new DrivenReplica(settledFacts, {
+    limits,
+    times: { ...defaultTimes, keptMs: 500 },
+  })
   const { ticket } = member.attempt()
   member.step({ type: 'record-changed', ticket, outcome: { outcome: 'changed', token: '2' } })
   member.step({ type: 'journal-written', ticket: member.take('append-journal').ticket })
@@ -44,6 +47,16 @@ describe('the journal of a leader', () => {
     for (let lsn = 6; lsn <= 10; lsn++) add(member, lsn, 50)
     acknowledge(member, 10)
     expect(trimmedLsn(member)).toBe(6)
+  })
+
+  it('does not keep entries for ever, although nothing is written', () => {
+    const member = leader()
+    add(member, 2, 10)
+    for (const trimmed of [1, 2]) {
+      member.pass(500)
+      acknowledge(member, 2)
+      expect(trimmedLsn(member)).toBe(trimmed)
+    }
   })
 
   it('does not keep an entry that is larger than that limit', () => {

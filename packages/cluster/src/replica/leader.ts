@@ -18,6 +18,8 @@ import type { Acknowledge, FromFollower, FromLeader, Reconcile, Sender } from '.
 import { Membership } from './membership.js'
 import { Proposals } from './proposals.js'
 import { type Asker, Confirmations } from './confirmations.js'
+import { AgedEntries } from './aged-entries.js'
+import { keptMsDefault } from './options.js'
 
 export class Leader {
   readonly set: InSyncSet
@@ -35,6 +37,7 @@ export class Leader {
    * of these stores must have that entry.
    */
   readonly #founders: { readonly storeIds: ReadonlySet<string>; readonly lsn: number }
+  readonly #aged = new AgedEntries()
   #trimLsn = 0
 
   constructor(
@@ -293,7 +296,9 @@ export class Leader {
     const { entriesKept, entriesKeptMax, bytesKept, bytesKeptMax } = options.limits
     const before = (entries: number, bytes: number): number =>
       Math.max(journal.last.lsn - entries, journal.sizes.behind(bytes))
-    const spareLsn = before(entriesKept, bytesKept)
+    const { keptMs = keptMsDefault } = options.times
+    const agedLsn = this.#aged.lsnAt(this.context.nowMs, journal.last.lsn, keptMs)
+    const spareLsn = Math.max(before(entriesKept, bytesKept), agedLsn)
     this.#trimLsn = Math.max(this.#trimLsn, Math.min(allowedLsn, spareLsn))
     // Keep what followers need to catch up, within limits, and everything that is being sent.
     const wanted = Math.min(...[...this.followers.values()].map((each) => this.#keepAfter(each)))

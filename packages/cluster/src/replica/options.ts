@@ -32,6 +32,11 @@ export interface ReplicaTimes {
    * handled before timeouts expire. Default 500.
    */
   readonly tickMsMax: number
+  /**
+   * The leader keeps an entry for members that may come back for at least this long, and at most twice as
+   * long, so that erased events leave the journals too. Default 12 hours.
+   */
+  readonly keptMs?: number
 }
 
 export interface ReplicaLimits {
@@ -69,6 +74,8 @@ export const defaultTimes: ReplicaTimes = {
   behindMsMax: 10_000,
   tickMsMax: 500,
 }
+
+export const keptMsDefault = 12 * 3_600_000
 
 export const defaultLimits: ReplicaLimits = {
   inFlightBytesMax: 16 * 2 ** 20,

@@ -11,6 +11,8 @@ export interface SegmentSpace {
   bytes: number
   /** Bytes of the large values in them that are in use. */
   usedBytes: number
+  /** Bytes of the segments that were freed since the database opened. */
+  reclaimedBytes: number
   /** Segments that cannot be read completely. Their space is not freed. */
   damaged: number
 }
@@ -156,6 +158,8 @@ export interface OperationOptions extends EncodingOptions {
   sublevel?: Database | undefined
   /** Added by Goethe: the key may have a large value already. Only a database with segments uses this. */
   replaces?: boolean | undefined
+  /** The entry of a member's journal of which the value is a view. The database may have its bytes already. */
+  within?: Uint8Array | undefined
   /** Added by Goethe: the CRC-32 of the value, for a database that keeps it. */
   checksum?: number | undefined
 }

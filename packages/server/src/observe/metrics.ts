@@ -163,6 +163,13 @@ export class Metrics {
     gauge('log_segment_used_bytes', 'Bytes of the large values that are in use.', () => {
       return status()?.segments?.usedBytes
     })
+    gauge(
+      'log_segment_reclaimed_bytes',
+      'Bytes of the files freed since the store was opened.',
+      () => {
+        return status()?.segments?.reclaimedBytes
+      },
+    )
     gauge('log_damaged_segments', 'Damaged files, whose space is not freed.', () => {
       return status()?.segments?.damaged
     })

@@ -21,15 +21,12 @@
  * before the restart. The restart drops all earlier entries with that lsn or a higher one.
  */
 import { crc32 } from 'node:zlib'
-import type { StoredEntry } from './stored-entry.js'
-import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
+import type { StoredEntry } from '../stored-entry.js'
+import { takeNumber, viewOf } from '@goethe/core/contract'
 
 export const groupHeaderBytes = 32
 const groupTrailerBytes = 4
 const entryHeaderBytes = 16
-
-/** From this size on, copying the operations costs more than another part in the write. */
-const largeEntryBytes = 16 * 1024
 
 const crcAt = 24
 const end = 0xffffffff
@@ -52,51 +49,6 @@ export interface Group extends GroupHeader {
 /** The size of a whole group: header, body and trailer. */
 export function groupBytes({ bodyBytes }: { bodyBytes: number }): number {
   return groupHeaderBytes + bodyBytes + groupTrailerBytes
-}
-
-/**
- * Returns the parts of a group in their order. It does not copy the operations of large entries.
- */
-export function encodeGroup(
-  kind: GroupHeader['kind'],
-  entries: readonly StoredEntry[],
-  salt: number,
-): Uint8Array[] {
-  let bodyBytes = 0
-  let largeBytes = 0
-  for (const { operations } of entries) {
-    bodyBytes += entryHeaderBytes + operations.length
-    if (operations.length >= largeEntryBytes) largeBytes += operations.length
-  }
-  const parts: Uint8Array[] = []
-  const bytes = Buffer.allocUnsafe(groupBytes({ bodyBytes }) - largeBytes)
-  const view = viewOf(bytes)
-  view.setUint32(0, magics[kind], true)
-  view.setUint32(4, bodyBytes, true)
-  view.setUint32(8, entries.length, true)
-  view.setUint32(12, 0, true)
-  putNumber(view, 16, entries[0]!.lsn)
-  const seed = crc32(bytes.subarray(0, crcAt), salt)
-  view.setUint32(crcAt, seed, true)
-  view.setUint32(crcAt + 4, end, true)
-  let from = 0
-  let at = groupHeaderBytes
-  for (const { epoch, operations } of entries) {
-    const large = operations.length >= largeEntryBytes
-    view.setUint32(at, operations.length, true)
-    putNumber(view, at + 8, epoch)
-    if (!large) bytes.set(operations, at + entryHeaderBytes)
-    const next = at + entryHeaderBytes + (large ? 0 : operations.length)
-    const crc = crc32(bytes.subarray(at + 8, next), seed)
-    view.setUint32(at + 4, large ? crc32(operations, crc) : crc, true)
-    at = next
-    if (!large) continue
-    parts.push(bytes.subarray(from, at), operations)
-    from = at
-  }
-  view.setUint32(at, end, true)
-  parts.push(bytes.subarray(from))
-  return parts
 }
 
 /** Returns undefined if no intact header begins at `at`. */

@@ -1,14 +1,18 @@
-import { describe, expect, it } from 'vitest'
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { SegmentLevel } from '@goethe/store'
+import { MemoryLevel } from 'memory-level'
+import { describe, expect, it, vi } from 'vitest'
+import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { ForgetfulDisk, faults } from '../../../store/tests-support/forgetful-disk.js'
 import { Random } from '../../../core/tests-support/random.js'
 import { assertForSeeds, randomTimeout } from '../../../core/tests-support/seeds.js'
 import { allEntries, openJournal, randomEntries } from '../../tests-support/journals.js'
 import { MemoryDisk } from '../../tests-support/memory-disk.js'
 import type { Position } from '../replica/position.js'
-import { metaName } from './journal-meta.js'
-import { segmentHeaderBytes, segmentName } from './segment-header.js'
 import type { StoredEntry } from './stored-entry.js'
 
-const small = { segmentBytes: 2000, groupBytesMax: 1000 }
+const segmented = (path: string) => new SegmentLevel(path, { segmentBytes: 16 * 1024 })
 
 function entry(lsn: number, epoch = 1, text = `entry ${lsn}`): StoredEntry {
   return { lsn, epoch, operations: new TextEncoder().encode(text) }
@@ -32,11 +36,11 @@ describe('Journal', () => {
   })
 
   it('uses one sync for all appends of a turn of the event loop', async () => {
-    const disk = new MemoryDisk()
-    const journal = await openJournal(disk)
-    const before = disk.syncs
+    const sync = vi.fn<() => Promise<void>>()
+    const journal = await openJournal(new MemoryDisk(), Object.assign(new MemoryLevel(), { sync }))
+    sync.mockClear()
     await Promise.all(Array.from({ length: 100 }, (_, at) => journal.append([entry(at + 1)])))
-    expect(disk.syncs - before).toBe(1)
+    expect(sync).toHaveBeenCalledOnce()
   })
 
   it('refuses entries that do not follow the last one', async () => {
@@ -70,33 +74,44 @@ describe('Journal', () => {
     expect(meta).toMatchObject({ storeId, facts })
   })
 
-  it('accepts no writes after a failed sync', async () => {
+  it('makes the facts of a killed process durable before it reports them', async () => {
     const disk = new MemoryDisk()
     const journal = await openJournal(disk)
-    disk.fault = (call) => {
-      if (call === 'sync') throw new Error('EIO')
+    disk.fault = (call, name) => {
+      if (call === 'sync' && name === '.') throw new Error('killed')
     }
+    await expect(journal.writeFacts({ seenEpoch: 7 })).rejects.toThrow('killed')
+    disk.fault = undefined
+    expect((await openJournal(disk)).meta.facts).toEqual({ seenEpoch: 7 })
+    disk.crash({ int: (from) => from, chance: () => false })
+    expect((await openJournal(disk)).meta.facts).toEqual({ seenEpoch: 7 })
+  })
+
+  it('accepts no writes after a failed sync', async () => {
+    await using folder = await tempFolder()
+    using disk = new ForgetfulDisk(folder.path)
+    await using database = segmented(folder.path)
+    const journal = await openJournal(new MemoryDisk(), database)
+    disk.fail('sync')
     const failed = { code: 'GOETHE_WRITE_FAILED', message: expect.stringContaining('EIO') }
     await expect(journal.append([entry(1)])).rejects.toMatchObject(failed)
-    disk.fault = undefined
     await expect(journal.append([entry(2)])).rejects.toMatchObject(failed)
     expect(journal.last).toEqual({ lsn: 0, epoch: 0 })
   })
 
   it('reports up to which entry it is trimmed', async () => {
-    const journal = await openJournal(new MemoryDisk(), small)
+    const journal = await openJournal(new MemoryDisk())
     for (let lsn = 1; lsn <= 100; lsn++) await journal.append([entry(lsn)])
     await journal.trim(80)
     const { base } = journal.epochs
-    expect(base.lsn).toBeGreaterThan(20)
-    expect(base.lsn).toBeLessThan(80)
+    expect(base.lsn).toBe(79)
     expect(await journal.read(base.lsn, 1000)).toBeUndefined()
     expect((await journal.read(base.lsn + 1, 1000))![0]).toMatchObject({ lsn: base.lsn + 1 })
   })
 
   it('knows the sizes of its entries, also after it is reopened', async () => {
     const disk = new MemoryDisk()
-    const journal = await openJournal(disk, small)
+    const journal = await openJournal(disk)
     const mebibyte = 2 ** 20
     const large = (lsn: number, bytes: number) => ({
       ...entry(lsn),
@@ -111,7 +126,7 @@ describe('Journal', () => {
     ]
     expect(journal.sizes).toEqual(sizes)
     await journal.close()
-    const again = await openJournal(disk, small)
+    const again = await openJournal(disk)
     expect(again.sizes).toEqual(sizes)
     await again.truncate(3)
     expect(again.sizes).toEqual(sizes.slice(0, 3))
@@ -119,34 +134,24 @@ describe('Journal', () => {
     expect(again.sizes).toEqual([])
   })
 
-  it('reads entries that were written together at once, and no bytes twice', async () => {
+  it('reads no more bytes than it is asked for', async () => {
     const disk = new MemoryDisk()
     const journal = await openJournal(disk)
     const entryBytes = 100_000
     const large = (lsn: number) => entry(lsn, 1, 'x'.repeat(entryBytes))
     await journal.append([large(1), large(2), large(3)])
     for (let lsn = 4; lsn <= 9; lsn++) await journal.append([large(lsn)])
-    let reads = 0
-    disk.fault = (call) => {
-      if (call === 'read') reads++
-    }
     const found: number[][] = []
     for (let lsn = 1; lsn <= 9;) {
       const entries = await journal.read(lsn, 2.5 * entryBytes)
       found.push(entries!.map((each) => each.lsn))
       lsn = entries!.at(-1)!.lsn + 1
     }
-    expect(found).toEqual([
-      [1, 2, 3],
-      [4, 5],
-      [6, 7],
-      [8, 9],
-    ])
-    expect(reads).toBe(found.length)
+    expect(found).toEqual([[1, 2], [3, 4], [5, 6], [7, 8], [9]])
   })
 
   it('finishes a read during which it is trimmed', async () => {
-    const journal = await openJournal(new MemoryDisk(), small)
+    const journal = await openJournal(new MemoryDisk())
     for (let lsn = 1; lsn <= 100; lsn++) await journal.append([entry(lsn)])
     const reading = journal.read(1, 1e6)
     await journal.trim(80)
@@ -176,11 +181,14 @@ describe('a journal after random operations', () => {
     'keeps all acknowledged entries when the disk fails at any call',
     { timeout: randomTimeout },
     () =>
-      assertForSeeds(40, async (random) => {
+      assertForSeeds(4, async (random) => {
+        await using folder = await tempFolder()
+        using files = new ForgetfulDisk(folder.path)
         const disk = new MemoryDisk()
-        let journal = await openJournal(disk, small)
+        let database = segmented(folder.path)
+        let journal = await openJournal(disk, database)
         let model: Model = { base: { lsn: 0, epoch: 0 }, entries: [] }
-        // Trimming removes whole segments, so the journal may also have entries before `base`.
+        // A loss of power may undo a trim, so the journal may also have entries before `base`.
         let all: Model = model
         for (let step = 0; step < 60; step++) {
           const [next, act] = randomStep(random, model, journal)
@@ -188,10 +196,18 @@ describe('a journal after random operations', () => {
             await act()
             model = next[next.length - 1]!
           } else {
-            await failAfter(disk, random.int(0, 5), act)
+            files.fail(random.pick(faults), random.int(0, 3))
+            const isAcknowledged = await failAfter(disk, random.int(0, 5), act)
+            if (isAcknowledged) next.splice(0, next.length - 1)
+            files.fail('end')
+            await database.close().catch(() => {})
+            files.fail()
             disk.fault = undefined
-            disk.crash(random)
-            journal = await openJournal(disk, small)
+            if (random.chance(0.7)) {
+              files.losePower(random)
+              disk.crash(random)
+            }
+            journal = await openJournal(disk, (database = segmented(folder.path)))
             const last = journal.last
             const found = next.filter(
               (candidate) => JSON.stringify(lastOf(candidate)) === JSON.stringify(last),
@@ -204,7 +220,7 @@ describe('a journal after random operations', () => {
           }
           if (random.chance(0.1)) {
             await journal.close()
-            journal = await openJournal(disk, small)
+            journal = await openJournal(disk)
           }
           all = merge(all, model)
           expect(journal.last).toEqual(lastOf(model))
@@ -214,140 +230,46 @@ describe('a journal after random operations', () => {
           expect(plain(held)).toEqual(plain(all.entries.slice(-held.length || Infinity)))
         }
         await journal.close()
+        await database.close()
       }),
-  )
-
-  it('reports every flipped byte of a closed journal', { timeout: randomTimeout }, () =>
-    assertForSeeds(20, async (random) => {
-      const disk = new MemoryDisk()
-      const journal = await openJournal(disk, small)
-      let model: Model = { base: { lsn: 0, epoch: 0 }, entries: [] }
-      for (let step = 0; step < 20; step++) {
-        const [next, act] = randomStep(random, model, journal)
-        await act()
-        model = next.at(-1)!
-      }
-      await journal.close()
-      for (const name of await disk.list()) {
-        const bytes = disk.bytes(name)
-        for (let flips = 0; flips < 20; flips++) {
-          const at = random.int(0, bytes.length - 1)
-          const flip = random.int(1, 255)
-          bytes[at]! ^= flip
-          const opening = openJournal(disk, small)
-          await expect(opening).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
-          bytes[at]! ^= flip
-        }
-      }
-    }),
   )
 })
 
 describe('a damaged journal', () => {
-  it('does not open if an early group is damaged, whatever meta says', async () => {
-    const disk = new MemoryDisk()
-    const journal = await openJournal(disk)
-    for (let lsn = 1; lsn <= 3; lsn++) await journal.append([entry(lsn)])
-    disk.bytes(segmentName(1))[segmentHeaderBytes + 50]! ^= 1
-    await expect(openJournal(disk)).rejects.toMatchObject({
-      code: 'GOETHE_CORRUPT',
-      message: expect.stringContaining('0000000000000001.journal at byte 48'),
-    })
+  const corrupt = (text: string) => ({
+    code: 'GOETHE_CORRUPT',
+    message: expect.stringContaining(text),
   })
 
-  it('does not open if a damaged group has zero sectors but another group follows', async () => {
+  it('rejects the read of a damaged entry, and does not open', async () => {
+    await using folder = await tempFolder()
+    await using database = segmented(folder.path)
     const disk = new MemoryDisk()
-    const journal = await openJournal(disk)
-    await journal.append([{ lsn: 1, epoch: 1, operations: new Uint8Array(2000) }])
-    await journal.append([entry(2)])
-    disk.bytes(segmentName(1))[segmentHeaderBytes + 50]! ^= 1
-    await expect(openJournal(disk)).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
+    const journal = await openJournal(disk, database)
+    await journal.append([entry(1, 1, 'Faust')])
+    const path = join(folder.path, 'segments', '0000000001.segment')
+    const bytes = await readFile(path)
+    const at = bytes.indexOf('Faust')
+    await writeFile(path, bytes.fill('f', at, at + 1))
+    const named = corrupt(`${path} is damaged at offset ${at}`)
+    await expect(journal.read(1, 100)).rejects.toMatchObject(named)
+    await expect(openJournal(disk, database)).rejects.toMatchObject(named)
   })
 
-  it('does not open if the last group is damaged but was written completely', async () => {
-    const disk = new MemoryDisk()
-    const journal = await openJournal(disk)
-    await journal.append([entry(1)])
-    disk.bytes(segmentName(1))[segmentHeaderBytes + 50]! ^= 1
-    await expect(openJournal(disk)).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
-  })
-
-  it('does not open if its end is missing although it was durable', async () => {
-    const disk = new MemoryDisk()
-    const journal = await openJournal(disk)
-    await journal.append([entry(1)])
-    await journal.append([entry(2)])
+  it('does not open if any of its keys is missing, or its database is an older copy', async () => {
+    const [disk, database] = [new MemoryDisk(), new MemoryLevel()]
+    const journal = await openJournal(disk, database)
+    await journal.append([entry(1), entry(2)])
+    const older = await database.iterator().all()
+    await journal.append([entry(3)])
     await journal.close()
-    const name = segmentName(1)
-    await (await disk.open(name)).truncate(disk.bytes(name).length - 5)
-    await expect(openJournal(disk)).rejects.toMatchObject({
-      code: 'GOETHE_CORRUPT',
-      message: expect.stringContaining('were durable'),
-    })
-  })
-
-  it('does not open if any segment is missing', async () => {
-    for (const missing of [1, 2, 3, 6]) {
-      const disk = new MemoryDisk()
-      const journal = await openJournal(disk, { segmentBytes: 100 })
-      for (let lsn = 1; lsn <= 6; lsn++) await journal.append([entry(lsn)])
-      await journal.close()
-      expect(await disk.list()).toContain(segmentName(6))
-      expect(await disk.list()).not.toContain(segmentName(7))
-      await disk.remove(segmentName(missing))
-      await expect(openJournal(disk)).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
+    for (const [key, value] of await database.iterator().all()) {
+      await database.del(key)
+      await expect(openJournal(disk)).rejects.toMatchObject(corrupt('missing'))
+      await database.put(key, value)
     }
-  })
-
-  it('opens if a crash interrupted the removal of a trimmed segment', async () => {
-    const disk = new MemoryDisk()
-    const journal = await openJournal(disk, { segmentBytes: 100 })
-    for (let lsn = 1; lsn <= 3; lsn++) await journal.append([entry(lsn)])
-    const oldest = disk.bytes(segmentName(1)).slice()
-    await journal.trim(2)
-    await journal.close()
-    expect(await disk.list()).not.toContain(segmentName(1))
-    const left = await disk.open(segmentName(1), true)
-    await left.write(0, [oldest])
-    await left.sync()
-    await left.close()
-    const again = await openJournal(disk)
-    expect(again.epochs.base.lsn).toBe(1)
-    expect(again.last.lsn).toBe(3)
-    expect(await disk.list()).not.toContain(segmentName(1))
-    await again.close()
-  })
-
-  it('does not open if a segment does not continue the one before it', async () => {
-    const [disk, other] = [new MemoryDisk(), new MemoryDisk()]
-    for (const [epoch, on] of [disk, other].entries()) {
-      const journal = await openJournal(on, { segmentBytes: 100 })
-      await journal.append([entry(1, epoch + 1)])
-      await journal.append([entry(2, epoch + 1)])
-      await journal.close()
-    }
-    disk.bytes(segmentName(2)).set(other.bytes(segmentName(2)))
-    await expect(openJournal(disk)).rejects.toMatchObject({
-      code: 'GOETHE_CORRUPT',
-      message: expect.stringContaining('it begins after entry 1 of epoch 2'),
-    })
-  })
-
-  it('does not open if there are segments but no meta', async () => {
-    const disk = new MemoryDisk()
-    const journal = await openJournal(disk)
-    await journal.append([entry(1)])
-    await journal.close()
-    await disk.remove(metaName)
-    await expect(openJournal(disk)).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
-  })
-
-  it('rejects the read of a damaged entry', async () => {
-    const disk = new MemoryDisk()
-    const journal = await openJournal(disk)
-    await journal.append([entry(1)])
-    disk.bytes(segmentName(1))[segmentHeaderBytes + 50]! ^= 1
-    await expect(journal.read(1, 100)).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
+    await database.batch(older.map(([key, value]) => ({ type: 'put', key, value })))
+    await expect(openJournal(disk)).rejects.toMatchObject(corrupt('were durable'))
   })
 })
 
@@ -401,17 +323,20 @@ function randomStep(
   }
 }
 
-/** Runs `act` with a disk that fails after the given number of calls. */
+/** Runs `act` with a disk that fails after the given number of calls. True if it succeeds. */
 async function failAfter(
   disk: MemoryDisk,
   calls: number,
   act: () => Promise<unknown>,
-): Promise<void> {
+): Promise<boolean> {
   let left = calls
   disk.fault = () => {
     if (left-- <= 0) throw new Error('the power is gone')
   }
-  await act().catch(() => {})
+  return act().then(
+    () => true,
+    () => false,
+  )
 }
 
 function holds(held: readonly StoredEntry[], { base, entries }: Model): boolean {

@@ -1,0 +1,104 @@
+/** The journal as keys of a database: one for each entry, and the head, which says which entries count. */
+import { type Database, GoetheError } from '@goethe/core'
+import { journalPrefix } from '@goethe/store'
+import { type LocalDatabase, type Write, views, writeBatch } from '../local-database.js'
+import type { EpochHistory } from '../replica/epoch-history.js'
+import type { Position } from '../replica/position.js'
+import type { StoredEntry } from './stored-entry.js'
+import { decodeChecked, encodeChecked } from './whole-file.js'
+
+export interface JournalHead {
+  readonly storeId: string
+  /** Grows with each durable change. */
+  readonly version: number
+  /** The last entry before the journal. */
+  readonly base: Position
+  /** The last entry of each epoch in it. */
+  readonly ends: readonly Position[]
+}
+
+const headKey = Buffer.from('!cluster!journal')
+const prefix = Buffer.from(journalPrefix)
+const lsnMax = Number.MAX_SAFE_INTEGER
+
+/** Entries that are read or deleted at a time. */
+const entriesMax = 1000
+
+export class JournalRecords {
+  readonly #database: LocalDatabase
+
+  constructor(database: Database) {
+    this.#database = database as unknown as LocalDatabase
+  }
+
+  async head(): Promise<JournalHead | undefined> {
+    const bytes = await this.#database.get<Uint8Array, Uint8Array>(headKey, views)
+    if (bytes === undefined) return undefined
+    const text = decodeChecked(bytes)
+    if (text === undefined) throw damagedJournal('its head does not match its checksum')
+    return JSON.parse(text) as JournalHead
+  }
+
+  /** Writes the head and the entries, all or nothing. */
+  write(head: JournalHead, entries: readonly StoredEntry[]): Promise<void> {
+    const writes = entries.map(({ lsn, operations }): Write => {
+      return { type: 'put', key: keyOf(lsn), value: operations }
+    })
+    writes.push({ type: 'put', key: headKey, value: encodeChecked(JSON.stringify(head)) })
+    return writeBatch(this.#database, writes)
+  }
+
+  /** Separate from `write`, so that the member applies earlier entries while the disk works. */
+  async sync(): Promise<void> {
+    await this.#database.sync?.()
+  }
+
+  /** Reads at least one entry, and beyond that up to `bytesMax` bytes. */
+  async read(epochs: EpochHistory, from: number, bytesMax: number): Promise<StoredEntry[]> {
+    const range = { gte: keyOf(from), lte: keyOf(epochs.last.lsn), highWaterMarkBytes: bytesMax }
+    const iterator = this.#database.iterator<Uint8Array, Uint8Array>({ ...range, ...views })
+    const found = await iterator.nextv(entriesMax).finally(() => iterator.close())
+    const entries: StoredEntry[] = []
+    let bytes = 0
+    for (const [key, operations] of found) {
+      const lsn = from + entries.length
+      bytes += operations.length
+      if (!keyOf(lsn).equals(key) || (lsn > from && bytes > bytesMax)) break
+      entries.push({ lsn, epoch: epochs.epochAt(lsn), operations })
+    }
+    if (entries.length === 0) throw damagedJournal(`entry ${from} is missing`)
+    return entries
+  }
+
+  /** Deletes the entries after one, up to another. */
+  async delete(after: number, last: number): Promise<void> {
+    for (let lsn = after; lsn < last;) {
+      const length = Math.min(entriesMax, last - lsn)
+      const writes = Array.from({ length }, (): Write => ({ type: 'del', key: keyOf(++lsn) }))
+      await writeBatch(this.#database, writes)
+    }
+  }
+
+  /** Deletes whatever entries there are outside of a journal. */
+  async keepOnly({ base, last }: EpochHistory): Promise<void> {
+    await this.#database.clear({ gt: keyOf(0), lte: keyOf(base.lsn), ...views })
+    await this.#database.clear({ gt: keyOf(last.lsn), lte: keyOf(lsnMax), ...views })
+  }
+}
+
+function keyOf(lsn: number): Buffer {
+  const key = Buffer.allocUnsafe(prefix.length + 8)
+  key.set(prefix)
+  key.writeUInt32BE(Math.floor(lsn / 2 ** 32), prefix.length)
+  key.writeUInt32BE(lsn >>> 0, prefix.length + 4)
+  return key
+}
+
+/** Creates an error that says what is damaged, and what the operator can do. */
+export function damagedJournal(what: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_CORRUPT',
+    `The journal is damaged: ${what}. Goethe does not repair it, because entries that other members ` +
+      `rely on may be lost. Give this member an empty directory; it then fetches everything from the leader`,
+  )
+}

@@ -1,0 +1,45 @@
+/** Writes bytes to a member's database, in the way that is fastest for it. */
+import type { Database } from '@goethe/core'
+import type { AbstractLevel } from 'abstract-level'
+
+/** The full interface of an abstract-level store, because members use more of it than a log does. */
+export type LocalDatabase = AbstractLevel<any, any, any> & Pick<Database, 'sync' | 'space'>
+
+type Batch = ReturnType<Database['batch']>
+export type Write = Parameters<NonNullable<Batch['setBytes']>>[0][number]
+
+export const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
+
+/** From this mean size of the values on, an array of operations costs less than a chained batch. */
+const largeValueBytes = 4096
+
+/** Writes all or nothing. */
+export async function writeBatch(
+  database: LocalDatabase,
+  writes: readonly Write[],
+  sync = false,
+): Promise<void> {
+  if (database.sync === undefined && hasLargeValues(writes)) {
+    // This frees their memory right after the write, not at V8's next garbage collection.
+    const options = { ...views, sync }
+    return database.batch([...writes], options)
+  }
+  const batch = (database as unknown as Database).batch()
+  if (batch.setBytes?.(writes) !== true) {
+    // Options take abstract-level as long as everything else.
+    const isUsual =
+      database.keyEncoding().name === 'view' && database.valueEncoding().name === 'view'
+    const usual = isUsual ? undefined : views
+    for (const write of writes) {
+      if (write.type === 'del') batch.del(write.key, usual)
+      else batch.put(write.key, write.value, write.options?.replaces ? write.options : usual)
+    }
+  }
+  return batch.write({ sync })
+}
+
+function hasLargeValues(writes: readonly Write[]): boolean {
+  let bytes = 0
+  for (const write of writes) if (write.type === 'put') bytes += write.value.length
+  return bytes >= largeValueBytes * writes.length
+}

@@ -1,0 +1,14 @@
+/** Tells which entries are old, without a time for each. */
+export class AgedEntries {
+  #mark: { readonly lsn: number; readonly atMs: number } | undefined
+  #lsn = 0
+
+  /** Returns an entry that was the last one between `ageMs` and twice as long ago; 0 at first. */
+  lsnAt(nowMs: number, lastLsn: number, ageMs: number): number {
+    if (this.#mark === undefined || nowMs - this.#mark.atMs >= ageMs) {
+      this.#lsn = this.#mark?.lsn ?? 0
+      this.#mark = { lsn: lastLsn, atMs: nowMs }
+    }
+    return this.#lsn
+  }
+}

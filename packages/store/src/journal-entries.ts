@@ -1,0 +1,50 @@
+/**
+ * A member of a cluster keeps its journal in the store, as values under `journalPrefix` with ascending keys.
+ * Each entry goes to a segment. When the member applies it, LevelDB gets pointers into that entry, so the
+ * events are on the disk only once.
+ */
+import type { Index } from './index-writer.js'
+import type { Place, Pointers } from './pointer.js'
+import { startsWith } from './written-once.js'
+
+/** What the keys of journal entries begin with. */
+export const journalPrefix = '!cluster!entry:'
+
+const prefix = Buffer.from(journalPrefix)
+const beyond = Buffer.from('!cluster!entry;')
+
+export function isJournalKey(key: Uint8Array): boolean {
+  return startsWith(key, prefix)
+}
+
+type Beginning = Pick<Place, 'segment' | 'offset'>
+
+export class JournalEntries {
+  readonly #places = new WeakMap<Uint8Array, Beginning>()
+  /** No entry has a lower key. A search from here need not skip the deleted ones. */
+  #lowest: Uint8Array = prefix
+
+  add(key: Uint8Array, entry: Uint8Array, place: Beginning): void {
+    this.#places.set(entry, place)
+    if (Buffer.compare(key, this.#lowest) < 0) this.#lowest = prefix
+  }
+
+  /**
+   * Returns where a segment has a value that is a view of an entry. An entry in another segment does not
+   * count, so that each segment names the keys of all its values.
+   */
+  offsetOf(value: Uint8Array, entry: Uint8Array, segment: number): number | undefined {
+    const place = this.#places.get(entry)
+    if (place?.segment !== segment || value.buffer !== entry.buffer) return undefined
+    const at = value.byteOffset - entry.byteOffset
+    return at >= 0 && at + value.length <= entry.length ? place.offset + at : undefined
+  }
+
+  /** Finds the segment of the oldest entry. No write may be in progress. */
+  async firstSegment(index: Index, pointers: Pointers): Promise<number | undefined> {
+    const [first] = await index.iterator({ gte: this.#lowest, lt: beyond, limit: 1 }).all()
+    if (first === undefined) return undefined
+    this.#lowest = first[0]
+    return pointers.decode(first[1])?.segment ?? 0
+  }
+}

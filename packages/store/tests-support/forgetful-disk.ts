@@ -1,0 +1,158 @@
+/**
+ * Watches what the store writes to the segments in a folder, and knows what a disk would have of it. It
+ * can fail like a disk, and leave the files as a loss of power would.
+ */
+import fs from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
+import { join } from 'node:path'
+import type { Random } from '../../core/tests-support/random.js'
+
+/** `end`: no call succeeds any more. `full`: no write does. `sync`: one sync fails, and drops its data. */
+export const faults = ['end', 'full', 'sync'] as const
+type Fault = (typeof faults)[number]
+
+interface Written {
+  offset: number
+  bytes: Buffer
+}
+
+interface File {
+  durable: Buffer
+  unsynced: Written[]
+}
+
+type Callback = (error: Error | null, result?: number) => void
+
+const { open, writev, writevSync, fdatasync, ftruncate } = fs
+const sectorBytes = 512
+
+export class ForgetfulDisk {
+  readonly #folder: string
+  readonly #files = new Map<string, File>()
+  readonly #open = new Map<number, { file: File; syncsWrites: boolean }>()
+  #fault: Fault | undefined
+  #callsLeft = 0
+
+  constructor(folder: string) {
+    this.#folder = folder
+    const watching =
+      (real: (...all: any[]) => void, own: (descriptor: number, ...rest: any[]) => number | void) =>
+      (descriptor: number, ...rest: unknown[]) => {
+        if (!this.#open.has(descriptor)) return real(descriptor, ...rest)
+        const done = rest.pop() as Callback
+        try {
+          setImmediate(done, null, own(descriptor, ...rest) ?? undefined)
+        } catch (error) {
+          setImmediate(done, error as Error)
+        }
+      }
+    Object.assign(fs, {
+      open: (path: string, flags: string | number, ...rest: [Callback]) => {
+        if (!String(path).startsWith(folder)) return open(path, flags, ...rest)
+        open(path, flags, (error, descriptor) => {
+          if (error === null) this.#opened(path, flags, descriptor)
+          rest[0](error, descriptor)
+        })
+      },
+      writevSync: (descriptor: number, parts: Buffer[], offset: number) =>
+        this.#open.has(descriptor)
+          ? this.#write(descriptor, parts, offset)
+          : writevSync(descriptor, parts, offset),
+      writev: watching(writev, (descriptor, parts, offset) =>
+        this.#write(descriptor, parts, offset),
+      ),
+      fdatasync: watching(fdatasync, (descriptor) => {
+        const { file } = this.#open.get(descriptor)!
+        this.#sync(file, file.unsynced)
+      }),
+      ftruncate: watching(ftruncate, (descriptor, length: number) => {
+        this.#check('end')
+        fs.ftruncateSync(descriptor, length)
+        const { file } = this.#open.get(descriptor)!
+        file.durable = file.durable.subarray(0, length)
+        file.unsynced = file.unsynced.filter(({ offset }) => offset < length)
+        for (const one of file.unsynced) one.bytes = one.bytes.subarray(0, length - one.offset)
+      }),
+    })
+    syncBuiltinESMExports()
+  }
+
+  /** Begins a fault after some calls; without a fault, the disk works again. */
+  fail(fault?: Fault, afterCalls = 0): void {
+    this.#fault = fault
+    this.#callsLeft = afterCalls
+  }
+
+  /** Keeps what is durable, and some sectors of the rest. The store must be closed. */
+  losePower(random: Random): void {
+    for (const [path, file] of this.#files) {
+      if (!path.endsWith('.segment') || !fs.existsSync(path)) continue
+      const share = random.pick([0, 0.5, 0.9])
+      const lost = new Set<number>()
+      for (const { offset, bytes } of file.unsynced.splice(0)) {
+        for (let at = 0; at < bytes.length;) {
+          const sector = Math.floor((offset + at) / sectorBytes)
+          const end = (sector + 1) * sectorBytes - offset
+          if (!random.chance(share)) lost.add(sector)
+          if (!lost.has(sector)) keep(file, { offset: offset + at, bytes: bytes.subarray(at, end) })
+          at = end
+        }
+      }
+      fs.writeFileSync(path, file.durable)
+    }
+    // The store never syncs the logs of LevelDB.
+    for (const name of fs.readdirSync(this.#folder, { recursive: true, encoding: 'utf8' })) {
+      const path = join(this.#folder, name)
+      if (name.endsWith('.log')) fs.truncateSync(path, random.int(0, fs.statSync(path).size))
+    }
+  }
+
+  [Symbol.dispose](): void {
+    Object.assign(fs, { open, writev, writevSync, fdatasync, ftruncate })
+    syncBuiltinESMExports()
+  }
+
+  #opened(path: string, flags: string | number, descriptor: number): void {
+    if (String(flags).startsWith('w') || !this.#files.has(path)) {
+      this.#files.set(path, { durable: fs.readFileSync(path), unsynced: [] })
+    }
+    this.#open.set(descriptor, {
+      file: this.#files.get(path)!,
+      syncsWrites: typeof flags === 'number',
+    })
+  }
+
+  #write(descriptor: number, parts: Buffer[], offset: number): number {
+    const { file, syncsWrites } = this.#open.get(descriptor)!
+    this.#check('full')
+    const all = Buffer.concat(parts)
+    // The last bytes of a disk take a part of a write.
+    const isLast = this.#fault === 'full' && this.#callsLeft === 0
+    const bytes = isLast ? all.subarray(0, all.length >> 1) : all
+    writevSync(descriptor, [bytes], offset)
+    file.unsynced.push({ offset, bytes })
+    if (syncsWrites) this.#sync(file, file.unsynced.slice(-1))
+    return bytes.length
+  }
+
+  #sync(file: File, writes: readonly Written[]): void {
+    this.#check('end')
+    // Linux does not write pages again after a failure.
+    file.unsynced = file.unsynced.filter((one) => !writes.includes(one))
+    this.#check('sync')
+    for (const one of writes) keep(file, one)
+  }
+
+  #check(kind: Fault): void {
+    if ((this.#fault !== kind && this.#fault !== 'end') || this.#callsLeft-- > 0) return
+    const code = this.#fault === 'full' ? 'ENOSPC' : 'EIO'
+    if (this.#fault === 'sync') this.#fault = undefined
+    throw Object.assign(new Error(`${code}: the disk has failed`), { code })
+  }
+}
+
+function keep(file: File, { offset, bytes }: Written): void {
+  const length = offset + bytes.length
+  if (length > file.durable.length) file.durable = Buffer.concat([file.durable], length)
+  bytes.copy(file.durable, offset)
+}
