@@ -135,14 +135,19 @@ export class UpkeepRace {
     for (const reader of this.#readers.splice(0)) await this.#advance(reader, Infinity)
   }
 
-  async #trim(): Promise<void> {
+  /** Takes some old events out of the array. Returns their number, and the same trim of the log. */
+  #planTrim() {
     const { topic, id, sequence } = this.#events[this.random.int(0, this.#events.length >> 2)]!
     const isGone = (event: Known) => event.topic === topic && event.id < id
     const gone = this.#events.filter(isGone)
     for (const event of gone) event.isChanged = true
     this.#events = this.#events.filter((event) => !isGone(event))
-    const { count } = await this.subject.log.trim(topic, { before: sequence })
-    expect(count).toBe(gone.length)
+    return { count: gone.length, trim: () => this.subject.log.trim(topic, { before: sequence }) }
+  }
+
+  async #trim(): Promise<void> {
+    const { count, trim } = this.#planTrim()
+    expect(await trim()).toMatchObject({ count })
   }
 
   async #redact(): Promise<void> {
@@ -179,7 +184,10 @@ export class UpkeepRace {
     await this.#endReaders()
     // This may begin a merge, which the restart then meets.
     await this.#append()
+    const trim = this.random.chance(0.5) ? this.#planTrim().trim : undefined
+    trim?.().catch(() => undefined)
     await this.subject.restart()
+    await trim?.()
   }
 
   async #check(log: EventLog): Promise<void> {

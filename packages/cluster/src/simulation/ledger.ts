@@ -199,7 +199,7 @@ export class Ledger {
     this.#attempts.set(attempt, payload)
     check(!this.#refused.has(attempt), 'e', () => `write ${attempt} was refused, now it is there`)
     if (payload.type === 'append') this.#takeAppend(payload)
-    else this.#takeCursor(payload)
+    else if (payload.type === 'cursor') this.#takeCursor(payload)
   }
 
   #takeCursor({ consumer, topic, topicSequence }: CursorPayload): void {

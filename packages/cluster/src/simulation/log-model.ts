@@ -27,6 +27,7 @@ export class LogModel {
 
   /** The earlier write that this one repeats, or a later commit of the same cursor. */
   repeated(request: WriteRequest): Payload | undefined {
+    if (request.type === 'batch') return undefined
     if (request.type === 'cursor') {
       const cursor = this.#cursors.get(request.consumer)
       return cursor !== undefined && cursor.topicSequence >= request.topicSequence
@@ -44,7 +45,7 @@ export class LogModel {
 
   /** Returns the payload to replicate for a write. `clock` may have any value. */
   draft(request: WriteRequest, clock: number): Payload {
-    if (request.type === 'cursor') return { ...request }
+    if (request.type !== 'append') return { ...request }
     return {
       ...request,
       id: Math.max(clock, this.#lastId + 1),
@@ -53,6 +54,7 @@ export class LogModel {
   }
 
   add(payload: Payload): void {
+    if (payload.type === 'batch') return
     if (payload.type === 'cursor') {
       this.#cursors.set(payload.consumer, payload)
       return

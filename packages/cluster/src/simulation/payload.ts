@@ -1,5 +1,12 @@
-/** What the model of an event log replicates: one append of one event, or one commit of a cursor. */
-export type Payload = AppendPayload | CursorPayload
+/** What members replicate: one append of one event, one commit of a cursor, or a batch. */
+export type Payload = AppendPayload | CursorPayload | BatchPayload
+
+/** A write of a real log, which only that log understands. */
+export interface BatchPayload {
+  readonly type: 'batch'
+  readonly attempt: number
+  readonly operations: Uint8Array
+}
 
 export interface AppendPayload {
   readonly type: 'append'
@@ -24,4 +31,7 @@ export interface CursorPayload {
 }
 
 /** A write that a client asks for. */
-export type WriteRequest = Omit<AppendPayload, 'id' | 'topicSequence'> | CursorPayload
+export type WriteRequest =
+  | Omit<AppendPayload, 'id' | 'topicSequence'>
+  | CursorPayload
+  | BatchPayload

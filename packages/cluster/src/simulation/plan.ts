@@ -77,6 +77,7 @@ export function makePlan(random: Random, membersWanted?: number): Plan {
       retryMs: 200,
       behindMsMax: 2_000,
       tickMsMax: 200,
+      keptMs: 3_000,
     },
     limits: {
       ...defaultLimits,

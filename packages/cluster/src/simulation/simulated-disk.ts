@@ -38,6 +38,8 @@ export class SimulatedDisk {
   #base: Position = origin
   #safe: JournalEntry[] = []
   #seen: JournalEntry[] = []
+  /** The journal before the last trims, which only the next write makes safe. */
+  #untrimmed: { base: Position; safe: JournalEntry[] } | undefined
   #writes: Write[] = []
   #factsWritten: DurableFacts[] = []
 
@@ -82,6 +84,7 @@ export class SimulatedDisk {
   trim(lsn: number): void {
     const end = Math.min(lsn, this.safeLsn)
     if (end <= this.#base.lsn) return
+    this.#untrimmed ??= { base: this.#base, safe: this.#safe }
     const base = { lsn: end, epoch: this.safeEntry(end)!.epoch }
     this.#safe = this.#safe.slice(end - this.#base.lsn)
     this.#seen = this.#seen.slice(end - this.#base.lsn)
@@ -91,6 +94,7 @@ export class SimulatedDisk {
   /** A snapshot replaces everything. */
   install(base: Position): void {
     this.#base = base
+    this.#untrimmed = undefined
     this.#safe = []
     this.#seen = []
     this.#writes = []
@@ -102,6 +106,9 @@ export class SimulatedDisk {
   crash(random: Random): void {
     let surviving = random.below(this.#writes.length + 1)
     while (surviving-- > 0) this.#written()
+    this.#base = this.#untrimmed?.base ?? this.#base
+    this.#safe = this.#untrimmed?.safe ?? this.#safe
+    this.#untrimmed = undefined
     const torn = this.#writes[0]
     if (torn?.type === 'append') {
       const entries = torn.entries.slice(0, random.below(torn.entries.length))
@@ -142,6 +149,7 @@ export class SimulatedDisk {
 
   /** The oldest write is done. */
   #written(): void {
+    this.#untrimmed = undefined
     this.#safe = this.#after(this.#safe, this.#writes.shift()!)
   }
 

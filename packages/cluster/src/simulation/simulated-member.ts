@@ -66,6 +66,11 @@ export class SimulatedMember {
     return this.#model !== undefined
   }
 
+  /** Another object each time that the leader opens its log; undefined if the member does not lead. */
+  get lead(): object | undefined {
+    return this.#model
+  }
+
   /** Starts the process on what is on its disk. With a damaged disk it ends at once (rule 13). */
   start(): void {
     const { world, name, disk } = this

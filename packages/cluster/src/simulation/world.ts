@@ -105,8 +105,8 @@ export class World {
     )
   }
 
-  /** Runs the simulation to its end. Throws a Violation if an invariant breaks. */
-  run(): void {
+  /** Plans the start of members and clients. */
+  start(): void {
     const { plan, timeline, random, members } = this
     this.trace(() => `plan: ${JSON.stringify(plan)}`)
     for (const member of members.slice(0, plan.members)) {
@@ -118,9 +118,14 @@ export class World {
     for (const client of [...this.clients, ...this.consumers]) client.start()
     this.#gossip()
     this.#readLinearizably()
+  }
+
+  /** Runs the simulation to its end. Throws a Violation if an invariant breaks. */
+  run(): void {
+    this.start()
     const nemesis = new Nemesis(this)
     nemesis.start()
-    this.#until(plan.faultsMs)
+    this.#until(this.plan.faultsMs)
     this.trace(() => 'faults are over')
     nemesis.end()
     this.#converge()
@@ -212,7 +217,7 @@ export class World {
       return stuck === -1 ? undefined : `client ${stuck} got no further`
     })
     this.quiet = true
-    this.#untilNothing(() => this.#difference())
+    this.#untilNothing(() => this.difference())
     this.ledger.checkSet()
   }
 
@@ -224,7 +229,8 @@ export class World {
     check(left === undefined, 'h', () => `${plan.calmMsMax} ms after the last fault, ${left}`)
   }
 
-  #difference(): string | undefined {
+  /** Says how members differ; undefined if all are in sync and have applied everything. */
+  difference(): string | undefined {
     const { lastLsn } = this.ledger
     const { lasting } = this
     const behind = lasting.find(({ disk }) => disk.appliedLsn < lastLsn)
