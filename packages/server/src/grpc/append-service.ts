@@ -194,7 +194,7 @@ const passing: ReadonlySet<GoetheErrorCode> = new Set([
 async function appendPart(
   log: ServedLog,
   part: StreamedAppend,
-  signal?: AbortSignal,
+  signal?: Call['signal'],
 ): Promise<StreamedReceipt> {
   const { topic, expect, unless, producer, time, also } = part
   if (also !== undefined) {

@@ -1,16 +1,12 @@
 /** One gRPC call as the services see it: the caller, the log, and the signal that ends it. */
-import {
-  Metadata,
-  type ServerUnaryCall,
-  type ServiceError,
-  type sendUnaryData,
-} from '@grpc/grpc-js'
-import { GoetheError } from '@goethe/core'
+import { Metadata, type ServiceError, type sendUnaryData } from '@grpc/grpc-js'
+import { type AbortSignalLike, GoetheError } from '@goethe/core'
 import { detailsTrailer, encodeErrorDetails, goetheError, grpcStatusOf } from '@goethe/protocol'
 import type { Identity } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { CallHeaders, ServerContext } from '../server-context.js'
 import { storeFailures } from '../store/store-reason.js'
+import { CallSignal, type CancellableCall } from './call-signal.js'
 
 /** What a service gets with each call. */
 export interface Call {
@@ -21,7 +17,7 @@ export interface Call {
   /** The address and port of the caller, which identify the connection. */
   readonly peer: string
   /** Fires when the caller goes away or its deadline has passed. */
-  readonly signal?: AbortSignal | undefined
+  readonly signal?: AbortSignalLike | undefined
 }
 
 /** The parts that all grpc-js calls share and this server uses. */
@@ -35,28 +31,25 @@ export interface SurfaceCall {
  * Identifies the caller and counts its request. Rejects with GOETHE_UNAUTHENTICATED, GOETHE_LIMIT
  * or GOETHE_CANCELLED.
  */
-export async function beginCall(context: ServerContext, call: SurfaceCall): Promise<Call> {
+export async function beginCall(
+  context: ServerContext,
+  call: SurfaceCall,
+  signal?: AbortSignalLike,
+): Promise<Call> {
   if (context.stopping.aborted) throw stoppingError()
   const identity = await callerOf(context, call)
   const peer = call.getPeer()
   context.connections.known(peer)
   context.admission.request(identity)
-  return { context, identity, log: context.logFor(identity), peer }
+  return { context, identity, log: context.logFor(identity), peer, signal }
 }
 
 /** Like `beginCall`, for a call with one response. Its signal fires when the caller goes away. */
-export async function beginUnaryCall(
+export function beginUnaryCall(
   context: ServerContext,
-  call: SurfaceCall & Pick<ServerUnaryCall<unknown, unknown>, 'cancelled' | 'once'>,
+  call: SurfaceCall & CancellableCall,
 ): Promise<Call> {
-  const gone = new AbortController()
-  // grpc-js emits 'cancelled' after each answer too. A constant reason avoids an error per call.
-  const leave = (): void => {
-    gone.abort(callerGone)
-  }
-  call.once('cancelled', leave)
-  if (call.cancelled) leave()
-  return { ...(await beginCall(context, call)), signal: gone.signal }
+  return beginCall(context, call, new CallSignal(call))
 }
 
 /** Identifies the caller. Rejects as `Identify` does. */
@@ -65,8 +58,6 @@ export function callerOf(context: ServerContext, call: SurfaceCall): Promise<Ide
   const address = (): string => call.getPeer().replace(/:\d+$/, '')
   return context.identify(headersOf(call.metadata), certificate, address)
 }
-
-const callerGone = 'The caller closed the connection'
 
 /** The error with which a stopping server ends calls. */
 export function stoppingError(): GoetheError {

@@ -18,9 +18,19 @@ export type PayloadFormat = 'text' | 'json' | 'base64'
  * `payloadBase64`.
  */
 export function eventJson(event: LogEvent, format: PayloadFormat): string {
-  const { topic, id, sequence, time, payload, attributes } = event
-  const head = JSON.stringify({ topic, id: String(id), sequence, time: time.toISOString() })
-  return `${head.slice(0, -1)},${attributeFields(attributes)}${payloadField(payload, format)}}`
+  const { topic, id, sequence, payload, attributes } = event
+  const head = `"topic":${JSON.stringify(topic)},"id":"${id}","sequence":${sequence},"time":"${timeText(id)}"`
+  return `{${head},${attributeFields(attributes)}${payloadField(payload, format)}}`
+}
+
+/** Successive events often have the same second, and `toISOString` is the slowest part of an event. */
+let last = { second: -1, text: '' }
+
+function timeText(id: bigint): string {
+  const ms = Number(id / 1_000_000n)
+  const second = ms - (ms % 1000)
+  if (second !== last.second) last = { second, text: new Date(second).toISOString().slice(0, -4) }
+  return `${last.text}${String(ms - second).padStart(3, '0')}Z`
 }
 
 function attributeFields(attributes: EventAttributes | undefined): string {
