@@ -7,7 +7,7 @@
 export const blockBytesMax = 128 * 1024
 
 /** The same for a block with types or tags: a query reads a whole block for each event that it finds. */
-export const labelledBlockBytesMax = 32 * 1024
+export const labelledBlockBytesMax = 20 * 1024
 
 /** Largest event accepted by default. */
 export const eventBytesMaxDefault = 16 * 1024 * 1024

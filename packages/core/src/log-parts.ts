@@ -88,7 +88,10 @@ export class LogParts {
     this.#intervalNs = BigInt(meta.index.intervalMs) * 1_000_000n
     this.#emitter = emitter
     this.time = new RetentionTime(options, meta.time)
-    this.states = new TopicStates(store)
+    this.states = new TopicStates(store, {
+      intervalNs: this.#intervalNs,
+      lastId: () => this.feed.lastId,
+    })
     this.descriptions = new TopicDescriptions(store, this.states)
     this.recent = new Recent(options.recentBytesMax)
     const producers = new ProducerStates(store)

@@ -6,8 +6,10 @@
 export class Pace {
   readonly #slowMs: number
   #left = 0
+  /** Operations since the last slow one. */
+  #fast = Infinity
 
-  /** After an operation that took `slowMs`, the next ones use the thread pool. */
+  /** After two operations close together that took `slowMs`, the next ones use the thread pool. */
   constructor(slowMs: number) {
     this.#slowMs = slowMs
   }
@@ -20,9 +22,15 @@ export class Pace {
     }
     const start = performance.now()
     const result = run()
-    if (performance.now() - start > this.#slowMs) this.#left = operationsAfterSlow
+    if (performance.now() - start <= this.#slowMs) this.#fast++
+    else {
+      // A single one may have met a garbage collection, or another process.
+      if (this.#fast < closeTogether) this.#left = operationsAfterSlow
+      this.#fast = 0
+    }
     return result
   }
 }
 
+const closeTogether = 16
 const operationsAfterSlow = 256

@@ -22,6 +22,7 @@ import { type Position, type StoreState, readState } from './store-state.js'
 import { ValueReader } from './value-reader.js'
 import { WrittenOnce } from './written-once.js'
 import { type WriteOperation, Writer, type WriterOptions } from './writer.js'
+import { Pace } from './pace.js'
 
 export interface SegmentLevelOptions {
   keyEncoding?: string | undefined
@@ -60,6 +61,9 @@ const writeBufferSize = 64 * 1024 * 1024
 /** The store has LevelDB write a table when its buffer has this size. */
 const flushBytes = writeBufferSize / 2
 
+const keysNowMax = 32
+const getsPerTurn = 32
+
 /** Number of keys that `clear` deletes at a time. */
 const clearKeysMax = 1000
 
@@ -75,6 +79,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly location: string
   readonly #settings: Pick<WriterOptions, 'largeBytes' | 'segmentBytes' | 'writtenOnce'>
   readonly #isLocked: boolean
+  readonly #getPace = new Pace(2)
+  #gets = 0
   #parts: Parts | undefined
   #unlock: () => void = () => undefined
 
@@ -191,12 +197,21 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const generation = segments.readers.enter()
     try {
       await writer.afterWrites(nothing)
-      const stored = await index.getMany(keys, await reading(snapshot))
+      const stored =
+        (snapshot === undefined ? this.#getNow(keys) : undefined) ??
+        (await index.getMany(keys, await reading(snapshot)))
       if (stored.every((value) => values.placeOf(value) === undefined)) return stored
       return await values.resolve(stored)
     } finally {
       segments.readers.leave(generation)
     }
+  }
+
+  /** Reads a few keys without the thread pool, but not always: a loop of reads must not block timers. */
+  #getNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {
+    if (keys.length > keysNowMax || ++this.#gets % getsPerTurn === 0) return undefined
+    const { index } = this.#opened
+    return this.#getPace.try(() => keys.map((key) => index.getSync(key)))
   }
 
   async _has(key: Bytes, { snapshot }: ReadOptions): Promise<boolean> {

@@ -139,12 +139,15 @@ export class Segment {
 
   /** Reads bytes; fewer if the file ends before. */
   read(offset: number, length: number): Promise<Buffer> {
+    const bytes = this.readNow(offset, length)
+    return bytes ? Promise.resolve(bytes) : this.#use((file) => readBytes(file, offset, length))
+  }
+
+  /** Like `read`, but returns undefined if that might keep the event loop waiting. */
+  readNow(offset: number, length: number): Buffer | undefined {
     const file = this.#descriptor
-    if (file !== undefined && length <= readNowMax) {
-      const bytes = this.#reads.try(() => readBytesNow(file, offset, length))
-      if (bytes !== undefined) return Promise.resolve(bytes)
-    }
-    return this.#use((open) => readBytes(open, offset, length))
+    if (file === undefined || length > readNowMax) return undefined
+    return this.#reads.try(() => readBytesNow(file, offset, length))
   }
 
   /** Replaces bytes that are no longer in use. */

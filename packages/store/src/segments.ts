@@ -51,9 +51,12 @@ export class Segments {
     const numbers = (await readdir(directory)).flatMap((name) => segmentNumber(name) ?? []).sort(by)
     // The state is durable before the first segment begins.
     if (isNew && numbers.length > 0) throw missing(join(directory, stateName))
+    const sealed = new Map(
+      known.map(({ number, end }) => [number, number < flushed.segment ? end : undefined]),
+    )
     for (const number of numbers) {
       const segment = segments.#add(number)
-      segment.end = (await stat(segment.path)).size
+      segment.end = sealed.get(number) ?? (await stat(segment.path)).size
       segment.durable = segment.end
     }
     for (const { number, live, hasUnused } of known) {
@@ -103,7 +106,7 @@ export class Segments {
   }
 
   get facts(): SegmentFacts[] {
-    return this.all.map(({ number, live, hasUnused }) => ({ number, live, hasUnused }))
+    return this.all.map(({ number, end, live, hasUnused }) => ({ number, end, live, hasUnused }))
   }
 
   /** Finds a segment, also a removed one that a reader may still need. */

@@ -19,6 +19,8 @@ export interface Position {
 /** What the store remembers of a segment. */
 export interface SegmentFacts {
   readonly number: number
+  /** Its size, so that the store opens without a look at each file. */
+  readonly end?: number
   /** Bytes of its values that are in use, as far as the store has counted. */
   readonly live: number
   /** True if it may have values that are no longer in use; see `erasure.ts`. */

@@ -2,7 +2,7 @@
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
 import type { Place, Pointers } from './pointer.js'
-import { damageAt } from './segment.js'
+import { type Segment, damageAt } from './segment.js'
 import type { Segments } from './segments.js'
 
 /** Values this close to each other are read together. */
@@ -40,23 +40,32 @@ export class ValueReader {
   ): Promise<Stored[]> {
     const places = stored.map((value) => this.placeOf(value))
     const values = [...stored]
+    const take = (run: Run, bytes: Buffer): void => {
+      for (const member of run.members) {
+        values[member] = valueIn(
+          bytes,
+          run,
+          places[member]!,
+          this.#segments,
+        ) as Uint8Array as Stored
+      }
+    }
+    const later: Run[] = []
+    for (const run of runsOf(places)) {
+      const bytes = this.#segmentOf(run).readNow(run.from, run.to - run.from)
+      // The bytes are checked while the processor's cache has them.
+      if (bytes === undefined) later.push(run)
+      else take(run, bytes)
+    }
     await Promise.all(
-      runsOf(places).map(async (run) => {
-        const bytes = await this.#read(run)
-        for (const member of run.members) {
-          values[member] = valueIn(
-            bytes,
-            run,
-            places[member]!,
-            this.#segments,
-          ) as Uint8Array as Stored
-        }
-      }),
+      later.map(async (run) =>
+        take(run, await this.#segmentOf(run).read(run.from, run.to - run.from)),
+      ),
     )
     return values
   }
 
-  async #read({ segment: number, from, to }: Run): Promise<Buffer> {
+  #segmentOf({ segment: number }: Run): Segment {
     const segment = this.#segments.find(number)
     if (segment === undefined) {
       throw new GoetheError(
@@ -64,7 +73,7 @@ export class ValueReader {
         `The store in ${this.#segments.directory} is damaged: segment ${number} is missing`,
       )
     }
-    return segment.read(from, to - from)
+    return segment
   }
 }
 

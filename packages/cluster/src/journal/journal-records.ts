@@ -57,7 +57,12 @@ export class JournalRecords {
   async read(epochs: EpochHistory, from: number, bytesMax: number): Promise<StoredEntry[]> {
     const range = { gte: keyOf(from), lte: keyOf(epochs.last.lsn), highWaterMarkBytes: bytesMax }
     const iterator = this.#database.iterator<Uint8Array, Uint8Array>({ ...range, ...views })
-    const found = await iterator.nextv(entriesMax).finally(() => iterator.close())
+    let found: [Uint8Array, Uint8Array][]
+    try {
+      found = await iterator.nextv(entriesMax)
+    } finally {
+      await iterator.close()
+    }
     const entries: StoredEntry[] = []
     let bytes = 0
     for (const [key, operations] of found) {

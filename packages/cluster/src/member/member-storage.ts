@@ -68,8 +68,10 @@ export class MemberStorage {
 
   async close(): Promise<void> {
     try {
-      await this.journal.close().finally(() => this.own?.close())
+      await this.journal.close()
     } finally {
+      // Its entries are durable, so after a failure the next start recovers them.
+      await this.own?.close().catch(() => undefined)
       // This releases the lock of the directory. Otherwise the member could not be opened again.
       await this.stores.close()
     }

@@ -5,12 +5,15 @@ import { ArgumentError } from '../errors.js'
 import { checkLabel } from '../arguments/event-label.js'
 import { metadataBytesMax, tagsMax } from '../limits.js'
 import { describeValue } from '../arguments/names.js'
+import { PooledEncoder } from '../text/utf8.js'
 
 declare class TextEncoder {
   encode(text: string): Uint8Array
 }
 
 const encoder = new TextEncoder()
+
+const pooledEventsMin = 32
 
 /** The events of an append, as a part of a commit stores them. */
 interface AppendedEvents {
@@ -28,15 +31,17 @@ export function checkEvents(events: unknown): AppendedEvents {
   // A new array, because the caller may change its own at once.
   const payloads = new Array<Uint8Array>(list.length)
   let attributes: (EventAttributes | undefined)[] | undefined
+  const texts = list.length < pooledEventsMin ? encoder : new PooledEncoder()
   let checkedType: string | undefined
   for (let index = 0; index < list.length; index++) {
     const event = list[index]
     if (event instanceof Uint8Array) payloads[index] = event
-    else if (typeof event === 'string') payloads[index] = bytesOf(event, 'The text of a payload')
+    else if (typeof event === 'string') payloads[index] = texts.encode(checkText(event))
     else {
       checkFields(event)
       const { type, data, payload, tags, metadata } = event
-      payloads[index] = checkContent(data, payload)
+      const content = checkContent(data, payload)
+      payloads[index] = typeof content === 'string' ? texts.encode(content) : content
       // Successive events often have the same type.
       if (type !== undefined && type !== checkedType) checkLabel("An event's type", type)
       checkedType = type
@@ -83,17 +88,17 @@ function checkFields(event: unknown): asserts event is NewEvent {
   }
 }
 
-function checkContent(data: unknown, payload: Payload | undefined): Uint8Array {
+function checkContent(data: unknown, payload: Payload | undefined): Payload {
   if (data !== undefined && payload !== undefined) {
     throw new ArgumentError("An event has either 'data' or 'payload', not both")
   }
-  return data === undefined ? checkPayload(payload) : jsonBytes('data', data)
+  return data === undefined ? checkPayload(payload) : jsonOf('data', data)
 }
 
-function checkPayload(payload: Payload | undefined): Uint8Array {
+function checkPayload(payload: Payload | undefined): Payload {
   if (payload === undefined) return new Uint8Array(0)
   if (payload instanceof Uint8Array) return payload
-  if (typeof payload === 'string') return bytesOf(payload, 'The text of a payload')
+  if (typeof payload === 'string') return checkText(payload)
   throw new ArgumentError(`'payload' is a Uint8Array or a string; got ${describeValue(payload)}`)
 }
 
@@ -145,10 +150,6 @@ function checkMetadata(metadata: unknown): string {
   )
 }
 
-function jsonBytes(name: string, value: unknown): Uint8Array {
-  return encoder.encode(jsonOf(name, value))
-}
-
 function jsonOf(name: string, value: unknown): string {
   let json: string | undefined
   try {
@@ -161,12 +162,12 @@ function jsonOf(name: string, value: unknown): string {
   throw new ArgumentError(`'${name}' cannot become JSON; got ${describeValue(value)}`)
 }
 
-/** Encodes a text; throws ArgumentError if UTF-8 cannot encode it. */
-function bytesOf(text: string, what: string): Uint8Array {
+/** Throws ArgumentError if UTF-8 cannot encode the text. */
+function checkText(text: string): string {
   const index = text.search(/\p{Surrogate}/u)
-  if (index < 0) return encoder.encode(text)
+  if (index < 0) return text
   throw new ArgumentError(
-    `${what} has a lone surrogate at index ${index}, which UTF-8 cannot encode; ` +
+    `The text of a payload has a lone surrogate at index ${index}, which UTF-8 cannot encode; ` +
       'correct the text, for example with toWellFormed(), or pass bytes',
   )
 }

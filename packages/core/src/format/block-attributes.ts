@@ -169,15 +169,22 @@ export class BlockAttributes {
     const found: number[] = []
     if (wanted.length === 0) return found
     const { typeOf, tagsOf } = this.#decodeNumbers()
-    for (let index = 0, at = 0; index < to; index++) {
-      const end = at + 1 + (at < tagsOf.length ? tagsOf[at]! : 0)
+    // If each match needs a certain tag, only the events in which its number occurs are looked at.
+    const needed = wanted.length === 1 ? wanted[0]!.tags[0] : undefined
+    let next = -1
+    for (let index = 0, at = 0, end = 0; index < to; index++, at = end) {
+      end = at + 1 + (at < tagsOf.length ? tagsOf[at]! : 0)
+      if (needed !== undefined) {
+        if (next < at) next = tagsOf.indexOf(needed, at)
+        if (next < 0) break
+        if (next >= end) continue
+      }
       const type = index < typeOf.length ? typeOf[index]! : 0
       for (let item = 0; item < wanted.length && index >= from; item++) {
         if (!isWanted(wanted[item]!, type, tagsOf, at + 1, end)) continue
         found.push(index)
         break
       }
-      at = end
     }
     return found
   }
@@ -362,13 +369,23 @@ class FieldReader {
 
   /** The places of the next fields that have this tag. */
   fields(tag: number): Places {
-    const places: number[] = []
-    while (this.#bytes[this.#at] === tag) {
-      this.#at++
-      const length = this.#number()
-      places.push(this.#at, this.#at + length)
-      this.#at += length
+    const bytes = this.#bytes
+    const begin = this.#at
+    // To count them first is faster than to let an array grow.
+    let count = 0
+    for (let at = begin; at < bytes.length && bytes[at] === tag; count++) {
+      at = bytes[at + 1]! < 0x80 ? at + 2 + bytes[at + 1]! : this.#numberAt(at + 1) + this.#at
     }
+    const places = new Array<number>(2 * count)
+    let at = begin
+    for (let index = 0; index < places.length; index += 2) {
+      let length = bytes[at + 1]!
+      if (length < 0x80) at += 2
+      else [length, at] = [this.#numberAt(at + 1), this.#at]
+      places[index] = at
+      places[index + 1] = at += length
+    }
+    this.#at = at
     if (this.#at > this.#bytes.length) throw new BlockError('its attributes end within a field')
     return places
   }
@@ -377,25 +394,31 @@ class FieldReader {
   numbers([from = 0, to = 0]: Places): number[] {
     const numbers = new Array<number>(to - from)
     let count = 0
-    this.#at = from
-    while (this.#at < to) numbers[count++] = this.#number()
+    const bytes = this.#bytes
+    for (let at = from; at < to; count++) {
+      const first = bytes[at++]!
+      if (first < 0x80) numbers[count] = first
+      else if (bytes[at]! < 0x80) numbers[count] = (first & 0x7f) | (bytes[at++]! << 7)
+      else {
+        numbers[count] = this.#numberAt(at - 1)
+        at = this.#at
+      }
+    }
     numbers.length = count
     return numbers
   }
 
-  #number(): number {
-    const first = this.#bytes[this.#at]!
-    if (first < 0x80) {
-      this.#at++
-      return first
-    }
+  /** Reads a number of any length, and moves behind it. */
+  #numberAt(at: number): number {
+    this.#at = at
     let value = 0
     let scale = 1
     for (;;) {
       const part = this.#bytes[this.#at++]
       if (part === undefined) throw new BlockError('its attributes end within a number')
       value += (part & 0x7f) * scale
-      if (part < 0x80) return value
+      // As a small integer, it keeps the arrays of numbers small.
+      if (part < 0x80) return Math.min(value, 2 ** 31 - 1) | 0
       scale *= 0x80
     }
   }

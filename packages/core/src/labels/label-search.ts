@@ -95,25 +95,31 @@ export class LabelSearch {
       const known = this.#index.segments
       if (!segments.every((segment) => known.includes(segment))) return undefined
     }
-    return segments.flatMap((segment) => {
-      const own = parts.filter((part) => part.segment === segment)
-      return this.#spans((hash) => {
+    const spans: BlockSpan[] = []
+    for (const segment of segments) {
+      const found = this.#spans((hash) => {
         const number = partOf(hash, segment.partBits)
-        return spansOf(own.find((part) => part.number === number)!.postings!, hash)
+        return spansOf(
+          parts.find((part) => part.segment === segment && part.number === number)!.postings!,
+          hash,
+        )
       })
-    })
+      for (const span of found) spans.push(span)
+    }
+    return spans
   }
 
   /** The parts of segments that have the labels of the query, with what is known of them. */
   #partsOf(segments: readonly Segment[]): SearchedPart[] {
     const { cache } = this.#index
-    return segments.flatMap((segment) => {
-      const numbers = new Set(this.#hashes.map((hash) => partOf(hash, segment.partBits)))
-      return Array.from(numbers, (number) => {
+    const parts: SearchedPart[] = []
+    for (const segment of segments) {
+      for (const number of new Set(this.#hashes.map((hash) => partOf(hash, segment.partBits)))) {
         const name = `labels:${segment.level}:${segment.lastId}:${number}`
-        return { segment, number, name, postings: cache.get(name) as Postings | undefined }
-      })
-    })
+        parts.push({ segment, number, name, postings: cache.get(name) as Postings | undefined })
+      }
+    }
+    return parts
   }
 
   async #read(parts: readonly SearchedPart[]): Promise<void> {
@@ -133,12 +139,13 @@ export class LabelSearch {
 
   /** The blocks that may match, in their order. `find` returns the blocks with a label. */
   #spans(find: (hash: number) => BlockSpan[]): BlockSpan[] {
+    if (this.#hashes.length === 1) return united(find(this.#hashes[0]!))
     const found = this.#items.flatMap((item) => {
       const each = item.map((alternatives) => alternatives.flatMap(find))
       // Every label has to be in the block, so the rarest one is enough to find it.
       return each.reduce((rarest, spans) => (weight(spans) < weight(rarest) ? spans : rarest))
     })
-    return found.length < 2 ? found : united(found)
+    return united(found)
   }
 }
 
@@ -167,6 +174,7 @@ function weight(spans: readonly BlockSpan[]): number {
 
 /** Sorts spans, and joins those that overlap. */
 function united(spans: BlockSpan[]): BlockSpan[] {
+  if (spans.length < 2) return spans
   spans.sort((one, other) => (one.first < other.first ? -1 : one.first > other.first ? 1 : 0))
   const result: BlockSpan[] = []
   for (const span of spans) {

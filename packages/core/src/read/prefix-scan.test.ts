@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { assertForSeeds, randomTimeout } from '../../tests-support/seeds.js'
 import { EventLog, type LogEvent } from '../index.js'
 import { withoutMerges } from '../../tests-support/without-merges.js'
+import { mergedBlockCount } from '../../tests-support/stored-blocks.js'
 
 const describe = ({ topic, sequence, id }: LogEvent) => `${topic} ${sequence} ${id}`
 
@@ -91,5 +92,29 @@ it('leaves no iterator open, whenever it is closed', async () => {
       await reading
       expect(open.size).toBe(0)
     }
+  }
+})
+
+it('reads topics side by side whose merged blocks overlap', async () => {
+  const database = new MemoryLevel()
+  await using log = await EventLog.open(database)
+  let time = 1_700_000_000_000_000_000n
+  const append = (prefix: string, length: number, topics: number) =>
+    log.appendAll(
+      Array.from({ length }, (_, at) => ({
+        topic: `${prefix}${at % topics}`,
+        payloads: ['x'],
+        time: (time += 5n),
+      })),
+    )
+  // Topics with so few blocks are not merged.
+  await append('other/', 2100, 1000)
+  await append('own/', 300, 3)
+  await append('other/', 3000, 1000)
+  await expect.poll(() => mergedBlockCount(database)).toBeGreaterThanOrEqual(3)
+  for (const reverse of [false, true]) {
+    const all = await log.read('*', { reverse }).toArray()
+    const found = await log.read({ prefix: 'own/' }, { reverse }).toArray()
+    expect(found.map(describe)).toEqual(all.map(describe).filter((line) => line.startsWith('own/')))
   }
 })

@@ -23,7 +23,7 @@ import { checkLimit, checkRead, checkSeek } from './read-options.js'
 import { Reader } from './reader.js'
 import type { Recent } from '../state/recent.js'
 import type { Store } from '../store/store.js'
-import { idOfSequence } from './time-index.js'
+import { findSequence, idOf } from './time-index.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { LabelSearch } from '../labels/label-search.js'
 import { scannedEventsMax } from '../limits.js'
@@ -177,7 +177,10 @@ export class Readers {
     if (consistency === 'linearizable') await this.#context.store.confirm()
     if (from.type === 'end') return this.#last(topic)
     const state = await this.#context.states.load(topic)
-    const id = await this.#firstId(state, from)
+    const id = await (from.type === 'sequence'
+      ? this.#find(state, from.sequence)
+      : this.#firstId(state, from))
+    if (typeof id !== 'bigint') return id
     if (nearest === 'next') return this.#next(state, id)
     if (nearest === 'previous') return this.#previous(state, id)
     const [next, previous] = [await this.#next(state, id), await this.#previous(state, id)]
@@ -318,17 +321,19 @@ export class Readers {
         return this.#context.lastId() + 1n
       case 'id':
         return position.id
-      case 'sequence': {
-        const { store, intervalNs } = this.#context
-        checkNoTime(position.sequence, state)
-        return idOfSequence(store, state, intervalNs, position.sequence)
-      }
+      case 'sequence':
+        return idOf(await this.#find(state, position.sequence))
       case 'cursor': {
         const record = await this.#context.cursors.read(state.topic, position.consumer)
         // A forward read gets the events that are not handled yet, a reverse read those that are.
         return record === undefined ? 0n : record.id + (reverse ? 0n : 1n)
       }
     }
+  }
+
+  #find(state: TopicState, sequence: number): Promise<LogEvent | bigint> {
+    checkNoTime(sequence, state)
+    return findSequence(this.#context.store, state, this.#context.intervalNs, sequence)
   }
 
   async #next(state: TopicState, id: bigint): Promise<LogEvent | undefined> {

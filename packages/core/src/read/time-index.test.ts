@@ -39,3 +39,19 @@ it('finds each sequence with few reads, however long the pauses between bursts a
   }
   expect(reads.mock.calls.length / 334).toBeLessThan(10)
 })
+
+it('finds sequences near known blocks, also after these have gone', async () => {
+  const clock = manualClock()
+  await using log = await EventLog.open(new MemoryLevel<string, string>(), { clock })
+  for (let at = 0; at < 50; at++) {
+    clock.advance(at * at)
+    await log.append('a', new Array<Uint8Array>(1 + (at % 7)).fill(one))
+  }
+  await log.seek('a', 25)
+  const { storeReads } = log.status()
+  await log.seek('a', 26)
+  expect(log.status().storeReads - storeReads).toBe(1)
+  await log.trim('a', { before: 40 })
+  for await (const { sequence, id } of log.read('a'))
+    expect((await log.seek('a', sequence))?.id).toBe(id)
+})

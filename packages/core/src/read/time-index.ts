@@ -9,21 +9,26 @@ import { type KeyRange, trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { decodeBlock, firstKeptId } from './topic-scan.js'
 import { reading } from '../store/stored-entry.js'
-import type { TopicState } from '../state/topic-state.js'
+import type { Landmark, TopicState } from '../state/topic-state.js'
+import type { LogEvent } from '../api/log-event.js'
 
-/** Finds the id of the event with this sequence; if it is missing, the id where it would be. */
-export async function idOfSequence(
+/** Finds the event with this sequence, or only its id. If it is missing, the id where it would be. */
+export async function findSequence(
   store: Store,
   state: TopicState,
   intervalNs: bigint,
   sequence: number,
-): Promise<bigint> {
+): Promise<LogEvent | bigint> {
   const { trimmed, lastId, lastSequence } = state
   if (sequence <= trimmed.sequence) return trimmed.id
   if (sequence > lastSequence) return lastId + 1n
   if (sequence === trimmed.sequence + 1) return firstIdOf(store, state)
   const { low, high } = await intervalOfSequence(store, state, intervalNs, sequence)
-  return idWithin(store, state, low, high, sequence)
+  return findWithin(store, state, low, high, sequence)
+}
+
+export function idOf(found: LogEvent | bigint): bigint {
+  return typeof found === 'bigint' ? found : found.id
 }
 
 /** The id of the first event that still exists. */
@@ -102,15 +107,18 @@ async function indexEntries(
  * Searches by interpolation, and by bisection after a guess that was not good. A guess that falls into a pause
  * between events moves the bound over the whole pause, so that the time between bursts does not matter.
  */
-async function idWithin(
+async function findWithin(
   store: Store,
   state: TopicState,
   low: Bound,
   high: Bound,
   sequence: number,
-): Promise<bigint> {
+): Promise<LogEvent | bigint> {
   const { lt } = within(state.eventsPrefix)
-  let counted: bigint | undefined
+  const near = state.landmarks?.find(
+    ({ firstSequence, count }) => Math.abs(sequence - firstSequence) <= landmarkBlocks * count,
+  )
+  let counted = near && (await countFrom(store, state, near, sequence))
   for (let [round, eventsBefore] = [0, Infinity]; ; round++) {
     const width = high.id - low.id
     const events = high.sequence - low.sequence
@@ -124,7 +132,9 @@ async function idWithin(
     if (block !== undefined && block.lastSequence < sequence) {
       low = { id: block.lastId, sequence: block.lastSequence }
     } else if (block !== undefined && block.firstSequence <= sequence) {
-      return block.idAt(sequence - block.firstSequence)
+      if (near === undefined) addLandmark(state, block)
+      const index = sequence - block.firstSequence
+      return block.slice(index, index + 1)[0]!
     } else {
       const last = block === undefined ? high.sequence : block.firstSequence - 1
       const isPause = last === high.sequence || block!.firstId - guess > width / 64n
@@ -139,6 +149,15 @@ async function idWithin(
   }
 }
 
+/** A search begins at a known block if that is at most so many blocks away. */
+const landmarkBlocks = 32
+const landmarksMax = 2048
+
+function addLandmark(state: TopicState, { lastId, firstSequence, count }: Block): void {
+  state.landmarks ??= []
+  if (state.landmarks.push({ lastId, firstSequence, count }) > landmarksMax) state.landmarks.shift()
+}
+
 /**
  * Guesses the block of a sequence by counting keys from another block on, as if all had its size. Returns its
  * last id; undefined if that is too far away.
@@ -146,13 +165,14 @@ async function idWithin(
 async function countFrom(
   store: Store,
   state: TopicState,
-  block: Block,
+  block: Landmark,
   sequence: number,
 ): Promise<bigint | undefined> {
   const distance = Math.floor((sequence - block.firstSequence) / block.count)
   const limit = Math.abs(distance)
+  if (limit === 0) return block.lastId
   // Without segments, a scan of keys also reads the blocks from the disk.
-  if (limit === 0 || limit > (store.root.supports.segments === true ? 256 : 8)) return undefined
+  if (limit > (store.root.supports.segments === true ? 256 : 8)) return undefined
   const { gte, lt } = within(state.eventsPrefix)
   const key = state.eventKey(block.lastId)
   const reverse = distance < 0
@@ -162,7 +182,11 @@ async function countFrom(
     keysOnly: true,
   })
   let last: Uint8Array | undefined
-  for await ([last] of scan);
+  try {
+    last = (await scan.next()).at(-1)?.[0]
+  } finally {
+    await scan.close()
+  }
   return last && trailingId(last)
 }
 

@@ -10,6 +10,8 @@ import type { BlockName } from '../format/commit-record.js'
 const sizeFactor = 2
 const bytesPerBlock = 600
 
+const seenMax = 2048
+
 /** Blocks in the order of their names; undefined for those that do not exist. */
 type FoundBlocks = readonly (Block | undefined)[]
 
@@ -17,6 +19,8 @@ export class BlockCache {
   readonly #cache: ByteCache
   /** Blocks that are being read and have not changed since. */
   readonly #loading = new Map<string, Promise<Block | undefined>>()
+  /** Blocks that were read lately. Only a second read keeps one, so that single uses displace nothing. */
+  readonly #seen = new Set<string>()
 
   constructor(cache: ByteCache) {
     this.#cache = cache
@@ -50,6 +54,13 @@ export class BlockCache {
     this.#cache.delete(key)
   }
 
+  #isReadAgain(key: string): boolean {
+    if (this.#seen.delete(key)) return true
+    if (this.#seen.size === seenMax) this.#seen.clear()
+    this.#seen.add(key)
+    return false
+  }
+
   #load(names: readonly BlockName[], reading: Promise<FoundBlocks>): void {
     for (const [index, name] of names.entries()) {
       const key = keyOf(name)
@@ -58,7 +69,7 @@ export class BlockCache {
       const end = (block?: Block): void => {
         if (this.#loading.get(key) !== loading) return
         this.#loading.delete(key)
-        if (block === undefined) return
+        if (block === undefined || !this.#isReadAgain(key)) return
         this.#cache.set(key, block, block.bytes.length * sizeFactor + bytesPerBlock)
       }
       // The caller that waits for the block gets the error.

@@ -1,7 +1,7 @@
 import type { EventReference } from '../api/cursor-api.js'
 import { Block } from '../format/block.js'
 import { GoetheError } from '../errors.js'
-import { type IndexEntry, decodeIndexEntry } from '../format/index-entry.js'
+import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
 import { topicStatesMax } from '../limits.js'
 import { LoadedStates } from './loaded-states.js'
@@ -9,6 +9,7 @@ import { nameBytes } from '../arguments/names.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
+import type { StoreEntry } from '../store/store-scan.js'
 
 export interface FirstEvent extends EventReference {
   /** The last trimmed event when this one was looked up. */
@@ -16,6 +17,8 @@ export interface FirstEvent extends EventReference {
   /** Payload bytes of trimmed events that are still in the block. */
   readonly trimmedBytes: number
 }
+
+export type Landmark = Pick<Block, 'lastId' | 'firstSequence' | 'count'>
 
 /** The state of a topic that appends and reads need, as of the last commit. */
 export class TopicState {
@@ -32,6 +35,8 @@ export class TopicState {
   bytes = 0
   /** The first event that was not trimmed, if it was looked up. */
   first: FirstEvent | undefined
+  /** Some blocks that searches by sequence have found. They are only hints, and may be gone. */
+  landmarks: Landmark[] | undefined
 
   constructor(topic: string, store: Store) {
     const name = nameBytes('topic', topic)
@@ -55,31 +60,37 @@ export class TopicState {
   /** Resets the state to that of a topic without events. */
   forget(): void {
     this.record = undefined
+    this.landmarks = undefined
     this.lastId = 0n
     this.lastSequence = 0
     this.bytes = 0
   }
 }
 
+interface IndexedLog {
+  readonly intervalNs: bigint
+  lastId(): bigint
+}
+
 /** The states of the topics in use. */
 export class TopicStates extends LoadedStates<TopicState> {
   /** A load rejects with GOETHE_CORRUPT if the topic's last block or record is damaged. */
-  constructor(store: Store) {
+  constructor(store: Store, log: IndexedLog) {
     super(topicStatesMax, async (topic) => {
       const state = new TopicState(topic, store)
-      await readState(store, state)
+      await readState(store, log, state)
       return state
     })
   }
 }
 
-async function readState(store: Store, state: TopicState): Promise<void> {
+async function readState(store: Store, log: IndexedLog, state: TopicState): Promise<void> {
   const recordKey = store.keyspaces.topics.key(state.topic)
   const bytes = await store.get(recordKey)
   if (bytes === undefined) return checkUnborn(store, state, recordKey)
   // Reads the index first: a commit between the two reads then makes the block newer than the
   // index, never older.
-  const lastIndex = await store.first(within(state.indexPrefix), { reverse: true })
+  const lastIndex = await lastIndexEntry(store, log, state)
   const lastBlock = await store.first(within(state.eventsPrefix), { reverse: true })
   const record = reading('topics', recordKey, state.topic, () => decodeTopicRecord(bytes))
   state.record = record
@@ -98,6 +109,21 @@ async function readState(store: Store, state: TopicState): Promise<void> {
     state.lastId = block.lastId
     state.lastSequence = block.lastSequence
   }
+}
+
+/** That of an active topic is in one of the log's last two intervals, and a read by key costs a fraction of a search. */
+async function lastIndexEntry(
+  store: Store,
+  log: IndexedLog,
+  state: TopicState,
+): Promise<StoreEntry | undefined> {
+  const last = intervalStart(log.lastId(), log.intervalNs)
+  for (const start of last > 0n ? [last, last - log.intervalNs] : []) {
+    const key = state.indexKey(start)
+    const value = await store.get(key)
+    if (value !== undefined) return [key, value]
+  }
+  return store.first(within(state.indexPrefix), { reverse: true })
 }
 
 /** Throws GOETHE_CORRUPT if a topic without a record has events. */

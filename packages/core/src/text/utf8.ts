@@ -2,6 +2,7 @@
 
 declare class TextEncoder {
   encode(text: string): Uint8Array
+  encodeInto(text: string, bytes: Uint8Array): { written: number }
 }
 declare class TextDecoder {
   constructor(encoding: 'utf-8', options: { ignoreBOM: true })
@@ -25,6 +26,22 @@ export function bytesOfText(text: string): Uint8Array {
     bytes[at] = code
   }
   return bytes
+}
+
+const poolBytes = 16 * 1024
+
+/** Encodes many texts into shared memory, which takes longer to allocate than to fill. */
+export class PooledEncoder {
+  #pool = new Uint8Array(0)
+
+  encode(text: string): Uint8Array {
+    const bytesMax = 3 * text.length
+    if (bytesMax > poolBytes / 4) return encoder.encode(text)
+    if (bytesMax > this.#pool.length) this.#pool = new Uint8Array(poolBytes)
+    const bytes = this.#pool.subarray(0, encoder.encodeInto(text, this.#pool).written)
+    this.#pool = this.#pool.subarray(bytes.length)
+    return bytes
+  }
 }
 
 /** Decodes the bytes from `from` to `to`, which is excluded. */

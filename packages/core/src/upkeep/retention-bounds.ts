@@ -2,7 +2,7 @@
 import { trailingId, within } from '../store/keyspace.js'
 import { isGoetheError } from '../errors.js'
 import type { RetentionTime } from './retention-time.js'
-import { idOfSequence } from '../read/time-index.js'
+import { findSequence, idOf } from '../read/time-index.js'
 import { firstOf } from '../read/topic-catalog.js'
 import { decodeBlock } from '../read/topic-scan.js'
 import type { Store } from '../store/store.js'
@@ -36,7 +36,7 @@ export async function beyondRetention(
   }
   if (count !== undefined && lastSequence - trimmed.sequence > count) {
     const first = lastSequence - count + 1
-    raise((await idOfSequence(context.store, state, context.intervalNs, first)) - 1n)
+    raise(idOf(await findSequence(context.store, state, context.intervalNs, first)) - 1n)
   }
   if (bytes !== undefined) raise(await beyondBytes(context, state, bytes))
   return {
