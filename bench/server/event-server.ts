@@ -10,6 +10,7 @@ export interface ServerKind {
 export interface EventServer {
   /** The port that the server listens on, or 0 if it does not use the network. */
   port: number
+  httpPort?: number
   processId: number
   connect(): Promise<EventClient>
   /** Close the clients before you call this. */

@@ -10,7 +10,7 @@ export const serverSuite: Suite = {
   name: 'server',
   description: "Measures Goethe's server against NATS JetStream and Redis Streams.",
   scenarios,
-  prepare: (report) => prepareServers(report),
+  prepare: (report) => prepareServers(report, ['nghttp2-client']),
   results: { json: 'server.json', chart: 'server.svg' },
 }
 

@@ -2,6 +2,7 @@ import type { EventLog } from '@goethe/core'
 import type { Contestant, Run, Scenario } from '../src/scenario'
 import { openLog } from '../src/stores/goethe'
 import { backgroundWork, cpuMsSince } from '../src/measure'
+import { median } from '../src/statistics'
 
 type Work = (log: EventLog, size: number) => Promise<unknown>
 
@@ -10,6 +11,8 @@ export interface Step {
   name: string
   /** How much more the larger size may cost: 12 if the work grows with it, and 1.3 if it does not. */
   atMost: number
+  /** For a short step, which one garbage collection would outweigh: the median of so many runs counts. */
+  runs?: number
   /** Calls `begin` if its first part does not count. */
   work: (log: EventLog, size: number, begin: () => void) => Promise<unknown>
 }
@@ -52,24 +55,26 @@ export function contestant(name: string, { size, prepare, steps }: Row): Contest
     name,
     async run({ directory, scale }: Run) {
       const count = Math.round((scale.events(1_000_000) / 1_000_000) * size)
-      // A new start has nothing in memory that the step before has left there.
-      const onLog = async (work: (log: EventLog) => Promise<unknown> | undefined) => {
-        const { log, close } = await openLog(directory, 'os')
-        await work(log)
-        await backgroundWork()
-        await close()
-      }
-      await onLog((log) => prepare?.(log, count))
+      const prepared = await openLog(directory, 'os')
+      await prepare?.(prepared.log, count)
+      await backgroundWork()
+      await prepared.close()
       const metrics: Record<string, number> = {}
       for (const step of steps) {
         // Other threads go on collecting the garbage of the step before.
         globalThis.gc?.()
         await backgroundWork()
-        let before = process.cpuUsage()
-        await onLog(async (log) => {
+        const times: number[] = []
+        for (let left = step.runs ?? 1; left > 0; left--) {
+          let before = process.cpuUsage()
+          // A new start has nothing in memory that the step before has left there.
+          const { log, close } = await openLog(directory, 'os')
           await step.work(log, count, () => (before = process.cpuUsage()))
-          metrics[metricOf(step)] = cpuMsSince(before)
-        })
+          times.push(cpuMsSince(before))
+          if (left === 1) await backgroundWork()
+          await close()
+        }
+        metrics[metricOf(step)] = median(times)
       }
       return { rate: 1000 / Object.values(metrics).reduce((sum, ms) => sum + ms), metrics }
     },

@@ -8,7 +8,7 @@ import type { Row, Step } from './grown-log'
 const grows = (name: string, work: Step['work']): Step => ({ name, atMost: 12, work })
 const stays = (name: string, work: Step['work']): Step => ({ name, atMost: 1.3, work })
 
-const open = stays('open', (log) => log.topics({ limit: 1 }))
+const open = { ...stays('open', (log) => log.topics({ limit: 1 })), runs: 51 }
 
 const read = grows('read', async (log, count) => {
   let seen = 0

@@ -1,3 +1,4 @@
+import { writtenScenario } from '../src/scenarios/written'
 import type { Suite } from '../src/suite'
 import { besideScenario } from './beside'
 import { appendBatches } from './fill'
@@ -29,11 +30,14 @@ export const sizeSuite: Suite = {
 
 export const largeSuite: Suite = {
   name: 'large',
-  description: 'The same with up to 100 million events and a million topics; needs 11 GB of disk.',
+  description:
+    'The same with up to 100 million events and a million topics, and the bytes written; needs 11 GB of disk.',
   scenarios: [
     { ...batches, size: 10_000_000 },
     { ...topics, size: 100_000 },
-  ].map(sizeScenario),
+  ]
+    .map(sizeScenario)
+    .concat(writtenScenario),
   prepare: () => Promise.resolve({}),
   results: { json: 'large.json', chart: 'large.svg' },
 }

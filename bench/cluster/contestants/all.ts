@@ -15,5 +15,5 @@ export const kinds: readonly ServerKind[] = [goetheCluster, natsCluster, redisRe
 export const goals: RatioGoal[] = [
   { ours: nameOf(goetheCluster, 'fsync'), theirs: nameOf(natsCluster, 'fsync'), atLeast: 5 },
   { ours: nameOf(goetheCluster, 'fsync'), theirs: nameOf(redisReplicas, 'fsync'), atLeast: 1.5 },
-  { ours: nameOf(goetheCluster, 'fsync'), theirs: nameOf(goethe, 'fsync'), atLeast: 0.4 },
+  { ours: nameOf(goetheCluster, 'fsync'), theirs: nameOf(goethe, 'fsync'), atLeast: 0.6 },
 ]

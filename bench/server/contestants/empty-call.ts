@@ -1,9 +1,8 @@
 import { fileURLToPath } from 'node:url'
 import type { Contestant } from '../../src/scenario'
 import { emptyPath } from '../empty-path'
-import { PlainClient } from '../plain-grpc'
+import { grpcCalls, h2load } from '../h2load'
 import { freePort, startNode } from '../server-process'
-import { measureCalls } from '../unary-calls'
 
 /** The path relative to bench/dist. */
 const script = fileURLToPath(new URL('empty-service.js', import.meta.url))
@@ -14,14 +13,8 @@ export const emptyCall: Contestant = {
   async run(run) {
     const port = await freePort()
     const server = await startNode(script, [String(port)], port)
-    const client = new PlainClient(port)
-    const bytes = (value: Buffer) => value
-    const nothing = Buffer.alloc(0)
-    const { perSecond } = await measureCalls(run, () => {
-      return client.call(emptyPath, bytes, bytes, nothing)
-    })
-    client.close()
+    const { rate } = await h2load(grpcCalls(port, emptyPath, Buffer.alloc(0)), run)
     await server.stop()
-    return { rate: perSecond }
+    return { rate }
   },
 }

@@ -28,11 +28,13 @@ async function start(
 ): Promise<EventServer> {
   const { connect } = await import('@goethe/client')
   const port = await freePort()
-  const ports = ['--grpc-port', String(port), '--http-port', '0']
+  const httpPort = await freePort()
+  const ports = ['--grpc-port', String(port), '--http-port', String(httpPort)]
   const args = ['serve', '--data', directory, '--durability', durability, ...ports]
-  const server = await startNode(goetheCommand, args, port)
+  const server = await startNode(goetheCommand, args, httpPort)
   return {
     port,
+    httpPort,
     processId: server.id,
     connect() {
       const log = connect(`goethe://127.0.0.1:${port}`)

@@ -2,6 +2,7 @@ import type { Scenario } from '../../src/scenario'
 import { batchesInFlightScenario, batchesScenario } from './batches'
 import { catchUpScenario } from './catch-up'
 import { consumerScenario } from './consumer'
+import { httpScenario } from './http'
 import { idleMemoryScenario } from './idle-memory'
 import { inFlightScenario } from './in-flight'
 import { oneAtATimeScenario } from './one-at-a-time'
@@ -18,5 +19,6 @@ export const scenarios: readonly Scenario[] = [
   tailScenario,
   consumerScenario,
   unaryScenario,
+  httpScenario,
   idleMemoryScenario,
 ]

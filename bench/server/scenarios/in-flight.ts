@@ -29,7 +29,7 @@ export const inFlightScenario: Scenario = {
     {
       ours: nameOf(goethe, 'fsync'),
       theirs: [nameOf(ioredis, 'fsync'), nameOf(nodeRedis, 'fsync')],
-      atLeast: 3,
+      atLeast: 5,
     },
     { ours: nameOf(goethe, 'fsync'), theirs: nameOf(nats, 'fsync'), atLeast: 12 },
   ],

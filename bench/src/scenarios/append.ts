@@ -46,17 +46,30 @@ export function appendScenario(durability: Durability, sizeBytes: number): Scena
           ]
         : []),
       contestant('plain file', async () => (await import('../stores/plain-file')).openPlainFile),
+      contestant(
+        'plain file, each batch',
+        async () => (await import('../stores/plain-file')).openPlainFileForEach,
+      ),
     ],
-    goals: small ? goalsFor(durability) : [],
+    goals: goalsFor(durability, small),
   }
 }
 
-function goalsFor(durability: Durability): Goal[] {
+function goalsFor(durability: Durability, small: boolean): Goal[] {
+  const goal = (theirs: string | string[], atLeast: number): Goal => ({
+    ours: 'Goethe',
+    theirs,
+    atLeast,
+  })
+  const peers = ['classic-level', 'better-sqlite3', 'lmdb', 'lmdb, synchronous']
+  if (durability === 'fsync')
+    return [goal(peers, small ? 1.5 : 1.3), goal('plain file', small ? 0.6 : 0.7)]
+  if (!small) return [goal(peers, 1.2)]
   return [
-    { ours: 'Goethe', theirs: 'classic-level', atLeast: durability === 'os' ? 1.8 : 1.3 },
-    { ours: 'Goethe', theirs: 'better-sqlite3', atLeast: 1 },
-    { ours: 'Goethe', theirs: 'lmdb', atLeast: 1 },
-    { ours: 'Goethe', theirs: 'lmdb, synchronous', atLeast: 1 },
+    goal('classic-level', 2.5),
+    goal('better-sqlite3', 1.5),
+    goal('lmdb', 1),
+    goal('lmdb, synchronous', 1.2),
   ]
 }
 

@@ -3,6 +3,8 @@ import { mustEqual, rateOf } from '../measure'
 import { payloadBatches } from '../payloads'
 import type { Contestant, Run, Sample, Scenario } from '../scenario'
 import type { OpenStore, SingleStore } from '../stores/store'
+import { Latencies, p50 } from '../../server/latencies'
+import { openPlainFileForEach } from '../stores/plain-file'
 
 interface Load {
   durability: Durability
@@ -31,8 +33,20 @@ export const oneAtATimeScenario: Scenario = {
   name: 'one-at-a-time-fsync',
   title: 'one append at a time, fsync, 100-byte events',
   unit: 'events/s',
-  contestants: [goethe(oneAtATime), rawPut(oneAtATime)],
-  goals: [{ ours: 'Goethe', theirs: 'classic-level put', atLeast: 0.85 }],
+  contestants: [
+    goethe(oneAtATime),
+    rawPut(oneAtATime),
+    { name: 'plain file', run: (run) => measure(openFile, run, oneAtATime) },
+  ],
+  goals: [
+    { ours: 'Goethe', theirs: 'classic-level put', atLeast: 0.85 },
+    { ours: 'Goethe', theirs: 'plain file', metric: p50, atMost: 1.3 },
+  ],
+}
+
+async function openFile(directory: string, durability: Durability): Promise<SingleStore> {
+  const file = await openPlainFileForEach(directory, durability)
+  return { ...file, append: async (payload) => file.append([payload]) }
 }
 
 function goethe(load: Load): Contestant {
@@ -59,10 +73,17 @@ async function measure(
   const warmUpEvents = Math.ceil(events / 5)
   const store = await open(directory, load.durability)
   await appendAll(store, payloads, warmUpEvents, load.inFlight)
-  const rate = await rateOf(events, () => appendAll(store, payloads, events, load.inFlight))
+  const latencies = load.inFlight === 1 ? new Latencies() : undefined
+  const append = async (payload: Buffer): Promise<void> => {
+    const start = performance.now()
+    await store.append(payload)
+    latencies!.add(start)
+  }
+  const measured = latencies ? { ...store, append } : store
+  const rate = await rateOf(events, () => appendAll(measured, payloads, events, load.inFlight))
   if (verify) mustEqual('Events in the store', await store.count(), warmUpEvents + events)
   await store.close()
-  return { rate }
+  return { rate, ...(latencies && { metrics: latencies.metrics() }) }
 }
 
 async function appendAll(

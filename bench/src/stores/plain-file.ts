@@ -44,3 +44,12 @@ export async function openPlainFile(
     close: () => file.close(),
   }
 }
+
+/** The same, but it writes each batch before it takes the next one, as the stores do. */
+export async function openPlainFileForEach(
+  directory: string,
+  durability: Durability,
+): Promise<BatchStore> {
+  const file = await openPlainFile(directory, durability)
+  return { ...file, append: (payloads) => Promise.resolve(file.append(payloads)).then(file.flush) }
+}
