@@ -3,7 +3,7 @@ import type { ClassicLevel } from 'classic-level'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
 import type { Position } from './store-state.js'
-import { clearTimeout, setTimeout } from 'node:timers'
+import { clearImmediate, clearTimeout, setImmediate, setTimeout } from 'node:timers'
 import { isJournalKey } from './journal-entries.js'
 
 export type Index = ClassicLevel<Uint8Array, Uint8Array>
@@ -57,6 +57,7 @@ export class IndexWriter {
   #applied: Position
   #bufferBytes = 0
   #flushes = 0
+  #soon: NodeJS.Immediate | undefined
   #timer: NodeJS.Timeout | undefined
   /** True if somebody has read since the last write, and so will probably read after the next one. */
   #isAwaited = false
@@ -84,13 +85,11 @@ export class IndexWriter {
   add(entries: Entries): void {
     this.#queue.push(entries)
     if (this.#working !== undefined) return
-    if (
-      this.#isAwaited ||
-      entries.entries.length >= gatheredMax ||
-      this.#queue.length >= gatheredMax
-    )
-      this.#begin()
-    else this.#timer ??= setTimeout(() => this.#begin(), gatherMs)
+    if (this.#isAwaited) this.#begin()
+    else if (entries.entries.length >= gatheredMax || this.#queue.length >= gatheredMax) {
+      // The caller's next write comes first, so that this work overlaps with that of the disk.
+      this.#soon ??= setImmediate(() => this.#begin())
+    } else this.#timer ??= setTimeout(() => this.#begin(), gatherMs)
     this.#isAwaited = false
   }
 
@@ -131,6 +130,8 @@ export class IndexWriter {
 
   #begin(): void {
     clearTimeout(this.#timer)
+    clearImmediate(this.#soon)
+    this.#soon = undefined
     this.#timer = undefined
     if (this.#queue.length > 0) this.#working ??= this.#work()
   }
