@@ -1,3 +1,5 @@
+import { readFile, readdir } from 'node:fs/promises'
+import { join } from 'node:path'
 import { Latencies, p50, p99 } from '../../server/latencies'
 import { mustEqual, rateOf } from '../../src/measure'
 import type { Contestant, Scenario } from '../../src/scenario'
@@ -35,6 +37,7 @@ function find(name: string, directoryIn: (data: string) => string): Contestant {
     async run({ data, scale }) {
       const { openLog } = await import('../../src/stores/goethe')
       const { log, close } = await openLog(directoryIn(data), 'os')
+      await loadIntoPageCache(join(directoryIn(data), 'segments'))
       const orders = ordersOf(scale)
       async function search(index: number) {
         const match = { tags: [orderTag((index * step) % orders)] }
@@ -55,4 +58,9 @@ function find(name: string, directoryIn: (data: string) => string): Contestant {
       return { rate, metrics: latencies.metrics() }
     },
   }
+}
+
+/** Some virtual machines drop files from memory after a minute. Each search would then measure the disk. */
+async function loadIntoPageCache(directory: string): Promise<void> {
+  for (const name of await readdir(directory)) await readFile(join(directory, name))
 }

@@ -2,6 +2,7 @@ import { earlierEventLog } from '../../src/earlier-version'
 import type { Contestant, Scenario } from '../../src/scenario'
 import { measureScan } from '../../src/scenarios/scan'
 import {
+  earlierLog,
   mixedLog,
   plainAndTagged,
   plainLog,
@@ -20,7 +21,7 @@ export const scanScenario: Scenario = {
   contestants: [
     scan(plain, plainLog, plainTopic),
     scan(plainAmongTagged, mixedLog, plainTopic),
-    scan(plainInEarlier, plainLog, plainTopic, true),
+    scan(plainInEarlier, earlierLog, plainTopic, true),
     scan(tagged, mixedLog, taggedTopic),
   ],
   goals: plainGoals,
