@@ -49,12 +49,11 @@ describe('the journal of a leader', () => {
     expect(trimmedLsn(member)).toBe(6)
   })
 
-  it('does not keep entries for ever, although nothing is written', () => {
+  it('does not keep entries for ever, although nothing is written or acknowledged', () => {
     const member = leader()
     add(member, 2, 10)
     for (const trimmed of [1, 2]) {
       member.pass(500)
-      acknowledge(member, 2)
       expect(trimmedLsn(member)).toBe(trimmed)
     }
   })

@@ -67,6 +67,8 @@ export class Leader {
     const { nowMs, options } = this.context
     if (nowMs - this.#heartbeatMs >= options.times.heartbeatMs) this.#heartbeats()
     for (const follower of this.followers.values()) this.#feed(follower)
+    // A leader without followers gets no acknowledgements.
+    this.#trim()
     this.membership.tick()
     const reason = this.membership.whyNotWritable()
     if (reason !== undefined && this.membership.handsOverLong) {
