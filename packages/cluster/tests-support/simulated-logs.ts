@@ -30,6 +30,7 @@ export class SimulatedLogs implements RacedLog {
   constructor(seed: number) {
     const plan = { faults, lateMembers: 0, minInSync: 2, clients: 0, consumers: 0, drift: 0 }
     this.world = new World(seed, { members: 3, plan })
+    for (const { name } of this.world.members) this.world.discovered.add(name)
   }
 
   get log(): EventLog {
@@ -50,6 +51,12 @@ export class SimulatedLogs implements RacedLog {
     working.catch(() => undefined)
     while (!state.isDone) {
       this.world.timeline.next()
+      if (this.world.timeline.nowMs > 600_000) {
+        const leader = this.#leader?.member.name ?? 'nobody'
+        throw new Error(
+          `The work hangs: ${leader} leads, ${this.world.difference() ?? 'all are in sync'}`,
+        )
+      }
       for (const member of this.world.members) await this.#follow(member)
       await nextTurn()
     }
@@ -86,7 +93,8 @@ export class SimulatedLogs implements RacedLog {
     for (let before; before === undefined || before !== this.#leader;) {
       await this.#until(() => this.world.difference() === undefined)
       before = this.#leader
-      await this.#pass(4000)
+      // Longer than any fault lasts.
+      await this.#pass(7000)
     }
   }
 
