@@ -205,7 +205,9 @@ export class RemoteConsumer {
   }
 
   async #takeAll(): Promise<void> {
-    while (this.#credit > 0) {
+    // New deliveries follow the first report, however fast the store has them.
+    if (this.#report.instance !== '') await nextTurn()
+    while (this.#credit > 0 && !this.#closed) {
       const taken = await this.#consumer.reserve(Math.min(this.#credit, deliveriesMax))
       if (taken.length === 0) {
         if (this.#closed) this.#credit = 0
