@@ -181,7 +181,7 @@ describe('a journal after random operations', () => {
     'keeps all acknowledged entries when the disk fails at any call',
     { timeout: randomTimeout },
     () =>
-      assertForSeeds(4, async (random) => {
+      assertForSeeds(40, async (random) => {
         await using folder = await tempFolder()
         using files = new ForgetfulDisk(folder.path)
         const disk = new MemoryDisk()

@@ -75,6 +75,15 @@ describe('a journal of format 1', () => {
     },
   )
 
+  it('does not open if a file does not continue the one before it', async () => {
+    const files = released()
+    const disk = await diskWith({
+      ...files,
+      [segmentName(2)]: files[segmentName(2)]!.subarray(0, 48),
+    })
+    await expect(openJournal(disk)).rejects.toThrow('it begins after entry 4 of epoch 1')
+  })
+
   it('has the bytes that docs/journal.md shows', async () => {
     const page = read('../../../../../docs/journal.md')
     const shown = new Map(blocksOf(page))
