@@ -138,6 +138,9 @@ export class ReplicaStorage {
 
   install({ lsn, epoch }: Position): void {
     const { work, input, onApplied } = this.#options
+    // A trim that still waits belongs to the journal that the snapshot replaces.
+    this.#trimLsn = lsn
+    this.#trimmedLsn = lsn
     work.onDisk(this.#snapshots.install({ lsn, epoch }), () => {
       input({ type: 'snapshot-installed', lsn, epoch })
       onApplied(lsn)
