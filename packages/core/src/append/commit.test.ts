@@ -190,10 +190,12 @@ function checkBlocks(blocks: readonly Block[], before: bigint, interval: bigint)
 
 /**
  * Checks that the events of one topic have consecutive ids within a commit, unless they have their
- * own time.
+ * own time, or a conditional `appendAll` stands between them.
  */
 function checkRuns(requests: readonly ModelPart[][], blocks: readonly Block[]): void {
   if (requests.flat().some(({ time }) => time !== undefined)) return
+  const several = requests.filter((parts) => parts.length > 1)
+  if (several.flat().some((part) => part.expect !== undefined)) return
   for (const topic of topics) {
     const own = blocks.filter((block) => block.topic === topic)
     for (const [at, block] of own.entries()) {

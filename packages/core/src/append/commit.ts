@@ -6,6 +6,10 @@
  * It groups consecutive appends without a time of their own by topic, in the order in which the
  * topics first appear, so that each topic gets one block with consecutive ids. Within a topic,
  * appends keep the order of the calls. An append with its own time is not grouped with others.
+ *
+ * A condition must be true at the place where its events get their ids. So grouping moves no event
+ * in front of an append whose condition may forbid it, and the parts of a conditional `appendAll`
+ * stay together, in their order.
  */
 import type { Expectation, Receipt } from '../api/append-api.js'
 import { AppendReceipt } from './append-receipt.js'
@@ -27,6 +31,7 @@ import { conflictWith } from './conflicts.js'
 import { FreshEvents } from './fresh-events.js'
 import type { Keyspaces } from '../store/keyspace.js'
 import { blockBytesMax, blocksPerEntryMax, labelledBlockBytesMax } from '../limits.js'
+import { OpenConditions } from './open-conditions.js'
 import { ProducerDraft } from './producer-draft.js'
 import { producerName } from '../state/producer-states.js'
 import type { ProducerResults } from '../format/producers.js'
@@ -95,6 +100,9 @@ class Planner {
   #topics: readonly TopicDraft[] = []
   /** Undefined if no append of the commit has the condition `unless`. */
   #fresh: FreshEvents | undefined
+  /** The conditions of the run; undefined like `#fresh`. */
+  #conditions: OpenConditions | undefined
+  /** The topics whose accepted parts have no ids yet. */
   #run: TopicDraft[] = []
   #lastId: bigint
   #events = 0
@@ -108,7 +116,10 @@ class Planner {
   }
 
   plan(requests: readonly AppendRequest[]): CommitPlan {
-    if (requests.some(({ parts }) => parts.some(isConditional))) this.#fresh = new FreshEvents()
+    if (requests.some(({ parts }) => parts.some(hasUnless))) {
+      this.#fresh = new FreshEvents()
+      this.#conditions = new OpenConditions()
+    }
     const accepted = requests.map((request) => this.#accept(request))
     this.#placeRun()
     return {
@@ -135,7 +146,8 @@ class Planner {
     const conflict = this.#fresh && this.#conflict(parts, this.#fresh)
     if (conflict !== undefined) return { error: conflict }
     for (const part of parts) this.#fresh?.add(part)
-    return parts.map((part) => this.#take(part))
+    const staysTogether = parts.length > 1 && parts.some(isConditional)
+    return parts.map((part) => this.#take(part, staysTogether))
   }
 
   /** Finds the event that prevents one of the parts, among the stored and the accepted ones. */
@@ -180,18 +192,20 @@ class Planner {
     }
   }
 
-  #take(part: AppendPart): Placed {
+  #take(part: AppendPart, keepsPlace: boolean): Placed {
     const draft = this.#draft(part.topic)
     const count = part.payloads.length
     const firstSequence = draft.plannedSequence + 1
     const placed: Placed = { part, firstId: 0n, firstSequence, count, repeated: false }
     draft.plannedSequence += count
-    if (part.time === undefined) {
+    if (part.time === undefined && !keepsPlace) {
+      if (this.#conditions?.mayForbid(part)) this.#placeRun()
+      this.#conditions?.add(part)
       if (draft.run.length === 0) this.#run.push(draft)
       draft.run.push(placed)
     } else {
       this.#placeRun()
-      this.#place(draft, placed, part.time)
+      this.#place(draft, placed, part.time ?? this.#context.now)
     }
     if (part.producer !== undefined) {
       this.#producer(part.topic, part.producer.id).take(part.producer.sequence, placed)
@@ -205,6 +219,7 @@ class Planner {
       draft.run.length = 0
     }
     this.#run = []
+    this.#conditions?.clear()
   }
 
   /** Assigns ids to a part: from `time`, or after the last id of the log if that is higher. */
@@ -361,7 +376,11 @@ function isFull({ sizeBytes, attributesBytes }: OpenBlock, moreBytes: number): b
 
 type Refusal = { expect: Expectation; draft: TopicDraft } | { error: GoetheError }
 
-function isConditional({ unless }: AppendPart): boolean {
+function isConditional(part: AppendPart): boolean {
+  return part.expect !== undefined || hasUnless(part)
+}
+
+function hasUnless({ unless }: AppendPart): boolean {
   return unless !== undefined
 }
 
