@@ -31,6 +31,24 @@ export class StreamReader {
     options: ReadStreamOptions<bigint, EventType, StoredType> = {},
     handle: (event: GoetheReadEvent<EventType>) => void,
   ): Promise<StreamState> {
+    let state = await this.#readEvents(streamName, options, handle)
+    if (state === undefined) {
+      // The version may be that of an event that came after the read. A second read finds that event.
+      state = await this.current(streamName)
+      if (state.version >= (options.from ?? 1n)) {
+        state = (await this.#readEvents(streamName, options, handle)) ?? state
+      }
+    }
+    checkVersion(state.version, options.expectedStreamVersion)
+    return state
+  }
+
+  /** Returns the state after the last event of the range; undefined if the range has none. */
+  async #readEvents<EventType extends Event, StoredType extends Event>(
+    streamName: string,
+    options: ReadStreamOptions<bigint, EventType, StoredType>,
+    handle: (event: GoetheReadEvent<EventType>) => void,
+  ): Promise<StreamState | undefined> {
     const { from = 1n, to = lastPosition, maxCount = lastPosition } = options
     const reader = this.#log.read(topicOf(streamName), {
       from: from > 1n ? Number(from) : 'start',
@@ -45,9 +63,7 @@ export class StreamReader {
       const event = readEventOf<StoredType>(stored)
       if (event) handle(upcastRecordedMessage(event, options.schema?.versioning))
     }
-    const state = last ? stateAt(last) : await this.current(streamName)
-    checkVersion(state.version, options.expectedStreamVersion)
-    return state
+    return last && stateAt(last)
   }
 
   /** Returns the state of a stream without reading its events. */
