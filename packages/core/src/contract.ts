@@ -78,7 +78,13 @@ export {
 export { type CheckedRead, checkLimit, checkRead, checkSeek } from './read/read-options.js'
 export { Reader, type OpenSource, type RangeSource, type ReaderBounds } from './read/reader.js'
 export { withJson } from './api/result-json.js'
-export { sharedFormatMax as logFormatMax } from './store/format-number.js'
+export {
+  featureFacts,
+  featuresOf,
+  hasFeature,
+  logFeatures,
+  replicatedFormat as logFormatMax,
+} from './format/features.js'
 export { checkRedact } from './upkeep/redact.js'
 export { checkRetention } from './upkeep/retention.js'
 export { sizeOfText, textOfSize } from './text/size-text.js'

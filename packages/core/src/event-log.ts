@@ -117,7 +117,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       this.#parts
     try {
       await feed.findEnd()
-      await labels.load(format.hasAttributes)
+      await labels.load(format.has('attributes'))
     } catch (error) {
       feed.close()
       throw error
@@ -285,8 +285,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async exportTo(sink: ByteSink, options: ExportOptions = {}): Promise<TransferResult> {
     this.#assertOpen()
     const { store, feed, format } = this.#parts
-    const { hasAttributes } = format
-    const exported = { logId: this.id, lastId: feed.lastId, hasAttributes }
+    const exported = { logId: this.id, lastId: feed.lastId, features: format.features }
     return withJson(await exportLog(store, exported, sink, options))
   }
 
@@ -317,6 +316,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       lastId: feed.lastId,
       durability: store.durability,
       indexIntervalMs: this.#indexIntervalMs,
+      features: this.#parts.format.features,
       writable: access.refusal() === undefined,
       commits: counts.commits,
       appendedEvents: counts.events,

@@ -1,7 +1,7 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { GoetheError } from './errors.js'
-import { EventLog } from './index.js'
+import { EventLog, holdFormat } from './index.js'
 
 it('refuses what changes the format while the log has to keep it', async () => {
   const database = new MemoryLevel<string, string>()
@@ -24,4 +24,31 @@ it('refuses what changes the format while the log has to keep it', async () => {
   refusal = new GoetheError('GOETHE_FORMAT', 'too late')
   await log.append('a', { type: 'B' })
   expect((await log.read('a').toArray()).map(({ type }) => type)).toEqual([undefined, 'A', 'B'])
+})
+
+it('a held format gets only the allowed features', async () => {
+  const open = (...allowed: 'attributes'[]) =>
+    EventLog.open(new MemoryLevel<string, string>(), { keepFormat: holdFormat(allowed) })
+  await using held = await open()
+  await expect(held.append('a', { type: 'A' })).rejects.toThrow("allow the feature 'attributes'")
+  expect(held.status().features).toEqual([])
+  await using allowing = await open('attributes')
+  await allowing.append('a', { type: 'A' })
+  expect(allowing.status().features).toEqual(['attributes'])
+  expect(() => holdFormat(['tags' as never])).toThrow('some of attributes, segments')
+})
+
+it('a held format refuses an import that needs a feature, and stays writable', async () => {
+  await using source = await EventLog.open(new MemoryLevel<string, string>())
+  await source.append('a', { type: 'A' })
+  async function* exported(): AsyncGenerator<Uint8Array> {
+    const chunks: Uint8Array[] = []
+    await source.exportTo((chunk) => void chunks.push(chunk))
+    yield* chunks
+  }
+  await using held = await EventLog.open(new MemoryLevel<string, string>(), {
+    keepFormat: holdFormat(),
+  })
+  await expect(held.importFrom(exported())).rejects.toMatchObject({ code: 'GOETHE_FORMAT' })
+  expect(held.status()).toMatchObject({ features: [], writable: true, lastId: 0n })
 })

@@ -1,3 +1,4 @@
+import type { LogFeature } from './format/features.js'
 import type { SegmentSpace } from './store/database.js'
 import type { Durability } from './api/append-api.js'
 
@@ -8,6 +9,8 @@ export interface LogStatus {
   lastId: bigint
   durability: Durability
   indexIntervalMs: number
+  /** The features of the stored format. A version of Goethe must know all of them to open the log. */
+  features?: readonly LogFeature[]
   /** False after a failed write, during an import, and once closed. */
   writable: boolean
   commits: number

@@ -1,13 +1,7 @@
 import type { Database } from './store/database.js'
 import { GoetheError, isGoetheError } from './errors.js'
-import {
-  type LogMeta,
-  formatOperation,
-  newMetaOperations,
-  randomLogId,
-  readMeta,
-} from './store/meta.js'
-import { formatOn, newFormat } from './store/store-format.js'
+import { type LogMeta, newMetaOperations, randomLogId, readMeta } from './store/meta.js'
+import { checkStoreReads, newFormat, prepareSegments } from './store/store-format.js'
 import type { CheckedOptions } from './options.js'
 import { reindex } from './upkeep/reindex.js'
 import { Store } from './store/store.js'
@@ -32,17 +26,16 @@ export async function openLog<Log>(
   const wasOpen = database?.status === 'open'
   const store = await Store.open(database, options.durability)
   try {
-    const meta = (await readMeta(store)) ?? (await create(store, options))
+    let meta = (await readMeta(store)) ?? (await create(store, options))
     const intervalMs = options.intervalMs ?? meta.index.intervalMs
-    const format = formatOn(store, meta.format)
-    if (format !== meta.format && options.readOnly === undefined) {
-      await store.write([formatOperation(store, format)])
-      meta.format = format
-    }
+    checkStoreReads(store, meta.format)
     if (options.readOnly !== undefined) checkReadable(meta)
-    else if (!meta.index.complete || meta.index.intervalMs !== intervalMs) {
-      meta.index = { intervalMs, complete: true }
-      await reindex(store, meta.index)
+    else {
+      prepareSegments(store, meta.format, options.keepFormat)
+      if (!meta.index.complete || meta.index.intervalMs !== intervalMs) {
+        await reindex(store, { intervalMs, complete: true })
+        meta = (await readMeta(store))!
+      }
     }
     return await begin({ store, meta })
   } catch (error) {

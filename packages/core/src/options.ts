@@ -12,7 +12,7 @@ import {
   retentionIntervalMsDefault,
 } from './limits.js'
 import { describeValue } from './arguments/names.js'
-import type { KeepFormat } from './store/store-format.js'
+import type { KeepFormat } from './store/keep-format.js'
 
 /** Options for opening an EventLog. */
 export interface EventLogOptions {
@@ -55,10 +55,9 @@ export interface EventLogOptions {
    */
   readOnly?: boolean | (() => GoetheError) | undefined
   /**
-   * Returns why the log must keep its format for now, for example because other programs that read
-   * the store do not know the next one. For 'attributes', the log then rejects appends and cursors that
-   * need the next format with this error. For 'merges', it leaves small blocks as they are.
-   * Default: the log changes its format when needed.
+   * Returns why the log must not get a feature of the stored format for now; see `holdFormat`. The log
+   * then rejects the calls that need the feature with this error, and does without optional ones.
+   * Default: the first write that needs a feature adds it.
    */
   keepFormat?: KeepFormat | undefined
   /** Default: the clock of the machine. */

@@ -22,7 +22,7 @@ export async function contentOf(directory: string): Promise<DirectoryContent> {
   if (names.includes('journal') && names.includes('store')) return { type: 'member' }
   const other = names.find((name) => !isOfLog(name))
   if (other !== undefined) return { type: 'other', name: other }
-  return names.some((name) => /^segments$|\.(ldb|sst)$/.test(name))
+  return names.some((name) => /^(segments|goethe\.durable)$|\.(ldb|sst)$/.test(name))
     ? { type: 'damaged-log' }
     : { type: 'empty' }
 }
@@ -68,7 +68,7 @@ const memberNames: ReadonlySet<string> = new Set(['journal', 'store', 'incoming'
  * names its process.
  */
 function isOfLog(name: string): boolean {
-  return /^(LOCK|LOG|LOG\.old|lost|segments|goethe\.(lock|pid)|MANIFEST-\d+|\d+\.(log|ldb|sst|dbtmp))$/.test(
+  return /^(LOCK|LOG|LOG\.old|lost|segments|goethe\.(lock|pid|durable)|MANIFEST-\d+|\d+\.(log|ldb|sst|dbtmp))$/.test(
     name,
   )
 }

@@ -52,7 +52,7 @@ export class AppendValidator {
   /** The reason to refuse parts that are well-formed, if there is one. */
   refusal(parts: readonly AppendPart[]): GoetheError | undefined {
     for (const { topic, payloads, attributes, time } of parts) {
-      const kept = attributes && this.#format.refusal()
+      const kept = attributes && this.#format.refusal('attributes')
       if (kept !== undefined) return kept
       for (const { length } of payloads) {
         if (length > this.#eventBytesMax) return tooLarge(topic, length, this.#eventBytesMax)

@@ -217,7 +217,7 @@ export class Committer {
     const { ages } = this.#options
     const plan = planCommit(works, {
       keyspaces: store.keyspaces,
-      forAttributes: () => format.forAttributes(),
+      forAttributes: () => format.add('attributes'),
       durability: store.durability,
       intervalNs,
       now,

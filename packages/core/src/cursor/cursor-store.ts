@@ -217,22 +217,22 @@ export class CursorStore {
 
   /** Dead letters lose their origin, type and tags while the log has to keep a format without them. */
   #writable(parts: readonly AppendPart[]): readonly AppendPart[] {
-    if (parts.length === 0 || this.#format.refusal() === undefined) return parts
+    if (parts.length === 0 || this.#format.refusal('attributes') === undefined) return parts
     return parts.map((part) => ({ ...part, attributes: undefined }))
   }
 
   /** Throws the reason why the log cannot store such a record now, if there is one. */
   #checkFormat(topic: string, record: CursorRecord): void {
-    const refusal = needsLogCursors(topic, record) ? this.#format.refusal() : undefined
+    const refusal = needsLogCursors(topic, record) ? this.#format.refusal('attributes') : undefined
     if (refusal !== undefined) throw refusal
   }
 
   #put({ topic, consumer, record }: CursorState): StoreOperation[] {
     const key = this.#key(topic, consumer)
-    const hasBits = hasManyRanges(record) && this.#format.refusal() === undefined
+    const hasBits = hasManyRanges(record) && this.#format.refusal('attributes') === undefined
     const isNew = hasBits || needsLogCursors(topic, record)
     return [
-      ...(isNew ? this.#format.forLogCursors() : []),
+      ...(isNew ? this.#format.add('attributes') : []),
       { type: 'put', key, value: encodeCursor(topic, record, hasBits) },
     ]
   }

@@ -3,7 +3,7 @@
  * small blocks were merged.
  */
 import { GoetheError } from '../errors.js'
-import { formatMax, formatMin } from './format-number.js'
+import { isKnownFormat } from '../format/features.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import {
   type StoredRetentionTime,
@@ -67,11 +67,11 @@ export async function readMeta(store: Store): Promise<LogMeta | undefined> {
     )
   }
   const version = readFormat(store, format)
-  if (version < formatMin || version > formatMax) {
+  if (!isKnownFormat(version)) {
     throw new GoetheError(
       'GOETHE_FORMAT',
-      `The store has format ${version}, but this version of Goethe reads formats ${formatMin} to ` +
-        `${formatMax}`,
+      `The store has format ${version}, with a feature that this version of Goethe does not know: ` +
+        'use a newer version',
     )
   }
   if (log === undefined || index === undefined) {

@@ -1,86 +1,87 @@
-/** Changes the format of a log when a write needs that. */
+/** Adds a feature to the format of a log, in the same batch as the first write that needs it. */
 import { GoetheError } from '../errors.js'
-import { attributesStep, formatMin, has, mergedStep, segmentsStep } from './format-number.js'
+import {
+  type LogFeature,
+  featuresOf,
+  formatOf,
+  hasFeature,
+  withFeature,
+} from '../format/features.js'
+import type { KeepFormat } from './keep-format.js'
 import { compareBytes } from './keyspace.js'
 import { formatOperation, readFormat } from './meta.js'
 import type { Store, StoreOperation } from './store.js'
-
-/** Returns why the log must not begin to store this yet, if it must not. */
-export type KeepFormat = (change: 'attributes' | 'merges') => GoetheError | undefined
 
 export class StoreFormat {
   readonly #store: Store
   readonly #key: Uint8Array
   readonly #keep: KeepFormat
-  #version: number
+  #stored: number
+  /** Also has the features of unfinished writes, so that a later operation does not take them back. */
+  #planned: number
 
-  constructor(store: Store, version: number, keep: KeepFormat) {
+  constructor(store: Store, format: number, keep: KeepFormat) {
     this.#store = store
     this.#key = store.keyspaces.meta.key('format')
-    this.#version = version
+    this.#stored = format
+    this.#planned = hasSegments(store) ? withFeature(format, 'segments') : format
     this.#keep = keep
   }
 
-  get hasAttributes(): boolean {
-    return has(this.#version, attributesStep)
+  get features(): LogFeature[] {
+    return featuresOf(this.#stored)
   }
 
-  /** The reason to refuse what would change the format, if there is one. */
-  refusal(): GoetheError | undefined {
-    return this.hasAttributes ? undefined : this.#keep('attributes')
+  has(feature: LogFeature): boolean {
+    return hasFeature(this.#stored, feature)
   }
 
-  /** The operation to write with the first events that have attributes. */
-  forAttributes(): StoreOperation[] {
-    return this.hasAttributes ? [] : [this.#with(attributesStep)]
+  /** Returns why the log must not store what needs this feature, if it must not. */
+  refusal(feature: LogFeature): GoetheError | undefined {
+    return this.has(feature) ? undefined : this.#keep(feature)
   }
 
-  /** The operation to write with a cursor over several topics, or one that has dead letters to handle. */
-  forLogCursors(): StoreOperation[] {
-    return this.forAttributes()
-  }
-
-  /** True if the log may have merged blocks. */
-  get hasMerged(): boolean {
-    return has(this.#version, mergedStep)
-  }
-
-  /** False while the log must keep a format without merged blocks. */
-  get allowsMerges(): boolean {
-    return this.hasMerged || this.#keep('merges') === undefined
-  }
-
-  /** The operation to write with a merged block. */
-  forMerges(): StoreOperation[] {
-    return this.hasMerged ? [] : [this.#with(mergedStep)]
-  }
-
-  #with(step: number): StoreOperation {
-    return formatOperation(this.#store, this.#version + step)
+  /** The operations to write with data that needs this feature. Callers ask `refusal` first. */
+  add(feature: LogFeature): StoreOperation[] {
+    if (this.has(feature)) return []
+    this.#planned = withFeature(this.#planned, feature)
+    return [formatOperation(this.#store, this.#planned)]
   }
 
   /** Takes note of a written meta entry. */
   noteWrite(key: Uint8Array, value: Uint8Array): void {
-    if (compareBytes(key, this.#key) === 0) this.#version = readFormat(this.#store, value)
+    if (compareBytes(key, this.#key) !== 0) return
+    this.#stored = readFormat(this.#store, value)
+    this.#planned = this.features.reduce(withFeature, this.#planned)
   }
 }
 
 /** The format of a new log on this store. */
 export function newFormat(store: Store): number {
-  return store.root.supports.segments === true ? formatMin + segmentsStep : formatMin
+  return formatOf(hasSegments(store) ? ['segments'] : [])
+}
+
+/** Throws GOETHE_FORMAT if the store cannot read a log of this format. */
+export function checkStoreReads(store: Store, format: number): void {
+  if (!hasFeature(format, 'segments') || hasSegments(store)) return
+  throw new GoetheError(
+    'GOETHE_FORMAT',
+    'The store has large values in its folder `segments`: open it with `openLog(directory)`, or with ' +
+      '`new SegmentLevel(directory)`',
+  )
 }
 
 /**
- * Returns the format that an existing log must have on this store. Throws GOETHE_FORMAT if the store cannot
- * read it.
+ * A store with segments uses them for any write, so its first write adds that feature. Throws the error of
+ * `keep` if the log must not get it.
  */
-export function formatOn(store: Store, format: number): number {
-  const hasSegments = store.root.supports.segments === true
-  if (!has(format, segmentsStep)) return hasSegments ? format + segmentsStep : format
-  if (hasSegments) return format
-  throw new GoetheError(
-    'GOETHE_FORMAT',
-    'The store has large values in its folder `segments`: open it with `openLog` of @goethe/store, or with ' +
-      '`new SegmentLevel(directory)`',
-  )
+export function prepareSegments(store: Store, format: number, keep: KeepFormat): void {
+  if (hasFeature(format, 'segments') || !hasSegments(store)) return
+  const refusal = keep('segments')
+  if (refusal !== undefined) throw refusal
+  store.addToNextWrite(formatOperation(store, withFeature(format, 'segments')))
+}
+
+function hasSegments(store: Store): boolean {
+  return store.root.supports.segments === true
 }

@@ -48,6 +48,7 @@ export class Store {
   readonly #writeOptions: { sync: boolean }
   /** Encoding options for the log's operations; undefined if the database uses views by default. */
   readonly #viewOptions: typeof views | undefined
+  #withNextWrite: StoreOperation | undefined
 
   private constructor(root: Database, prefix: string, durability: 'os' | 'fsync') {
     this.root = root
@@ -157,6 +158,7 @@ export class Store {
    * disk.
    */
   async write(operations: readonly StoreOperation[], lazy = false): Promise<void> {
+    if (this.#withNextWrite !== undefined) operations = [this.#withNextWrite, ...operations]
     const batch = this.root.batch()
     try {
       const isAdded = operations.every(isBytes) && batch.setBytes?.(operations) === true
@@ -165,7 +167,13 @@ export class Store {
       await batch.close()
       throw error
     }
+    this.#withNextWrite = undefined
     await batch.write(lazy ? lazyWrite : this.#writeOptions)
+  }
+
+  /** Makes this the first operation of the next write, if one comes. */
+  addToNextWrite(operation: StoreOperation): void {
+    this.#withNextWrite = operation
   }
 
   /**

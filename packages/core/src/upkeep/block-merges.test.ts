@@ -24,13 +24,14 @@ async function loneLog(eventAt = (at: number): NewEvent => ({ payload: `event ${
   const merge = async (): Promise<EventLog> => {
     await first.close()
     const log = await EventLog.open(database, { clock })
+    await log.append('others', 'allows merges')
     clock.advance(leftoversDelayMs)
     await expect.poll(() => mergedBlockCount(database)).toBeGreaterThan(0)
     return log
   }
   const format = async () => (await database.get(meta.key('format')))![0]
   const stored = async () => Buffer.concat(await database.values().all()).toString('latin1')
-  return { database, first, merge, format, stored }
+  return { database, clock, first, merge, format, stored }
 }
 
 it('merges old single events into one block, and only then changes the format', async () => {
@@ -41,6 +42,17 @@ it('merges old single events into one block, and only then changes the format', 
   expect((await storedBlocks(database)).slice(0, 2).map((block) => block.count)).toEqual([1024, 1])
   expect(await format()).toBe(5)
   expect(JSON.stringify(await log.read('orders').toArray())).toBe(JSON.stringify(before))
+})
+
+it('merges nothing for a program that only reads', async () => {
+  const { database, clock, first, format } = await loneLog()
+  await first.close()
+  const log = await EventLog.open(database, { clock })
+  clock.advance(leftoversDelayMs)
+  await log.read('orders').toArray()
+  await log.close()
+  await database.open()
+  expect(await format()).toBe(1)
 })
 
 it('a trim removes its events from a merged block', async () => {

@@ -52,16 +52,22 @@ export class BlockMerges {
    * notice the merges.
    */
   start(): void {
-    const { store, clock } = this.#context
+    const { store, format } = this.#context
     if (store.root.supports.explicitSnapshots !== true) return
     this.#isOn = true
-    // Earlier commits may be left. They can wait until the program has started.
+    // The first merge changes the format, which a program that only reads must not do.
+    if (format.has('merges')) this.#scheduleLeftovers()
+  }
+
+  /** Earlier commits may be left. They can wait until the program has started. */
+  #scheduleLeftovers(): void {
     const begin = (): void => this.noteBlocks(mergedBlocks + unmergedBlocks)
-    this.#cancelFirst = clock.setTimer(begin, leftoversDelayMs, 'background')
+    this.#cancelFirst = this.#context.clock.setTimer(begin, leftoversDelayMs, 'background')
   }
 
   /** Takes note of new blocks. */
   noteBlocks(count: number): void {
+    if (this.#cancelFirst === undefined && this.#isOn) this.#scheduleLeftovers()
     this.#lacking -= count
     if (this.#lacking > 0 || !this.#isOn) return
     this.#work ??= this.#run().finally(() => {
@@ -79,7 +85,7 @@ export class BlockMerges {
   async #run(): Promise<void> {
     const { format, rewrites } = this.#context
     try {
-      while (this.#isOn && format.allowsMerges) {
+      while (this.#isOn && format.refusal('merges') === undefined) {
         await this.#pace.run(() => rewrites.run(() => this.#step()))
         if (this.#lacking > 0) return
       }
@@ -139,10 +145,9 @@ export class BlockMerges {
     await committer.commit({
       parts: [],
       bytes: 0,
-      // An append in the same commit might change the format too.
       alone: true,
       operations: () => [
-        ...(operations.length > 0 ? format.forMerges() : []),
+        ...(operations.length > 0 ? format.add('merges') : []),
         ...operations,
         mergedThroughOperation(store, throughId),
       ],

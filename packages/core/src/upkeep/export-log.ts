@@ -21,26 +21,12 @@ import { partsOf } from '../format/block-parts.js'
 import { BlockRange } from '../format/block-range.js'
 import { blocksPerEntryMax } from '../limits.js'
 import { RangeOrder, inReadOrder, neededAt } from '../read/range-order.js'
-
-/**
- * The versions of exports. Earlier programs must reject what they would misread:
- *
- * - 1: a full export. Every version of Goethe can restore it into an empty log.
- * - 2: an incremental export. Its import removes the consumers and producers that the export lacks;
- *   earlier programs kept them.
- * - 3 and 4: the same for a log whose events have types, tags or metadata, or whose cursors several
- *   topics.
- */
-function exportVersion(isIncrement: boolean, hasAttributes: boolean): number {
-  return (isIncrement ? 2 : 1) + (hasAttributes ? 2 : 0)
-}
-
-export const exportVersionMax = 4
+import { type LogFeature, exportVersionOf } from '../format/features.js'
 
 interface ExportedLog {
   logId: string
   lastId: bigint
-  hasAttributes: boolean
+  features: readonly LogFeature[]
 }
 
 /** See `EventLog.exportTo`. */
@@ -138,10 +124,10 @@ class Exporter {
   }
 
   async run(): Promise<TransferResult> {
-    const { logId, hasAttributes } = this.#log
+    const { logId, features } = this.#log
     const lastId = await this.#findLastId()
     const { topics, cursors, producers } = this.#store.keyspaces
-    const version = exportVersion(this.#after > 0n, hasAttributes)
+    const version = exportVersionOf(features, this.#after > 0n)
     const header = new RecordWriter().text('goethe-export').number(version)
     await this.#write('header', header.text(logId).id(this.#after).id(lastId))
     for await (const [key, value] of this.#scan(topics.range())) {

@@ -1,4 +1,5 @@
 import type { Committer } from '../append/committer.js'
+import type { LogFeature } from '../format/features.js'
 import { queueBytesPerPayload } from '../limits.js'
 import { type ImportMeta, importMetaOperation } from '../store/meta.js'
 import type { Store, StoreOperation } from '../store/store.js'
@@ -20,15 +21,21 @@ export class ImportBatch {
   readonly #logId: string
   #operations: StoreOperation[] = []
   #bytes = 0
+  readonly #features = new Set<LogFeature>()
   /** The id of the last imported event, including the next batch. */
   throughId: bigint
-  /** True once the import has something that needs the format with attributes. */
-  hasAttributes = false
 
   constructor(context: ImportBatchContext, logId: string, throughId: bigint) {
     this.#context = context
     this.#logId = logId
     this.throughId = throughId
+  }
+
+  /** Adds a feature with the next batch. Throws if the log must keep its format. */
+  need(feature: LogFeature): void {
+    const refusal = this.#context.format.refusal(feature)
+    if (refusal !== undefined) throw refusal
+    this.#features.add(feature)
   }
 
   add(operation: StoreOperation, bytes: number): void {
@@ -50,7 +57,7 @@ export class ImportBatch {
       parts: [],
       bytes: queueBytesPerPayload,
       operations: () => [
-        ...(this.hasAttributes ? this.#context.format.forAttributes() : []),
+        ...[...this.#features].flatMap((feature) => this.#context.format.add(feature)),
         ...operations,
       ],
     })

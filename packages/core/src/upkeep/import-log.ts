@@ -11,7 +11,7 @@ import { indexEntriesOf } from '../format/block-index.js'
 import { commitKey, encodeCommitLabels } from '../labels/label-records.js'
 import { encodeCommit } from '../format/commit-record.js'
 import { ArgumentError, GoetheError, abortedError } from '../errors.js'
-import { exportVersionMax } from './export-log.js'
+import { featuresOfExport } from '../format/features.js'
 import { ImportBatch, type ImportBatchContext } from './import-batch.js'
 import { RecordsImport, type RecordsContext } from './import-records.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
@@ -131,11 +131,12 @@ class Importer {
       throw new GoetheError('GOETHE_CORRUPT', 'This is not an export of an event log')
     }
     const version = reader.number()
-    if (version < 1 || version > exportVersionMax) {
+    const features = featuresOfExport(version)
+    if (features === undefined) {
       throw new GoetheError(
         'GOETHE_FORMAT',
-        `The export has version ${version}; this version of Goethe reads versions ` +
-          `1 to ${exportVersionMax}. Import it with a newer version`,
+        `The export has version ${version}, which this version of Goethe does not know. ` +
+          'Import it with a newer version',
       )
     }
     const logId = reader.text()
@@ -149,6 +150,7 @@ class Importer {
       return
     }
     const batch = new ImportBatch(this.#context, logId, logLastId)
+    for (const feature of features) batch.need(feature)
     const records = new RecordsImport(this.#context, batch, { logLastId, exportLastId })
     this.#import = { logId, into: { batch, records } }
     // Marks the import as incomplete: until the end frame, the log is in an intermediate state.
@@ -204,7 +206,7 @@ class Importer {
     const before = topicBytes.get(topic) ?? state.bytes
     const hashes = block.attributes?.hashes()
     if (hashes !== undefined) {
-      batch.hasAttributes = true
+      batch.need('attributes')
       const key = commitKey(this.#context.store.keyspaces.labels, block.lastId)
       const value = encodeCommitLabels([{ id: block.lastId, hashes }])
       batch.add({ type: 'put', key, value }, value.length)

@@ -85,7 +85,7 @@ export class RecordsImport {
   async cursor(topic: string, consumer: string, bytes: Uint8Array): Promise<void> {
     const key = this.#context.store.keyspaces.cursors.nameKey(topic, consumer)
     const record = reading('cursors', key, topic, () => decodeCursor(topic, bytes))
-    if (needsLogCursors(topic, record)) this.#batch.hasAttributes = true
+    if (needsLogCursors(topic, record)) this.#batch.need('attributes')
     await this.#put(this.#cursors, topic, key, bytes)
   }
 

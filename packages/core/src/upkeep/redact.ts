@@ -99,7 +99,7 @@ async function redactIn(
     const trimmed = { ...record.trimmed, bytes: record.trimmed.bytes + removedBytes }
     const value = encodeTopicRecord({ ...record, trimmed })
     return [
-      ...format.forAttributes(),
+      ...format.add('attributes'),
       replaceBlock(found[0], encodeEvents(events, { isMerged: block.isMerged })),
       { type: 'put', key: store.keyspaces.topics.key(topic), value },
     ]

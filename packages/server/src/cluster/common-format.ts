@@ -1,25 +1,25 @@
 import type { MemberView } from '@goethe/cluster'
-import { GoetheError } from '@goethe/core'
-import { logFormatMax } from '@goethe/core/contract'
+import { GoetheError, type LogFeature } from '@goethe/core'
+import { featureFacts, hasFeature } from '@goethe/core/contract'
 
 /**
- * Returns why the log of a cluster has to keep its format, if it must: while members are upgraded one
- * by one, those of an earlier version could not read the next format.
+ * Returns why the log of a cluster must not get a feature, if it must not: while members are upgraded one
+ * by one, those of an earlier version could not read it.
  */
 export function whyKeepFormat(
   members: readonly Pick<MemberView, 'member' | 'suspected' | 'report'>[],
-  change: 'attributes' | 'merges',
+  feature: LogFeature,
 ): GoetheError | undefined {
+  const { content, isOptional } = featureFacts[feature]
   const earlier = members
-    .filter(({ suspected, report: { logFormat = 1 } }) =>
-      // Nobody waits for merges, so they also wait for a member that may come back.
-      change === 'merges' ? logFormat < logFormatMax : !suspected && logFormat === 1,
-    )
+    // No call needs an optional feature, so offline members block it too.
+    .filter(({ suspected }) => isOptional || !suspected)
+    .filter(({ report: { logFormat = 1 } }) => !hasFeature(logFormat, feature))
     .map(({ member }) => member)
   if (earlier.length === 0) return undefined
   return new GoetheError(
     'GOETHE_FORMAT',
-    `Events with a type, tags or metadata, and cursors over several topics, need a newer version on ` +
-      `all members: upgrade ${earlier.join(' and ')} first`,
+    `To store ${content}, the cluster needs a newer version on all members: upgrade ` +
+      `${earlier.join(' and ')} first`,
   )
 }

@@ -1,0 +1,29 @@
+import { describeValue } from '../arguments/names.js'
+import { ArgumentError, GoetheError } from '../errors.js'
+import { type LogFeature, featureFacts, logFeatures } from '../format/features.js'
+
+/** Returns why the log must not get this feature yet, if it must not. */
+export type KeepFormat = {
+  // As a method, the type also accepts functions that were written for fewer features.
+  ask(feature: LogFeature): GoetheError | undefined
+}['ask']
+
+/**
+ * Returns a value for the option `keepFormat`: the log keeps the features that it has, and gets only the
+ * allowed ones besides. So the version that ran before can still open it.
+ */
+export function holdFormat(allowed: readonly LogFeature[] = []): KeepFormat {
+  if (!Array.isArray(allowed) || !allowed.every((name) => logFeatures.includes(name))) {
+    throw new ArgumentError(
+      `The allowed features are an array with some of ${logFeatures.join(', ')}; got ${describeValue(allowed)}`,
+    )
+  }
+  return (feature) =>
+    allowed.includes(feature)
+      ? undefined
+      : new GoetheError(
+          'GOETHE_FORMAT',
+          `The format of the log is held, so it cannot store ${featureFacts[feature].content}. ` +
+            `End the hold, or allow the feature '${feature}'`,
+        )
+}
