@@ -31,6 +31,11 @@ export interface Replication {
    * before. Returns a function that removes the listener.
    */
   onApplied(listener: (operations: Uint8Array) => void): () => void
+  /**
+   * Drops the entries that this member's journal has now, so that its store can free or erase their bytes.
+   * Entries stay if they are not applied within a second, or if a follower is catching up with them.
+   */
+  releaseJournal?(): Promise<void>
 }
 
 export interface ReplicatedLevelOptions {
@@ -44,7 +49,7 @@ type PrivateOperation =
   | { type: 'put'; key: Bytes; value: Bytes; replaces?: boolean }
   | { type: 'del'; key: Bytes }
 type IteratorOptions = AbstractIteratorOptions<Bytes, Bytes>
-type ReadOptions = { snapshot?: AbstractSnapshot | undefined }
+type ReadOptions = { snapshot?: AbstractSnapshot | undefined; emptyIfDamaged?: boolean }
 
 const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
 /** Number of keys that `clear` deletes with one entry. */
@@ -81,10 +86,11 @@ export class ReplicatedLevel<K = Bytes, V = Bytes> extends AbstractLevel<Bytes, 
   }
 
   /** For the log, which frees the disk space of removed events in each copy separately. */
-  get localCopy(): { database: Database; prefix: Bytes } {
+  get localCopy(): { database: Database; prefix: Bytes; releaseJournal?(): Promise<void> } {
     const { root, level } = this.#store
     const prefix = level.prefixKey(new Uint8Array(0), 'view', true)
-    return { database: root as unknown as Database, prefix }
+    const releaseJournal = async (): Promise<void> => this.#replication.releaseJournal?.()
+    return { database: root as unknown as Database, prefix, releaseJournal }
   }
 
   /** The disk space of the local copy's segments, if it has some. */
@@ -106,20 +112,20 @@ export class ReplicatedLevel<K = Bytes, V = Bytes> extends AbstractLevel<Bytes, 
     this.#stopListening?.()
   }
 
-  _get(key: Bytes, { snapshot }: ReadOptions): Promise<Bytes | undefined> {
-    return this.#store.level.get<Bytes, Bytes>(key, reading(snapshot))
+  _get(key: Bytes, options: ReadOptions): Promise<Bytes | undefined> {
+    return this.#store.level.get<Bytes, Bytes>(key, reading(options))
   }
 
-  _getMany(keys: Bytes[], { snapshot }: ReadOptions): Promise<(Bytes | undefined)[]> {
-    return this.#store.level.getMany<Bytes, Bytes>(keys, reading(snapshot))
+  _getMany(keys: Bytes[], options: ReadOptions): Promise<(Bytes | undefined)[]> {
+    return this.#store.level.getMany<Bytes, Bytes>(keys, reading(options))
   }
 
-  _has(key: Bytes, { snapshot }: ReadOptions): Promise<boolean> {
-    return this.#store.level.has<Bytes>(key, reading(snapshot))
+  _has(key: Bytes, options: ReadOptions): Promise<boolean> {
+    return this.#store.level.has<Bytes>(key, reading(options))
   }
 
-  _hasMany(keys: Bytes[], { snapshot }: ReadOptions): Promise<boolean[]> {
-    return this.#store.level.hasMany<Bytes>(keys, reading(snapshot))
+  _hasMany(keys: Bytes[], options: ReadOptions): Promise<boolean[]> {
+    return this.#store.level.hasMany<Bytes>(keys, reading(options))
   }
 
   _iterator(options: IteratorOptions): ReplicatedIterator<K, V> {
@@ -216,6 +222,7 @@ class ReplicatedIterator<K, V> extends AbstractIterator<ReplicatedLevel<K, V>, K
   }
 }
 
-function reading(snapshot: AbstractSnapshot | undefined): typeof views & ReadOptions {
+function reading({ snapshot, emptyIfDamaged }: ReadOptions): typeof views & ReadOptions {
+  if (emptyIfDamaged === true) return { ...views, snapshot, emptyIfDamaged }
   return snapshot === undefined ? views : { ...views, snapshot }
 }

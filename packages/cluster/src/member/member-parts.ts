@@ -26,6 +26,7 @@ import { PeerSnapshots } from './peer-snapshots.js'
 import { decodeRecordRequest } from './record-exchange.js'
 import { ReplicaDriver } from './replica-driver.js'
 import type { CoordinatorStatus } from './record-access.js'
+import { keepMakingRoom } from './room-maker.js'
 import { SnapshotSender } from './snapshot-sender.js'
 
 export class MemberParts {
@@ -39,6 +40,7 @@ export class MemberParts {
   readonly #agreement: NamedAgreement | undefined
   readonly #coordinator: Coordinator
   readonly #stopTls: (() => void) | undefined
+  readonly #stopMakingRoom: () => void
   #peerAddress = ''
   /** The peer address under which other members reach this one. */
   #reachedAt: string | undefined
@@ -113,6 +115,11 @@ export class MemberParts {
       nowMs,
       random: Math.random,
     })
+    this.#stopMakingRoom = keepMakingRoom({
+      clock,
+      isShort: () => options.shortOfRoom?.() !== undefined,
+      free: () => this.replica.releaseJournal(),
+    })
     this.#receive()
   }
 
@@ -177,6 +184,7 @@ export class MemberParts {
 
   async #close(deadlineMs: number): Promise<void> {
     this.#draining = true
+    this.#stopMakingRoom()
     this.gossip.spread()
     if (deadlineMs > 0) await this.replica.stop(deadlineMs)
     else await this.replica.end(new GoetheError('GOETHE_CLOSED', 'The member was closed'))

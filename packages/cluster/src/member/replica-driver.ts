@@ -37,6 +37,9 @@ const tickMs = 50
 
 const flushMsDefault = 10_000
 
+/** How long a release of the journal waits for entries that are not applied yet. */
+const releaseWaitMs = 1000
+
 export class ReplicaDriver implements Replication {
   readonly #options: ReplicaDriverOptions
   readonly #replica: Replica
@@ -161,6 +164,21 @@ export class ReplicaDriver implements Replication {
     const stop = this.#appliedWaits.add(lsn, callback)
     this.#appliedWaits.advance(this.status.appliedLsn)
     return stop
+  }
+
+  async releaseJournal(): Promise<void> {
+    // Entries that are not applied yet share their segment with earlier ones.
+    await new Promise<void>((resolve) => {
+      const stopTimer = this.#options.clock.setTimer(() => {
+        stopWaiting()
+        resolve()
+      }, releaseWaitMs)
+      const stopWaiting = this.whenApplied(this.status.lastLsn, () => {
+        stopTimer()
+        resolve()
+      })
+    })
+    if (this.#ended === undefined) await this.#storage.release()
   }
 
   confirm(): Promise<void> {

@@ -51,6 +51,8 @@ export class ReplicaStorage {
   #applier: EntryApplier
   #trimLsn = 0
   #trimmedLsn = 0
+  #trimming: Promise<void> | undefined
+  #isInstalling = false
   #stopFlush: () => void = () => undefined
 
   constructor(options: ReplicaStorageOptions) {
@@ -111,7 +113,17 @@ export class ReplicaStorage {
     if (this.#trimLsn <= this.#trimmedLsn) return
     const { work, journal } = this.#options
     this.#trimmedLsn = this.#trimLsn
-    work.onDisk(journal.trim(this.#trimLsn + 1))
+    this.#trimming = journal.trim(this.#trimLsn + 1)
+    work.onDisk(this.#trimming)
+  }
+
+  /** Removes the applied entries that the replica can spare, without waiting for the next flush. */
+  async release(): Promise<void> {
+    const { input, stores } = this.#options
+    await this.#flush()
+    input({ type: 'release-journal', lsn: stores.current.flushedLsn })
+    this.#trim()
+    await this.#trimming
   }
 
   persist(ticket: number, facts: DurableFacts): void {
@@ -141,7 +153,9 @@ export class ReplicaStorage {
     // A trim that still waits belongs to the journal that the snapshot replaces.
     this.#trimLsn = lsn
     this.#trimmedLsn = lsn
+    this.#isInstalling = true
     work.onDisk(this.#snapshots.install({ lsn, epoch }), () => {
+      this.#isInstalling = false
       input({ type: 'snapshot-installed', lsn, epoch })
       onApplied(lsn)
     })
@@ -180,12 +194,20 @@ export class ReplicaStorage {
     })
   }
 
+  /** The replica learns of a failure, so callers need not wait for the result. */
+  #flush(): Promise<void> {
+    // A snapshot closes the store of the applier.
+    const flushing = this.#isInstalling ? Promise.resolve() : this.#applier.flush()
+    this.#options.work.onDisk(flushing)
+    return flushing
+  }
+
   #flushLater(): void {
-    const { clock, flushMs, work } = this.#options
+    const { clock, flushMs } = this.#options
     const flush = (): void => {
       this.#flushLater()
       this.#trim()
-      work.onDisk(this.#applier.flush())
+      void this.#flush()
     }
     this.#stopFlush = clock.setTimer(flush, flushMs, 'background')
   }

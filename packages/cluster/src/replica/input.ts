@@ -27,6 +27,11 @@ export type Input =
    * later.
    */
   | { readonly type: 'applied'; readonly lsn: number; readonly flushedLsn: number }
+  /**
+   * This member needs the space of the entries up to `lsn`, or must erase them. It does not keep them for
+   * members that may come back.
+   */
+  | { readonly type: 'release-journal'; readonly lsn: number }
   /** The driver has sent the entries from `fromLsn` to `toLsn` to a follower. */
   | {
       readonly type: 'shipped'

@@ -66,6 +66,23 @@ describe('the journal of a leader', () => {
     expect(trimmedLsn(member)).toBe(2)
   })
 
+  it('releases flushed entries on request, unless a follower catches up with them', () => {
+    const member = leader()
+    for (let lsn = 2; lsn <= 4; lsn++) add(member, lsn, 1)
+    member.step({ type: 'applied', lsn: 4, flushedLsn: 3 })
+    const release = (): number => {
+      member.step({ type: 'release-journal', lsn: Infinity })
+      return trimmedLsn(member)
+    }
+    expect(release()).toBe(3)
+    member.hear('b', 6, { type: 'reconcile', request: 1, lastLsn: 0, lastEpoch: 0 })
+    add(member, 5, 1)
+    expect(release()).toBe(4)
+    // The snapshot has failed, and the next one has entry 5.
+    member.hear('b', 6, { type: 'reconcile', request: 2, lastLsn: 0, lastEpoch: 0 })
+    expect(release()).toBe(5)
+  })
+
   it('keeps more for a member that takes a snapshot, but not everything', () => {
     const member = leader()
     for (let lsn = 2; lsn <= 10; lsn++) add(member, lsn, 50)

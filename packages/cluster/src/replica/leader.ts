@@ -201,7 +201,8 @@ export class Leader {
     this.send(follower.sender, { type: 'reconciled', request, answer })
     if (answer.type === 'snapshot') {
       follower.nextLsn = undefined
-      follower.snapshotLsn ??= this.context.applier.appliedLsn
+      // Each attempt takes a new snapshot, so one that fails again and again holds no old entries.
+      follower.snapshotLsn = this.context.applier.appliedLsn
     }
     if (answer.type !== 'settled') return
     follower.settled(lastLsn)
@@ -295,21 +296,31 @@ export class Leader {
         : (this.followers.get(storeId)?.flushedLsn ?? 0),
     )
     const allowedLsn = options.rules.trimLsn(flushed)
-    const { entriesKept, entriesKeptMax, bytesKept, bytesKeptMax } = options.limits
-    const before = (entries: number, bytes: number): number =>
-      Math.max(journal.last.lsn - entries, journal.sizes.behind(bytes))
+    const { entriesKept, bytesKept } = options.limits
     const { keptMs = keptMsDefault } = options.times
     const agedLsn = this.#aged.lsnAt(this.context.nowMs, journal.last.lsn, keptMs)
-    const spareLsn = Math.max(before(entriesKept, bytesKept), agedLsn)
+    const spareLsn = Math.max(this.#before(entriesKept, bytesKept), agedLsn)
     this.#trimLsn = Math.max(this.#trimLsn, Math.min(allowedLsn, spareLsn))
-    // Keep what followers need to catch up, within limits, and everything that is being sent.
+    this.trimOwn(this.#trimLsn)
+  }
+
+  /** Trims this journal, but keeps what followers need to catch up, within limits, and what is being sent. */
+  trimOwn(upToLsn: number): void {
+    const { journal, options } = this.context
+    const { entriesKeptMax, bytesKeptMax } = options.limits
     const wanted = Math.min(...[...this.followers.values()].map((each) => this.#keepAfter(each)))
-    const kept = Math.max(wanted, before(entriesKeptMax, bytesKeptMax))
+    const kept = Math.max(wanted, this.#before(entriesKeptMax, bytesKeptMax))
     const shipping = [...this.followers.values()].map(({ shippingLsn = Infinity }) => shippingLsn)
-    const lsn = Math.min(this.#trimLsn, kept, ...shipping.map((fromLsn) => fromLsn - 1))
+    const lsn = Math.min(upToLsn, kept, ...shipping.map((fromLsn) => fromLsn - 1))
     if (lsn <= journal.history.base.lsn) return
     journal.trim(lsn)
     this.context.emit({ type: 'trim-journal', lsn })
+  }
+
+  /** The entry after which the journal has at most so many entries and bytes. */
+  #before(entries: number, bytes: number): number {
+    const { journal } = this.context
+    return Math.max(journal.last.lsn - entries, journal.sizes.behind(bytes))
   }
 
   #keepAfter({ keepAfterLsn, lastHeardMs }: FollowerProgress): number {

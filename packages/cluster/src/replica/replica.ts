@@ -101,6 +101,8 @@ export class Replica {
         if (this.#install.continue() === 'needless') this.#roles.follower?.snapshotFailed()
         this.#roles.leader?.applied()
         return this.#roles.follower?.continue()
+      case 'release-journal':
+        return this.#release(input.lsn)
       case 'shipped':
         return this.#roles.leader?.shipped(input)
       case 'snapshot-fetched':
@@ -303,6 +305,19 @@ export class Replica {
       return this.#confirmations.ask(confirmation, follower)
     }
     this.#context.emit({ type: 'unconfirmed', confirmation, refusal: this.#roles.notLeader() })
+  }
+
+  /**
+   * Applied entries are committed, so each in-sync member has them, and needs none from this journal. Other
+   * members can take a snapshot.
+   */
+  #release(wantedLsn: number): void {
+    const { applier, journal, options, emit } = this.#context
+    const lsn = Math.min(wantedLsn, options.rules.trimLsn([applier.flushedLsn]))
+    if (this.#install.active || lsn <= journal.history.base.lsn) return
+    if (this.#roles.leader !== undefined) return this.#roles.leader.trimOwn(lsn)
+    journal.trim(lsn)
+    emit({ type: 'trim-journal', lsn })
   }
 
   #snapshotFetched(snapshot: Position): void {

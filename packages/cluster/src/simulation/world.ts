@@ -275,6 +275,7 @@ export class World {
         type: 'short-of-room',
         storeIds: short.map(({ disk }) => disk.storeId),
       })
+      if (short.includes(member)) member.input({ type: 'release-journal', lsn: Infinity })
       const other = heard.length > 0 ? random.pick(heard).replica!.status : undefined
       if (other?.hearsLeader) {
         member.input({ type: 'leader-heard', epoch: other.epoch })

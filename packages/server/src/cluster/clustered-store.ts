@@ -285,6 +285,7 @@ export class ClusteredStore implements LogStore {
               throw this.#refusals.unavailable(error.message, error)
             }),
       onApplied: (listener) => replication.onApplied(listener),
+      releaseJournal: async () => replication.releaseJournal?.(),
     }
   }
 
