@@ -1,17 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root, runTool } from './run.mjs'
+import { releasedFiles } from './releases.mjs'
+import { runTool } from './run.mjs'
 import { members } from './set-up.mjs'
 
 /**
  * Runs tsc on the projects of the workspace, and throws with the errors of all of them. Programs that
- * use the last release are also checked against its declarations.
+ * use a release are also checked against its declarations.
  */
 export async function checkTypes() {
   const projects = members()
     .map((folder) => join(folder, 'tsconfig.json'))
     .filter((path) => existsSync(path) && !isPartOfRoot(path))
-  projects.push(join(root, 'tests/released/tsconfig.released.json'))
+  projects.push(...releasedFiles('tsconfig.json'))
   /** @type {string[]} */
   const errors = []
   for (const project of projects) {

@@ -3,18 +3,53 @@
 import './check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
-const { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } = await import('node:fs')
+const { execFileSync } = await import('node:child_process')
+const { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } =
+  await import('node:fs')
 const { join } = await import('node:path')
 const { keepReleasedProtocol } = await import('./proto.mjs')
+const { releasesFolder } = await import('./releases.mjs')
 const { root, runTool } = await import('./run.mjs')
 const { packages, setUp } = await import('./set-up.mjs')
 
+const commit = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], { cwd: root })
+  .toString()
+  .trim()
+const release = join(releasesFolder, commit)
+if (existsSync(release)) {
+  console.error(`${release} already has the interfaces of this commit`)
+  process.exit(1)
+}
 const reports = await setUp()
 if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
-await keepReleasedProtocol()
-await keepDeclarations(join(root, 'tests/released/declarations'))
-const env = { ...process.env, GOETHE_TEST_KEEP_RELEASED: 'true' }
-await runTool('vitest/vitest.mjs', ['run', 'tests/released/'], { loud: true, env })
+mkdirSync(release)
+try {
+  await keepReleasedProtocol(release)
+  await keepDeclarations(join(release, 'declarations'))
+  writeFileSync(join(release, 'tsconfig.json'), `${JSON.stringify(project(), undefined, 2)}\n`)
+  const env = { ...process.env, GOETHE_TEST_KEEP_RELEASED: release }
+  await runTool('vitest/vitest.mjs', ['run', 'tests/released/'], { loud: true, env })
+} catch (error) {
+  rmSync(release, { recursive: true })
+  throw error
+}
+console.log(`Now write programs that use what is new, in tests/released/uses/${commit}`)
+
+/** The project that compiles the programs of the release against its own declarations. */
+function project() {
+  const paths = {
+    '@goethe/*': ['./declarations/*/index.d.ts', './declarations/*.d.ts'],
+    // What the declarations import, where it is installed.
+    '*': ['server', 'protocol', 'store', 'extensions', 'emmett'].map(
+      (name) => `../../../../packages/${name}/node_modules/*`,
+    ),
+  }
+  return {
+    extends: '../../tsconfig.json',
+    compilerOptions: { paths },
+    include: [`../../uses/${commit}`],
+  }
+}
 
 /**
  * Writes the declaration files of the packages, without comments.
@@ -24,7 +59,6 @@ await runTool('vitest/vitest.mjs', ['run', 'tests/released/'], { loud: true, env
 async function keepDeclarations(destination) {
   const { default: ts } = await import('typescript')
   const printer = ts.createPrinter({ removeComments: true })
-  rmSync(destination, { recursive: true, force: true })
   for (const { folder, manifest } of packages()) {
     const dist = join(folder, 'dist')
     const names = readdirSync(dist).filter((name) => name.endsWith('.d.ts'))

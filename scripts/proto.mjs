@@ -2,6 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, relative } from 'node:path'
+import { releasedFiles } from './releases.mjs'
 import { root, run } from './run.mjs'
 import { filesIn } from './unless-done.mjs'
 
@@ -14,8 +15,8 @@ const protocol = join(root, 'packages/protocol')
  */
 const folders = [protocol, join(root, 'packages/cluster')]
 
-/** The proto files of the last release, as a buf image. */
-const released = join(protocol, 'released.binpb')
+/** The proto files of a release, as a buf image. */
+const imageName = 'protocol.binpb'
 
 /** Formats the proto files, and generates the code again. */
 export async function generate() {
@@ -28,7 +29,7 @@ export async function generate() {
 
 /**
  * Throws with the reason if the proto files break the style rules, if they are incompatible with
- * the last release, or if the committed code does not match them.
+ * a release, or if the committed code does not match them.
  */
 export async function checkGenerated() {
   for (const folder of folders) {
@@ -36,13 +37,17 @@ export async function checkGenerated() {
     await buf(folder, 'format', '--diff', '--exit-code')
     await compare(folder)
   }
-  await buf(protocol, 'breaking', '--against', released)
+  for (const image of releasedFiles(imageName)) await buf(protocol, 'breaking', '--against', image)
   return ''
 }
 
-/** Records the current proto files as those of the last release. */
-export async function keepReleasedProtocol() {
-  await buf(protocol, 'build', '--exclude-source-info', '--output', released)
+/**
+ * Records the current proto files in the folder of a release.
+ *
+ * @param {string} release
+ */
+export async function keepReleasedProtocol(release) {
+  await buf(protocol, 'build', '--exclude-source-info', '--output', join(release, imageName))
 }
 
 /** @param {string} folder */

@@ -1,22 +1,40 @@
 import { readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import ts from 'typescript'
 import type { Promises } from './promises.js'
 
-/**
- * Returns the names that modules export, including types. The files are TypeScript sources or
- * declaration files.
- */
-export function exportedNames(modules: Readonly<Record<string, string>>): Promises {
-  return Object.entries(modules).flatMap(([module, file]) =>
-    namesIn(readFileSync(file, 'utf8')).map((name) => `${module} ${name}`),
-  )
+/** The source file of each module, by the name with which programs import it. */
+type Modules = Readonly<Record<string, string>>
+
+/** Returns the entry points of the workspace in `root`, and the names that they export, including types. */
+export function exportedNames(root: string): Promises {
+  const { paths } = readJson(join(root, 'tsconfig.base.json')).compilerOptions
+  const modules: Record<string, string> = {}
+  for (const [name, [file]] of Object.entries<string[]>(paths)) modules[name] = join(root, file!)
+  // The other entry points of the package `goethe` are modules of the workspace under a second name.
+  const bundled = Object.keys(readJson(join(root, 'package.json')).exports ?? {})
+  if (bundled.includes('.')) modules['goethe'] = join(root, 'bundle/index.ts')
+  return [
+    ...bundled.map((path) => `goethe${path.slice(1)}`),
+    ...Object.entries(modules).flatMap(([module, file]) =>
+      namesIn(file, modules).map((name) => `${module} ${name}`),
+    ),
+  ]
 }
 
-function namesIn(text: string): string[] {
-  const source = ts.createSourceFile('module.ts', text, ts.ScriptTarget.Latest)
+function readJson(file: string) {
+  return ts.parseConfigFileTextToJson(file, readFileSync(file, 'utf8')).config
+}
+
+function namesIn(file: string, modules: Modules): string[] {
+  const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest)
   return source.statements.flatMap((statement) => {
-    if (ts.isExportDeclaration(statement) && statement.exportClause !== undefined) {
-      const { exportClause } = statement
+    if (ts.isExportDeclaration(statement)) {
+      const { exportClause, moduleSpecifier } = statement
+      if (exportClause === undefined) {
+        const { text } = moduleSpecifier as ts.StringLiteral
+        return namesIn(modules[text] ?? join(dirname(file), text.replace(/\.js$/, '.ts')), modules)
+      }
       return ts.isNamedExports(exportClause)
         ? exportClause.elements.map(({ name }) => name.text)
         : [exportClause.name.text]
