@@ -1,13 +1,11 @@
 /** The background work of an open store: checkpoints, freeing space, and erasing. */
 import { eraseUnused } from './erasure.js'
+import { type KeyRange, flushLevel } from './leveldb/flush.js'
 import { type StoreParts, evacuate } from './reclaim.js'
 import { unlessDamaged } from './segment.js'
 import { type StoreState, writeState } from './store-state.js'
 
 type Bytes = Uint8Array
-
-/** A compaction of this key has nothing to do but to write the buffer: no text begins with it. */
-const beyondAllKeys = Uint8Array.of(255)
 
 /** Space is freed once deletions pause this long. Earlier, the store would copy what is deleted next. */
 const unusedDelayMs = 1000
@@ -72,7 +70,7 @@ export class Upkeep {
   }
 
   async compact(start: Bytes, end: Bytes, erases: boolean): Promise<void> {
-    await this.#flush(start, end)
+    await this.#flush([start, end])
     if (!erases || !this.#parts.segments.all.some(({ hasUnused }) => hasUnused)) return
     this.#mustErase = true
     this.#erase()
@@ -122,12 +120,9 @@ export class Upkeep {
    * Has LevelDB write its buffer to a table, and compact a range. Resolves with the place up to which the
    * tables have everything.
    */
-  #flush(
-    start: Bytes = beyondAllKeys,
-    end: Bytes = beyondAllKeys,
-  ): Promise<Pick<StoreState, 'flushed' | 'segments'>> {
+  #flush(range?: KeyRange): Promise<Pick<StoreState, 'flushed' | 'segments'>> {
     const { writer, index } = this.#parts
-    return writer.flush(() => index.compactRange(start, end))
+    return writer.flush(async () => void (await flushLevel(index, range)))
   }
 
   /** Has LevelDB write a table, and frees the space that nobody uses any more. */

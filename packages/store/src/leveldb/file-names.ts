@@ -1,0 +1,20 @@
+/** LevelDB numbers its logs and tables with one counter. */
+import { readdir } from 'node:fs/promises'
+
+export interface NumberedFile {
+  readonly name: string
+  readonly number: number
+}
+
+/** The write-ahead logs and the tables in a directory, the oldest first. */
+export async function levelFilesIn(
+  directory: string,
+): Promise<{ logs: NumberedFile[]; tables: NumberedFile[] }> {
+  const names = await readdir(directory)
+  const matching = (pattern: RegExp): NumberedFile[] =>
+    names
+      .filter((name) => pattern.test(name))
+      .map((name) => ({ name, number: Number.parseInt(name, 10) }))
+      .sort((one, other) => one.number - other.number)
+  return { logs: matching(/^\d+\.log$/), tables: matching(/^\d+\.(ldb|sst)$/) }
+}

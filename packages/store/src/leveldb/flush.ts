@@ -1,0 +1,38 @@
+/**
+ * Makes LevelDB write its buffer to a table, and proves that it did. `compactRange` reports no errors, and
+ * skips the buffer if its request joins another write. But LevelDB deletes a write-ahead log only after it
+ * has synced both the table with its entries and the MANIFEST that names this table.
+ */
+import { randomBytes } from 'node:crypto'
+import type { ClassicLevel } from 'classic-level'
+import { levelFilesIn } from './file-names.js'
+
+type Level = ClassicLevel<Uint8Array, Uint8Array>
+
+export type KeyRange = readonly [start: Uint8Array, end: Uint8Array]
+
+/** A compaction of this range has nothing to do but to write the buffer: no text begins with 255. */
+const noKeys: KeyRange = [Uint8Array.of(255), Uint8Array.of(255)]
+
+const attemptsMax = 5
+
+/**
+ * Resolves when durable tables have all earlier writes, and the range is compacted. The result is the number
+ * of the first log that LevelDB still needs.
+ */
+export async function flushLevel(level: Level, range?: KeyRange): Promise<number> {
+  const before = (await levelFilesIn(level.location)).logs.at(-1)?.number
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    await level.compactRange(...(range ?? noKeys))
+    const first = (await levelFilesIn(level.location)).logs[0]?.number
+    const isProven = before !== undefined && first !== undefined && first > before
+    // After a failed compaction, LevelDB rejects every write with its error.
+    if (!isProven || range !== undefined) await level.del(unusedKey(range ?? noKeys))
+    if (isProven) return first
+  }
+  throw new Error(`LevelDB has not written its buffer to a table in ${level.location}`)
+}
+
+function unusedKey([start]: KeyRange): Uint8Array {
+  return Buffer.concat([start, randomBytes(16)])
+}
