@@ -1,6 +1,7 @@
 /** The operations on files that the store needs, as functions with promises. */
 import { close, fdatasync, ftruncate, open, read, readSync, writev, writevSync } from 'node:fs'
-import { open as openHandle } from 'node:fs/promises'
+import { open as openHandle, readFile, rename } from 'node:fs/promises'
+import { setTimeout as delay } from 'node:timers/promises'
 import { promisify } from 'node:util'
 
 export const openFile = (path: string, flags: number | string): Promise<number> =>
@@ -105,12 +106,52 @@ export function behind(parts: readonly Uint8Array[], bytes: number): readonly Ui
   return [parts[first]!.subarray(bytes - skipped), ...parts.slice(first + 1)]
 }
 
-/** Makes durable which files are in a directory. */
+/** Resolves with undefined if the file does not exist. */
+export function readIfThere(path: string): Promise<Buffer | undefined> {
+  return unlessMissing(readFile(path))
+}
+
+export async function unlessMissing<Result>(work: Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await work
+  } catch (error) {
+    if (hasCode(error, 'ENOENT')) return undefined
+    throw error
+  }
+}
+
+/**
+ * Makes durable which files are in a directory. Windows and some network file systems cannot do that. NTFS
+ * writes changes of names to its own journal, in their order.
+ */
 export async function syncDirectory(path: string): Promise<void> {
+  if (process.platform === 'win32') return
   const handle = await openHandle(path, 'r')
   try {
     await handle.sync()
+  } catch (error) {
+    if (!hasCode(error, 'EINVAL', 'ENOTSUP')) throw error
   } finally {
     await handle.close()
   }
+}
+
+/**
+ * Renames a file or a directory. Windows refuses that while another program, such as a virus scanner, has
+ * either of them open. So there it retries for four seconds.
+ */
+export async function replaceFile(from: string, to: string): Promise<void> {
+  for (let delayMs = 1; ; delayMs *= 2) {
+    try {
+      return await rename(from, to)
+    } catch (error) {
+      const isBusy = process.platform === 'win32' && hasCode(error, 'EPERM', 'EACCES', 'EBUSY')
+      if (!isBusy || delayMs > 2048) throw error
+      await delay(delayMs)
+    }
+  }
+}
+
+export function hasCode(error: unknown, ...codes: string[]): boolean {
+  return codes.includes((error as NodeJS.ErrnoException).code ?? '')
 }

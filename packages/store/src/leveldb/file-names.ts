@@ -1,5 +1,6 @@
 /** LevelDB numbers its logs and tables with one counter. */
 import { readdir } from 'node:fs/promises'
+import { unlessMissing } from '../files.js'
 
 export interface NumberedFile {
   readonly name: string
@@ -10,7 +11,7 @@ export interface NumberedFile {
 export async function levelFilesIn(
   directory: string,
 ): Promise<{ logs: NumberedFile[]; tables: NumberedFile[] }> {
-  const names = await readdir(directory)
+  const names = (await unlessMissing(readdir(directory))) ?? []
   const matching = (pattern: RegExp): NumberedFile[] =>
     names
       .filter((name) => pattern.test(name))

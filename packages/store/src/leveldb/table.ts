@@ -1,0 +1,146 @@
+/**
+ * A table of LevelDB: data blocks, a filter, a block that names the filter, an index of the data blocks, and a
+ * footer with the places of the last two. A type of 1 byte and a checksum follow each block.
+ */
+import { type FlippedBit, flippedBit, levelChecksum } from './checksum.js'
+import { type LevelEntry, entriesOfBlock, pairsOfBlock, userKey } from './entries.js'
+import { Fields } from './fields.js'
+import { uncompress } from './snappy.js'
+
+export interface BlockPlace {
+  readonly offset: number
+  readonly length: number
+}
+
+export interface TableBlock extends BlockPlace {
+  /** False for the parts that only help to find entries. */
+  readonly hasEntries: boolean
+  readonly isIntact: boolean
+  /** Its keys are between these two, inclusive. Undefined means the first or last key of the table. */
+  readonly from?: Buffer | undefined
+  readonly to?: Buffer | undefined
+}
+
+const trailerBytes = 5
+const footerBytes = 48
+const magic = Buffer.from('57fb808b247547db', 'hex')
+const compressed = 1
+
+/** In larger blocks, other damage would too often look like one flipped bit. */
+const correctedBytesMax = 256 * 1024
+
+export class Table {
+  /** The flipped bits that `blocks` has corrected in memory. */
+  readonly corrected: FlippedBit[] = []
+  readonly #file: Buffer
+
+  constructor(file: Buffer) {
+    this.#file = file
+  }
+
+  /** Checks each block. Without an intact footer and index, the whole file is one damaged block. */
+  *blocks(): Generator<TableBlock, void, undefined> {
+    const footer = this.#footer() ?? this.#correctFooter()
+    if (footer === undefined || !this.#check(footer.index)) {
+      yield { offset: 0, length: this.#file.length, hasEntries: true, isIntact: false }
+      return
+    }
+    let from: Buffer | undefined
+    for (const [key, value] of pairsOfBlock(this.#content(footer.index))) {
+      const { offset, length } = placeIn(new Fields(value))
+      const to = userKey(key)
+      yield {
+        offset,
+        length,
+        hasEntries: true,
+        isIntact: this.#check({ offset, length }),
+        from,
+        to,
+      }
+      from = to
+    }
+    const isIntact = this.#check(footer.filters)
+    yield { ...footer.filters, hasEntries: false, isIntact }
+    for (const [, value] of isIntact ? pairsOfBlock(this.#content(footer.filters)) : []) {
+      const place = placeIn(new Fields(value))
+      yield { ...place, hasEntries: false, isIntact: this.#check(place) }
+    }
+  }
+
+  /** The entries of an intact data block, in the order of their keys. */
+  entries(block: BlockPlace): LevelEntry[] {
+    return entriesOfBlock(this.#content(block))
+  }
+
+  #content({ offset, length }: BlockPlace): Buffer {
+    const bytes = this.#file.subarray(offset, offset + length)
+    return this.#file[offset + length] === compressed ? uncompress(bytes) : bytes
+  }
+
+  #matches(place: BlockPlace): boolean {
+    const at = endOf(place) - 4
+    return this.#file.readUInt32LE(at) === levelChecksum(this.#file, place.offset, at)
+  }
+
+  /** True if a block is intact, or is so after the correction of one bit. */
+  #check(place: BlockPlace): boolean {
+    if (endOf(place) > this.#file.length) return false
+    if (this.#matches(place)) return true
+    if (place.length > correctedBytesMax) return false
+    const bit = flippedBit(this.#file.subarray(place.offset, endOf(place)))
+    if (bit === undefined) return false
+    const unpacks = (): boolean => unlessInvalid(() => this.#content(place)) !== undefined
+    return this.#correct({ offset: place.offset + bit.offset, mask: bit.mask }, unpacks)
+  }
+
+  /** The footer has no checksum, but its two blocks must lie right before it. */
+  #footer(): { filters: BlockPlace; index: BlockPlace } | undefined {
+    const at = this.#file.length - footerBytes
+    if (at < 0 || !magic.equals(this.#file.subarray(-magic.length))) return undefined
+    return unlessInvalid(() => {
+      const fields = new Fields(this.#file.subarray(at))
+      const [filters, index] = [placeIn(fields), placeIn(fields)]
+      return endOf(filters) === index.offset && endOf(index) === at ? { filters, index } : undefined
+    })
+  }
+
+  #correctFooter(): { filters: BlockPlace; index: BlockPlace } | undefined {
+    const isRight = (): boolean => {
+      const footer = this.#footer()
+      return footer !== undefined && this.#matches(footer.filters) && this.#matches(footer.index)
+    }
+    const { length } = this.#file
+    for (let offset = Math.max(length - footerBytes, 0); offset < length; offset++) {
+      for (let mask = 1; mask < 256; mask *= 2) {
+        if (this.#correct({ offset, mask }, isRight)) return this.#footer()
+      }
+    }
+    return undefined
+  }
+
+  /** Flips a bit, and flips it back unless the result is right. */
+  #correct(bit: FlippedBit, isRight: () => boolean): boolean {
+    this.#file[bit.offset]! ^= bit.mask
+    const isCorrected = isRight()
+    if (isCorrected) this.corrected.push(bit)
+    else this.#file[bit.offset]! ^= bit.mask
+    return isCorrected
+  }
+}
+
+function placeIn(fields: Fields): BlockPlace {
+  return { offset: fields.varint(), length: fields.varint() }
+}
+
+function endOf({ offset, length }: BlockPlace): number {
+  return offset + length + trailerBytes
+}
+
+function unlessInvalid<Result>(decode: () => Result): Result | undefined {
+  try {
+    return decode()
+  } catch (error) {
+    if (error instanceof RangeError) return undefined
+    throw error
+  }
+}
