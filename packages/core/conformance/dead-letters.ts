@@ -51,6 +51,31 @@ export function deadLetterTests({ group, test }: Suite): void {
       assertEqual(texts(await eventsOf(log, 'mails-failed')), [''])
     })
 
+    test('are not made by copying their metadata, except in an import', async ({ log }) => {
+      await appendTexts(log, 'mails', 'bad')
+      await (await nextOf(start(log, 'mails', dead))).nack()
+      const { deadLetter } = (await eventsOf(log, 'mails-failed'))[0]!.metadata!
+      const redacted = { at: '2026-01-01T00:00:00.000Z', reason: 'asked' }
+      const event = { type: 'Copied', metadata: { redacted, deadLetter, user: 'ada' } }
+      await Promise.all([
+        log.append('copies', event),
+        log.append('copies', event, { keepRecords: true }),
+        log.appendAll([{ topic: 'copies', payloads: event }]),
+      ])
+      const renamed = { copiedRedacted: redacted, copiedDeadLetter: deadLetter, user: 'ada' }
+      const found = await log.read('*', { match: { types: ['Copied'] } }).toArray()
+      assertEqual(
+        found.map(({ metadata }) => metadata),
+        [renamed, renamed],
+      )
+      const stored = await eventsOf(log, 'copies')
+      assertEqual(
+        stored.flatMap((copy) => copy.redacted ?? []),
+        [redacted],
+      )
+      assertEqual(await log.replayDeadLetters('copies'), { count: 1, unknown: 2 })
+    })
+
     test('say that no ack came in time', { needs: ['clock'] }, async (s) => {
       await appendTexts(s.log, 'mails', 'slow', 'next')
       const deliveries = start(s.log, 'mails', { ...dead, ackTimeoutMs: 1000, maxInFlight: 1 })

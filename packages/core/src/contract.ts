@@ -30,6 +30,7 @@ export {
 export { checkConsistencyOptions } from './arguments/consistency.js'
 export { checkConsumerOptions, checkNack } from './consumer/consumer-options.js'
 export { isCopyWithin, originOf } from './format/dead-letter-origin.js'
+export { hasRecords, isOwnTopic, ownTopicPrefix, streamTags } from './format/own-records.js'
 export { textOfError } from './consumer/dead-letter.js'
 export { checkCursors } from './cursor/cursor-list.js'
 export { checkCursor, checkReference } from './cursor/cursor-options.js'

@@ -7,7 +7,7 @@ export {
   isGoetheError,
   unreachable,
 } from './errors.js'
-export { LogEvent } from './api/log-event.js'
+export { LogEvent, type Redaction } from './api/log-event.js'
 export { systemClock } from './clock.js'
 export { escapeTopic } from './arguments/topic-escape.js'
 export type { Clock } from './clock.js'

@@ -32,6 +32,7 @@ const fields = {
     also: 0x32,
     events: 0x3a,
     unless: 0x42,
+    keepRecords: 0x48,
   },
   expect: { empty: 0x08, lastId: 0x11, lastSequence: 0x18 },
   producer: { id: 0x0a, sequence: 0x10 },
@@ -122,6 +123,7 @@ function requestSize(part: StreamedAppend): number {
   if (expect !== undefined) size += bytesFieldSize(expectationSize(expect))
   if (producer !== undefined) size += bytesFieldSize(producerSize(producer))
   if (time !== undefined) size += 9
+  if (part.keepRecords) size += 2
   for (const other of also ?? []) size += bytesFieldSize(requestSize(other))
   return size
 }
@@ -162,6 +164,7 @@ function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
     writer.varintField(fields.producer.sequence, producer.sequence)
   }
   if (time !== undefined) writer.fixed64Field(fields.request.time, time)
+  if (part.keepRecords) writer.varintField(fields.request.keepRecords, 1)
   for (const other of also ?? []) {
     writer.varint(fields.request.also).varint(requestSize(other))
     writeRequest(writer, other)
@@ -196,6 +199,9 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
         break
       case fields.request.time:
         part.time = reader.fixed64()
+        break
+      case fields.request.keepRecords:
+        part.keepRecords = reader.bool() || undefined
         break
       case fields.request.also: {
         if (!mayHaveAlso) throw new MessageError('This append goes to one topic only')

@@ -16,6 +16,7 @@ import type { ClusteredStoreOptions } from './cluster/clustered-store.js'
 import { authorized } from './auth/authorized-log.js'
 import { ServedAuth } from './auth/served-auth.js'
 import { limitFailedAttempts } from './auth/failed-attempts.js'
+import { guardOwnTopics } from './auth/own-topics-guard.js'
 import { RunningCalls } from './auth/running-calls.js'
 import { Tickets } from './auth/tickets.js'
 import { memberSecrets } from './cluster/member-security.js'
@@ -28,7 +29,7 @@ import { DiskGuard } from './store/disk-guard.js'
 import { type DiskSpace, diskSpace } from './store/disk-space.js'
 import { startGrpc } from './grpc/grpc-server.js'
 import { startHttp } from './http/http-server.js'
-import type { Identity } from './identity.js'
+import { type Identity, serverItself } from './identity.js'
 import { type Logger, createLogger } from './observe/log-writer.js'
 import { Metrics } from './observe/metrics.js'
 import { connectionsWithin, openFilesMax } from './limits/open-files.js'
@@ -121,6 +122,11 @@ async function start(
   const identify = limitFailedAttempts(dependencies.identify ?? auth.identify, config.limits, clock)
   const runningCalls = new RunningCalls(clock)
   const logFor = dependencies.logFor ?? authorized
+  const whole = { local: store.log, forwarding: store.forwardingLog ?? store.log }
+  const guarded = {
+    local: guardOwnTopics(whole.local),
+    forwarding: guardOwnTopics(whole.forwarding),
+  }
   const stopping = new AbortController()
   // Every open stream listens to this signal, so Node.js must not warn of many listeners.
   setMaxListeners(0, stopping.signal)
@@ -136,7 +142,8 @@ async function start(
     tickets: new Tickets(clock, await memberSecrets(config)),
     runningCalls,
     logFor: (identity, { forward } = { forward: true }) => {
-      return logFor((forward ? store.forwardingLog : undefined) ?? store.log, identity)
+      const logs = identity === serverItself ? whole : guarded
+      return logFor(forward ? logs.forwarding : logs.local, identity)
     },
     storeState: () => store.state,
     refusal: () => store.refusal,

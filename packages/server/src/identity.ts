@@ -34,3 +34,6 @@ export const everybody: Identity = {
   name: 'everybody',
   grants: [{ topics: '*', rights: ['read', 'append', 'consume', 'admin'] }],
 }
+
+/** The server itself, which alone may change its own topics. No credential leads to this object. */
+export const serverItself: Identity = { ...everybody }

@@ -139,7 +139,12 @@ const columns = [
     cell: ({ origin }: DeadLetter) => `${escapeControls(origin.topic)} #${origin.sequence}`,
   },
   { title: 'CONSUMER', cell: ({ origin }: DeadLetter) => escapeControls(origin.consumer) },
-  { title: 'ATTEMPTS', cell: ({ origin }: DeadLetter) => String(origin.attempts), right: true },
+  { title: 'ATTEMPTS', cell: ({ origin }: DeadLetter) => cellOf(origin.attempts), right: true },
   { title: 'GIVEN UP', cell: ({ event }: DeadLetter) => formatTime(event.time) },
-  { title: 'ERROR', cell: ({ origin }: DeadLetter) => escapeControls(origin.error ?? '') },
+  { title: 'ERROR', cell: ({ origin }: DeadLetter) => cellOf(origin.error) },
 ]
+
+/** An imported dead letter may have any JSON value in these columns. */
+function cellOf(value: unknown = ''): string {
+  return escapeControls(typeof value === 'string' ? value : JSON.stringify(value))
+}

@@ -72,7 +72,7 @@ export class BatchAppender {
    * failed. If `expect` is given, each event of a topic must expect the one before it.
    */
   async add(input: InputEvent, expect?: Expectation): Promise<void> {
-    const { topic, payload, attributes, time } = input
+    const { topic, payload, attributes, time, keepRecords } = input
     if (this.#events >= batchEventsMax || this.#bytes >= batchBytesMax) {
       await this.settle()
       this.flush()
@@ -82,8 +82,10 @@ export class BatchAppender {
     const joins = last?.topic === topic && time === undefined && last.time === undefined
     const event = eventToAppend(payload, attributes)
     if (joins) last.payloads.push(event)
-    else
-      this.#entries.push({ topic, payloads: [event], time, expect: this.#firstOf(topic, expect) })
+    else {
+      const conditions = { time, keepRecords, expect: this.#firstOf(topic, expect) }
+      this.#entries.push({ topic, payloads: [event], ...conditions })
+    }
     this.#events++
     this.#bytes += payload.length + (attributes?.size ?? 0)
   }

@@ -11,6 +11,8 @@ export interface InputEvent {
   attributes?: EventAttributes | undefined
   /** UNIX nanoseconds. Undefined means the time at which the log receives the event. */
   time: bigint | undefined
+  /** True for an event of an export that is or has a record of the log. */
+  keepRecords?: true | undefined
 }
 
 /** Returns an event as the log takes it. */
@@ -32,6 +34,7 @@ export function joinedAttributes(
   own: Attributes,
   all: EventAttributes | undefined,
   place: string,
+  keepRecords = false,
 ): EventAttributes | undefined {
   if (own.type === undefined && !own.tags?.length && own.metadata === undefined) return all
   const hasMetadata = own.metadata !== undefined || all?.metadata !== undefined
@@ -41,7 +44,7 @@ export function joinedAttributes(
     metadata: hasMetadata ? { ...all?.metadata, ...own.metadata } : undefined,
   }
   try {
-    return checkAppend('', joined, undefined).attributes?.[0]
+    return checkAppend('', joined, { keepRecords }).attributes?.[0]
   } catch (cause) {
     if (!(cause instanceof ArgumentError)) throw cause
     throw new Failure(`${place} is not a valid event: ${cause.message}`, { cause })

@@ -2,7 +2,7 @@
  * Parses events as `goethe read --json`, `goethe export` and the HTTP API write them: JSON objects
  * with a payload, and with the topic, the type and all else that the log knows about the event.
  */
-import { type EventAttributes, eventIdOfText } from '@goethe/core/contract'
+import { type EventAttributes, hasRecords, isOwnTopic, eventIdOfText } from '@goethe/core/contract'
 import {
   bytesOfBase64,
   bytesOfHex,
@@ -36,8 +36,9 @@ export function exportedRecordParser(attributes: EventAttributes | undefined): R
     const time = typeof id === 'string' ? idOfText(id) : undefined
     const payload = payloadOf(json, place)
     if (typeof topic === 'string' && time !== undefined && payload !== undefined) {
-      const own = attributesOf(json, place)
-      return { topic, payload, attributes: joinedAttributes(own, attributes, place), time }
+      const joined = joinedAttributes(attributesOf(json, place), attributes, place, true)
+      const isRecord = isOwnTopic(topic) || hasRecords(joined?.metadata ?? {}, joined?.tags ?? [])
+      return { topic, payload, attributes: joined, time, keepRecords: isRecord || undefined }
     }
     throw new Failure(`${place} is not from \`goethe export\`: topic, id or payload is missing`, {
       advice: 'For other input, pass --topic NAME or --topic-field FIELD, and --time-field FIELD',

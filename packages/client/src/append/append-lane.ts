@@ -65,8 +65,8 @@ export class AppendLane {
   }
 
   add(part: StreamedAppend, member: Member, bytes: number, deadline: number, max: number): void {
-    const { expect, unless, producer, time, also, payloads } = part
-    const plain = (expect ?? unless ?? producer ?? time ?? also) === undefined
+    const { expect, unless, producer, time, keepRecords, also, payloads } = part
+    const plain = (expect ?? unless ?? producer ?? time ?? keepRecords ?? also) === undefined
     const gathers = plain && bytes <= max
     const last = this.#last
     if (

@@ -88,6 +88,12 @@ export interface AppendConditions {
    * time is more than a minute ahead of the clock. Default: the time of receipt.
    */
   time?: Date | bigint | undefined
+  /**
+   * For imports: the events keep the log's own records, such as `metadata.deadLetter` and
+   * `metadata.redacted`. A server requires the right `admin` on `*`. Default: false, which stores
+   * them as `copiedDeadLetter` and `copiedRedacted`, without any effect.
+   */
+  keepRecords?: boolean | undefined
 }
 
 export interface AppendOptions extends AppendConditions {

@@ -35,6 +35,15 @@ interface EventJson {
   payloadBase64?: string
 }
 
+/** When and why an event lost its content. */
+export interface Redaction {
+  /** The time, as `Date.toISOString()` writes it. */
+  readonly at: string
+  readonly reason: string
+  /** True if damage destroyed the event, and a repair put this one in its place. */
+  readonly lost?: true
+}
+
 /**
  * An immutable event of a topic. `payload` is a view into bytes that other readers may share: do
  * not change it. If you keep only a small part of the events that you read, copy their payloads
@@ -77,6 +86,14 @@ export class LogEvent {
   /** The JSON object that was appended with the event; undefined if there was none. */
   get metadata(): Readonly<Record<string, unknown>> | undefined {
     return this.attributes?.metadata
+  }
+
+  /** Defined if the event was redacted or lost, and thus has no data. */
+  get redacted(): Redaction | undefined {
+    if (this.payload.length > 0) return undefined
+    const mark = this.metadata?.['redacted'] as Partial<Redaction> | null | undefined
+    const isMark = typeof mark?.at === 'string' && typeof mark.reason === 'string'
+    return isMark ? (mark as Redaction) : undefined
   }
 
   /**

@@ -22,6 +22,7 @@ export interface AppendPart {
   producer: ProducerSequence | undefined
   /** UNIX nanoseconds. */
   time: bigint | undefined
+  keepRecords?: true | undefined
 }
 
 /** Parts that are appended atomically. */

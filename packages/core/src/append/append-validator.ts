@@ -7,7 +7,7 @@ import type {
   Payload,
   ProducerSequence,
 } from '../api/append-api.js'
-import { checkOptions } from '../arguments/arguments.js'
+import { checkBoolean, checkOptions } from '../arguments/arguments.js'
 import { checkQuery } from '../arguments/event-query.js'
 import { type Clock, nanoseconds } from '../clock.js'
 import type { AppendPart, CheckedConflict } from './append-part.js'
@@ -79,7 +79,7 @@ export function checkAppend(
   events: Payload | NewEvent | readonly (Payload | NewEvent)[],
   conditions: AppendConditions | undefined,
 ): AppendPart {
-  const { payloads, attributes } = checkEvents(events)
+  const { payloads, attributes } = checkEvents(events, conditions?.keepRecords)
   if (conditions === undefined) {
     return {
       topic,
@@ -91,9 +91,9 @@ export function checkAppend(
       time: undefined,
     }
   }
-  checkOptions(conditions, ['expect', 'unless', 'producer', 'time', 'signal'])
-  const { expect, unless, producer, time } = conditions
-  return {
+  checkOptions(conditions, ['expect', 'unless', 'producer', 'time', 'keepRecords', 'signal'])
+  const { expect, unless, producer, time, keepRecords } = conditions
+  const part: AppendPart = {
     topic,
     payloads,
     attributes,
@@ -102,6 +102,8 @@ export function checkAppend(
     producer: checkProducer(producer),
     time: checkTime(time),
   }
+  if (checkBoolean('keepRecords', keepRecords)) part.keepRecords = true
+  return part
 }
 
 /** Throws ArgumentError for wrong arguments. */
@@ -110,7 +112,15 @@ export function checkAppendAll(entries: readonly AppendEntry[]): AppendPart[] {
     throw new ArgumentError(`appendAll() takes an array with at least one { topic, payloads }`)
   }
   const parts = (entries as AppendEntry[]).map((entry) => {
-    checkOptions(entry, ['topic', 'payloads', 'expect', 'unless', 'producer', 'time'])
+    checkOptions(entry, [
+      'topic',
+      'payloads',
+      'expect',
+      'unless',
+      'producer',
+      'time',
+      'keepRecords',
+    ])
     const { topic, payloads, ...conditions } = entry
     nameBytes('topic', topic)
     return checkAppend(topic, payloads, conditions)

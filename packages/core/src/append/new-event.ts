@@ -3,6 +3,7 @@ import type { NewEvent, Payload } from '../api/append-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
 import { ArgumentError } from '../errors.js'
 import { checkLabel } from '../arguments/event-label.js'
+import { mayHaveRecords, withRecordsRenamed } from '../format/own-records.js'
 import { metadataBytesMax, tagsMax } from '../limits.js'
 import { describeValue } from '../arguments/names.js'
 import { PooledEncoder } from '../text/utf8.js'
@@ -22,7 +23,7 @@ interface AppendedEvents {
 }
 
 /** Throws ArgumentError for anything that is not an event or an array of events. */
-export function checkEvents(events: unknown): AppendedEvents {
+export function checkEvents(events: unknown, keepRecords = false): AppendedEvents {
   if (events instanceof Uint8Array) return { payloads: [events], attributes: undefined }
   const list = Array.isArray(events) ? (events as unknown[]) : [events]
   if (list.length === 0) {
@@ -45,7 +46,7 @@ export function checkEvents(events: unknown): AppendedEvents {
       // Successive events often have the same type.
       if (type !== undefined && type !== checkedType) checkLabel("An event's type", type)
       checkedType = type
-      const own = checkAttributes(type, tags, metadata)
+      const own = checkAttributes(type, tags, metadata, keepRecords)
       if (own !== undefined) (attributes ??= new Array(list.length).fill(undefined))[index] = own
     }
   }
@@ -106,10 +107,11 @@ function checkAttributes(
   type: string | undefined,
   tags: unknown,
   metadata: unknown,
+  keepRecords: boolean,
 ): EventAttributes | undefined {
   if (type === undefined && tags === undefined && metadata === undefined) return undefined
   const own = checkTags(tags)
-  const json = metadata === undefined ? undefined : checkMetadata(metadata)
+  const json = metadata === undefined ? undefined : checkMetadata(metadata, own, keepRecords)
   if (type === undefined && own.length === 0 && json === undefined) return undefined
   return new EventAttributes(type, own, json)
 }
@@ -135,14 +137,15 @@ function hasRepeats(texts: readonly string[]): boolean {
   return false
 }
 
-function checkMetadata(metadata: unknown): string {
+function checkMetadata(metadata: unknown, tags: readonly string[], keepRecords: boolean): string {
   if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata)) {
     throw new ArgumentError(
       `'metadata' is an object; got ${Array.isArray(metadata) ? 'an array' : describeValue(metadata)}`,
     )
   }
-  const json = jsonOf('metadata', metadata)
+  let json = jsonOf('metadata', metadata)
   if (!json.startsWith('{')) throw new ArgumentError("'metadata' does not become a JSON object")
+  if (!keepRecords && mayHaveRecords(metadata)) json = withRecordsRenamed(json, tags)
   const { length } = json.length * 3 > metadataBytesMax ? encoder.encode(json) : json
   if (length <= metadataBytesMax) return json
   throw new ArgumentError(

@@ -8,7 +8,7 @@ it('a consumer gets back as many dead letters as it may have, and more once it h
   const deadLetter = { topic: 'mails', id: '1', sequence: 1, attempts: 1, consumer: 'mailer' }
   const letters = Array<object>(10_000).fill({ metadata: { deadLetter } })
   for (let count = 0; count <= replaysMax; count += letters.length) {
-    await log.append('mails-failed', letters)
+    await log.append('mails-failed', letters, { keepRecords: true })
   }
   await expect(log.replayDeadLetters('mails-failed')).rejects.toMatchObject({
     code: 'GOETHE_LIMIT',

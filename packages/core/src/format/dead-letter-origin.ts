@@ -1,4 +1,6 @@
 /** What the metadata of a dead letter says about its event. */
+import { checkCursorTopics } from '../arguments/cursor-topics.js'
+import { nameBytes } from '../arguments/names.js'
 import type { CheckedSelector } from '../arguments/position.js'
 import type { DeadLetterOrigin } from '../api/dead-letter-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
@@ -10,16 +12,40 @@ export function originOf({
 }: Pick<LogEvent, 'attributes'>): DeadLetterOrigin | undefined {
   // Most events have none, and parsing all metadata would take time.
   if (attributes?.metadataJson?.includes('"deadLetter"') !== true) return undefined
-  const origin = attributes.metadata?.['deadLetter'] as Partial<DeadLetterOrigin> | null | undefined
-  if (typeof origin !== 'object' || origin === null) return undefined
-  const { topic, id, sequence, consumer } = origin
-  const isOrigin =
-    typeof topic === 'string' &&
-    typeof id === 'string' &&
-    /^\d{1,20}$/.test(id) &&
-    typeof sequence === 'number' &&
-    typeof consumer === 'string'
-  return isOrigin ? (origin as DeadLetterOrigin) : undefined
+  const origin = attributes.metadata?.['deadLetter']
+  return isOrigin(origin) ? origin : undefined
+}
+
+/** Imports, and logs of versions that did not reserve the name, may have any value there. */
+function isOrigin(value: unknown): value is DeadLetterOrigin {
+  if (typeof value !== 'object' || value === null) return false
+  const { topic, id, sequence, consumer, consumerTopics } = value as Record<string, unknown>
+  if (typeof id !== 'string' || !/^\d{1,20}$/.test(id) || BigInt(id) >= 2n ** 64n) return false
+  if (!Number.isSafeInteger(sequence) || (sequence as number) < 0) return false
+  try {
+    nameBytes('topic', topic)
+    nameBytes('consumer', consumer)
+    if (consumerTopics === undefined) return true
+    return checkCursorTopics(consumerTopics as string).name === consumerTopics
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Adds the origin of a dead letter to the JSON that replaces its metadata, so that it stays a dead
+ * letter. Leaves out the error and what the program stored, which may quote the event.
+ */
+export function withOriginOf(event: Pick<LogEvent, 'attributes'>, metadataJson: string): string {
+  const origin = originOf(event)
+  if (origin === undefined) return metadataJson
+  return JSON.stringify({ ...(JSON.parse(metadataJson) as object), deadLetter: bare(origin) })
+}
+
+function bare(origin: DeadLetterOrigin): DeadLetterOrigin {
+  const { topic, id, sequence, consumer, attempts, consumerTopics } = origin
+  const before = isOrigin(origin.before) ? bare(origin.before) : undefined
+  return { topic, id, sequence, consumer, attempts, consumerTopics, before }
 }
 
 /**

@@ -168,8 +168,8 @@ class AuthorizedLog implements ServedLog {
   }
 
   /**
-   * Whoever writes dead letters chooses the consumers that they name. So these need the right too:
-   * otherwise a caller could have any consumer handle events of the caller's making.
+   * A replay changes the consumers that the dead letters name, so it needs the right in their topics
+   * too.
    */
   async replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult> {
     this.#check('admin', topic)
@@ -233,10 +233,13 @@ class AuthorizedLog implements ServedLog {
 
   /**
    * The outcome of an append with `unless` tells whether such events exist, so it requires the right
-   * to read them.
+   * to read them. The log's own records have effects in other topics.
    */
   #appendRefusal(topic: string, conditions?: AppendConditions): GoetheError | undefined {
     const refusal = this.#refusal('append', topic)
+    if (conditions?.keepRecords && !allowsAll(this.#grants, 'admin', '')) {
+      return refusal ?? recordsForbidden()
+    }
     const unless = conditions?.unless
     if (refusal !== undefined || unless === undefined) return refusal
     return this.#selectorRefusal('read', checkSelector(unless?.in ?? topic))
@@ -297,4 +300,12 @@ export function refusalOf(
 /** The refusal names only what the caller asked for, and reveals nothing about existing topics. */
 export function forbidden(right: Right, topics: string): GoetheError {
   return new GoetheError('GOETHE_FORBIDDEN', `This identity has no right to ${right} '${topics}'`)
+}
+
+function recordsForbidden(): GoetheError {
+  return new GoetheError(
+    'GOETHE_FORBIDDEN',
+    "This identity has no right to admin '*', which it needs to import the log's own records, such " +
+      'as dead letters and redacted events',
+  )
 }

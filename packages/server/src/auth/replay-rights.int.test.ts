@@ -14,9 +14,8 @@ test('dead letters go back only to consumers that the caller may administer', as
     { ...origin, topic: 'mails', consumerTopics: '*' },
     { ...origin, topic: 'mails', consumerTopics: '*:mails' },
   ]
-  // Who may append to the dead-letter topic can write what a consumer would.
-  const forged = origins.map((deadLetter) => ({ metadata: { deadLetter }, payload: 'x' }))
-  await log.append('mails-failed', forged)
+  const letters = origins.map((deadLetter) => ({ metadata: { deadLetter }, payload: 'x' }))
+  await log.append('mails-failed', letters, { keepRecords: true })
   const grants: Grant[] = [{ topics: 'mails*', rights: ['admin'] }]
   const restricted = authorized(log, { name: 'operator', grants })
   expect(await restricted.replayDeadLetters('mails-failed')).toEqual({ count: 2, unknown: 2 })

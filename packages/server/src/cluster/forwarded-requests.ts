@@ -5,6 +5,7 @@
 import { GoetheError } from '@goethe/core'
 import {
   type Method,
+  type SentAppend,
   appendAllMethod,
   eventLogMethods as methods,
   goetheError,
@@ -89,8 +90,8 @@ export class ForwardedRequests {
 }
 
 const works = new Map<string, Work>([
-  carried(methods.append, append),
-  carried(appendAllMethod, appendAll),
+  carried(methods.append, (call, part) => append(call, asChecked(part))),
+  carried(appendAllMethod, (call, parts) => appendAll(call, parts.map(asChecked))),
   carried(methods.openCursor, openCursor),
   carried(methods.commitCursor, commitCursor),
   carried(methods.seekCursor, seekCursor),
@@ -107,6 +108,11 @@ function carried<Request, Response>(
   work: (call: Call, request: Request) => Promise<Response>,
 ): [path: string, work: Work] {
   return [path, async (call, bytes) => response.encode(await work(call, request.decode(bytes)))]
+}
+
+/** The other member has renamed its caller's records. Those that are left are its own. */
+function asChecked(part: SentAppend): SentAppend {
+  return { ...part, keepRecords: true }
 }
 
 function unknown(path: string): GoetheError {

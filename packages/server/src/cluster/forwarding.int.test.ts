@@ -159,7 +159,7 @@ describe('a write that reaches a follower', () => {
       payload: topic,
       metadata: { deadLetter: { ...origin, topic } },
     }))
-    await log.append('mails-failed', failed)
+    await log.append('mails-failed', failed, { keepRecords: true })
     const within = [{ prefix: 'mails' }]
     expect(await log.replayDeadLetters('mails-failed', { within })).toEqual({
       count: 1,

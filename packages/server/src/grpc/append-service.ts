@@ -196,22 +196,24 @@ async function appendPart(
   part: StreamedAppend,
   signal?: Call['signal'],
 ): Promise<StreamedReceipt> {
-  const { topic, expect, unless, producer, time, also } = part
+  const { topic, expect, unless, producer, time, keepRecords, also } = part
   if (also !== undefined) {
     const [receipt, ...others] = await log.appendAll([part, ...also].map(entryOf))
     return { ...receipt!, also: others }
   }
   const events = eventsOf(part)
   if (signal !== undefined) {
-    return log.append(topic, events, { expect, unless, producer, time, signal })
+    return log.append(topic, events, { expect, unless, producer, time, keepRecords, signal })
   }
-  if ((expect ?? unless ?? producer ?? time) === undefined) return log.append(topic, events)
-  return log.append(topic, events, { expect, unless, producer, time })
+  if ((expect ?? unless ?? producer ?? time ?? keepRecords) === undefined) {
+    return log.append(topic, events)
+  }
+  return log.append(topic, events, { expect, unless, producer, time, keepRecords })
 }
 
 function entryOf(part: SentAppend): AppendEntry {
-  const { topic, expect, unless, producer, time } = part
-  return { topic, payloads: eventsOf(part), expect, unless, producer, time }
+  const { topic, expect, unless, producer, time, keepRecords } = part
+  return { topic, payloads: eventsOf(part), expect, unless, producer, time, keepRecords }
 }
 
 function eventsOf({ payloads, attributes }: SentAppend): readonly (Payload | NewEvent)[] {

@@ -30,6 +30,7 @@ export interface QueryConditions extends CommonConditions {
 /** The conditions of an entry of an append to several topics. */
 export interface EntryConditions extends CommonConditions {
   unless?: { match?: EventQuery; in?: TopicSelector; after?: string }
+  keepRecords?: boolean
 }
 
 /** Relative times refer to `now`. Throws GOETHE_INVALID_ARGUMENT. */
@@ -43,10 +44,10 @@ export function conditionsOfQuery(
 
 /** Relative times refer to `now`. Throws GOETHE_INVALID_ARGUMENT. */
 export function conditionsOfEntry(
-  { unless, ...conditions }: EntryConditions,
+  { unless, keepRecords, ...conditions }: EntryConditions,
   now: bigint,
 ): AppendConditions {
-  const common = commonConditions(conditions, now)
+  const common = { ...commonConditions(conditions, now), keepRecords }
   if (unless === undefined) return common
   const { after, ...events } = unless
   return { ...common, unless: { ...events, ...(after !== undefined && { after: BigInt(after) }) } }

@@ -5,7 +5,8 @@ test('dead letters go back to their consumers once', async () => {
   await using server = await startTestServer()
   const deadLetter = { topic: 'mails', id: '1', sequence: 1, consumer: 'mailer', attempts: 5 }
   const events = [{ payload: 'bad', metadata: { deadLetter } }, { payload: 'a stranger' }]
-  await server.send('POST', '/v1/topics/mails-failed/events', events)
+  const entries = [{ topic: 'mails-failed', events, keepRecords: true }]
+  await server.send('POST', '/v1/append-all', { entries })
   const replay = async (body: object): Promise<object> =>
     (await server.send('POST', '/v1/topics/mails-failed/replay', body)).json
   expect(await replay({ limit: -1 })).toMatchObject({ code: 'GOETHE_INVALID_ARGUMENT' })

@@ -192,6 +192,10 @@ export const appendAllBody = object(
           events: { type: 'array', minItems: 1, items: {} },
           ...conditionProperties,
           unless: conflictingEvents,
+          keepRecords: {
+            type: 'boolean',
+            description: "For imports: the events keep the log's own records. Needs admin on *",
+          },
         },
         ['topic', 'events'],
       ),

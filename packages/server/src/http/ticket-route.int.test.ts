@@ -45,6 +45,14 @@ describe('a ticket', () => {
     expect(await Promise.all(answers)).toEqual([200, 403, 403, 401, 401, 401, 401])
   })
 
+  test.each([{ topic: 'orders-*' }, { topic: '*' }, {}, { prefix: null }])(
+    'is refused for %j, because it would cover more than it names',
+    async (body) => {
+      const headers = { authorization: `Bearer ${limited.rootToken}` }
+      expect((await limited.server.send('POST', '/v1/tickets', body, headers)).status).toBe(400)
+    },
+  )
+
   test('is refused for topics that the caller may not read', async () => {
     const headers = { authorization: `Bearer ${limited.token}` }
     const { status } = await limited.server.send('POST', '/v1/tickets', { prefix: 'o' }, headers)

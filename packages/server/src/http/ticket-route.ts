@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify'
+import { GoetheError } from '@goethe/core'
 import { checkSelector } from '@goethe/core/contract'
 import { forbidden } from '../auth/authorized-log.js'
 import { allowsSelector } from '../auth/grants.js'
@@ -27,6 +28,10 @@ export function ticketRoute(app: FastifyInstance, { clock, tickets }: ServerCont
   app.post<{ Body: { topic?: string; prefix?: string; lifetimeMs: number } }>(
     '/tickets',
     {
+      // Validation would turn null into the empty prefix, which covers all topics.
+      preValidation: async ({ body: asked }) => {
+        if (asked?.prefix === null) delete asked.prefix
+      },
       schema: {
         summary: 'Get a ticket with which a web page can read for a while, as ?ticket=…',
         tags: ['events'],
@@ -44,11 +49,27 @@ export function ticketRoute(app: FastifyInstance, { clock, tickets }: ServerCont
       const selector = checkSelector(selectorOf(request.body))
       const topics = selector.type === 'topic' ? selector.topic : `${selector.prefix}*`
       if (!allowsSelector(grants, 'read', selector)) throw forbidden('read', topics)
+      checkNamed(request.body)
       const nowMs = Number(clock.now() / 1_000_000n)
       const until = Math.min(nowMs + request.body.lifetimeMs, expiresAtMs)
       const ticket = tickets.issue({ by: name, topics, until })
       void reply.header('cache-control', 'no-store')
       return sendJson(reply, toJson({ ticket, expiresAt: new Date(until) }))
     },
+  )
+}
+
+/** Refuses a ticket that would cover more than the request names. */
+function checkNamed({ topic, prefix }: { topic?: string; prefix?: string }): void {
+  if (topic === undefined && prefix === undefined) {
+    throw new GoetheError(
+      'GOETHE_INVALID_ARGUMENT',
+      "A ticket needs 'topic' or 'prefix'; the empty prefix covers all topics",
+    )
+  }
+  if (topic?.endsWith('*') !== true) return
+  throw new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    "The topic of a ticket cannot end with '*', which rights use for prefixes; for several topics, pass 'prefix'",
   )
 }

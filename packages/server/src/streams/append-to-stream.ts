@@ -78,14 +78,14 @@ async function write(
   const expect = isOrdered(request) ? last.sequence : undefined
   if (!closes) {
     const unless = { in: stateTopicOf(topic), after: changed.id }
-    const receipt = await log.append(topic, events, { expect, unless, signal })
+    const receipt = await log.append(topic, events, { expect, unless, signal, keepRecords: true })
     return { id: receipt.lastId, sequence: receipt.lastSequence }
   }
   const changes = new StreamChanges()
   const closed = { ...record, isClosed: true, closedBy: producer } as const
   if (events.length === 0) changes.end(stream, closed)
   else changes.set(stream, closed)
-  changes.append(topic, events, { expect })
+  changes.append(topic, events, { expect, keepRecords: true })
   const [receipt] = await changes.write(log)
   return receipt && { id: receipt.lastId, sequence: receipt.lastSequence }
 }

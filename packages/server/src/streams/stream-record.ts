@@ -47,16 +47,25 @@ export const jsonType = 'application/json'
 /** The state of a topic that only other APIs have used. */
 export const recordOfTopic: StreamRecord = { contentType: jsonType }
 
+export function isStreamRecord(change: LogEvent): boolean {
+  return parsed(change) !== undefined
+}
+
 export function recordOf(change: LogEvent): StreamRecord {
-  try {
-    const record = change.json<StreamRecord>()
-    if (typeof record.contentType === 'string') return record
-  } catch {
-    // Falls through to the same error.
-  }
+  const record = parsed(change)
+  if (record !== undefined) return record
   throw new GoetheError(
     'GOETHE_CORRUPT',
-    `Event ${change.id} of topic '${change.topic}' is not the state of a stream; only the server ` +
-      'may append to this topic',
+    `Event ${change.id} of topic '${change.topic}' is not the state of a stream; delete this topic ` +
+      'to read the messages as a stream of JSON',
   )
+}
+
+function parsed(change: LogEvent): StreamRecord | undefined {
+  try {
+    const record = change.json<StreamRecord>()
+    return typeof record.contentType === 'string' ? record : undefined
+  } catch {
+    return undefined
+  }
 }

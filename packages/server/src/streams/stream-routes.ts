@@ -4,7 +4,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { refusalOf } from '../auth/authorized-log.js'
 import { contentTypeOf } from '../http/content-type.js'
 import { answers, consistencyProperties } from '../http/schemas.js'
-import { type Right, everybody } from '../identity.js'
+import { type Right, serverItself } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 import { appendToStream } from './append-to-stream.js'
 import { createStream } from './create-stream.js'
@@ -89,10 +89,10 @@ const readQuery = {
 
 export async function streamRoutes(app: FastifyInstance, context: ServerContext): Promise<void> {
   // The hook below checks the rights of callers. The state of a stream is not theirs to read.
-  const streams = new Streams(context.logFor(everybody), await trustedTime(context))
+  const streams = new Streams(context.logFor(serverItself), await trustedTime(context))
   const cleaner = new StreamCleaner({
     streams,
-    log: context.logFor(everybody, { forward: false }),
+    log: context.logFor(serverItself, { forward: false }),
     clock: context.clock,
     logger: context.logger,
     isWritable: () => context.refusal() === undefined && context.storeState().type === 'open',

@@ -17,6 +17,7 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     // The query has no place for these.
     attributes?.metadataJson === undefined &&
     first!.unless === undefined &&
+    first!.keepRecords === undefined &&
     isSegment(first!.topic)
   if (!isRaw) {
     const body = `{"entries":[${entries.map(entryJson).join(',')}]}`

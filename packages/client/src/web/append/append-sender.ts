@@ -71,8 +71,8 @@ export class AppendSender {
   }
 
   append(part: AppendPart, signal?: AbortSignalLike): Promise<Receipt> {
-    const { expect, unless, producer } = part
-    const gathers = (expect ?? unless ?? producer) === undefined
+    const { expect, unless, producer, keepRecords } = part
+    const gathers = (expect ?? unless ?? producer ?? keepRecords) === undefined
     return this.#add([part], gathers, signal, (receipts) => receipts[0]!)
   }
 

@@ -11,7 +11,7 @@ import { idText, itemsOf } from '../query.js'
 
 /** Writes an entry of `POST /v1/append-all`. */
 export function entryJson(part: AppendPart): string {
-  const { topic, payloads, attributes, expect, unless, producer, time } = part
+  const { topic, payloads, attributes, expect, unless, producer, time, keepRecords } = part
   const head = JSON.stringify({
     topic,
     ...(expect !== undefined && { expect: expectText(expect) }),
@@ -21,6 +21,7 @@ export function entryJson(part: AppendPart): string {
       producerSequence: producer.sequence,
     }),
     ...(time !== undefined && { time: idText(time) }),
+    keepRecords,
   })
   const events = payloads.map((payload, index) => eventJson(payload, attributes?.[index]))
   return `${head.slice(0, -1)},"events":[${events.join(',')}]}`

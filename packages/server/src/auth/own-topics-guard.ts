@@ -1,0 +1,66 @@
+/** Keeps callers from changing the topics in which the server has its own records. */
+import { GoetheError } from '@goethe/core'
+import { isOwnTopic, ownTopicPrefix } from '@goethe/core/contract'
+import type { ServedLog } from '../store/served-log.js'
+import { isStreamRecord } from '../streams/stream-record.js'
+
+/**
+ * Returns a log in which the server's own topics are read-only, whatever rights a caller has. Only an
+ * import can append to them, for which `authorized` checks the right.
+ */
+export function guardOwnTopics(log: ServedLog): ServedLog {
+  const guarded: Partial<ServedLog> = {
+    append(topic, events, options) {
+      if (isOwn(topic) && !options?.keepRecords) return Promise.reject(readOnly(topic))
+      return log.append(topic, events, options)
+    },
+    appendAll(entries, options) {
+      const own = entries.find(({ topic, keepRecords }) => isOwn(topic) && !keepRecords)
+      return own ? Promise.reject(readOnly(own.topic)) : log.appendAll(entries, options)
+    },
+    // A cursor there records when a stream was read, or would keep old records from being removed.
+    cursor: (topics, consumer, options) => log.cursor(notOwn(topics), consumer, options),
+    consumer(topics, consumer, options) {
+      notOwn(options?.deadLetter)
+      return log.consumer(notOwn(topics), consumer, options)
+    },
+    trim: async (topic, options) => log.trim(notOwn(topic), options),
+    redact: async (topics, options) => log.redact(notOwn(topics), options),
+    async setRetention(topic, retention) {
+      return log.setRetention(retention === null ? topic : notOwn(topic), retention)
+    },
+    async deleteTopic(topic, options) {
+      // A topic whose record is lost or foreign blocks its stream until somebody deletes it.
+      const last = isOwn(topic) ? await log.seek(topic, 'end', linearizable) : undefined
+      if (last !== undefined && isStreamRecord(last)) throw readOnly(topic)
+      return log.deleteTopic(topic, options)
+    },
+  }
+  const others = new Proxy(log, {
+    get(target, name): unknown {
+      const value: unknown = Reflect.get(target, name)
+      return typeof value === 'function' ? value.bind(target) : value
+    },
+  })
+  return Object.setPrototypeOf(guarded, others) as ServedLog
+}
+
+const linearizable = { consistency: 'linearizable' } as const
+
+function isOwn(topics: unknown): topics is string {
+  return typeof topics === 'string' && isOwnTopic(topics)
+}
+
+function notOwn<Topics>(topics: Topics): Topics {
+  if (isOwn(topics)) throw readOnly(topics)
+  return topics
+}
+
+function readOnly(topic: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_FORBIDDEN',
+    `Callers can only read topics that start with '${ownTopicPrefix}', because the server keeps ` +
+      'the state of Durable Streams there; change or delete the stream at /v1/stream/',
+    { details: { topic } },
+  )
+}
