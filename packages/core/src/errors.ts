@@ -13,7 +13,7 @@ export const errorCodes = {
   GOETHE_CLOSED: 'The log, cursor or consumer is closed; open it again.',
   GOETHE_CONFLICT:
     'The topic is not at the expected event; read the new events, decide again, and retry.',
-  GOETHE_CORRUPT: 'Stored data is damaged; run verify() and restore a backup.',
+  GOETHE_CORRUPT: 'Stored data is damaged; `goethe repair` saves all that is intact.',
   GOETHE_DEADLINE:
     'No answer came before the deadline, so the outcome is unknown; appends with a producer are safe to retry.',
   GOETHE_DELIVERY_EXPIRED:
@@ -68,9 +68,19 @@ export interface GoetheErrorOptions {
 export interface GoetheErrorDetails {
   topic?: string
   consumer?: string
-  /** GOETHE_CONFLICT: the id of the topic's last event, or undefined when it has none. */
+  /** GOETHE_CORRUPT: no damaged event has a lower id. */
+  firstId?: bigint
+  /** GOETHE_CORRUPT: the sequence of the first damaged event. */
+  firstSequence?: number
+  /**
+   * GOETHE_CONFLICT: the id of the topic's last event, or undefined when it has none. GOETHE_CORRUPT: no
+   * damaged event has a higher id, so a read can continue after it.
+   */
   lastId?: bigint | undefined
-  /** GOETHE_CONFLICT: the sequence of the topic's last event, 0 when it has none. */
+  /**
+   * GOETHE_CONFLICT: the sequence of the topic's last event, 0 when it has none. GOETHE_CORRUPT: that of
+   * the last damaged event.
+   */
   lastSequence?: number
   /** GOETHE_PRODUCER_SEQUENCE: the sequence that would be accepted next. */
   expectedSequence?: number
@@ -132,6 +142,30 @@ export function abortedError(signal: { readonly reason?: unknown }): GoetheError
   return new GoetheError('GOETHE_ABORTED', 'The operation was aborted by its signal', {
     cause: signal.reason,
   })
+}
+
+/** Creates the error for damaged data of a log, which also names the way out. */
+export function damageError(problem: string, options?: GoetheErrorOptions): GoetheError {
+  const advice = 'goethe repair'
+  const message = problem.includes(advice)
+    ? problem
+    : `${problem}. \`${advice}\` saves all that is intact`
+  return new GoetheError('GOETHE_CORRUPT', message, options)
+}
+
+/** Events of a topic that cannot be read. The sequences are exact, and the ids enclose theirs. */
+export interface DamagedRange {
+  readonly topic: string
+  readonly firstSequence: number
+  readonly lastSequence: number
+  readonly firstId: bigint
+  readonly lastId: bigint
+}
+
+/** Returns the damaged events that an error names, if it does. */
+export function damagedRangeOf(error: unknown): DamagedRange | undefined {
+  const isRange = isGoetheError(error, 'GOETHE_CORRUPT') && error.details.firstId !== undefined
+  return isRange ? (error.details as DamagedRange) : undefined
 }
 
 /** Marks code that no input can reach: a switch that must stay exhaustive. */

@@ -378,8 +378,14 @@ export function verifyToMessage(step: VerifyStep): VerifyResponse {
     const value = { phase, checked: BigInt(checked) }
     return create(VerifyResponseSchema, { step: { case: 'progress', value } })
   }
-  const { keyspace, topic, key, message } = step
-  const value = { keyspace, key, message, ...(topic !== undefined && { topic }) }
+  const { keyspace, topic, key, file, message } = step
+  const value = {
+    keyspace,
+    key,
+    message,
+    ...(file !== undefined && { file }),
+    ...(topic !== undefined && { topic }),
+  }
   return create(VerifyResponseSchema, { step: { case: 'problem', value } })
 }
 
@@ -391,9 +397,16 @@ export function verifyFromMessage({ step }: VerifyResponse): VerifyStep | undefi
     return { type: 'progress', phase: phase as Phase, checked: Number(checked) }
   }
   if (step.case !== 'problem') return undefined
-  const { keyspace, topic, key, message } = step.value
+  const { keyspace, topic, key, file, message } = step.value
   type Keyspace = Extract<VerifyStep, { type: 'problem' }>['keyspace']
-  return { type: 'problem', keyspace: keyspace as Keyspace, topic, key, message }
+  return {
+    type: 'problem',
+    keyspace: keyspace as Keyspace,
+    topic,
+    key,
+    ...(file !== undefined && { file }),
+    message,
+  }
 }
 
 export function progressToMessage(progress: TransferProgress): TransferProgressMessage {

@@ -31,7 +31,7 @@ export function goetheError(error: unknown): GoetheError {
 
 export function errorToMessage({ code, message, details }: GoetheError): ErrorMessage {
   const { topic = '', consumer = '', leader = '', leaderUrl = '', lastId } = details
-  const { lastSequence, expectedSequence, retryDelayMs } = details
+  const { firstId, firstSequence, lastSequence, expectedSequence, retryDelayMs } = details
   return create(ErrorSchema, {
     code,
     message,
@@ -39,6 +39,8 @@ export function errorToMessage({ code, message, details }: GoetheError): ErrorMe
     consumer,
     leader,
     leaderUrl,
+    ...(firstId !== undefined && { firstId }),
+    ...(firstSequence !== undefined && { firstSequence: BigInt(firstSequence) }),
     ...(lastId !== undefined && { lastId }),
     ...(lastSequence !== undefined && { lastSequence: BigInt(lastSequence) }),
     ...(expectedSequence !== undefined && { expectedSequence: BigInt(expectedSequence) }),
@@ -53,6 +55,8 @@ export function errorFromMessage(message: ErrorMessage): GoetheError {
   if (message.consumer !== '') details.consumer = message.consumer
   if (message.leader !== '') details.leader = message.leader
   if (message.leaderUrl !== '') details.leaderUrl = message.leaderUrl
+  if (message.firstId !== undefined) details.firstId = message.firstId
+  if (message.firstSequence !== undefined) details.firstSequence = Number(message.firstSequence)
   if (message.lastId !== undefined) details.lastId = message.lastId
   if (message.lastSequence !== undefined) details.lastSequence = Number(message.lastSequence)
   if (message.expectedSequence !== undefined) {

@@ -34,7 +34,7 @@ export function verifyCommand(shell: Shell): Command {
         if (json) await output.json({ type: 'result', checked, problems })
         if (problems > 0) {
           throw new Failure(`${plural(problems, 'problem')} in ${formatCount(checked)} entries`, {
-            advice: 'The other events are intact. To restore a backup, run `goethe restore`',
+            advice: '`goethe repair` saves all that is intact; `goethe restore` restores a backup',
           })
         }
         if (!json) await output.line(`${formatCount(checked)} entries checked, no problem found`)
@@ -43,7 +43,7 @@ export function verifyCommand(shell: Shell): Command {
   )
   return withManual(command, {
     details: [
-      `The command reads every entry and checks checksums, order, sequences, commits, index and cursors. It
+      `The command checks every file and every entry, and compares each index with the events. It
 prints each problem and continues. If it finds a problem, the exit code is 1.`,
     ],
     examples: [['goethe verify', 'check the whole log']],
@@ -51,6 +51,7 @@ prints each problem and continues. If it finds a problem, the exit code is 1.`,
 }
 
 function problemLine(step: Extract<VerifyStep, { type: 'problem' }>): string {
+  if (step.file !== undefined) return `${step.file}: ${step.message}`
   const topic = step.topic === undefined ? '' : ` of ${escapeControls(step.topic)}`
   return `${step.keyspace}${topic}: ${step.message} (key ${step.key})`
 }

@@ -103,7 +103,8 @@ async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<F
 
 function adviceToOpen(error: unknown): string {
   if (isGoetheError(error, 'GOETHE_FORMAT')) return 'Install a newer version of goethe.'
-  if (isGoetheError(error, 'GOETHE_CORRUPT')) return 'Restore a backup with goethe restore.'
+  if (isGoetheError(error, 'GOETHE_CORRUPT'))
+    return 'Run goethe repair, or restore a backup with goethe restore.'
   return 'Copy the directory before you try anything else, then restore a backup.'
 }
 

@@ -5,7 +5,7 @@ import { GoetheError, type GoetheErrorCode, type GoetheErrorDetails } from '@goe
 interface Problem {
   code: GoetheErrorCode
   message: string
-  details?: Omit<GoetheErrorDetails, 'lastId'> & { lastId?: string }
+  details?: Omit<GoetheErrorDetails, 'firstId' | 'lastId'> & { firstId?: string; lastId?: string }
 }
 
 /** Errors that do not come from the server, which may have done what it was asked for. */
@@ -79,9 +79,13 @@ export async function errorOfAnswer(url: string, response: Response): Promise<Go
 
 /** Creates the error that a server describes. */
 export function errorOfProblem({ code, message, details = {} }: Problem): GoetheError {
-  const { lastId, ...others } = details
+  const { firstId, lastId, ...others } = details
   return new GoetheError(code, message, {
-    details: { ...others, ...(lastId !== undefined && { lastId: BigInt(lastId) }) },
+    details: {
+      ...others,
+      ...(firstId !== undefined && { firstId: BigInt(firstId) }),
+      ...(lastId !== undefined && { lastId: BigInt(lastId) }),
+    },
   })
 }
 

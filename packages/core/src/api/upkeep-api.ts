@@ -28,6 +28,8 @@ export type VerifyStep =
       topic: string | undefined
       /** The entry's key in hexadecimal. */
       key: string
+      /** Only for damage in a file of the store. `keyspace` is then 'meta', and `key` is empty. */
+      file?: string
       /** What is wrong, as a sentence. */
       message: string
     }

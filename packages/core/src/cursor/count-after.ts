@@ -1,12 +1,11 @@
 /** Counts the events of several topics after an id, without reading all of them. */
 import type { CheckedSelector } from '../arguments/position.js'
-import { Block } from '../format/block.js'
-import { BlockRange } from '../format/block-range.js'
-import { decodeCommit } from '../format/commit-record.js'
 import { lagCommitsMax } from '../limits.js'
-import { within } from '../store/keyspace.js'
+import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
-import { reading } from '../store/stored-entry.js'
+import { blockAt } from '../store/stored-entry.js'
+import { damageAround } from '../store/damaged-range.js'
+import { blocksOfCommit } from '../store/commit-blocks.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 
 type Several = CheckedSelector & { type: 'prefix' }
@@ -39,9 +38,9 @@ async function topicsAfter(
   const range = { ...commits.range(), gte: commits.idKey(id + 1n) }
   const topics = new Set<string>()
   let count = 0
-  for await (const [key, value] of store.scan(range, { limit: lagCommitsMax + 1 })) {
+  for await (const entry of store.scan(range, { limit: lagCommitsMax + 1 })) {
     if (++count > lagCommitsMax) return undefined
-    for (const { topic, lastId } of reading('commits', key, undefined, () => decodeCommit(value))) {
+    for (const { topic, lastId } of await blocksOfCommit(store, entry)) {
       if (lastId > id && selector.matches(topic)) topics.add(topic)
     }
   }
@@ -60,8 +59,12 @@ async function countInTopic(store: Store, state: TopicState, id: bigint): Promis
   const found = await store.first({ gte: state.eventKey(id + 1n), lt })
   if (found === undefined) return 0
   const [key, value] = found
-  const block = reading('events', key, state.topic, () => Block.decode(state.topic, value))
-  const { from } = BlockRange.between(block, id + 1n, block.lastId)
-  const passed = Math.max(block.firstSequence + from - 1, state.trimmed.sequence)
+  const { topic } = state
+  const block = blockAt(topic, key, value)
+  const next =
+    block instanceof Error
+      ? (await damageAround(store, { topic, lastId: trailingId(key) })).firstSequence
+      : block.firstSequence + block.indexOf(id + 1n)
+  const passed = Math.max(next - 1, state.trimmed.sequence)
   return Math.max(state.lastSequence - passed, 0)
 }

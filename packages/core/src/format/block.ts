@@ -27,6 +27,7 @@ import {
   uint32LittleEndian,
   uint64LittleEndian,
 } from './fixed-integers.js'
+import { damageOfValue } from './value-damage.js'
 
 const firstIdTag = 0x09
 const firstSequenceTag = 0x11
@@ -153,7 +154,9 @@ export class Block {
   /** Reads a block and verifies its checksum. Throws a BlockError that describes the damage. */
   static decode(topic: string, bytes: Uint8Array): Block {
     if (bytes.length < blockHeaderBytes) {
-      throw new BlockError(`it has ${bytes.length} bytes, fewer than a block's header`)
+      throw new BlockError(
+        damageOfValue(bytes) ?? `it has ${bytes.length} bytes, fewer than a block's header`,
+      )
     }
     if (
       bytes[0] !== firstIdTag ||

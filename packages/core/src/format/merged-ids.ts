@@ -36,6 +36,12 @@ export function decodeIds(bytes: Uint8Array, count: number): Float64Array {
   return distances
 }
 
+/** Like `decodeIds`, where the number of ids is not known. */
+export function distancesOf(bytes: Uint8Array): Float64Array {
+  const ends = bytes.filter((part) => part < 0x80).length
+  return decodeIds(bytes, ends + 1)
+}
+
 /** Whether one of the ids is this far from the first one. */
 export function hasDistance(bytes: Uint8Array, wanted: number): boolean {
   let distance = 0

@@ -11,6 +11,7 @@ import {
   uint64LittleEndian,
 } from './fixed-integers.js'
 import { bytesOfText, textOfBytes } from '../text/utf8.js'
+import { damageOfValue } from './value-damage.js'
 
 /** Bytes of an id or a time. */
 export const idBytes = 8
@@ -120,7 +121,11 @@ export class RecordReader {
     this.#at = at
     this.#end = bytes.length - 4
     if (verified) return
-    if (this.#end < 0) throw new RecordError(`it has ${bytes.length} bytes, fewer than a checksum`)
+    if (this.#end < 0) {
+      throw new RecordError(
+        damageOfValue(bytes) ?? `it has ${bytes.length} bytes, fewer than a checksum`,
+      )
+    }
     const stored = uint32LittleEndian(bytes, this.#end)
     if (crc32Of(bytes, 0, this.#end) !== stored) {
       throw new RecordError('its checksum does not match its bytes')

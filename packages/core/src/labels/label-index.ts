@@ -14,7 +14,7 @@ import {
 } from './label-records.js'
 import { RecentLabels } from './recent-labels.js'
 import type { Store } from '../store/store.js'
-import { reading } from '../store/stored-entry.js'
+import { decoded, reading } from '../store/stored-entry.js'
 
 export class LabelIndex {
   readonly #store: Store
@@ -24,6 +24,7 @@ export class LabelIndex {
   readonly cache: ByteCache
   /** In the order of the log. */
   #segments: Segment[] = []
+  #unknown: { first: bigint; last: bigint }[] = []
   /** Writes before the end of `load`, in their order; undefined after that. */
   #pending: [key: Uint8Array, value: Uint8Array | undefined][] | undefined = []
   /** Called when the labels of a commit were added. */
@@ -37,6 +38,11 @@ export class LabelIndex {
 
   get segments(): readonly Segment[] {
     return this.#segments
+  }
+
+  /** The ids of recent commits whose labels are damaged. Their blocks may have any label. */
+  get unknown(): readonly { first: bigint; last: bigint }[] {
+    return this.#unknown
   }
 
   /** Reads what is stored, if there can be labels. Writes may arrive meanwhile. */
@@ -64,7 +70,9 @@ export class LabelIndex {
       )
       if (value !== undefined) this.#addSegment({ level, lastId: id }, key, value)
     } else if (kind === 'c' && value !== undefined) {
-      this.#addCommit(reading('labels', key, undefined, () => decodeCommitLabels(value)))
+      const blocks = decoded(() => decodeCommitLabels(value))
+      if (!(blocks instanceof Error)) this.#addCommit(blocks)
+      else if (id > this.#lastId) this.#unknown.push({ first: this.#lastId + 1n, last: id })
     }
   }
 
@@ -73,10 +81,15 @@ export class LabelIndex {
     const at = this.#segments.findIndex(({ lastId }) => lastId > segment.lastId)
     this.#segments.splice(at === -1 ? this.#segments.length : at, 0, segment)
     this.recent.dropTo(segment.lastId)
+    this.#unknown = this.#unknown.filter(({ last }) => last > segment.lastId)
+  }
+
+  get #lastId(): bigint {
+    return this.recent.lastId ?? this.#segments.at(-1)?.lastId ?? 0n
   }
 
   #addCommit(blocks: readonly BlockLabels[]): void {
-    const known = this.recent.lastId ?? this.#segments.at(-1)?.lastId ?? 0n
+    const known = this.#lastId
     for (const block of blocks) if (block.id > known) this.recent.add(block)
     this.onGrowth()
   }

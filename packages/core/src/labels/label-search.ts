@@ -6,7 +6,7 @@ import type { LabelIndex } from './label-index.js'
 import { partOf } from './label-parts.js'
 import { type Postings, type Segment, decodePart, partKey, rangeMark } from './label-records.js'
 import type { Store } from '../store/store.js'
-import { reading } from '../store/stored-entry.js'
+import { decoded } from '../store/stored-entry.js'
 
 /**
  * Blocks that follow each other in the log, by the ids of the last event of the first and the last
@@ -32,8 +32,8 @@ interface SearchedPart {
   readonly segment: Segment
   readonly number: number
   readonly name: string
-  /** Undefined until it is read. */
-  postings: Postings | undefined
+  /** Undefined until it is read; an error if it is damaged. */
+  postings: Postings | Error | undefined
 }
 
 const noPostings: Postings = { hashes: new Uint32Array(0), ids: new BigUint64Array(0) }
@@ -83,8 +83,9 @@ export class LabelSearch {
   }
 
   #recent(): BlockSpan[] {
-    const { recent } = this.#index
-    return this.#spans((hash) => recent.find(hash).map((id) => ({ first: id, last: id })))
+    const { recent, unknown } = this.#index
+    const spans = this.#spans((hash) => recent.find(hash).map((id) => ({ first: id, last: id })))
+    return unknown.length === 0 ? spans : united([...spans, ...unknown])
   }
 
   /** Undefined if a segment was merged meanwhile: the index then knows the new one. */
@@ -99,14 +100,21 @@ export class LabelSearch {
     for (const segment of segments) {
       const found = this.#spans((hash) => {
         const number = partOf(hash, segment.partBits)
-        return spansOf(
-          parts.find((part) => part.segment === segment && part.number === number)!.postings!,
-          hash,
-        )
+        const { postings } = parts.find(
+          (part) => part.segment === segment && part.number === number,
+        )!
+        return postings instanceof Error ? [this.#wholeOf(segment)] : spansOf(postings!, hash)
       })
       for (const span of found) spans.push(span)
     }
     return spans
+  }
+
+  /** Where a part is damaged, any block of its segment may have the label. */
+  #wholeOf(segment: Segment): BlockSpan {
+    const { segments } = this.#index
+    const before = segments[segments.indexOf(segment) - 1]
+    return { first: (before?.lastId ?? 0n) + 1n, last: segment.lastId }
   }
 
   /** The parts of segments that have the labels of the query, with what is known of them. */
@@ -129,10 +137,8 @@ export class LabelSearch {
     for (const [index, part] of parts.entries()) {
       const value = values[index]
       // A part without labels is not stored.
-      part.postings =
-        value === undefined
-          ? noPostings
-          : reading('labels', keys[index]!, undefined, () => decodePart(value))
+      part.postings = value === undefined ? noPostings : decoded(() => decodePart(value))
+      if (part.postings instanceof Error) continue
       this.#index.cache.set(part.name, part.postings, 200 + (value?.length ?? 0))
     }
   }

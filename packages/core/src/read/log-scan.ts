@@ -4,7 +4,7 @@
  * their commits were read, it reads the commits again.
  */
 import { BlockRange } from '../format/block-range.js'
-import { type BlockName, decodeCommit } from '../format/commit-record.js'
+import type { BlockName } from '../format/commit-record.js'
 import type { Block } from '../format/block.js'
 import { RangeOrder, inReadOrder, neededAt } from './range-order.js'
 import { appendId, within } from '../store/keyspace.js'
@@ -13,9 +13,12 @@ import { ReadSize } from '../store/read-size.js'
 import type { Store } from '../store/store.js'
 import type { StoreScan } from '../store/store-scan.js'
 import { type Trimmed, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
-import { type BlockScan, checkGap, decodeBlock } from './topic-scan.js'
-import { reading } from '../store/stored-entry.js'
+import { type BlockScan, gapError } from './topic-scan.js'
+import { blockAt, reading } from '../store/stored-entry.js'
 import { topicRecords } from './topic-catalog.js'
+import { damageAround, damagedEventsError } from '../store/damaged-range.js'
+import { blocksOfCommit } from '../store/commit-blocks.js'
+import type { GoetheError } from '../errors.js'
 
 /** Maximum number of topics whose next sequence and trimmed start one scan remembers. */
 const topicsMax = 65_536
@@ -45,8 +48,10 @@ export class LogScan implements BlockScan {
   #scan: StoreScan | undefined
   #names: BlockName[] = []
   #order: RangeOrder
-  /** The last block that was not as its commit says. */
-  #changed: BlockName | undefined
+  /** The last ids of blocks that were not as their commits say, since the last events were returned. */
+  readonly #changed = new Set<bigint>()
+  /** The block at which the scan ends, and why. */
+  #damage: { name: BlockName; error: GoetheError } | undefined
   readonly #size: ReadSize
   readonly #skippedMax: number
   #skipped = 0
@@ -75,16 +80,17 @@ export class LogScan implements BlockScan {
 
   async next(): Promise<BlockRange[]> {
     for (;;) {
+      if (this.#damage !== undefined) throw this.#damage.error
       const names = await this.#nextNames()
       if (names.length === 0) return []
       if (!(await this.#read(names))) {
         await this.#beginAgain()
         continue
       }
-      const [next] = this.#names
-      const ranges = this.#order.takeBefore(next && neededAt(next, this.#reverse))
+      const ranges = this.#takeReady()
       if (ranges.length === 0) continue
       this.#id = this.#order.endOf(ranges.at(-1)!) + (this.#reverse ? -1n : 1n)
+      this.#changed.clear()
       return ranges
     }
   }
@@ -93,16 +99,24 @@ export class LogScan implements BlockScan {
     await this.#scan?.close()
   }
 
+  /** Takes the events before the first block that was not read. */
+  #takeReady(): BlockRange[] {
+    const next = this.#damage?.name ?? this.#names[0]
+    return this.#order.takeBefore(next && neededAt(next, this.#reverse))
+  }
+
   /** Returns the names of the next blocks, as many as one read should fetch. */
   async #nextNames(): Promise<BlockName[]> {
     const scan = (this.#scan ??= await this.#open())
     while (this.#names.length === 0) {
       const entries = this.isSparse ? [] : await scan.next()
       if (entries.length === 0) return []
-      const listed = entries.flatMap(([key, value]) => {
-        const names = reading('commits', key, undefined, () => decodeCommit(value))
-        return inReadOrder(names, this.#reverse)
-      })
+      const listed: BlockName[] = []
+      for (const entry of entries) {
+        const found = blocksOfCommit(this.#store, entry)
+        const names = Array.isArray(found) ? found : await found
+        for (const name of inReadOrder(names, this.#reverse)) listed.push(name)
+      }
       this.#names = listed.filter(({ topic, lastId }) => {
         return (this.#reverse || lastId >= this.#id) && matches(this.#filter, topic)
       })
@@ -131,33 +145,48 @@ export class LogScan implements BlockScan {
     for (const [index, name] of names.entries()) {
       const value = values[index]
       if (value === undefined && (await this.#isRemoved(name))) continue
-      const isNew = this.#changed?.lastId !== name.lastId
       // A block that is still missing after its commit was read again is reported as damaged.
-      const block =
-        value === undefined && isNew
-          ? undefined
-          : decodeBlock(name.topic, keys[index]!, value ?? new Uint8Array(0))
-      if (block === undefined || (isNew && block.isMerged && name.merged === undefined)) {
-        this.#changed = name
+      const block = blockAt(name.topic, keys[index]!, value)
+      const isDamaged = block instanceof Error
+      const isChanged = isDamaged
+        ? value === undefined
+        : block.isMerged && name.merged === undefined
+      if (isChanged && !this.#changed.has(name.lastId)) {
+        this.#changed.add(name.lastId)
         return false
       }
+      const error = await (isDamaged ? this.#damageAt(name, block) : this.#gapBefore(block))
+      if (error !== undefined) {
+        this.#damage = { name, error }
+        break
+      }
+      if (isDamaged) continue
       bytes += block.bytes.length
-      this.#order.add(await this.#range(block))
+      this.#order.add(this.#range(block))
     }
     this.#size.note(names.length, bytes)
     return true
   }
 
-  async #range(block: Block): Promise<BlockRange> {
-    const { topic } = block
-    const seen = this.#topics.get(topic)!
-    if (!this.#reverse) {
-      const { before } = seen
-      if (before !== undefined && before.sequence + 1 !== block.firstSequence) {
-        await checkGap(this.#store, topic, before, block.firstSequence)
-      }
-      seen.before = { id: block.lastId, sequence: block.lastSequence }
-    }
+  /** Undefined if a reverse scan begins before the damage, in the same commit. */
+  async #damageAt(name: BlockName, cause: Error): Promise<GoetheError | undefined> {
+    const damage = await damageAround(this.#store, name)
+    return this.#reverse && damage.firstId > this.#id
+      ? undefined
+      : damagedEventsError(damage, cause)
+  }
+
+  async #gapBefore(block: Block): Promise<GoetheError | undefined> {
+    if (this.#reverse) return undefined
+    const seen = this.#topics.get(block.topic)!
+    const { before } = seen
+    seen.before = { id: block.lastId, sequence: block.lastSequence }
+    if (before === undefined || before.sequence + 1 === block.firstSequence) return undefined
+    return gapError(this.#store, block.topic, before, block)
+  }
+
+  #range(block: Block): BlockRange {
+    const seen = this.#topics.get(block.topic)!
     const firstId = seen.trimmed.id + 1n
     return this.#reverse
       ? BlockRange.between(block, firstId, this.#id)

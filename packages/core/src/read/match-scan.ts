@@ -4,7 +4,7 @@
  */
 import { beyondAllIds } from '../arguments/position.js'
 import type { BlockCache } from '../state/block-cache.js'
-import type { BlockRange } from '../format/block-range.js'
+import { BlockRange } from '../format/block-range.js'
 import type { BlockSpan, LabelSearch } from '../labels/label-search.js'
 import { trailingId } from '../store/keyspace.js'
 import { matchedBlocksAtATime } from '../limits.js'
@@ -13,6 +13,9 @@ import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
 import { labelledBlocks } from './labelled-blocks.js'
 import type { BlockScan } from './topic-scan.js'
+import { damageAround, damagedEventsError } from '../store/damaged-range.js'
+import { commitStart } from '../store/commit-blocks.js'
+import { type GoetheError, damagedRangeOf } from '../errors.js'
 
 export interface MatchScanOptions {
   store: Store
@@ -43,6 +46,7 @@ export class MatchScan implements BlockScan {
   /** The next id to read. What the index finds may overlap what was read before. */
   #from: bigint
   #scan: SpanScan | undefined
+  #damage: GoetheError | undefined
 
   constructor(options: MatchScanOptions) {
     this.#options = options
@@ -51,6 +55,7 @@ export class MatchScan implements BlockScan {
 
   async next(): Promise<BlockRange[]> {
     for (;;) {
+      if (this.#damage !== undefined) throw this.#damage
       const found =
         this.#scan === undefined ? await this.#nextBlocks() : await this.#nextInSpan(this.#scan)
       if (found === undefined) return []
@@ -84,7 +89,7 @@ export class MatchScan implements BlockScan {
     if (span.first !== span.last) {
       this.#spans.shift()
       const { reverse, scan } = this.#options
-      const firstId = await this.#beginOf(span.first)
+      const firstId = await commitStart(this.#options.store, span.first)
       const blocks = scan(this.#further(reverse ? span.last : firstId, this.#from))
       this.#scan = { blocks, firstId, lastId: span.last }
       return []
@@ -116,9 +121,15 @@ export class MatchScan implements BlockScan {
 
   /** Reads single blocks by their ids, without trimmed events. */
   async #read(ids: readonly bigint[]): Promise<BlockRange[]> {
-    const { states } = this.#options
+    const { store, states, reverse } = this.#options
     const ranges: BlockRange[] = []
     for (const range of await labelledBlocks(this.#options, ids)) {
+      if (!(range instanceof BlockRange)) {
+        const damage = await damageAround(store, range)
+        if (reverse && damage.firstId > this.#from) continue
+        this.#damage = damagedEventsError(damage)
+        break
+      }
       const { topic } = range.block
       const { trimmed } = states.peek(topic) ?? (await states.load(topic))
       ranges.push(range.within(trimmed.id + 1n, beyondAllIds))
@@ -133,20 +144,15 @@ export class MatchScan implements BlockScan {
     return (found === undefined ? id : trailingId(found[0])) + 1n
   }
 
-  /** An id before which no event of the span is. */
-  async #beginOf(firstLastId: bigint): Promise<bigint> {
-    const { commits } = this.#options.store.keyspaces
-    const found = await this.#options.store.first(
-      { gte: commits.prefix, lt: commits.idKey(firstLastId) },
-      { reverse: true },
-    )
-    return found === undefined ? 0n : trailingId(found[0]) + 1n
-  }
-
   async #nextInSpan({ blocks, firstId, lastId }: SpanScan): Promise<BlockRange[]> {
-    const ranges = await blocks.next()
-    const last = ranges.at(-1)
     const { reverse } = this.#options
+    const ranges = await blocks.next().catch((error: unknown) => {
+      const damaged = damagedRangeOf(error)
+      // Damage behind the span does not concern this query.
+      if (damaged && (reverse ? damaged.lastId < firstId : damaged.firstId > lastId)) return []
+      throw error
+    })
+    const last = ranges.at(-1)
     if (last === undefined || (reverse ? last.firstId <= firstId : last.lastId >= lastId)) {
       await this.close()
     }

@@ -4,6 +4,8 @@ import { assertForSeeds, randomTimeout } from '../../tests-support/seeds.js'
 import { EventLog, type LogEvent } from '../index.js'
 import { withoutMerges } from '../../tests-support/without-merges.js'
 import { mergedBlockCount } from '../../tests-support/stored-blocks.js'
+import { views } from '../store/database.js'
+import { appendId, keyspaces } from '../store/keyspace.js'
 
 const describe = ({ topic, sequence, id }: LogEvent) => `${topic} ${sequence} ${id}`
 
@@ -45,6 +47,19 @@ it('reads what a filter leaves of the whole log', { timeout: randomTimeout }, as
       expect(found.map(describe)).toEqual(expected.slice(0, limit).map(describe))
     }
   })
+})
+
+it('reads all topics up to a damaged block of one', async () => {
+  const database = new MemoryLevel<Uint8Array, Uint8Array>(views)
+  await using log = await EventLog.open(database, withoutMerges)
+  for (let at = 0; at < 2100; at++) await log.append('other', 'before')
+  const ids: bigint[] = []
+  for (const at of [1, 2, 2, 1, 2]) ids.push((await log.append(`own/${at}`, 'x')).firstId)
+  const key = appendId(keyspaces('').events.topicPrefix('own/1'), ids[3]!)
+  await database.put(key, new Uint8Array(40))
+  const read = (limit: number) => log.read({ prefix: 'own/' }, { limit }).toArray()
+  expect((await read(3)).map(({ id }) => id)).toEqual(ids.slice(0, 3))
+  await expect(read(4)).rejects.toMatchObject({ details: { topic: 'own/1', lastSequence: 2 } })
 })
 
 it('misses nothing that is appended while it reads, and then follows', async () => {

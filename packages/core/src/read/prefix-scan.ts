@@ -11,6 +11,7 @@ import { LogScan } from './log-scan.js'
 import { RangeOrder } from './range-order.js'
 import { topicNames } from './topic-catalog.js'
 import { type BlockScan, ReverseTopicScan, TopicScan } from './topic-scan.js'
+import { damagedRangeOf } from '../errors.js'
 
 /**
  * After so many blocks of other topics in a row, the topics are read side by side, unless there are more than
@@ -87,6 +88,8 @@ interface Lane {
   readonly scan: BlockScan
   /** The id of the last event that was read, until the reader has got it. */
   end: bigint | undefined
+  /** True if damaged events follow `end`. */
+  isDamaged?: boolean
 }
 
 /** Reads the blocks of several topics in the order of their events. */
@@ -123,7 +126,8 @@ class TopicsScan implements BlockScan {
     // Up to here, the next events of all topics are known.
     const end = ends.reduce((one, other) => (one > other === this.#reverse ? one : other))
     for (const lane of this.#lanes) if (lane.end === end) lane.end = undefined
-    return this.#order.takeBefore(this.#reverse ? end - 1n : end + 1n)
+    const ranges = this.#order.takeBefore(this.#reverse ? end - 1n : end + 1n)
+    return ranges.length > 0 ? ranges : this.next()
   }
 
   async close(): Promise<void> {
@@ -135,7 +139,7 @@ class TopicsScan implements BlockScan {
     await Promise.all(
       this.#lanes.map(async (lane) => {
         if (lane.end !== undefined) return
-        for (const range of await lane.scan.next()) {
+        for (const range of await this.#nextOf(lane)) {
           const part = range.within(0n, this.#lastId)
           if (part.count > 0) lane.end = this.#order.endOf(part)
           this.#order.add(part)
@@ -144,5 +148,18 @@ class TopicsScan implements BlockScan {
       }),
     )
     this.#lanes = this.#lanes.filter(({ end }) => end !== undefined)
+  }
+
+  /** Damage ends the scan only after the earlier events of the other topics, when the lane is read again. */
+  async #nextOf(lane: Lane): Promise<BlockRange[]> {
+    try {
+      return await lane.scan.next()
+    } catch (error) {
+      const damaged = damagedRangeOf(error)
+      if (damaged === undefined || lane.isDamaged === true) throw error
+      lane.isDamaged = true
+      lane.end = this.#reverse ? damaged.lastId + 1n : damaged.firstId - 1n
+      return []
+    }
   }
 }

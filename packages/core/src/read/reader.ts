@@ -3,6 +3,7 @@ import type { CheckedSelector } from '../arguments/position.js'
 import type { EventReader } from '../api/read-api.js'
 import { BlockRange } from '../format/block-range.js'
 import type { LogEvent } from '../api/log-event.js'
+import { damagedRangeOf } from '../errors.js'
 
 /** The limits of one iteration, except its start. */
 export interface ReaderBounds {
@@ -114,6 +115,7 @@ class BoundedRanges {
         const bounded = this.#bound(ranges)
         if (bounded.length > 0) return bounded
       } catch (error) {
+        if (this.#endsBefore(error)) break
         await this.close()
         throw error
       }
@@ -127,6 +129,14 @@ class BoundedRanges {
     const source = this.#source
     this.#source = undefined
     await source?.close()
+  }
+
+  /** True if the error is about damaged events beyond the end of the read. */
+  #endsBefore(error: unknown): boolean {
+    const { to, reverse } = this.#bounds
+    const damaged = damagedRangeOf(error)
+    if (to === undefined || damaged === undefined || this.#source === undefined) return false
+    return reverse ? damaged.lastId <= to : damaged.firstId >= to
   }
 
   #bound(ranges: BlockRange[]): BlockRange[] {

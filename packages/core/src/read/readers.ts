@@ -20,7 +20,7 @@ import {
   checkNoTime,
 } from '../arguments/position.js'
 import { checkLimit, checkRead, checkSeek } from './read-options.js'
-import { Reader } from './reader.js'
+import { type RangeSource, Reader } from './reader.js'
 import type { Recent } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import { findSequence, idOf } from './time-index.js'
@@ -32,6 +32,7 @@ import { type BlockScan, ReverseTopicScan, TopicScan, firstKeptId, onceOf } from
 import { type TopicCache, isShort } from '../state/topic-cache.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { matchesEvent } from '../arguments/event-match.js'
+import { withDamageLast, withDetour } from './damage-detours.js'
 
 interface ReadersContext {
   store: Store
@@ -110,15 +111,15 @@ export class Readers {
     return match === undefined ? events : events?.filter((event) => matchesEvent(match, event))
   }
 
-  /** Reads the events that match a query, also dead letters, with the stored blocks. */
+  /**
+   * Reads the events that match a query, also dead letters, with the stored blocks. If damaged events may
+   * match, it rejects after the others.
+   */
   matching(topics: TopicSelector, match: CheckedQuery): Reader {
     const selector = checkSelector(topics)
-    const open = (): Promise<BlockSource> =>
-      this.#open(
-        selector,
-        { type: 'start' },
-        { reverse: false, follow: false, match, asStored: true },
-      )
+    const options = { reverse: false, follow: false, match, asStored: true }
+    const open = async (): Promise<RangeSource> =>
+      withDamageLast((id) => this.#open(selector, { type: 'id', id }, options))
     return new Reader(open, { reverse: false, limit: Infinity, to: undefined, match })
   }
 
@@ -264,9 +265,15 @@ export class Readers {
             ? new ReverseTopicScan(store, current, from, { needed })
             : new TopicScan(store, current, from, { before, needed })
         const isLong = current.lastSequence - current.trimmed.sequence > scannedEventsMax
-        if (match === undefined || !isLong) return scan(id, last)
+        if (match === undefined) return scan(id, last)
         const search = (from: bigint): BlockScan =>
           this.#matchScan(match, { filter: topic, id: from, reverse, scan })
+        if (!isLong) {
+          // Only the index can tell that damaged events do not match.
+          return withDetour(scan(id, last), ({ firstId: low, lastId: high }) =>
+            search(reverse ? (high < id ? high : id) : low > id ? low : id),
+          )
+        }
         if (reverse || asStored === true || id > firstKeptId(current)) return search(id)
         const { answerCache: cache, lastId } = this.#context
         return new AnswerScan({ cache, state: current, query: match, lastId: lastId(), search })

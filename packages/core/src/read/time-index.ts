@@ -2,15 +2,15 @@
  * The time-based index. For each interval of a topic with events, it has the last event. A binary
  * search finds the id of an event by its sequence.
  */
-import { isGoetheError } from '../errors.js'
 import type { Block } from '../format/block.js'
 import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
 import { type KeyRange, trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
-import { decodeBlock, firstKeptId } from './topic-scan.js'
-import { reading } from '../store/stored-entry.js'
+import { firstKeptId } from './topic-scan.js'
+import { blockAt, reading } from '../store/stored-entry.js'
 import type { Landmark, TopicState } from '../state/topic-state.js'
 import type { LogEvent } from '../api/log-event.js'
+import { damageAround } from '../store/damaged-range.js'
 
 /** Finds the event with this sequence, or only its id. If it is missing, the id where it would be. */
 export async function findSequence(
@@ -22,7 +22,7 @@ export async function findSequence(
   const { trimmed, lastId, lastSequence } = state
   if (sequence <= trimmed.sequence) return trimmed.id
   if (sequence > lastSequence) return lastId + 1n
-  if (sequence === trimmed.sequence + 1) return firstIdOf(store, state)
+  if (sequence === trimmed.sequence + 1) return firstIdAfter(store, state, trimmed.id, sequence)
   const { low, high } = await intervalOfSequence(store, state, intervalNs, sequence)
   return findWithin(store, state, low, high, sequence)
 }
@@ -31,14 +31,23 @@ export function idOf(found: LogEvent | bigint): bigint {
   return typeof found === 'bigint' ? found : found.id
 }
 
-/** The id of the first event that still exists. */
-async function firstIdOf(store: Store, state: TopicState): Promise<bigint> {
-  const { topic, trimmed, eventsPrefix } = state
-  const behind = trimmed.id + 1n
+/** The id of a sequence that is the next one after an id, or is among the damaged ones that follow it. */
+async function firstIdAfter(
+  store: Store,
+  state: TopicState,
+  id: bigint,
+  sequence: number,
+): Promise<bigint> {
+  const { topic, eventsPrefix } = state
+  const behind = id + 1n
   const found = await store.first({ ...within(eventsPrefix), gte: state.eventKey(behind) })
   if (found === undefined) return behind
-  const { firstId } = decodeBlock(topic, ...found)
-  return firstId > behind ? firstId : behind
+  const block = blockAt(topic, ...found)
+  const { firstId, firstSequence } =
+    block instanceof Error
+      ? await damageAround(store, { topic, lastId: trailingId(found[0]) })
+      : block
+  return firstId > behind && firstSequence <= sequence ? firstId : behind
 }
 
 /** An id and its sequence, as a bound of the search. */
@@ -144,8 +153,8 @@ async function findWithin(
         sequence: last,
       }
     }
-    // The bounds have met, so the event is missing; the next one is the nearest.
-    if (high.id <= low.id) return low.id + 1n
+    // The bounds have met, so the event is damaged or missing.
+    if (high.id <= low.id) return firstIdAfter(store, state, low.id, sequence)
   }
 }
 
@@ -207,12 +216,9 @@ async function firstReadable(
 ): Promise<Block | undefined> {
   let found = await store.first(range)
   while (found !== undefined) {
-    try {
-      return decodeBlock(topic, ...found)
-    } catch (error) {
-      if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-      found = await store.first({ gt: found[0], lt: range.lt })
-    }
+    const block = blockAt(topic, ...found)
+    if (!(block instanceof Error)) return block
+    found = await store.first({ gt: found[0], lt: range.lt })
   }
   return undefined
 }

@@ -1,7 +1,7 @@
 import type { TopicDescription, TopicsOptions } from '../api/topic-api.js'
 import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
 import { dateOf } from '../clock.js'
-import { GoetheError } from '../errors.js'
+import { GoetheError, damagedRangeOf } from '../errors.js'
 import { compareBytes } from '../store/keyspace.js'
 import { nameBytes } from '../arguments/names.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
@@ -93,6 +93,18 @@ export async function firstOf(store: Store, state: TopicState): Promise<FirstEve
   if (record !== undefined && trimmed.sequence === 0) {
     return { id: record.createdId, sequence: 1, trimmedId: trimmed.id, trimmedBytes: 0 }
   }
+  try {
+    return await readFirst(store, state)
+  } catch (error) {
+    const damaged = damagedRangeOf(error)
+    if (damaged === undefined) throw error
+    const { firstId: id, firstSequence: sequence } = damaged
+    return { id, sequence, trimmedId: trimmed.id, trimmedBytes: 0 }
+  }
+}
+
+async function readFirst(store: Store, state: TopicState): Promise<FirstEvent | undefined> {
+  const { trimmed } = state
   const [range] = await onceOf(new TopicScan(store, state, 0n, { needed: 1 }))
   if (range === undefined) return undefined
   const { block, from, firstId: id } = range

@@ -2,20 +2,20 @@
  * Reads the blocks of one topic from the store, in the order of ids or in reverse. Sequences have
  * no gaps, so the scan notices a missing block at the next one, or at the end.
  */
-import { Block } from '../format/block.js'
-import { BlockError } from '../format/block-error.js'
+import type { Block } from '../format/block.js'
 import { BlockRange } from '../format/block-range.js'
-import { GoetheError } from '../errors.js'
+import { type GoetheError, damageError } from '../errors.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import type { StoreScan } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
-import { reading } from '../store/stored-entry.js'
+import { blockAt, reading } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
+import { damageAround, damagedEventsError } from '../store/damaged-range.js'
 
 /** Reads blocks from the store. */
 export interface BlockScan {
-  /** The next blocks; an empty array at the end. */
+  /** The next blocks; an empty array at the end. Returns all events before damage, and then rejects. */
   next(): Promise<BlockRange[]>
   close(): Promise<void>
 }
@@ -43,8 +43,10 @@ export class TopicScan implements BlockScan {
   readonly #firstId: bigint
   /** The last sequence when the scan began; if the scan ends before it, events are missing. */
   readonly #lastSequence: number
+  readonly #lastId: bigint
   #before: TopicPlace | undefined
   #isFirst = true
+  #damage: GoetheError | undefined
 
   constructor(
     store: Store,
@@ -58,6 +60,7 @@ export class TopicScan implements BlockScan {
     this.#state = state
     this.#firstId = firstId > firstKept ? firstId : firstKept
     this.#lastSequence = this.#firstId > state.lastId ? 0 : state.lastSequence
+    this.#lastId = state.lastId
     this.#before = before ?? (firstId <= trimmed.id + 1n ? trimmed : undefined)
     const { lt } = within(state.eventsPrefix)
     this.#scan = store.scan({ gte: state.eventKey(this.#firstId), lt }, size)
@@ -66,14 +69,22 @@ export class TopicScan implements BlockScan {
   async next(): Promise<BlockRange[]> {
     const ranges: BlockRange[] = []
     while (ranges.length === 0) {
+      if (this.#damage !== undefined) throw this.#damage
       const entries = await this.#scan.next()
       if (entries.length === 0) {
-        await this.#checkEnd()
-        break
+        this.#damage = await this.#gapAtEnd()
+        if (this.#damage === undefined) break
       }
       for (const [key, value] of entries) {
-        const block = decodeBlock(this.#state.topic, key, value)
-        await this.#checkOrder(block)
+        const { topic } = this.#state
+        const block = blockAt(topic, key, value)
+        if (block instanceof Error) {
+          const damage = await damageAround(this.#store, { topic, lastId: trailingId(key) })
+          this.#damage = damagedEventsError(damage, block)
+          break
+        }
+        this.#damage = await this.#gapBefore(block)
+        if (this.#damage !== undefined) break
         const range = BlockRange.between(block, this.#firstId, block.lastId)
         if (range.count > 0) ranges.push(range)
       }
@@ -85,23 +96,24 @@ export class TopicScan implements BlockScan {
     return this.#scan.close()
   }
 
-  async #checkOrder(block: Block): Promise<void> {
+  async #gapBefore(block: Block): Promise<GoetheError | undefined> {
     const before = this.#before
     const isFirst = this.#isFirst
     this.#before = { id: block.lastId, sequence: block.lastSequence }
     this.#isFirst = false
-    if (before === undefined || block.firstSequence === before.sequence + 1) return
+    if (before === undefined || block.firstSequence === before.sequence + 1) return undefined
     // The first block may contain events that were trimmed or already read.
     const overlaps = block.firstSequence <= before.sequence && block.lastSequence >= before.sequence
-    if (isFirst && overlaps) return
-    await checkGap(this.#store, this.#state.topic, before, block.firstSequence)
+    if (isFirst && overlaps) return undefined
+    return gapError(this.#store, this.#state.topic, before, block)
   }
 
-  async #checkEnd(): Promise<void> {
+  async #gapAtEnd(): Promise<GoetheError | undefined> {
     const last = this.#before?.sequence ?? 0
-    if (last >= this.#lastSequence) return
+    if (last >= this.#lastSequence) return undefined
     const before = this.#before ?? { id: this.#firstId - 1n, sequence: this.#lastSequence - 1 }
-    await checkGap(this.#store, this.#state.topic, before, this.#lastSequence + 1)
+    const next = { firstId: this.#lastId + 1n, firstSequence: this.#lastSequence + 1 }
+    return gapError(this.#store, this.#state.topic, before, next)
   }
 }
 
@@ -112,7 +124,9 @@ export class ReverseTopicScan implements BlockScan {
   readonly #lastId: bigint
   readonly #size: Omit<TopicScanOptions, 'before'>
   #scan: StoreScan | undefined
-  #after: number | undefined
+  /** The block that was read last. */
+  #after: Block | undefined
+  #damage: GoetheError | undefined
 
   constructor(
     store: Store,
@@ -130,15 +144,27 @@ export class ReverseTopicScan implements BlockScan {
     const scan = (this.#scan ??= await this.#open())
     const ranges: BlockRange[] = []
     while (ranges.length === 0) {
+      if (this.#damage !== undefined) throw this.#damage
       const entries = await scan.next()
-      if (entries.length === 0) break
+      if (entries.length === 0) {
+        this.#damage = await this.#gapAtStart()
+        if (this.#damage === undefined) break
+      }
       for (const [key, value] of entries) {
-        const block = decodeBlock(this.#state.topic, key, value)
-        if (this.#after !== undefined && block.lastSequence + 1 !== this.#after) {
-          const before = { id: block.lastId, sequence: block.lastSequence }
-          await checkGap(this.#store, this.#state.topic, before, this.#after)
+        const { topic } = this.#state
+        const block = blockAt(topic, key, value)
+        if (block instanceof Error) {
+          const damage = await damageAround(this.#store, { topic, lastId: trailingId(key) })
+          if (damage.firstId > this.#lastId) continue
+          this.#damage = damagedEventsError(damage, block)
+          break
         }
-        this.#after = block.firstSequence
+        if (this.#after !== undefined && block.lastSequence + 1 !== this.#after.firstSequence) {
+          const before = { id: block.lastId, sequence: block.lastSequence }
+          this.#damage = await gapError(this.#store, topic, before, this.#after)
+          if (this.#damage !== undefined) break
+        }
+        this.#after = block
         const { id: trimmedId } = this.#state.trimmed
         const range = BlockRange.between(block, trimmedId + 1n, this.#lastId)
         if (range.count > 0) ranges.push(range)
@@ -149,6 +175,13 @@ export class ReverseTopicScan implements BlockScan {
 
   async close(): Promise<void> {
     await this.#scan?.close()
+  }
+
+  async #gapAtStart(): Promise<GoetheError | undefined> {
+    const { topic, trimmed } = this.#state
+    const first = this.#after
+    if (first === undefined || first.firstSequence <= trimmed.sequence + 1) return undefined
+    return gapError(this.#store, topic, trimmed, first)
   }
 
   /**
@@ -183,34 +216,39 @@ export async function onceOf(scan: BlockScan): Promise<BlockRange[]> {
 /** Decodes a block; if it is damaged, throws GOETHE_CORRUPT with its key. */
 export function decodeBlock(topic: string, key: Uint8Array, value: Uint8Array): Block {
   return reading('events', key, topic, () => {
-    const block = Block.decode(topic, value)
-    if (block.lastId === trailingId(key)) return block
-    throw new BlockError(`it ends with event ${block.lastId}, so this is not its key`)
+    const block = blockAt(topic, key, value)
+    if (block instanceof Error) throw block
+    return block
   })
 }
 
 /**
- * Checks why sequences are missing. Rejects with GOETHE_CORRUPT unless the topic's record shows
+ * Checks why sequences are missing. Returns GOETHE_CORRUPT unless the topic's record shows
  * that they were trimmed, or that the topic was deleted and created again.
  */
-export async function checkGap(
+export async function gapError(
   store: Store,
   topic: string,
-  before: { id: bigint; sequence: number },
-  nextSequence: number,
-): Promise<void> {
+  before: TopicPlace,
+  next: Pick<Block, 'firstId' | 'firstSequence'>,
+): Promise<GoetheError | undefined> {
   const key = store.keyspaces.topics.key(topic)
   const bytes = await store.get(key)
-  if (bytes === undefined) return
-  const record = reading('topics', key, topic, () => decodeTopicRecord(bytes))
-  if (record.createdId > before.id && before.id > 0n) return
-  if (record.trimmed.sequence + 1 >= nextSequence) return
-  const first = Math.max(before.sequence, record.trimmed.sequence) + 1
-  throw new GoetheError(
-    'GOETHE_CORRUPT',
-    first >= nextSequence
-      ? `Topic '${topic}' has sequence ${nextSequence} twice`
-      : `Topic '${topic}' lacks its events of sequence ${first} to ${nextSequence - 1}`,
-    { details: { topic } },
+  if (bytes === undefined) return undefined
+  const { createdId, trimmed } = reading('topics', key, topic, () => decodeTopicRecord(bytes))
+  if (createdId > (before.id > 0n ? before.id : next.firstId)) return undefined
+  if (trimmed.sequence + 1 >= next.firstSequence) return undefined
+  const firstSequence = Math.max(before.sequence, trimmed.sequence) + 1
+  const lastSequence = next.firstSequence - 1
+  if (firstSequence > lastSequence) {
+    const message = `Topic '${topic}' has sequence ${next.firstSequence} twice`
+    return damageError(message, { details: { topic } })
+  }
+  const ids = { firstId: before.id + 1n, lastId: next.firstId - 1n }
+  const error = damageError(
+    `Topic '${topic}' lacks its events of sequence ${firstSequence} to ${lastSequence}`,
+    { details: { topic, firstSequence, lastSequence, ...ids } },
   )
+  store.noteDamage(error)
+  return error
 }

@@ -1,13 +1,13 @@
 import type { EventReference } from '../api/cursor-api.js'
-import { Block } from '../format/block.js'
-import { GoetheError } from '../errors.js'
+import type { Block } from '../format/block.js'
+import { damageError } from '../errors.js'
 import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
 import { topicStatesMax } from '../limits.js'
 import { LoadedStates } from './loaded-states.js'
 import { nameBytes } from '../arguments/names.js'
 import type { Store } from '../store/store.js'
-import { reading } from '../store/stored-entry.js'
+import { blockAt, reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { StoreEntry } from '../store/store-scan.js'
 
@@ -74,7 +74,7 @@ interface IndexedLog {
 
 /** The states of the topics in use. */
 export class TopicStates extends LoadedStates<TopicState> {
-  /** A load rejects with GOETHE_CORRUPT if the topic's last block or record is damaged. */
+  /** A load rejects with GOETHE_CORRUPT if nothing intact tells where the topic ends. */
   constructor(store: Store, log: IndexedLog) {
     super(topicStatesMax, async (topic) => {
       const state = new TopicState(topic, store)
@@ -97,18 +97,23 @@ async function readState(store: Store, log: IndexedLog, state: TopicState): Prom
   state.lastId = record.trimmed.id
   state.lastSequence = record.trimmed.sequence
   state.bytes = record.trimmed.bytes
-  if (lastIndex !== undefined) {
-    const [key, value] = lastIndex
-    const entry = reading('index', key, state.topic, () => decodeIndexEntry(value))
+  const entry =
+    lastIndex && reading('index', lastIndex[0], state.topic, () => decodeIndexEntry(lastIndex[1]))
+  if (entry !== undefined) {
     state.bytes = entry.bytes
     checkEnd(state, entry, lastBlock?.[0])
   }
-  if (lastBlock !== undefined) {
-    const [key, value] = lastBlock
-    const block = reading('events', key, state.topic, () => Block.decode(state.topic, value))
-    state.lastId = block.lastId
-    state.lastSequence = block.lastSequence
-  }
+  if (lastBlock === undefined) return
+  const [key, value] = lastBlock
+  const end = reading('events', key, state.topic, () => {
+    const block = blockAt(state.topic, key, value)
+    if (!(block instanceof Error)) return block
+    // The index also knows where a damaged block ends.
+    if (entry?.lastId === trailingId(key)) return entry
+    throw block
+  })
+  state.lastId = end.lastId
+  state.lastSequence = end.lastSequence
 }
 
 /** That of an active topic is in one of the log's last two intervals, and a read by key costs a fraction of a search. */
@@ -131,11 +136,9 @@ async function checkUnborn(store: Store, state: TopicState, recordKey: Uint8Arra
   const event = await store.first(within(state.eventsPrefix))
   // Reads the record again, because the topic may have been created between the two reads.
   if (event === undefined || (await store.get(recordKey)) !== undefined) return
-  throw new GoetheError(
-    'GOETHE_CORRUPT',
-    `Topic '${state.topic}' has events, but its topic record is missing`,
-    { details: { topic: state.topic } },
-  )
+  throw damageError(`Topic '${state.topic}' has events, but its topic record is missing`, {
+    details: { topic: state.topic },
+  })
 }
 
 /**
@@ -149,8 +152,7 @@ function checkEnd(
 ): void {
   const lastId = lastBlockKey === undefined ? state.lastId : trailingId(lastBlockKey)
   if (lastId >= entry.lastId) return
-  throw new GoetheError(
-    'GOETHE_CORRUPT',
+  throw damageError(
     `The last events of topic '${state.topic}' are missing, up to sequence ${entry.lastSequence}`,
     { details: { topic: state.topic } },
   )

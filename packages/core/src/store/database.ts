@@ -4,6 +4,7 @@
  * structural and declare only the members that the log calls, so that a store fits with any types
  * of keys and values and any copy of abstract-level.
  */
+import type { GoetheError } from '../errors.js'
 
 /** The disk space of a database that keeps large values in segments. */
 export interface SegmentSpace {
@@ -32,6 +33,11 @@ export interface Database {
    * it has after a crash is what it had after one of its writes.
    */
   sync?(): Promise<void>
+  /**
+   * Added by Goethe: checks every file and yields the damage. After a fatal one, it is not safe to read.
+   * Only a database with segments has this.
+   */
+  verifyFiles?(): AsyncIterable<{ file: string; message: string; isFatal: boolean }>
   /** Resolves to undefined if there is no such key. */
   get(key: Uint8Array, options: DatabaseReadOptions): Promise<unknown>
   /** Values in the order of the keys. */
@@ -75,7 +81,12 @@ export interface Database {
    * Only for a replicated database: the local database below it, and the prefix of its keys there.
    * Each replica frees its disk space by itself.
    */
-  readonly localCopy?: { readonly database: Database; readonly prefix: Uint8Array }
+  readonly localCopy?: {
+    readonly database: Database
+    readonly prefix: Uint8Array
+    /** Called when the log finds damage in this copy. */
+    onDamage?(error: GoetheError): void
+  }
 }
 
 /** The features of a database: abstract-level's manifest, and some that Goethe adds. */
@@ -110,6 +121,8 @@ export interface EncodingOptions {
 
 export interface DatabaseReadOptions extends EncodingOptions {
   snapshot?: DatabaseSnapshot | undefined
+  /** Added by Goethe: a database with segments returns a damaged value as empty bytes, and reads on. */
+  emptyIfDamaged?: boolean | undefined
 }
 
 export interface DatabaseRangeOptions extends DatabaseReadOptions {
@@ -151,6 +164,9 @@ export interface DatabaseBatch {
 
 /** The encodings with which the log reads and writes: bytes, as they are stored. */
 export const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
+
+/** The options of the log's reads. It verifies each value, so a damaged one need not fail the others. */
+export const readViews = { ...views, emptyIfDamaged: true } as const
 
 /** Options of one operation in a batch. */
 export interface OperationOptions extends EncodingOptions {

@@ -2,7 +2,7 @@
  * The log's metadata: its format, its id, its index, its retention time, an import in progress, and how far
  * small blocks were merged.
  */
-import { GoetheError } from '../errors.js'
+import { GoetheError, damageError } from '../errors.js'
 import { isKnownFormat } from '../format/features.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import {
@@ -61,10 +61,7 @@ export async function readMeta(store: Store): Promise<LogMeta | undefined> {
   )
   if (format === undefined) {
     if ((await store.first(commits.range())) === undefined) return undefined
-    throw new GoetheError(
-      'GOETHE_CORRUPT',
-      'The store contains events, but the entry with their format is missing',
-    )
+    throw damageError('The store contains events, but the entry with their format is missing')
   }
   const version = readFormat(store, format)
   if (!isKnownFormat(version)) {
@@ -75,7 +72,7 @@ export async function readMeta(store: Store): Promise<LogMeta | undefined> {
     )
   }
   if (log === undefined || index === undefined) {
-    throw new GoetheError('GOETHE_CORRUPT', 'An entry that describes the log is missing')
+    throw damageError('An entry that describes the log is missing')
   }
   const indexReader = readMetaEntry(store, 'index', index)
   return {

@@ -1,12 +1,12 @@
 /** Translates the errors of abstract-level into errors of the log. */
 import { type DirectoryLockRefusal, describeLockHolder } from '@goethe/directory-lock'
-import { GoetheError, isGoetheError } from '../errors.js'
+import { GoetheError, damageError, isGoetheError } from '../errors.js'
 
 /** Throws the error for a failed read. */
 export function throwReadError(error: unknown): never {
   const { code, message } = error as { code?: string; message?: string }
-  if (code === 'LEVEL_CORRUPTION') {
-    throw new GoetheError('GOETHE_CORRUPT', `The store is corrupt: ${message}`, { cause: error })
+  if (code === 'LEVEL_CORRUPTION' || code === 'GOETHE_CORRUPT') {
+    throw damageError(`The store is corrupt: ${message}`, { cause: error })
   }
   if (code?.endsWith('_NOT_OPEN')) {
     throw new GoetheError('GOETHE_CLOSED', 'The store was closed', { cause: error })

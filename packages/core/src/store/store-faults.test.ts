@@ -187,7 +187,9 @@ describe('a read that fails', () => {
       if (kind === 'get') throw coded('LEVEL_CORRUPTION')
     }
     const messages = (await problemsOf(log)).map(({ message }) => message)
-    expect(messages).toContain('The store is corrupt: it is bad')
+    expect(messages).toContain(
+      'The store is corrupt: it is bad. `goethe repair` saves all that is intact',
+    )
     level.faults.read = undefined
     expect(await problemsOf(log)).toEqual([])
     await log.close()

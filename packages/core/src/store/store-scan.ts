@@ -8,7 +8,7 @@ import {
   type DatabaseIterator,
   type DatabaseRangeOptions,
   type DatabaseSnapshot,
-  views,
+  readViews,
 } from './database.js'
 import type { KeyRange } from './keyspace.js'
 import { readAheadBytes } from '../limits.js'
@@ -45,7 +45,7 @@ export class StoreScan {
     const { reverse = false, limit = -1, keysOnly = false, snapshot } = options
     this.#iterator = openIterator(root, {
       ...range,
-      ...views,
+      ...readViews,
       reverse,
       limit,
       values: !keysOnly,

@@ -10,6 +10,7 @@ import {
   type DatabaseBatch,
   type DatabaseSnapshot,
   type OperationOptions,
+  readViews,
   rootOf,
   views,
 } from './database.js'
@@ -86,14 +87,18 @@ export class Store {
 
   async get(key: Uint8Array, snapshot?: DatabaseSnapshot): Promise<Uint8Array | undefined> {
     this.reads++
-    const options = snapshot === undefined ? views : { ...views, snapshot }
+    const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
     return this.root.get(key, options).catch(throwReadError) as Promise<Uint8Array | undefined>
   }
 
-  async getMany(keys: Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
+  async getMany(
+    keys: Uint8Array[],
+    snapshot?: DatabaseSnapshot,
+  ): Promise<(Uint8Array | undefined)[]> {
     if (keys.length === 0) return []
     this.reads++
-    return this.root.getMany(keys, views).catch(throwReadError) as Promise<
+    const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
+    return this.root.getMany(keys, options).catch(throwReadError) as Promise<
       (Uint8Array | undefined)[]
     >
   }
@@ -106,7 +111,7 @@ export class Store {
     this.reads++
     const iterator = openIterator(this.root, {
       ...range,
-      ...views,
+      ...readViews,
       reverse: options.reverse ?? false,
       limit: 1,
       ...(options.snapshot && { snapshot: options.snapshot }),
@@ -146,6 +151,11 @@ export class Store {
       // The entry was removed or merged with a later one before the scan began.
       await scan.close()
     }
+  }
+
+  /** Tells a replicated database that its local copy is damaged, so that it can get another one. */
+  noteDamage(error: GoetheError): void {
+    this.root.localCopy?.onDamage?.(error)
   }
 
   /** A snapshot of the database, if it supports snapshots. */

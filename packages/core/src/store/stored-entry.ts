@@ -1,7 +1,8 @@
 /** Decodes stored entries and reports where a damaged entry is. */
+import { Block } from '../format/block.js'
 import { BlockError } from '../format/block-error.js'
-import { GoetheError } from '../errors.js'
-import { hexadecimalKey } from './keyspace.js'
+import { damageError } from '../errors.js'
+import { hexadecimalKey, trailingId } from './keyspace.js'
 import { RecordError } from '../format/record.js'
 
 /** Runs a decoder, and turns its errors into GOETHE_CORRUPT with the place of the entry. */
@@ -11,15 +12,35 @@ export function reading<T>(
   topic: string | undefined,
   decode: () => T,
 ): T {
+  const result = decoded(decode)
+  if (!(result instanceof Error)) return result
+  const of = topic === undefined ? '' : ` of topic '${topic}'`
+  throw damageError(
+    `The ${keyspace} entry${of} with key ${hexadecimalKey(key)} is corrupt: ${result.message}`,
+    { cause: result, details: topic === undefined ? {} : { topic } },
+  )
+}
+
+/** Returns what `decode` returns, or its error if the bytes are damaged. */
+export function decoded<T>(decode: () => T): T | BlockError | RecordError {
   try {
     return decode()
   } catch (error) {
-    if (!(error instanceof BlockError || error instanceof RecordError)) throw error
-    const of = topic === undefined ? '' : ` of topic '${topic}'`
-    throw new GoetheError(
-      'GOETHE_CORRUPT',
-      `The ${keyspace} entry${of} with key ${hexadecimalKey(key)} is corrupt: ${error.message}`,
-      { cause: error, details: topic === undefined ? {} : { topic } },
-    )
+    if (error instanceof BlockError || error instanceof RecordError) return error
+    throw error
   }
+}
+
+/** Returns the block of an entry, or why it cannot be read. */
+export function blockAt(
+  topic: string,
+  key: Uint8Array,
+  value: Uint8Array | undefined,
+): Block | BlockError {
+  if (value === undefined) return new BlockError('it is missing')
+  return decoded(() => {
+    const block = Block.decode(topic, value)
+    if (block.lastId === trailingId(key)) return block
+    throw new BlockError(`it ends with event ${block.lastId}, so this is not its key`)
+  })
 }

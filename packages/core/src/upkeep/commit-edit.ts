@@ -3,7 +3,8 @@ import { encodeCommit, withoutBlocksOf } from '../format/commit-record.js'
 import { trailingId } from '../store/keyspace.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreEntry, StoreScan } from '../store/store-scan.js'
-import { reading } from '../store/stored-entry.js'
+import { decoded } from '../store/stored-entry.js'
+import { blocksOfCommit } from '../store/commit-blocks.js'
 
 /**
  * Returns the operations that remove these blocks of a topic from the `commits` entries; their last
@@ -27,7 +28,8 @@ export async function withoutBlocks(
       const gone = new Set<bigint>()
       for (; at < lastIds.length && lastIds[at]! <= trailingId(key); at++) gone.add(lastIds[at]!)
       const isGone = (lastId: bigint): boolean => gone.has(lastId)
-      const left = reading('commits', key, undefined, () => withoutBlocksOf(bytes, name, isGone))
+      const edited = decoded(() => withoutBlocksOf(bytes, name, isGone))
+      const left = edited instanceof Error ? await leftOfDamaged(store, found, isGone) : edited
       if (left === bytes) continue
       if (left !== undefined) operations.push({ type: 'put', key, value: left })
       else if (trailingId(key) !== lastCommitId) operations.push({ type: 'del', key })
@@ -37,6 +39,16 @@ export async function withoutBlocks(
     await search.close()
   }
   return operations
+}
+
+/** A damaged commit stays as it is until its last block goes. */
+async function leftOfDamaged(
+  store: Store,
+  commit: StoreEntry,
+  isGone: (lastId: bigint) => boolean,
+): Promise<Uint8Array | undefined> {
+  const names = await blocksOfCommit(store, commit)
+  return names.every(({ lastId }) => isGone(lastId)) ? undefined : commit[1]
 }
 
 /** Bytes of commits to read at a time. */

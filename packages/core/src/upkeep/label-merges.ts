@@ -26,7 +26,7 @@ import {
   segmentKey,
 } from '../labels/label-records.js'
 import { distribute, joined, partBitsFor, withoutFrequent } from '../labels/label-parts.js'
-import { decodeCommit } from '../format/commit-record.js'
+import { blocksOfCommit } from '../store/commit-blocks.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
@@ -65,7 +65,9 @@ export class LabelMerges {
   }
 
   get #isDue(): boolean {
-    const { recent } = this.#context.index
+    const { recent, unknown } = this.#context.index
+    // A segment would hide that some labels are missing.
+    if (unknown.length > 0) return false
     return recent.count >= recentLabelsMax || recent.blockCount >= recentLabelBlocksMax
   }
 
@@ -156,7 +158,7 @@ export class LabelMerges {
   async #dropRemoved(): Promise<void> {
     const { store, index } = this.#context
     const first = await store.first(store.keyspaces.commits.range())
-    const firstId = first === undefined ? 0n : firstBlockId(first)
+    const firstId = first === undefined ? 0n : await firstBlockId(store, first)
     const removed = index.segments.filter(({ lastId }) => lastId < firstId)
     if (removed.length === 0) return
     await this.#write(() => removed.flatMap((segment) => this.#replaced(segment)))
@@ -205,8 +207,8 @@ export class LabelMerges {
 }
 
 /** The lowest id by which the index may know a block of a commit. */
-function firstBlockId([key, value]: StoreEntry): bigint {
-  const blocks = reading('commits', key, undefined, () => decodeCommit(value))
+async function firstBlockId(store: Store, [key, value]: StoreEntry): Promise<bigint> {
+  const blocks = await blocksOfCommit(store, [key, value])
   const ids = blocks.map(({ lastId, merged }) => merged?.firstId ?? lastId)
   return ids.reduce((one, other) => (one < other ? one : other), trailingId(key))
 }

@@ -13,8 +13,13 @@ import { TopicState } from '../state/topic-state.js'
 
 const operationsPerBatch = 1000
 
-/** Rebuilds the index. Rejects with GOETHE_CORRUPT if a block is damaged. */
+/** Rebuilds the index. Rejects with GOETHE_CORRUPT if a block is damaged, and then changes nothing. */
 export async function reindex(store: Store, index: IndexMeta): Promise<void> {
+  const { events } = store.keyspaces
+  // A rebuild that cannot end would leave a log that does not open.
+  for await (const [key, value] of store.scan(events.range())) {
+    decodeBlock(events.topic(key), key, value)
+  }
   await store.write([indexMetaOperation(store, { ...index, complete: false })])
   const batch = new Batch(store)
   const range = store.keyspaces.index.range()
@@ -24,8 +29,8 @@ export async function reindex(store: Store, index: IndexMeta): Promise<void> {
   const intervalNs = BigInt(index.intervalMs) * 1_000_000n
   let state: TopicState | undefined
   let bytes = 0
-  for await (const [key, value] of store.scan(store.keyspaces.events.range())) {
-    const topic = store.keyspaces.events.topic(key)
+  for await (const [key, value] of store.scan(events.range())) {
+    const topic = events.topic(key)
     if (state?.topic !== topic) {
       state = new TopicState(topic, store)
       bytes = await trimmedBytes(store, topic)

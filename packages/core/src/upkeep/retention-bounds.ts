@@ -1,11 +1,11 @@
 /** Finds the events of a topic that exceed its retention. */
 import { trailingId, within } from '../store/keyspace.js'
-import { isGoetheError } from '../errors.js'
 import type { RetentionTime } from './retention-time.js'
 import { findSequence, idOf } from '../read/time-index.js'
 import { firstOf } from '../read/topic-catalog.js'
-import { decodeBlock } from '../read/topic-scan.js'
-import type { Store } from '../store/store.js'
+import { blockAt } from '../store/stored-entry.js'
+import { damageAround } from '../store/damaged-range.js'
+import { damagedBytes } from './damaged-bytes.js'
 import type { TopicState } from '../state/topic-state.js'
 import type { TrimContext } from './trim.js'
 
@@ -51,7 +51,7 @@ async function beyondAge(
   ageMs: number,
   time: RetentionTime,
 ): Promise<BeyondRetention> {
-  const firstId = await firstIdOf(store, state)
+  const firstId = (await firstOf(store, state))?.id
   if (firstId === undefined) return { throughId: undefined, isHeld: false }
   const through = time.idOfAge(ageMs)
   if (firstId <= through) return { throughId: through, isHeld: false }
@@ -59,23 +59,12 @@ async function beyondAge(
   return { throughId: undefined, isHeld: firstId <= byClock }
 }
 
-/** The id of the first event. If its block is damaged, that of the last event in it. */
-async function firstIdOf(store: Store, state: TopicState): Promise<bigint | undefined> {
-  try {
-    return (await firstOf(store, state))?.id
-  } catch (error) {
-    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-    const found = await store.first(within(state.eventsPrefix))
-    return found && trailingId(found[0])
-  }
-}
-
 /**
  * Reads only the blocks that will be trimmed: from the start of the topic until the rest is small
  * enough.
  */
 async function beyondBytes(
-  { store }: TrimContext,
+  context: TrimContext,
   state: TopicState,
   bytes: number,
 ): Promise<bigint> {
@@ -83,17 +72,31 @@ async function beyondBytes(
   let through = state.trimmed.id
   if (excess <= 0) return through
   const range = { ...within(state.eventsPrefix), gte: state.eventKey(through + 1n) }
-  for await (const [key, value] of store.scan(range)) {
-    const block = decodeBlock(state.topic, key, value)
-    // The events of a merged block go one by one, as they would have before.
-    const parts = block.isMerged
-      ? block.events().map(({ id, payload }) => ({ lastId: id, payloadBytes: payload.length }))
-      : [block]
-    for (const { lastId, payloadBytes } of parts) {
+  for await (const [key, value] of context.store.scan(range)) {
+    if (trailingId(key) <= through) continue
+    for (const { lastId, payloadBytes } of await partsAt(context, state, key, value)) {
       excess -= payloadBytes
       if (excess < 0) return through
       through = lastId
     }
   }
   return through
+}
+
+/** Divides a block into the parts that retention removes as a whole. */
+async function partsAt(
+  context: TrimContext,
+  state: TopicState,
+  key: Uint8Array,
+  value: Uint8Array,
+): Promise<{ lastId: bigint; payloadBytes: number }[]> {
+  const { topic } = state
+  const block = blockAt(topic, key, value)
+  if (block instanceof Error) {
+    const damage = await damageAround(context.store, { topic, lastId: trailingId(key) })
+    return [{ lastId: damage.lastId, payloadBytes: await damagedBytes(context, state, damage) }]
+  }
+  if (!block.isMerged) return [block]
+  // The events of a merged block go one by one, as they would have before.
+  return block.events().map(({ id, payload }) => ({ lastId: id, payloadBytes: payload.length }))
 }

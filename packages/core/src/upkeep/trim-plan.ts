@@ -1,16 +1,18 @@
 /** Decides what one step of a trim removes. */
-import { Block } from '../format/block.js'
+import type { Block } from '../format/block.js'
 import { encodeEvents } from '../format/block-parts.js'
 import { intervalStart } from '../format/index-entry.js'
 import type { Trimmed } from '../format/topic-record.js'
 import { blockBytesMax, deletesPerBatch } from '../limits.js'
-import { decodeBlock } from '../read/topic-scan.js'
 import type { TopicState } from '../state/topic-state.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { withoutBlocks } from './commit-edit.js'
 import { replaceBlock } from './rewrites.js'
 import type { TrimThrottle } from './trim-throttle.js'
+import { blockAt } from '../store/stored-entry.js'
+import { damageAround } from '../store/damaged-range.js'
+import { damagedBytes } from './damaged-bytes.js'
 
 interface PlanContext {
   store: Store
@@ -36,6 +38,7 @@ export async function planTrim(
   const through = throughId < state.lastId ? throughId : state.lastId
   if (state.record === undefined || through <= state.trimmed.id) return undefined
   const { gone, ...plan } = await planBlocks(context, state, through)
+  if (plan.trimmed.id === state.trimmed.id) return undefined
   const operations: StoreOperation[] = [
     ...gone.map((id): StoreOperation => ({ type: 'del', key: state.eventKey(id) })),
     ...plan.operations,
@@ -47,10 +50,11 @@ export async function planTrim(
 
 /** `gone` has the last ids of the blocks of which all events go. */
 async function planBlocks(
-  { store, throttle }: PlanContext,
+  context: PlanContext,
   state: TopicState,
   through: bigint,
 ): Promise<TrimPlan & { gone: bigint[] }> {
+  const { store, throttle } = context
   const { topic, lastSequence } = state
   const gone: bigint[] = []
   let { trimmed } = state
@@ -60,11 +64,21 @@ async function planBlocks(
   // Reads little at a time, because appends wait while this process checks a block.
   for await (const [key, value] of store.scan(range, { bytesAtATime: blockBytesMax })) {
     const id = trailingId(key)
-    if (id > through) return { gone, ...cut(decodeBlock(topic, key, value), key, trimmed, through) }
-    gone.push(id)
-    await throttle.afterRead(value.length)
-    trimmed = behind(topic, value, { ...trimmed, id })
-    if (gone.length === deletesPerBatch && id < through) {
+    if (id <= trimmed.id) continue
+    const block = blockAt(topic, key, value)
+    if (block instanceof Error) {
+      // Damaged events in a row go together or stay, because nothing tells the id of each.
+      const damage = await damageAround(store, { topic, lastId: id })
+      if (damage.lastId > through) return { gone, operations: [], trimmed, isLast: true }
+      for (const blockId of damage.blockIds) gone.push(blockId)
+      trimmed = behind(trimmed, damage, await damagedBytes(context, state, damage))
+    } else {
+      if (id > through) return { gone, ...cut(block, key, trimmed, through) }
+      gone.push(id)
+      await throttle.afterRead(value.length)
+      trimmed = behind(trimmed, block, block.payloadBytes)
+    }
+    if (gone.length >= deletesPerBatch && trimmed.id < through) {
       return { gone, operations: [], trimmed, isLast: false }
     }
   }
@@ -85,14 +99,13 @@ function cut(block: Block, key: Uint8Array, { bytes }: Trimmed, id: bigint): Tri
   return { operations: [replaceBlock(key, rest)], trimmed, isLast: true }
 }
 
-/** What is trimmed after one more block. A damaged block must be removable too; then its size counts. */
-function behind(topic: string, value: Uint8Array, { id, sequence, bytes }: Trimmed): Trimmed {
-  try {
-    const block = Block.decode(topic, value)
-    return { id, sequence: block.lastSequence, bytes: bytes + block.payloadBytes }
-  } catch {
-    return { id, sequence, bytes: bytes + value.length }
-  }
+/** What is trimmed after some more events. */
+function behind(
+  { bytes }: Trimmed,
+  { lastId, lastSequence }: Pick<Block, 'lastId' | 'lastSequence'>,
+  payloadBytes: number,
+): Trimmed {
+  return { id: lastId, sequence: lastSequence, bytes: bytes + payloadBytes }
 }
 
 /** Index entries of the intervals before the first remaining event. */

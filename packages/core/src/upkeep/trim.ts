@@ -17,7 +17,7 @@ import { ProducerResults } from '../format/producers.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { existingTopic } from '../read/topic-catalog.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
-import { reading } from '../store/stored-entry.js'
+import { decoded, reading } from '../store/stored-entry.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import type { TrimThrottle } from './trim-throttle.js'
 
@@ -151,24 +151,26 @@ function trimStep(
 async function removeExpiredProducers(context: TrimContext, topic: string): Promise<void> {
   const { store, committer } = context
   const before = context.now() - BigInt(producerExpiryMs) * 1_000_000n
-  const isExpired = (key: Uint8Array, value: Uint8Array): boolean => {
-    const { last } = reading('producers', key, topic, () => new ProducerResults(value))
+  const isExpired = (value: Uint8Array): boolean => {
+    const last = decoded(() => new ProducerResults(value).last)
+    // A damaged record stays, so that a repeated append of its producer is not stored twice.
+    if (last instanceof Error) return false
     return last === undefined || last.firstId < before
   }
   const expired: Uint8Array[] = []
   for await (const [key, value] of store.scan(
     within(store.keyspaces.producers.topicPrefix(topic)),
   )) {
-    if (isExpired(key, value)) expired.push(key)
+    if (isExpired(value)) expired.push(key)
     if (expired.length === deletesPerBatch) break
   }
   if (expired.length === 0) return
   await committer.change(async () => {
     const values = await store.getMany(expired)
     // A producer may have appended meanwhile.
-    const left = expired.filter((key, index) => {
+    const left = expired.filter((_, index) => {
       const value = values[index]
-      return value !== undefined && isExpired(key, value)
+      return value !== undefined && isExpired(value)
     })
     return left.map((key): StoreOperation => ({ type: 'del', key }))
   })

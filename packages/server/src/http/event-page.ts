@@ -1,6 +1,6 @@
 /** Sends events as one page, which most clients load as a whole. */
 import { Readable } from 'node:stream'
-import type { LogEvent, ReadOptions, TopicSelector } from '@goethe/core'
+import { type LogEvent, type ReadOptions, type TopicSelector, isGoetheError } from '@goethe/core'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { logOf } from './call.js'
@@ -56,22 +56,27 @@ async function* pageText(
   let count = 0
   let bytes = 0
   let last: LogEvent | undefined
-  for await (const event of events) {
-    if (count === limit || (count > 0 && bytes + event.payload.length > pageBytesMax)) {
-      context.metrics.read('http', count, bytes)
-      return text + format.end(last && nextOf(last, options))
+  let hasMore = false
+  try {
+    for await (const event of events) {
+      hasMore = count === limit || (count > 0 && bytes + event.payload.length > pageBytesMax)
+      if (hasMore) break
+      if (count > 0) text += ','
+      text += format.event(event)
+      count++
+      bytes += event.payload.length
+      last = event
+      if (text.length < chunkLength) continue
+      yield text
+      text = ''
     }
-    if (count > 0) text += ','
-    text += format.event(event)
-    count++
-    bytes += event.payload.length
-    last = event
-    if (text.length < chunkLength) continue
-    yield text
-    text = ''
+  } catch (error) {
+    // The page ends before the damage, and the request for the next one gets the error.
+    if (count === 0 || !isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    hasMore = true
   }
   context.metrics.read('http', count, bytes)
-  return text + format.end(undefined)
+  return text + format.end(hasMore ? last && nextOf(last, options) : undefined)
 }
 
 /** Returns the position at which the next page begins. */

@@ -3,7 +3,9 @@ import { indexEntriesOf } from '../../format/block-index.js'
 import { type IndexEntry, intervalStart } from '../../format/index-entry.js'
 import { nothingTrimmed } from '../../format/topic-record.js'
 import type { VerifyStep } from '../../api/upkeep-api.js'
-import { type Phase, type VerifyReads, decoded, problem } from './verify-reads.js'
+import { type Phase, type VerifyReads, problem } from './verify-reads.js'
+import { decoded } from '../../store/stored-entry.js'
+import { type Damage, rangeText } from '../../store/damaged-range.js'
 
 /** What the blocks of a topic say about one interval of the time index. */
 export interface Interval extends IndexEntry {
@@ -20,6 +22,8 @@ interface FoundBlock {
   type: 'block'
   topic: string
   lastId: bigint
+  /** True if the block has attributes or is merged: readers then need more than its name to find its events. */
+  isSearched: boolean
 }
 
 /** The progress of the check of a topic's blocks. */
@@ -45,6 +49,7 @@ export async function* checkBlocks(
 ): AsyncGenerator<VerifyStep | FoundBlock | Interval> {
   const { events } = reads.keyspaces
   let walk: TopicWalk | undefined
+  let damage: Damage | undefined
   for await (const entry of reads.walk(events, phase)) {
     if (!Array.isArray(entry)) {
       yield entry
@@ -63,14 +68,17 @@ export async function* checkBlocks(
       const { sequence: lastSequence, bytes } = trimmed
       walk = { topic, trimmedId: trimmed.id, lastId: 0n, lastSequence, bytes, pending: undefined }
     }
-    yield { type: 'block', topic, lastId: id }
     const block = decoded(() => {
       const read = Block.decode(topic, value)
       read.events()
       return read
     })
+    const isSearched = block instanceof Block && (block.hasAttributes || block.isMerged)
+    yield { type: 'block', topic, lastId: id, isSearched }
     if (block instanceof Error) {
-      yield problem('events', topic, key, `The block cannot be read: ${block.message}`)
+      if (walk.lastSequence >= 0) damage = await reads.damageAround({ topic, lastId: id })
+      const place = damage === undefined ? '' : `; this costs ${rangeText(damage)}`
+      yield problem('events', topic, key, `The block cannot be read: ${block.message}${place}`)
       // After a damaged block, the next block sets the expected sequence.
       walk.lastSequence = -1
       continue

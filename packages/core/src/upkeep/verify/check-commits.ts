@@ -3,7 +3,8 @@ import { decodeCommit } from '../../format/commit-record.js'
 import { appendId, trailingId } from '../../store/keyspace.js'
 import type { StoreEntry } from '../../store/store-scan.js'
 import { RecordSum } from './record-sum.js'
-import { type Problem, type VerifyReads, decoded, problem } from './verify-reads.js'
+import { type Problem, type VerifyReads, problem } from './verify-reads.js'
+import { decoded } from '../../store/stored-entry.js'
 
 /** Checks that the commits list exactly the blocks that exist, whose sum is `blocks`. */
 export async function* checkCommits(
@@ -11,6 +12,7 @@ export async function* checkCommits(
   blocks: RecordSum,
 ): AsyncGenerator<VerifyStep> {
   const listed = new RecordSum()
+  let before = 0n
   for await (const entry of reads.walk(reads.keyspaces.commits, 'commits')) {
     if (!Array.isArray(entry)) {
       yield entry
@@ -22,7 +24,6 @@ export async function* checkCommits(
       yield problem('commits', undefined, key, `The commit cannot be read: ${names.message}`)
       continue
     }
-    let before = 0n
     for (const { topic, lastId } of names) {
       listed.add(topic, lastId)
       if (lastId <= before || lastId > trailingId(key)) {
@@ -30,6 +31,7 @@ export async function* checkCommits(
       }
       before = lastId
     }
+    before = trailingId(key)
   }
   if (listed.equals(blocks)) return
   yield* reads.each(reads.keyspaces.commits, 'commits', (entry) => missingBlocks(reads, entry))

@@ -4,7 +4,8 @@ import { Block } from '../../format/block.js'
 import { decodeCursor } from '../../format/cursor-entry.js'
 import type { CursorRecord } from '../../format/cursor-record.js'
 import { trailingId } from '../../store/keyspace.js'
-import { type VerifyReads, decoded, problem } from './verify-reads.js'
+import { type VerifyReads, problem } from './verify-reads.js'
+import { decoded } from '../../store/stored-entry.js'
 
 /** Checks that no cursor stands after the last event, and that its acknowledgements are in order. */
 export function checkCursors(reads: VerifyReads): AsyncGenerator<VerifyStep> {

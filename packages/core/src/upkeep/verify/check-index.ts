@@ -5,7 +5,8 @@ import { appendId } from '../../store/keyspace.js'
 import type { StoreEntry } from '../../store/store-scan.js'
 import { type Interval, checkBlocks } from './check-blocks.js'
 import { RecordSum } from './record-sum.js'
-import { type Problem, type VerifyReads, decoded, problem } from './verify-reads.js'
+import { type Problem, type VerifyReads, problem } from './verify-reads.js'
+import { decoded } from '../../store/stored-entry.js'
 
 /**
  * Checks that the time index has an entry for each interval with events, and no others. `intervals`

@@ -7,7 +7,9 @@ import {
   decodeSegment,
   readKey,
 } from '../../labels/label-records.js'
-import { type VerifyReads, decoded, problem } from './verify-reads.js'
+import { type VerifyReads, problem } from './verify-reads.js'
+import { decoded } from '../../store/stored-entry.js'
+import { RecordReader } from '../../format/record.js'
 
 /** Checks that the index of types and tags can be read. */
 export function checkLabels(reads: VerifyReads): AsyncGenerator<VerifyStep> {
@@ -25,9 +27,14 @@ export function checkLabels(reads: VerifyReads): AsyncGenerator<VerifyStep> {
   })
 }
 
-/** Checks that the records of topics and producers can be read. */
+/** Checks that the records of the log, its topics and its producers can be read. */
 export async function* checkRecords(reads: VerifyReads): AsyncGenerator<VerifyStep> {
-  const { topics, producers } = reads.keyspaces
+  const { meta, topics, producers } = reads.keyspaces
+  yield* reads.each(meta, 'records', async ([key, value]) => {
+    const record = decoded(() => new RecordReader(value))
+    if (!(record instanceof Error)) return []
+    return [problem('meta', undefined, key, `The record cannot be read: ${record.message}`)]
+  })
   yield* reads.each(topics, 'records', async ([key, value]) => {
     const record = decoded(() => decodeTopicRecord(value))
     if (!(record instanceof Error)) return []

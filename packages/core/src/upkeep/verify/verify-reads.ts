@@ -5,8 +5,7 @@
 import type { AbortSignalLike } from '../../api/abort-signal.js'
 import type { VerifyStep } from '../../api/upkeep-api.js'
 import { type GoetheError, abortedError, isGoetheError } from '../../errors.js'
-import { BlockError } from '../../format/block-error.js'
-import { RecordError } from '../../format/record.js'
+import type { BlockName } from '../../format/commit-record.js'
 import { type TopicRecord, decodeTopicRecord } from '../../format/topic-record.js'
 import {
   type KeyRange,
@@ -18,6 +17,8 @@ import {
 } from '../../store/keyspace.js'
 import type { Store } from '../../store/store.js'
 import type { StoreEntry } from '../../store/store-scan.js'
+import { decoded } from '../../store/stored-entry.js'
+import { type Damage, damageAround } from '../../store/damaged-range.js'
 
 export type Problem = Extract<VerifyStep, { type: 'problem' }>
 export type Phase = Extract<VerifyStep, { type: 'progress' }>['phase']
@@ -47,6 +48,11 @@ export class VerifyReads {
     return this.#store.keyspaces
   }
 
+  /** False if the store has no snapshots, so that entries may change between two reads. */
+  get isOneMoment(): boolean {
+    return this.#snapshot !== undefined
+  }
+
   async close(): Promise<void> {
     await this.#snapshot?.close()
   }
@@ -55,6 +61,29 @@ export class VerifyReads {
   async get(key: Uint8Array): Promise<Uint8Array | undefined> {
     const read = this.#store.get(key, this.#snapshot)
     return read.catch((error: unknown) => this.#noteUnreadable(error, key))
+  }
+
+  /** Reads several entries; undefined as for `get`. */
+  async getMany(keys: Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
+    const read = this.#store.getMany(keys, this.#snapshot)
+    return read.catch(() => Promise.all(keys.map((key) => this.get(key))))
+  }
+
+  /** Yields the entries of a range, as far as they can be read. */
+  async *entries(range: KeyRange): AsyncGenerator<StoreEntry> {
+    try {
+      yield* this.#store.scan(range, { snapshot: this.#snapshot })
+    } catch (error) {
+      this.#noteUnreadable(error, range.gte!)
+    }
+  }
+
+  /** Finds the events of a damaged block; undefined if further damage prevents that. */
+  async damageAround(name: BlockName): Promise<Damage | undefined> {
+    return damageAround(this.#store, name, this.#snapshot).catch((error: unknown) => {
+      if (isUnreadable(error)) return undefined
+      throw error
+    })
   }
 
   /** Reads the first entry of a range, or the last one in reverse; undefined as for `get`. */
@@ -149,16 +178,6 @@ export function problem(
   message: string,
 ): Problem {
   return { type: 'problem', keyspace, topic, key: hexadecimalKey(key), message }
-}
-
-/** Returns what `decode` returns, or its error if the bytes are damaged. */
-export function decoded<T>(decode: () => T): T | BlockError | RecordError {
-  try {
-    return decode()
-  } catch (error) {
-    if (error instanceof BlockError || error instanceof RecordError) return error
-    throw error
-  }
 }
 
 /** True for errors that concern only a part of the store. */

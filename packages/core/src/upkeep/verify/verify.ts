@@ -1,5 +1,5 @@
 /**
- * Checks the consistency of a whole store. Each phase reads one sublevel in order, so that memory
+ * Checks the files of a store, then its entries. Each phase reads one sublevel in order, so that memory
  * does not grow with the log. An unreadable entry is a problem like any other, and the check
  * continues after it. If the store has snapshots, all phases see the same moment.
  *
@@ -16,6 +16,9 @@ import { checkIndex, compareInterval } from './check-index.js'
 import { checkLabels, checkRecords } from './check-records.js'
 import { RecordSum } from './record-sum.js'
 import { VerifyReads } from './verify-reads.js'
+import { checkFiles } from './check-files.js'
+import { checkSearches } from './check-searches.js'
+import { damageError } from '../../errors.js'
 
 /** See `EventLog.verify`. */
 export async function* verifyLog(
@@ -23,24 +26,46 @@ export async function* verifyLog(
   intervalNs: bigint,
   signal: AbortSignalLike | undefined,
 ): AsyncGenerator<VerifyStep, undefined> {
+  let first: string | undefined
+  try {
+    for await (const step of checkStore(store, intervalNs, signal)) {
+      if (step.type === 'problem') first ??= step.message
+      yield step
+    }
+  } finally {
+    // Only at the end, because a member closes its log to replace it.
+    if (first !== undefined) store.noteDamage(damageError(first))
+  }
+  return undefined
+}
+
+async function* checkStore(
+  store: Store,
+  intervalNs: bigint,
+  signal: AbortSignalLike | undefined,
+): AsyncGenerator<VerifyStep> {
+  if (!(yield* checkFiles(store, signal))) return
   const reads = new VerifyReads(store, signal)
   const blocks = new RecordSum()
   const intervals = new RecordSum()
+  let isSearched = false
   try {
     for await (const step of checkBlocks(reads, intervalNs, 'events')) {
-      if (step.type === 'block') blocks.add(step.topic, step.lastId)
-      else if (step.type !== 'interval') yield step
+      if (step.type === 'block') {
+        blocks.add(step.topic, step.lastId)
+        isSearched ||= step.isSearched
+      } else if (step.type !== 'interval') yield step
       else if (step.isTrimmed) yield* compareInterval(reads, step)
       else if (step.isComplete) intervals.add(step.topic, step.lastId, step.lastSequence)
     }
     yield* checkCommits(reads, blocks)
     yield* checkIndex(reads, intervalNs, intervals)
     yield* checkLabels(reads)
+    if (isSearched) yield* checkSearches(reads)
     yield* checkCursors(reads)
     yield* checkRecords(reads)
     yield* reads.unreadable()
   } finally {
     await reads.close()
   }
-  return undefined
 }

@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/error.proto.
  */
 export const file_goethe_v1_error: GenFile = /*@__PURE__*/
-  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSKhAgoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJQgoKCF9sYXN0X2lkQhAKDl9sYXN0X3NlcXVlbmNlQhQKEl9leHBlY3RlZF9zZXF1ZW5jZUIRCg9fcmV0cnlfZGVsYXlfbXNiBnByb3RvMw");
+  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSL1AgoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBAUIKCghfbGFzdF9pZEIQCg5fbGFzdF9zZXF1ZW5jZUIUChJfZXhwZWN0ZWRfc2VxdWVuY2VCEQoPX3JldHJ5X2RlbGF5X21zQgsKCV9maXJzdF9pZEIRCg9fZmlyc3Rfc2VxdWVuY2ViBnByb3RvMw");
 
 /**
  * Why something failed, for programs.
@@ -44,6 +44,7 @@ export type Error = Message<"goethe.v1.Error"> & {
 
   /**
    * GOETHE_CONFLICT: the id of the topic's last event, UNIX nanoseconds; absent when it has none.
+   * GOETHE_CORRUPT: no damaged event has a higher id.
    *
    * @generated from field: optional fixed64 last_id = 5;
    */
@@ -51,6 +52,7 @@ export type Error = Message<"goethe.v1.Error"> & {
 
   /**
    * GOETHE_CONFLICT: the sequence of the topic's last event; 0 when it has none.
+   * GOETHE_CORRUPT: the sequence of the last damaged event.
    *
    * @generated from field: optional uint64 last_sequence = 6;
    */
@@ -83,6 +85,20 @@ export type Error = Message<"goethe.v1.Error"> & {
    * @generated from field: string leader_url = 10;
    */
   leaderUrl: string;
+
+  /**
+   * GOETHE_CORRUPT: no damaged event has a lower id. UNIX nanoseconds.
+   *
+   * @generated from field: optional fixed64 first_id = 11;
+   */
+  firstId?: bigint | undefined;
+
+  /**
+   * GOETHE_CORRUPT: the sequence of the first damaged event.
+   *
+   * @generated from field: optional uint64 first_sequence = 12;
+   */
+  firstSequence?: bigint | undefined;
 };
 
 /**

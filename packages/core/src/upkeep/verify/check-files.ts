@@ -1,0 +1,21 @@
+import type { AbortSignalLike } from '../../api/abort-signal.js'
+import type { VerifyStep } from '../../api/upkeep-api.js'
+import { abortedError } from '../../errors.js'
+import type { Store } from '../../store/store.js'
+
+/** Has the database check its files, if it can. Returns false if it is not safe to read entries. */
+export async function* checkFiles(
+  { root }: Store,
+  signal: AbortSignalLike | undefined,
+): AsyncGenerator<VerifyStep, boolean> {
+  const database = root.localCopy?.database ?? root
+  if (signal?.aborted) throw abortedError(signal)
+  if (database.verifyFiles === undefined) return true
+  let isReadable = true
+  for await (const { file, message, isFatal } of database.verifyFiles()) {
+    if (signal?.aborted) throw abortedError(signal)
+    if (isFatal) isReadable = false
+    yield { type: 'problem', keyspace: 'meta', topic: undefined, key: '', file, message }
+  }
+  return isReadable
+}
