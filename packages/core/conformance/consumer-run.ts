@@ -91,21 +91,21 @@ export function consumerRunTests({ group, test }: Suite): void {
       await log.consumer('mails', 'worker').close()
     })
 
-    test('a late ack does not end it', { needs: ['clock'] }, async ({ log, clock }) => {
+    test('a late ack does not end it', async ({ log }) => {
       await log.append('mails', numbered('m', 2))
-      const consumer = log.consumer('mails', 'worker', { ackTimeoutMs: 1000, maxInFlight: 1 })
+      const consumer = log.consumer('mails', 'worker', { maxInFlight: 1 })
       const codes: unknown[] = []
       const seen: string[] = []
       const handler = async (event: { text(): string }, { attempt }: { attempt: number }) => {
         seen.push(`${event.text()} ${attempt}`)
-        if (seen.length === 1) clock.advance(1001)
+        if (seen.length === 1) await log.cursor('mails', 'worker').seek('start')
         await log.topics()
         if (event.text() === 'm2') void consumer.close()
       }
       const onError = (error: unknown): void => void codes.push((error as { code: string }).code)
       await consumer.run(handler, { onError })
       assertEqual(codes, ['GOETHE_DELIVERY_EXPIRED'])
-      assertEqual(seen, ['m1 1', 'm1 2', 'm2 1'])
+      assertEqual(seen, ['m1 1', 'm1 1', 'm2 1'])
     })
 
     test('ends with what ends the consumer, or what onError throws', async ({ log }) => {
@@ -134,7 +134,12 @@ export function consumerRunTests({ group, test }: Suite): void {
       const consumer = log.consumer('mails', 'worker')
       const handler = (): void => undefined
       await assertRejectsWithArgumentError(() => consumer.run('x' as never))
-      for (const wrong of [{ concurrency: 0 }, { onError: 5 }, { signal: 5 }] as object[]) {
+      for (const wrong of [
+        { concurrency: 0 },
+        { handlerTimeoutMs: 0 },
+        { onError: 5 },
+        { signal: 5 },
+      ] as object[]) {
         await assertRejectsWithArgumentError(() => consumer.run(handler, wrong))
       }
     })

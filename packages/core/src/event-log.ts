@@ -191,7 +191,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#assertOpen()
     const { topics, from, ...settings } = checkConsumerOptions(selector, options)
     nameBytes('consumer', consumer)
-    return new Consumer(topics.name, consumer, settings, () => {
+    return new Consumer(topics.name, consumer, settings, this.#parts.forCursors.clock, () => {
       this.#assertOpen()
       return this.#parts.groups.group(topics, consumer, from)
     })

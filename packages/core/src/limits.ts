@@ -168,8 +168,23 @@ export const retriesMax = 100_000
 /** Dead letters that may wait to be handled again by one consumer. Each takes about 300 bytes of memory. */
 export const replaysMax = 50_000
 
+/**
+ * How long new events wait for an instance with their query while only other instances run. Kubernetes
+ * restarts a program that crashes within half of that time.
+ */
+export const absentQueryMs = 10 * 60_000
+
+/** Queries without an instance that a consumer remembers. Each change of its cursor stores them. */
+export const absentQueriesMax = 32
+
+/** After this time, `run` takes a handler for hung. It is generous, because the work is then done twice. */
+export const handlerTimeoutMsDefault = 30 * 60_000
+
 /** Characters of an error that a dead letter keeps. */
 export const errorTextMax = 1000
+
+/** Errors within an error that a dead letter names; more would not fit into its text. */
+export const errorCausesMax = 16
 
 /**
  * Events of one consumer that stay in memory while they wait for others with the same value; later

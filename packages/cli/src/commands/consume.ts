@@ -192,7 +192,11 @@ function runner(
 ): (delivery: Delivery) => Promise<void> {
   return async (delivery) => {
     const extension = setInterval(() => {
-      delivery.extend()
+      try {
+        delivery.extend()
+      } catch {
+        // The delivery has ended, which its ack reports.
+      }
     }, ackTimeout / 3)
     const failure = await runForEvent(command, delivery, environment).finally(() => {
       clearInterval(extension)

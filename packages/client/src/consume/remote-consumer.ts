@@ -59,6 +59,7 @@ export class RemoteConsumer implements ConsumerApi {
   readonly #connection: Connection
   readonly #options: ConsumerOptions
   readonly #maxInFlight: number
+  readonly #ackTimeoutMs: number
   /** True if the program wants events that match a query, or in an order. */
   readonly #selects: boolean
   readonly #waiters = new Fifo<Waiter>()
@@ -101,6 +102,7 @@ export class RemoteConsumer implements ConsumerApi {
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
     this.#maxInFlight = checked.maxInFlight
+    this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#selects = checked.match !== undefined || checked.orderBy !== undefined
     this.topic = checked.topics.name
     this.consumer = consumer
@@ -135,7 +137,12 @@ export class RemoteConsumer implements ConsumerApi {
 
   async run(handler: EventHandler, options?: RunOptions): Promise<void> {
     const deliveries = this[Symbol.asyncIterator]()
-    const source = { next: () => deliveries.next(), end: () => this.#close() }
+    const source = {
+      clock: this.#connection.options.clock,
+      ackTimeoutMs: this.#ackTimeoutMs,
+      next: () => deliveries.next(),
+      end: () => this.#close(),
+    }
     this.#loop = new HandlerLoop(source, handler, options)
     await this.#loop.run()
   }

@@ -5,7 +5,9 @@ import type { EventQuery, Position } from './read-api.js'
 export interface ConsumerOptions {
   /**
    * Delivers only the events that match, and passes over the others. If instances of the same
-   * consumer have different queries, each event goes to one that wants it. Default: all events.
+   * consumer have different queries, each event goes to one that wants it. If that one has left, its
+   * events wait for ten minutes. An event that was delivered before waits longer, or becomes a dead
+   * letter. Default: all events.
    */
   match?: EventQuery | undefined
   /**
@@ -21,7 +23,8 @@ export interface ConsumerOptions {
   maxInFlight?: number | undefined
   /**
    * Acknowledgement timeout in milliseconds: an event without ack, nack or extend for this long,
-   * counted from when the program received it, is delivered again. Default: 30,000.
+   * counted from when the program received it, is delivered again. `run` extends it while the handler
+   * works. Default: 30,000.
    */
   ackTimeoutMs?: number | undefined
   /**
@@ -89,6 +92,12 @@ export type EventHandler = { handle(event: LogEvent, delivery: Delivery): unknow
 export interface RunOptions {
   /** How many events to handle at the same time. Default: 1. */
   concurrency?: number | undefined
+  /**
+   * Milliseconds after which a handler counts as hung, from its start or its last `extend()`. The
+   * attempt then fails with GOETHE_DELIVERY_EXPIRED, and `run` no longer waits for the handler.
+   * Default: 30 minutes, or `ackTimeoutMs` if that is longer.
+   */
+  handlerTimeoutMs?: number | undefined
   /**
    * Called when the handler throws, and when an ack cannot be stored. If it throws, `run` ends with
    * that error. Default: prints the error with `console.error`.

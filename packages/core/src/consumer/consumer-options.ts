@@ -9,6 +9,8 @@ import { ArgumentError } from '../errors.js'
 import { nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
 
+export const ackTimeoutMsDefault = 30_000
+
 /** The checked arguments of a consumer, with their defaults. */
 export interface CheckedConsumer extends ConsumerSettings {
   topics: CursorTopics
@@ -61,7 +63,10 @@ export function checkConsumerOptions(
       min: 1,
       max: 10_000,
     }),
-    ackTimeoutMs: checkNumber('ackTimeoutMs', options.ackTimeoutMs, { default: 30_000, min: 1 }),
+    ackTimeoutMs: checkNumber('ackTimeoutMs', options.ackTimeoutMs, {
+      default: ackTimeoutMsDefault,
+      min: 1,
+    }),
     retryDelayMs: checkNumber('retryDelayMs', options.retryDelayMs, { default: 1000, min: 0 }),
     retryDelayMsMax: checkNumber('retryDelayMsMax', options.retryDelayMsMax, {
       default: 60_000,

@@ -6,6 +6,7 @@ import type {
   NackOptions,
   RunOptions,
 } from '../api/consumer-api.js'
+import type { Clock } from '../clock.js'
 import { checkNack } from './consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { GoetheError, abortedError } from '../errors.js'
@@ -22,6 +23,7 @@ export class Consumer implements ConsumerApi {
   readonly topic: string
   readonly consumer: string
   readonly #settings: ConsumerSettings
+  readonly #clock: Clock
   readonly #group: () => ConsumerGroup
   #joined: { group: ConsumerGroup; instance: GroupInstance } | undefined
   #closed = false
@@ -33,11 +35,13 @@ export class Consumer implements ConsumerApi {
     topic: string,
     consumer: string,
     settings: ConsumerSettings,
+    clock: Clock,
     group: () => ConsumerGroup,
   ) {
     this.topic = topic
     this.consumer = consumer
     this.#settings = settings
+    this.#clock = clock
     this.#group = group
     const { signal } = settings
     this.#stopListening = signal && onAbort(signal, () => void this.#leave(abortedError(signal)))
@@ -56,7 +60,12 @@ export class Consumer implements ConsumerApi {
   }
 
   async run(handler: EventHandler, options?: RunOptions): Promise<void> {
-    const source = { next: () => this.#next(), end: () => this.#end() }
+    const source = {
+      clock: this.#clock,
+      ackTimeoutMs: this.#settings.ackTimeoutMs,
+      next: () => this.#next(),
+      end: () => this.#end(),
+    }
     this.#loop = new HandlerLoop(source, handler, options)
     await this.#loop.run()
   }

@@ -4,7 +4,7 @@ import { EventAttributes } from '../api/event-attributes.js'
 import type { LogEvent } from '../api/log-event.js'
 import { isOverSeveral } from '../arguments/cursor-topics.js'
 import type { AppendPart } from '../append/append-part.js'
-import { errorTextMax } from '../limits.js'
+import { errorCausesMax, errorTextMax } from '../limits.js'
 
 /** What a consumer knows about an event that it gives up. */
 interface GivenUp {
@@ -43,14 +43,31 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
 /** The text of an error, as far as a dead letter keeps it. */
 export function textOfError(error: unknown): string | undefined {
   if (error === undefined || error === null) return undefined
-  const text = typeof error === 'string' ? error : textOf(error)
+  const text = textOf(error, new Set())
   return text.length <= errorTextMax ? text : `${text.slice(0, errorTextMax)}…`
 }
 
-function textOf(error: unknown): string {
+/** Libraries often say the reason only in a cause, or in the errors of an AggregateError. */
+function textOf(error: unknown, seen: Set<unknown>): string {
   try {
-    return String(error)
+    if (typeof error !== 'object' || error === null) return String(error)
+    if (seen.has(error) || seen.size >= errorCausesMax) return '…'
+    seen.add(error)
+    const { cause, errors } = error as { cause?: unknown; errors?: unknown }
+    const reasons = [cause, ...(Array.isArray(errors) ? errors.slice(0, errorCausesMax) : [])]
+      .filter((reason) => reason !== undefined && reason !== null)
+      .map((reason) => textOf(reason, seen))
+    const own = ownTextOf(error)
+    return reasons.length === 0 ? own : `${own} (caused by ${reasons.join('; ')})`
   } catch {
     return 'an error that cannot become text'
   }
+}
+
+/** Leaves out nested objects, such as a request with its credentials. */
+function ownTextOf(error: { toString?: () => string }): string {
+  const text = error.toString?.()
+  if (text !== undefined && !text.startsWith('[object ')) return text
+  const fields = Object.entries(error).filter(([, value]) => Object(value) !== value)
+  return `{ ${fields.map(([name, value]) => `${name}: ${String(value)}`).join(', ')} }`
 }

@@ -6,10 +6,18 @@
 import type { Delivery, EventHandler, RunOptions } from '../api/consumer-api.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { describeValue } from '../arguments/names.js'
+import { type Clock, systemClock } from '../clock.js'
 import { ArgumentError } from '../errors.js'
+import { handlerTimeoutMsDefault } from '../limits.js'
+import { ackTimeoutMsDefault } from './consumer-options.js'
+import { HandlerWatch } from './handler-watch.js'
 
 /** The consumer, as the loop sees it. */
 interface HandledConsumer {
+  /** Default: the clock of the machine. */
+  readonly clock?: Clock
+  /** Default: that of `ConsumerOptions`. */
+  readonly ackTimeoutMs?: number
   next(): Promise<IteratorResult<Delivery, undefined>>
   /** Ends the consumer and gives its events to others. */
   end(): Promise<void>
@@ -22,6 +30,7 @@ export class HandlerLoop {
   readonly #handler: EventHandler
   readonly #concurrency: number
   readonly #onError: NonNullable<RunOptions['onError']>
+  readonly #watch: HandlerWatch
   readonly #running = new Set<Promise<void>>()
   readonly #storing = new Set<Promise<void>>()
   #isStopped = false
@@ -34,7 +43,7 @@ export class HandlerLoop {
     if (typeof handler !== 'function') {
       throw new ArgumentError(`run() takes a function; got ${describeValue(handler)}`)
     }
-    checkOptions(options, ['concurrency', 'onError'])
+    checkOptions(options, ['concurrency', 'handlerTimeoutMs', 'onError'])
     const { concurrency, onError = printError } = options
     if (typeof onError !== 'function') {
       throw new ArgumentError(`'onError' is a function; got ${describeValue(onError)}`)
@@ -43,6 +52,12 @@ export class HandlerLoop {
     this.#handler = handler
     this.#concurrency = checkNumber('concurrency', concurrency, { default: 1, min: 1 })
     this.#onError = onError
+    const { clock = systemClock(), ackTimeoutMs = ackTimeoutMsDefault } = consumer
+    const timeoutMs = checkNumber('handlerTimeoutMs', options.handlerTimeoutMs, {
+      default: Math.max(handlerTimeoutMsDefault, ackTimeoutMs),
+      min: 1,
+    })
+    this.#watch = new HandlerWatch(clock, ackTimeoutMs, timeoutMs)
   }
 
   /**
@@ -59,6 +74,7 @@ export class HandlerLoop {
       }
     } finally {
       await this.#finish()
+      this.#watch.stop()
       this.#hasEnded = true
     }
     if (this.#failure !== undefined) throw this.#failure.error
@@ -111,7 +127,10 @@ export class HandlerLoop {
     const own: Delivery = {
       event: delivery.event,
       attempt: delivery.attempt,
-      extend: delivery.extend,
+      extend: () => {
+        delivery.extend()
+        this.#watch.renew(delivery)
+      },
       ack: () => {
         isSettled = true
         return delivery.ack()
@@ -122,11 +141,14 @@ export class HandlerLoop {
       },
     }
     try {
-      await this.#handler(delivery.event, own)
+      const work = this.#handler(delivery.event, own)
+      await (work === undefined ? work : this.#watch.watch(delivery, work))
       if (!isSettled) this.#store(delivery, delivery.ack())
     } catch (error) {
       this.#report(error, delivery)
       if (!isSettled) this.#store(delivery, delivery.nack({ error }))
+    } finally {
+      this.#watch.forget(delivery)
     }
   }
 

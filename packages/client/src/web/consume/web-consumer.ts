@@ -126,7 +126,12 @@ export class WebConsumer implements ConsumerApi {
   }
 
   async run(handler: EventHandler, options?: RunOptions): Promise<void> {
-    const source = { next: () => this.#next(), end: () => this.#close() }
+    const source = {
+      clock: this.#requests.options.clock,
+      ackTimeoutMs: this.#ackTimeoutMs,
+      next: () => this.#next(),
+      end: () => this.#close(),
+    }
     this.#loop = new HandlerLoop(source, handler, options)
     await this.#loop.run()
   }
