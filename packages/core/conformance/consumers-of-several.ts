@@ -191,13 +191,17 @@ export function consumerOfSeveralTests({ group, test }: Suite): void {
       const third = await nextOf(fresh)
       assertEqual(third.event.text(), '3')
       assertEqual((await ofOld).event.text(), '4')
-      // Nobody is left who wants this one.
+      // Nobody is left who wants this one, so it waits.
       const [, fourth] = [await third.nack(), await ofOld]
       await fresh.return?.()
       await fourth.ack()
       const last = nextOf(old)
       await log.append('orders', placed('5'))
       await (await last).ack()
+      assertEqual(await log.cursor('*', 'worker').lag(), 1)
+      const again = await nextOf(start(log, '*', { match: { types: ['Placed', 'Paid'] } }))
+      assertEqual([again.event.text(), again.attempt], ['3', 2])
+      await again.ack()
       assertEqual(await log.cursor('*', 'worker').lag(), 0)
     })
   })

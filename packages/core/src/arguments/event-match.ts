@@ -1,5 +1,6 @@
 import type { LogEvent } from '../api/log-event.js'
-import { type CheckedQuery, type QueryTerms, isMatch } from './event-query.js'
+import { type CheckedQuery, type QueryTerms, type Term, isMatch } from './event-query.js'
+import { bytesOfText } from '../text/utf8.js'
 
 /** Whether a query matches an event; undefined matches all. */
 export function matchesEvent(query: CheckedQuery | undefined, event: LogEvent): boolean {
@@ -16,7 +17,7 @@ export function anyOf(queries: readonly (CheckedQuery | undefined)[]): CheckedQu
   return { items }
 }
 
-/** A text that is equal for equal queries. */
+/** A text that is equal for equal queries. Cursors store it. */
 export function textOfQuery(query: CheckedQuery | undefined): string {
   // No label has a control character.
   let text = ''
@@ -26,4 +27,19 @@ export function textOfQuery(query: CheckedQuery | undefined): string {
     text += '\u0003'
   }
   return text
+}
+
+/** The reverse of `textOfQuery`. */
+export function queryOfText(text: string): CheckedQuery | undefined {
+  if (text === '') return undefined
+  const termOf = (label: string): Term => ({ text: label, bytes: bytesOfText(label) })
+  const items = text
+    .split('\u0003')
+    .slice(0, -1)
+    .map((item) => {
+      const types = item.split('\u0001')
+      const tags = types.pop()!.split('\u0002').slice(0, -1)
+      return { types: types.length === 0 ? undefined : types.map(termOf), tags: tags.map(termOf) }
+    })
+  return { items }
 }

@@ -16,6 +16,8 @@
  */
 import type { NackOptions } from '../api/consumer-api.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
+import { matchesEvent } from '../arguments/event-match.js'
+import { isRedacted } from '../format/redaction-mark.js'
 import { fencedError } from '../cursor/cursor-session.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
 import { deadLetterPart, textOfError } from './dead-letter.js'
@@ -33,6 +35,7 @@ import {
 import { deliveriesPerTurn, reservedMsMax } from '../limits.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
+import { ReplayProgress } from './replay-progress.js'
 import { retryDelayMs } from './retry-delay.js'
 import { type NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import { WantedEvents } from './wanted-events.js'
@@ -54,7 +57,7 @@ export class ConsumerGroup {
   readonly #topics: CursorTopics
   readonly #consumer: string
   readonly #instances = new Set<GroupInstance>()
-  readonly #wanted = new WantedEvents()
+  readonly #wanted: WantedEvents
   readonly #requests = new DeliveryRequests()
   readonly #stopListening: () => void
   #cursor: GroupCursor
@@ -73,6 +76,9 @@ export class ConsumerGroup {
     this.#context = context
     this.#topics = topics
     this.#consumer = consumer
+    this.#wanted = new WantedEvents(context.clock, context.elapsedMs, () => {
+      this.#selectWanted()
+    })
     this.#cursor = this.#newCursor()
     this.#unsettled = new UnsettledEvents(context.clock, context.elapsedMs, (expired) => {
       this.#onDue(expired)
@@ -104,7 +110,7 @@ export class ConsumerGroup {
   join(options: InstanceOptions): GroupInstance {
     const instance: GroupInstance = { options, held: 0, unstoredAcks: 0, nextAcks: 0 }
     this.#instances.add(instance)
-    this.#selectWanted()
+    this.#wanted.update(this.#instances)
     const { orderBy } = options
     if (orderBy !== undefined && !this.#source.orderBy(orderBy)) void this.#reorder()
     return instance
@@ -122,7 +128,7 @@ export class ConsumerGroup {
     await Promise.allSettled(begun.map((held) => this.#giveBack(held, 0, why)))
     if (this.#instances.size === 0) await this.end(reason)
     else {
-      this.#selectWanted()
+      this.#wanted.update(this.#instances)
       this.#serve()
     }
   }
@@ -237,12 +243,14 @@ export class ConsumerGroup {
     for (const { task, attempt, stage } of held) {
       if (stage === 'sent') this.#cursor.progressOf(task).takeBack(task, attempt)
     }
-    const { progress, hasPassed } = this.#cursor
-    const hasMore = held.length > 0 || progress.countsTooMany || hasPassed
+    const { progress, hasPassed, isOwned } = this.#cursor
+    const hasMore =
+      held.length > 0 || progress.countsTooMany || hasPassed || (isOwned && this.#wanted.differ)
     const stored = hasMore ? this.#cursor.store() : this.#cursor.storing
     for (const one of held) lose(one, reason)
     this.#requests.dropAll(reason)
     this.#unsettled.stop()
+    this.#wanted.stop()
     this.#stopListening()
     const stores = Promise.allSettled([stored, ...this.#burials])
     await Promise.all([stores, this.#source.close()])
@@ -272,11 +280,12 @@ export class ConsumerGroup {
   }
 
   #nextFor(instance: GroupInstance, deadlineMs: number): Held | undefined {
-    const { maxAttempts, deadLetter } = instance.options
+    const { match, maxAttempts, deadLetter } = instance.options
     for (;;) {
       const next = this.#source.next(this.#cursor)
       if (next === undefined) return undefined
-      if (!this.#wanted.isWantedBy(instance, next.event)) {
+      if (!matchesEvent(match, next.event)) {
+        if (this.#setAside(next, deadLetter)) continue
         this.#source.putBack(next)
         return undefined
       }
@@ -289,6 +298,28 @@ export class ConsumerGroup {
     }
   }
 
+  /**
+   * Deals with an event that no present instance wants; returns false if one does. Work that the
+   * consumer has begun never counts as done: it waits, or becomes a dead letter.
+   */
+  #setAside(next: NextDelivery, deadLetter: string | undefined): boolean {
+    const { event, task, attempt } = next
+    const who = this.#wanted.whoWants(event)
+    if (who === 'present') return false
+    const isReplay = ReplayProgress.isReplay(task)
+    // A redacted event may have lost the tags by which any instance could want it.
+    const isOwed = (attempt > 1 || isReplay) && !isRedacted(event.attributes)
+    // An error while storing ends the group.
+    if (who === 'nobody' && !isOwed) {
+      this.#source.settle(this.#cursor, task)
+      this.#cursor.storeAttempts().catch(() => undefined)
+    } else if (who === 'nobody' && !isReplay && deadLetter !== undefined) {
+      const why = 'No instance of the consumer has a query that matches it any more'
+      this.#bury(next, deadLetter, attempt - 1, why).catch(() => undefined)
+    } else this.#unsettled.park(next)
+    return true
+  }
+
   /** Delivers dead letters that went back to the consumer, once that is stored. */
   #replay(given: GivenBack): void {
     if (!given.isStored) {
@@ -299,9 +330,15 @@ export class ConsumerGroup {
     this.#serve()
   }
 
-  /** Has the source read what the present instances want. */
+  /** Has the source read what the instances want, and looks at the parked events again. */
   #selectWanted(): void {
-    if (this.#wanted.update(this.#instances)) this.#source.select(this.#cursor, this.#wanted.query)
+    this.#source.select(this.#cursor, this.#wanted.query)
+    this.#unsettled.unpark()
+    // The next group must know of a second query, even if this one delivers nothing.
+    if (this.#wanted.differ && this.#cursor.isOwned) {
+      this.#cursor.storeAttempts().catch(() => undefined)
+    }
+    this.#serve()
   }
 
   #newCursor(): GroupCursor {
@@ -310,6 +347,7 @@ export class ConsumerGroup {
       this.#topics,
       this.#consumer,
       this.#instances,
+      this.#wanted,
       (error) => {
         this.fail(error)
       },

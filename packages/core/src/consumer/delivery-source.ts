@@ -6,7 +6,7 @@
 import type { EventReference } from '../api/cursor-api.js'
 import type { EventReader } from '../api/read-api.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
-import { matchesEvent } from '../arguments/event-match.js'
+import { textOfQuery } from '../arguments/event-match.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
 import type { GroupCursor } from './group-cursor.js'
@@ -105,12 +105,10 @@ export class DeliverySource {
     this.#ready.unshift(next)
   }
 
-  /** Reads only what matches from now on. Events that no longer match count as settled. */
+  /** Reads only what matches from now on. */
   select(cursor: GroupCursor, match: CheckedQuery | undefined): void {
+    if (textOfQuery(match) === textOfQuery(this.#match)) return
     this.#match = match
-    const unwanted = this.#ready.filter(({ event }) => !matchesEvent(match, event))
-    this.#ready = this.#ready.filter(({ event }) => matchesEvent(match, event))
-    for (const { task } of unwanted) this.settle(cursor, task)
     if (this.#upcoming !== undefined) this.#follow(cursor)
   }
 
@@ -135,9 +133,7 @@ export class DeliverySource {
       const dueMs = progress.dueMs(free.task)
       if (free.event === undefined || dueMs !== undefined) {
         this.#unsettled.retry(free.task, attempt, dueMs ?? 0)
-      } else if (matchesEvent(this.#match, free.event)) {
-        this.#ready.push({ event: free.event, task: free.task, attempt })
-      } else this.settle(cursor, free.task)
+      } else this.#ready.push({ event: free.event, task: free.task, attempt })
     }
   }
 
@@ -199,13 +195,17 @@ export class DeliverySource {
       for (const event of events) {
         const { id, sequence } = event
         if (!isOf(event, this.#topics.name, this.#consumer)) continue
-        if (after === undefined) replays.gone(topic, firstId, 0, sequence - 1)
+        // The task of a dead letter that waits settles the sequences before it.
+        if (after === undefined || !replays.waits(topic, sequence)) {
+          replays.gone(topic, firstId, after ?? 0, Math.min(sequence - 1, last))
+        }
         this.replay(cursor, { topic, letters: [{ id, sequence, after: after ?? sequence - 1 }] })
         after = sequence
       }
     }
     replays.gone(topic, firstId, after ?? 0, last)
     replays.foundAll(topic)
+    if (!cursor.isOver && !this.#closed) await cursor.storeAttempts()
   }
 
   /** Reads the events after the last one that was taken. */
@@ -269,13 +269,13 @@ export class DeliverySource {
     const stored = await this.#context.readOne(task.topic, task.id)
     if (cursor.isOver || this.#closed) return
     const event = stored !== undefined && isReplay ? originalOf(stored) : stored
-    if (event !== undefined && matchesEvent(this.#match, event)) {
+    if (event !== undefined) {
       // Other events may have come before a dead letter since it was given up.
       if (isReplay && this.#lanes?.has(task) === false && !this.#lanes.enter(task, event)) return
       this.#ready.push({ event, task, attempt })
       return
     }
-    // The event was trimmed meanwhile or no longer matches, so there is nothing left to handle.
+    // The event was trimmed meanwhile, so there is nothing left to handle.
     this.settle(cursor, task)
     await cursor.store()
   }

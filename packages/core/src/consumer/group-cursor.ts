@@ -19,6 +19,7 @@ import type { CheckedPosition } from '../arguments/position.js'
 import type { Progress, Task, TaskProgress } from './progress.js'
 import { ReplayProgress } from './replay-progress.js'
 import { TopicProgress } from './topic-progress.js'
+import type { WantedEvents } from './wanted-events.js'
 
 export interface GroupCursorContext {
   clock: Clock
@@ -39,6 +40,7 @@ export class GroupCursor {
   readonly #topics: CursorTopics
   readonly #consumer: string
   readonly #instances: Iterable<GroupInstance>
+  readonly #wanted: WantedEvents
   readonly #onFailure: (error: unknown) => void
   #session: number | undefined
   #progress: Progress
@@ -61,12 +63,14 @@ export class GroupCursor {
     topics: CursorTopics,
     consumer: string,
     instances: Iterable<GroupInstance>,
+    wanted: WantedEvents,
     onFailure: (error: unknown) => void,
   ) {
     this.#context = context
     this.#topics = topics
     this.#consumer = consumer
     this.#instances = instances
+    this.#wanted = wanted
     this.#onFailure = onFailure
     this.#progress = this.#newProgress()
   }
@@ -134,6 +138,7 @@ export class GroupCursor {
     this.#progress = this.#newProgress(record)
     this.#replays = new ReplayProgress(record.replays, clock.now(), this.#context.elapsedMs())
     for (const given of this.#given.splice(0)) this.#replays.give(given)
+    this.#wanted.restore(record)
     return record
   }
 
@@ -191,6 +196,7 @@ export class GroupCursor {
       const { clock, elapsedMs } = this.#context
       const [now, nowMs] = [clock.now(), elapsedMs()]
       const changed = this.#progress.record(record, now, nowMs)
+      changed.queries = this.#wanted.toRecord(changed)
       if (record.replays === undefined) return changed
       return { ...changed, replays: this.#replays.record(now, nowMs) }
     }

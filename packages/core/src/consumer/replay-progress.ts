@@ -74,6 +74,12 @@ export class ReplayProgress implements TaskProgress {
     return task
   }
 
+  /** Whether a dead letter went back and is not handled. */
+  waits(topic: string, sequence: number): boolean {
+    const known = this.#topics.get(topic)
+    return known !== undefined && isOpen(known, sequence)
+  }
+
   /** The last sequence of the topic that is known to have gone back. */
   lastOf(topic: string): number {
     return Number(this.#topics.get(topic)?.spans.last ?? 0n)

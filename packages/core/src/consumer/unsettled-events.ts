@@ -22,6 +22,8 @@ export class UnsettledEvents {
   readonly #onDue: (expired: Held[]) => void
   readonly #held = new NumberMap<Held>()
   readonly #retries = new RetryQueue()
+  /** Events that no present instance wants. */
+  #parked: Retry[] = []
   readonly #timer: WakeTimer
   #stopped = false
 
@@ -41,9 +43,9 @@ export class UnsettledEvents {
     return this.#held.size
   }
 
-  /** Number of events that wait for a retry. */
+  /** Number of events that wait for a retry or for an instance. */
   get retryCount(): number {
-    return this.#retries.size
+    return this.#retries.size + this.#parked.length
   }
 
   /** Deliveries that instances hold. */
@@ -84,11 +86,18 @@ export class UnsettledEvents {
 
   /** Delivers the event again at `dueMs`, as this attempt. */
   retry(task: Task, attempt: number, dueMs: number): void {
-    // Without the payload, because many events may wait.
-    const { topic, id, sequence } = task
-    const place = task instanceof LogEvent ? { topic, id, sequence } : task
-    this.#retries.add({ task: place, attempt, dueMs })
+    this.#retries.add({ task: placeOf(task), attempt, dueMs })
     if (!this.#stopped) this.#timer.wakeAt(dueMs)
+  }
+
+  /** Keeps an event back until `unpark`. */
+  park({ task, attempt }: NextDelivery): void {
+    this.#parked.push({ task: placeOf(task), attempt, dueMs: 0 })
+  }
+
+  /** Makes the parked events due. */
+  unpark(): void {
+    for (const retry of this.#parked.splice(0)) this.#retries.add(retry)
   }
 
   /** Removes and returns the first event whose retry is due. */
@@ -101,6 +110,7 @@ export class UnsettledEvents {
     for (const { instance } of this.#held.values()) instance.held--
     this.#held.clear()
     this.#retries.clear()
+    this.#parked = []
   }
 
   /** Stops the timer. */
@@ -119,4 +129,10 @@ export class UnsettledEvents {
     this.#timer.wakeAt(this.#retries.nextDueMs(nowMs))
     this.#onDue(expired)
   }
+}
+
+/** A task without the payload, because many events may wait. */
+function placeOf(task: Task): Task {
+  const { topic, id, sequence } = task
+  return task instanceof LogEvent ? { topic, id, sequence } : task
 }

@@ -1,4 +1,5 @@
 import { readAcknowledged, writeAcknowledged } from './acknowledged-bits.js'
+import { type StoredQuery, readQueries, writeQueries } from './cursor-queries.js'
 import type { PostponedRecord } from './postponed-events.js'
 import { RecordReader, RecordWriter } from './record.js'
 import { type StoredReplays, readReplays, writeReplays } from './replay-record.js'
@@ -37,6 +38,8 @@ export interface CursorRecord {
   ahead?: WorkAhead | undefined
   /** Dead letters that went back to the consumer; undefined if there are none. */
   replays?: readonly StoredReplays[] | undefined
+  /** The queries of its readers; undefined if they may want all events. */
+  queries?: readonly StoredQuery[] | undefined
 }
 
 export const newCursorRecord: CursorRecord = {
@@ -73,11 +76,14 @@ export function encodeCursorRecord(record: CursorRecord, mayHaveBits = false): U
   writer.number(record.attempts.size)
   for (const [sequence, attempts] of record.attempts) writer.number(sequence).number(attempts)
   writer.number(record.deliveredTo)
-  if (record.postponed !== undefined || record.replays !== undefined || hasBits) {
+  // Each optional field needs those before it.
+  const writesBits = hasBits || record.queries !== undefined
+  if (record.postponed !== undefined || record.replays !== undefined || writesBits) {
     writePostponed(writer, record.postponed ?? { storedAt: 0n, ranges: [] })
   }
-  if (record.replays !== undefined || hasBits) writeReplays(writer, record.replays ?? [])
-  if (hasBits) writeAcknowledged(writer, record.acknowledged)
+  if (record.replays !== undefined || writesBits) writeReplays(writer, record.replays ?? [])
+  if (writesBits) writeAcknowledged(writer, record.acknowledged)
+  if (record.queries !== undefined) writeQueries(writer, record.queries)
   return writer.seal()
 }
 
@@ -87,7 +93,7 @@ export function encodeCursorRecord(record: CursorRecord, mayHaveBits = false): U
  */
 export function decodeCursorRecord(bytes: Uint8Array): CursorRecord {
   const reader = new RecordReader(bytes)
-  const record = {
+  const record: CursorRecord = {
     id: reader.id(),
     sequence: reader.number(),
     updatedAt: reader.id(),
@@ -106,7 +112,9 @@ export function decodeCursorRecord(bytes: Uint8Array): CursorRecord {
     replays: reader.ended ? undefined : readReplays(reader),
   }
   if (record.replays?.length === 0) record.replays = undefined
-  if (!reader.ended) record.acknowledged = readAcknowledged(reader)
+  const bits = reader.ended ? [] : readAcknowledged(reader)
+  if (record.acknowledged.length === 0) record.acknowledged = bits
+  if (!reader.ended) record.queries = readQueries(reader)
   return record
 }
 

@@ -1,3 +1,4 @@
+import { readQueries, writeQueries } from './cursor-queries.js'
 import { type CursorRecord, newCursorRecord } from './cursor-record.js'
 import { RecordReader, RecordWriter } from './record.js'
 import { readReplays, writeReplays } from './replay-record.js'
@@ -14,14 +15,16 @@ export function encodeLogCursorRecord(record: CursorRecord): Uint8Array {
     .number(record.session)
     .number(record.hold ? 1 : 0)
   writeWorkAhead(writer, record.ahead ?? noWorkAhead)
-  if (record.replays !== undefined) writeReplays(writer, record.replays)
+  const { replays, queries } = record
+  if (replays !== undefined || queries !== undefined) writeReplays(writer, replays ?? [])
+  if (queries !== undefined) writeQueries(writer, queries)
   return writer.seal()
 }
 
 /** Throws RecordError if the bytes are damaged. */
 export function decodeLogCursorRecord(bytes: Uint8Array): CursorRecord {
   const reader = new RecordReader(bytes)
-  return {
+  const record: CursorRecord = {
     ...newCursorRecord,
     id: reader.id(),
     updatedAt: reader.id(),
@@ -30,4 +33,7 @@ export function decodeLogCursorRecord(bytes: Uint8Array): CursorRecord {
     ahead: readWorkAhead(reader),
     replays: reader.ended ? undefined : readReplays(reader),
   }
+  if (record.replays?.length === 0) record.replays = undefined
+  if (!reader.ended) record.queries = readQueries(reader)
+  return record
 }

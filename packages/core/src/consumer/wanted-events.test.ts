@@ -1,0 +1,82 @@
+import { MemoryLevel } from 'memory-level'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { iterate, nextOf } from '../../conformance/support.js'
+import { problemsOf } from '../../tests-support/problems.js'
+import { type ConsumerOptions, type Delivery, EventLog } from '../index.js'
+import { absentQueryMs } from '../limits.js'
+import { manualClock } from '../testing.js'
+
+const narrow = { match: { types: ['Placed'] } }
+const wide = { match: [{ types: ['Placed'] }, { types: ['Refunded'], tags: ['a', 'b'] }] }
+const refund = (payload: string): object => ({ type: 'Refunded', tags: ['a', 'b'], payload })
+
+describe.each([
+  ['orders', wide],
+  ['orders', {}],
+  ['*', wide],
+  ['*', {}],
+])('a consumer of %s whose instance with %j has left an event', (topics, leaving) => {
+  const clock = manualClock()
+  let database: MemoryLevel
+  let log: EventLog
+  let first: AsyncIterator<Delivery, undefined>
+  const start = (options: ConsumerOptions) => iterate(log.consumer(topics, 'billing', options))
+  const lag = (): Promise<number> => log.cursor(topics, 'billing').lag()
+
+  /** When the instance gets a new event, the consumer has looked at all before it. */
+  async function placeFor(instance: typeof first): Promise<void> {
+    await log.append('orders', { type: 'Placed' })
+    await (await nextOf(instance)).ack()
+  }
+
+  async function reopen(): Promise<void> {
+    await log.close()
+    clock.advance(2 * absentQueryMs)
+    log = await EventLog.open(database, { clock })
+  }
+
+  beforeEach(async () => {
+    database = new MemoryLevel()
+    log = await EventLog.open(database, { clock })
+    await log.append('orders', refund('begun'))
+    first = start(leaving)
+    await nextOf(first)
+    return () => log.close()
+  })
+
+  test('keeps it and new ones for that instance, also across a restart of the log', async () => {
+    await placeFor(start(narrow))
+    await first.return!()
+    await log.append('orders', refund('new'))
+    await reopen()
+    await placeFor(start(narrow))
+    expect(await lag()).toBe(2)
+    const returned = start(leaving)
+    expect((await nextOf(returned)).event.text()).toBe('begun')
+    expect((await nextOf(returned)).event.text()).toBe('new')
+    expect(await problemsOf(log)).toEqual([])
+  })
+
+  test('makes it a dead letter if the instance stays away, and passes new ones', async () => {
+    const staying = start({ ...narrow, maxAttempts: 5, deadLetter: 'failed' })
+    await placeFor(staying)
+    await first.return!()
+    await log.append('orders', refund('new'))
+    await placeFor(staying)
+    clock.advance(absentQueryMs)
+    await placeFor(staying)
+    await placeFor(staying)
+    expect((await log.read('failed').toArray()).map((event) => event.text())).toEqual(['begun'])
+    expect(await lag()).toBe(0)
+  })
+
+  test('keeps only that event if the program starts with another query', async () => {
+    await log.append('orders', refund('new'))
+    for (let life = 0; life < 2; life++) {
+      await reopen()
+      await placeFor(start(narrow))
+      expect(await lag()).toBe(1)
+    }
+    expect((await nextOf(start(leaving))).event.text()).toBe('begun')
+  })
+})
