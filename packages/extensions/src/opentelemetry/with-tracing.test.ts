@@ -63,6 +63,16 @@ describe('an append', () => {
     expect(event?.metadata).toEqual({ user: 'lotte', traceparent: traceparentOf(span) })
   })
 
+  test('leaves an event its own context', async () => {
+    const metadata = { traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01` }
+    await log.append('orders', [{ ...placed, metadata }, placed])
+    const events = await log.read('orders').toArray()
+    expect(events.map((event) => event.metadata)).toEqual([
+      metadata,
+      { traceparent: traceparentOf(spans()[0]) },
+    ])
+  })
+
   test('is a child of the active span', async () => {
     await trace.getTracer('test').startActiveSpan('request', async (request) => {
       await log.append('orders', 'text')

@@ -33,7 +33,18 @@ export function checkedNewEvent(
     if (!(error instanceof SchemaError)) throw error
     throw new ArgumentError(error.message, { cause: error })
   }
-  return schema.version === 1 ? event : withMetadata(event, { schemaVersion: schema.version })
+  return withVersion(event as NewEvent, schema.version)
+}
+
+/** The version is that of the schema, also if the program copied the metadata of another event. */
+function withVersion(event: NewEvent, version: number): Payload | NewEvent {
+  const given = event.metadata as { toJSON?: () => object } | null | undefined
+  const metadata = typeof given?.toJSON === 'function' ? given.toJSON() : event.metadata
+  if (version === 1 && !Object.hasOwn(metadata ?? {}, 'schemaVersion')) return event
+  return withMetadata(
+    { ...event, metadata },
+    { schemaVersion: version === 1 ? undefined : version },
+  )
 }
 
 /** Returns the data as readers get it from JSON, in which a Date, for example, is text. */

@@ -48,8 +48,11 @@ export class EventSchema {
   validate(value: unknown, subject: string): unknown {
     const result = this.#schema['~standard'].validate(value)
     if (result instanceof Promise) {
+      // zod also answers with a promise if a transform throws. Unhandled, it would end the program.
+      result.catch(() => undefined)
       throw new ArgumentError(
-        `The schema of '${this.#type}' is asynchronous; use one that answers at once`,
+        `The schema of '${this.#type}' is asynchronous, or one of its functions threw for this data; ` +
+          'use one that answers at once and reports faults as issues',
       )
     }
     if (result.issues) throw new SchemaError(subject, result.issues)
@@ -58,6 +61,16 @@ export class EventSchema {
 
   /** Returns the data of a stored event in its present version. Throws SchemaError if it is wrong. */
   read(event: LogEvent): unknown {
+    try {
+      return this.#read(event)
+    } catch (error) {
+      // A default or an upcast may supply data for a redacted event. Otherwise it has none.
+      if (event.redacted !== undefined) return undefined
+      throw error
+    }
+  }
+
+  #read(event: LogEvent): unknown {
     const subject = `The event ${event.id} '${this.#type}' of topic '${event.topic}'`
     const version = event.metadata?.['schemaVersion'] ?? 1
     if (!Number.isSafeInteger(version) || Number(version) < 1 || Number(version) > this.version) {

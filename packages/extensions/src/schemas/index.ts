@@ -7,4 +7,6 @@ export type {
   CheckedShape,
   EventSchemas,
   SchemaLog,
+  SchemaOptions,
+  StrictShape,
 } from './schema-log.js'

@@ -10,10 +10,12 @@ import type {
   EventOf,
   EventReader,
   EventShape,
+  LogEvent,
   NewEvent,
   Position,
   ReadOptions,
   Receipt,
+  Redaction,
   RunOptions,
   SeekOptions,
   TopicSelector,
@@ -44,6 +46,25 @@ export type CheckedShape<Schemas extends EventSchemas> = {
   }
 }[keyof Schemas & string]
 
+/** A checked event with its data, or a redacted or lost one. `redacted` tells them apart. */
+export type StrictShape<Schemas extends EventSchemas> =
+  | (CheckedShape<Schemas> & { readonly redacted: undefined })
+  | {
+      /** A lost event has no type. */
+      readonly type: (keyof Schemas & string) | undefined
+      readonly data: undefined
+      readonly redacted: Redaction
+    }
+
+/** Options of `withSchemas`. */
+export interface SchemaOptions<Strict extends boolean = boolean> {
+  /**
+   * Redacted and lost events never have data, and the types make a program check `event.redacted`
+   * before it uses `data`. Default: false.
+   */
+  readonly strict?: Strict | undefined
+}
+
 type Payloads<Schemas extends EventSchemas> =
   | CheckedNewEvent<Schemas>
   | readonly CheckedNewEvent<Schemas>[]
@@ -70,7 +91,8 @@ type CheckedConsumer<Consumer extends ConsumerApi, Event> = Omit<
 export interface CheckedMethods<
   Log extends EventLogApi,
   Schemas extends EventSchemas,
-  Event = EventOf<CheckedShape<Schemas>>,
+  Strict extends boolean = false,
+  Event = Strict extends true ? LogEvent & StrictShape<Schemas> : EventOf<CheckedShape<Schemas>>,
 > {
   /** As `append` of the log, but rejects with ArgumentError if an event does not match its schema. */
   append(topic: string, events: Payloads<Schemas>, options?: AppendOptions): Promise<Receipt>
@@ -86,7 +108,7 @@ export interface CheckedMethods<
   read<Shape extends EventShape = CheckedShape<Schemas>>(
     topics: TopicSelector,
     options?: ReadOptions,
-  ): EventReader<EventOf<Shape>>
+  ): EventReader<Strict extends true ? Event : EventOf<Shape>>
   /** As `seek` of the log, with a checked event. */
   seek(topic: string, position: Position, options?: SeekOptions): Promise<Event | undefined>
   /** As `cursor` of the log, with checked events. */
@@ -98,8 +120,8 @@ export interface CheckedMethods<
 }
 
 /** A log whose events are checked, with all other methods of the log. */
-export type SchemaLog<Log extends EventLogApi, Schemas extends EventSchemas> = Omit<
-  Log,
-  keyof CheckedMethods<Log, Schemas>
-> &
-  CheckedMethods<Log, Schemas>
+export type SchemaLog<
+  Log extends EventLogApi,
+  Schemas extends EventSchemas,
+  Strict extends boolean = false,
+> = Omit<Log, keyof CheckedMethods<Log, Schemas>> & CheckedMethods<Log, Schemas, Strict>

@@ -184,3 +184,47 @@ test('an asynchronous schema is refused when it is used', async () => {
   const log = withSchemas(stored, { Slow: z.string().refine(() => Promise.resolve(true)) })
   await expect(log.append('a', { type: 'Slow', data: 'x' })).rejects.toThrow('asynchronous')
 })
+
+test.each([{ schemaVersion: 7 }, { toJSON: () => ({ schemaVersion: 7 }) }])(
+  'copied metadata does not change the version of an event',
+  async (metadata) => {
+    const log = withSchemas(stored, {
+      One: z.number(),
+      Two: { schema: z.number(), upcasts: [() => 0] },
+    })
+    await log.append('numbers', [
+      { type: 'One', data: 1, metadata },
+      { type: 'Two', data: 2, metadata },
+    ])
+    expect((await log.read('numbers').toArray()).map(({ data }) => data)).toEqual([1, 2])
+  },
+)
+
+test('a transform that throws fails only the append', async () => {
+  const log = withSchemas(stored, { Paid: z.string().transform((text) => BigInt(text)) })
+  await expect(log.append('orders', { type: 'Paid', data: '12,50' })).rejects.toThrow('threw')
+})
+
+describe('redacted and lost events', () => {
+  beforeEach(async () => {
+    await stored.append('orders', [{ ...placed, tags: ['person:1'] }, placed])
+    await stored.redact('orders', { match: { tags: ['person:1'] }, reason: 'asked' })
+    const redacted = { at: '2026-01-01T00:00:00.000Z', reason: 'damage', lost: true }
+    await stored.append('orders', { metadata: { redacted } }, { keepRecords: true })
+  })
+
+  test('have no data, and throw nothing', async () => {
+    const events = await withSchemas(stored, orders).read('orders').toArray()
+    expect(events.map(({ data }) => data)).toEqual([undefined, placed.data, undefined])
+  })
+
+  test('are in the strict types', async () => {
+    const seen: string[] = []
+    for await (const event of withSchemas(stored, orders, { strict: true }).read('orders')) {
+      if (event.type === 'OrderPlaced') expectTypeOf(event.data).toBeNullable()
+      if (event.redacted) seen.push(event.redacted.reason)
+      else if (event.type === 'OrderPlaced') seen.push(event.data.item)
+    }
+    expect(seen).toEqual(['asked', 'Faust', 'damage'])
+  })
+})

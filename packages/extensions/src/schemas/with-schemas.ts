@@ -5,23 +5,29 @@ import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
 import { EventSchema } from './event-schema.js'
 import { mappedIterator, mappedReader } from './mapped-reader.js'
-import type { CheckedMethods, EventSchemas, SchemaLog } from './schema-log.js'
+import type { CheckedMethods, EventSchemas, SchemaLog, SchemaOptions } from './schema-log.js'
 
 /**
  * Returns the log with checks: it appends only events that match the schema of their type, and
  * readers get the output of that schema as `data`. All other methods are those of the log, which
  * can still be used without checks.
  */
-export function withSchemas<Log extends EventLogApi, const Schemas extends EventSchemas>(
+export function withSchemas<
+  Log extends EventLogApi,
+  const Schemas extends EventSchemas,
+  Strict extends boolean = false,
+>(
   log: Log,
   definitions: Schemas,
-): SchemaLog<Log, Schemas> {
+  { strict }: SchemaOptions<Strict> = {},
+): SchemaLog<Log, Schemas, Strict> {
   const schemas = new Map(
     Object.entries(definitions).map(([type, schema]) => [type, new EventSchema(type, schema)]),
   )
   const checkedNew = (events: NewEvents): NewEvents =>
     mapEvents(events, (event) => checkedNewEvent(schemas, event))
   const checked = (event: LogEvent): LogEvent => {
+    if (strict && event.redacted !== undefined) return event
     const schema = schemas.get(event.type ?? '')
     return schema ? new CheckedEvent(event, schema) : event
   }
@@ -65,5 +71,5 @@ export function withSchemas<Log extends EventLogApi, const Schemas extends Event
       })
     },
   }
-  return withMembers<EventLogApi>(log, methods) as unknown as SchemaLog<Log, Schemas>
+  return withMembers<EventLogApi>(log, methods) as unknown as SchemaLog<Log, Schemas, Strict>
 }
