@@ -5,6 +5,7 @@ import type { CheckedSelector } from '../arguments/position.js'
 import type { DeadLetterOrigin } from '../api/dead-letter-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
+import { isOwnTopic } from './own-records.js'
 
 /** Where a dead letter comes from; undefined for any other event. */
 export function originOf({
@@ -50,13 +51,15 @@ function bare(origin: DeadLetterOrigin): DeadLetterOrigin {
 
 /**
  * Whether an event is a dead letter of another event in the same topics. Queries and consumers of
- * several topics leave it out; otherwise they would find one event twice.
+ * several topics leave it out; otherwise they would find one event twice. The same goes for a server's
+ * records about other topics, unless the selector asks for these.
  */
 export function isCopyWithin(
   selector: CheckedSelector,
-  event: Pick<LogEvent, 'attributes'>,
+  event: Pick<LogEvent, 'attributes'> & { readonly topic?: string },
 ): boolean {
   if (selector.type === 'topic') return false
+  if (isOwnTopic(event.topic ?? '')) return !isOwnTopic(selector.prefix)
   const origin = originOf(event)
   return origin !== undefined && selector.matches(origin.topic)
 }

@@ -1,14 +1,16 @@
 /** Appends to a stream, closes it, or both at once. */
-import type { AbortSignalLike } from '@goethe/core'
+import { type AbortSignalLike, isGoetheError } from '@goethe/core'
 import { type Producer, orderOf } from './producer-order.js'
 import { StreamChanges } from './stream-changes.js'
+import { messageEvent } from './stream-end.js'
 import { mediaTypeOf, someMessagesOf } from './stream-messages.js'
-import { type Place, offsetOf } from './stream-place.js'
+import { type Place, expectationOf, offsetOf } from './stream-place.js'
 import { StreamRefusal } from './stream-refusal.js'
 import { stateTopicOf } from './stream-topics.js'
 import { type Writer, lastOfProducer, lastStreamSeq, writtenBy } from './stream-writers.js'
 import { type Stream, type Streams, tailOf } from './streams.js'
 import type { Turns } from './turns.js'
+import { compactWriterRecords, recordsPerCompaction } from './writer-records.js'
 
 export interface AppendRequest extends Writer {
   readonly topic: string
@@ -27,6 +29,8 @@ export interface Appended {
   readonly producer: Producer | undefined
   /** False if the request had no effect, because the producer repeated it. */
   readonly isNew: boolean
+  /** False if the request changed nothing, not even by closing the stream. */
+  readonly isWritten: boolean
 }
 
 /**
@@ -39,7 +43,11 @@ export function appendToStream(
   request: AppendRequest,
 ): Promise<Appended> {
   const { topic, closes } = request
-  const work = (): Promise<Appended> => streams.decide(() => append(streams, request))
+  const work = (): Promise<Appended> =>
+    streams.decide(
+      () => append(streams, request),
+      ({ isWritten }) => !isWritten,
+    )
   return closes || isOrdered(request) ? turns.alone(topic, work) : turns.together(topic, work)
 }
 
@@ -50,7 +58,13 @@ async function append(streams: Streams, request: AppendRequest): Promise<Appende
   const last = producer && (await lastOfProducer(streams.log, stream, producer.id))
   const order = producer && orderOf(producer, last)
   const isClosed = record.isClosed === true
-  const unchanged = { next: tailOf(stream), isClosed, producer: last, isNew: false }
+  const unchanged = {
+    next: tailOf(stream),
+    isClosed,
+    producer: last,
+    isNew: false,
+    isWritten: false,
+  }
   if (order?.type === 'repeated') return unchanged
   if (order?.type === 'fenced') throw fencedError(last!)
   if (isClosed) {
@@ -59,10 +73,19 @@ async function append(streams: Streams, request: AppendRequest): Promise<Appende
   }
   if (body.length > 0) checkType(stream, request.contentType)
   if (order?.type === 'late') throw lateError(producer!)
-  if (order?.type === 'gap') throw gapError(producer!, order.expected)
+  if (order?.type === 'gap') {
+    const isLasting = streams.gaps.count(topic, producer!, order.expected, streams.now())
+    throw (isLasting ? lastingGapError : gapError)(producer!, order.expected)
+  }
   await checkStreamSeq(streams, stream, request.streamSeq)
   const next = await write(streams, stream, request)
-  return { next: next ?? tailOf(stream), isClosed: closes, producer, isNew: body.length > 0 }
+  return {
+    next: next ?? tailOf(stream),
+    isClosed: closes,
+    producer,
+    isNew: body.length > 0,
+    isWritten: true,
+  }
 }
 
 /** Resolves with the place of the last new event, if there is one. */
@@ -74,19 +97,27 @@ async function write(
   const { topic, record, changed, last } = stream
   const { body, charset, closes, producer, signal } = request
   const messages = body.length === 0 ? [] : someMessagesOf(record.contentType, body, charset)
-  const events = messages.length === 0 ? [] : writtenBy(request, messages)
-  const expect = isOrdered(request) ? last.sequence : undefined
-  if (!closes) {
-    const unless = { in: stateTopicOf(topic), after: changed.id }
-    const receipt = await log.append(topic, events, { expect, unless, signal, keepRecords: true })
-    return { id: receipt.lastId, sequence: receipt.lastSequence }
-  }
+  const plain = messages.map((message) => messageEvent(record, message))
+  const { events, entry } = writtenBy(stream, request, plain)
   const changes = new StreamChanges()
-  const closed = { ...record, isClosed: true, closedBy: producer } as const
-  if (events.length === 0) changes.end(stream, closed)
-  else changes.set(stream, closed)
-  changes.append(topic, events, { expect, keepRecords: true })
-  const [receipt] = await changes.write(log)
+  if (events.length > 0) {
+    const expect = isOrdered(request) ? expectationOf(last) : undefined
+    const unless = closes ? undefined : { in: stateTopicOf(topic), after: changed.id }
+    changes.append({ topic, payloads: events, expect, unless })
+  }
+  if (entry !== undefined) changes.append(entry)
+  if (closes) {
+    const closed = { ...record, isClosed: true, closedBy: producer } as const
+    if (events.length === 0) changes.end(stream, closed)
+    else changes.set(stream, closed)
+  }
+  const [receipt, recorded] = await changes.write(log, signal)
+  if (recorded !== undefined && recorded.lastSequence % recordsPerCompaction === 0) {
+    await compactWriterRecords(log, stream, recorded.lastSequence).catch((error: unknown) => {
+      // The messages are stored, and the next compaction catches up.
+      if (!isGoetheError(error)) throw error
+    })
+  }
   return receipt && { id: receipt.lastId, sequence: receipt.lastSequence }
 }
 
@@ -150,5 +181,13 @@ function gapError({ id, seq }: Producer, expected: number): StreamRefusal {
     'GOETHE_PRODUCER_SEQUENCE',
     `The next Producer-Seq of '${id}' is ${expected}, not ${seq}`,
     { 'producer-expected-seq': String(expected), 'producer-received-seq': String(seq) },
+  )
+}
+
+function lastingGapError({ id }: Producer, expected: number): StreamRefusal {
+  return new StreamRefusal(
+    400,
+    'GOETHE_PRODUCER_SEQUENCE',
+    `Producer-Seq ${expected} of '${id}' is still missing; begin a new epoch with Producer-Seq 0`,
   )
 }

@@ -2,6 +2,7 @@
 import { deleteLoaded } from './delete-stream.js'
 import { type ForkPoint, forkPointOf } from './fork-point.js'
 import { StreamChanges } from './stream-changes.js'
+import { messageEvent } from './stream-end.js'
 import { mediaTypeOf, messagesOf } from './stream-messages.js'
 import { type Place, isSamePlace, offsetOf, placeOfOffset } from './stream-place.js'
 import type { StreamRecord } from './stream-record.js'
@@ -26,6 +27,8 @@ export interface CreateRequest {
   readonly contentType: string | undefined
   readonly charset: string | undefined
   readonly expiry: Expiry
+  /** Whether the caller has the right to delete the events of the topic. */
+  readonly mayDelete: boolean
   readonly isClosed: boolean
   readonly fork: ForkRequest | undefined
   readonly body: Uint8Array
@@ -47,15 +50,19 @@ export function createStream(
   request: CreateRequest,
 ): Promise<Created> {
   const { fork } = request
-  const work = (): Promise<Created> => streams.decide(() => createOrFind(streams, request))
+  const work = (): Promise<Created> =>
+    streams.decide(
+      () => createOrFind(streams, request),
+      ({ isNew }) => !isNew,
+    )
   return fork === undefined ? work() : turns.alone(fork.source, work)
 }
 
 async function createOrFind(streams: Streams, request: CreateRequest): Promise<Created> {
-  const stream = await streams.load(request.topic)
+  let stream = await streams.load(request.topic)
   if (stream.isExpired && stream.presence === 'absent') {
     await deleteLoaded(streams, stream)
-    return create(streams, await streams.load(request.topic), request)
+    stream = await streams.load(request.topic)
   }
   if (stream.presence === 'absent') return create(streams, stream, request)
   const { topic, record } = stream
@@ -75,15 +82,22 @@ async function create(streams: Streams, before: Stream, request: CreateRequest):
   const source = point?.source.record
   const contentType = request.contentType ?? source?.contentType ?? defaultType
   if (source !== undefined) checkSource(source, contentType)
+  const expiry =
+    hasExpiry(request.expiry) || source === undefined ? request.expiry : expiryOf(source)
   const record: StreamRecord = {
     contentType,
-    ...(hasExpiry(request.expiry) || source === undefined ? request.expiry : expiryOf(source)),
+    ...expiry,
+    expiresOnlyMarked: (hasExpiry(expiry) && !request.mayDelete) || undefined,
     isClosed: isClosed || undefined,
     start: startAfter(before),
     ...(point && { inherited: point.inherited, fork: point.fork }),
   }
   changes.set(before, record)
-  changes.append(topic, [...(point?.copied ?? []), ...messagesOf(contentType, body, charset)])
+  const payloads = [
+    ...(point?.copied ?? []).map((copy) => ({ ...copy, ...messageEvent(record, copy.payload) })),
+    ...messagesOf(contentType, body, charset).map((message) => messageEvent(record, message)),
+  ]
+  if (payloads.length > 0) changes.append({ topic, payloads })
   const [receipt] = await changes.write(streams.log)
   const next =
     receipt === undefined

@@ -3,6 +3,8 @@
  * them at once, and `StreamCleaner` removes them.
  */
 import { StreamChanges } from './stream-changes.js'
+import { endOf } from './stream-end.js'
+import { offsetOf } from './stream-place.js'
 import type { StreamRecord } from './stream-record.js'
 import type { Stream, Streams } from './streams.js'
 import type { Turns } from './turns.js'
@@ -27,12 +29,13 @@ export async function deleteStream(
 export async function deleteLoaded(streams: Streams, stream: Stream): Promise<string[]> {
   const changes = new StreamChanges()
   const { record } = stream
+  const end = await endOf(streams.log, stream)
   if ((record.forks ?? 0) > 0) {
-    changes.end(stream, { ...record, deleted: 'kept' })
+    changes.end(stream, { ...record, deleted: 'kept', end: offsetOf(end) })
     await changes.write(streams.log)
     return []
   }
-  changes.remove(stream)
+  changes.remove(stream, end)
   const sources = await releaseSource(streams, changes, record)
   await changes.write(streams.log)
   return [stream.topic, ...sources]
@@ -53,10 +56,16 @@ export async function releaseSource(
   const forks = (record.forks ?? 0) - 1
   // Somebody has deleted the state of the source.
   if (forks < 0) return []
-  if (forks > 0 || source.presence !== 'kept') {
+  if (source.presence !== 'kept') {
     changes.set(source, { ...record, forks })
     return []
   }
-  changes.remove(source)
+  const end = await endOf(streams.log, source)
+  if (forks > 0) {
+    // Without `deleted`, this change would count as a use of an expired source.
+    changes.set(source, { ...record, forks, deleted: 'kept', end: offsetOf(end) })
+    return []
+  }
+  changes.remove(source, end)
   return [source.topic, ...(await releaseSource(streams, changes, record))]
 }

@@ -1,4 +1,5 @@
 /** Finds out which events a fork inherits from its source. */
+import type { LogEvent } from '@goethe/core'
 import type { ServedLog } from '../store/served-log.js'
 import { isJsonStream } from './stream-messages.js'
 import { type Place, beginning, isSamePlace, offsetOf } from './stream-place.js'
@@ -11,8 +12,11 @@ export interface ForkPoint {
   readonly inherited: readonly Inherited[]
   /** The last inherited event. */
   readonly place: Place
-  /** The beginning of the next event, if the fork begins within it. The fork has a copy of it. */
-  readonly copied: readonly Uint8Array[]
+  /**
+   * The beginning of the next event, if the fork begins within it. The fork has a copy, with the type
+   * and the tags by which a redaction finds it.
+   */
+  readonly copied: readonly Pick<LogEvent, 'payload' | 'type' | 'tags'>[]
 }
 
 /**
@@ -36,12 +40,18 @@ export async function forkPointOf(
   const { payload } = events[0] ?? { payload: new Uint8Array() }
   if (payload.length < subOffset) throw tooFar(`${subOffset} bytes of one message`)
   if (payload.length === subOffset) return pointAt(source, next)
-  return { ...pointAt(source, offset), copied: [payload.slice(0, subOffset)] }
+  const { type, tags } = events[0]!
+  return {
+    ...pointAt(source, offset),
+    copied: [{ payload: payload.slice(0, subOffset), type, tags }],
+  }
 }
 
 async function hasPlace(log: ServedLog, source: Stream, place: Place): Promise<boolean> {
-  if ([beginning, tailOf(source)].some((known) => isSamePlace(known, place))) return true
-  const range = rangesOf(source).find(({ after, through }) => {
+  const ranges = rangesOf(source)
+  if ([beginning, ranges[0]!.after, tailOf(source)].some((known) => isSamePlace(known, place)))
+    return true
+  const range = ranges.find(({ after, through }) => {
     return place.id > after.id && (through === undefined || place.id <= through.id)
   })
   const event = range && (await log.seek(range.topic, place.id))

@@ -1,4 +1,5 @@
 /** Answers reads of a stream: at once, when there are new events, or as server-sent events. */
+import { createHash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
 import type { FastifyReply, FastifyRequest } from 'fastify'
@@ -47,7 +48,10 @@ export async function sendStored(
   }
   const page = await pageOf(streams.log, stream, from, { signal: request.call.gone })
   const isClosed = page.isUpToDate && isEnded
-  const tag = `"${offsetOf(from)}:${offsetOf(page.next)}:${stream.changed.id}"`
+  const body = bodyOf(contentType, page.events)
+  // A redaction or a trim changes what is between two offsets.
+  const content = createHash('sha256').update(body).digest('base64url').slice(0, 22)
+  const tag = `"${offsetOf(from)}:${offsetOf(page.next)}:${stream.changed.id}:${Number(page.isUpToDate)}:${content}"`
   // Only the server knows who may read the stream, so caches must ask it each time.
   void placeHeaders(reply, { ...page, isClosed }).headers({
     etag: tag,
@@ -55,7 +59,7 @@ export async function sendStored(
   })
   if (hasTag(request, tag)) return reply.code(304).send()
   countRead(context, page.events)
-  return reply.header('content-type', contentType).send(bodyOf(contentType, page.events))
+  return reply.header('content-type', contentType).send(body)
 }
 
 /** Waits for new events if there are none. */
@@ -110,7 +114,7 @@ export async function sendSse(
   }
   void reply.headers({
     'content-type': 'text/event-stream',
-    'cache-control': 'no-cache',
+    'cache-control': 'no-cache, no-store',
     'x-accel-buffering': 'no',
     ...(!isTextStream(contentType) && { 'stream-sse-data-encoding': 'base64' }),
   })

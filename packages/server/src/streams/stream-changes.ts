@@ -2,11 +2,12 @@
  * Changes of one or several streams that are written together or not at all. They are written only
  * if each of the streams is still as it was loaded; otherwise `write` rejects with GOETHE_CONFLICT.
  */
-import type { AppendConditions, AppendEntry, NewEvent, Payload, Receipt } from '@goethe/core'
+import type { AbortSignalLike, AppendEntry, Receipt } from '@goethe/core'
 import type { ServedLog } from '../store/served-log.js'
+import { type Place, expectationOf, offsetOf } from './stream-place.js'
 import type { StreamRecord } from './stream-record.js'
 import { stateTopicOf } from './stream-topics.js'
-import { type Stream, removedRecord } from './streams.js'
+import type { Stream } from './streams.js'
 
 interface Change {
   readonly stream: Stream
@@ -33,22 +34,20 @@ export class StreamChanges {
     this.#changes.set(stream.topic, { stream, record, isFinal: true })
   }
 
-  remove(stream: Stream): void {
-    this.end(stream, removedRecord(stream))
+  /** Deletes a stream whose events nobody needs, up to `end`. */
+  remove(stream: Stream, end: Place): void {
+    const { contentType } = stream.record
+    this.end(stream, { contentType, start: offsetOf(end), deleted: 'removed' })
   }
 
-  append(
-    topic: string,
-    events: readonly (Payload | NewEvent)[],
-    conditions?: AppendConditions,
-  ): void {
-    if (events.length > 0) this.#events.push({ topic, payloads: events, ...conditions })
+  append(entry: AppendEntry): void {
+    this.#events.push({ ...entry, keepRecords: true })
   }
 
   /** Resolves with the receipt of each append. */
-  async write(log: ServedLog): Promise<Receipt[]> {
+  async write(log: ServedLog, signal?: AbortSignalLike): Promise<Receipt[]> {
     const changes = [...this.#changes.values()].map(entryOf)
-    const receipts = await log.appendAll([...this.#events, ...changes])
+    const receipts = await log.appendAll([...this.#events, ...changes], { signal })
     return receipts.slice(0, this.#events.length)
   }
 }
@@ -58,7 +57,7 @@ function entryOf({ stream, record, isFinal }: Change): AppendEntry {
   return {
     topic: stateTopicOf(topic),
     payloads: JSON.stringify(record),
-    expect: changed.sequence,
+    expect: expectationOf(changed),
     ...(isFinal && { unless: { in: topic, after: last.id } }),
   }
 }

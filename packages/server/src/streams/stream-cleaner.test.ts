@@ -24,12 +24,15 @@ async function open() {
     log,
     streams,
     clock,
+    cleaner,
+    texts: async (topic: string) => (await log.read(topic).toArray()).map((event) => event.text()),
     create: (topic: string, more: Partial<CreateRequest> = {}) => {
       return createStream(streams, turns, {
         topic,
         contentType: 'text/plain',
         charset: undefined,
         expiry: {},
+        mayDelete: true,
         isClosed: false,
         fork: undefined,
         body: Buffer.from('x'),
@@ -96,4 +99,42 @@ test('events of a deleted stream go, and those that came later stay', async () =
   await expect.poll(texts).toEqual(['new'])
   clock.advance(20 * minute)
   expect((await streams.load('again')).presence).toBe('present')
+})
+
+test.each(['ttlSeconds', 'expiresAt'])('an event after the end by %s stays', async (kind) => {
+  await using opened = await open()
+  const { log, clock, cleaner, create, texts } = opened
+  const expiresAt = new Date(Number(clock.now() / 1_000_000n) + second).toISOString()
+  await create('audit', { expiry: kind === 'expiresAt' ? { expiresAt } : { ttlSeconds: 1 } })
+  await log.append('audit', 'in time')
+  clock.advance(2 * second)
+  await log.append('audit', 'later')
+  clock.advance(2 * second)
+  await cleaner.clean(['audit'])
+  expect(await texts('audit')).toEqual(['later'])
+})
+
+test('an expiry removes no events of other APIs if its author may not delete them', async () => {
+  await using opened = await open()
+  const { log, clock, cleaner, create, texts } = opened
+  const limited = { expiry: { ttlSeconds: 1 }, mayDelete: false }
+  for (const topic of ['audit', 'own']) await create(topic, limited)
+  const { metadata } = (await log.seek('audit', 'end'))!
+  await log.append('audit', { payload: 'of the owner', metadata })
+  clock.advance(2 * second)
+  await cleaner.clean(['audit', 'own'])
+  expect([await texts('audit'), await texts('own')]).toEqual([['of the owner'], []])
+})
+
+test('an event after the deletion of a source outlives its forks', async () => {
+  await using opened = await open()
+  const { log, streams, cleaner, create, texts } = opened
+  await create('source')
+  const fork = { source: 'source', offset: undefined, subOffset: 0 }
+  for (const topic of ['one', 'two']) await create(topic, { fork })
+  await deleteStream(streams, new Turns(), 'source')
+  await log.append('source', 'later')
+  for (const topic of ['one', 'two'])
+    await cleaner.clean(await deleteStream(streams, new Turns(), topic))
+  expect(await texts('source')).toEqual(['later'])
 })

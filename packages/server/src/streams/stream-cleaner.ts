@@ -7,8 +7,9 @@ import type { Logger } from '../observe/log-writer.js'
 import type { ServedLog } from '../store/served-log.js'
 import { deleteLoaded } from './delete-stream.js'
 import { type StreamRecord, recordOf } from './stream-record.js'
-import { statePrefix, stateTopicOf } from './stream-topics.js'
+import { statePrefix, stateTopicOf, writersPrefix, writersTopicOf } from './stream-topics.js'
 import { type Streams, startOf } from './streams.js'
+import { dropWriterRecords } from './writer-records.js'
 
 interface StreamCleanerOptions {
   readonly streams: Streams
@@ -56,11 +57,18 @@ export class StreamCleaner {
   }
 
   /** Removes what is left of these streams, if this server can. Otherwise a later step does it. */
-  async clean(topics: readonly string[]): Promise<void> {
+  clean(topics: readonly string[]): Promise<void> {
+    return this.#visit(topics.flatMap((topic) => [stateTopicOf(topic), writersTopicOf(topic)]))
+  }
+
+  /** Looks after some of the server's own topics. */
+  async #visit(topics: readonly string[]): Promise<void> {
+    const { streams, log } = this.#options
     for (const topic of topics) {
       if (this.#isStopped || !this.#options.isWritable()) return
       try {
-        await this.#clean(topic)
+        if (topic.startsWith(writersPrefix)) await dropWriterRecords(streams, log, topic)
+        else await this.#clean(topic.slice(statePrefix.length))
       } catch (error) {
         // The stream is in use again.
         if (isGoetheError(error, 'GOETHE_CONFLICT')) continue
@@ -76,7 +84,7 @@ export class StreamCleaner {
       const page = { prefix: statePrefix, after: this.#after, limit: streamsPerStep }
       const topics = await log.topics(page)
       this.#after = topics.length === streamsPerStep ? topics.at(-1) : undefined
-      await this.clean(topics.map((topic) => topic.slice(statePrefix.length)))
+      await this.#visit(topics)
     } catch (error) {
       logger.warn({ error }, 'Expired streams could not be looked up')
     }

@@ -28,3 +28,8 @@ export function placeOfOffset(offset: string): Place | undefined {
 export function isSamePlace(one: Place, other: Place): boolean {
   return one.id === other.id && one.sequence === other.sequence
 }
+
+/** Expects a topic to end here. A sequence would also fit a later topic of the same name. */
+export function expectationOf({ id }: Place): bigint | 'empty' {
+  return id === 0n ? 'empty' : id
+}

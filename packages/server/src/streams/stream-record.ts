@@ -12,6 +12,8 @@ export interface StreamRecord {
   readonly ttlSeconds?: number | undefined
   /** The stream expires at this time, in the format of RFC 3339. */
   readonly expiresAt?: string | undefined
+  /** The creator may not delete events, so the expiry removes only marked messages. */
+  readonly expiresOnlyMarked?: true | undefined
   readonly isClosed?: true | undefined
   /** The request that closed the stream, if it named a producer. */
   readonly closedBy?: Producer | undefined
@@ -24,6 +26,8 @@ export interface StreamRecord {
   readonly forks?: number | undefined
   /** 'kept' while forks need the events, 'removed' when nobody does. */
   readonly deleted?: 'kept' | 'removed' | undefined
+  /** The offset at which a kept stream ended. Later events of the topic are not its own. */
+  readonly end?: string | undefined
 }
 
 /** How a fork was created. */

@@ -2,6 +2,7 @@
 import { type Consistency, GoetheError } from '@goethe/core'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { refusalOf } from '../auth/authorized-log.js'
+import { allows } from '../auth/grants.js'
 import { contentTypeOf } from '../http/content-type.js'
 import { answers, consistencyProperties } from '../http/schemas.js'
 import { type Right, serverItself } from '../identity.js'
@@ -133,6 +134,7 @@ function writeRoutes(app: FastifyInstance, streams: Streams, turns: Turns): void
         contentType: contentTypeOfStream(headers),
         charset: contentTypeOf(request).charset,
         expiry: expiryOf(headers),
+        mayDelete: allows(request.call.identity!.grants, 'admin', topicOf(request)),
         isClosed: closes(headers),
         fork,
         body,

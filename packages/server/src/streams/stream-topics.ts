@@ -1,10 +1,14 @@
 /** The names of topics that belong to a stream. */
+import { createHash } from 'node:crypto'
 import { GoetheError, escapeTopic } from '@goethe/core'
-import { nameBytes } from '@goethe/core/contract'
+import { nameBytes, ownTopicPrefix } from '@goethe/core/contract'
 import { StreamRefusal } from './stream-refusal.js'
 
 /** The topics with the states of streams start with this. */
-export const statePrefix = '.stream/'
+export const statePrefix = ownTopicPrefix
+
+/** The topics with the records of writers start with this. No stream has such a state topic. */
+export const writersPrefix = `${statePrefix}__ds/`
 
 /** The protocol reserves these paths for subscriptions. */
 const reserved = /^__ds(\/|$)/
@@ -30,6 +34,16 @@ export function topicOfPath(path: string): string {
 /** Returns the topic with the state of a stream. Its last event is the present state. */
 export function stateTopicOf(topic: string): string {
   return statePrefix + topic
+}
+
+/** Returns the topic with the records of a stream's writers. */
+export function writersTopicOf(topic: string): string {
+  return writersPrefix + shortNameOf(topic)
+}
+
+/** Returns a name of a fixed length that stands for a text, and does not show it. */
+export function shortNameOf(text: string): string {
+  return createHash('sha256').update(text).digest('base64url').slice(0, 27)
 }
 
 function invalid(message: string): GoetheError {

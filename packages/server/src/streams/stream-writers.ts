@@ -1,11 +1,13 @@
 /**
- * What the writers of a stream have done last. An append stores this with its last event, as tags by
- * which the log finds the event, and as metadata. So it is there exactly if the append is.
+ * What the writers of a stream have done last. An append stores this as a writer's record, and as a
+ * mark on its last message, which is all that earlier versions write and read. The later one counts.
  */
-import type { NewEvent } from '@goethe/core'
+import type { AppendEntry, NewEvent } from '@goethe/core'
+import { originOf, streamTags } from '@goethe/core/contract'
 import type { ServedLog } from '../store/served-log.js'
 import type { Producer } from './producer-order.js'
 import { type Stream, startOf } from './streams.js'
+import { type WriterMark, lastWriterRecord, writerEntry } from './writer-records.js'
 
 export interface Writer {
   readonly producer: Producer | undefined
@@ -13,29 +15,24 @@ export interface Writer {
   readonly streamSeq: string | undefined
 }
 
-interface WriterMetadata {
-  readonly producerEpoch?: unknown
-  readonly producerSeq?: unknown
-  readonly streamSeq?: unknown
-}
-
-const seqTag = 'stream-seq'
-
-/** Returns the messages as events, of which the last one tells what the writer has done. */
+/** Returns the messages with a mark on the last one, and the record of what the writer has done. */
 export function writtenBy(
+  stream: Stream,
   { producer, streamSeq }: Writer,
-  messages: readonly Uint8Array[],
-): (Uint8Array | NewEvent)[] {
-  if (producer === undefined && streamSeq === undefined) return [...messages]
+  messages: readonly NewEvent[],
+): { events: readonly NewEvent[]; entry?: AppendEntry } {
+  const last = messages.at(-1)
+  if (last === undefined || (producer ?? streamSeq) === undefined) return { events: messages }
   const tags = [
     ...(producer === undefined ? [] : [tagOf(producer.id)]),
-    ...(streamSeq === undefined ? [] : [seqTag]),
+    ...(streamSeq === undefined ? [] : [streamTags.seq]),
   ]
-  const metadata: WriterMetadata = {
+  const mark: WriterMark = {
     ...(producer !== undefined && { producerEpoch: producer.epoch, producerSeq: producer.seq }),
     ...(streamSeq !== undefined && { streamSeq }),
   }
-  return [...messages.slice(0, -1), { payload: messages.at(-1), tags, metadata }]
+  const marked = { ...last, tags, metadata: { ...last.metadata, ...mark } }
+  return { events: [...messages.slice(0, -1), marked], entry: writerEntry(stream, tags, mark) }
 }
 
 /** Returns the last request of a producer that the stream has accepted. */
@@ -54,28 +51,29 @@ export async function lastOfProducer(
 
 /** Returns the last `Stream-Seq` of the stream. */
 export function lastStreamSeq(log: ServedLog, stream: Stream): Promise<string | undefined> {
-  return lastOf(log, stream, seqTag, ({ streamSeq }) => {
+  return lastOf(log, stream, streamTags.seq, ({ streamSeq }) => {
     return typeof streamSeq === 'string' ? streamSeq : undefined
   })
 }
 
 async function lastOf<Value>(
   log: ServedLog,
-  { topic, record }: Stream,
+  stream: Stream,
   tag: string,
-  valueOf: (metadata: WriterMetadata) => Value | undefined,
+  valueOf: (metadata: WriterMark) => Value | undefined,
 ): Promise<Value | undefined> {
-  const start = startOf(record)
-  const to = start.id === 0n ? undefined : start.id
-  const events = log.read(topic, { match: { tags: [tag] }, reverse: true, to })
+  const recorded = await lastWriterRecord(log, stream, tag)
+  const after = recorded === undefined ? startOf(stream.record).id : BigInt(recorded.after)
+  const to = after === 0n ? undefined : after
+  const events = log.read(stream.topic, { match: { tags: [tag] }, reverse: true, to })
   for await (const event of events) {
-    // Other APIs may use the same tag.
-    const value = valueOf((event.metadata ?? {}) as WriterMetadata)
-    if (value !== undefined) return value
+    // Other APIs may use the same tag, and a dead letter has the mark of another stream.
+    const value = valueOf((event.metadata ?? {}) as WriterMark)
+    if (value !== undefined && originOf(event) === undefined) return value
   }
-  return undefined
+  return recorded && valueOf(recorded)
 }
 
 function tagOf(producerId: string): string {
-  return `stream-producer:${producerId}`
+  return streamTags.producerPrefix + producerId
 }

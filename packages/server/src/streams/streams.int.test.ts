@@ -224,3 +224,48 @@ describe('appends at the same time', () => {
     )
   })
 })
+
+test('a fork can begin at the first offset of a stream whose name was used before', async () => {
+  await create('reused', 'old')
+  await server.send('DELETE', '/v1/stream/reused')
+  const offset = offsetOf(await create('reused', undefined))
+  await append('reused', 'new')
+  await create('early', 'own', {
+    'stream-forked-from': '/v1/stream/reused',
+    'stream-fork-offset': offset,
+  })
+  expect((await server.get('/v1/stream/early')).text).toBe('own')
+})
+
+test('no cache keeps showing what was redacted or trimmed', async () => {
+  const { log } = server.server
+  await log.append('cached', [{ data: 'secret', tags: ['person:1'] }, '2'])
+  for (const erase of [
+    () => log.redact('cached', { match: { tags: ['person:1'] }, reason: 'asked' }),
+    () => log.trim('cached', { before: 2 }),
+  ]) {
+    const known = { 'if-none-match': (await server.get('/v1/stream/cached')).headers.get('etag')! }
+    expect((await server.get('/v1/stream/cached', known)).status).toBe(304)
+    await erase()
+    expect((await server.get('/v1/stream/cached', known)).status).toBe(200)
+  }
+  for (const path of ['topics/cached/events', 'topics/cached/seek?at=end', 'stream/missing']) {
+    expect((await server.get(`/v1/${path}`)).headers.get('cache-control')).toBe('no-store')
+  }
+})
+
+test("consumers of several topics do not get the server's records", async () => {
+  const { log } = server.server
+  await create('.seen', undefined)
+  await append('.seen', 'x', { ...text, 'stream-seq': 'a' })
+  await using consumer = log.consumer({ prefix: '.s' }, 'worker')
+  expect((await consumer[Symbol.asyncIterator]().next()).value.event.topic).toBe('.seen')
+})
+
+test('a state that is no record can be deleted, which frees its stream', async () => {
+  await create('spoiled', '1', json)
+  await server.server.log.append('.stream/spoiled', 'nonsense')
+  expect((await server.get('/v1/stream/spoiled')).json['code']).toBe('GOETHE_CORRUPT')
+  await server.send('DELETE', '/v1/topics/.stream%2Fspoiled')
+  expect((await server.get('/v1/stream/spoiled')).text).toBe('[1]')
+})

@@ -1,8 +1,9 @@
 /** The streams of a log: finds out how each one is now. */
-import { type Consistency, GoetheError, type LogEvent, isGoetheError } from '@goethe/core'
+import { type Consistency, GoetheError, type TopicDescription, isGoetheError } from '@goethe/core'
 import { nanoseconds } from '@goethe/core/contract'
 import type { ServedLog } from '../store/served-log.js'
-import { type Place, beginning, offsetOf, placeOfOffset } from './stream-place.js'
+import { LastingGaps } from './lasting-gaps.js'
+import { type Place, beginning, placeOfOffset } from './stream-place.js'
 import { type StreamRecord, recordOf, recordOfTopic } from './stream-record.js'
 import { StreamRefusal } from './stream-refusal.js'
 import { stateTopicOf } from './stream-topics.js'
@@ -20,6 +21,10 @@ export interface Stream {
   readonly changed: Place
   /** The last event of the topic. */
   readonly last: Place
+  /** No event of the topic had a lower id. Undefined if there is no such topic. */
+  readonly createdId: bigint | undefined
+  /** When the stream was last read or changed, in UNIX nanoseconds. */
+  readonly touchedAt: bigint
   /** When the stream was last used, in UNIX nanoseconds. */
   readonly usedAt: bigint
 }
@@ -38,6 +43,7 @@ export class Streams {
   readonly log: ServedLog
   /** Returns UNIX nanoseconds. */
   readonly now: () => bigint
+  readonly gaps = new LastingGaps()
   /** Topics whose use is being recorded. */
   readonly #recording = new Set<string>()
 
@@ -49,21 +55,30 @@ export class Streams {
   async load(topic: string): Promise<Stream> {
     // The state comes first. If it says that the stream is closed, the last event is the final one.
     const change = await this.log.seek(stateTopicOf(topic), 'end')
-    const last = await this.lastOf(topic)
+    const described = await this.#describe(topic)
+    const last = described?.last ?? beginning
     const changed = change ?? beginning
     const stored = change === undefined ? recordOfTopic : recordOf(change)
-    const common = { topic, changed, last }
+    const common = { topic, changed, last, createdId: described && createdIdOf(described) }
     if (change === undefined || stored.deleted === 'removed') {
       // Other APIs may have appended after the stream was deleted.
       const record = { ...recordOfTopic, start: stored.start }
       const presence = last.id > startOf(record).id ? 'present' : 'absent'
-      return { ...common, presence, record, isExpired: false, usedAt: last.id }
+      return {
+        ...common,
+        presence,
+        record,
+        isExpired: false,
+        touchedAt: changed.id,
+        usedAt: last.id,
+      }
     }
-    const usedAt = await this.#usedAt(change, last, stored)
+    const touchedAt = await this.#touchedAt(topic, change.id, stored)
+    const usedAt = touchedAt > last.id ? touchedAt : last.id
     const isExpired = isOver(stored, usedAt, this.now())
     const isDeleted = stored.deleted !== undefined || isExpired
     const presence = !isDeleted ? 'present' : (stored.forks ?? 0) > 0 ? 'kept' : 'absent'
-    return { ...common, presence, record: stored, isExpired, usedAt }
+    return { ...common, presence, record: stored, isExpired, touchedAt, usedAt }
   }
 
   /** Returns a stream that can be read. Refuses others as the protocol says. */
@@ -94,20 +109,25 @@ export class Streams {
   /**
    * Decides on a request by what this server knows. Before it refuses one, it makes sure that it
    * knows everything that was acknowledged, also by other members of a cluster. If the stream changes
-   * while it decides, it decides again.
+   * while it decides, it decides again. It is as careful with a result that `isUnwritten`, because no
+   * write has checked that one at the leader.
    */
-  async decide<Result>(decide: () => Promise<Result>): Promise<Result> {
+  async decide<Result>(
+    decide: () => Promise<Result>,
+    isUnwritten?: (result: Result) => boolean,
+  ): Promise<Result> {
     let isConfirmed = false
     for (let attempt = 1; ; attempt++) {
       try {
-        return await decide()
+        const result = await decide()
+        if (isConfirmed || isUnwritten?.(result) !== true) return result
       } catch (error) {
         const isConflict = isGoetheError(error, 'GOETHE_CONFLICT')
         if (isConflict && attempt === attemptsMax) throw busyError(error)
         if (!isConflict && (isConfirmed || !(error instanceof StreamRefusal))) throw error
-        await this.log.confirm()
-        isConfirmed = true
       }
+      await this.log.confirm()
+      isConfirmed = true
     }
   }
 
@@ -130,21 +150,32 @@ export class Streams {
 
   /** Returns the place of a topic's last event. */
   async lastOf(topic: string): Promise<Place> {
+    return (await this.#describe(topic))?.last ?? beginning
+  }
+
+  async #describe(topic: string): Promise<TopicDescription | undefined> {
     try {
-      return (await this.log.describe(topic)).last
+      return await this.log.describe(topic)
     } catch (error) {
-      if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return beginning
+      if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) return undefined
       throw error
     }
   }
 
-  async #usedAt(change: LogEvent, last: Place, { ttlSeconds }: StreamRecord): Promise<bigint> {
-    const written = change.id > last.id ? change.id : last.id
-    if (ttlSeconds === undefined) return written
-    const read = await this.log.cursor(change.topic, reader).position()
+  async #touchedAt(
+    topic: string,
+    changedAt: bigint,
+    { ttlSeconds }: StreamRecord,
+  ): Promise<bigint> {
+    if (ttlSeconds === undefined) return changedAt
+    const read = await this.log.cursor(stateTopicOf(topic), reader).position()
     const readAt = read === undefined ? 0n : nanoseconds(read.updatedAt)
-    return readAt > written ? readAt : written
+    return readAt > changedAt ? readAt : changedAt
   }
+}
+
+function createdIdOf({ first, createdAt }: TopicDescription): bigint {
+  return first?.sequence === 1 ? first.id : nanoseconds(createdAt)
 }
 
 /** Returns the place after which a stream's own events begin. */
@@ -160,12 +191,12 @@ export function tailOf({ record, last }: Stream): Place {
   return (through === undefined ? undefined : placeOfOffset(through)) ?? start
 }
 
-/** Returns the record of a deleted stream whose events nobody needs. */
-export function removedRecord({ record, last }: Stream): StreamRecord {
-  return { contentType: record.contentType, start: offsetOf(last), deleted: 'removed' }
-}
-
-function isOver({ expiresAt, ttlSeconds }: StreamRecord, usedAt: bigint, now: bigint): boolean {
+/** Whether a stream that was last used at one time has expired at another. */
+export function isOver(
+  { expiresAt, ttlSeconds }: StreamRecord,
+  usedAt: bigint,
+  now: bigint,
+): boolean {
   if (expiresAt !== undefined) return now >= nanoseconds(new Date(expiresAt))
   if (ttlSeconds === undefined) return false
   const lifetime = lifetimeOf(ttlSeconds)

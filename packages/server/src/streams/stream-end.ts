@@ -1,0 +1,43 @@
+/**
+ * Decides which events go with a stream that has ended. Other APIs can append to its topic at any
+ * time, and their events must not go unless somebody with the right `admin` wanted that.
+ */
+import type { LogEvent, NewEvent } from '@goethe/core'
+import { originOf } from '@goethe/core/contract'
+import type { ServedLog } from '../store/served-log.js'
+import { type Place, placeOfOffset } from './stream-place.js'
+import type { StreamRecord } from './stream-record.js'
+import { type Stream, isOver, startOf } from './streams.js'
+
+const mark = { expiresWithStream: true }
+
+/** Returns a message as an event, with a mark if the stream removes no others. */
+export function messageEvent({ expiresOnlyMarked }: StreamRecord, payload: Uint8Array): NewEvent {
+  return expiresOnlyMarked ? { payload, metadata: mark } : { payload }
+}
+
+/** Returns the last event to remove with a stream that has expired, is kept, or is being deleted. */
+export async function endOf(log: ServedLog, stream: Stream): Promise<Place> {
+  const { topic, record, changed, last } = stream
+  if (record.end !== undefined) return placeOfOffset(record.end)!
+  if (stream.presence === 'present') return last
+  let end = startOf(record)
+  let usedAt = stream.touchedAt
+  for await (const event of log.read(topic, { from: { after: end.id }, to: last.id + 1n })) {
+    // Trimmed events may have kept the stream alive up to this one.
+    const isAfterTrim = event.sequence > 1 && event.sequence !== end.sequence + 1
+    const hadEnded =
+      record.deleted !== undefined || isOver(record, isAfterTrim ? event.id : usedAt, event.id)
+    if ((hadEnded && event.id > changed.id) || isForeign(record, event)) return end
+    end = event
+    if (event.id > usedAt) usedAt = event.id
+  }
+  return last.id > end.id ? last : end
+}
+
+function isForeign({ expiresOnlyMarked }: StreamRecord, event: LogEvent): boolean {
+  if (!expiresOnlyMarked) return false
+  // A redaction removes the mark. What it leaves of an event may still matter to conditions.
+  if (event.redacted !== undefined) return event.type !== undefined || event.tags.length > 0
+  return event.metadata?.['expiresWithStream'] !== true || originOf(event) !== undefined
+}

@@ -1,0 +1,102 @@
+/**
+ * What the writers of a stream did last, in a topic of the server. Unlike the marks on messages, these
+ * records outlive trims, retention and redactions. Each writer has a tag, and its last record counts.
+ */
+import { type AppendEntry, type LogEvent, isGoetheError } from '@goethe/core'
+import type { ServedLog } from '../store/served-log.js'
+import { shortNameOf, writersTopicOf } from './stream-topics.js'
+import { type Stream, type Streams, startOf } from './streams.js'
+
+export interface WriterMark {
+  readonly producerEpoch?: unknown
+  readonly producerSeq?: unknown
+  readonly streamSeq?: unknown
+}
+
+interface WriterRecord extends WriterMark {
+  readonly topic: string
+  /** The id after which the messages of the request begin. */
+  readonly after: string
+  /** Earlier versions warn of each of the server's topics whose last event lacks this. */
+  readonly contentType: string
+}
+
+/** Outdated records are removed after this many new ones. */
+export const recordsPerCompaction = 256
+
+/** The newest records stay where they are, because their writers are probably active. */
+const newestKept = 64
+const movedPerAppend = 32
+
+/** Returns the append that records a request. It belongs behind the messages, in the same write. */
+export function writerEntry(
+  stream: Stream,
+  tags: readonly string[],
+  mark: WriterMark,
+): AppendEntry {
+  const { topic, record, last } = stream
+  const start = startOf(record)
+  const after = String(last.id > start.id ? last.id : start.id)
+  const data: WriterRecord = { ...mark, topic, after, contentType: record.contentType }
+  return { topic: writersTopicOf(topic), payloads: { data, tags: tags.map(shortNameOf) } }
+}
+
+export async function lastWriterRecord(
+  log: ServedLog,
+  stream: Stream,
+  tag: string,
+): Promise<WriterRecord | undefined> {
+  const options = { match: { tags: [shortNameOf(tag)] }, reverse: true, limit: 1 }
+  const [event] = await log.read(writersTopicOf(stream.topic), options).toArray()
+  return event !== undefined && isOf(stream, event) ? event.json<WriterRecord>() : undefined
+}
+
+/** Removes outdated records up to a sequence, after it has moved those that count to the end. */
+export async function compactWriterRecords(
+  log: ServedLog,
+  stream: Stream,
+  lastSequence: number,
+): Promise<void> {
+  const topic = writersTopicOf(stream.topic)
+  const before = lastSequence - newestKept
+  const latest = new Map<string, LogEvent>()
+  let count = 0
+  let after = 0n
+  for await (const event of log.read(topic)) {
+    for (const tag of event.tags) latest.set(tag, event)
+    after = event.id
+    count++
+  }
+  const moved = [...latest]
+    .filter(([, event]) => event.sequence < before && isOf(stream, event))
+    .map(([tag, { payload }]) => ({ payload, tags: [tag] }))
+  if (moved.length * 2 > count) return
+  for (let at = 0; at < moved.length; at += movedPerAppend) {
+    const events = moved.slice(at, at + movedPerAppend)
+    // A copy must not get behind a newer record, which another member may write meanwhile.
+    await log.append(topic, events, {
+      unless: { match: events.map(({ tags }) => ({ tags })), after },
+    })
+  }
+  await log.trim(topic, { before })
+}
+
+/** Deletes a topic of records if their stream is gone. `log` must not forward. */
+export async function dropWriterRecords(
+  streams: Streams,
+  log: ServedLog,
+  topic: string,
+): Promise<void> {
+  const last = await log.seek(topic, 'end')
+  if (last === undefined || last.redacted !== undefined) return
+  if (isOf(await streams.load(last.json<WriterRecord>().topic), last)) return
+  await log.deleteTopic(topic, { lastId: last.id }).catch((error: unknown) => {
+    if (!isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) throw error
+  })
+}
+
+/** False for a record of a deleted stream or topic that had the same name. */
+function isOf({ record, createdId }: Stream, event: LogEvent): boolean {
+  if (createdId === undefined || event.id < createdId || event.redacted !== undefined) return false
+  return BigInt(event.json<WriterRecord>().after) >= startOf(record).id
+}
