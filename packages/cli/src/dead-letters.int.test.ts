@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { jsonLines, runGoethe } from '../tests-support/run-goethe.js'
@@ -36,6 +37,23 @@ describe('dead-letters', () => {
     const { stdout } = await goethe('dead-letters', 'mails-failed', '--text', '--limit', '1')
     expect(stdout).toMatch(/mails #1 +mailer +1 .* the command ended with exit code 3\n$/)
     expect(await list('--consumer', 'other')).toEqual([])
+  })
+
+  test('lists those of an export as plain text, whatever the file says', async () => {
+    const file = `${data}.ndjson`
+    const { stdout: lines } = await goethe('export')
+    await writeFile(
+      file,
+      lines
+        .replace('"attempts":1', '"attempts":"\\u001b[2J"')
+        .replace(/"error":"[^"]*"/, '"error":{"code":550}'),
+    )
+    data += '-copy'
+    await goethe('import', file)
+    expect(await list()).toHaveLength(2)
+    const { stdout } = await goethe('dead-letters', 'mails-failed', '--text')
+    expect(stdout).toMatch(/\[2J.*\{"code":550\}/)
+    expect(stdout).not.toContain('\u001b')
   })
 
   test('gives some back, or all, once the user has confirmed it', async () => {

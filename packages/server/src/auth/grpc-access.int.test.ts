@@ -1,7 +1,8 @@
-import { status } from '@grpc/grpc-js'
+import { Server, status } from '@grpc/grpc-js'
 import {
   type Method,
   type ReadPage,
+  clusterMethods,
   create,
   eventLogMethods,
   legacyMethods,
@@ -10,16 +11,30 @@ import {
   selectorToMessage,
 } from '@goethe/protocol'
 import { isGoetheError } from '@goethe/core'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { type GrpcCaller, grpcCaller } from '../../tests-support/grpc-caller.js'
-import { type LimitedServer, startLimitedServer } from '../../tests-support/limited-server.js'
+import {
+  type LimitedServer,
+  startLimitedServer,
+  tokenWithNothing,
+  tokenWithOnly,
+  tokenWithout,
+} from '../../tests-support/limited-server.js'
+import type { Right } from '../identity.js'
 
 let limited: LimitedServer
 let clerk: GrpcCaller
 let port: number
+/** The paths of the methods that the server has registered. */
+let registered: string[]
 
 beforeAll(async () => {
-  limited = await startLimitedServer({ flags: { legacy: true, 'limits-tails-per-topic': 1 } })
+  const register = vi.spyOn(Server.prototype, 'register')
+  limited = await startLimitedServer({
+    flags: { legacy: true, 'limits-tails-per-topic': 1, 'limits-failed-attempts-per-minute': 0 },
+  })
+  registered = register.mock.calls.map(([path]) => path)
+  register.mockRestore()
   port = limited.server.server.addresses.grpc.port
   clerk = grpcCaller(port, { token: limited.token })
 })
@@ -31,22 +46,24 @@ afterAll(async () => {
 const payloads = [Buffer.from('x')]
 const start = positionToMessage('start')
 
-/** Every method, with one or more requests that concern a topic. */
-const questions: Record<string, (topic: string) => unknown[]> = {
-  append: (topic) => [{ topic, payloads }],
-  appendAll: (topic) => [
+const needs = (right: Right, about: (topic: string) => unknown[]) => ({ right, about })
+
+/** The methods that concern a topic, with their right. The first request needs no other. */
+const questions: Record<string, ReturnType<typeof needs>> = {
+  append: needs('append', (topic) => [{ topic, payloads }]),
+  appendAll: needs('append', (topic) => [
     create(m.AppendAllRequestSchema, {
       entries: [
         { topic: 'orders-1', payloads },
         { topic, payloads },
       ],
     }),
-  ],
-  appendStream: (topic) => [
+  ]),
+  appendStream: needs('append', (topic) => [
     [{ topic, payloads }],
     [{ topic: 'orders-1', payloads, also: [{ topic, payloads }] }],
-  ],
-  read: (topic) => [
+  ]),
+  read: needs('read', (topic) => [
     create(m.ReadRequestSchema, { topics: selectorToMessage(topic) }),
     create(m.ReadRequestSchema, { topics: selectorToMessage(topic), follow: true }),
     create(m.ReadRequestSchema, {
@@ -54,37 +71,55 @@ const questions: Record<string, (topic: string) => unknown[]> = {
       from: positionToMessage('end'),
       follow: true,
     }),
-  ],
-  seek: (topic) => [create(m.SeekRequestSchema, { topic, position: start })],
-  openCursor: (topic) => [create(m.OpenCursorRequestSchema, { topic, consumer: 'reader' })],
-  getCursor: (topic) => [create(m.GetCursorRequestSchema, { topic, consumer: 'reader' })],
-  commitCursor: (topic) => [
+  ]),
+  seek: needs('read', (topic) => [create(m.SeekRequestSchema, { topic, position: start })]),
+  openCursor: needs('consume', (topic) => [
+    create(m.OpenCursorRequestSchema, { topic, consumer: 'reader' }),
+  ]),
+  getCursor: needs('consume', (topic) => [
+    create(m.GetCursorRequestSchema, { topic, consumer: 'reader' }),
+  ]),
+  commitCursor: needs('consume', (topic) => [
     create(m.CommitCursorRequestSchema, { topic, consumer: 'reader', id: 1n, sequence: 1n }),
-  ],
-  seekCursor: (topic) => [
+  ]),
+  seekCursor: needs('consume', (topic) => [
     create(m.SeekCursorRequestSchema, { topic, consumer: 'reader', position: start }),
-  ],
-  deleteCursor: (topic) => [create(m.DeleteCursorRequestSchema, { topic, consumer: 'reader' })],
-  listCursors: (topic) => [create(m.ListCursorsRequestSchema, { topic })],
-  describeTopic: (topic) => [create(m.DescribeTopicRequestSchema, { topic })],
-  histogram: (topic) => [create(m.HistogramRequestSchema, { topics: selectorToMessage(topic) })],
-  setRetention: (topic) => [create(m.SetRetentionRequestSchema, { topic })],
-  trimTopic: (topic) => [
+  ]),
+  deleteCursor: needs('consume', (topic) => [
+    create(m.DeleteCursorRequestSchema, { topic, consumer: 'reader' }),
+  ]),
+  listCursors: needs('consume', (topic) => [create(m.ListCursorsRequestSchema, { topic })]),
+  describeTopic: needs('read', (topic) => [create(m.DescribeTopicRequestSchema, { topic })]),
+  histogram: needs('read', (topic) => [
+    create(m.HistogramRequestSchema, { topics: selectorToMessage(topic) }),
+  ]),
+  setRetention: needs('admin', (topic) => [
+    create(m.SetRetentionRequestSchema, { topic, retention: { count: 1n } }),
+  ]),
+  trimTopic: needs('admin', (topic) => [
     create(m.TrimTopicRequestSchema, { topic, before: positionToMessage(1n) }),
-  ],
-  redactEvents: (topic) => [
+  ]),
+  redactEvents: needs('admin', (topic) => [
     create(m.RedactEventsRequestSchema, {
       topics: selectorToMessage(topic),
       match: [{ tags: ['person:1'] }],
       reason: 'x',
     }),
-  ],
-  replayDeadLetters: (topic) => [create(m.ReplayDeadLettersRequestSchema, { topic })],
-  deleteTopic: (topic) => [create(m.DeleteTopicRequestSchema, { topic })],
-  consume: (topic) => [
+  ]),
+  replayDeadLetters: needs('admin', (topic) => [
+    create(m.ReplayDeadLettersRequestSchema, { topic }),
+  ]),
+  deleteTopic: needs('admin', (topic) => [create(m.DeleteTopicRequestSchema, { topic })]),
+  legacyProduce: needs('append', (id) => [
+    create(m.LegacyEventSchema, { topic: { id }, payload: payloads[0]! }),
+  ]),
+  legacyConsume: needs('consume', (id) => [
+    create(m.LegacyCursorSchema, { topic: { id }, consumer: 'reader' }),
+  ]),
+  consume: needs('consume', (topic) => [
     command({ topic, consumer: 'reader' }),
     command({ topic: 'orders-1', consumer: 'reader', maxAttempts: 1n, deadLetter: topic }),
-  ],
+  ]),
 }
 
 /** These concern the whole log. */
@@ -92,10 +127,35 @@ const whole: Record<string, unknown> = {
   verify: create(m.VerifyRequestSchema),
   export: create(m.ExportRequestSchema),
   import: create(m.ImportRequestSchema),
+  handOver: create(m.HandOverRequestSchema),
+  removeMember: create(m.RemoveMemberRequestSchema),
+  addMember: create(m.AddMemberRequestSchema),
+  setMinInSync: create(m.SetMinInSyncRequestSchema),
+  recover: create(m.RecoverRequestSchema),
 }
 
 /** These are never refused: lists are shortened, and the status names no topic. */
-const open = ['listTopics', 'status']
+const open = ['describeCluster', 'readPages', 'listTopics', 'status']
+
+/** These need no token, and show nothing of the log. */
+const anonymous = [
+  '/grpc.health.v1.Health/Check',
+  '/grpc.health.v1.Health/List',
+  '/grpc.health.v1.Health/Watch',
+  '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo',
+  '/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo',
+]
+
+const methods = {
+  ...eventLogMethods,
+  ...clusterMethods,
+  legacyProduce: legacyMethods.produce,
+  legacyConsume: legacyMethods.consume,
+}
+
+function emptyRequestOf(name: string): unknown {
+  return methodOf(name).request.decode(new Uint8Array())
+}
 
 function command(opening: Partial<m.ConsumeOpen>): unknown {
   const open = create(m.ConsumeOpenSchema, opening as never)
@@ -103,12 +163,12 @@ function command(opening: Partial<m.ConsumeOpen>): unknown {
 }
 
 function methodOf(name: string): Method<never, never> {
-  return eventLogMethods[name as keyof typeof eventLogMethods] as unknown as Method<never, never>
+  return methods[name as keyof typeof methods] as unknown as Method<never, never>
 }
 
 /** Returns the refusal of a request, wherever the response has it. */
-async function refusalOf(name: string, message: unknown): Promise<string> {
-  const { code, details, messages } = await clerk.ask(methodOf(name), message)
+async function refusalOf(name: string, message: unknown, caller = clerk): Promise<string> {
+  const { code, details, messages } = await caller.ask(methodOf(name), message)
   if (name !== 'appendStream') return `${code} ${details}`
   const [outcome] = messages.flat()
   return isGoetheError(outcome, 'GOETHE_FORBIDDEN') ? `7 ${outcome.message}` : 'not refused'
@@ -116,15 +176,16 @@ async function refusalOf(name: string, message: unknown): Promise<string> {
 
 describe('a token for orders-* over gRPC', () => {
   test('is tested with every method', () => {
-    const tried = [...Object.keys(questions), ...Object.keys(whole), ...open, 'readPages']
-    expect(tried.sort()).toEqual(Object.keys(eventLogMethods).sort())
+    const tried = [...Object.keys(questions), ...Object.keys(whole), ...open]
+    const paths = [...tried.map((name) => methodOf(name).path), ...anonymous]
+    expect(paths.sort()).toEqual(registered.toSorted())
   })
 
   test.each(Object.keys(questions))(
     '%s refuses other topics, in the same words whether they exist or not',
     async (name) => {
       for (const topic of ['secret', 'orders', 'nowhere']) {
-        for (const message of questions[name]!(topic)) {
+        for (const message of questions[name]!.about(topic)) {
           expect(await refusalOf(name, message)).toMatch(
             new RegExp(`^7 This identity has no right to (read|append|consume|admin) '${topic}'$`),
           )
@@ -230,11 +291,10 @@ describe('without a valid token', () => {
     const stranger = grpcCaller(port, { token })
     const asked = {
       ...whole,
-      listTopics: create(m.ListTopicsRequestSchema),
-      status: create(m.StatusRequestSchema),
+      ...Object.fromEntries(open.map((name) => [name, emptyRequestOf(name)])),
     }
-    for (const [name, ask] of Object.entries(questions)) {
-      const { code, messages } = await stranger.ask(methodOf(name), ask('secret')[0])
+    for (const [name, { about }] of Object.entries(questions)) {
+      const { code, messages } = await stranger.ask(methodOf(name), about('secret')[0])
       expect([name, code, messages]).toEqual([name, status.UNAUTHENTICATED, []])
     }
     for (const [name, message] of Object.entries(asked)) {
@@ -242,5 +302,53 @@ describe('without a valid token', () => {
       expect([name, code, messages]).toEqual([name, status.UNAUTHENTICATED, []])
     }
     stranger.close()
+  })
+})
+
+describe('the rights of methods', () => {
+  // These tests change the log, so they have their own.
+  let own: LimitedServer
+  beforeAll(async () => {
+    own = await startLimitedServer({ flags: { legacy: true } })
+    await own.server.server.log.append('.stream/orders-9', { data: { contentType: 'text/plain' } })
+    return () => own.server[Symbol.asyncDispose]()
+  })
+  const isAllowed = async (name: string, message: unknown, token: string): Promise<boolean> => {
+    const caller = grpcCaller(own.server.server.addresses.grpc.port, { token })
+    const code = Number.parseInt(await refusalOf(name, message, caller))
+    caller.close()
+    expect([status.UNAUTHENTICATED, status.INTERNAL, status.DEADLINE_EXCEEDED]).not.toContain(code)
+    return code !== Number(status.PERMISSION_DENIED)
+  }
+
+  test.each(Object.entries(questions))(
+    '%s needs its right and no other',
+    async (name, { right, about }) => {
+      await own.server.server.log.append(`orders-${name}`, 'x')
+      const [message] = about(`orders-${name}`)
+      // Administrators see cursors too, because these can keep events from being trimmed.
+      expect(await isAllowed(name, message, tokenWithout(right))).toBe(name === 'listCursors')
+      expect(await isAllowed(name, message, tokenWithNothing)).toBe(false)
+      expect(await isAllowed(name, message, tokenWithOnly(right))).toBe(true)
+    },
+  )
+
+  test.each(open)('%s needs no right', async (name) => {
+    expect(await isAllowed(name, emptyRequestOf(name), tokenWithNothing)).toBe(true)
+  })
+
+  test.each(Object.entries(whole))('%s needs admin', async (name, message) => {
+    expect(await isAllowed(name, message, tokenWithout('admin'))).toBe(false)
+    expect(await isAllowed(name, message, tokenWithout('read'))).toBe(true)
+  })
+
+  test("no right lets a caller change the server's own topics", async () => {
+    const allowed: string[] = []
+    for (const [name, { right, about }] of Object.entries(questions)) {
+      for (const message of right === 'read' ? [] : about('.stream/orders-9')) {
+        if (await isAllowed(name, message, own.rootToken)) allowed.push(name)
+      }
+    }
+    expect(allowed).toEqual(['listCursors'])
   })
 })

@@ -1,13 +1,36 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { FastifyInstance } from 'fastify'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { TestEventSource } from '../../tests-support/event-source.js'
-import { type LimitedServer, startLimitedServer } from '../../tests-support/limited-server.js'
+import {
+  type LimitedServer,
+  startLimitedServer,
+  tokenWithNothing,
+  tokenWithOnly,
+  tokenWithout,
+} from '../../tests-support/limited-server.js'
 import type { Answer } from '../../tests-support/test-server.js'
+import type { Right } from '../identity.js'
 
 let limited: LimitedServer
+/** The routes that the server has registered, also those that /openapi.json leaves out. */
+const registered: string[] = []
+
+function noteRoutes(message: unknown): void {
+  const { fastify } = message as { fastify: FastifyInstance }
+  fastify.addHook('onRoute', ({ method, url }) => {
+    const path = url.replaceAll(/:(\w+)/g, '{$1}').replace('/stream/*', '/stream/{stream}')
+    for (const verb of [method].flat()) registered.push(`${verb} ${path}`)
+  })
+}
 
 beforeAll(async () => {
+  subscribe('fastify.initialization', noteRoutes)
   // Some tests fail to authenticate on every route.
-  limited = await startLimitedServer({ flags: { 'limits-failed-attempts-per-minute': 0 } })
+  limited = await startLimitedServer({
+    flags: { 'limits-failed-attempts-per-minute': 0, httpAllowedOrigins: '*' },
+  })
+  unsubscribe('fastify.initialization', noteRoutes)
 })
 afterAll(() => limited.server[Symbol.asyncDispose]())
 
@@ -17,23 +40,29 @@ const sse = { accept: 'text/event-stream' }
 const ndjson = { accept: 'application/x-ndjson' }
 const events = [{ payload: 'x' }]
 
-/** Every route by its name in /openapi.json, with requests that concern a topic. */
-const routes: Record<string, (topic: string) => Question[]> = {
-  'GET /v1/topics/{topic}/events': (topic) => [
+const needs = (right: Right, about: (topic: string) => Question[]) => ({ right, about })
+
+/** The routes that concern a topic, with their right. The first request needs no other. */
+const routes: Record<string, ReturnType<typeof needs>> = {
+  'GET /v1/topics/{topic}/events': needs('read', (topic) => [
     ['GET', `/v1/topics/${topic}/events`],
     ['GET', `/v1/topics/${topic}/events`, undefined, sse],
     ['GET', `/v1/topics/${topic}/events`, undefined, ndjson],
     ['GET', `/v1/topics/${topic}/events?follow=true`],
     ['GET', `/v1/topics/${topic}/events?from=end&follow=true`],
-  ],
-  'POST /v1/topics/{topic}/events': (topic) => [['POST', `/v1/topics/${topic}/events`, 'x']],
-  'GET /v1/events': (topic) => [
+  ]),
+  'POST /v1/topics/{topic}/events': needs('append', (topic) => [
+    ['POST', `/v1/topics/${topic}/events`, 'x'],
+  ]),
+  'GET /v1/events': needs('read', (topic) => [
     ['GET', `/v1/events?topic=${topic}`],
     ['GET', `/v1/events?topic=${topic}`, undefined, sse],
-  ],
-  'POST /v1/tickets': (topic) => [['POST', '/v1/tickets', { topic }]],
-  'GET /v1/topics/{topic}/seek': (topic) => [['GET', `/v1/topics/${topic}/seek?at=start`]],
-  'POST /v1/append-all': (topic) => [
+  ]),
+  'POST /v1/tickets': needs('read', (topic) => [['POST', '/v1/tickets', { topic }]]),
+  'GET /v1/topics/{topic}/seek': needs('read', (topic) => [
+    ['GET', `/v1/topics/${topic}/seek?at=start`],
+  ]),
+  'POST /v1/append-all': needs('append', (topic) => [
     [
       'POST',
       '/v1/append-all',
@@ -44,53 +73,60 @@ const routes: Record<string, (topic: string) => Question[]> = {
         ],
       },
     ],
-  ],
-  'GET /v1/topics/{topic}': (topic) => [['GET', `/v1/topics/${topic}`]],
-  'DELETE /v1/topics/{topic}': (topic) => [['DELETE', `/v1/topics/${topic}`]],
-  'GET /v1/topics/{topic}/histogram': (topic) => [['GET', `/v1/topics/${topic}/histogram`]],
-  'GET /v1/histogram': (topic) => [['GET', `/v1/histogram?topic=${topic}`]],
-  'PUT /v1/topics/{topic}/retention': (topic) => [
+  ]),
+  'GET /v1/topics/{topic}': needs('read', (topic) => [['GET', `/v1/topics/${topic}`]]),
+  'DELETE /v1/topics/{topic}': needs('admin', (topic) => [['DELETE', `/v1/topics/${topic}`]]),
+  'GET /v1/topics/{topic}/histogram': needs('read', (topic) => [
+    ['GET', `/v1/topics/${topic}/histogram`],
+  ]),
+  'GET /v1/histogram': needs('read', (topic) => [['GET', `/v1/histogram?topic=${topic}`]]),
+  'PUT /v1/topics/{topic}/retention': needs('admin', (topic) => [
     ['PUT', `/v1/topics/${topic}/retention`, { count: 1 }],
-  ],
-  'DELETE /v1/topics/{topic}/retention': (topic) => [['DELETE', `/v1/topics/${topic}/retention`]],
-  'POST /v1/topics/{topic}/trim': (topic) => [
+  ]),
+  'DELETE /v1/topics/{topic}/retention': needs('admin', (topic) => [
+    ['DELETE', `/v1/topics/${topic}/retention`],
+  ]),
+  'POST /v1/topics/{topic}/trim': needs('admin', (topic) => [
     ['POST', `/v1/topics/${topic}/trim`, { before: 'seq:1' }],
-  ],
-  'POST /v1/redact': (topic) => [
+  ]),
+  'POST /v1/redact': needs('admin', (topic) => [
     ['POST', '/v1/redact', { topics: topic, match: { tags: ['person:1'] }, reason: 'x' }],
-  ],
-  'POST /v1/topics/{topic}/replay': (topic) => [['POST', `/v1/topics/${topic}/replay`, {}]],
-  'POST /v1/topics/{topic}/consumers/{consumer}/take': (topic) => [
+  ]),
+  'POST /v1/topics/{topic}/replay': needs('admin', (topic) => [
+    ['POST', `/v1/topics/${topic}/replay`, {}],
+  ]),
+  'POST /v1/topics/{topic}/consumers/{consumer}/take': needs('consume', (topic) => [
     ['POST', `/v1/topics/${topic}/consumers/reader/take`],
     ['POST', `/v1/topics/orders-1/consumers/reader/take?maxAttempts=1&deadLetter=${topic}`],
-  ],
-  'POST /v1/consumers/{consumer}/take': (topic) => [
+  ]),
+  'POST /v1/consumers/{consumer}/take': needs('consume', (topic) => [
     ['POST', `/v1/consumers/reader/take?topic=${topic}`],
-  ],
-  'GET /v1/cursors': (topic) => [['GET', `/v1/cursors?topic=${topic}`]],
-  'GET /v1/topics/{topic}/cursors/{consumer}': (topic) => [
+  ]),
+  'GET /v1/cursors': needs('consume', (topic) => [['GET', `/v1/cursors?topic=${topic}`]]),
+  'GET /v1/topics/{topic}/cursors/{consumer}': needs('consume', (topic) => [
     ['GET', `/v1/topics/${topic}/cursors/reader`],
-  ],
-  'DELETE /v1/topics/{topic}/cursors/{consumer}': (topic) => [
+  ]),
+  'DELETE /v1/topics/{topic}/cursors/{consumer}': needs('consume', (topic) => [
     ['DELETE', `/v1/topics/${topic}/cursors/reader`],
-  ],
-  'GET /v1/topics/{topic}/cursors/{consumer}/lag': (topic) => [
+  ]),
+  'GET /v1/topics/{topic}/cursors/{consumer}/lag': needs('consume', (topic) => [
     ['GET', `/v1/topics/${topic}/cursors/reader/lag`],
-  ],
-  'POST /v1/topics/{topic}/cursors/{consumer}/begin': (topic) => [
+  ]),
+  'POST /v1/topics/{topic}/cursors/{consumer}/begin': needs('consume', (topic) => [
     ['POST', `/v1/topics/${topic}/cursors/reader/begin`, {}],
-  ],
-  'POST /v1/topics/{topic}/cursors/{consumer}/commit': (topic) => [
+  ]),
+  'POST /v1/topics/{topic}/cursors/{consumer}/commit': needs('consume', (topic) => [
     ['POST', `/v1/topics/${topic}/cursors/reader/commit`, { id: '1', sequence: 1 }],
-  ],
-  'POST /v1/topics/{topic}/cursors/{consumer}/seek': (topic) => [
+  ]),
+  'POST /v1/topics/{topic}/cursors/{consumer}/seek': needs('consume', (topic) => [
     ['POST', `/v1/topics/${topic}/cursors/reader/seek`, { to: 'start' }],
-  ],
-  'GET /v1/stream/{stream}': (topic) => [
+  ]),
+  'GET /v1/stream/{stream}': needs('read', (topic) => [
     ['GET', `/v1/stream/${topic}`],
     ['GET', `/v1/stream/${topic}?offset=-1&live=sse`],
-  ],
-  'PUT /v1/stream/{stream}': (topic) => [
+  ]),
+  'HEAD /v1/stream/{stream}': needs('read', (topic) => [['HEAD', `/v1/stream/${topic}`]]),
+  'PUT /v1/stream/{stream}': needs('append', (topic) => [
     ['PUT', `/v1/stream/${topic}`, 'x'],
     [
       'PUT',
@@ -98,9 +134,9 @@ const routes: Record<string, (topic: string) => Question[]> = {
       undefined,
       { 'stream-forked-from': `/v1/stream/${topic}`, 'stream-fork-offset': '-1' },
     ],
-  ],
-  'POST /v1/stream/{stream}': (topic) => [['POST', `/v1/stream/${topic}`, 'x']],
-  'DELETE /v1/stream/{stream}': (topic) => [['DELETE', `/v1/stream/${topic}`]],
+  ]),
+  'POST /v1/stream/{stream}': needs('append', (topic) => [['POST', `/v1/stream/${topic}`, 'x']]),
+  'DELETE /v1/stream/{stream}': needs('admin', (topic) => [['DELETE', `/v1/stream/${topic}`]]),
 }
 
 /**
@@ -108,6 +144,8 @@ const routes: Record<string, (topic: string) => Question[]> = {
  * others are unknown to the caller.
  */
 const open = [
+  'GET /metrics',
+  'GET /cluster',
   'GET /v1/topics',
   'GET /v1/status',
   'GET /v1/caller',
@@ -121,6 +159,22 @@ const open = [
 /** These concern no topic, and need the right `admin` for all topics. */
 const ofCluster = ['POST /v1/cluster/handover']
 
+/** These need no token, and show nothing of the log. */
+const anonymous = [
+  'GET /',
+  'GET /console/page.js',
+  'GET /console/page.css',
+  'GET /console/icon.svg',
+  'GET /livez',
+  'HEAD /livez',
+  'GET /readyz',
+  'HEAD /readyz',
+  'GET /openapi.json',
+  'OPTIONS /v1/*',
+]
+
+const questionOf = (route: string) => route.split(' ') as Question
+
 function ask([method, path, body, headers]: Question, token?: string): Promise<Answer> {
   const { send } = limited.server
   return send(method, path, body, {
@@ -130,12 +184,9 @@ function ask([method, path, body, headers]: Question, token?: string): Promise<A
 }
 
 describe('a token for orders-* over HTTP', () => {
-  test('is tested on every route', async () => {
-    const { json } = await limited.server.get('/openapi.json')
-    const known = Object.entries(json['paths'] as Record<string, object>).flatMap(([path, verbs]) =>
-      Object.keys(verbs).map((verb) => `${verb.toUpperCase()} ${path}`),
-    )
-    expect([...Object.keys(routes), ...open, ...ofCluster].sort()).toEqual(known.sort())
+  test('is tested on every route', () => {
+    const tried = [...Object.keys(routes), ...open, ...ofCluster, ...anonymous]
+    expect(tried.sort()).toEqual(registered.toSorted())
   })
 
   test('cannot hand over the leadership of a cluster', async () => {
@@ -147,8 +198,10 @@ describe('a token for orders-* over HTTP', () => {
     '%s refuses other topics, in the same words whether they exist or not',
     async (route) => {
       for (const topic of ['secret', 'orders', 'nowhere']) {
-        for (const question of routes[route]!(topic)) {
+        for (const question of routes[route]!.about(topic)) {
           const { status, json } = await ask(question, limited.token)
+          expect(status).toBe(403)
+          if (question[0] === 'HEAD') continue
           expect([question, status, json]).toEqual([
             question,
             403,
@@ -231,11 +284,12 @@ describe('without a valid token', () => {
     ['none', undefined],
     ['a wrong one', 'goethe_wrong'],
   ])('%s: every route is refused', async (_title, token) => {
-    const questions = Object.values(routes).flatMap((make) => make('secret'))
-    questions.push(['GET', '/v1/topics'], ['GET', '/v1/status'])
+    const questions = Object.values(routes).flatMap(({ about }) => about('secret'))
+    questions.push(...[...open, ...ofCluster].map(questionOf))
     for (const question of questions) {
       const { status, headers, json } = await ask(question, token)
-      expect([question, status, json['code']]).toEqual([question, 401, 'GOETHE_UNAUTHENTICATED'])
+      const code = question[0] === 'HEAD' ? undefined : 'GOETHE_UNAUTHENTICATED'
+      expect([question, status, json['code']]).toEqual([question, 401, code])
       expect(headers.get('www-authenticate')).toBe('Bearer')
     }
   })
@@ -260,4 +314,71 @@ describe('every identified caller', () => {
     expect(text).toContain('goethe_log_writable 1')
     expect(text).not.toContain('secret')
   })
+})
+
+describe('the rights of routes', () => {
+  // These tests change the log, so they have their own.
+  let own: LimitedServer
+  beforeAll(async () => {
+    own = await startLimitedServer()
+    await own.server.server.log.append('.stream/orders-9', { data: { contentType: 'text/plain' } })
+    return () => own.server[Symbol.asyncDispose]()
+  })
+  const isAllowed = async ([method, path, body]: Question, token: string): Promise<boolean> => {
+    const { status } = await own.server.send(method, path, body, {
+      authorization: `Bearer ${token}`,
+    })
+    expect([401, 500]).not.toContain(status)
+    return status !== 403
+  }
+
+  test.each(Object.entries(routes))(
+    '%s needs its right and no other',
+    async (route, { right, about }) => {
+      const topic = `orders-of-${Object.keys(routes).indexOf(route)}`
+      await own.server.server.log.append(topic, 'x')
+      const [question] = about(topic) as [Question]
+      // Administrators see cursors too, because these can keep events from being trimmed.
+      expect(await isAllowed(question, tokenWithout(right))).toBe(route === 'GET /v1/cursors')
+      expect(await isAllowed(question, tokenWithNothing)).toBe(false)
+      expect(await isAllowed(question, tokenWithOnly(right))).toBe(true)
+    },
+  )
+
+  test.each(open)('%s needs no right', async (route) => {
+    expect(await isAllowed(questionOf(route), tokenWithNothing)).toBe(true)
+  })
+
+  test.each(ofCluster)('%s needs admin', async (route) => {
+    expect(await isAllowed(questionOf(route), tokenWithout('admin'))).toBe(false)
+    expect(await isAllowed(questionOf(route), own.rootToken)).toBe(true)
+  })
+
+  test("no right lets a caller change the server's own topics", async () => {
+    const allowed: string[] = []
+    for (const [route, { right, about }] of Object.entries(routes)) {
+      // Streams cannot have such names.
+      if (right === 'read' || route.includes('/stream/')) continue
+      for (const [method, path, body] of about('.stream/orders-9')) {
+        const question: Question = [method, path.replace('.stream/', '.stream%2F'), body]
+        if (await isAllowed(question, own.rootToken)) allowed.push(route)
+      }
+    }
+    expect(allowed).toEqual(['DELETE /v1/topics/{topic}/retention', 'GET /v1/cursors'])
+  })
+
+  test.each(['orders-1', '.stream/imported'])(
+    'keepRecords in %s needs admin on all topics',
+    async (topic) => {
+      const question: Question = [
+        'POST',
+        '/v1/append-all',
+        { entries: [{ topic, events, keepRecords: true }] },
+      ]
+      const answers = [own.token, tokenWithout('admin'), own.rootToken].map((token) =>
+        isAllowed(question, token),
+      )
+      expect(await Promise.all(answers)).toEqual([false, false, true])
+    },
+  )
 })

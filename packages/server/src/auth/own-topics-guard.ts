@@ -26,6 +26,7 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
     },
     trim: async (topic, options) => log.trim(notOwn(topic), options),
     redact: async (topics, options) => log.redact(notOwn(topics), options),
+    replayDeadLetters: async (topic, options) => log.replayDeadLetters(notOwn(topic), options),
     async setRetention(topic, retention) {
       return log.setRetention(retention === null ? topic : notOwn(topic), retention)
     },

@@ -1,6 +1,7 @@
 import { status } from '@grpc/grpc-js'
 import { type EventLog, GoetheError } from '@goethe/core'
 import { type ClusterStatus, type Method, clusterMethods, create, messages } from '@goethe/protocol'
+import { Gauge } from 'prom-client'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type GrpcCaller, grpcCaller } from '../../tests-support/grpc-caller.js'
 import { type TempFolder, tempFolder } from '../../tests-support/temp-folder.js'
@@ -85,6 +86,10 @@ beforeAll(async () => {
       },
     },
   })
+  const registers = [context.metrics.registry]
+  const behind = new Gauge({ name: 'behind', help: 'Entries', labelNames: ['member'], registers })
+  behind.set({ member: 'goethe-b' }, 7)
+  behind.set({ member: 'goethe-a' }, 0)
   const grpc = await startGrpc(context)
   const http = await startHttp(context)
   listeners = [grpc, http]
@@ -159,4 +164,12 @@ describe('the cluster', () => {
     expect((await handOver('admin', '?too=goethe-1')).status).toBe(400)
     expect(asked.splice(0)).toEqual(['hand over 2 to goethe-1', 'hand over 3 to anybody'])
   })
+})
+
+test.each([
+  ['admin', 'behind{member="goethe-b"} 7\nbehind{member="goethe-a"} 0'],
+  ['reader', 'behind{member="1"} 7\nbehind{member="0"} 0'],
+])('the metrics name members only to operators: %s', async (token, lines) => {
+  const headers = { authorization: `Bearer ${token}` }
+  expect(await (await fetch(new URL('/metrics', url), { headers })).text()).toContain(lines)
 })

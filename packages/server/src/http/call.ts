@@ -105,7 +105,9 @@ export function logOf(request: FastifyRequest): ServedLog {
 
 /** Identifies the caller of each request and counts the request, for all routes of an instance. */
 export function identifyCallers(app: FastifyInstance, context: ServerContext): void {
-  app.addHook('onRequest', async (request: FastifyRequest) => {
+  app.addHook('onRequest', async (request: FastifyRequest, reply: FastifyReply) => {
+    // A cache knows neither who may read an answer, nor when its events are redacted.
+    if (request.method === 'GET') void reply.header('cache-control', 'no-store')
     const identity = await identityOf(request, context)
     context.connections.known(addressOf(request.raw.socket))
     context.admission.request(identity)

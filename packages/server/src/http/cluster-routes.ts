@@ -17,7 +17,6 @@ export async function clusterRoute(app: FastifyInstance, context: ServerContext)
     const status = clusterOf(context.cluster).status()
     const { identity } = request.call
     const isFull = identity !== undefined && isOperator(identity)
-    void reply.header('cache-control', 'no-store')
     return sendJson(reply, toJson(isFull ? status : publicPart(status)))
   })
 }

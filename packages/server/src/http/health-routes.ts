@@ -2,6 +2,8 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { isAuthRequired } from '../config/config-auth.js'
 import type { Identity } from '../identity.js'
+import { withMemberNumbers } from '../observe/member-numbers.js'
+import { isOperator } from '../served-cluster.js'
 import type { ServerContext } from '../server-context.js'
 import { servesReads } from '../store/log-store.js'
 import { storeReason } from '../store/store-reason.js'
@@ -57,9 +59,12 @@ export function healthRoutes(app: FastifyInstance, context: ServerContext): void
 /** Serves the metrics to every identified caller, or to everybody with `http.publicMetrics`. */
 export async function metricsRoute(app: FastifyInstance, context: ServerContext): Promise<void> {
   if (!context.config.http.publicMetrics) identifyCallers(app, context)
-  app.get('/metrics', hide, async (_request, reply) => {
+  app.get('/metrics', hide, async (request, reply) => {
     const { registry } = context.metrics
-    return reply.type(registry.contentType).send(await registry.metrics())
+    const identity = request.call.identity ?? (await knownOf(request, context))
+    const metrics = await registry.metrics()
+    const seesMembers = identity !== undefined && isOperator(identity)
+    return reply.type(registry.contentType).send(seesMembers ? metrics : withMemberNumbers(metrics))
   })
 }
 
