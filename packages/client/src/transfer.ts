@@ -14,6 +14,7 @@ import { GoetheError } from '@goethe/core'
 import { abortedError, checkExport, checkImport, outputOf } from '@goethe/core/contract'
 import {
   create,
+  errorFromMessage,
   eventLogMethods,
   messages,
   progressFromMessage,
@@ -50,17 +51,21 @@ export async function exportRemote(
 ): Promise<TransferResult> {
   const after = checkExport(options)
   const output = outputOf(sink)
-  const { signal, onProgress } = options
+  const { signal, onDamage, onProgress } = options
   try {
     if (signal?.aborted) throw abortedError(signal)
     const deadline = deadlineOf(connection)
     const client = await connection.acquire(deadline, signal)
     const metadata = await connection.metadata(deadline, signal)
-    const request = create(messages.ExportRequestSchema, { after })
+    const request = create(messages.ExportRequestSchema, {
+      after,
+      skipDamaged: onDamage !== undefined,
+    })
     const stream = openRead(client, eventLogMethods.export, request, metadata)
     let result: TransferResult | undefined
     for await (const message of answersOf<messages.ExportResponse>(connection, signal, stream)) {
       const { chunk, progress, logId } = message
+      for (const damage of message.damage) onDamage?.(errorFromMessage(damage))
       if (chunk.length > 0) await output.write(chunk)
       if (logId === '') {
         if (progress !== undefined) onProgress?.(progressFromMessage(progress))

@@ -1,4 +1,5 @@
 /** Damages one entry after the other of a small log, and compares each operation with the intact log. */
+import { Readable } from 'node:stream'
 import { MemoryLevel } from 'memory-level'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { problemsOf } from '../tests-support/problems.js'
@@ -32,7 +33,7 @@ afterAll(() => {
 })
 
 type Entry = [key: Uint8Array, value: Uint8Array]
-const { events, commits, labels } = keyspaces('')
+const { events, commits, labels, cursors } = keyspaces('')
 const corrupt = { code: 'GOETHE_CORRUPT' }
 const empty = new Uint8Array(0)
 const clock = manualClock()
@@ -53,6 +54,7 @@ beforeAll(async () => {
     await new Promise((resolve) => setImmediate(resolve))
   }
   expect(await mergedBlockCount(database)).toBeGreaterThan(1)
+  await log.cursor('plain', 'reader').seek(1)
   all = await log.read('*').toArray()
   expect(await problemsOf(log)).toEqual([])
   await log.close()
@@ -86,6 +88,17 @@ async function read(log: Log, topic: string, options: ReadOptions = {}) {
     expect(error).toMatchObject(corrupt)
     return { ids, error: error as GoetheError }
   }
+}
+
+/** Restores an export that goes on after damage. */
+async function restoredFrom(log: Log) {
+  const chunks: Uint8Array[] = []
+  const damage: GoetheError[] = []
+  await log.exportTo((chunk) => chunks.push(chunk), { onDamage: (error) => damage.push(error) })
+  await using copy = await EventLog.open(new MemoryLevel(), { clock })
+  await copy.importFrom(Readable.from(chunks))
+  expect(await problemsOf(copy)).toEqual([])
+  return { damage, restored: await copy.read('*').toArray() }
 }
 
 /** Yields a log for each place at which so many blocks in a row can be damaged. */
@@ -161,6 +174,22 @@ describe.each([1, 2])('with %i damaged blocks in a row', (blocks) => {
     }
   })
 
+  it('an export rejects, or reports them and restores with marks in their place', async () => {
+    for await (const { log, topic, lost, last } of damagedLogs(blocks)) {
+      const error = { ...corrupt, details: { topic, lastId: last.id } }
+      await expect(log.exportTo(() => undefined)).rejects.toMatchObject(error)
+      const { damage, restored } = await restoredFrom(log)
+      expect(damage).toMatchObject([error])
+      const marks = restored.filter(({ metadata }) => metadata !== undefined)
+      expect(marks.map(({ sequence }) => sequence)).toEqual(lost.map(({ sequence }) => sequence))
+      if (blocks === 1 && topic !== 'plain') expect(idsOf(marks)).toEqual(idsOf(lost))
+      const intact = all.filter(({ id }) => !idsOf(lost).includes(id))
+      expect(JSON.stringify(restored.filter((one) => !marks.includes(one)))).toBe(
+        JSON.stringify(intact),
+      )
+    }
+  })
+
   it('retention by size removes no more than without damage', async () => {
     for await (const { log, topic, last } of damagedLogs(blocks)) {
       const rest = eventsOf(topic).slice(last.sequence)
@@ -170,6 +199,25 @@ describe.each([1, 2])('with %i damaged blocks in a row', (blocks) => {
       expect(await read(log, topic)).toEqual({ ids: idsOf(rest) })
     }
   })
+})
+
+it('an export copies no damaged record, and does not pass over a missing commit', async () => {
+  await using log = await openWith([entriesOf(cursors)[0]![0]], empty)
+  await expect(log.exportTo(() => undefined)).rejects.toMatchObject(corrupt)
+  expect((await restoredFrom(log)).damage[0]!.message).toContain("cursor 'reader'")
+  await using other = await openWith([entriesOf(commits)[3]![0]], undefined)
+  await expect(restoredFrom(other)).rejects.toMatchObject(corrupt)
+})
+
+it('a commit that is lost with a block costs only that block', async () => {
+  const [key, value] = entriesOf(events)[0]!
+  const lost = Block.decode('long', value).events()
+  await using log = await openWith([key, entriesOf(commits)[0]![0]], empty)
+  for (const { tags } of lost) {
+    expect(await read(log, '*', { match: { tags } })).toMatchObject({ error: corrupt })
+  }
+  const { restored } = await restoredFrom(log)
+  expect([restored.length, sizeOf(restored)]).toEqual([all.length, sizeOf(all) - sizeOf(lost)])
 })
 
 it('a query does not pass over a missing block', async () => {

@@ -1,4 +1,4 @@
-import type { EventLogApi } from '@goethe/core'
+import { type EventLogApi, GoetheError, isGoetheError } from '@goethe/core'
 import { type Command, Option } from 'commander'
 import { countEvents } from '../all-topics.js'
 import { type BackupRange, backupTarget } from '../backup-target.js'
@@ -10,7 +10,7 @@ import { Progress } from '../output/progress.js'
 import { formatSize, plural } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
 
-type Options = LogCommandOptions & BackupRange
+type Options = LogCommandOptions & BackupRange & { skipDamaged?: true }
 
 export function backupCommand(shell: Shell): Command {
   const command = logCommand('backup', 'Write a consistent backup of the log to a file.')
@@ -26,6 +26,7 @@ export function backupCommand(shell: Shell): Command {
         'back up only the changes since the last backup in the directory',
       ).conflicts('after'),
     )
+    .option('--skip-damaged', 'back up all that is intact, and list what is not')
     .action(async (path: string, options: Options) => {
       await withLog(shell, options, { create: false }, (log) => backup(shell, log, path, options))
     })
@@ -65,23 +66,39 @@ async function backup(
     unit: 'events',
     total: isIncremental || !notes.isTerminal ? undefined : await countEvents(log),
   })
+  const damage: string[] = []
   try {
     const result = await log.exportTo(target.sink, {
       after: target.after,
       signal,
+      onDamage: options.skipDamaged && (({ message }) => damage.push(message)),
       onProgress: ({ events }) => {
         progress.update(events)
       },
     })
     const file = await target.keep(result)
     progress.stop()
+    for (const message of damage) await notes.line(`Not in the backup: ${message}`)
     // Standard output may carry the backup itself.
     const to = path === '-' ? notes : output
-    if (isJson(options, to)) return await to.json({ ...result, after: target.after, file })
+    if (isJson(options, to))
+      return await to.json({
+        ...result,
+        after: target.after,
+        file,
+        ...(options.skipDamaged && { damage }),
+      })
     if (file === undefined) return await to.line('nothing new since the last backup')
     await to.line(
       `${plural(result.events, 'event')}, ${formatSize(result.bytes)} of payload, saved to ${file}; ` +
         `last id ${result.lastId}`,
+    )
+  } catch (cause) {
+    if (!isGoetheError(cause, 'GOETHE_CORRUPT') || options.skipDamaged) throw cause
+    throw new GoetheError(
+      cause.code,
+      `${cause.message}. To back up the rest, pass --skip-damaged`,
+      { cause, details: cause.details },
     )
   } finally {
     progress.stop()

@@ -1,5 +1,6 @@
 import type { AbortSignalLike } from './abort-signal.js'
 import type { EventQuery } from './read-api.js'
+import type { GoetheError } from '../errors.js'
 
 export interface VerifyOptions {
   /** Stops the operation with GOETHE_ABORTED. */
@@ -72,6 +73,11 @@ export interface ExportOptions {
    * topics, consumers and producers. Default: everything.
    */
   after?: bigint | undefined
+  /**
+   * Makes the export go on after damage, and gets a GOETHE_CORRUPT for each part that it leaves out. Marks
+   * of lost events replace damaged ones. Default: the export rejects with the first such error.
+   */
+  onDamage?: ((error: GoetheError) => void) | undefined
   /** Called after each commit. Default: none. */
   onProgress?: ((progress: TransferProgress) => void) | undefined
   /** Stops the operation with GOETHE_ABORTED. */

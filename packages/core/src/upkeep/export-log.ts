@@ -5,23 +5,27 @@
  */
 import type { ByteSink, ExportOptions, TransferResult } from '../api/upkeep-api.js'
 import { checkOptions, checkSignal } from '../arguments/arguments.js'
-import { Block } from '../format/block.js'
-import { type BlockName, decodeCommit } from '../format/commit-record.js'
+import type { Block } from '../format/block.js'
+import type { BlockName } from '../format/commit-record.js'
 import { contentHash } from '../format/content-hash.js'
-import { ArgumentError, GoetheError, abortedError } from '../errors.js'
+import { ArgumentError, type GoetheError, abortedError, damageError } from '../errors.js'
 import { appendId, trailingId } from '../store/keyspace.js'
 import { describeValue } from '../arguments/names.js'
-import { RecordWriter } from '../format/record.js'
+import { RecordReader, RecordWriter } from '../format/record.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
-import { reading } from '../store/stored-entry.js'
+import { blockAt, decoded, reading } from '../store/stored-entry.js'
 import { type FrameType, encodeFrame } from '../format/transfer-frame.js'
 import { partsOf } from '../format/block-parts.js'
 import { BlockRange } from '../format/block-range.js'
 import { blocksPerEntryMax } from '../limits.js'
 import { RangeOrder, inReadOrder, neededAt } from '../read/range-order.js'
 import { type LogFeature, exportVersionOf } from '../format/features.js'
+import { dateOf } from '../clock.js'
+import { lostMark } from '../format/lost-mark.js'
+import { blocksOfCommit } from '../store/commit-blocks.js'
+import { ExportMarks } from './export-marks.js'
 
 interface ExportedLog {
   logId: string
@@ -53,7 +57,7 @@ export async function exportLog(
 
 /** Throws ArgumentError for invalid options; returns the id after which the export starts. */
 export function checkExport(options: ExportOptions): bigint {
-  checkOptions(options, ['after', 'onProgress', 'signal'])
+  checkOptions(options, ['after', 'onDamage', 'onProgress', 'signal'])
   checkSignal(options.signal)
   const { after = 0n } = options
   if (typeof after === 'bigint' && after >= 0n) return after
@@ -99,6 +103,9 @@ class Exporter {
   readonly #output: Output
   readonly #options: ExportOptions
   readonly #snapshot: ReturnType<Store['snapshot']>
+  readonly #marks: ExportMarks
+  /** Stored blocks that the commits have named. */
+  #blockCount = 0
   #events = 0
   #bytes = 0
   /** The hash of all records; it changes if anything but events changes. */
@@ -117,6 +124,13 @@ class Exporter {
     this.#output = output
     this.#options = options
     this.#snapshot = store.snapshot()
+    this.#marks = new ExportMarks({
+      store,
+      snapshot: this.#snapshot,
+      after,
+      mark: lostMark(dateOf(log.lastId)),
+      onDamage: (error) => this.#leaveOut(error),
+    })
   }
 
   async close(): Promise<void> {
@@ -127,19 +141,24 @@ class Exporter {
     const { logId, features } = this.#log
     const lastId = await this.#findLastId()
     const { topics, cursors, producers } = this.#store.keyspaces
-    const version = exportVersionOf(features, this.#after > 0n)
+    // The marks of damaged events have attributes.
+    const forMarks = this.#options.onDamage === undefined ? [] : (['attributes'] as const)
+    const version = exportVersionOf([...features, ...forMarks], this.#after > 0n)
     const header = new RecordWriter().text('goethe-export').number(version)
     await this.#write('header', header.text(logId).id(this.#after).id(lastId))
     for await (const [key, value] of this.#scan(topics.range())) {
+      reading('topics', key, topics.text(key), () => decodeTopicRecord(value))
       await this.#writeRecord('topic', new RecordWriter().text(topics.text(key)).bytes(value))
     }
     await this.#commits(lastId)
+    await this.#checkComplete()
     for (const [type, keyspace] of [
       ['cursor', cursors],
       ['producer', producers],
     ] as const) {
       for await (const [key, value] of this.#scan(keyspace.range())) {
         const { topic, name } = keyspace.names(key)
+        if (!this.#isIntact(`${type} '${name}'`, topic, value)) continue
         await this.#writeRecord(type, new RecordWriter().text(topic).text(name).bytes(value))
       }
     }
@@ -167,7 +186,7 @@ class Exporter {
     if (this.#after >= lastId) return
     for await (const [key, value] of this.#scan({ gte: from, lte: to })) {
       if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
-      const names = reading('commits', key, undefined, () => decodeCommit(value))
+      const names = await blocksOfCommit(this.#store, [key, value], this.#snapshot)
       await this.#commit(trailingId(key), names)
       const { onProgress } = this.#options
       onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: trailingId(key) })
@@ -181,9 +200,10 @@ class Exporter {
   async #commit(id: bigint, names: BlockName[]): Promise<void> {
     const order = new RangeOrder(false)
     let blocks: Block[] = []
-    for (const [index, { topic, lastId }] of inReadOrder(names, false).entries()) {
-      const block = lastId > this.#after ? await this.#block(topic, lastId) : undefined
-      if (block !== undefined) order.add(BlockRange.between(block, this.#after + 1n, lastId))
+    for (const [index, name] of inReadOrder(names, false).entries()) {
+      for (const block of name.lastId > this.#after ? await this.#blocks(name, names) : []) {
+        order.add(BlockRange.between(block, this.#after + 1n, name.lastId))
+      }
       const next = names[index + 1]
       for (const range of order.takeBefore(next && neededAt(next, false))) {
         for (const part of range.block.isMerged ? partsOf(range) : [range.block]) {
@@ -212,21 +232,46 @@ class Exporter {
     await this.#write('commit', writer)
   }
 
-  /** Returns a verified block; undefined if it was trimmed after its commit was read. */
-  async #block(topic: string, lastId: bigint): Promise<Block | undefined> {
-    const { events, topics } = this.#store.keyspaces
-    const key = appendId(events.topicPrefix(topic), lastId)
+  /** Returns a verified block, marks for a damaged one, or nothing if it was trimmed after its commit was read. */
+  async #blocks(name: BlockName, names: readonly BlockName[]): Promise<Block[]> {
+    const key = appendId(this.#store.keyspaces.events.topicPrefix(name.topic), name.lastId)
     const bytes = await this.#store.get(key, this.#snapshot)
-    if (bytes !== undefined) return reading('events', key, topic, () => Block.decode(topic, bytes))
-    const recordKey = topics.key(topic)
-    const value = await this.#store.get(recordKey)
-    const record = value && reading('topics', recordKey, topic, () => decodeTopicRecord(value))
-    if (record === undefined || record.createdId > lastId || record.trimmed.id >= lastId) {
-      return undefined
-    }
-    throw new GoetheError('GOETHE_CORRUPT', `The block ${lastId} of topic '${topic}' is missing`, {
-      details: { topic },
-    })
+    if (bytes !== undefined) this.#blockCount++
+    else if (await this.#isRemoved(name)) return []
+    const block = blockAt(name.topic, key, bytes)
+    return block instanceof Error ? this.#marks.blocksFor(name, names, block) : [block]
+  }
+
+  async #isRemoved({ topic, lastId }: BlockName): Promise<boolean> {
+    const key = this.#store.keyspaces.topics.key(topic)
+    const value = await this.#store.get(key, this.#snapshot)
+    const record = value && reading('topics', key, topic, () => decodeTopicRecord(value))
+    return record === undefined || record.createdId > lastId || record.trimmed.id >= lastId
+  }
+
+  /** A damaged record would make the whole export useless, because an import refuses it. */
+  #isIntact(owner: string, topic: string, value: Uint8Array): boolean {
+    const cause = decoded(() => new RecordReader(value))
+    if (!(cause instanceof Error)) return true
+    const message = `The record of ${owner} in '${topic}' is damaged: ${cause.message}`
+    this.#leaveOut(damageError(message, { cause, details: { topic } }))
+    return false
+  }
+
+  #leaveOut(error: GoetheError): void {
+    const { onDamage } = this.#options
+    if (onDamage === undefined) throw error
+    onDamage(error)
+  }
+
+  /** Counts the blocks of a full export, which would lack those of a missing commit. */
+  async #checkComplete(): Promise<void> {
+    const snapshot = this.#snapshot
+    if (this.#after > 0n || snapshot === undefined) return
+    const range = this.#store.keyspaces.events.range()
+    let unlisted = -this.#blockCount
+    for await (const _ of this.#store.scan(range, { keysOnly: true, snapshot })) unlisted++
+    if (unlisted > 0) throw damageError(`The commits of the log lack ${unlisted} of its blocks`)
   }
 
   async *#scan(range: object): AsyncGenerator<StoreEntry> {

@@ -1,9 +1,11 @@
 /** Verify, Export, Import and Status. */
 import type { ServerDuplexStream, ServerWritableStream } from '@grpc/grpc-js'
-import type { TransferProgress } from '@goethe/core'
+import type { GoetheError, TransferProgress } from '@goethe/core'
 import {
   create,
   durabilityToMessage,
+  errorToMessage,
+  goetheError,
   messages,
   progressToMessage,
   verifyToMessage,
@@ -27,12 +29,14 @@ export async function exportLog(
   { log, signal }: StreamCall,
   stream: ServerWritableStream<messages.ExportRequest, messages.ExportResponse>,
 ): Promise<void> {
+  const damage: GoetheError[] = []
   const send = (fields: { chunk?: Uint8Array; progress?: TransferProgress; logId?: string }) => {
     const { progress, ...rest } = fields
     return write(
       stream,
       create(messages.ExportResponseSchema, {
         ...rest,
+        damage: damage.splice(0).map((error) => errorToMessage(goetheError(error))),
         ...(progress !== undefined && { progress: progressToMessage(progress) }),
       }),
       signal,
@@ -43,6 +47,7 @@ export async function exportLog(
     (chunk: Uint8Array) => send({ chunk, ...(progress && { progress }) }),
     {
       after: stream.request.after,
+      onDamage: stream.request.skipDamaged ? (error) => damage.push(error) : undefined,
       signal,
       onProgress: (reached) => {
         progress = reached

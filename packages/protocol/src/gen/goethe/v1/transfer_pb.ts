@@ -4,13 +4,15 @@
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
+import type { Error } from "./error_pb.js";
+import { file_goethe_v1_error } from "./error_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file goethe/v1/transfer.proto.
  */
 export const file_goethe_v1_transfer: GenFile = /*@__PURE__*/
-  fileDesc("Chhnb2V0aGUvdjEvdHJhbnNmZXIucHJvdG8SCWdvZXRoZS52MSItCg1FeHBvcnRSZXF1ZXN0EhIKBWFmdGVyGAEgASgGSACIAQFCCAoGX2FmdGVyIl4KDkV4cG9ydFJlc3BvbnNlEg0KBWNodW5rGAEgASgMEi0KCHByb2dyZXNzGAIgASgLMhsuZ29ldGhlLnYxLlRyYW5zZmVyUHJvZ3Jlc3MSDgoGbG9nX2lkGAMgASgJIkIKEFRyYW5zZmVyUHJvZ3Jlc3MSDgoGZXZlbnRzGAEgASgEEg0KBWJ5dGVzGAIgASgEEg8KB2xhc3RfaWQYAyABKAYiHgoNSW1wb3J0UmVxdWVzdBINCgVjaHVuaxgBIAEoDCJPCg5JbXBvcnRSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIbLmdvZXRoZS52MS5UcmFuc2ZlclByb2dyZXNzEg4KBmxvZ19pZBgCIAEoCWIGcHJvdG8z");
+  fileDesc("Chhnb2V0aGUvdjEvdHJhbnNmZXIucHJvdG8SCWdvZXRoZS52MSJDCg1FeHBvcnRSZXF1ZXN0EhIKBWFmdGVyGAEgASgGSACIAQESFAoMc2tpcF9kYW1hZ2VkGAIgASgIQggKBl9hZnRlciKAAQoORXhwb3J0UmVzcG9uc2USDQoFY2h1bmsYASABKAwSLQoIcHJvZ3Jlc3MYAiABKAsyGy5nb2V0aGUudjEuVHJhbnNmZXJQcm9ncmVzcxIOCgZsb2dfaWQYAyABKAkSIAoGZGFtYWdlGAQgAygLMhAuZ29ldGhlLnYxLkVycm9yIkIKEFRyYW5zZmVyUHJvZ3Jlc3MSDgoGZXZlbnRzGAEgASgEEg0KBWJ5dGVzGAIgASgEEg8KB2xhc3RfaWQYAyABKAYiHgoNSW1wb3J0UmVxdWVzdBINCgVjaHVuaxgBIAEoDCJPCg5JbXBvcnRSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIbLmdvZXRoZS52MS5UcmFuc2ZlclByb2dyZXNzEg4KBmxvZ19pZBgCIAEoCWIGcHJvdG8z", [file_goethe_v1_error]);
 
 /**
  * @generated from message goethe.v1.ExportRequest
@@ -22,6 +24,13 @@ export type ExportRequest = Message<"goethe.v1.ExportRequest"> & {
    * @generated from field: optional fixed64 after = 1;
    */
   after?: bigint | undefined;
+
+  /**
+   * Goes on after damage, and reports it in `damage`. Marks of lost events replace damaged ones.
+   *
+   * @generated from field: bool skip_damaged = 2;
+   */
+  skipDamaged: boolean;
 };
 
 /**
@@ -53,6 +62,13 @@ export type ExportResponse = Message<"goethe.v1.ExportResponse"> & {
    * @generated from field: string log_id = 3;
    */
   logId: string;
+
+  /**
+   * With `skip_damaged`: what the export has left out since the last message.
+   *
+   * @generated from field: repeated goethe.v1.Error damage = 4;
+   */
+  damage: Error[];
 };
 
 /**
