@@ -11,6 +11,7 @@ import { topicOf } from './stream-topic.js'
 export class CursorCheckpoints implements EventSource {
   readonly #cursor: CursorApi
   #handled: EventReference | undefined
+  #handledBefore: EventReference | undefined
 
   constructor(log: EventLogApi, processorId: string, types: readonly string[] | undefined) {
     // Emmett's own ids have colons, which names of cursors cannot have either.
@@ -22,6 +23,7 @@ export class CursorCheckpoints implements EventSource {
     read: async () => ({ lastCheckpoint: (await this.#cursor.position())?.id ?? null }),
     store: ({ message }) => {
       const { globalPosition, streamPosition } = message.metadata as GoetheReadEventMetadata
+      this.#handledBefore = this.#handled
       this.#handled = { id: globalPosition, sequence: Number(streamPosition) }
       return Promise.resolve({ success: true, newCheckpoint: globalPosition })
     },
@@ -29,6 +31,10 @@ export class CursorCheckpoints implements EventSource {
 
   read(from: Position): EventReader {
     return this.#cursor.read({ from, follow: true })
+  }
+
+  takeBack(): void {
+    this.#handled = this.#handledBefore
   }
 
   async commit(): Promise<void> {

@@ -13,7 +13,7 @@ import type { EventLogApi } from '@goethe/core'
 import { CursorCheckpoints } from './cursor-checkpoints.js'
 import type { GoetheEventStore } from './event-store.js'
 import { type AnyProcessor, EventSubscription } from './event-subscription.js'
-import type { GoetheReadEventMetadata } from './recorded-event.js'
+import type { GoetheReadEventMetadata, ReplaceRedacted } from './recorded-event.js'
 
 /** What handlers get beside the events. */
 export type GoetheHandlerContext = { eventStore: GoetheEventStore }
@@ -24,6 +24,7 @@ export class GoetheEventConsumer implements MessageConsumer {
   readonly #log: EventLogApi
   readonly #context: GoetheHandlerContext
   readonly #subscriptions: EventSubscription[]
+  readonly #replaceRedacted: ReplaceRedacted | undefined
   #running: Promise<void> | undefined
 
   /** @internal Use `consumer()` of the event store. */
@@ -31,7 +32,9 @@ export class GoetheEventConsumer implements MessageConsumer {
     log: EventLogApi,
     eventStore: GoetheEventStore,
     { consumerId = 'goethe', processors = [] }: MessageConsumerOptions = {},
+    replaceRedacted?: ReplaceRedacted,
   ) {
+    this.#replaceRedacted = replaceRedacted
     this.consumerId = consumerId
     this.#log = log
     this.#context = { eventStore }
@@ -106,7 +109,9 @@ export class GoetheEventConsumer implements MessageConsumer {
     if (this.#subscriptions.length === 0) {
       throw new EmmettError('A consumer needs at least one processor')
     }
-    const runs = this.#subscriptions.map((subscription) => subscription.run(this.#context))
+    const runs = this.#subscriptions.map((subscription) =>
+      subscription.run(this.#context, this.#replaceRedacted),
+    )
     try {
       await Promise.all(runs)
     } finally {

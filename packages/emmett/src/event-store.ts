@@ -19,6 +19,7 @@ import { conflictOf, expectationOf } from './expected-version.js'
 import {
   type GoetheReadEvent,
   type GoetheReadEventMetadata,
+  type ReplaceRedacted,
   appendedEvents,
   newEventOf,
 } from './recorded-event.js'
@@ -49,6 +50,11 @@ export interface GoetheEventStoreOptions extends DefaultEventStoreOptions<Goethe
    * every event that was appended before.
    */
   consistency?: Consistency | undefined
+  /**
+   * Returns the event that takes the place of a redacted or a lost one, or undefined to leave it out.
+   * Default: a redacted event comes without `data`, and the read of a stream with a lost one rejects.
+   */
+  replaceRedacted?: ReplaceRedacted | undefined
 }
 
 /**
@@ -59,9 +65,9 @@ export function getGoetheEventStore(
   log: EventLogApi,
   options: GoetheEventStoreOptions = {},
 ): GoetheEventStore {
-  checkOptions(options, ['tags', 'consistency', 'hooks'])
-  const { tags, consistency = 'linearizable', hooks } = options
-  const reader = new StreamReader(log, checkConsistencyOptions({ consistency }))
+  checkOptions(options, ['tags', 'consistency', 'hooks', 'replaceRedacted'])
+  const { tags, consistency = 'linearizable', hooks, replaceRedacted } = options
+  const reader = new StreamReader(log, checkConsistencyOptions({ consistency }), replaceRedacted)
 
   // Functions of a plain object, as in Emmett's own stores: some of its tools copy a store with
   // `{ ...store }`.
@@ -112,7 +118,8 @@ export function getGoetheEventStore(
       return (await reader.current(streamName)).lastId !== undefined
     },
 
-    consumer: (consumerOptions) => new GoetheEventConsumer(log, store, consumerOptions),
+    consumer: (consumerOptions) =>
+      new GoetheEventConsumer(log, store, consumerOptions, replaceRedacted),
   }
   return store
 }

@@ -1,6 +1,7 @@
 import type { CurrentMessageProcessorPosition, MessageProcessor } from '@event-driven-io/emmett'
-import type { EventReader, LogEvent, Position } from '@goethe/core'
-import { readEventOf } from './recorded-event.js'
+import type { EventReader, Position } from '@goethe/core'
+import { originOf } from '@goethe/core/contract'
+import { type ReplaceRedacted, readEventOf } from './recorded-event.js'
 
 /** A processor of any kind of messages. */
 export type AnyProcessor = MessageProcessor<any, any, any, any>
@@ -11,6 +12,8 @@ export interface EventSource {
   read(from: Position): EventReader
   /** Stores the position after the last handled event. Missing if the processor does that itself. */
   commit?(): Promise<void>
+  /** Takes back the last event that the processor has reported as handled. */
+  takeBack?(): void
 }
 
 /** Passes the events of a source to a processor. */
@@ -26,16 +29,17 @@ export class EventSubscription {
   }
 
   /** Resolves when `stop` is called, or the processor says that it is done. */
-  async run(context: object): Promise<void> {
+  async run(context: object, replaceRedacted: ReplaceRedacted | undefined): Promise<void> {
     this.#isStopped = false
     const from = positionOf(await this.processor.start(context))
     try {
       if (this.#isStopped) return
       this.#reader = this.#source.read(from)
       for await (const events of this.#reader.batches()) {
-        const own = events.filter((event) => !isDeadLetter(event))
+        // Dead letters are copies of other events.
+        const own = events.filter((event) => originOf(event) === undefined)
         await this.#handle(
-          own.flatMap((event) => readEventOf(event) ?? []),
+          own.flatMap((event) => readEventOf(event, replaceRedacted) ?? []),
           context,
         )
         if (!this.processor.isActive) return
@@ -53,16 +57,15 @@ export class EventSubscription {
   async #handle(messages: readonly unknown[], context: object): Promise<void> {
     try {
       const result = await this.processor.handle(messages as never, context)
-      if (result?.type === 'STOP' && result.error) throw result.error
+      if (result?.type === 'STOP' && result.error) {
+        // Emmett also reports the event for which a handler returns an error.
+        this.#source.takeBack?.()
+        throw result.error
+      }
     } finally {
       await this.#source.commit?.()
     }
   }
-}
-
-/** Whether an event is a copy of another one, which a consumer of the log has given up. */
-function isDeadLetter({ metadata }: LogEvent): boolean {
-  return metadata?.['deadLetter'] !== undefined
 }
 
 function positionOf(start: CurrentMessageProcessorPosition<bigint> | undefined): Position {

@@ -1,4 +1,8 @@
 export type { GoetheEventConsumer, GoetheHandlerContext } from './event-consumer.js'
 export { getGoetheEventStore } from './event-store.js'
 export type { GoetheEventStore, GoetheEventStoreOptions } from './event-store.js'
-export type { GoetheReadEvent, GoetheReadEventMetadata } from './recorded-event.js'
+export type {
+  GoetheReadEvent,
+  GoetheReadEventMetadata,
+  GoetheRedactedEvent,
+} from './recorded-event.js'

@@ -4,11 +4,24 @@ import {
   type ReadEvent,
   type ReadEventMetadataWithGlobalPosition,
 } from '@event-driven-io/emmett'
-import type { LogEvent, NewEvent, Receipt } from '@goethe/core'
+import type { LogEvent, NewEvent, Receipt, Redaction } from '@goethe/core'
 import { streamOf } from './stream-topic.js'
 
 /** What the store adds to the metadata of the events that it returns. */
-export type GoetheReadEventMetadata = ReadEventMetadataWithGlobalPosition
+export type GoetheReadEventMetadata = ReadEventMetadataWithGlobalPosition & {
+  /** Defined if the event was redacted or lost, so that its data is gone. */
+  readonly redacted?: Redaction
+}
+
+/** An event without its data. One that damage destroyed has `redacted.lost`, and no type. */
+export interface GoetheRedactedEvent {
+  readonly type: string | undefined
+  readonly data: undefined
+  readonly metadata: GoetheReadEventMetadata & { readonly redacted: Redaction }
+}
+
+/** Returns the event that takes the place of a redacted one, or undefined to leave it out. */
+export type ReplaceRedacted = (event: GoetheRedactedEvent) => Event | undefined
 
 /** An event as the store returns it. */
 export type GoetheReadEvent<EventType extends Event = Event> = ReadEvent<
@@ -18,7 +31,7 @@ export type GoetheReadEvent<EventType extends Event = Event> = ReadEvent<
 
 /** An event with the metadata of its application, before or after the store adds its own. */
 interface PlainEvent {
-  readonly type: string
+  readonly type: string | undefined
   readonly data: unknown
   readonly metadata?: object | undefined
 }
@@ -37,13 +50,26 @@ export function newEventOf(event: Event, tags: readonly string[] | undefined): N
   }
 }
 
-/** Returns a stored event, or undefined if another program appended it without a type. */
+/** Returns a stored event, or undefined if it has no type or `replaceRedacted` leaves it out. */
 export function readEventOf<EventType extends Event>(
   event: LogEvent,
+  replaceRedacted: ReplaceRedacted | undefined,
 ): GoetheReadEvent<EventType> | undefined {
   const { id, sequence, topic, type, metadata } = event
+  const place = [streamOf(topic), id, sequence] as const
+  if (replaceRedacted !== undefined && event.redacted !== undefined) {
+    const redacted: unknown = recorded({ type, data: undefined, metadata }, ...place)
+    const other: PlainEvent | undefined = replaceRedacted(redacted as GoetheRedactedEvent)
+    return other && recorded({ ...other, metadata: { ...other.metadata, ...metadata } }, ...place)
+  }
   if (type === undefined) return undefined
-  return recorded({ type, data: event.data, metadata }, streamOf(topic), id, sequence)
+  try {
+    return recorded({ type, data: event.data, metadata }, ...place)
+  } catch {
+    // Another program's payload need not be JSON. It fails only those that ask for its data.
+    const foreign = recorded<EventType>({ type, data: undefined, metadata }, ...place)
+    return Object.defineProperty(foreign, 'data', { enumerable: false, get: () => event.data })
+  }
 }
 
 /** Returns the events of an append as a reader gets them, but with the data that was appended. */

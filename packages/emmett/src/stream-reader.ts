@@ -1,7 +1,13 @@
 import { type Event, type ReadStreamOptions, upcastRecordedMessage } from '@event-driven-io/emmett'
-import { type Consistency, type EventLogApi, type LogEvent, isGoetheError } from '@goethe/core'
+import {
+  type Consistency,
+  type EventLogApi,
+  GoetheError,
+  type LogEvent,
+  isGoetheError,
+} from '@goethe/core'
 import { checkVersion, versionOfNoStream } from './expected-version.js'
-import { type GoetheReadEvent, readEventOf } from './recorded-event.js'
+import { type GoetheReadEvent, type ReplaceRedacted, readEventOf } from './recorded-event.js'
 import { topicOf } from './stream-topic.js'
 
 /** A stream as a read has seen it. */
@@ -16,8 +22,14 @@ interface StreamState {
 export class StreamReader {
   readonly #log: EventLogApi
   readonly #consistency: Consistency
+  readonly #replaceRedacted: ReplaceRedacted | undefined
 
-  constructor(log: EventLogApi, consistency: Consistency) {
+  constructor(
+    log: EventLogApi,
+    consistency: Consistency,
+    replaceRedacted: ReplaceRedacted | undefined,
+  ) {
+    this.#replaceRedacted = replaceRedacted
     this.#log = log
     this.#consistency = consistency
   }
@@ -60,7 +72,8 @@ export class StreamReader {
       // If the first events were removed, the limit alone would let later ones through.
       if (stored.sequence > to) break
       last = stored
-      const event = readEventOf<StoredType>(stored)
+      if (this.#replaceRedacted === undefined && stored.redacted?.lost) throw lostError(stored)
+      const event = readEventOf<StoredType>(stored, this.#replaceRedacted)
       if (event) handle(upcastRecordedMessage(event, options.schema?.versioning))
     }
     return last && stateAt(last)
@@ -83,6 +96,15 @@ const noStream: StreamState = { version: versionOfNoStream, lastId: undefined }
 
 function stateAt({ id, sequence }: { id: bigint; sequence: number }): StreamState {
   return { version: BigInt(sequence), lastId: id }
+}
+
+function lostError({ topic, sequence }: LogEvent): GoetheError {
+  return new GoetheError(
+    'GOETHE_EVENT_NOT_FOUND',
+    `Damage destroyed event ${sequence} of topic '${topic}', so the state of its stream is unknown; ` +
+      "the option 'replaceRedacted' says what takes its place",
+    { details: { topic } },
+  )
 }
 
 function smallest(first: bigint, second: bigint): bigint {
