@@ -80,6 +80,7 @@ import {
   replayDeadLettersRequest,
   replayFromMessage,
   trimTopicRequest,
+  unknownToServer,
 } from '@goethe/protocol'
 import type { Address } from './connection/address.js'
 import { AppendSender } from './append/append-sender.js'
@@ -223,9 +224,17 @@ export class Client extends TypedEventEmitter implements EventLogApi {
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
     this.#assertOpen()
-    const { prefix, after = '', limit } = checkTopics(options)
-    const request = create(messages.ListTopicsRequestSchema, { prefix, after, limit })
-    return (await this.#call(methods.listTopics, request)).topics
+    const { prefix, after = '', limit, trimmedAfter } = checkTopics(options)
+    const request = create(messages.ListTopicsRequestSchema, {
+      prefix,
+      after,
+      limit,
+      ...(trimmedAfter !== undefined && { trimmedAfter }),
+    })
+    const { topics, onlyTrimmed } = await this.#call(methods.listTopics, request)
+    if (trimmedAfter !== undefined && !onlyTrimmed)
+      throw unknownToServer("the option 'trimmedAfter'")
+    return topics
   }
 
   async describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {

@@ -84,7 +84,7 @@ export class RemoteCursor implements CursorApi {
     const limit = checkLimit(options.limit)
     const open = async (): Promise<ReadSource> => {
       this.#assertOpen()
-      const request = openCursorRequest(this.#name, from)
+      const request = openCursorRequest(this.#name, from, this.#match)
       const opened = await callUnary(this.#connection, eventLogMethods.openCursor, request, signal)
       this.#session = opened.session
       return new ReadSource(this.#connection, {

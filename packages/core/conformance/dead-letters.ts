@@ -2,7 +2,7 @@
 import type { EventLogApi } from '../src/api/api.js'
 import type { ConsumerOptions, Delivery } from '../src/api/consumer-api.js'
 import type { TopicSelector } from '../src/api/read-api.js'
-import { assertArgumentError, assertEqual } from './assert.js'
+import { assertArgumentError, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
 import { appendTexts, assertSound, eventsOf, iterate, nextOf, takeFrom, texts } from './support.js'
 
@@ -193,6 +193,24 @@ export function deadLetterTests({ group, test }: Suite): void {
       }
       await assertArgumentError(() => replay('*'))
       assertEqual(await replay('none'), { count: 0, unknown: 0 })
+    })
+
+    test('those that went back stay until they are handled', async ({ log }) => {
+      await log.append('mails', ['a', 'b'])
+      await giveUp(log, 'mails', dead, 2)
+      await log.replayDeadLetters('mails-failed')
+      const trim = async (): Promise<unknown> => {
+        const { count, heldBy } = await log.trim('mails-failed', { before: 3 })
+        return [count, heldBy]
+      }
+      assertEqual(await trim(), [0, 'worker'])
+      await assertRejects('GOETHE_CONFLICT', log.deleteTopic('mails-failed'))
+      const [a, b] = await takeFrom(start(log, 'mails'), 2)
+      await a!.ack()
+      assertEqual(await trim(), [1, 'worker'])
+      await b!.ack()
+      assertEqual(await trim(), [1, undefined])
+      await log.deleteTopic('mails-failed')
     })
 
     test('an event that went back keeps the order', async ({ log }) => {

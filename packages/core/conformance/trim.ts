@@ -17,6 +17,28 @@ const topic = 'orders'
 
 export function trimTests({ group, test }: Suite): void {
   group('trim', () => {
+    test('a cursor with a query holds a topic from its next event on', async ({ log }) => {
+      const match = { types: ['Refunded'] }
+      await log.cursor('*', 'refunds', { hold: true, match }).read().toArray()
+      await log.append('orders', ['a', 'b', { type: 'Refunded' }, 'c'])
+      await log.append('clicks', ['a', 'b', 'c'])
+      const { count, heldBy } = await log.trim('orders', { before: 5 })
+      assertEqual([count, heldBy], [2, 'refunds'])
+      assertEqual((await log.trim('clicks', { before: 3 })).count, 2)
+      await log.cursor('*', 'refunds').read().toArray()
+      assertEqual((await log.trim('clicks', { before: 4 })).count, 0)
+    })
+
+    test('a reader can ask from which topics it has missed events', async ({ log }) => {
+      const { lastId } = await log.append('a', 'read')
+      await log.append('b', 'between')
+      await log.append('a', 'unread')
+      await log.trim('a', { before: 2 })
+      assertEqual(await log.topics({ trimmedAfter: lastId }), [])
+      await log.trim('a', { before: 3 })
+      assertEqual(await log.topics({ trimmedAfter: lastId }), ['a'])
+    })
+
     test('removes the events before a sequence, exactly', async ({ log }) => {
       for (const count of [3, 1, 4, 2]) await log.append(topic, numbered('o', count))
       for (const before of [1, 2, 4, 5, 7, 10, 11]) {

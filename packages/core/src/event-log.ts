@@ -199,7 +199,10 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
     this.#assertOpen()
-    const { prefix, after, limit } = checkTopics(options)
+    const { prefix, after, limit, trimmedAfter } = checkTopics(options)
+    if (trimmedAfter !== undefined) {
+      return this.#parts.trimmedTopics.names(trimmedAfter, prefix, after, limit)
+    }
     return topicNames(this.#parts.store, prefix, after, limit)
   }
 
@@ -234,17 +237,17 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const firstKept = await readers.firstIdAt(topic, before)
     const result = await trimTopic(forTrims, topic, firstKept - 1n)
     if (result.count > 0) this.emit('trim', { topic, ...result })
-    return result
+    return this.#confirmed(result)
   }
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#assertWritable()
-    return redactEvents(this.#parts.forRedactions, topics, options)
+    return this.#confirmed(await redactEvents(this.#parts.forRedactions, topics, options))
   }
 
   async replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult> {
     this.#assertWritable()
-    return replayDeadLetters(this.#parts.forCursors, topic, options)
+    return this.#confirmed(await replayDeadLetters(this.#parts.forCursors, topic, options))
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
@@ -270,7 +273,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#assertWritable()
     checkOptions(options, ['lastId'])
     nameBytes('topic', topic)
-    await deleteTopic(this.#parts.forTrims, topic, options)
+    await deleteTopic(this.#parts.forTrims, topic, options, { keepsReplays: true })
     this.#parts.retention.note(topic, null)
     this.emit('delete', topic)
   }
@@ -359,6 +362,12 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     feed.close()
     await store.close()
     this.emit('close')
+  }
+
+  /** Only a write shows a former leader that it is behind, so it may not say that there was nothing to do. */
+  async #confirmed<Result extends { count: number }>(result: Result): Promise<Result> {
+    if (result.count === 0) await this.#parts.store.confirm()
+    return result
   }
 
   #assertOpen(): void {

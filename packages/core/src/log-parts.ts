@@ -37,6 +37,7 @@ import type { TrimContext } from './upkeep/trim.js'
 import { WriteFeed } from './state/write-feed.js'
 import { Rewrites } from './upkeep/rewrites.js'
 import { TrimThrottle } from './upkeep/trim-throttle.js'
+import { TrimmedTopics } from './read/trimmed-topics.js'
 import { TopicDescriptions } from './read/topic-descriptions.js'
 
 export class LogParts {
@@ -55,6 +56,7 @@ export class LogParts {
   readonly blockMerges: BlockMerges
   readonly throttle: TrimThrottle
   readonly descriptions: TopicDescriptions
+  readonly trimmedTopics: TrimmedTopics
   readonly validator: AppendValidator
   readonly committer: Committer
   readonly cursors: CursorStore
@@ -93,6 +95,7 @@ export class LogParts {
       lastId: () => this.feed.lastId,
     })
     this.descriptions = new TopicDescriptions(store, this.states)
+    this.trimmedTopics = new TrimmedTopics(store, () => this.feed.trimmedId)
     this.recent = new Recent(options.recentBytesMax)
     const producers = new ProducerStates(store)
     const removed = new RemovedEvents(store.keyspaces.events)
@@ -170,6 +173,7 @@ export class LogParts {
       forgetCursors: (topic) => {
         this.cursors.forgetTopic(topic)
       },
+      firstMatch: (search) => this.readers.firstConflict(search),
       holds: () => this.cursors.holds,
     }
   }

@@ -11,6 +11,7 @@ import type {
   TrimOptions,
 } from '@goethe/core'
 import {
+  type CheckedQuery,
   checkOptions,
   checkPosition,
   checkRedact,
@@ -95,9 +96,11 @@ export function deleteTopicRequest(topic: string): messages.DeleteTopicRequest {
 export function openCursorRequest(
   cursor: CursorName,
   from: Position | undefined,
+  match?: CheckedQuery,
 ): messages.OpenCursorRequest {
   return create(messages.OpenCursorRequestSchema, {
     ...named(cursor),
+    match: queryToMessage(match),
     ...(from !== undefined && { from: positionToMessage(from) }),
   })
 }

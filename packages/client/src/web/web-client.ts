@@ -175,8 +175,8 @@ export class WebClient implements WebLogApi {
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
     this.#assertOpen()
-    const { prefix, after, limit } = checkTopics(options)
-    const query = { prefix, after, limit }
+    const { prefix, after, limit, trimmedAfter } = checkTopics(options)
+    const query = { prefix, after, limit, trimmedAfter: trimmedAfter?.toString() }
     return (await this.#call<{ topics: string[] }>({ path: '/topics', query })).topics
   }
 

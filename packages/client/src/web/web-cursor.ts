@@ -83,7 +83,7 @@ export class WebCursor implements CursorApi {
     const limit = checkLimit(options.limit)
     const begin = async (): Promise<EventSource> => {
       const body = { hold: this.#hold, from: from && positionText(from) }
-      const { id, session } = await this.#post('begin', body, signal)
+      const { id, session } = await this.#begin(body, signal)
       this.#session = session
       const request = {
         selector: this.#selector,
@@ -151,6 +151,16 @@ export class WebCursor implements CursorApi {
     this.#requests.assertGoingOn()
     this.#session = undefined
     await this.#requests.call({ method: 'DELETE', path: this.#path })
+  }
+
+  async #begin(body: object, signal: CursorReadOptions['signal']): Promise<CursorJson> {
+    try {
+      return await this.#post('begin', { ...body, match: matchText(this.#match) }, signal)
+    } catch (error) {
+      // An earlier server refuses the query. Without it, `hold` only keeps more.
+      if (!String(error).includes("unknown field 'match'")) throw error
+      return this.#post('begin', body, signal)
+    }
   }
 
   get #path(): string {

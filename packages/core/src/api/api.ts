@@ -121,7 +121,8 @@ export interface EventLogApi {
   cursors(options?: CursorsOptions): Promise<CursorDescription[]>
   /**
    * Removes a topic's events before an id, a sequence or a time, except events that a cursor with
-   * `hold` has not passed. Readers continue with the remaining events. Rejects with
+   * `hold` has not passed, and dead letters that went back and are not handled yet.
+   * Readers continue with the remaining events. Rejects with
    * GOETHE_TOPIC_NOT_FOUND, and as `append` does if the log takes no writes.
    */
   trim(topic: string, options: TrimOptions): Promise<TrimResult>
@@ -139,7 +140,8 @@ export interface EventLogApi {
   setRetention(topic: string, retention: Retention | null): Promise<void>
   /**
    * Deletes a topic with its events, cursors, producers and settings. Cursors over several topics
-   * stay. The next append creates a new topic that starts with sequence 1. Rejects as `trim` does.
+   * stay. The next append creates a new topic that starts with sequence 1. Rejects as `trim` does, and
+   * with GOETHE_CONFLICT while the topic has dead letters that went back and are not handled yet.
    */
   deleteTopic(topic: string): Promise<void>
   /**

@@ -9,13 +9,13 @@ export interface EventReference {
 
 export interface CursorOptions {
   /**
-   * Reads only the events that match, and counts only these in `lag()`. The query is not stored with
-   * the position. Default: all events.
+   * Reads only the events that match, and counts only these in `lag()`. Each reader passes its own
+   * query. Default: all events.
    */
   match?: EventQuery | undefined
   /**
-   * Keeps trim and retention from removing events that this cursor has not passed. Default:
-   * unchanged.
+   * Keeps trim and retention from removing events that this cursor has not passed. Once it has
+   * read with `match`, it keeps each topic only from the next event that matches. Default: unchanged.
    */
   hold?: boolean | undefined
 }

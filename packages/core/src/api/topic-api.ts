@@ -3,6 +3,11 @@ import type { BucketWidth } from './interval.js'
 export interface TopicsOptions {
   /** Only names that start with this. Default: all. */
   prefix?: string | undefined
+  /**
+   * Only topics from which trim or retention has removed an event after this id. A reader that has come
+   * so far has missed it. Default: all.
+   */
+  trimmedAfter?: bigint | undefined
   /** The last name of the previous page. Default: none, for the first page. */
   after?: string | undefined
   /** Names in one page, 1 to 10,000. Default: 1,000. */
@@ -79,6 +84,6 @@ export interface TrimResult {
   count: number
   /** The last sequence that was removed from the topic; 0 if none was. */
   throughSequence: number
-  /** The consumer whose cursor has `hold` set and kept events from being removed. */
+  /** The consumer that kept events from being removed, by `hold` or as dead letters that went back. */
   heldBy: string | undefined
 }

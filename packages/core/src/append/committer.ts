@@ -240,13 +240,22 @@ export class Committer {
   }
 
   #settle(works: readonly Work[], plan: CommitPlan, begunMs: number): void {
+    let confirmed: Promise<void> | undefined
     for (const [index, work] of works.entries()) {
       const outcome = plan.outcomes[index]!
       work.settle()
-      if (Array.isArray(outcome)) {
+      if (!Array.isArray(outcome)) work.reject(outcome)
+      else if (plan.operations.length === 0 && outcome.length > 0) {
+        // A repetition writes nothing, so a former leader would answer it from an outdated state.
+        confirmed ??= this.#options.store.confirm()
+        confirmed.then(
+          () => work.resolve(outcome),
+          (error: unknown) => work.reject(error),
+        )
+      } else {
         this.#conflicts.noteWritten(work.parts, outcome[0])
         work.resolve(outcome)
-      } else work.reject(outcome)
+      }
     }
     if (plan.events === 0) return
     const { events, bytes, lastId } = plan

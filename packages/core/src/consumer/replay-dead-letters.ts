@@ -20,6 +20,7 @@ import type { CursorRecord } from '../format/cursor-record.js'
 import { SequenceRanges } from '../format/sequence-ranges.js'
 import { replaysMax } from '../limits.js'
 import { originOf, topicsOf } from '../format/dead-letter-origin.js'
+import type { TopicStates } from '../state/topic-state.js'
 import { ReplayProgress } from './replay-progress.js'
 
 /** The consumer of a dead-letter topic whose cursor notes what went back. */
@@ -28,6 +29,7 @@ export const replayConsumer = 'dead-letter-replay'
 interface ReplayContext {
   clock: Clock
   cursors: CursorStore
+  states: TopicStates
   readFrom(
     topics: CheckedSelector,
     begin: () => Promise<CheckedPosition>,
@@ -113,7 +115,7 @@ function lettersOf(events: readonly LogEvent[], areSelected: boolean): DeadLette
 
 /** Gives back those that did not go back before, up to `limit`. Returns their number. */
 async function giveBack(
-  { clock, cursors }: ReplayContext,
+  { clock, cursors, states }: ReplayContext,
   topic: string,
   letters: readonly DeadLetter[],
   limit: number,
@@ -131,9 +133,13 @@ async function giveBack(
     }
   }
   const names = [{ topic, consumer: replayConsumer }, ...consumers]
+  const state = await states.load(topic)
   await cursors.changeAll(names, ([noted, ...records]) => {
     const ranges = new SequenceRanges(noted!.acknowledged)
-    const isNew = ({ sequence }: DeadLetter): boolean => {
+    const { record: kept } = states.peek(topic) ?? state
+    const isNew = ({ id, sequence }: DeadLetter): boolean => {
+      // A trim or a deletion may have come since the read.
+      if (kept === undefined || id < kept.createdId || id <= kept.trimmed.id) return false
       return sequence > noted!.sequence && !ranges.has(sequence)
     }
     fresh = letters.filter(isNew).slice(0, limit)

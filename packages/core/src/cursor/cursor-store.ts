@@ -75,7 +75,7 @@ export class CursorStore {
     this.#committer = committer
   }
 
-  /** Grows each time that a cursor with `hold` begins to keep more events. */
+  /** Grows each time that a cursor begins to keep more events. */
   get holds(): number {
     return this.#holds
   }
@@ -102,6 +102,7 @@ export class CursorStore {
     const parts = this.#writable(extras.parts ?? [])
     let state!: CursorState
     let changed!: CursorRecord
+    let holdsMore = false
     this.#evict()
     await this.#committer.commit({
       parts,
@@ -113,11 +114,14 @@ export class CursorStore {
         state = await this.#load(topic, consumer)
         changed = change(state.record)
         this.#checkFormat(topic, changed)
-        this.#update(state, changed)
+        holdsMore = mayHoldMore(state.record, changed)
+        state.record = changed
       },
       operations: () => [...this.#put(state), ...operations],
       ...(isLazy && { isLazy }),
     })
+    // Only now, because a trim reads the stored records.
+    if (holdsMore) this.#holds++
     return changed
   }
 
@@ -133,18 +137,23 @@ export class CursorStore {
       prepare: async () => {
         states = await Promise.all(names.map(({ topic, consumer }) => this.#load(topic, consumer)))
         const changed = change(states.map(({ record }) => record))
-        for (const [index, state] of states.entries()) this.#update(state, changed[index]!)
+        for (const [index, state] of states.entries()) state.record = changed[index]!
       },
       operations: () => states.flatMap((state) => this.#put(state)),
     })
+    this.#holds++
   }
 
   /** Makes the caller the owner of the cursor and fences the previous owner. */
-  async takeOver(topic: string, consumer: string, hold?: boolean): Promise<CursorRecord> {
+  async takeOver(
+    topic: string,
+    consumer: string,
+    settings: (before: CursorRecord) => Partial<CursorRecord>,
+  ): Promise<CursorRecord> {
     const record = await this.change(topic, consumer, (before) => ({
       ...before,
       session: before.session + 1,
-      hold: hold ?? before.hold,
+      ...settings(before),
     }))
     this.tell(topic, consumer, 'taken')
     return record
@@ -209,12 +218,6 @@ export class CursorStore {
     }
   }
 
-  #update(state: CursorState, record: CursorRecord): void {
-    const { hold, id } = state.record
-    if (record.hold && (!hold || record.id < id)) this.#holds++
-    state.record = record
-  }
-
   /** Dead letters lose their origin, type and tags while the log has to keep a format without them. */
   #writable(parts: readonly AppendPart[]): readonly AppendPart[] {
     if (parts.length === 0 || this.#format.refusal('attributes') === undefined) return parts
@@ -265,6 +268,13 @@ export class CursorStore {
       this.#states.clear()
     }
   }
+}
+
+function mayHoldMore(before: CursorRecord, { hold, id, queries }: CursorRecord): boolean {
+  if (!hold) return false
+  if (!before.hold || id < before.id) return true
+  const known = before.queries?.map(({ text }) => text)
+  return known !== undefined && queries?.every(({ text }) => known.includes(text)) !== true
 }
 
 function payloadBytes(payloads: readonly Uint8Array[]): number {

@@ -9,6 +9,7 @@ import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { type Clock, dateOf } from '../clock.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
 import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
+import { textOfQuery } from '../arguments/event-match.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import {
   type CursorCommitOptions,
@@ -126,10 +127,11 @@ export class Cursor implements CursorApi {
       if (!isRepeated) this.#checkAhead(record, event)
       // Only now, because a rejected commit does not take over the cursor.
       this.#session = session
-      const hold = this.#hold ?? record.hold
-      if (isRepeated) return { ...record, session, hold }
+      const holding =
+        session === record.session ? { hold: this.#hold ?? record.hold } : this.#holding(record)
+      if (isRepeated) return { ...record, session, ...holding }
       const updatedAt = this.#context.clock.now()
-      return { ...this.#track.moved(record, { id, sequence }), updatedAt, session, hold }
+      return { ...this.#track.moved(record, { id, sequence }), updatedAt, session, ...holding }
     }
     const { cursors } = this.#context
     const isOwner = this.#session !== undefined
@@ -214,13 +216,15 @@ export class Cursor implements CursorApi {
   async #begin(position: CheckedPosition | undefined): Promise<CursorRecord> {
     const record =
       position === undefined
-        ? await this.#context.cursors.takeOver(this.topic, this.consumer, this.#hold)
-        : await this.#move(position)
+        ? await this.#context.cursors.takeOver(this.topic, this.consumer, (before) =>
+            this.#holding(before, this.#match),
+          )
+        : await this.#move(position, this.#match)
     this.#session = record.session
     return record
   }
 
-  async #move(position: CheckedPosition): Promise<CursorRecord> {
+  async #move(position: CheckedPosition, match?: CheckedQuery): Promise<CursorRecord> {
     const { cursors, clock } = this.#context
     const placement: Placement = (before, place) => ({
       ...before,
@@ -228,12 +232,19 @@ export class Cursor implements CursorApi {
       ...place,
       updatedAt: clock.now(),
       session: before.session + 1,
-      hold: this.#hold ?? before.hold,
+      ...this.#holding(before, match),
       postponed: undefined,
     })
     const record = await placeCursor(this.#context, this.#of, this.consumer, position, placement)
     cursors.tell(this.topic, this.consumer, 'moved')
     return record
+  }
+
+  /** What the cursor holds for a new owner: all events, unless the owner reads with a query. */
+  #holding(before: CursorRecord, match?: CheckedQuery): Pick<CursorRecord, 'hold' | 'queries'> {
+    const hold = this.#hold ?? before.hold
+    if (!hold) return { hold }
+    return { hold, queries: match && [{ text: textOfQuery(match), waitMs: 0 }] }
   }
 
   /**

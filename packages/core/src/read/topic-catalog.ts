@@ -1,9 +1,9 @@
 import type { TopicDescription, TopicsOptions } from '../api/topic-api.js'
 import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
 import { dateOf } from '../clock.js'
-import { GoetheError, damagedRangeOf } from '../errors.js'
-import { compareBytes } from '../store/keyspace.js'
-import { nameBytes } from '../arguments/names.js'
+import { ArgumentError, GoetheError, damagedRangeOf } from '../errors.js'
+import { type KeyRange, compareBytes } from '../store/keyspace.js'
+import { describeValue, nameBytes } from '../arguments/names.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
@@ -18,17 +18,22 @@ export async function topicNames(
   limit: number,
 ): Promise<string[]> {
   const { topics } = store.keyspaces
-  const range = prefix === '' ? topics.range() : topics.rangeOf(prefix)
-  const afterKey = after === undefined ? undefined : topics.key(after)
-  const from =
-    afterKey === undefined || compareBytes(afterKey, range.gte!) < 0
-      ? range
-      : { gt: afterKey, lt: range.lt! }
+  const from = topicRange(store, prefix, after)
   const names: string[] = []
   for await (const [key] of store.scan(from, { limit, keysOnly: true })) {
     names.push(topics.text(key))
   }
   return names
+}
+
+/** The keys of the topics with a prefix, starting after `after`. */
+export function topicRange(store: Store, prefix: string, after: string | undefined): KeyRange {
+  const { topics } = store.keyspaces
+  const range = prefix === '' ? topics.range() : topics.rangeOf(prefix)
+  const afterKey = after === undefined ? undefined : topics.key(after)
+  return afterKey === undefined || compareBytes(afterKey, range.gte!) < 0
+    ? range
+    : { gt: afterKey, lt: range.lt! }
 }
 
 /** Returns the records of those topics that exist, by their names. */
@@ -118,10 +123,17 @@ export function checkTopics(options: TopicsOptions): {
   prefix: string
   after: string | undefined
   limit: number
+  trimmedAfter?: bigint | undefined
 } {
-  checkOptions(options, ['prefix', 'after', 'limit'])
-  const { prefix = '', after } = options
+  checkOptions(options, ['prefix', 'after', 'limit', 'trimmedAfter'])
+  const { prefix = '', after, trimmedAfter } = options
   if (prefix !== '') nameBytes('topic', prefix)
   if (after !== undefined) nameBytes('topic', after)
-  return { prefix, after, limit: checkPageLimit(options.limit) }
+  const isId = typeof trimmedAfter === 'bigint' && BigInt.asUintN(64, trimmedAfter) === trimmedAfter
+  if (trimmedAfter !== undefined && !isId) {
+    throw new ArgumentError(
+      `'trimmedAfter' is the id of an event; got ${describeValue(trimmedAfter)}`,
+    )
+  }
+  return { prefix, after, trimmedAfter, limit: checkPageLimit(options.limit) }
 }

@@ -43,6 +43,8 @@ export class WriteFeed {
   }
   /** The last id of the log that readers may see; 0n for an empty one. */
   lastId = 0n
+  /** No event with a higher id was trimmed since the log was opened. */
+  trimmedId = 0n
   /** Called with the number of new blocks of a write. */
   onBlocks: (count: number) => void = () => undefined
 
@@ -150,10 +152,13 @@ export class WriteFeed {
       this.#context.answerCache.changes++
       this.#context.removed.noteTopic(topic)
     }
+    const record = bytes && decodeTopicRecord(bytes)
+    if (record !== undefined && record.trimmed.id > this.trimmedId)
+      this.trimmedId = record.trimmed.id
     const state = this.#context.states.peek(topic)
     if (state === undefined) this.#context.states.invalidate(topic)
-    else if (bytes === undefined) state.forget()
-    else this.#described(state, decodeTopicRecord(bytes))
+    else if (record === undefined) state.forget()
+    else this.#described(state, record)
   }
 
   /**

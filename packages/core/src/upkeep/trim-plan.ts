@@ -90,8 +90,12 @@ async function planBlocks(
  * Ends a trim at a block that stays. Readers skip its trimmed events. A merged block is written without
  * them, because their own blocks would have gone.
  */
-function cut(block: Block, key: Uint8Array, { bytes }: Trimmed, id: bigint): TrimPlan {
-  const kept = block.indexOf(id + 1n)
+function cut(block: Block, key: Uint8Array, before: Trimmed, throughId: bigint): TrimPlan {
+  const kept = block.indexOf(throughId + 1n)
+  // The id of a removed event, so that a reader can tell whether it has missed one.
+  const lastId = kept === 0 ? 0n : block.idAt(kept - 1)
+  const id = lastId > before.id ? lastId : before.id
+  const { bytes } = before
   const trimmed = { id, sequence: block.firstSequence + kept - 1, bytes }
   if (kept === 0 || !block.isMerged) return { operations: [], trimmed, isLast: true }
   trimmed.bytes += block.payloadBytesBefore(kept)

@@ -7,9 +7,7 @@ import type { TrimResult } from '../api/topic-api.js'
 import type { Rewrites } from './rewrites.js'
 import { planTrim } from './trim-plan.js'
 import type { Committer } from '../append/committer.js'
-import { allTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
-import { selects } from '../arguments/position.js'
-import { decodeCursor } from '../format/cursor-entry.js'
+import { type HoldContext, firstHold, firstReplayHold } from './trim-holds.js'
 import { GoetheError } from '../errors.js'
 import { within } from '../store/keyspace.js'
 import { deletesPerBatch, producerExpiryMs, queueBytesPerPayload } from '../limits.js'
@@ -17,31 +15,25 @@ import { ProducerResults } from '../format/producers.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { existingTopic } from '../read/topic-catalog.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
-import { decoded, reading } from '../store/stored-entry.js'
-import type { TopicState, TopicStates } from '../state/topic-state.js'
+import { decoded } from '../store/stored-entry.js'
+import type { TopicState } from '../state/topic-state.js'
 import type { TrimThrottle } from './trim-throttle.js'
 
-export interface TrimContext {
-  store: Store
-  states: TopicStates
+export interface TrimContext extends HoldContext {
   committer: Committer
   rewrites: Rewrites
   throttle: TrimThrottle
-  intervalNs: bigint
   /** The last id of the log. */
   lastId(): bigint
   /** UNIX nanoseconds. */
   now(): bigint
   /** Called while a topic is being deleted, because its cursors are deleted with it. */
   forgetCursors(topic: string): void
-  /** Grows each time that a cursor with `hold` begins to keep more events. */
+  /** Grows each time that a cursor begins to keep more events. */
   holds(): number
 }
 
-/**
- * Removes the events with an id up to `throughId`, but none that a cursor with `hold` has not
- * passed.
- */
+/** Removes the events with an id up to `throughId`, but none that a consumer holds. */
 export async function trimTopic(
   context: TrimContext,
   topic: string,
@@ -52,7 +44,7 @@ export async function trimTopic(
   let heldBy: string | undefined
   for (let isDone = false; !isDone;) {
     const holds = context.holds()
-    const hold = await firstHold(context.store, topic)
+    const hold = await firstHold(context, topic)
     heldBy = hold !== undefined && hold.id < throughId ? hold.consumer : undefined
     const through = heldBy === undefined ? throughId : hold!.id
     const mayTrim = (): boolean => context.holds() === holds
@@ -82,18 +74,19 @@ export interface OwnDeleteOptions {
   lastId?: bigint | undefined
 }
 
-/** Deletes a topic with everything that belongs to it. */
+/** Deletes a topic with everything that belongs to it. `keepsReplays`: not while dead letters wait. */
 export async function deleteTopic(
   context: TrimContext,
   topic: string,
   { lastId: expected }: OwnDeleteOptions = {},
+  { keepsReplays = false } = {},
 ): Promise<void> {
   await existingTopic(context.states, topic)
   let done = false
   while (!done) {
     const { lastId } = await context.states.load(topic)
     if (expected !== undefined && lastId !== expected) throw hasNewEvents(topic, lastId)
-    await trimThrough(context, topic, lastId)
+    await (keepsReplays ? trimUnlessReplayed : trimThrough)(context, topic, lastId)
     let operations: StoreOperation[] = []
     await context.committer.commit({
       parts: [],
@@ -110,6 +103,27 @@ export async function deleteTopic(
         return operations
       },
     })
+  }
+}
+
+/** Rejects with GOETHE_CONFLICT if a dead letter of the topic went back and is not handled. */
+async function trimUnlessReplayed(
+  context: TrimContext,
+  topic: string,
+  throughId: bigint,
+): Promise<void> {
+  for (let isDone = false; !isDone;) {
+    const holds = context.holds()
+    const { consumer } = (await firstReplayHold(context, topic)) ?? {}
+    if (consumer !== undefined) {
+      throw new GoetheError(
+        'GOETHE_CONFLICT',
+        `Topic '${topic}' is not deleted, because consumer '${consumer}' has yet to handle dead letters ` +
+          'that went back to it; run the consumer, or delete its cursor',
+        { details: { topic, consumer } },
+      )
+    }
+    isDone = await trimStep(context, topic, throughId, () => context.holds() === holds)
   }
 }
 
@@ -192,23 +206,4 @@ async function remains(store: Store, state: TopicState): Promise<StoreOperation[
     }
   }
   return operations
-}
-
-/** The cursor with `hold` that has the lowest position among those that read the topic. */
-async function firstHold(
-  store: Store,
-  topic: string,
-): Promise<{ consumer: string; id: bigint } | undefined> {
-  const { cursors } = store.keyspaces
-  let first: { consumer: string; id: bigint } | undefined
-  // All cursors over several topics have keys with the same prefix.
-  for (const prefix of [cursors.topicPrefix(topic), cursors.topicPrefix(allTopics)]) {
-    for await (const [key, value] of store.scan(within(prefix))) {
-      const { topic: of, name } = cursors.names(key)
-      if (!selects(topicsOfCursor(of), topic)) continue
-      const { hold, id } = reading('cursors', key, topic, () => decodeCursor(of, value))
-      if (hold && (first === undefined || id < first.id)) first = { consumer: name, id }
-    }
-  }
-  return first
 }

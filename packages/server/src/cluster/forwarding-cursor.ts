@@ -73,7 +73,7 @@ export class ForwardingCursor implements ServedCursor {
     return this.#change(
       (own) => own.begin(from),
       async (target) => {
-        const request = openCursorRequest(this.#name, from)
+        const request = openCursorRequest(this.#name, from, this.#match)
         const { session, id, sequence } = await this.#context.forwarder.carry(
           target,
           methods.openCursor,

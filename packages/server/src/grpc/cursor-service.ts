@@ -14,9 +14,12 @@ import type { Call } from './grpc-call.js'
 
 export async function openCursor(
   { log }: Pick<Call, 'log'>,
-  { topic, consumer, from, hold }: messages.OpenCursorRequest,
+  { topic, consumer, from, hold, match }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
-  const cursor = log.cursor(topic, consumer, { hold })
+  const cursor = log.cursor(topic, consumer, {
+    hold,
+    ...(match.length > 0 && { match: queryFromMessage(match) }),
+  })
   const { id, sequence } = await cursor.begin(positionFromMessage(from))
   return create(messages.OpenCursorResponseSchema, {
     session: BigInt(cursor.session ?? 0),

@@ -17,14 +17,18 @@ import type { Call } from './grpc-call.js'
 
 export async function listTopics(
   { log }: Pick<Call, 'log'>,
-  { prefix, after, limit }: messages.ListTopicsRequest,
+  { prefix, after, limit, trimmedAfter }: messages.ListTopicsRequest,
 ): Promise<messages.ListTopicsResponse> {
   const topics = await log.topics({
     prefix,
+    trimmedAfter,
     ...(after !== '' && { after }),
     ...(limit > 0 && { limit }),
   })
-  return create(messages.ListTopicsResponseSchema, { topics })
+  return create(messages.ListTopicsResponseSchema, {
+    topics,
+    onlyTrimmed: trimmedAfter !== undefined,
+  })
 }
 
 export async function describeTopic(

@@ -145,7 +145,7 @@ function replayRoute(app: FastifyInstance): void {
 }
 
 function moveRoutes(app: FastifyInstance, context: ServerContext): void {
-  app.post<{ Params: ConsumerParams; Body: { from?: string; hold?: boolean } }>(
+  app.post<{ Params: ConsumerParams; Body: { from?: string; hold?: boolean; match?: string } }>(
     `${path}/begin`,
     {
       schema: {
@@ -157,9 +157,9 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const { from, ...options } = request.body
+      const { from, hold } = request.body
       const { topic, consumer } = request.params
-      const cursor = logOf(request).cursor(topic, consumer, options)
+      const cursor = logOf(request).cursor(topic, consumer, { hold, match: matchOf(request.body) })
       const position =
         from === undefined ? undefined : parsePosition('from', from, context.clock.now())
       const event = await cursor.begin(position)

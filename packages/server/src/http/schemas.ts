@@ -205,6 +205,11 @@ export const appendAllBody = object(
 )
 
 export const topicsQuery = object({
+  trimmedAfter: {
+    type: 'string',
+    pattern: '^[0-9]{1,20}$',
+    description: 'Only topics from which an event after this id was trimmed',
+  },
   prefix: { type: 'string' },
   after: { type: 'string', description: 'The last name of the previous page' },
   limit: { type: 'integer', minimum: 1, maximum: 10_000 },
@@ -397,7 +402,7 @@ export const commitBody = object({ id: idSchema, sequence: count, session, hold 
 ])
 
 export const cursorSeekBody = object({ to: position, session, hold }, ['to'])
-export const cursorBeginBody = object({ from: position, hold })
+export const cursorBeginBody = object({ from: position, hold, match: matchProperty })
 
 export const handOverQuery = object({
   to: {

@@ -53,7 +53,9 @@ export function topicRoutes(app: FastifyInstance, context: ServerContext): void 
 }
 
 function listRoutes(app: FastifyInstance, context: ServerContext): void {
-  app.get<{ Querystring: { prefix?: string; after?: string; limit?: number } }>(
+  app.get<{
+    Querystring: { prefix?: string; after?: string; trimmedAfter?: string; limit?: number }
+  }>(
     '/topics',
     {
       schema: {
@@ -69,8 +71,9 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const { limit = 1000 } = request.query
-      const topics = await logOf(request).topics(request.query)
+      const { limit = 1000, trimmedAfter: id } = request.query
+      const trimmedAfter = id === undefined ? undefined : BigInt(id)
+      const topics = await logOf(request).topics({ ...request.query, trimmedAfter })
       const next = topics.length === limit ? { next: topics.at(-1) } : {}
       return sendJson(reply, toJson({ topics, ...next }))
     },
