@@ -1,7 +1,12 @@
 export { Projection, type ProjectionRunOptions } from './projection.js'
-export type { ProjectionFailure, ProjectionOptions } from './projection-options.js'
+export type { ProjectionFailure, ProjectionOptions, RedactedEvent } from './projection-options.js'
 export type { ProjectionChange, ProjectionStore } from './projection-store.js'
-export { type PostgresClient, type PostgresPool, postgresStore } from './postgres-store.js'
+export {
+  type PostgresClient,
+  type PostgresPool,
+  type PostgresStoreOptions,
+  postgresStore,
+} from './postgres-store.js'
 export { type SqliteDatabase, type SqliteStatement, sqliteStore } from './sqlite-store.js'
 export type { LevelDatabase, LevelOperation, LevelRange, LevelSublevel } from './level-database.js'
 export { type LevelStore, levelStore } from './level-store.js'

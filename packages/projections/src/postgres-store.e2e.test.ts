@@ -86,6 +86,35 @@ describe.skipIf(!hasPostgres)('a read model in PostgreSQL', () => {
       await Promise.all(running)
     })
 
+    test('`apply` cannot commit', async () => {
+      await log.append('orders', 'Faust')
+      const committing = project({
+        apply: (_, client) => count(1, client).then(() => client.query('COMMIT')),
+      })
+      await expect(committing.catchUp()).rejects.toThrow('must not commit')
+      await project().catchUp()
+      expect(await total()).toBe(1)
+    })
+
+    test('what `apply` does after a rollback is not done again', async () => {
+      await log.append('orders', 'Faust')
+      const rolling = project({
+        apply: (_, client) => client.query('ROLLBACK').then(() => count(1, client)),
+      })
+      await expect(rolling.catchUp()).rejects.toThrow('ended inside')
+      await expect(project().catchUp()).rejects.toThrow('ended inside')
+      expect(await total()).toBe(1)
+    })
+
+    test('an instance that falls silent does not stop the others', async () => {
+      await log.append('orders', 'Faust')
+      const store = postgresStore(pool, 'totals', { idleTimeoutMs: 200 })
+      const silent = project({ store, apply: () => project().catchUp() })
+      await expect(silent.catchUp()).rejects.toMatchObject({ code: '25P03' })
+      await project().catchUp()
+      expect(await total()).toBe(1)
+    })
+
     test('a lost connection undoes the transaction, and the next attempt has another one', async () => {
       await log.append('orders', ['Faust', 'Egmont'])
       const errors: unknown[] = []

@@ -1,3 +1,5 @@
+import { checkNumber, checkOptions } from '@goethe/core/contract'
+import { EndedTransaction } from './ended-transaction.js'
 import type { ProjectionChange, ProjectionStore } from './projection-store.js'
 
 /** The part of a pool of `pg` that the store uses. */
@@ -15,8 +17,25 @@ export interface PostgresClient {
   off(event: 'error', listener: (error: Error) => void): unknown
 }
 
-/** What PostgreSQL answers to a query of a table that does not exist. */
+export interface PostgresStoreOptions {
+  /**
+   * PostgreSQL ends a transaction that sends no query for so many milliseconds, so that an instance
+   * that freezes does not stop the others. 0: never. Default: 30,000.
+   */
+  idleTimeoutMs?: number | undefined
+}
+
+/** Error codes of PostgreSQL. */
 const undefinedTable = '42P01'
+const undefinedCursor = '34000'
+const idleTimeout = '25P03'
+
+/**
+ * PostgreSQL runs the query of such a cursor at the commit. This one fails, so no step can commit. A
+ * rollback removes the cursor, which shows when the store closes it.
+ */
+const declareGuard = `DECLARE goethe_guard CURSOR WITH HOLD FOR
+  SELECT ('A projection must not commit its transaction' || left(random()::text, 0))::integer`
 
 /**
  * Keeps a read model in PostgreSQL. `apply` gets a client of the pool, in a transaction that also
@@ -25,16 +44,25 @@ const undefinedTable = '42P01'
 export function postgresStore<Client extends PostgresClient>(
   pool: PostgresPool<Client>,
   name: string,
+  options: PostgresStoreOptions = {},
 ): ProjectionStore<Client> {
-  return new PostgresStore(pool, name)
+  checkOptions(options, ['idleTimeoutMs'])
+  const idleTimeoutMs = checkNumber('idleTimeoutMs', options.idleTimeoutMs, {
+    default: 30_000,
+    min: 0,
+    max: 2 ** 31 - 1,
+  })
+  return new PostgresStore(pool, name, idleTimeoutMs)
 }
 
 class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Client> {
   readonly name: string
   readonly #pool: PostgresPool<Client>
+  readonly #idleTimeoutMs: number
   #hasTable = false
 
-  constructor(pool: PostgresPool<Client>, name: string) {
+  constructor(pool: PostgresPool<Client>, name: string, idleTimeoutMs: number) {
+    this.#idleTimeoutMs = idleTimeoutMs
     this.#pool = pool
     this.name = name
   }
@@ -46,7 +74,7 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
         const { rows } = await client.query(select, [this.name])
         return stateOf(rows)
       } catch (error) {
-        if ((error as { code?: unknown }).code === undefinedTable) return undefined
+        if (codeOf(error) === undefinedTable) return undefined
         throw error
       }
     })
@@ -59,10 +87,17 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
       if (!this.#hasTable) await createTable(client)
       this.#hasTable = true
       // The row's lock orders the transactions, so stricter levels would only let some of them fail.
-      await client.query('BEGIN ISOLATION LEVEL READ COMMITTED')
+      await client.query(
+        `BEGIN ISOLATION LEVEL READ COMMITTED;
+         SET LOCAL idle_in_transaction_session_timeout = ${this.#idleTimeoutMs};
+         ${declareGuard}`,
+      )
       const change = plan(await this.#lockState(client))
+      for (const step of change?.steps ?? []) await step(client)
+      await client.query('CLOSE goethe_guard').catch((error: unknown) => {
+        throw codeOf(error) === undefinedCursor ? new EndedTransaction() : error
+      })
       if (change !== undefined) {
-        for (const step of change.steps) await step(client)
         const update = 'UPDATE goethe_projections SET state = $2 WHERE name = $1'
         await client.query(update, [this.name, change.state])
       }
@@ -85,18 +120,27 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
     const client = await this.#pool.connect()
     // A lost connection also rejects the query in progress. Without a listener, the event would end
     // the process.
-    const ignore = (): void => {}
-    client.on('error', ignore)
+    let timeout: Error | undefined
+    const note = (error: Error): void => {
+      if (codeOf(error) === idleTimeout) timeout = error
+    }
+    client.on('error', note)
     let hasFailed = true
     try {
       const result = await work(client)
       hasFailed = false
       return result
+    } catch (error) {
+      throw timeout ?? error
     } finally {
-      client.off('error', ignore)
+      client.off('error', note)
       client.release(hasFailed)
     }
   }
+}
+
+function codeOf(error: unknown): unknown {
+  return (error as { code?: unknown }).code
 }
 
 /** The state is NULL in a row that was only created to be locked. */

@@ -3,10 +3,14 @@ import {
   type Clock,
   type EventQuery,
   type LogEvent,
+  type Redaction,
   systemClock,
 } from '@goethe/core'
-import { checkNumber, checkOptions, describeValue } from '@goethe/core/contract'
+import { checkBoolean, checkNumber, checkOptions, describeValue } from '@goethe/core/contract'
 import type { ProjectionStore } from './projection-store.js'
+
+/** An event without its content. One that damage destroyed has `redacted.lost`, and no type. */
+export type RedactedEvent = LogEvent & { readonly data: undefined; readonly redacted: Redaction }
 
 export interface ProjectionOptions<Transaction> {
   /** Where the read model and its position are stored. */
@@ -16,6 +20,17 @@ export interface ProjectionOptions<Transaction> {
    * same transaction stores their position. So each event counts exactly once.
    */
   apply(events: readonly LogEvent[], transaction: Transaction): unknown
+  /**
+   * Gets the redacted and the lost events in place of `apply`, in the same order and transaction.
+   * Default: `apply` gets redacted events, which have no `data`, and `onError` hears of lost ones.
+   */
+  applyRedacted?:
+    | ((events: readonly RedactedEvent[], transaction: Transaction) => unknown)
+    | undefined
+  /**
+   * Goes on without an error if events were trimmed before they were applied. Default: false.
+   */
+  skipTrimmed?: boolean | undefined
   /**
    * The version of the read model, 1 or higher. If it is higher than the stored one, the read model
    * is built anew from all events. Default: 1.
@@ -36,7 +51,8 @@ export interface ProjectionOptions<Transaction> {
   match?: EventQuery | undefined
   /**
    * Called after each failed attempt of `run`, before the next one. If it throws, `run` ends with
-   * that error. Default: prints the error with `console.error`.
+   * that error. Also called, with 0 `attempts`, before the projection goes on without events that it
+   * may need. Default: prints the error with `console.error`.
    */
   onError?: ((error: unknown, failure: ProjectionFailure) => void) | undefined
   /** Longest delay before the first retry, in milliseconds; it doubles each time. Default: 100. */
@@ -75,6 +91,8 @@ export function checkProjection<Transaction>(
   checkOptions(options, [
     'store',
     'apply',
+    'applyRedacted',
+    'skipTrimmed',
     'version',
     'create',
     'publish',
@@ -87,6 +105,7 @@ export function checkProjection<Transaction>(
   const {
     store,
     apply,
+    applyRedacted,
     create,
     publish,
     onError = printingErrorsOf(store),
@@ -99,6 +118,7 @@ export function checkProjection<Transaction>(
     )
   }
   checkFunction('apply', apply, store)
+  if (applyRedacted !== undefined) checkFunction('applyRedacted', applyRedacted, store)
   if (create !== undefined) checkFunction('create', create, store)
   if (publish !== undefined) checkFunction('publish', publish, store)
   checkFunction('onError', onError)
@@ -107,9 +127,11 @@ export function checkProjection<Transaction>(
     store,
     // Called as methods, because they may use `this`.
     apply: (events, transaction) => options.apply(events, transaction),
+    applyRedacted: applyRedacted?.bind(options),
     create: create && ((transaction) => options.create!(transaction)),
     publish: publish && ((transaction) => options.publish!(transaction)),
     onError,
+    skipTrimmed: checkBoolean('skipTrimmed', rest.skipTrimmed),
     version: checkNumber('version', rest.version, { default: 1, min: 1 }),
     retryDelayMs: checkNumber('retryDelayMs', rest.retryDelayMs, { default: 100, min: 0 }),
     retryDelayMsMax: checkNumber('retryDelayMsMax', rest.retryDelayMsMax, {
@@ -134,7 +156,8 @@ function checkFunction(name: string, value: unknown, store?: { isSynchronous?: b
 function printingErrorsOf(
   store: { name: string } | undefined,
 ): CheckedProjection<unknown>['onError'] {
-  return (error, { delayMs }) => {
-    console.error(`Projection '${store?.name}' failed, and tries again in ${delayMs} ms:`, error)
+  return (error, { attempts, delayMs }) => {
+    const what = attempts === 0 ? 'goes on' : `failed, and tries again in ${delayMs} ms`
+    console.error(`Projection '${store?.name}' ${what}:`, error)
   }
 }

@@ -32,4 +32,9 @@ export interface ProjectionChange<Transaction> {
   readonly steps: readonly ((transaction: Transaction) => unknown)[]
   /** The new state of the projection, which replaces the former one. */
   readonly state: string
+  /**
+   * The state that says that the steps did not finish. A store that cannot keep a step from committing
+   * the transaction writes it before the steps.
+   */
+  readonly unfinishedState?: string
 }

@@ -16,13 +16,15 @@ import {
   isCopyWithin,
 } from '@goethe/core/contract'
 import { Attempts } from './attempts.js'
+import { Continuity } from './continuity.js'
 import { firstAborted } from './first-aborted.js'
+import { LogHistory } from './log-history.js'
 import {
   type CheckedProjection,
   type ProjectionOptions,
   checkProjection,
 } from './projection-options.js'
-import { ReadModel } from './read-model.js'
+import { ReadModel, type Standing } from './read-model.js'
 
 export interface ProjectionRunOptions {
   /** Ends the call with GOETHE_ABORTED, after the transaction in progress. */
@@ -41,6 +43,8 @@ export class Projection<Transaction> {
   readonly #selector: CheckedSelector
   readonly #options: CheckedProjection<Transaction>
   readonly #model: ReadModel<Transaction>
+  readonly #history: LogHistory
+  readonly #continuity: Continuity
   readonly #closing = new AbortController()
   readonly #calls = new Set<Promise<void>>()
 
@@ -50,6 +54,14 @@ export class Projection<Transaction> {
     this.#log = log
     this.#topics = topics
     this.#model = new ReadModel(this.#options)
+    this.#history = new LogHistory(log, topics)
+    this.#continuity = new Continuity({
+      ...this.#options,
+      name: this.#options.store.name,
+      history: this.#history,
+      isOfOneTopic: this.#selector.type === 'topic',
+      storedProgress: () => this.#model.progress(),
+    })
   }
 
   /**
@@ -62,8 +74,8 @@ export class Projection<Transaction> {
       const attempts = new Attempts(this.#options)
       while (!this.#closing.signal.aborted) {
         try {
-          const lastId = await this.#applyStored(signal, attempts)
-          await this.#applyAfter(lastId, { follow: true, signal }, attempts)
+          const standing = await this.#applyStored(signal, attempts)
+          await this.#applyAfter(standing, { follow: true, signal }, attempts)
         } catch (error) {
           if (this.#closing.signal.aborted) return
           if (signal.aborted || isGoetheError(error, 'GOETHE_CLOSED')) throw error
@@ -92,7 +104,7 @@ export class Projection<Transaction> {
    * events to count them.
    */
   async lag(): Promise<number> {
-    const from = { after: await this.#model.lastId() }
+    const from = { after: await this.#position() }
     const { match } = this.#options
     if (typeof this.#topics === 'string' && this.#topics !== '*' && match === undefined) {
       const next = await this.#log.seek(this.#topics, from)
@@ -107,7 +119,7 @@ export class Projection<Transaction> {
 
   /** Age of the oldest event that is not applied yet, in milliseconds; 0 if there is none. */
   async lagMs(): Promise<number> {
-    const from = { after: await this.#model.lastId() }
+    const from = { after: await this.#position() }
     const now = this.#options.clock.now()
     for await (const [next] of this.#read({ from })) {
       return Math.max(Number((now - next!.id) / 1_000_000n), 0)
@@ -125,43 +137,70 @@ export class Projection<Transaction> {
     return this.close()
   }
 
-  /**
-   * Applies the events up to the end of the log, and publishes a version that is now complete. Resolves
-   * to the id of the last applied event.
-   */
-  async #applyStored(signal: AbortSignal, attempts: Attempts): Promise<bigint> {
-    const begun = await this.#model.begin()
-    const options = { consistency: 'linearizable', signal } as const
-    const lastId = await this.#applyAfter(begun.lastId, options, attempts)
-    if (!begun.isPublished) await this.#model.publish(lastId)
-    return lastId
+  /** The id of the last applied event. Rejects if it is no place in this log. */
+  async #position(): Promise<bigint> {
+    const progress = await this.#model.progress()
+    if (progress === undefined) return 0n
+    await this.#continuity.checkLog(progress)
+    return progress.lastId
   }
 
-  /** Applies the events after an id. Resolves to the id of the last applied one. */
+  /** Applies the events up to the end of the log, and publishes a version that is now complete. */
+  async #applyStored(signal: AbortSignal, attempts: Attempts): Promise<Standing> {
+    const options = { consistency: 'linearizable', signal } as const
+    let standing = await this.#model.begin(() => this.#history.endId())
+    // The former version may get ahead during each read.
+    for (let mayPublish = false; ; mayPublish = true) {
+      const { shownId } = standing
+      standing = await this.#applyAfter(standing, options, attempts, mayPublish)
+      await this.#continuity.check(standing.progress, [])
+      if (shownId !== undefined)
+        standing = await this.#model.publish(standing.progress.lastId, shownId)
+      if (standing.shownId === undefined) return standing
+    }
+  }
+
+  /** Applies the events after the last applied one. */
   async #applyAfter(
-    after: bigint,
+    before: Standing,
     options: ReadOptions & { signal: AbortSignal },
     attempts: Attempts,
-  ): Promise<bigint> {
-    let lastId = after
-    for await (const events of this.#read({ ...options, from: { after } })) {
-      while (events.length > 0) {
+    mayPublish = false,
+  ): Promise<Standing> {
+    let standing = before
+    let logId: string | undefined
+    for await (const read of this.#batches({
+      ...options,
+      from: { after: before.progress.lastId },
+    })) {
+      logId ??= await this.#history.logId()
+      await this.#continuity.check(standing.progress, read)
+      while (read.length > 0) {
         if (options.signal.aborted) throw abortedError(options.signal)
-        const some = events.splice(0, attempts.sizeFor(events))
-        lastId = await attempts.with(some, () => this.#model.apply(some, lastId))
+        const events = read.splice(0, attempts.sizeFor(read))
+        const batch = { events, logId, isOwn: this.#isOwn, mayPublish }
+        standing = await attempts.with(events, () =>
+          this.#model.apply(batch, standing.progress.lastId),
+        )
       }
     }
-    return lastId
+    return standing
   }
 
-  /** Reads the events to apply; over several topics, without dead letters of events among them. */
+  /** Reads the events to apply. */
   async *#read(options: ReadOptions): AsyncGenerator<LogEvent[], void, undefined> {
-    const { match } = this.#options
-    for await (const events of this.#log.read(this.#topics, { ...options, match }).batches()) {
-      const own = events.filter((event) => !isCopyWithin(this.#selector, event))
+    for await (const events of this.#batches(options)) {
+      const own = events.filter(this.#isOwn)
       if (own.length > 0) yield own
     }
   }
+
+  #batches(options: ReadOptions): AsyncIterable<LogEvent[]> {
+    return this.#log.read(this.#topics, { ...options, match: this.#options.match }).batches()
+  }
+
+  /** Over several topics, false for dead letters of events among them. */
+  readonly #isOwn = (event: LogEvent): boolean => !isCopyWithin(this.#selector, event)
 
   /** Runs `work` until `close` is called or the caller's signal fires, which fires its signal. */
   async #call(

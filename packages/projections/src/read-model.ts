@@ -1,4 +1,6 @@
 import { GoetheError, type LogEvent } from '@goethe/core'
+import { EndedTransaction, brokenError } from './ended-transaction.js'
+import { stepsFor } from './event-steps.js'
 import type { ProjectionStore } from './projection-store.js'
 import type { CheckedProjection } from './projection-options.js'
 import {
@@ -18,19 +20,33 @@ interface Plan<Transaction> {
   readonly steps: readonly ((transaction: Transaction) => unknown)[]
 }
 
-/** Where a version stands before it reads events. */
-interface Begun {
-  /** The id of the last event that was applied; 0n before the first. */
-  readonly lastId: bigint
-  /** False while the version is built beside the one that queries read. */
-  readonly isPublished: boolean
+/** Where a version stands. */
+export interface Standing {
+  readonly progress: Progress
+  /**
+   * While the version is built beside the one that queries read: the id of the last event that this
+   * one shows. Undefined once it is published.
+   */
+  readonly shownId: bigint | undefined
 }
 
-/** One version of a read model, in its store. Each method runs at most one transaction. */
+/** Successive events of the log. */
+interface Batch {
+  readonly events: readonly LogEvent[]
+  readonly logId: string | undefined
+  /** False for an event that only moves the position. */
+  isOwn(event: LogEvent): boolean
+  /** True if the version is complete once it has all that the former one shows. */
+  readonly mayPublish: boolean
+}
+
+/** One version of a read model, in its store. Each method changes it in at most one transaction. */
 export class ReadModel<Transaction> {
   readonly #store: ProjectionStore<Transaction>
   readonly #options: CheckedProjection<Transaction>
   readonly #isSeparate: boolean
+  /** True until the store has noted that a transaction ended too early. */
+  #mustMarkBroken = false
 
   constructor(options: CheckedProjection<Transaction>) {
     this.#options = options
@@ -38,60 +54,70 @@ export class ReadModel<Transaction> {
     this.#isSeparate = options.store.separatesVersions === true || options.publish !== undefined
   }
 
-  /** The id of the last event that was applied; 0n before the first. */
-  async lastId(): Promise<bigint> {
-    const versions = decodeVersions(await this.#store.readState())
-    return this.#progress(versions)?.lastId ?? 0n
+  /** Undefined if this version did not begin yet. */
+  async progress(): Promise<Progress | undefined> {
+    return this.#progress(decodeVersions(await this.#store.readState()))
   }
 
-  /** Creates the read model if this version is new. */
-  async begin(): Promise<Begun> {
-    let versions = decodeVersions(await this.#store.readState())
-    if (this.#progress(versions) === undefined) {
-      await this.#update((stored) => {
-        versions = stored
-        if (this.#progress(stored) !== undefined) return undefined
-        const creation = this.#creation(stored)
-        versions = creation.versions
-        return creation
-      })
-    }
-    return { lastId: this.#progress(versions)!.lastId, isPublished: !this.#isNext(versions) }
+  /** Creates the read model if this version is new. `endId` finds the end of its topics. */
+  async begin(endId: () => Promise<bigint>): Promise<Standing> {
+    if (this.#mustMarkBroken) await this.#markBroken()
+    const stored = decodeVersions(await this.#store.readState())
+    if (this.#progress(stored)?.since !== undefined) return this.#standing(stored!)
+    const since = String(await endId())
+    return this.#update((versions) => {
+      const progress = this.#progress(versions)
+      if (progress === undefined) return this.#creation(versions, since)
+      return { versions: withProgress(versions!, { since, ...progress }), steps: [] }
+    })
   }
 
   /**
    * Applies the events that were not applied yet, which may be none, if another instance was faster.
-   * `after` is the id up to which all events must have been applied. Resolves to the last applied id.
+   * `after` is the id up to which all events must have been applied.
    */
-  async apply(events: readonly LogEvent[], after: bigint): Promise<bigint> {
-    const { version, apply } = this.#options
-    let lastId = after
-    await this.#update((versions) => {
-      const applied = this.#appliedThrough(versions, after)
-      const left = events.filter(({ id }) => id > applied)
-      lastId = left.at(-1)?.id ?? applied
+  apply({ events, logId, isOwn, mayPublish }: Batch, after: bigint): Promise<Standing> {
+    return this.#update((stored) => {
+      const progress = this.#appliedThrough(stored, after)
+      const left = events.filter(({ id }) => id > progress.lastId)
       if (left.length === 0) return undefined
-      return {
-        versions: withProgress(versions!, { version, lastId }),
-        steps: [(transaction) => apply(left, transaction)],
-      }
+      const { id: lastId, topic, sequence } = left.at(-1)!
+      const versions = withProgress(stored!, {
+        ...progress,
+        lastId,
+        last: { topic, sequence, logId },
+      })
+      const plan = { versions, steps: stepsFor(left.filter(isOwn), this.#options) }
+      return (mayPublish ? this.#publication(plan, lastId) : undefined) ?? plan
     })
-    return lastId
   }
 
-  /** Lets queries read this version. All events up to `after` must have been applied. */
-  async publish(after: bigint): Promise<void> {
-    await this.#update((versions) => {
-      this.#appliedThrough(versions, after)
-      if (!this.#isNext(versions)) return undefined
-      return { versions: withNextAsCurrent(versions!), steps: this.#published }
+  /**
+   * Lets queries read this version, unless the former one shows events that it lacks. All events up to
+   * `after` must have been applied, and it needs none between that and `readId`.
+   */
+  publish(after: bigint, readId: bigint): Promise<Standing> {
+    return this.#update((versions) => {
+      const { lastId } = this.#appliedThrough(versions, after)
+      return this.#publication(
+        { versions: versions!, steps: [] },
+        lastId > readId ? lastId : readId,
+      )
     })
+  }
+
+  #publication(
+    { versions, steps }: Plan<Transaction>,
+    completeId: bigint,
+  ): Plan<Transaction> | undefined {
+    if (!this.#isNext(versions) || versions.current.lastId > completeId) return undefined
+    return { versions: withNextAsCurrent(versions), steps: [...steps, ...this.#published] }
   }
 
   /** The first version of all is published at once, because there is nothing else to read. */
-  #creation(versions: Versions | undefined): Plan<Transaction> {
+  #creation(versions: Versions | undefined, since: string): Plan<Transaction> {
     const { version, create } = this.#options
-    const created = withNew(versions, version, this.#isSeparate)
+    const created = withNew(versions, { version, lastId: 0n, since }, this.#isSeparate)
     const steps = create === undefined ? [] : [create]
     return {
       versions: created,
@@ -109,13 +135,20 @@ export class ReadModel<Transaction> {
   }
 
   #progress(versions: Versions | undefined): Progress | undefined {
-    return progressOf(versions, this.#options.version, this.#store.name)
+    const progress = progressOf(versions, this.#options.version, this.#store.name)
+    if (progress?.isBroken === true) throw brokenError(this.#store.name)
+    return progress
+  }
+
+  #standing(versions: Versions): Standing {
+    const shownId = this.#isNext(versions) ? versions.current.lastId : undefined
+    return { progress: this.#progress(versions)!, shownId }
   }
 
   /** Throws if the position is before an event that was applied. */
-  #appliedThrough(versions: Versions | undefined, after: bigint): bigint {
-    const applied = this.#progress(versions)?.lastId
-    if (applied !== undefined && applied >= after) return applied
+  #appliedThrough(versions: Versions | undefined, after: bigint): Progress {
+    const progress = this.#progress(versions)
+    if (progress !== undefined && progress.lastId >= after) return progress
     throw new GoetheError(
       'GOETHE_FENCED',
       `Somebody has moved projection '${this.#store.name}' back before event ${after}, for example by ` +
@@ -125,12 +158,49 @@ export class ReadModel<Transaction> {
 
   async #update(
     plan: (versions: Versions | undefined) => Plan<Transaction> | undefined,
-  ): Promise<void> {
+  ): Promise<Standing> {
     const { version } = this.#options
+    let versions: Versions | undefined
+    try {
+      await this.#store.update((state) => {
+        const stored = decodeVersions(state)
+        const planned = plan(stored)
+        versions = planned?.versions ?? stored
+        if (planned === undefined) return undefined
+        const unfinishedState = this.#brokenState(stored)
+        return {
+          version,
+          steps: planned.steps,
+          state: encodeVersions(planned.versions),
+          unfinishedState,
+        }
+      })
+    } catch (error) {
+      if (!(error instanceof EndedTransaction)) throw error
+      // Another attempt would repeat the statements that took effect outside the transaction.
+      await this.#markBroken()
+      throw brokenError(this.#store.name)
+    }
+    return this.#standing(versions!)
+  }
+
+  async #markBroken(): Promise<void> {
+    const { version } = this.#options
+    this.#mustMarkBroken = true
     await this.#store.update((state) => {
-      const planned = plan(decodeVersions(state))
-      if (planned === undefined) return undefined
-      return { version, steps: planned.steps, state: encodeVersions(planned.versions) }
+      return { version, steps: [], state: this.#brokenState(decodeVersions(state)) }
     })
+    this.#mustMarkBroken = false
+  }
+
+  #brokenState(versions: Versions | undefined): string {
+    const { version } = this.#options
+    const progress = progressOf(versions, version, this.#store.name)
+    const broken = { version, lastId: 0n, ...progress, isBroken: true }
+    return encodeVersions(
+      progress === undefined
+        ? withNew(versions, broken, this.#isSeparate)
+        : withProgress(versions!, broken),
+    )
   }
 }

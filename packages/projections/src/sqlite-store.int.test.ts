@@ -107,3 +107,16 @@ test('an update waits for the transaction of another connection', async () => {
   await running
   expect(errors).toEqual([expect.objectContaining({ code: 'SQLITE_BUSY' })])
 })
+
+test.each(['ROLLBACK', 'COMMIT', 'ROLLBACK; BEGIN', 'COMMIT; nonsense'])(
+  'after %s in `apply`, only a new version goes on',
+  async (end) => {
+    const sql = `INSERT INTO orders VALUES ('Faust'); ${end}; INSERT INTO orders VALUES ('Egmont')`
+    await expect(project({ apply: (_, own) => own.exec(sql) }).catchUp()).rejects.toThrow(
+      /ended inside|syntax/,
+    )
+    await expect(project().catchUp()).rejects.toThrow('ended inside')
+    await project({ version: 2, create: (own) => own.exec('DELETE FROM orders') }).catchUp()
+    expect(items()).toEqual(['Faust', 'Egmont'])
+  },
+)

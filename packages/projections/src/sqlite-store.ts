@@ -1,3 +1,4 @@
+import { EndedTransaction } from './ended-transaction.js'
 import type { ProjectionChange, ProjectionStore } from './projection-store.js'
 
 /** The part of a database of `better-sqlite3` that the store uses. `node:sqlite` has it too. */
@@ -59,13 +60,29 @@ class SqliteStore<Database extends SqliteDatabase> implements ProjectionStore<Da
     )
     const change = plan(this.#state())
     if (change === undefined) return
+    if (change.unfinishedState !== undefined) this.#write(change.unfinishedState)
+    this.#database.exec('SAVEPOINT goethe_steps')
     for (const step of change.steps) assertNoPromise(step(this.#database))
+    this.#assertSameTransaction()
+    this.#write(change.state)
+  }
+
+  /** A savepoint ends with its transaction. */
+  #assertSameTransaction(): void {
+    try {
+      this.#database.exec('RELEASE goethe_steps')
+    } catch (error) {
+      throw String(error).includes('no such savepoint') ? new EndedTransaction() : error
+    }
+  }
+
+  #write(state: string): void {
     this.#database
       .prepare(
         `INSERT INTO goethe_projections (name, state) VALUES (?, ?)
          ON CONFLICT (name) DO UPDATE SET state = excluded.state`,
       )
-      .run(this.name, change.state)
+      .run(this.name, state)
   }
 
   #state(): string | undefined {

@@ -59,6 +59,22 @@ describe.each(Object.keys(journals))('a new version in %s', (kind) => {
     expect(await project(2).lag()).toBe(0)
   })
 
+  test('is not published while the former one shows later events', async () => {
+    const { store } = journal.projection(2)
+    const update = store.update.bind(store)
+    let updates = 0
+    store.update = async (plan) => {
+      await update(plan)
+      // The first transaction creates the version, and the second applies what it has read.
+      if (++updates !== 2) return
+      await log.append('orders', 'Götz')
+      await project(1).catchUp()
+    }
+    await project(2, { store }).catchUp()
+    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
+    await expect(project(1).catchUp()).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
+  })
+
   test('refuses the former one once it is complete', async () => {
     await project(2).catchUp()
     await log.append('orders', 'Götz')

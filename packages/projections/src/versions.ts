@@ -15,6 +15,19 @@ export interface Progress {
   readonly version: number
   /** The id of the last event that was applied; 0n before the first. */
   readonly lastId: bigint
+  /** Where that event is. Missing before the first, and in states of earlier programs. */
+  readonly last?: LastEvent
+  /** The end of its topics when it began, as decimal text. It needs no event that was trimmed by then. */
+  readonly since?: string
+  /** True if the read model may have changes that the position does not count. */
+  readonly isBroken?: boolean
+}
+
+interface LastEvent {
+  readonly topic: string
+  readonly sequence: number
+  /** Undefined if the log does not tell its id. */
+  readonly logId: string | undefined
 }
 
 export function decodeVersions(text: string | undefined): Versions | undefined {
@@ -51,10 +64,9 @@ export function progressOf(
 /** Adds a version without events: beside the current one, or in its place. */
 export function withNew(
   versions: Versions | undefined,
-  version: number,
+  progress: Progress,
   isSeparate: boolean,
 ): Versions {
-  const progress = { version, lastId: 0n }
   return versions === undefined || !isSeparate
     ? { current: progress }
     : { current: versions.current, next: progress }

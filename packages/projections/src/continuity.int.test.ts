@@ -1,0 +1,104 @@
+import { Readable } from 'node:stream'
+import { EventLog, type EventLogApi } from '@goethe/core'
+import { MemoryLevel } from 'memory-level'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { logs } from '../../emmett/tests-support/logs.js'
+import type { Journal } from '../tests-support/journal.js'
+import { levelJournal } from '../tests-support/level-journal.js'
+import { Projection, type ProjectionOptions } from './index.js'
+
+const missing = { code: 'GOETHE_EVENT_NOT_FOUND' }
+
+describe.each([
+  ['orders', 'an embedded log'],
+  ['*', 'the log of a server'],
+])('a projection of %s in %s', (topics, kind) => {
+  let log: EventLogApi
+  let journal: Journal
+  let errors: unknown[]
+
+  beforeEach(async () => {
+    const opened = await logs[kind]!()
+    log = opened.log
+    journal = levelJournal(new MemoryLevel())
+    errors = []
+    return () => opened[Symbol.asyncDispose]()
+  })
+
+  function project(options: Partial<ProjectionOptions<unknown>> = {}, of = log) {
+    const onError = (error: unknown): void => void errors.push(error)
+    return new Projection(of, topics, { ...journal.projection(1), onError, ...options })
+  }
+
+  test.each([3, 4])('stops if events before %i were trimmed too early', async (before) => {
+    await log.append('orders', 'a')
+    await project().catchUp()
+    await log.append('orders', ['b', 'c'])
+    await log.trim('orders', { before })
+    await expect(project().catchUp()).rejects.toMatchObject(missing)
+    await log.append('orders', 'd')
+    await project({ skipTrimmed: true }).catchUp()
+    await project().catchUp()
+    expect((await journal.read()).at(-1)).toBe('4 d')
+  })
+
+  test('needs no event that it has applied, or that was trimmed before it began', async () => {
+    await log.append('orders', 'a')
+    await log.append('orders-old', 'gone')
+    await log.trim('orders-old', { before: 2 })
+    await project().catchUp()
+    await log.append('orders', 'b')
+    await project().catchUp()
+    await log.append('orders', 'c')
+    await log.trim('orders', { before: 3 })
+    await project().catchUp()
+    expect([await journal.read(), errors]).toEqual([['1 a', '2 b', '3 c'], []])
+  })
+
+  test('reports trimmed events that may have matched, and goes on', async () => {
+    const projection = project({ match: { types: ['Paid'] } })
+    await projection.catchUp()
+    await log.append('orders', ['a', { type: 'Paid', payload: 'b' }])
+    await log.trim('orders', { before: 2 })
+    await projection.catchUp()
+    expect([await journal.read(), errors]).toMatchObject([['2 b'], [missing]])
+  })
+
+  test('goes on after a topic was deleted', async () => {
+    await log.append('orders', 'a')
+    await project().catchUp()
+    await log.deleteTopic('orders')
+    await log.append('orders', 'b')
+    await project().catchUp()
+    expect(await journal.read()).toEqual(['1 a', '1 b'])
+    expect(errors).toMatchObject(topics === '*' ? [] : [missing])
+  })
+
+  /** Applies two events of another log, and restores a backup that has `count` of them. */
+  async function restore(count: number): Promise<void> {
+    await using lost = await EventLog.open(new MemoryLevel())
+    const backup: Uint8Array[] = []
+    for (const sequence of [1, 2]) {
+      await lost.append('orders', 'old')
+      if (sequence === count) await lost.exportTo((chunk) => void backup.push(Buffer.from(chunk)))
+    }
+    await project({}, lost).catchUp()
+    if (count > 0) await log.importFrom(Readable.from(backup))
+  }
+
+  test.each([0, 1])('stops if a restored log has %i of its 2 events', async (count) => {
+    await restore(count)
+    await expect(project().catchUp()).rejects.toMatchObject(missing)
+    await expect(project().lag()).rejects.toMatchObject(missing)
+    await log.append('orders', ['a', 'b', 'c'])
+    await expect(project().catchUp()).rejects.toMatchObject(missing)
+    await project(journal.projection(2)).catchUp()
+    expect(await journal.read()).toHaveLength(count + 3)
+  })
+
+  test('goes on if a restored log has all of its events', async () => {
+    await restore(2)
+    await project().catchUp()
+    expect([await journal.read(), errors]).toEqual([['1 old', '2 old'], []])
+  })
+})

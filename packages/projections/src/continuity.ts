@@ -1,0 +1,86 @@
+/** Checks that the log continues where a read model ends, so that the position passes no event unseen. */
+import { GoetheError, type LogEvent } from '@goethe/core'
+import type { LogHistory } from './log-history.js'
+import type { CheckedProjection } from './projection-options.js'
+import type { Progress } from './versions.js'
+
+interface ContinuityContext extends Pick<
+  CheckedProjection<unknown>,
+  'match' | 'skipTrimmed' | 'onError'
+> {
+  readonly name: string
+  readonly history: LogHistory
+  readonly isOfOneTopic: boolean
+  storedProgress(): Promise<Progress | undefined>
+}
+
+/** Events that went before the projection applied them. */
+interface Gap {
+  readonly topic: string
+  /** False if the projection may have needed none of them. */
+  readonly isCertain: boolean
+}
+
+export class Continuity {
+  readonly #context: ContinuityContext
+  /** The position at which `onError` has heard of a possible gap. */
+  #warnedId: bigint | undefined
+
+  constructor(context: ContinuityContext) {
+    this.#context = context
+  }
+
+  /** Rejects if the log was restored without the last applied event, or replaced. */
+  async checkLog(progress: Progress): Promise<'known' | 'deleted'> {
+    const fate = await this.#context.history.fateOf(progress)
+    if (fate !== 'foreign') return fate
+    throw new GoetheError(
+      'GOETHE_EVENT_NOT_FOUND',
+      `Projection '${this.#context.name}' has applied event ${progress.lastId}, which this log does not ` +
+        "have: the log was restored or replaced. Give the projection a higher 'version' to build it anew",
+    )
+  }
+
+  /** Call this between reading events and applying them, and without events at the end of a read. */
+  async check(progress: Progress, events: readonly LogEvent[]): Promise<void> {
+    const { name, onError, storedProgress } = this.#context
+    const next = events.filter(({ id }) => id > progress.lastId)
+    if (next.length === 0 && events.length > 0) return
+    const gap = await this.#gapBefore(progress, next)
+    if (gap === undefined) return
+    // Another instance may have applied the events in time.
+    const stored = await storedProgress()
+    if (stored !== undefined && stored.lastId > progress.lastId) return this.check(stored, events)
+    if (gap.isCertain) throw gapError(name, gap)
+    if (this.#warnedId === progress.lastId) return
+    onError(gapError(name, gap), { attempts: 0, delayMs: 0, event: undefined })
+    this.#warnedId = progress.lastId
+  }
+
+  async #gapBefore(progress: Progress, next: readonly LogEvent[]): Promise<Gap | undefined> {
+    const { history, match, skipTrimmed, isOfOneTopic } = this.#context
+    const { lastId, last, since } = progress
+    // For a whole topic, sequences prove it without a request.
+    const isCounted = isOfOneTopic && match === undefined && last !== undefined && next.length > 0
+    if (isCounted && next.every(({ sequence }, at) => sequence === last.sequence + 1 + at))
+      return undefined
+    const sinceId = BigInt(since ?? 0)
+    const [fate, trimmed] = await Promise.all([
+      this.checkLog(progress),
+      skipTrimmed ? undefined : history.trimmedAfter(lastId > sinceId ? lastId : sinceId),
+    ])
+    if (skipTrimmed) return undefined
+    if (trimmed !== undefined) return { topic: trimmed, isCertain: match === undefined }
+    if (isOfOneTopic && fate === 'deleted') return { topic: last!.topic, isCertain: false }
+    return isCounted ? { topic: last.topic, isCertain: true } : undefined
+  }
+}
+
+function gapError(name: string, { topic, isCertain }: Gap): GoetheError {
+  return new GoetheError(
+    'GOETHE_EVENT_NOT_FOUND',
+    `Projection '${name}' ${isCertain ? 'has' : 'may have'} missed events that were removed from topic ` +
+      `'${topic}'. Set 'skipTrimmed' to accept that, or give it a higher 'version' to build it from the rest`,
+    { details: { topic } },
+  )
+}
