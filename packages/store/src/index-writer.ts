@@ -4,7 +4,7 @@ import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
 import type { Position } from './store-state.js'
 import { clearImmediate, clearTimeout, setImmediate, setTimeout } from 'node:timers'
-import { isJournalKey } from './journal-entries.js'
+import type { JournalEntries } from './journal-entries.js'
 
 export type Index = ClassicLevel<Uint8Array, Uint8Array>
 
@@ -27,6 +27,7 @@ interface IndexWriterOptions {
   readonly index: Index
   readonly pointers: Pointers
   readonly segments: Segments
+  readonly journal: JournalEntries
   readonly position: Position
   /** The buffer of LevelDB must not become larger than twice this size. */
   readonly flushBytes: number
@@ -78,6 +79,11 @@ export class IndexWriter {
     return this.#hasFailed
   }
 
+  /** Writes nothing more to LevelDB. */
+  fail(): void {
+    this.#hasFailed = true
+  }
+
   get isFull(): boolean {
     return this.#queue.length >= waitingMax
   }
@@ -124,7 +130,9 @@ export class IndexWriter {
     this.#flushes++
   }
 
-  endFlush(): void {
+  endFlush(isWritten: boolean): void {
+    // LevelDB may still have all of its buffer.
+    if (!isWritten) this.#bufferBytes += this.#options.flushBytes
     this.#flushes--
   }
 
@@ -200,14 +208,14 @@ export class IndexWriter {
   async #forget(entries: readonly IndexEntry[]): Promise<void> {
     const replacing = entries.filter(({ replaces }) => replaces)
     if (replacing.length === 0) return
-    const { index, pointers, segments } = this.#options
+    const { index, pointers, segments, journal } = this.#options
     const stored = await index.getMany(replacing.map(({ key }) => key))
     const current = new Map<string, Uint8Array | undefined>()
     let at = 0
     // The same key may occur several times.
     for (const { key, value, replaces } of entries) {
       if (!replaces && (value === undefined || !pointers.isMarked(value))) continue
-      if (isJournalKey(key)) continue
+      if (journal.has(key)) continue
       const name = Buffer.from(key).toString('latin1')
       const found = replaces ? stored[at++] : undefined
       const before = current.has(name) ? current.get(name) : found
@@ -215,8 +223,7 @@ export class IndexWriter {
       const place = before && pointers.decode(before)
       const segment = place && segments.find(place.segment)
       if (segment === undefined) continue
-      segment.live -= place!.length
-      segment.hasUnused = true
+      segment.noteUnused(place!.length)
       this.#options.onUnused(place!.length)
     }
   }

@@ -1,5 +1,5 @@
 /**
- * A member of a cluster keeps its journal in the store, as values under `journalPrefix` with ascending keys.
+ * A member of a cluster keeps its journal in the store, as values under one prefix with ascending keys.
  * Each entry goes to a segment. When the member applies it, LevelDB gets pointers into that entry, so the
  * events are on the disk only once.
  */
@@ -7,26 +7,32 @@ import type { Index } from './index-writer.js'
 import type { Place, Pointers } from './pointer.js'
 import { startsWith } from './written-once.js'
 
-/** What the keys of journal entries begin with. */
+/** The default of the option `journalPrefix`. Programs that create the store of a member rely on it. */
 export const journalPrefix = '!cluster!entry:'
-
-const prefix = Buffer.from(journalPrefix)
-const beyond = Buffer.from('!cluster!entry;')
-
-export function isJournalKey(key: Uint8Array): boolean {
-  return startsWith(key, prefix)
-}
 
 type Beginning = Pick<Place, 'segment' | 'offset'>
 
 export class JournalEntries {
   readonly #places = new WeakMap<Uint8Array, Beginning>()
   /** No entry has a lower key. A search from here need not skip the deleted ones. */
-  #lowest: Uint8Array = prefix
+  #lowest: Uint8Array
+  readonly #prefix: Buffer
+  readonly #beyond: Buffer
+
+  constructor(prefix: string) {
+    this.#prefix = Buffer.from(prefix)
+    this.#lowest = this.#prefix
+    this.#beyond = Buffer.from(prefix)
+    this.#beyond[this.#beyond.length - 1]!++
+  }
+
+  has(key: Uint8Array): boolean {
+    return startsWith(key, this.#prefix)
+  }
 
   add(key: Uint8Array, entry: Uint8Array, place: Beginning): void {
     this.#places.set(entry, place)
-    if (Buffer.compare(key, this.#lowest) < 0) this.#lowest = prefix
+    if (Buffer.compare(key, this.#lowest) < 0) this.#lowest = this.#prefix
   }
 
   /**
@@ -42,7 +48,7 @@ export class JournalEntries {
 
   /** Finds the segment of the oldest entry. No write may be in progress. */
   async firstSegment(index: Index, pointers: Pointers): Promise<number | undefined> {
-    const [first] = await index.iterator({ gte: this.#lowest, lt: beyond, limit: 1 }).all()
+    const [first] = await index.iterator({ gte: this.#lowest, lt: this.#beyond, limit: 1 }).all()
     if (first === undefined) return undefined
     this.#lowest = first[0]
     return pointers.decode(first[1])?.segment ?? 0

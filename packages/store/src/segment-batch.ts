@@ -20,7 +20,7 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
 
   /**
    * Takes all operations of the batch as bytes. `put` would copy each of them three times, which takes longer
-   * than writing it. Returns false if a hook has to see them.
+   * than writing it. The caller must never change these bytes. Returns false if a hook has to see them.
    */
   setBytes(operations: ByteOperations): boolean {
     if ((this.db.hooks.prewrite as { noop?: boolean }).noop !== true) return false
@@ -61,11 +61,17 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
     value: Uint8Array,
     { replaces, checksum }: { replaces?: boolean; checksum?: number },
   ): void {
-    this.#operations.push({ type: 'put', key, value, replaces, checksum })
+    this.#operations.push({
+      type: 'put',
+      key: Buffer.from(key),
+      value: Buffer.from(value),
+      replaces,
+      checksum,
+    })
   }
 
   _del(key: Uint8Array): void {
-    this.#operations.push({ type: 'del', key })
+    this.#operations.push({ type: 'del', key: Buffer.from(key) })
   }
 
   _clear(): void {

@@ -4,7 +4,7 @@ import {
   type AbstractSeekOptions,
 } from 'abstract-level'
 import type { SegmentLevel } from './segment-level.js'
-import type { ValueReader } from './value-reader.js'
+import { type ValueReader, checkIntact, damageOf } from './value-reader.js'
 
 type Entry = [key: Uint8Array, value: Uint8Array]
 type Below = AbstractIterator<any, Uint8Array, Uint8Array>
@@ -14,6 +14,7 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
   #below: Below | Promise<Below>
   readonly #values: ValueReader
   readonly #bytesMax: number
+  readonly #emptyIfDamaged: boolean
   readonly #leave: () => void
   /** Entries that LevelDB has returned, whose values were not read yet. */
   #stored: Entry[] = []
@@ -26,13 +27,17 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
     level: SegmentLevel<K, V>,
     below: Below | Promise<Below>,
     values: ValueReader,
-    options: AbstractIteratorOptions<Uint8Array, Uint8Array> & { highWaterMarkBytes?: number },
+    options: AbstractIteratorOptions<Uint8Array, Uint8Array> & {
+      highWaterMarkBytes?: number
+      emptyIfDamaged?: boolean
+    },
     leave: () => void,
   ) {
     super(level, options as AbstractIteratorOptions<any, any>)
     this.#below = below
     this.#values = values
     this.#bytesMax = options.highWaterMarkBytes ?? bytesMaxDefault
+    this.#emptyIfDamaged = options.emptyIfDamaged === true
     this.#leave = leave
   }
 
@@ -48,10 +53,16 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
   async _nextv(size: number): Promise<Entry[]> {
     if (this.#ready.length > 0) return this.#ready.splice(-size).reverse()
     if (this.#stored.length === 0) this.#stored = await (await this.#below).nextv(size)
-    const entries = this.#take(size)
-    if (entries.every(([, value]) => this.#values.placeOf(value) === undefined)) return entries
+    const entries = this.#stored.slice(0, this.#countFor(size))
+    if (entries.every(([, value]) => this.#values.placeOf(value) === undefined))
+      return this.#stored.splice(0, entries.length)
     const values = await this.#values.resolve(entries.map(([, value]) => value))
-    return entries.map(([key], index) => [key, values[index]!])
+    // The entries before a damaged one come first.
+    const damaged = this.#emptyIfDamaged ? -1 : values.findIndex(damageOf)
+    if (damaged === 0) checkIntact(values[0])
+    return this.#stored
+      .splice(0, damaged < 0 ? entries.length : damaged)
+      .map(([key], index) => [key, values[index]!])
   }
 
   _seek(target: Uint8Array, _options: AbstractSeekOptions<Uint8Array>): void {
@@ -71,8 +82,8 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
     await (await this.#below).close()
   }
 
-  /** As many entries as have about `bytesMax` bytes, but at least one. */
-  #take(size: number): Entry[] {
+  /** The number of entries that have about `bytesMax` bytes, but at least one. */
+  #countFor(size: number): number {
     let bytes = 0
     let count = 0
     while (count < size && count < this.#stored.length) {
@@ -81,7 +92,7 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
       if (count > 0 && bytes > this.#bytesMax) break
       count++
     }
-    return this.#stored.splice(0, count)
+    return count
   }
 }
 

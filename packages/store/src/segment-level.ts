@@ -3,26 +3,27 @@
  * table, and again in each compaction. This database appends large values to files that never change, and
  * LevelDB has only a pointer to each.
  */
-import { randomBytes } from 'node:crypto'
-import { mkdir, readdir, rm } from 'node:fs/promises'
-import { join } from 'node:path'
+import { mkdir } from 'node:fs/promises'
 import { lockDirectory } from '@goethe/directory-lock'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { type AbstractIteratorOptions, AbstractLevel, AbstractSnapshot } from 'abstract-level'
-import { ClassicLevel } from 'classic-level'
-import type { Index } from './index-writer.js'
-import { Pointers, markBytes } from './pointer.js'
-import { Upkeep } from './upkeep.js'
-import type { StoreParts } from './reclaim.js'
-import { replay } from './replay.js'
+import { type FileProblem, damageError } from './damage.js'
+import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
+import {
+  type OpenFlags,
+  type OpenStore,
+  type StoreSettings,
+  closeFiles,
+  openStore,
+  views,
+} from './open-store.js'
+import { Pace } from './pace.js'
 import { SegmentBatch } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
-import { Segments } from './segments.js'
-import { type Position, type StoreState, readState } from './store-state.js'
-import { ValueReader } from './value-reader.js'
+import { checkIntact } from './value-reader.js'
+import { verifyFiles } from './verify-files.js'
+import type { WriteOperation } from './writer.js'
 import { WrittenOnce } from './written-once.js'
-import { type WriteOperation, Writer, type WriterOptions } from './writer.js'
-import { Pace } from './pace.js'
 
 export interface SegmentLevelOptions {
   keyEncoding?: string | undefined
@@ -39,6 +40,8 @@ export interface SegmentLevelOptions {
    * database looks up each key that is written, to know which space is free.
    */
   writtenOnce?: readonly string[] | undefined
+  /** What the keys of a journal begin with, whose entries share their bytes with later values. */
+  journalPrefix?: string | undefined
   /** True if the caller keeps the directory to this process, so that the database need not. */
   isLocked?: boolean | undefined
 }
@@ -51,15 +54,9 @@ interface KeyOptions {
 }
 interface ReadOptions {
   snapshot?: AbstractSnapshot | undefined
+  /** Returns a damaged value as an empty one instead of rejecting; see `value-reader.ts`. */
+  emptyIfDamaged?: boolean | undefined
 }
-
-const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
-
-/** The buffer of LevelDB. Its default of 4 MiB makes writes of many keys slow. */
-const writeBufferSize = 64 * 1024 * 1024
-
-/** The store has LevelDB write a table when its buffer has this size. */
-const flushBytes = writeBufferSize / 2
 
 const keysNowMax = 32
 const getsPerTurn = 32
@@ -70,18 +67,14 @@ const clearKeysMax = 1000
 /** The property with which a log marks a database whose directory it has locked. */
 const lockKey = Symbol.for('@goethe/core/directory-lock')
 
-/** What an open database consists of. */
-interface Parts extends StoreParts {
-  readonly upkeep: Upkeep
-}
-
 export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K, V> {
   readonly location: string
-  readonly #settings: Pick<WriterOptions, 'largeBytes' | 'segmentBytes' | 'writtenOnce'>
+  readonly #settings: StoreSettings
   readonly #isLocked: boolean
   readonly #getPace = new Pace(2)
   #gets = 0
-  #parts: Parts | undefined
+  #parts: OpenStore | undefined
+  #damage: GoetheError | undefined
   #unlock: () => void = () => undefined
 
   constructor(
@@ -90,6 +83,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       largeBytes = 1024,
       segmentBytes = 64 * 1024 * 1024,
       writtenOnce,
+      journalPrefix = usualJournalPrefix,
       isLocked = false,
       ...options
     }: SegmentLevelOptions = {},
@@ -110,7 +104,13 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       options as object,
     )
     this.location = location
-    this.#settings = { largeBytes, segmentBytes, writtenOnce: new WrittenOnce(writtenOnce) }
+    this.#settings = {
+      largeBytes,
+      segmentBytes,
+      writtenOnce: new WrittenOnce(writtenOnce),
+      journalPrefix,
+      onDamage: (error) => this.#noteDamage(error),
+    }
     this.#isLocked = isLocked
   }
 
@@ -119,80 +119,45 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return this.#parts?.segments.space
   }
 
-  async _open({
-    createIfMissing,
-    errorIfExists,
-  }: {
-    createIfMissing: boolean
-    errorIfExists: boolean
-  }): Promise<void> {
-    const directory = join(this.location, 'segments')
-    if (createIfMissing) await mkdir(this.location, { recursive: true })
+  /** The first damage that the database has met since it opened. It also emits that as `damage`. */
+  get damage(): GoetheError | undefined {
+    return this.#damage
+  }
+
+  async _open(flags: OpenFlags): Promise<void> {
+    if (flags.createIfMissing) await mkdir(this.location, { recursive: true })
     this.#lock()
-    let index: Index | undefined
+    this.#damage = undefined
     try {
-      const state = await readState(directory)
-      if (state !== undefined && !state.isClean) await removeLogs(this.location)
-      // LevelDB opens by itself in the next turn, so it must not exist before.
-      index = new ClassicLevel(this.location, { ...views, writeBufferSize })
-      await index.open({ createIfMissing, errorIfExists })
-      await this.#begin(index, directory, state)
+      this.#parts = await openStore(this.location, this.#settings, flags)
     } catch (error) {
-      await index?.close().catch(() => undefined)
       this.#unlock()
       // LevelDB's own message says that it is not open, and its cause says why.
       throw (error as Error).cause ?? error
     }
   }
 
-  async #begin(index: Index, directory: string, found: StoreState | undefined): Promise<void> {
-    const state = found ?? newState()
-    const pointers = new Pointers(state.mark)
-    const segments = await Segments.open(directory, state, found === undefined)
-    const writerAt = (position: Position): Writer =>
-      new Writer({
-        segments,
-        pointers,
-        index,
-        ...this.#settings,
-        flushBytes,
-        position,
-        onFirstWrite: () => this.#opened.upkeep.beforeFirstWrite(),
-        onFull: () => this.#parts?.upkeep.begin(),
-        onUnused: (bytes) => this.#parts?.upkeep.noteUnused(bytes),
-        onTrimmed: () => this.#parts?.upkeep.noteTrimmed(),
-      })
-    let writer = writerAt(state.flushed)
-    if (!state.isClean) {
-      try {
-        writer = writerAt(await replay(segments, state.flushed, (group) => writer.repeat(group)))
-      } catch (error) {
-        await segments.close()
-        throw error
-      }
-    }
-    const parts = { index, segments, pointers, values: new ValueReader(segments, pointers), writer }
-    this.#parts = { ...parts, upkeep: new Upkeep(parts, state, this.#settings.segmentBytes) }
-  }
-
   async _close(): Promise<void> {
-    const { index, segments, upkeep } = this.#opened
+    const parts = this.#parts
+    // A close that rejected has released everything.
+    if (parts === undefined) return
     try {
-      await upkeep.close()
+      await parts.upkeep.close()
     } finally {
-      await index.close()
-      await segments.close()
       this.#parts = undefined
-      this.#unlock()
+      await closeFiles(parts).finally(this.#unlock)
     }
   }
 
-  async _get(key: Bytes, { snapshot }: ReadOptions): Promise<Bytes | undefined> {
-    const [value] = await this._getMany([key], { snapshot })
+  async _get(key: Bytes, options: ReadOptions): Promise<Bytes | undefined> {
+    const [value] = await this._getMany([key], options)
     return value
   }
 
-  async _getMany(keys: Bytes[], { snapshot }: ReadOptions): Promise<(Bytes | undefined)[]> {
+  async _getMany(
+    keys: Bytes[],
+    { snapshot, emptyIfDamaged }: ReadOptions,
+  ): Promise<(Bytes | undefined)[]> {
     const { index, segments, values, writer } = this.#opened
     const generation = segments.readers.enter()
     try {
@@ -201,7 +166,9 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         (snapshot === undefined ? this.#getNow(keys) : undefined) ??
         (await index.getMany(keys, await reading(snapshot)))
       if (stored.every((value) => values.placeOf(value) === undefined)) return stored
-      return await values.resolve(stored)
+      const found = await values.resolve(stored)
+      if (emptyIfDamaged !== true) found.forEach(checkIntact)
+      return found
     } finally {
       segments.readers.leave(generation)
     }
@@ -257,7 +224,14 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   _batch(operations: readonly PrivateOperation[], { sync }: { sync?: boolean }): Promise<void> {
-    return this.#write(operations, sync === true)
+    // The caller may use its buffers again before LevelDB has them.
+    const copies = operations.map((one): WriteOperation => {
+      const key = Buffer.from(one.key)
+      return one.type === 'put'
+        ? { ...one, key, value: Buffer.from(one.value) }
+        : { type: 'del', key }
+    })
+    return this.#write(copies, sync === true)
   }
 
   _chainedBatch(): SegmentBatch<K, V> {
@@ -303,10 +277,38 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     options?: KeyOptions & { erases?: boolean },
   ): Promise<void> {
     const [first, last] = this.#encodeKeys([start, end], options)
-    await this.#opened.upkeep.compact(first!, last!, options?.erases !== false)
+    await this.#opened.upkeep.compact([first!, last!], options?.erases !== false)
   }
 
-  get #opened(): Parts {
+  /**
+   * Erases from the segments what was deleted or replaced before the call. Waits for the iterators and snapshots
+   * that are open now. Resolves with true when the bytes are gone, and with false if the database closes or
+   * entries of the journal keep some. `release` is called if the journal should delete its entries.
+   */
+  async erase(release?: () => Promise<void>): Promise<boolean> {
+    return this.#opened.upkeep.erase(release)
+  }
+
+  /** Frees as much space as it can, as the database does by itself on a nearly full disk. */
+  async freeSpace(): Promise<void> {
+    await this.#opened.upkeep.freeSpace()
+  }
+
+  /** Checks every file, and yields the damage. */
+  async *verifyFiles(): AsyncGenerator<FileProblem, void, undefined> {
+    for await (const problem of verifyFiles(this.#opened)) {
+      this.#noteDamage(damageError(problem.message))
+      yield problem
+    }
+  }
+
+  #noteDamage(error: GoetheError): void {
+    if (this.#damage !== undefined) return
+    this.#damage = error
+    this.emit('damage', error)
+  }
+
+  get #opened(): OpenStore {
     if (this.#parts === undefined) {
       throw new GoetheError('GOETHE_CLOSED', `The store in ${this.location} is closed`)
     }
@@ -372,18 +374,3 @@ async function reading(
 }
 
 function nothing(): void {}
-
-/**
- * Removes the logs of LevelDB after a crash: the segments have everything that is in them. They may also
- * have what the segments have lost, if the power failed.
- */
-async function removeLogs(directory: string): Promise<void> {
-  for (const name of await readdir(directory)) {
-    if (/^\d+\.log$/.test(name)) await rm(join(directory, name))
-  }
-}
-
-function newState(): StoreState {
-  const flushed = { segment: 1, offset: 0, group: 0 }
-  return { mark: randomBytes(markBytes), flushed, isClean: true, mustErase: false, segments: [] }
-}

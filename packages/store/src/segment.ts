@@ -1,10 +1,12 @@
 /** One file of groups. Its name is its number. */
 import { constants } from 'node:fs'
 import { crc32 } from 'node:zlib'
-import { GoetheError, isGoetheError } from '@goethe/core'
+import type { GoetheError } from '@goethe/core'
+import { damageError, damagedAt, missing } from './damage.js'
 import {
   behind,
   closeFile,
+  hasCode,
   openFile,
   readBytes,
   readBytesNow,
@@ -15,6 +17,7 @@ import {
 } from './files.js'
 import { Pace } from './pace.js'
 import type { Place } from './pointer.js'
+import { Serial } from './serial.js'
 
 /**
  * On Linux, O_DSYNC makes a write durable before it returns, which saves the second trip through the
@@ -44,6 +47,14 @@ export function segmentNumber(name: string): number | undefined {
   return match ? Number(match[1]) : undefined
 }
 
+/** What all segments of a store share. */
+export interface SegmentContext {
+  readonly mark: Uint8Array
+  readonly reads: Pace
+  /** Called before a segment opens a file. */
+  onOpen(segment: Segment): void
+}
+
 export class Segment {
   readonly number: number
   readonly path: string
@@ -57,8 +68,12 @@ export class Segment {
   live = 0
   /** True if it may have values that are no longer in use; see `erasure.ts`. */
   hasUnused = false
-  /** True if its groups cannot all be read. It stays, because it may have values that are in use. */
+  /** Grows whenever something is no longer in use. */
+  changes = 0
+  /** True if a group or a value does not match its checksum. */
   isDamaged = false
+  /** Erasure rewrites groups, so those who read all of them take turns with it. */
+  readonly walks = new Serial()
   #file: Promise<number> | undefined
   /** Opened with `durableFlags`. */
   #durableFile: Promise<number> | undefined
@@ -66,26 +81,28 @@ export class Segment {
   #busy = 0
   /** The descriptor of `#file`, once it is open. */
   #descriptor: number | undefined
-  readonly #reads: Pace
+  readonly #context: SegmentContext
   readonly #writes = new Pace(4)
   /** Zeros follow the end of the data up to this offset. */
   #filled = 0
   #onIdle: (() => void) | undefined
 
-  /** `mark` is that of the store. All segments of a store share `reads`. */
-  constructor(path: string, number: number, mark: Uint8Array, reads: Pace) {
-    this.#reads = reads
+  constructor(path: string, number: number, context: SegmentContext) {
+    this.#context = context
     this.path = path
     this.number = number
-    this.salt = crc32(mark, number)
-  }
-
-  get isOpen(): boolean {
-    return this.#file !== undefined || this.#durableFile !== undefined
+    this.salt = crc32(context.mark, number)
   }
 
   get isIdle(): boolean {
     return this.#busy === 0
+  }
+
+  /** Notes that a value is no longer in use. The copy of a small one counts as 0 bytes. */
+  noteUnused(bytes: number): void {
+    this.live -= bytes
+    this.hasUnused = true
+    this.changes++
   }
 
   /** Adds bytes at the end. With `sync`, resolves when all of the segment would survive a loss of power. */
@@ -95,7 +112,7 @@ export class Segment {
   ): Promise<void> {
     const at = this.end
     if (sync && this.durable === at && durableFlags !== undefined) {
-      this.#durableFile ??= openFile(this.path, durableFlags)
+      this.#durableFile ??= this.#open(durableFlags, () => (this.#durableFile = undefined))
       const isFilling = bytes < smallBytes && at + bytes > this.#filled
       const ahead = isFilling ? zeros.subarray(0, Math.max(segmentBytes - at - bytes, 0)) : noBytes
       const written = ahead.length > 0 ? [...parts, ahead] : parts
@@ -147,7 +164,12 @@ export class Segment {
   readNow(offset: number, length: number): Buffer | undefined {
     const file = this.#descriptor
     if (file === undefined || length > readNowMax) return undefined
-    return this.#reads.try(() => readBytesNow(file, offset, length))
+    try {
+      return this.#context.reads.try(() => readBytesNow(file, offset, length))
+    } catch {
+      // `read` tries again, and reports the error.
+      return undefined
+    }
   }
 
   /** Replaces bytes that are no longer in use. */
@@ -171,7 +193,7 @@ export class Segment {
 
   /** Closes the file after the operations in progress; it opens again when needed. */
   async close(): Promise<void> {
-    if (this.#busy > 0) {
+    while (this.#busy > 0) {
       await new Promise<void>((resolve) => {
         this.#onIdle = resolve
       })
@@ -191,8 +213,19 @@ export class Segment {
   }
 
   #use<Result>(work: (file: number) => Promise<Result>): Promise<Result> {
-    this.#file ??= openFile(this.path, 'r+').then((file) => (this.#descriptor = file))
+    this.#file ??= this.#open('r+', () => (this.#file = undefined)).then(
+      (file) => (this.#descriptor = file),
+    )
     return this.#using(this.#file, work)
+  }
+
+  /** Calls `forget` after a failure, so that the next use tries again. */
+  #open(flags: number | string, forget: () => void): Promise<number> {
+    this.#context.onOpen(this)
+    return openFile(this.path, flags).catch((error: unknown) => {
+      forget()
+      throw hasCode(error, 'ENOENT') ? damageError(missing(this.path)) : error
+    })
   }
 
   async #using<Result>(
@@ -212,26 +245,11 @@ export class Segment {
 const zeros = new Uint8Array(filledBytes)
 const noBytes = new Uint8Array(0)
 
-/**
- * Resolves with true when the work on a segment is done, and with false if the segment turns out to be
- * damaged. Others must not wait for it.
- */
-export async function unlessDamaged(segment: Segment, work: Promise<void>): Promise<boolean> {
-  try {
-    await work
-    return true
-  } catch (error) {
-    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-    segment.isDamaged = true
-    return false
-  }
-}
-
 /** Creates the error for a place whose bytes are not those that were written. */
 export function damageAt(
   { path }: Pick<Segment, 'path'>,
   { offset }: Pick<Place, 'offset'>,
   what: string,
 ): GoetheError {
-  return new GoetheError('GOETHE_CORRUPT', `${path} is damaged at offset ${offset}: ${what}`)
+  return damageError(damagedAt(path, offset, what))
 }

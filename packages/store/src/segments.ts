@@ -1,22 +1,27 @@
 /** The files of a store, in the order in which they were written. */
-import { mkdir, readdir, rm, stat } from 'node:fs/promises'
+import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
-import { closeFile, openFile, syncDirectory } from './files.js'
+import { damageError, missing } from './damage.js'
+import { closeFile, openFile, syncDirectory, unlessMissing } from './files.js'
 import { Pace } from './pace.js'
 import { Readers } from './readers.js'
-import { Segment, damageAt, segmentName, segmentNumber } from './segment.js'
+import { Segment, type SegmentContext, damageAt, segmentName, segmentNumber } from './segment.js'
 import { type SegmentFacts, type StoreState, stateName } from './store-state.js'
 
 /** Segments whose files stay open between reads. */
 const openMax = 64
 
+/** A segment stays open until it is synced, so writes wait for the disk behind so many. */
+const unsyncedMax = 32
+
 export class Segments {
   readonly directory: string
   /** Those who read values, which must not disappear meanwhile. */
   readonly readers = new Readers()
-  readonly #mark: Uint8Array
-  readonly #reads = new Pace(2)
+  readonly #context: SegmentContext
+  /** Those with open files, the one that was opened first at the front. */
+  readonly #open = new Set<Segment>()
   readonly #segments = new Map<number, Segment>()
   #current: Segment | undefined
   /** The number of the next segment, once its file exists. */
@@ -26,7 +31,10 @@ export class Segments {
    * others.
    */
   #named = 0
+  #isClosed = false
   #reclaimedBytes = 0
+  /** Calls of `remove` whose files wait for readers, or are being deleted. */
+  #deletions = 0
   /** The current segment, and earlier ones whose end may not be durable. */
   readonly #unsynced = new Set<Segment>()
   /** Segments that only earlier readers still need. */
@@ -34,7 +42,7 @@ export class Segments {
 
   private constructor(directory: string, mark: Uint8Array) {
     this.directory = directory
-    this.#mark = mark
+    this.#context = { mark, reads: new Pace(2), onOpen: (segment) => this.#noteOpen(segment) }
   }
 
   /**
@@ -43,14 +51,14 @@ export class Segments {
    */
   static async open(
     directory: string,
-    { mark, flushed, isClean, segments: known }: StoreState,
+    { mark, flushed, segments: known }: StoreState,
     isNew: boolean,
   ): Promise<Segments> {
-    await mkdir(directory, { recursive: true })
     const segments = new Segments(directory, mark)
-    const numbers = (await readdir(directory)).flatMap((name) => segmentNumber(name) ?? []).sort(by)
+    const names = (await unlessMissing(readdir(directory))) ?? []
+    const numbers = names.flatMap((name) => segmentNumber(name) ?? []).sort(by)
     // The state is durable before the first segment begins.
-    if (isNew && numbers.length > 0) throw missing(join(directory, stateName))
+    if (isNew && numbers.length > 0) throw damageError(missing(join(directory, stateName)))
     const sealed = new Map(
       known.map(({ number, end }) => [number, number < flushed.segment ? end : undefined]),
     )
@@ -58,16 +66,18 @@ export class Segments {
       const segment = segments.#add(number)
       segment.end = sealed.get(number) ?? (await stat(segment.path)).size
       segment.durable = segment.end
+      // A crash may have left a freed segment, which the state no longer names.
+      segment.hasUnused = segment.end > 0
     }
     for (const { number, live, hasUnused } of known) {
       const segment = segments.#segments.get(number)
-      if (segment === undefined) throw missing(join(directory, segmentName(number)))
+      if (segment === undefined) throw damageError(missing(segments.pathOf(number)))
       segment.live = live
       segment.hasUnused = hasUnused
     }
     const last = segments.#segments.get(flushed.segment)
     if (flushed.group > 0 && last === undefined) {
-      throw missing(join(directory, segmentName(flushed.segment)))
+      throw damageError(missing(segments.pathOf(flushed.segment)))
     }
     if (last !== undefined && last.end < flushed.offset) {
       throw damageAt(
@@ -76,8 +86,6 @@ export class Segments {
         `it ends there, but ${flushed.offset} bytes were durable`,
       )
     }
-    // The process may have ended before it removed the zeros at the end.
-    if (isClean && last !== undefined) last.end = flushed.offset
     return segments
   }
 
@@ -93,6 +101,11 @@ export class Segments {
 
   get all(): Segment[] {
     return [...this.#segments.values()]
+  }
+
+  /** Freed segments whose files are still there. */
+  get detached(): Segment[] {
+    return [...this.#removed.values()]
   }
 
   get space(): SegmentSpace {
@@ -111,9 +124,14 @@ export class Segments {
 
   /** Finds a segment, also a removed one that a reader may still need. */
   find(number: number): Segment | undefined {
-    const segment = this.#segments.get(number) ?? this.#removed.get(number)
-    if (segment !== undefined && !segment.isOpen) this.#closeSome()
-    return segment
+    return this.#segments.get(number) ?? this.#removed.get(number)
+  }
+
+  /** Runs a walk over a segment in its turn, and keeps its file meanwhile. Undefined if the file is gone. */
+  holding<Result>(segment: Segment, work: () => Promise<Result>): Promise<Result | undefined> {
+    return segment.walks.run(async () =>
+      this.find(segment.number) === segment ? work() : undefined,
+    )
   }
 
   /** Makes everything durable that was written. */
@@ -137,6 +155,7 @@ export class Segments {
 
   /** Begins the next segment. The next `sync` makes its name durable. */
   async begin(): Promise<Segment> {
+    if (this.#unsynced.size >= unsyncedMax) await this.sync()
     const number = (await this.#prepared) ?? (await this.#create())
     this.#prepared = undefined
     return this.#add(number)
@@ -156,7 +175,7 @@ export class Segments {
   async #create(): Promise<number> {
     const number = (this.current?.number ?? 0) + 1
     // The file may exist, without data, after a failure to make its name durable.
-    await closeFile(await openFile(this.#pathOf(number), 'w'))
+    await closeFile(await openFile(this.pathOf(number), 'w'))
     return number
   }
 
@@ -170,7 +189,7 @@ export class Segments {
     return this.#current === undefined || this.#current.number <= this.#named
   }
 
-  #pathOf(number: number): string {
+  pathOf(number: number): string {
     return join(this.directory, segmentName(number))
   }
 
@@ -190,57 +209,78 @@ export class Segments {
     return this.#segments.has(number)
   }
 
-  /** Takes out segments that nothing refers to. Only readers that began earlier still find them. */
-  detach(segments: readonly Segment[]): void {
+  /**
+   * Removes segments that nothing refers to. `forget` makes a state without them durable. Their files stay
+   * until the readers have ended that began before.
+   */
+  async remove(segments: readonly Segment[], forget: () => Promise<void>): Promise<void> {
     for (const segment of segments) {
       this.#segments.delete(segment.number)
       this.#reclaimedBytes += segment.end
       this.#removed.set(segment.number, segment)
     }
+    // With those of an earlier call that failed.
+    const { detached } = this
+    await forget()
+    this.#deletions++
+    this.readers.afterAll(async () => {
+      await Promise.allSettled(
+        detached.map((segment) => this.holding(segment, () => this.#delete(segment))),
+      )
+      this.#deletions--
+    })
+    await this.readers.settled()
   }
 
-  /** Removes the files of segments that were taken out, once nobody reads from them. */
-  remove(segments: readonly Segment[]): void {
-    this.readers.afterAll(async () => {
-      for (const segment of segments) {
-        this.#removed.delete(segment.number)
-        await segment.close()
-        await rm(segment.path, { force: true })
-      }
-    })
+  /** True if the removal of a file has failed. The next call of `remove` tries again. */
+  get hasLeftovers(): boolean {
+    return this.#removed.size > 0 && this.#deletions === 0
+  }
+
+  async #delete(segment: Segment): Promise<void> {
+    this.#open.delete(segment)
+    await segment.close()
+    await rm(segment.path, { force: true })
+    this.#removed.delete(segment.number)
   }
 
   async close(): Promise<void> {
     await this.readers.settled()
     const unused = await this.#prepared
     // If this fails, the next process finds an empty segment.
-    if (unused !== undefined) await rm(this.#pathOf(unused)).catch(() => undefined)
+    if (unused !== undefined) await rm(this.pathOf(unused)).catch(() => undefined)
     await this.#current?.trim().catch(() => undefined)
+    this.#isClosed = true
     await Promise.all([...this.all, ...this.#removed.values()].map((segment) => segment.close()))
   }
 
   #add(number: number): Segment {
-    const segment = new Segment(this.#pathOf(number), number, this.#mark, this.#reads)
+    const segment = new Segment(this.pathOf(number), number, this.#context)
     this.#segments.set(number, segment)
     this.#current = segment
     this.#unsynced.add(segment)
     return segment
   }
 
-  #closeSome(): void {
-    const open = this.all.filter(({ isOpen }) => isOpen)
-    if (open.length < openMax) return
-    const { current } = this
-    for (const segment of open.slice(0, open.length / 2)) {
-      if (segment !== current && segment.isIdle) void segment.close()
+  #noteOpen(opened: Segment): void {
+    if (this.#isClosed) throw new GoetheError('GOETHE_CLOSED', 'The store was closed')
+    this.#open.add(opened)
+    for (const segment of this.#open) {
+      if (this.#open.size <= openMax) return
+      // The system may report a failed write only to a file that has stayed open.
+      if (
+        segment === opened ||
+        segment === this.#current ||
+        !segment.isIdle ||
+        segment.durable < segment.end
+      )
+        continue
+      this.#open.delete(segment)
+      segment.close().catch(() => undefined)
     }
   }
 }
 
 function by(one: number, other: number): number {
   return one - other
-}
-
-function missing(path: string): GoetheError {
-  return new GoetheError('GOETHE_CORRUPT', `The store is damaged: ${path} is missing`)
 }

@@ -2,11 +2,20 @@
  * The file `state` beside the segments: what the store must know before it reads them. It has a
  * CRC-32 in hexadecimal, a space, and JSON. It is always replaced as a whole.
  */
-import { readFile, rename, rm } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
-import { closeFile, openFile, syncDirectory, syncFile, writeParts } from './files.js'
+import { damageError } from './damage.js'
+import {
+  closeFile,
+  openFile,
+  readIfThere,
+  replaceFile,
+  syncDirectory,
+  syncFile,
+  writeParts,
+} from './files.js'
 
 /** A place between two groups. */
 export interface Position {
@@ -32,31 +41,37 @@ export interface StoreState {
   readonly mark: Uint8Array
   /** The tables of LevelDB have everything before this place. */
   readonly flushed: Position
+  /** When the checkpoint was at `group`, LevelDB needed no log before `firstLog`. */
+  readonly proof?: { readonly group: number; readonly firstLog: number }
   /** False from the first write until the store closes: then the groups after `flushed` count. */
   readonly isClean: boolean
   /** True while unused values must be erased; see `erasure.ts`. */
   readonly mustErase: boolean
   /** If only the segments before this one are left to erase. */
   readonly eraseBefore?: number | undefined
+  /** True from a crash until the bytes in use are counted again. */
+  readonly mustCount?: true | undefined
+  /** True if a table was damaged, so that the next opening checks all of them first. */
+  readonly mustCheck?: true | undefined
   readonly segments: readonly SegmentFacts[]
 }
 
 export const stateName = 'state'
 const format = 1
 
+/** Undefined if an earlier version has made the checkpoint: it keeps an old proof as it is. */
+export function provenLog({ proof, flushed }: StoreState): number | undefined {
+  return proof?.group === flushed.group ? proof.firstLog : undefined
+}
+
 /** Returns undefined if the file does not exist. Rejects with GOETHE_CORRUPT and GOETHE_FORMAT. */
 export async function readState(directory: string): Promise<StoreState | undefined> {
   const path = join(directory, stateName)
-  let content: string
-  try {
-    content = await readFile(path, 'utf8')
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    throw error
-  }
+  const content = (await readIfThere(path))?.toString()
+  if (content === undefined) return undefined
   const json = content.slice(9, -1)
   if (content !== line(json)) {
-    throw new GoetheError('GOETHE_CORRUPT', `${path} is damaged: its checksum does not match`)
+    throw damageError(`${path} is damaged: its checksum does not match`)
   }
   const found = JSON.parse(json) as Omit<StoreState, 'mark'> & { format: number; mark: string }
   if (found.format !== format) {
@@ -82,7 +97,7 @@ export async function writeState(directory: string, state: StoreState): Promise<
   } finally {
     await closeFile(file)
   }
-  await rename(fresh, path)
+  await replaceFile(fresh, path)
   await syncDirectory(directory)
 }
 

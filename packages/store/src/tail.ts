@@ -7,7 +7,7 @@
  * end is missing or zero, or at least one sector is zero. Groups that were not synced may also be intact
  * behind a cut-off one. They tell which groups were durable when they were written.
  */
-import { decodeGroupHeader, groupBytes, groupHeaderBytes } from './group.js'
+import { type GroupHeader, decodeGroupHeader, groupBytes, groupHeaderBytes } from './group.js'
 
 const sectorBytes = 512
 /** The first bytes of every group. */
@@ -50,12 +50,16 @@ export function isCutOff(bytes: Uint8Array, from: number, to: number, begin = 0)
 }
 
 /** The intact headers from `at` on. Only those of this segment fit its salt, whatever values contain. */
-export function groupsIn(bytes: Uint8Array, at: number, salt: number) {
+export function groupsIn(
+  bytes: Uint8Array,
+  at: number,
+  salt: number,
+): (GroupHeader & { at: number })[] {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const found = []
   for (let from = buffer.indexOf(magic, at); from >= 0; from = buffer.indexOf(magic, from + 1)) {
     const header = decodeGroupHeader(bytes, from, salt)
-    if (header !== undefined) found.push(header)
+    if (header !== undefined) found.push({ ...header, at: from })
   }
   return found
 }

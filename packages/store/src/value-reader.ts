@@ -1,8 +1,9 @@
 /** Reads the values that pointers stand for. Neighbours need only one read. */
 import { crc32 } from 'node:zlib'
-import { GoetheError } from '@goethe/core'
+import { type GoetheError, isGoetheError } from '@goethe/core'
+import { damageError, damagedAt, missing } from './damage.js'
+import { hasCode } from './files.js'
 import type { Place, Pointers } from './pointer.js'
-import { type Segment, damageAt } from './segment.js'
 import type { Segments } from './segments.js'
 
 /** Values this close to each other are read together. */
@@ -12,6 +13,12 @@ const runBytesMax = 1024 * 1024
 /** The property that tells the log the CRC-32 of a value, so that it need not read all bytes again. */
 const knownCrc32 = Symbol.for('@goethe/core/crc32')
 const notedBytesMin = 8192
+
+/** The property that tells why an empty value stands in place of the stored one. */
+const damageKey = Symbol.for('@goethe/core/damage')
+
+/** Reads in the thread pool at a time. Each may keep a file open. */
+const readsMax = 16
 
 interface Run {
   readonly segment: number
@@ -23,8 +30,10 @@ interface Run {
 export class ValueReader {
   readonly #segments: Segments
   readonly #pointers: Pointers
+  readonly #onDamage: (error: GoetheError) => void
 
-  constructor(segments: Segments, pointers: Pointers) {
+  constructor(segments: Segments, pointers: Pointers, onDamage: (error: GoetheError) => void) {
+    this.#onDamage = onDamage
     this.#segments = segments
     this.#pointers = pointers
   }
@@ -34,47 +43,85 @@ export class ValueReader {
     return stored && this.#pointers.decode(stored)
   }
 
-  /** Replaces pointers by their values. Rejects with GOETHE_CORRUPT. */
-  async resolve<Stored extends Uint8Array | undefined>(
-    stored: readonly Stored[],
-  ): Promise<Stored[]> {
-    const places = stored.map((value) => this.placeOf(value))
-    const values = [...stored]
-    const take = (run: Run, bytes: Buffer): void => {
-      for (const member of run.members) {
-        values[member] = valueIn(
-          bytes,
-          run,
-          places[member]!,
-          this.#segments,
-        ) as Uint8Array as Stored
-      }
+  /** Replaces pointers by their values. A damaged value is empty, and `damageOf` tells the reason. */
+  resolve<Stored extends Uint8Array | undefined>(stored: readonly Stored[]): Promise<Stored[]> {
+    return this.#fill(
+      [...stored],
+      stored.map((value) => this.placeOf(value)),
+    )
+  }
+
+  /** Like `resolve`, for places. */
+  read(places: readonly Place[]): Promise<Uint8Array[]> {
+    return this.#fill<Uint8Array>([], places)
+  }
+
+  async #fill<Value>(values: Value[], places: readonly (Place | undefined)[]): Promise<Value[]> {
+    const take = (run: Run, bytes: Buffer | string): void => {
+      for (const member of run.members)
+        values[member] = this.#valueIn(bytes, run, places[member]!) as Value
     }
     const later: Run[] = []
     for (const run of runsOf(places)) {
-      const bytes = this.#segmentOf(run).readNow(run.from, run.to - run.from)
+      const bytes = this.#segments.find(run.segment)?.readNow(run.from, run.to - run.from)
       // The bytes are checked while the processor's cache has them.
       if (bytes === undefined) later.push(run)
       else take(run, bytes)
     }
-    await Promise.all(
-      later.map(async (run) =>
-        take(run, await this.#segmentOf(run).read(run.from, run.to - run.from)),
-      ),
-    )
+    const readRun = async (run: Run): Promise<void> => {
+      const bytes = await this.#bytesOf(run)
+      if (typeof bytes !== 'string' || run.members.length === 1) return take(run, bytes)
+      // An unreadable sector costs only its own value.
+      for (const member of run.members)
+        values[member] = (await this.read([places[member]!]))[0] as Value
+    }
+    for (let at = 0; at < later.length; at += readsMax)
+      await Promise.all(later.slice(at, at + readsMax).map(readRun))
     return values
   }
 
-  #segmentOf({ segment: number }: Run): Segment {
-    const segment = this.#segments.find(number)
-    if (segment === undefined) {
-      throw new GoetheError(
-        'GOETHE_CORRUPT',
-        `The store in ${this.#segments.directory} is damaged: segment ${number} is missing`,
-      )
+  /** Resolves with the reason if the bytes are lost. */
+  async #bytesOf({ segment: number, from, to }: Run): Promise<Buffer | string> {
+    try {
+      const segment = this.#segments.find(number)
+      if (segment !== undefined) return await segment.read(from, to - from)
+    } catch (error) {
+      if (hasCode(error, 'EIO'))
+        return damagedAt(this.#segments.pathOf(number), from, 'the disk cannot read it')
+      if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
     }
-    return segment
+    return missing(this.#segments.pathOf(number))
   }
+
+  #valueIn(bytes: Buffer | string, run: Run, place: Place): Uint8Array {
+    if (typeof bytes === 'string') return this.#damaged(bytes)
+    const begin = place.offset - run.from
+    const value = bytes.subarray(begin, begin + place.length)
+    if (value.length === place.length && crc32(value) === place.checksum) {
+      return value.length < notedBytesMin
+        ? value
+        : Object.defineProperty(value, knownCrc32, { value: place.checksum })
+    }
+    const what =
+      value.length < place.length ? 'the file ends' : 'a value does not match its checksum'
+    return this.#damaged(damagedAt(this.#segments.pathOf(place.segment), place.offset, what))
+  }
+
+  #damaged(reason: string): Uint8Array {
+    this.#onDamage(damageError(reason))
+    return Object.defineProperty(Buffer.alloc(0), damageKey, { value: reason })
+  }
+}
+
+/** Why a value is empty instead of what was stored; undefined if it is intact. */
+export function damageOf(value: Uint8Array | undefined): string | undefined {
+  return value?.length === 0 ? (value as { [damageKey]?: string })[damageKey] : undefined
+}
+
+/** Throws GOETHE_CORRUPT for a damaged value. */
+export function checkIntact(value: Uint8Array | undefined): void {
+  const reason = damageOf(value)
+  if (reason !== undefined) throw damageError(reason)
 }
 
 /** Groups the places that are read together. */
@@ -100,16 +147,4 @@ function runsOf(places: readonly (Place | undefined)[]): Run[] {
     } else runs.push({ segment, from: offset, to: offset + length, members: [index] })
   }
   return runs
-}
-
-function valueIn(bytes: Buffer, run: Run, place: Place, segments: Segments): Buffer {
-  const begin = place.offset - run.from
-  const value = bytes.subarray(begin, begin + place.length)
-  if (value.length === place.length && crc32(value) === place.checksum) {
-    return value.length < notedBytesMin
-      ? value
-      : Object.defineProperty(value, knownCrc32, { value: place.checksum })
-  }
-  const what = value.length < place.length ? 'the file ends' : 'a value does not match its checksum'
-  throw damageAt(segments.find(place.segment)!, place, what)
 }

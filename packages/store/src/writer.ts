@@ -12,14 +12,15 @@ import { GoetheError } from '@goethe/core'
 import { type EncodedGroup, type Operation, type StoredOperation, encodeGroup } from './group.js'
 import { type Index, type IndexEntry, IndexWriter } from './index-writer.js'
 import type { Place, Pointers } from './pointer.js'
-import type { ReadGroup } from './replay.js'
 import type { Segment } from './segment.js'
 import type { Segments } from './segments.js'
 import type { Position, StoreState } from './store-state.js'
 import type { WrittenOnce } from './written-once.js'
 import { setImmediate } from 'node:timers'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { JournalEntries, isJournalKey } from './journal-entries.js'
+import type { JournalEntries } from './journal-entries.js'
+import type { WalkedGroup } from './walk.js'
+import type { Watermark } from './watermark.js'
 
 type Flushed = Pick<StoreState, 'flushed' | 'segments'>
 
@@ -33,6 +34,8 @@ export interface WriterOptions {
   readonly segments: Segments
   readonly pointers: Pointers
   readonly index: Index
+  readonly journal: JournalEntries
+  readonly watermark: Watermark
   /** Values of this size and larger ones stay in the segments. */
   readonly largeBytes: number
   readonly segmentBytes: number
@@ -70,7 +73,7 @@ const busyMsMax = 10
 export class Writer {
   readonly #options: WriterOptions
   readonly #index: IndexWriter
-  readonly #journal = new JournalEntries()
+  readonly #journal: JournalEntries
   #waiting: (Write | Task)[] = []
   #isWriting = false
   #hasWritten = false
@@ -83,6 +86,7 @@ export class Writer {
 
   constructor(options: WriterOptions) {
     this.#options = options
+    this.#journal = options.journal
     this.#group = options.position.group
     this.#durable = options.position.group
     this.#index = new IndexWriter({
@@ -95,6 +99,17 @@ export class Writer {
 
   get failure(): GoetheError | undefined {
     return this.#failure
+  }
+
+  /** LevelDB has everything before this place. */
+  get applied(): Position {
+    return this.#index.applied
+  }
+
+  /** Refuses all further reads and writes, because a file of LevelDB is damaged. */
+  distrustIndex(damage: GoetheError): GoetheError {
+    this.#index.fail()
+    return (this.#failure = damage)
   }
 
   /**
@@ -125,9 +140,10 @@ export class Writer {
     try {
       await this.#options.segments.sync()
     } catch (cause) {
-      throw this.#fail(cause)
+      // A file that could not be opened has lost nothing.
+      throw (cause as NodeJS.ErrnoException).syscall === 'open' ? cause : this.#fail(cause)
     }
-    if (group > this.#durable) this.#durable = group
+    this.#noteDurable(group)
   }
 
   /** Resolves with the first segment that the journal needs, or else with the current one. */
@@ -156,23 +172,29 @@ export class Writer {
 
   /**
    * Runs a function that makes LevelDB write its buffer to a table. Resolves with the place up to which the
-   * tables have everything then, and what is known of the segments there.
+   * tables have everything then, and what is known of the segments there. `onPlace` is called at that place.
    */
-  async flush(writeTable: () => Promise<void>): Promise<Flushed> {
+  async flush<Result>(
+    onPlace: () => void,
+    writeTable: () => Promise<Result>,
+  ): Promise<Flushed & { result: Result }> {
     const { segments } = this.#options
     // Most of it, while writes go on.
     await this.sync()
     const flushed = await this.exclusively(async () => {
       if (this.#failure !== undefined) throw this.#failure
       this.#index.beginFlush()
+      onPlace()
       return { flushed: this.#index.applied, segments: segments.facts }
     })
+    let isWritten = false
     try {
       await this.sync()
-      await writeTable()
-      return flushed
+      const result = await writeTable()
+      isWritten = true
+      return { ...flushed, result }
     } finally {
-      this.#index.endFlush()
+      this.#index.endFlush(isWritten)
     }
   }
 
@@ -180,6 +202,7 @@ export class Writer {
   rotate(): Promise<void> {
     return this.exclusively(async () => {
       const { segments } = this.#options
+      if (this.#failure !== undefined) throw this.#failure
       await this.sync()
       await segments.current?.trim()
       const { number } = await segments.begin()
@@ -189,14 +212,16 @@ export class Writer {
     })
   }
 
-  /** Applies a group again that is in a segment. */
-  async repeat({ segment, offset, operations }: ReadGroup): Promise<void> {
-    segment.hasUnused = true
-    const entries = operations.map((operation): IndexEntry => {
-      const counts = !isJournalKey(operation.key)
-      if (operation.type === 'large' && counts) segment.live += operation.length
-      return this.#entryOf(operation, segment, offset, counts)
-    })
+  /** Applies groups again that are in a segment. */
+  async repeat(segment: Segment, groups: readonly WalkedGroup[]): Promise<void> {
+    segment.noteUnused(0)
+    const entries = groups.flatMap(({ offset, operations }) =>
+      operations.map((operation): IndexEntry => {
+        const counts = !this.#journal.has(operation.key)
+        if (operation.type === 'large' && counts) segment.live += operation.length
+        return this.#entryOf(operation, segment, offset, counts)
+      }),
+    )
     await this.#index.repeat(entries)
   }
 
@@ -253,7 +278,8 @@ export class Writer {
       const segment = await this.#segment()
       const groups = this.#encode(writes, segment)
       const bytes = groups.reduce((sum, group) => sum + group.bytes, 0)
-      const sync = writes.some((write) => write.sync)
+      // With the first group, the watermark learns that the store has a segment.
+      const sync = this.#group === 0 || writes.some((write) => write.sync)
       const { segments, segmentBytes } = this.#options
       if (sync && !segments.isSyncedBefore) await segments.sync()
       const begin = segment.end
@@ -267,7 +293,7 @@ export class Writer {
       }
       this.#group += groups.length
       if (sync) {
-        this.#durable = this.#group
+        this.#noteDurable(this.#group)
         if (segment.end > segmentBytes / 2) segments.prepare()
       }
       this.#index.add(this.#entriesOf(writes, groups, segment, begin))
@@ -276,6 +302,12 @@ export class Writer {
       this.#fail(cause)
       for (const { reject } of writes) reject(this.#failure)
     }
+  }
+
+  #noteDurable(group: number): void {
+    if (group <= this.#durable) return
+    this.#durable = group
+    this.#options.watermark.noteDurable(group)
   }
 
   async #segment(): Promise<Segment> {
@@ -291,7 +323,7 @@ export class Writer {
   #encode(writes: readonly Write[], { salt, number, end }: Segment): EncodedGroup[] {
     const { largeBytes, pointers, writtenOnce } = this.#options
     const isLarge = (key: Uint8Array, value: Uint8Array): boolean => {
-      if (isJournalKey(key)) return true
+      if (this.#journal.has(key)) return true
       return (value.length >= largeBytes && writtenOnce.has(key)) || pointers.isMarked(value)
     }
     let begin = end
@@ -322,10 +354,10 @@ export class Writer {
       for (const [at, operation] of operations.entries()) {
         const { type, key } = operation
         const value = large[at]
-        const isEntry = isJournalKey(key)
+        const isEntry = this.#journal.has(key)
         const replaces = !isEntry && writtenOnce.isReplaced(key, type, operation.replaces)
         if (value !== undefined && !isEntry) segment.live += value.length
-        else if (type === 'put') segment.hasUnused = true
+        else if (type === 'put') segment.noteUnused(0)
         if (isEntry && type === 'put') {
           const place = { segment: segment.number, offset: offset + value!.offset }
           this.#journal.add(key, operation.value, place)

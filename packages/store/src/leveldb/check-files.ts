@@ -44,10 +44,12 @@ export async function checkTables({ tables }: LevelFiles): Promise<void> {
 /** Yields the damage in the MANIFEST and the tables of a LevelDB that may be open. Changes nothing. */
 export async function* verifyLevelFiles(
   directory: string,
+  signal?: AbortSignal,
 ): AsyncGenerator<FileProblem, void, undefined> {
   const files = (await listLevelFiles(directory)) ?? fatal(join(directory, 'CURRENT'))
   if ('message' in files) return yield files
   for (const table of files.tables) {
+    signal?.throwIfAborted()
     const messages = await checkTable(table.path, table, false)
     if (messages.length === 0) continue
     // A compaction may have replaced the table meanwhile.

@@ -1,8 +1,8 @@
 import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { tempFolder } from '../../core/tests-support/temp-folder.js'
-import { SegmentLevel } from './index.js'
+import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { SegmentLevel } from '../index.js'
 
 it.for(['ldb', 'log'])('loses nothing if LevelDB cannot create a .%s file', async (suffix) => {
   await using folder = await tempFolder()

@@ -2,10 +2,10 @@ import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EventLog } from '@goethe/core'
 import { expect, it } from 'vitest'
-import { problemsOf } from '../../core/tests-support/problems.js'
-import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'
-import { tempFolder } from '../../core/tests-support/temp-folder.js'
-import { logDatabase } from './index.js'
+import { problemsOf } from '../../../core/tests-support/problems.js'
+import { assertForSeeds, randomTimeout } from '../../../core/tests-support/seeds.js'
+import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { logDatabase } from '../index.js'
 
 const segmentBytes = 64 * 1024
 const rounds = 200

@@ -1,0 +1,101 @@
+/** Puts the parts of a store together. */
+import type { GoetheError } from '@goethe/core'
+import { ClassicLevel } from 'classic-level'
+import { damageError } from './damage.js'
+import type { Index } from './index-writer.js'
+import { JournalEntries } from './journal-entries.js'
+import { lostKeys } from './lost-keys.js'
+import { Pointers } from './pointer.js'
+import { recover } from './recovery.js'
+import { replay } from './replay.js'
+import type { StoreParts } from './store-parts.js'
+import { provenLog } from './store-state.js'
+import { Upkeep } from './upkeep/upkeep.js'
+import { ValueReader } from './value-reader.js'
+import { Watermark } from './watermark.js'
+import { Writer, type WriterOptions } from './writer.js'
+
+export interface OpenStore extends StoreParts {
+  readonly upkeep: Upkeep
+}
+
+export interface StoreSettings extends Pick<
+  WriterOptions,
+  'largeBytes' | 'segmentBytes' | 'writtenOnce'
+> {
+  readonly journalPrefix: string
+  onDamage(error: GoetheError): void
+}
+
+export interface OpenFlags {
+  readonly createIfMissing: boolean
+  readonly errorIfExists: boolean
+}
+
+export const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
+
+/** The buffer of LevelDB. Its default of 4 MiB makes writes of many keys slow. */
+const writeBufferSize = 64 * 1024 * 1024
+
+/** The store has LevelDB write a table when its buffer has this size. */
+const flushBytes = writeBufferSize / 2
+
+/** A table that LevelDB failed to write had entries of at most so many segments. */
+const comparedSegments = 3
+
+/** The caller has locked the directory. */
+export async function openStore(
+  location: string,
+  { journalPrefix, onDamage, ...settings }: StoreSettings,
+  { createIfMissing, errorIfExists }: OpenFlags,
+): Promise<OpenStore> {
+  const { state, segments, end, hasUnchecked } = await recover(location)
+  // LevelDB opens by itself in the next turn, so it must not exist before.
+  const index: Index = new ClassicLevel(location, { ...views, writeBufferSize })
+  const pointers = new Pointers(state.mark)
+  const journal = new JournalEntries(journalPrefix)
+  const reached = {
+    mark: Buffer.from(state.mark),
+    durable: end.group,
+    checkpoint: state.flushed.group,
+  }
+  const shared = {
+    index,
+    segments,
+    pointers,
+    journal,
+    watermark: new Watermark(location, reached),
+    ...settings,
+  }
+  const writer = new Writer({
+    ...shared,
+    flushBytes,
+    position: end,
+    onFirstWrite: () => upkeep.checkpoints.beforeFirstWrite(),
+    onFull: () => upkeep.begin(),
+    onUnused: (bytes) => upkeep.noteUnused(bytes),
+    onTrimmed: () => upkeep.noteTrimmed(),
+  })
+  const parts = { ...shared, values: new ValueReader(segments, pointers, onDamage), writer }
+  const upkeep: Upkeep = new Upkeep(parts, state)
+  try {
+    await index.open({ createIfMissing, errorIfExists })
+    await replay(segments, state.flushed, (segment, groups) => writer.repeat(segment, groups))
+    if (provenLog(state) === undefined) {
+      const problem = await lostKeys(parts, comparedSegments)
+      if (problem !== undefined) throw damageError(problem.message)
+    }
+  } catch (error) {
+    await closeFiles(parts).catch(() => undefined)
+    throw error
+  }
+  upkeep.start()
+  if (hasUnchecked) upkeep.checkTables(onDamage)
+  return { ...parts, upkeep }
+}
+
+export async function closeFiles({ index, segments, watermark }: StoreParts): Promise<void> {
+  await index.close()
+  await segments.close()
+  watermark.close()
+}

@@ -1,0 +1,120 @@
+import {
+  cpSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  truncateSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { ClassicLevel } from 'classic-level'
+import { beforeEach, expect, it } from 'vitest'
+import { tempFolder } from '../../core/tests-support/temp-folder.js'
+import { flip, killedAfter, segmentsIn, synced, tiny } from '../tests-support/stored-files.js'
+import { SegmentLevel } from './index.js'
+import { readState, writeState } from './store-state.js'
+
+let path: string
+
+beforeEach(async () => {
+  const folder = await tempFolder()
+  path = join(folder.path, 'store')
+  return () => folder[Symbol.asyncDispose]()
+})
+
+async function putPlays(level: SegmentLevel) {
+  for (const play of ['Faust', 'Egmont', 'Tasso'])
+    await level.put(play, `${play}!`.repeat(50), synced)
+}
+
+async function writeClosed(directory: string) {
+  await using level = new SegmentLevel(directory, tiny)
+  await putPlays(level)
+}
+
+const refusalOf = (directory: string) =>
+  new SegmentLevel(directory).open().catch(({ cause }) => cause)
+const corrupt = { code: 'GOETHE_CORRUPT', message: expect.stringContaining('goethe repair') }
+const sizesIn = (directory: string) =>
+  readdirSync(directory)
+    .filter((name) => !name.startsWith('goethe.'))
+    .map((name) => [name, statSync(join(directory, name)).size])
+
+it.for<[string, (segment: string) => void]>([
+  ['is missing', rmSync],
+  ['lacks its last group', (file) => truncateSync(file, readFileSync(file).lastIndexOf('gos1'))],
+  ['ends within a group', (file) => truncateSync(file, readFileSync(file).lastIndexOf('Tasso'))],
+  ['has gone with its folder', (file) => rmSync(join(file, '..'), { recursive: true })],
+])('after a crash, refuses a last segment that %s, and deletes nothing', async ([, damage]) => {
+  const killed = await killedAfter(path, putPlays)
+  damage(segmentsIn(killed)[0]!)
+  const before = sizesIn(killed)
+  expect(await refusalOf(killed)).toMatchObject(corrupt)
+  expect(sizesIn(killed)).toEqual(before)
+})
+
+it('after a crash, a damaged value costs only itself', async () => {
+  const killed = await killedAfter(path, putPlays)
+  flip(segmentsIn(killed)[0]!, 'Faust!')
+  await using level = new SegmentLevel(killed)
+  expect(await level.get('Tasso')).toContain('Tasso')
+  await expect(level.get('Faust')).rejects.toMatchObject(corrupt)
+  const iterator = level.iterator()
+  expect(await iterator.nextv(10)).toHaveLength(1)
+  await expect(iterator.nextv(10)).rejects.toMatchObject(corrupt)
+  expect(await level.get('Faust', { emptyIfDamaged: true } as object)).toBe('')
+  expect(level.damage).toMatchObject(corrupt)
+})
+
+it.for(['older', 'newer', 'foreign'])('refuses %s segments beside the tables', async (kind) => {
+  const other = `${path}-other`
+  await writeClosed(path)
+  if (kind !== 'foreign') cpSync(path, other, { recursive: true })
+  await writeClosed(kind === 'older' ? path : other)
+  cpSync(join(other, 'segments'), join(path, 'segments'), { recursive: true })
+  expect(await refusalOf(path)).toMatchObject(corrupt)
+})
+
+it('refuses a MANIFEST without its last table', async () => {
+  await writeClosed(path)
+  const manifest = join(path, readFileSync(join(path, 'CURRENT'), 'utf8').trim())
+  truncateSync(manifest, statSync(manifest).size - 1)
+  expect(await refusalOf(path)).toMatchObject(corrupt)
+})
+
+/** Leaves the checkpoint ahead of a table that LevelDB could not write, as an earlier version does. */
+async function failWithoutProof() {
+  const level = new SegmentLevel(path)
+  await putPlays(level)
+  mkdirSync(join(path, '000005.ldb'))
+  await level.close()
+  rmSync(join(path, '000005.ldb'), { recursive: true })
+  const { proof: _, ...state } = (await readState(join(path, 'segments')))!
+  const flushed = { segment: 1, offset: statSync(segmentsIn(path)[0]!).size, group: 3 }
+  await writeState(join(path, 'segments'), { ...state, flushed })
+}
+
+it('keeps the logs of LevelDB if a checkpoint without proof may be ahead of the tables', async () => {
+  await failWithoutProof()
+  await using level = new SegmentLevel(path)
+  expect(await level.keys().all()).toHaveLength(3)
+})
+
+it('refuses a store whose entries an earlier version has lost in that way', async () => {
+  await failWithoutProof()
+  for (const name of readdirSync(path)) if (name.endsWith('.log')) rmSync(join(path, name))
+  expect(await refusalOf(path)).toMatchObject({ message: expect.stringContaining('lack 3 of') })
+})
+
+it('a directory of ClassicLevel gets no files before the first write', async () => {
+  const classic = new ClassicLevel(path)
+  await classic.put('play', 'Faust')
+  await classic.close()
+  const level = new SegmentLevel(path)
+  expect(await level.get('play')).toBe('Faust')
+  await level.compactRange('a', 'z')
+  expect(await level.erase()).toBe(true)
+  await level.close()
+  expect(readdirSync(path).filter((name) => /segments|durable/.test(name))).toEqual([])
+})

@@ -1,0 +1,19 @@
+import type { Index } from './index-writer.js'
+import type { JournalEntries } from './journal-entries.js'
+import type { Pointers } from './pointer.js'
+import type { Segments } from './segments.js'
+import type { ValueReader } from './value-reader.js'
+import type { Watermark } from './watermark.js'
+import type { Writer } from './writer.js'
+
+/** What an open store consists of. */
+export interface StoreParts {
+  readonly index: Index
+  readonly segments: Segments
+  readonly pointers: Pointers
+  readonly values: ValueReader
+  readonly journal: JournalEntries
+  readonly watermark: Watermark
+  readonly writer: Writer
+  readonly segmentBytes: number
+}

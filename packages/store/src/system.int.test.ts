@@ -1,0 +1,68 @@
+/** The store under the limits and traits of operating systems. */
+import fs from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
+import { afterEach, expect, it, vi } from 'vitest'
+import { tempFolder } from '../../core/tests-support/temp-folder.js'
+import { synced, tiny } from '../tests-support/stored-files.js'
+import { SegmentLevel } from './index.js'
+
+const failure = (code: string) => Object.assign(new Error(code), { code, syscall: 'open' })
+const large = 'x'.repeat(9000)
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  syncBuiltinESMExports()
+})
+
+it.runIf(fs.existsSync('/dev/fd'))('keeps a bounded number of segments open', async () => {
+  await using folder = await tempFolder()
+  const before = fs.readdirSync('/dev/fd').length
+  await using level = new SegmentLevel(folder.path, tiny)
+  for (let at = 0; at < 130; at++) await level.put(`key ${at}`, large)
+  expect(await level.getMany(await level.keys().all())).toHaveLength(130)
+  await expect.poll(() => fs.readdirSync('/dev/fd').length - before).toBeLessThan(90)
+})
+
+it('reads a segment that could not be opened a moment ago', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path, tiny)
+  for (const key of ['a', 'b']) await level.put(key, large)
+  await level.close()
+  await level.open()
+  vi.spyOn(fs, 'open').mockImplementationOnce((_path, _flags, ...[done]: any[]) =>
+    done(failure('EMFILE')),
+  )
+  syncBuiltinESMExports()
+  await expect(level.get('a')).rejects.toMatchObject({ code: 'EMFILE' })
+  expect(await level.get('a')).toBe(large)
+  expect(level.damage).toBeUndefined()
+})
+
+it('works where directories cannot be synced and a scanner holds files, as on Windows', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path, { ...tiny, isLocked: true })
+  await level.open()
+  vi.spyOn(process, 'platform', 'get').mockReturnValue('win32')
+  vi.spyOn(fs.promises, 'open').mockRejectedValue(failure('EPERM'))
+  vi.spyOn(fs.promises, 'rename').mockRejectedValueOnce(failure('EPERM'))
+  syncBuiltinESMExports()
+  for (const key of ['a', 'b']) await level.put(key, large, synced)
+  await level.del('a')
+  expect(await level.erase()).toBe(true)
+  await level.close()
+  await level.open()
+  expect(await level.keys().all()).toEqual(['b'])
+})
+
+it('lets the caller use its buffers again', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel<Buffer, Buffer>(folder.path, {
+    keyEncoding: 'buffer',
+    valueEncoding: 'buffer',
+  })
+  const bytes = Buffer.from('a')
+  await level.put(bytes, bytes)
+  await level.batch().put(bytes.fill('b'), bytes).put(bytes.fill('c'), bytes).write()
+  bytes.fill('d')
+  expect((await level.iterator().all()).join()).toBe('a,a,b,b,c,c')
+})

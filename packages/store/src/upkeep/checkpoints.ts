@@ -1,0 +1,83 @@
+/** Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables reach it. */
+import { mkdir } from 'node:fs/promises'
+import { dirname, resolve } from 'node:path'
+import { hasCode, syncDirectory } from '../files.js'
+import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
+import { type KeyRange, flushLevel } from '../leveldb/flush.js'
+import { Serial } from '../serial.js'
+import type { StoreParts } from '../store-parts.js'
+import { type StoreState, writeState } from '../store-state.js'
+
+export class Checkpoints {
+  readonly #parts: StoreParts
+  readonly #writes = new Serial()
+  #state: StoreState
+  #begun = 0
+  #stored = 0
+
+  constructor(parts: StoreParts, state: StoreState) {
+    this.#parts = parts
+    // A replay may repeat writes that the tables have, and then counts their bytes wrongly.
+    this.#state = {
+      ...state,
+      mustCount: state.isClean ? state.mustCount : true,
+      mustCheck: undefined,
+    }
+  }
+
+  get state(): StoreState {
+    return this.#state
+  }
+
+  /** Notes on the disk that the store needs recovery unless it is closed. */
+  async beforeFirstWrite(): Promise<void> {
+    const { segments, index } = this.#parts
+    if (segments.current !== undefined) return this.store({ isClean: false })
+    await mkdir(segments.directory, { recursive: true })
+    await syncDirectory(index.location)
+    await syncDirectory(dirname(resolve(index.location))).catch((error: unknown) => {
+      // Somebody else has created the directory then.
+      if (!hasCode(error, 'EACCES', 'EPERM', 'EROFS')) throw error
+    })
+    const { firstLog } = (await listLevelFiles(index.location)) as LevelFiles
+    await this.store({ isClean: false, proof: { group: 0, firstLog } })
+  }
+
+  /** Has LevelDB write its buffer to a table and compact a range, and stores the place that the tables reach. */
+  async make(range?: KeyRange, changes: Partial<StoreState> = {}): Promise<void> {
+    const { writer, index, segments, watermark } = this.#parts
+    let turn = 0
+    const { result: firstLog, ...reached } = await writer.flush(
+      () => (turn = ++this.#begun),
+      () => flushLevel(index, range),
+    )
+    // A directory without segments stays one that ClassicLevel can use.
+    if (segments.current === undefined) return
+    const { group } = reached.flushed
+    await this.#writes.run(async () => {
+      // Two flushes may run at the same time, and the earlier one may end last.
+      if (turn < this.#stored) return this.#write(changes)
+      await this.#write({ ...reached, proof: { group, firstLog }, ...changes })
+      this.#stored = turn
+      watermark.noteCheckpoint(group)
+    })
+  }
+
+  /** Changes what the store remembers. It also forgets the segments that were detached. */
+  store(changes: Partial<StoreState> = {}): Promise<void> {
+    return this.#writes.run(() => this.#write(changes))
+  }
+
+  /** Resolves when `state` has the changes so far. */
+  settled(): Promise<void> {
+    return this.#writes.settled()
+  }
+
+  async #write(changes: Partial<StoreState>): Promise<void> {
+    const { segments } = this.#parts
+    const state = { ...this.#state, ...changes }
+    state.segments = state.segments.filter(({ number }) => segments.has(number))
+    await writeState(segments.directory, state)
+    this.#state = state
+  }
+}

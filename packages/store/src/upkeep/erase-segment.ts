@@ -1,0 +1,95 @@
+/**
+ * Replaces by zeros what is no longer in use in a segment: large values that were deleted or replaced, and the
+ * copies of small values, which LevelDB has too.
+ */
+import type { AbstractSnapshot } from 'abstract-level'
+import { sealGroup } from '../group.js'
+import { usedAmong, usedIn, valuesIn } from '../large-values.js'
+import type { Segment } from '../segment.js'
+import type { StoreParts } from '../store-parts.js'
+import type { Position } from '../store-state.js'
+import { type Span, type WalkedGroup, walk } from '../walk.js'
+
+/** The store when an erasure was asked for. Readers may still see what was in use then, or written later. */
+export interface Moment {
+  readonly snapshot: AbstractSnapshot
+  readonly position: Position
+}
+
+/**
+ * The segment must lie before the checkpoint, because recovery could not read it any more, and before the
+ * journal.
+ */
+export async function eraseSegment(
+  parts: StoreParts,
+  segment: Segment,
+  { snapshot, position }: Moment,
+): Promise<void> {
+  const isLater = ({ offset }: { offset: number }): boolean =>
+    segment.number === position.segment && offset >= position.offset
+  const ownIn = (groups: WalkedGroup[]) =>
+    valuesIn(segment, groups).filter(({ key }) => !parts.journal.has(key))
+  const all: Span[] = []
+  const used: Span[][] = []
+  let hasGaps = false
+  for await (const { groups, damaged } of walk(segment)) {
+    const earlier = ownIn(groups.filter((group) => !isLater(group)))
+    used.push(
+      [...(await usedAmong(parts, earlier, snapshot)), ...ownIn(groups.filter(isLater))].map(
+        spanOf,
+      ),
+    )
+    for (const group of groups) {
+      // A value before its group is a part of a journal entry.
+      for (const value of valuesIn(segment, [group]))
+        if (value.offset > group.offset) all.push(spanOf(value))
+      await eraseCopies(segment, group)
+    }
+    if (damaged === undefined) continue
+    all.push(damaged)
+    hasGaps = true
+  }
+  if (hasGaps) {
+    segment.isDamaged = true
+    used.push(await usedIn(parts, segment, snapshot), await usedIn(parts, segment))
+  }
+  const kept = used.flat().sort((one, other) => one.offset - other.offset)
+  for (const { offset, length } of without(all, kept)) {
+    if (length > 0) await segment.overwrite(offset, new Uint8Array(length))
+  }
+  await segment.syncAll()
+}
+
+async function eraseCopies(
+  segment: Segment,
+  { offset, bytes, operations }: WalkedGroup,
+): Promise<void> {
+  let hasCopies = false
+  for (const operation of operations) {
+    if (operation.type !== 'put' || operation.value.every((byte) => byte === 0)) continue
+    operation.value.fill(0)
+    hasCopies = true
+  }
+  if (!hasCopies) return
+  sealGroup(bytes, segment.salt)
+  await segment.overwrite(offset, bytes)
+}
+
+/** Drops the key, which would keep all bytes in memory that were read with it. */
+function spanOf({ offset, length }: Span): Span {
+  return { offset, length }
+}
+
+/** Cuts holes into parts. Both are in ascending order. */
+function* without(parts: readonly Span[], holes: readonly Span[]): Generator<Span> {
+  let next = 0
+  for (const { offset, length } of parts) {
+    let from = offset
+    for (; next < holes.length && holes[next]!.offset < offset + length; next++) {
+      const hole = holes[next]!
+      if (hole.offset > from) yield { offset: from, length: hole.offset - from }
+      from = Math.max(from, hole.offset + hole.length)
+    }
+    yield { offset: from, length: offset + length - from }
+  }
+}

@@ -1,0 +1,77 @@
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { flip, segmentsIn, tiny } from '../../tests-support/stored-files.js'
+import { SegmentLevel } from '../index.js'
+
+const hasSecret = (directory: string) =>
+  segmentsIn(directory).some((path) => {
+    try {
+      return readFileSync(path).includes('secret')
+    } catch {
+      // The store has just freed it.
+      return false
+    }
+  })
+const kept = 'x'.repeat(7000)
+
+async function withSecrets(directory: string) {
+  const level = new SegmentLevel(directory, { ...tiny, journalPrefix: 'entry:' })
+  await level.open()
+  await level
+    .batch()
+    .put('small', 'secret')
+    .put('large', 'secret'.repeat(20))
+    .put('kept', kept)
+    .write()
+  return level
+}
+
+it('waits for earlier readers, but not for later ones, which keep what they see', async () => {
+  await using folder = await tempFolder()
+  await using level = await withSecrets(folder.path)
+  const earlier = level.values()
+  await level.clear({ gt: 'kept' })
+  const erased = level.erase()
+  const later = level.values()
+  await level.del('kept')
+  expect(await earlier.all()).toEqual([kept, 'secret'.repeat(20), 'secret'])
+  expect(await erased).toBe(true)
+  expect(hasSecret(folder.path)).toBe(false)
+  expect(await later.all()).toEqual([kept])
+})
+
+it.for([17, 46])('erases in a group with a flipped bit at offset %d', async (offset) => {
+  await using folder = await tempFolder()
+  await using level = await withSecrets(folder.path)
+  flip(segmentsIn(folder.path)[0]!, offset)
+  await level.clear({ gt: 'kept' })
+  expect(await level.erase()).toBe(true)
+  expect(hasSecret(folder.path)).toBe(false)
+  await level.freeSpace()
+  expect(await level.get('kept')).toBe(kept)
+  expect(await level.verifyFiles().next()).toMatchObject({ done: true })
+})
+
+it('asks for the entries of the journal that keep a segment, also while new ones come', async () => {
+  await using folder = await tempFolder()
+  await using level = await withSecrets(folder.path)
+  await level.put('entry:1', 'secret')
+  await level.clear({ gt: 'kept' })
+  expect(await level.erase()).toBe(false)
+  expect(await level.erase(() => level.batch().put('entry:2', 'new').del('entry:1').write())).toBe(
+    true,
+  )
+  expect(hasSecret(folder.path)).toBe(false)
+})
+
+it('finishes the erasure of a compaction after the next opening', async () => {
+  await using folder = await tempFolder()
+  await using level = await withSecrets(folder.path)
+  level.values()
+  await level.clear({ gt: 'kept' })
+  await level.compactRange('a', 'z')
+  await level.close()
+  await level.open()
+  await expect.poll(() => hasSecret(folder.path)).toBe(false)
+})

@@ -1,0 +1,58 @@
+/** Erases from the segments what was deleted or replaced before some moment. */
+import { syncDirectory } from '../files.js'
+import type { StoreParts } from '../store-parts.js'
+import type { Checkpoints } from './checkpoints.js'
+import { eraseSegment } from './erase-segment.js'
+
+export interface ErasureOptions {
+  readonly checkpoints: Checkpoints
+  readonly signal: AbortSignal
+  /** If only the segments before this one are left to erase. */
+  readonly before?: number | undefined
+  /** Asks the owner of the journal to delete its entries. */
+  readonly release?: (() => Promise<void>) | undefined
+  /** Frees segments, which costs less than erasing them. */
+  reclaim(): Promise<void>
+}
+
+/**
+ * Waits for the readers that are open at the call, but not for later ones. Resolves with undefined when all
+ * bytes are gone. If the journal keeps some, it resolves with `before` for the next attempt.
+ */
+export async function erase(
+  parts: StoreParts,
+  { checkpoints, signal, before = Infinity, release, reclaim }: ErasureOptions,
+): Promise<number | undefined> {
+  const { index, segments, writer } = parts
+  const readersLeft = segments.readers.left()
+  const { due, ...moment } = await writer.afterWrites(() => ({
+    snapshot: index.snapshot(),
+    position: writer.applied,
+    due: [...segments.detached, ...segments.all]
+      .filter(({ number }) => number < before && number <= writer.applied.segment)
+      .filter(({ hasUnused }) => hasUnused || checkpoints.state.mustCount)
+      .map((segment) => ({ segment, changes: segment.changes })),
+  }))
+  try {
+    const last = due.reduce((most, { segment }) => Math.max(most, segment.number), 0)
+    if (last === segments.current?.number) await writer.rotate()
+    if (last > 0 && (await writer.firstNeeded()) <= last) await release?.()
+    await readersLeft
+    const needed = await writer.firstNeeded()
+    if (last > 0) {
+      await checkpoints.make()
+      await reclaim()
+    }
+    for (const { segment, changes } of due.filter((one) => one.segment.number < needed)) {
+      signal.throwIfAborted()
+      await segments.holding(segment, () => eraseSegment(parts, segment, moment))
+      if (segment.changes === changes) segment.hasUnused = false
+    }
+    // A loss of power must not bring back a freed file.
+    await segments.readers.settled()
+    if (segments.current !== undefined) await syncDirectory(segments.directory)
+    return last > 0 && needed <= last ? last + 1 : undefined
+  } finally {
+    await moment.snapshot.close()
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * Frees the space of values that are no longer in use. Most segments are free as a whole after some time,
+ * because retention removes the oldest events. From others, the rest is copied to the current segment, but
+ * only if the store would otherwise take more than twice the space of what is in use, or the disk is nearly
+ * full. The emptiest go first, a few at a time, so that freeing space needs little of it.
+ */
+import { statfs } from 'node:fs/promises'
+import { type PlacedValue, usedAmong, usedIn, valuesIn } from '../large-values.js'
+import type { Segment } from '../segment.js'
+import type { StoreParts } from '../store-parts.js'
+import { damageOf } from '../value-reader.js'
+import { walk } from '../walk.js'
+import type { Checkpoints } from './checkpoints.js'
+
+/** Segments with a smaller share in use are freed at once, and those with a larger one never. */
+const restMax = 0.01
+const shareMax = 0.9
+
+/** The disk is nearly full if it has room for fewer segments. */
+const roomSegmentsMin = 8
+
+/** A step ends after so many segments, or when its copies fill half of one. */
+const stepSegmentsMax = 16
+
+export class Reclaim {
+  readonly #parts: StoreParts
+  readonly #checkpoints: Checkpoints
+  /** Segments that stay for a damaged value, with their bytes in use at that time. */
+  readonly #kept = new WeakMap<Segment, number>()
+
+  constructor(parts: StoreParts, checkpoints: Checkpoints) {
+    this.#parts = parts
+    this.#checkpoints = checkpoints
+  }
+
+  /**
+   * Frees some segments. `isUrgent` treats the disk as nearly full. Resolves with 'later' if copies must wait
+   * for room, or for readers that keep freed files.
+   */
+  async step(isUrgent: boolean): Promise<'more' | 'done' | 'later'> {
+    const { segments, writer, segmentBytes } = this.#parts
+    const forget = (): Promise<void> => this.#checkpoints.store()
+    if (segments.hasLeftovers) await segments.remove([], forget)
+    const freeBytes = await freeBytesIn(segments.directory)
+    const isShort = isUrgent || freeBytes < roomSegmentsMin * segmentBytes
+    if (isShort && this.#isWasteful(segments.current)) await writer.rotate()
+    const chosen = this.#choose(await writer.firstNeeded(), isShort)
+    if (chosen.length === 0) return segments.detached.length > 0 ? 'later' : 'done'
+    // The other half is for LevelDB.
+    const room = isShort && segments.detached.length > 0 ? 0 : freeBytes / 2
+    const emptied: Segment[] = []
+    let copied = 0
+    for (const segment of chosen.slice(0, stepSegmentsMax)) {
+      if (copied >= segmentBytes / 2 || copied + segment.live > room) {
+        if (segment === chosen[0]) return 'later'
+        break
+      }
+      copied += segment.live
+      if (await segments.holding(segment, () => this.#evacuate(segment))) emptied.push(segment)
+      else this.#kept.set(segment, segment.live)
+    }
+    await this.#checkpoints.make()
+    await segments.remove(emptied, forget)
+    return 'more'
+  }
+
+  /** True if the current segment should end early, so that it can be freed. */
+  #isWasteful(current: Segment | undefined): boolean {
+    return (
+      current !== undefined &&
+      current.end >= this.#parts.segmentBytes / 16 &&
+      shareOf(current) < 0.5
+    )
+  }
+
+  /** Chooses among the segments before `needed`, the emptiest first. */
+  #choose(needed: number, isShort: boolean): Segment[] {
+    // The journal has a limit of its own.
+    const counted = this.#parts.segments.all.filter(({ number }) => number <= needed)
+    let surplus = counted.reduce((sum, { end, live }) => sum + end - 2 * live, 0)
+    const sealed = counted.filter(({ number }) => number < needed)
+    return sealed
+      .sort((one, other) => shareOf(one) - shareOf(other))
+      .filter((segment) => {
+        if (this.#kept.has(segment)) return segment.live < this.#kept.get(segment)!
+        const limit = isShort || surplus > 0 ? shareMax : restMax
+        if (shareOf(segment) > limit && !segment.isDamaged) return false
+        surplus -= segment.end - segment.live
+        return true
+      })
+  }
+
+  /** Copies what is in use to the current segment. Resolves with false if a damaged value has to stay. */
+  async #evacuate(segment: Segment): Promise<boolean> {
+    let isEmpty = true
+    let hasGaps = false
+    for await (const { groups, damaged } of walk(segment)) {
+      const values = valuesIn(segment, groups).filter(({ key }) => !this.#parts.journal.has(key))
+      if (values.length > 0 && !(await this.#move(values))) isEmpty = false
+      hasGaps ||= damaged !== undefined
+    }
+    for (const value of hasGaps ? await usedIn(this.#parts, segment) : []) {
+      if (!(await this.#move([value]))) isEmpty = false
+    }
+    segment.isDamaged ||= !isEmpty
+    return isEmpty
+  }
+
+  /** Writes those of the values again that are still in use. Resolves with false if one is damaged. */
+  #move(candidates: readonly PlacedValue[]): Promise<boolean> {
+    const { values, writer } = this.#parts
+    return writer.exclusively(async () => {
+      const used = await usedAmong(this.#parts, candidates)
+      const puts = (await values.read(used)).flatMap((value, at) => {
+        const { key, checksum } = used[at]!
+        return damageOf(value)
+          ? []
+          : ({ type: 'put', key, value, checksum, replaces: true } as const)
+      })
+      if (puts.length > 0) await writer.writeNow(puts)
+      return puts.length === used.length
+    })
+  }
+}
+
+function shareOf({ live, end }: Segment): number {
+  return live / Math.max(end, 1)
+}
+
+/** Some file systems do not tell their size. */
+function freeBytesIn(directory: string): Promise<number> {
+  return statfs(directory).then(
+    ({ bavail, bsize, blocks }) => (blocks === 0 ? Infinity : bavail * bsize),
+    () => Infinity,
+  )
+}

@@ -1,0 +1,189 @@
+/** Decides when an open store makes checkpoints, frees space, and erases. */
+import type { GoetheError } from '@goethe/core'
+import { damageError } from '../damage.js'
+import { verifyLevelFiles } from '../leveldb/check-files.js'
+import type { KeyRange } from '../leveldb/flush.js'
+import { Serial } from '../serial.js'
+import type { StoreParts } from '../store-parts.js'
+import { type StoreState, provenLog } from '../store-state.js'
+import { BackgroundJob } from './background-job.js'
+import { Checkpoints } from './checkpoints.js'
+import { type ErasureOptions, erase } from './erasure.js'
+import { Reclaim } from './reclaim.js'
+import { recount } from './recount.js'
+
+/** Space is freed once deletions pause this long. Earlier, the store would copy what is deleted next. */
+const unusedDelayMs = 1000
+
+export class Upkeep {
+  readonly checkpoints: Checkpoints
+  readonly #parts: StoreParts
+  readonly #reclaim: Reclaim
+  readonly #reclaiming = new Serial()
+  readonly #closing = new AbortController()
+  readonly #jobs: BackgroundJob[] = []
+  /** What callers wait for. */
+  readonly #calls = new Set<Promise<unknown>>()
+  readonly #checkpointJob = this.#job(() => this.#checkpoint())
+  readonly #spaceJob = this.#job(() => this.#free(false))
+  readonly #erasureJob = this.#job(() => this.#eraseStored())
+  readonly #journalJob = this.#job(() => this.#followJournal())
+  #isStarted = false
+  #unusedBytes = 0
+  /** The first segment that the journal needed at the last look. */
+  #needed = 0
+  #erasureRequests = 0
+
+  constructor(parts: StoreParts, state: StoreState) {
+    this.#parts = parts
+    this.checkpoints = new Checkpoints(parts, state)
+    this.#reclaim = new Reclaim(parts, this.checkpoints)
+  }
+
+  /** Continues what the last process has left undone. */
+  start(): void {
+    this.#isStarted = true
+    const { mustErase, mustCount } = this.checkpoints.state
+    if (mustErase) this.#erasureJob.begin()
+    if (mustCount) this.#job(() => this.#recount()).begin()
+    this.#spaceJob.beginIn(unusedDelayMs)
+  }
+
+  /** Checks all tables in the background. Damage stops reads and writes, and each later opening. */
+  checkTables(onDamage: (error: GoetheError) => void): void {
+    const { index, writer } = this.#parts
+    this.#job(async () => {
+      for await (const { message } of verifyLevelFiles(index.location, this.#closing.signal)) {
+        onDamage(writer.distrustIndex(damageError(message)))
+        return this.checkpoints.store({ mustCheck: true })
+      }
+    }).begin()
+  }
+
+  /** Begins a checkpoint, and frees space after it. */
+  begin(): void {
+    this.#checkpointJob.begin()
+  }
+
+  /** Frees the space of deleted values also if nothing more is written. */
+  noteUnused(bytes: number): void {
+    this.#unusedBytes += bytes
+    if (!this.#isStarted) return
+    this.#spaceJob.beginIn(unusedDelayMs)
+    this.#spaceJob.postpone()
+  }
+
+  /** Frees and erases the segments that the journal no longer needs. */
+  noteTrimmed(): void {
+    this.#journalJob.beginIn(unusedDelayMs)
+  }
+
+  /** With `erases`, the store also erases in the background, and remembers that across a crash. */
+  async compact(range: KeyRange, erases: boolean): Promise<void> {
+    await this.#call(this.checkpoints.make(range))
+    if (!erases || this.#parts.segments.current === undefined) return
+    this.#erasureRequests++
+    await this.#call(this.checkpoints.store({ mustErase: true, eraseBefore: undefined }))
+    this.#erasureJob.begin()
+  }
+
+  async erase(release: ErasureOptions['release']): Promise<boolean> {
+    try {
+      return (await this.#call(this.#erase({ release }))) === undefined
+    } catch (error) {
+      if (this.#closing.signal.aborted) return false
+      throw error
+    }
+  }
+
+  freeSpace(): Promise<void> {
+    return this.#call(this.#free(true))
+  }
+
+  /** Ends all writes, and makes a last checkpoint. */
+  async close(): Promise<void> {
+    const { writer, segments, segmentBytes } = this.#parts
+    await writer.close()
+    // A command that trims a directory closes it at once.
+    if (this.#unusedBytes >= segmentBytes / 16) await this.#free(false).catch(nothing)
+    this.#closing.abort()
+    await Promise.all(this.#jobs.map((job) => job.ended()))
+    while (this.#calls.size > 0) await Promise.allSettled(this.#calls)
+    const { state } = this.checkpoints
+    if (state.isClean && provenLog(state) !== undefined) return
+    if (writer.failure !== undefined || segments.current === undefined) return
+    await writer.sync()
+    // The segments have everything, so without a checkpoint the next opening only takes longer.
+    await this.checkpoints.make(undefined, { isClean: true }).catch(nothing)
+  }
+
+  #job(work: () => Promise<void>): BackgroundJob {
+    const job = new BackgroundJob(this.#closing.signal, work)
+    this.#jobs.push(job)
+    return job
+  }
+
+  #call<Result>(work: Promise<Result>): Promise<Result> {
+    this.#calls.add(work)
+    return work.finally(() => this.#calls.delete(work))
+  }
+
+  async #checkpoint(): Promise<void> {
+    await this.checkpoints.make()
+    this.#spaceJob.begin()
+  }
+
+  async #recount(): Promise<void> {
+    await recount(this.#parts, this.#closing.signal)
+    await this.checkpoints.make(undefined, { mustCount: undefined })
+    this.#spaceJob.begin()
+  }
+
+  async #followJournal(): Promise<void> {
+    const needed = await this.#parts.writer.firstNeeded()
+    if (needed <= this.#needed) return
+    this.#needed = needed
+    this.#spaceJob.begin()
+    if (this.checkpoints.state.mustErase) this.#erasureJob.begin()
+  }
+
+  #free(isUrgent: boolean): Promise<void> {
+    return this.#reclaiming.run(async () => {
+      const { segments } = this.#parts
+      // Appends could keep this going for ever, and others wait for its end.
+      for (let steps = segments.all.length; steps >= 0; steps--) {
+        if (this.#closing.signal.aborted) return
+        const next = await this.#reclaim.step(isUrgent)
+        if (next === 'later') break
+        if (next === 'more') continue
+        this.#unusedBytes = 0
+        return
+      }
+      this.#spaceJob.beginIn(unusedDelayMs)
+    })
+  }
+
+  #erase(options: Pick<ErasureOptions, 'before' | 'release'>): Promise<number | undefined> {
+    const { checkpoints } = this
+    const reclaim = (): Promise<void> => this.#free(false)
+    return erase(this.#parts, {
+      ...options,
+      checkpoints,
+      signal: this.#closing.signal,
+      reclaim,
+    }).finally(() => {
+      // It may have found a damaged segment, which copying mends.
+      this.#spaceJob.begin()
+    })
+  }
+
+  async #eraseStored(): Promise<void> {
+    const requests = this.#erasureRequests
+    await this.checkpoints.settled()
+    const eraseBefore = await this.#erase({ before: this.checkpoints.state.eraseBefore })
+    if (requests !== this.#erasureRequests) return
+    await this.checkpoints.store({ mustErase: eraseBefore !== undefined, eraseBefore })
+  }
+}
+
+function nothing(): void {}
