@@ -42,6 +42,7 @@ export class AppliedStore {
   #hasOldNote = false
   #applied: Position = origin
   #flushedLsn = 0
+  #damage: Error | undefined
   #writing: Promise<void> = Promise.resolve()
 
   /**
@@ -85,6 +86,16 @@ export class AppliedStore {
   /** The last entry up to which the applied state is known to survive a loss of power. */
   get flushedLsn(): number {
     return this.#flushedLsn
+  }
+
+  /** The first damage that anybody has found in this store since it was opened. */
+  get damage(): Error | undefined {
+    return this.#damage ?? this.root.damage
+  }
+
+  /** Notes damage that the database cannot see by itself. */
+  noteDamage(damage: Error): void {
+    this.#damage = this.damage ?? damage
   }
 
   /** Returns the last applied entry of a snapshot of the database, or of the current state. */

@@ -3,7 +3,12 @@ import type { Database } from '@goethe/core'
 import type { AbstractLevel } from 'abstract-level'
 
 /** The full interface of an abstract-level store, because members use more of it than a log does. */
-export type LocalDatabase = AbstractLevel<any, any, any> & Pick<Database, 'sync' | 'space'>
+export type LocalDatabase = AbstractLevel<any, any, any> &
+  Pick<Database, 'sync' | 'space'> & {
+    readonly location?: string
+    freeSpace?(): Promise<void>
+    readonly damage?: Error | undefined
+  }
 
 type Batch = ReturnType<Database['batch']>
 export type Write = Parameters<NonNullable<Batch['setBytes']>>[0][number]

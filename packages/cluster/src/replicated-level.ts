@@ -44,6 +44,13 @@ export interface ReplicatedLevelOptions {
   valueEncoding?: string
 }
 
+interface LocalCopy {
+  database: Database
+  prefix: Bytes
+  releaseJournal?(): Promise<void>
+  onDamage?(damage: Error): void
+}
+
 type Bytes = Uint8Array
 type PrivateOperation =
   | { type: 'put'; key: Bytes; value: Bytes; replaces?: boolean }
@@ -86,11 +93,12 @@ export class ReplicatedLevel<K = Bytes, V = Bytes> extends AbstractLevel<Bytes, 
   }
 
   /** For the log, which frees the disk space of removed events in each copy separately. */
-  get localCopy(): { database: Database; prefix: Bytes; releaseJournal?(): Promise<void> } {
+  get localCopy(): LocalCopy {
     const { root, level } = this.#store
     const prefix = level.prefixKey(new Uint8Array(0), 'view', true)
     const releaseJournal = async (): Promise<void> => this.#replication.releaseJournal?.()
-    return { database: root as unknown as Database, prefix, releaseJournal }
+    const onDamage = (damage: Error): void => this.#store.noteDamage(damage)
+    return { database: root as unknown as Database, prefix, releaseJournal, onDamage }
   }
 
   /** The disk space of the local copy's segments, if it has some. */

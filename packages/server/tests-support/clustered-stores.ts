@@ -21,6 +21,8 @@ interface ClusteredStoresOptions {
   readonly forward?: boolean
   /** The largest append that a member admits, in bytes. Default: no limit. */
   readonly bytesMax?: number
+  /** The leader that the configuration names. Default: a coordinator decides. */
+  readonly namedLeader?: string
 }
 
 // `tickMsMax` keeps members from suspecting each other when the process was paused, because all of
@@ -33,6 +35,7 @@ export class ClusteredStores implements AsyncDisposable {
   readonly members = new Map<string, ClusterMember>()
   /** Members whose disks have too little space for appends. */
   readonly full = new Set<string>()
+  readonly #starts = new Map<string, () => Promise<void>>()
   readonly #folder: TempFolder
   readonly #memory = new CoordinatorMemory()
 
@@ -46,21 +49,32 @@ export class ClusteredStores implements AsyncDisposable {
     const ports = await freePorts(3)
     const peers = ports.map((port, index) => `goethe-${index}=127.0.0.1:${port}`)
     for (const [index, port] of ports.entries()) {
-      await cluster.#open(`goethe-${index}`, port, peers, options)
+      const name = `goethe-${index}`
+      cluster.#starts.set(name, () => cluster.#open(name, port, peers, options))
+      await cluster.open(name)
     }
     await cluster.settled()
     return cluster
+  }
+
+  /** Starts a member that does not run. */
+  open(name: string): Promise<void> {
+    return this.#starts.get(name)!()
+  }
+
+  directoryOf(name: string): string {
+    return join(this.#folder.path, name)
   }
 
   async #open(
     name: string,
     port: number,
     peers: string[],
-    { forward = true, bytesMax = Infinity }: ClusteredStoresOptions,
+    { forward = true, bytesMax = Infinity, namedLeader }: ClusteredStoresOptions,
   ): Promise<void> {
     const open = async (listener: ReplicaListener): Promise<ClusterMember> => {
       const member = await ClusterMember.open({
-        directory: join(this.#folder.path, name),
+        directory: this.directoryOf(name),
         database: memberDatabase,
         member: name,
         address: `${name}.test:1337`,
@@ -68,7 +82,10 @@ export class ClusteredStores implements AsyncDisposable {
         peers: { host: '127.0.0.1', port },
         security: { secrets: ['the secret of these three'] },
         minInSync: 2,
-        coordinator: this.#memory.coordinator(),
+        coordinator:
+          namedLeader === undefined
+            ? this.#memory.coordinator()
+            : { leader: namedLeader, members: peers.map((peer) => peer.split('=')[0]!) },
         discovery: new StaticDiscovery(peers),
         listener,
         times,

@@ -52,6 +52,14 @@ groups:
         annotations:
           summary: Member {{ $labels.member }} of {{ $labels.job }} does not catch up.
           action: Look at its log, disk and network.
+      - alert: GoetheMemberNeedsHelp
+        expr: max by (namespace, job, member) (goethe_cluster_member_damaged + goethe_cluster_member_stuck) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: Member {{ $labels.member }} of {{ $labels.job }} is damaged, or cannot catch up.
+          action: Run `goethe cluster status`, which says why.
       - alert: GoetheRequestsFail
         expr: |-
           sum by (namespace, job, code) (

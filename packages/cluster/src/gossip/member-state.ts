@@ -33,6 +33,10 @@ export interface MemberReport {
    * answers.
    */
   readonly coordinatorSilentMs?: number | undefined
+  /** True while its files are damaged. `reason` has the details. Earlier versions do not send it. */
+  readonly isDamaged?: boolean | undefined
+  /** True while something keeps it from catching up. `reason` says what. */
+  readonly isStuck?: boolean | undefined
   readonly role: 'leader' | 'follower' | 'candidate'
   /** The `host:port` at which other members reach it. Absent until it listens. */
   readonly peerAddress?: string | undefined

@@ -50,9 +50,10 @@ export class MembershipView {
 
   /**
    * Returns true if all of these members are known, and none of them has ever belonged to a
-   * cluster.
+   * cluster. A member that has set damaged files aside only looks new.
    */
   allVirgin(members: readonly string[]): boolean {
+    if (this.members.some(({ report }) => report.isDamaged === true)) return false
     return members.every((member) => {
       const view = this.get(member)
       return view !== undefined && !view.suspected && view.report.clusterId === undefined

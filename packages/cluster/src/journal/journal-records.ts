@@ -99,11 +99,6 @@ function keyOf(lsn: number): Buffer {
   return key
 }
 
-/** Creates an error that says what is damaged, and what the operator can do. */
 export function damagedJournal(what: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_CORRUPT',
-    `The journal is damaged: ${what}. Goethe does not repair it, because entries that other members ` +
-      `rely on may be lost. Give this member an empty directory; it then fetches everything from the leader`,
-  )
+  return new GoetheError('GOETHE_CORRUPT', `The journal is damaged: ${what}`)
 }

@@ -4,6 +4,7 @@
  * share the next write.
  */
 import { type Database, GoetheError } from '@goethe/core'
+import { isStoreDamage } from '../damage.js'
 import { EpochHistory } from '../replica/epoch-history.js'
 import type { DurableFacts } from '../replica/facts.js'
 import { JournalSizes, type SizeMark } from '../replica/journal-sizes.js'
@@ -11,7 +12,7 @@ import { type Position, origin } from '../replica/position.js'
 import type { Disk } from './disk.js'
 import { copyFiles, removeFiles } from './format-1/read-files.js'
 import { type EarlierMeta, type JournalMeta, writeMeta } from './journal-meta.js'
-import { JournalRecords, damagedJournal } from './journal-records.js'
+import { type JournalHead, JournalRecords, damagedJournal } from './journal-records.js'
 import type { StoredEntry } from './stored-entry.js'
 
 export interface JournalOptions {
@@ -24,6 +25,8 @@ export interface JournalOptions {
   readonly database: Database
   /** The last entry of a snapshot that has just replaced the store, and so may have no journal yet. */
   readonly snapshot?: Position | undefined
+  /** The last entry that the store has applied durably. Damaged entries up to it are dropped. Default 0. */
+  readonly flushedLsn?: number | undefined
 }
 
 /** Maximum bytes of entries in one write, unless a single append is larger. */
@@ -57,6 +60,7 @@ export class Journal {
   #working: Promise<void> | undefined
   readonly #reads = new Set<Promise<unknown>>()
   #failure: GoetheError | undefined
+  #damage: Error | undefined
   #closing: Promise<void> | undefined
 
   private constructor({ disk, meta, database }: JournalOptions) {
@@ -71,13 +75,15 @@ export class Journal {
    * is damaged or missing.
    */
   static async open(options: JournalOptions): Promise<Journal> {
-    const { disk, earlier, snapshot } = options
+    const { disk, earlier } = options
     const journal = new Journal(options)
-    if (earlier === undefined) await journal.#load(snapshot)
+    if (earlier === undefined) await journal.#load(options)
     else {
       // Earlier versions must not open the store once it has segments.
       await writeMeta(disk, { ...earlier, format: 2 })
       await copyFiles(disk, earlier, journal)
+      // The files go only after the database has returned every entry.
+      await journal.#verify()
     }
     // This also makes facts durable that a killed process has written.
     await journal.#writeMeta()
@@ -85,7 +91,7 @@ export class Journal {
     return journal
   }
 
-  async #load(snapshot: Position | undefined): Promise<void> {
+  async #load({ snapshot, flushedLsn = 0 }: JournalOptions): Promise<void> {
     const head = await this.#records.head()
     const { storeId, version } = this.#meta
     if (head === undefined) {
@@ -100,11 +106,30 @@ export class Journal {
     this.#epochs = new EpochHistory(head.base, head.ends)
     this.#submitted = this.#epochs.copy()
     await this.#records.keepOnly(this.#epochs)
-    for (let lsn = head.base.lsn + 1; lsn <= this.last.lsn;) {
+    try {
+      await this.#verify()
+    } catch (error) {
+      const isSpare = flushedLsn > head.base.lsn && flushedLsn <= this.last.lsn
+      if (!isStoreDamage(error) || !isSpare) throw error
+      await this.#verify(flushedLsn)
+      await this.trim(flushedLsn + 1)
+      this.#damage = error
+    }
+  }
+
+  /** Reads all entries after one, and notes their sizes. */
+  async #verify(afterLsn = this.#epochs.base.lsn): Promise<void> {
+    this.#sizes.restart()
+    for (let lsn = afterLsn + 1; lsn <= this.last.lsn;) {
       for (const { operations } of await this.#records.read(this.#epochs, lsn, sizeStepBytes)) {
         this.#sizes.append(lsn++, operations.length)
       }
     }
+  }
+
+  /** The damage for which `open` has dropped applied entries. The store may share their bytes. */
+  get damage(): Error | undefined {
+    return this.#damage
   }
 
   get meta(): JournalMeta {
@@ -194,6 +219,29 @@ export class Journal {
         this.#sizes.trim(last)
         await this.#write(this.#epochs)
         await this.#records.delete(base.lsn, last)
+      },
+    })
+  }
+
+  /**
+   * Gives a store that is to replace this journal's store the entries after `lsn`, durably. Nothing may be
+   * written to this journal afterwards.
+   */
+  async copyTo(store: Database, lsn: number): Promise<void> {
+    await this.#submit({
+      run: async () => {
+        if (!this.#meta.isInStore) return
+        const records = new JournalRecords(store)
+        const epochs = this.#epochs.copy()
+        epochs.trim(lsn)
+        const head = this.#headOf(epochs)
+        await records.write(head, [])
+        for (let next = lsn + 1; next <= this.last.lsn;) {
+          const entries = await this.#records.read(epochs, next, groupBytesMax)
+          await records.write(head, entries)
+          next += entries.length
+        }
+        await records.sync()
       },
     })
   }
@@ -291,9 +339,12 @@ export class Journal {
     this.#epochs = epochs
   }
 
-  #write({ base, ends }: EpochHistory, entries: readonly StoredEntry[] = []): Promise<void> {
-    const { storeId } = this.#meta
-    return this.#records.write({ storeId, version: this.#version, base, ends }, entries)
+  #write(epochs: EpochHistory, entries: readonly StoredEntry[] = []): Promise<void> {
+    return this.#records.write(this.#headOf(epochs), entries)
+  }
+
+  #headOf({ base, ends }: EpochHistory): JournalHead {
+    return { storeId: this.#meta.storeId, version: this.#version, base, ends }
   }
 
   async #writeMeta(facts = this.#meta.facts): Promise<void> {

@@ -1,24 +1,19 @@
-import { type FileHandle, mkdir, open, readdir, rename, rm } from 'node:fs/promises'
-import { join } from 'node:path'
+import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { replaceFile, syncDirectory } from '@goethe/store'
 import type { Disk, DiskFile } from './disk.js'
 
 /** Opens a directory of this machine, and creates it if it does not exist. */
 export async function nodeDisk(directory: string): Promise<Disk> {
   await mkdir(directory, { recursive: true })
+  await syncDirectory(dirname(directory))
   return {
     list: () => readdir(directory),
     open: async (name, create = false) =>
       new NodeFile(await open(join(directory, name), create ? 'wx+' : 'r+')),
-    rename: (from, to) => rename(join(directory, from), join(directory, to)),
+    rename: (from, to) => replaceFile(join(directory, from), join(directory, to)),
     remove: (name) => rm(join(directory, name)),
-    async syncDirectory() {
-      const handle = await open(directory, 'r')
-      try {
-        await handle.sync()
-      } finally {
-        await handle.close()
-      }
-    },
+    syncDirectory: () => syncDirectory(directory),
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Clock } from '@goethe/core'
+import type { AppliedStore } from '../applied-store.js'
 import type { Coordinator } from '../coordinator/coordinator.js'
 import type { Journal } from '../journal/journal.js'
 import type { ReplicaLimits, ReplicaTimes } from '../replica/options.js'
@@ -26,6 +27,10 @@ export interface ReplicaDriverOptions {
   readonly journal: Journal
   readonly stores: StoreDirectory
   readonly snapshots: SnapshotSource
+  /** Rejects if a snapshot must not replace the store. */
+  checkSnapshot?(snapshot: AppliedStore, signal: AbortSignal): Promise<void>
+  /** While this returns true, trimmed entries stay on the disk. */
+  holdsEntries?(): boolean
   readonly coordinator: Coordinator
   readonly peers: PeerLink
   readonly listener: ReplicaListener

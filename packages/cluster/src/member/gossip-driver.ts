@@ -143,9 +143,11 @@ export class GossipDriver {
     if (news.length > 0) this.#options.replica.input({ type: 'leader-heard', epoch })
   }
 
-  /** Tells the replica whose disks have too little room for writes, whenever that changes. */
+  /** Tells the replica whose disks have too little room for writes or are damaged, whenever that changes. */
   #tellRoom(): void {
-    const short = this.view.members.filter(({ report }) => report.shortOfRoom !== undefined)
+    const short = this.view.members.filter(
+      ({ report }) => report.shortOfRoom !== undefined || report.isDamaged === true,
+    )
     const storeIds = short.map(({ storeId }) => storeId)
     const told = storeIds.join()
     if (told === this.#shortTold) return

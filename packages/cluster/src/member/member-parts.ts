@@ -17,16 +17,17 @@ import type { PeerProblem } from '../transport/peer-transport.js'
 import { checkSpeaker } from '../transport/speaker.js'
 import { TcpPeerTransport } from '../transport/tcp-peer-transport.js'
 import { GossipDriver } from './gossip-driver.js'
+import { type MemberFiles, openFiles } from './healing/open-files.js'
 import type { ClusterMemberOptions } from './member-options.js'
 import { memberReport } from './member-report.js'
 import { needsMembersToStart } from './members-to-start.js'
-import { MemberStorage } from './member-storage.js'
+import type { MemberStorage } from './member-storage.js'
+import { MemberUpkeep } from './member-upkeep.js'
 import { NamedAgreement, type NamedLeader } from './named-leader.js'
 import { PeerSnapshots } from './peer-snapshots.js'
 import { decodeRecordRequest } from './record-exchange.js'
 import { ReplicaDriver } from './replica-driver.js'
 import type { CoordinatorStatus } from './record-access.js'
-import { keepMakingRoom } from './room-maker.js'
 import { SnapshotSender } from './snapshot-sender.js'
 
 export class MemberParts {
@@ -40,7 +41,7 @@ export class MemberParts {
   readonly #agreement: NamedAgreement | undefined
   readonly #coordinator: Coordinator
   readonly #stopTls: (() => void) | undefined
-  readonly #stopMakingRoom: () => void
+  readonly #upkeep: MemberUpkeep
   #peerAddress = ''
   /** The peer address under which other members reach this one. */
   #reachedAt: string | undefined
@@ -51,19 +52,19 @@ export class MemberParts {
 
   /**
    * Opens the files of a member and starts everything except listening. Rejects as
-   * `MemberStorage.open` does.
+   * `openFiles` does.
    */
   static async open(options: ClusterMemberOptions): Promise<MemberParts> {
-    const storage = await MemberStorage.open(options)
+    const files = await openFiles(options)
     try {
-      return new MemberParts(options, storage)
+      return new MemberParts(options, files)
     } catch (error) {
-      await storage.close()
+      await files.storage.close()
       throw error
     }
   }
 
-  private constructor(options: ClusterMemberOptions, storage: MemberStorage) {
+  private constructor(options: ClusterMemberOptions, { storage, damaged }: MemberFiles) {
     const { member, address, url, discovery, clock = systemClock() } = options
     const { storeId, facts } = storage.journal.meta
     this.#options = options
@@ -99,6 +100,15 @@ export class MemberParts {
     this.#agreement = named && this.#agree(named)
     this.#coordinator = 'read' in coordinator ? coordinator : this.#agreement!.coordinator
     this.replica = this.#replicate(incarnation, named)
+    this.#upkeep = new MemberUpkeep({
+      ...options,
+      storage,
+      damaged,
+      clock,
+      replica: this.replica,
+      snapshots: this.#peerSnapshots({ heals: true }),
+      members: () => this.gossip.view.members,
+    })
     this.gossip = new GossipDriver({
       identity: { ...identity, address, ...(url !== undefined && { url }) },
       discovery,
@@ -115,17 +125,12 @@ export class MemberParts {
       nowMs,
       random: Math.random,
     })
-    this.#stopMakingRoom = keepMakingRoom({
-      clock,
-      isShort: () => options.shortOfRoom?.() !== undefined,
-      free: () => this.replica.releaseJournal(),
-    })
     this.#receive()
   }
 
   /** The status of the replica. If the other members refuse this process, its problem says so. */
   get status(): ReplicaStatus {
-    const { status } = this.replica
+    const status = this.#upkeep.complete(this.replica.status)
     if (status.problem !== undefined) return status
     const refusal = this.#shutOut(status)
     return refusal === undefined ? status : { ...status, problem: sentenceOf(refusal) }
@@ -184,7 +189,6 @@ export class MemberParts {
 
   async #close(deadlineMs: number): Promise<void> {
     this.#draining = true
-    this.#stopMakingRoom()
     this.gossip.spread()
     if (deadlineMs > 0) await this.replica.stop(deadlineMs)
     else await this.replica.end(new GoetheError('GOETHE_CLOSED', 'The member was closed'))
@@ -196,6 +200,7 @@ export class MemberParts {
       await this.#snapshots.close()
       await this.#coordinator.close()
     } finally {
+      await this.#upkeep.close()
       // Also after a failure: an open storage keeps the directory locked.
       await this.storage.close()
     }
@@ -217,9 +222,9 @@ export class MemberParts {
       writeBytesMax: messageBytesMax - appendOverheadBytesMax,
       journal,
       stores,
-      snapshots: new PeerSnapshots((from, request, signal) =>
-        transport.fetch(from, request, signal),
-      ),
+      snapshots: this.#peerSnapshots({ heals: false }),
+      checkSnapshot: (snapshot, signal) => this.#upkeep.checkSnapshot(snapshot, signal),
+      holdsEntries: () => this.#upkeep.holdsEntries,
       coordinator: this.#coordinator,
       peers: {
         send: (to, message) => void transport.send(to, 'replica', encodePeerMessage(message)),
@@ -238,6 +243,13 @@ export class MemberParts {
       random: Math.random,
       newId: randomUUID,
     })
+  }
+
+  #peerSnapshots(options: { heals: boolean }): PeerSnapshots {
+    return new PeerSnapshots(
+      (from, request, signal) => this.transport.fetch(from, request, signal),
+      options,
+    )
   }
 
   /** Creates the agreement between members for a leader that the configuration names. */

@@ -23,12 +23,21 @@ export interface MemberCondition {
   readonly load: number
 }
 
+/** Other members refuse gossip with very long texts. */
+const reasonLengthMax = 2000
+
 export function memberReport(replica: ReplicaStatus, condition: MemberCondition): MemberReport {
   const { role, clusterId, epoch, hearsLeader, notWritable } = replica
   const { lastLsn, lastEpoch, commitLsn } = replica
   const { peerAddress, load, shortOfRoom, coordinatorSilentMs } = condition
+  const { health, reason } = healthOf(replica, condition)
+  const isBehind = role === 'halted' || (role !== 'leader' && !replica.caughtUp)
+  const isStuck = isBehind && (replica.obstacle ?? replica.problem) !== undefined
   return {
-    ...healthOf(replica, condition),
+    health,
+    ...(reason !== undefined && { reason: reason.slice(0, reasonLengthMax) }),
+    ...(replica.damage !== undefined && { isDamaged: true }),
+    ...(isStuck && { isStuck }),
     ...(notWritable !== undefined && { notWritable }),
     ...(shortOfRoom !== undefined && { shortOfRoom }),
     ...(coordinatorSilentMs !== undefined && { coordinatorSilentMs }),
@@ -46,14 +55,15 @@ export function memberReport(replica: ReplicaStatus, condition: MemberCondition)
 }
 
 function healthOf(
-  { role, inSync, storeId, problem, notWritable, caughtUp }: ReplicaStatus,
+  { role, inSync, storeId, problem, notWritable, caughtUp, damage, obstacle }: ReplicaStatus,
   { draining, unhealthy }: MemberCondition,
 ): Pick<MemberReport, 'health' | 'reason'> {
   if (draining) return { health: 'draining', reason: 'it stops' }
   // If a leader takes no writes, the reason for that is more important than any other problem.
   const writes = role !== 'leader' || notWritable === undefined
-  const reason = unhealthy ?? (writes ? problem : undefined)
-  if (reason !== undefined) return { health: 'unhealthy', reason }
+  const reasons = [unhealthy ?? (writes ? problem : undefined), damage, obstacle]
+  const reason = reasons.filter((one) => one !== undefined).join('; ')
+  if (reason !== '') return { health: 'unhealthy', reason }
   if (inSync.some((store) => store.storeId === storeId)) {
     if (!caughtUp) return { health: 'catching-up', reason: 'it applies what it has' }
     return { health: 'serving', ...(notWritable !== undefined && { reason: notWritable }) }

@@ -36,7 +36,7 @@ export class MemberStorage {
     let own: SegmentLevel | undefined
     try {
       const disk = await nodeDisk(join(options.directory, 'journal'))
-      const { root, applied } = stores.current
+      const { root, applied, flushedLsn } = stores.current
       const hasSegments = root.space !== undefined
       const { meta, earlier } = await readMeta(disk, {
         storeId: randomUUID(),
@@ -50,7 +50,15 @@ export class MemberStorage {
         )
       }
       const snapshot = stores.isReplaced ? applied : undefined
-      journal = await Journal.open({ disk, meta, earlier, database: own ?? root, snapshot })
+      journal = await Journal.open({
+        disk,
+        meta,
+        earlier,
+        database: own ?? root,
+        snapshot,
+        flushedLsn,
+      })
+      if (journal.damage !== undefined) stores.current.noteDamage(journal.damage)
       const found = checkStoreAndJournal(applied, journal.epochs, stores.isReplaced)
       // The power failed after a snapshot had replaced the store and before the journal was reset.
       if (found === 'journal-follows') await journal.reset(applied)

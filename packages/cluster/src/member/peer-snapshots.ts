@@ -19,8 +19,11 @@ const failuresMax = 5
 /** Fetches snapshots from other members, and continues a transfer when its connection breaks. */
 export class PeerSnapshots implements SnapshotSource {
   readonly #fetchFrames: FetchFrames
+  readonly #heals: boolean
 
-  constructor(fetchFrames: FetchFrames) {
+  /** With `heals`, followers answer too. */
+  constructor(fetchFrames: FetchFrames, { heals = false } = {}) {
+    this.#heals = heals
     this.#fetchFrames = fetchFrames
   }
 
@@ -34,7 +37,13 @@ export class PeerSnapshots implements SnapshotSource {
     let after: Uint8Array | undefined
     let count = 0
     for (let failures = 0; ; failures++) {
-      const request = encodeSnapshotRequest({ epoch, session, after, entriesBefore: count })
+      const request = encodeSnapshotRequest({
+        epoch,
+        heals: this.#heals,
+        session,
+        after,
+        entriesBefore: count,
+      })
       try {
         for await (const bytes of this.#fetchFrames(from, request, signal)) {
           const frame = decodeSnapshotFrame(bytes)

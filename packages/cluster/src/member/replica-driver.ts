@@ -126,6 +126,10 @@ export class ReplicaDriver implements Replication {
     return this.#record.status
   }
 
+  get snapshotFailure(): string | undefined {
+    return this.#storage.snapshotFailure
+  }
+
   get counters(): ReplicaCounters {
     return { leads: this.#leads, rejected: this.#writes.rejected }
   }

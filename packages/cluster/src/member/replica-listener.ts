@@ -1,3 +1,4 @@
+import type { Database } from '@goethe/core'
 import type { AppliedStore } from '../applied-store.js'
 
 /** What the driver reports to the layer above. */
@@ -18,4 +19,14 @@ export interface ReplicaListener {
    * Called when the reason why the record cannot be read changes; undefined once it was read again.
    */
   onRecordUnreadable?(reason: string | undefined): void
+  /** With this, a damaged member heals from the others. Without it, the member only reports its damage. */
+  readonly healing?: HealingListener | undefined
+}
+
+/** The part that the owner of a member has in its healing. */
+export interface HealingListener {
+  /** Rejects unless the content of another member's copy is sound. It must not write. */
+  check(copy: Database, signal: AbortSignal): Promise<void>
+  /** A sound copy is ready. Close the member, which replaces its store, and open it again. */
+  reopen(): void
 }

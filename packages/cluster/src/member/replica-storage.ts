@@ -7,6 +7,7 @@ import type { DurableFacts } from '../replica/facts.js'
 import type { Input } from '../replica/input.js'
 import type { JournalEntry } from '../replica/messages.js'
 import type { Position } from '../replica/position.js'
+import type { ReplicaDriverOptions } from './driver-options.js'
 import { EntryApplier } from './entry-applier.js'
 import { EntrySource } from './entry-source.js'
 import type { PendingWrites } from './pending-writes.js'
@@ -16,7 +17,10 @@ import type { SnapshotSource } from './snapshot-source.js'
 import type { StoreDirectory } from './store-directory.js'
 import type { WorkUnderWay } from './work-under-way.js'
 
-interface ReplicaStorageOptions {
+interface ReplicaStorageOptions extends Pick<
+  ReplicaDriverOptions,
+  'checkSnapshot' | 'holdsEntries'
+> {
   readonly journal: Journal
   readonly stores: StoreDirectory
   readonly snapshots: SnapshotSource
@@ -64,6 +68,9 @@ export class ReplicaStorage {
       snapshots,
       stores,
       journal,
+      clock: options.clock,
+      input: options.input,
+      check: async (snapshot, signal) => options.checkSnapshot?.(snapshot, signal),
       onReplace: () => listener.onReplace(),
       onReplaced: (store) => {
         this.#entries.recent.clear()
@@ -72,6 +79,11 @@ export class ReplicaStorage {
       },
     })
     this.#flushLater()
+  }
+
+  /** Why the last snapshot has failed, while the member still needs one. */
+  get snapshotFailure(): string | undefined {
+    return this.#snapshots.failure
   }
 
   /** Bytes of entries that are in memory. */
@@ -95,6 +107,7 @@ export class ReplicaStorage {
       return { lsn, epoch, operations: payload === undefined ? empty : (payload as Uint8Array) }
     })
     this.#entries.recent.append(stored)
+    this.#snapshots.forgetFailures()
     this.#written(ticket, journal.append(stored))
   }
 
@@ -110,7 +123,7 @@ export class ReplicaStorage {
   }
 
   #trim(): void {
-    if (this.#trimLsn <= this.#trimmedLsn) return
+    if (this.#trimLsn <= this.#trimmedLsn || this.#options.holdsEntries?.() === true) return
     const { work, journal } = this.#options
     this.#trimmedLsn = this.#trimLsn
     this.#trimming = journal.trim(this.#trimLsn + 1)
@@ -145,7 +158,7 @@ export class ReplicaStorage {
   }
 
   fetchSnapshot(from: string, epoch: number): void {
-    this.#options.work.answering(this.#snapshots.fetch(from, epoch))
+    this.#options.work.add(this.#snapshots.fetch(from, epoch))
   }
 
   install({ lsn, epoch }: Position): void {

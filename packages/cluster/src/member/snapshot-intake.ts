@@ -1,7 +1,9 @@
+import type { Clock } from '@goethe/core'
 import type { AppliedStore } from '../applied-store.js'
 import type { Journal } from '../journal/journal.js'
 import type { Input } from '../replica/input.js'
 import type { Position } from '../replica/position.js'
+import { pause } from './pause.js'
 import type { SnapshotSource } from './snapshot-source.js'
 import type { StoreDirectory } from './store-directory.js'
 
@@ -9,6 +11,10 @@ interface SnapshotIntakeOptions {
   readonly snapshots: SnapshotSource
   readonly stores: StoreDirectory
   readonly journal: Journal
+  readonly clock: Clock
+  /** Rejects if a snapshot must not replace the store. */
+  check(snapshot: AppliedStore, signal: AbortSignal): Promise<void>
+  input(input: Input): void
   /**
    * A snapshot is about to replace the store. Once this has resolved, nobody may read the old one.
    */
@@ -17,22 +23,57 @@ interface SnapshotIntakeOptions {
   onReplaced(store: AppliedStore): void
 }
 
+/** The pause after a failure, which doubles with each one: an attempt may read the leader's whole store. */
+const retryMs = 100
+const retryMsMax = 30_000
+
 /** Fetches a snapshot of the leader's store, and replaces the own store and journal with it. */
 export class SnapshotIntake {
   readonly #options: SnapshotIntakeOptions
-  readonly #fetching = new AbortController()
+  #fetching = new AbortController()
+  #fetched: Promise<void> = Promise.resolve()
+  #failures: { readonly epoch: number; readonly count: number; readonly reason: string } | undefined
 
   constructor(options: SnapshotIntakeOptions) {
     this.#options = options
   }
 
-  async fetch(from: string, epoch: number): Promise<Input> {
-    const { snapshots, stores } = this.#options
+  /** Why the last snapshot has failed, as a clause. */
+  get failure(): string | undefined {
+    return this.#failures?.reason
+  }
+
+  /** The member needs no snapshot any more. */
+  forgetFailures(): void {
+    this.#failures = undefined
+  }
+
+  /** Cancels an earlier transfer, which writes to the same folder. Never rejects. */
+  fetch(from: string, epoch: number): Promise<void> {
+    this.#fetching.abort()
+    this.#fetching = new AbortController()
+    const { signal } = this.#fetching
+    this.#fetched = this.#fetched.then(async () => {
+      const result = await this.#fetch(from, epoch, signal)
+      if (!signal.aborted) this.#options.input(result)
+    })
+    return this.#fetched
+  }
+
+  async #fetch(from: string, epoch: number, signal: AbortSignal): Promise<Input> {
+    const { snapshots, stores, clock, check } = this.#options
+    const count = this.#failures?.epoch === epoch ? this.#failures.count : 0
+    if (count > 0) await pause(clock, Math.min(retryMs * 2 ** (count - 1), retryMsMax), signal)
     try {
-      const incoming = await stores.receive(snapshots.fetch(from, epoch, this.#fetching.signal))
+      signal.throwIfAborted()
+      const incoming = await stores.receive(snapshots.fetch(from, epoch, signal), {
+        check: (snapshot) => check(snapshot, signal),
+      })
+      this.forgetFailures()
       return { type: 'snapshot-fetched', ...incoming }
-    } catch {
-      // The replica asks for another snapshot. The leader's status shows what prevents it.
+    } catch (error) {
+      const reason = `its snapshot from ${from} has failed: ${(error as Error).message}`
+      if (!signal.aborted) this.#failures = { epoch, count: count + 1, reason }
       return { type: 'snapshot-failed' }
     }
   }

@@ -3,6 +3,8 @@ import { GoetheError } from '@goethe/core'
 /** The request of a member that is too far behind, and needs a snapshot. */
 export interface SnapshotRequest {
   readonly epoch: number
+  /** True if any member may answer. Earlier versions ignore this, and answer only as the leader. */
+  readonly heals?: boolean | undefined
   /** The session that a broken connection has interrupted. Default: a new one. */
   readonly session?: string | undefined
   /** The last key that the member has already: only entries after it are sent. */
@@ -31,6 +33,7 @@ export function decodeSnapshotRequest(bytes: Uint8Array): SnapshotRequest {
       const key = after === undefined ? undefined : Buffer.from(after, 'base64')
       return {
         epoch: epoch as number,
+        heals: value['heals'] === true,
         session,
         after: key,
         entriesBefore: entriesBefore as number,

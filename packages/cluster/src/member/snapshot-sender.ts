@@ -1,6 +1,8 @@
 import { type Clock, GoetheError } from '@goethe/core'
+import { verifyLevelFiles } from '@goethe/store'
 import type { AbstractSnapshot } from 'abstract-level'
 import type { AppliedStore } from '../applied-store.js'
+import { isStoreDamage } from '../damage.js'
 import type { Position } from '../replica/position.js'
 import { encodeSnapshotFrame } from './snapshot-codec.js'
 import { type SnapshotRequest, decodeSnapshotRequest } from './snapshot-request.js'
@@ -32,7 +34,7 @@ interface SnapshotSenderOptions {
   newId(): string
 }
 
-/** Sends the store of a leader to members that are too far behind (rule 10). */
+/** Sends the store of a leader to members that are too far behind (rule 10), and any store to a member that heals. */
 export class SnapshotSender {
   readonly #options: SnapshotSenderOptions
   readonly #sessions = new Map<string, Session>()
@@ -50,7 +52,7 @@ export class SnapshotSender {
    */
   async *send(request: Uint8Array): AsyncGenerator<Uint8Array, void, undefined> {
     const asked = decodeSnapshotRequest(request)
-    if (asked.epoch !== this.#options.leads()) {
+    if (asked.heals !== true && asked.epoch !== this.#options.leads()) {
       throw new GoetheError(
         'GOETHE_NOT_LEADER',
         `A snapshot was asked for in epoch ${asked.epoch}, in which this member does not lead`,
@@ -62,9 +64,13 @@ export class SnapshotSender {
     let complete = false
     try {
       const { applied, id } = session
+      if (asked.session === undefined) await checkIndex(session.store)
       yield encodeSnapshotFrame({ type: 'header', applied, session: id })
       yield* framesOf(session, asked)
       complete = true
+    } catch (error) {
+      if (isStoreDamage(error)) session.store.noteDamage(error)
+      throw error
     } finally {
       session.busy = false
       if (complete) await this.#end(session)
@@ -112,6 +118,15 @@ export class SnapshotSender {
   async #end(session: Session): Promise<void> {
     session.forget()
     if (this.#sessions.delete(session.id)) await session.snapshot.close()
+  }
+}
+
+/** LevelDB reads without its checksums, so damage in its files would spread to the receiver. */
+async function checkIndex({ root: { location, space } }: AppliedStore): Promise<void> {
+  // The files of other databases are unknown.
+  if (location === undefined || space === undefined) return
+  for await (const { message } of verifyLevelFiles(location)) {
+    throw new GoetheError('GOETHE_CORRUPT', message)
   }
 }
 

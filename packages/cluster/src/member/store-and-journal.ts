@@ -38,7 +38,6 @@ export function checkStoreAndJournal(
 function unfit(how: string): GoetheError {
   return new GoetheError(
     'GOETHE_CORRUPT',
-    `The member's store and its journal do not belong together: ${how}. Give this member an empty ` +
-      `directory, and it fetches everything from the leader`,
+    `The member's store and its journal do not belong together: ${how}`,
   )
 }

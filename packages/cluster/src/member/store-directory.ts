@@ -3,6 +3,7 @@
  *
  *     store/       what readers see
  *     incoming/    a snapshot that is being fetched, or is complete and about to replace the store
+ *     healed/      the same for a copy that a damaged member fetches while it goes on working
  *     outgoing/    the replaced store, until the journal begins after the snapshot too
  *
  * The member locks its directory as long as it runs. It also locks the store in it as every log
@@ -11,20 +12,30 @@
  * removes what a crash has left unfinished.
  */
 import { existsSync } from 'node:fs'
-import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Database, GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
+import { replaceFile, syncDirectory } from '@goethe/store'
 import { AppliedStore } from '../applied-store.js'
 import type { Position } from '../replica/position.js'
 import { ownDirectory } from './owned-directory.js'
+import { SnapshotProof } from './snapshot-proof.js'
 import type { SnapshotChunk } from './snapshot-source.js'
-import { syncDirectory, syncStoreFiles } from './store-files.js'
+import { removeFolder, syncStoreFiles } from './store-files.js'
 
 export interface StoreDirectoryOptions {
   readonly directory: string
   /** Creates the database for a path without opening it. */
   database(path: string): Database
+}
+
+type CopyFolder = 'incoming' | 'healed'
+
+interface ReceiveOptions {
+  /** Default `incoming`. */
+  readonly folder?: CopyFolder
+  /** Rejects if the copy must not replace the store. */
+  check?(copy: AppliedStore): Promise<void>
 }
 
 export class StoreDirectory {
@@ -47,18 +58,26 @@ export class StoreDirectory {
 
   /** Opens the store, or creates an empty one. Rejects with GOETHE_CORRUPT, GOETHE_LOCKED. */
   static async open(options: StoreDirectoryOptions): Promise<StoreDirectory> {
-    const { store, incoming, outgoing } = paths(options.directory)
+    const { store, incoming, healed, outgoing } = paths(options.directory)
     const lock = ownDirectory(options.directory)
     try {
       // The crash came between the two renames of `replace`, so the snapshot is complete.
       if (!existsSync(store) && existsSync(incoming) && existsSync(outgoing)) {
-        await rename(incoming, store)
+        await replaceFile(incoming, store)
         await syncDirectory(options.directory)
       }
       const current = await LockedStore.open(store, options)
       try {
+        // An empty store would pass for a snapshot, and the member would forget its journal.
+        if (existsSync(outgoing) && current.store.applied.lsn === 0) {
+          throw new GoetheError(
+            'GOETHE_CORRUPT',
+            'The snapshot that has replaced the store is missing',
+          )
+        }
         // Only now is it certain that no other process uses these files.
-        await rm(incoming, { recursive: true, force: true })
+        await removeFolder(incoming)
+        await removeFolder(healed)
       } catch (error) {
         await current.close()
         throw error
@@ -83,26 +102,61 @@ export class StoreDirectory {
     return this.#current.store
   }
 
-  /** Writes a snapshot beside the store. Resolves with the last entry in it, once it is durable. */
-  async receive(chunks: AsyncIterable<SnapshotChunk>): Promise<Position> {
-    const { incoming } = paths(this.#options.directory)
-    await rm(incoming, { recursive: true, force: true })
-    const fresh = storeAt(incoming, this.#options)
-    await fresh.open()
+  /**
+   * Writes a snapshot beside the store. Resolves with the last entry in it, once it is durable and was read
+   * back. A snapshot that fails takes no space.
+   */
+  async receive(
+    chunks: AsyncIterable<SnapshotChunk>,
+    { folder = 'incoming', check }: ReceiveOptions = {},
+  ): Promise<Position> {
+    await this.discard(folder)
+    const proof = new SnapshotProof()
     try {
-      return await fresh.restore(chunks)
-    } finally {
-      await fresh.close()
+      const applied = await this.withCopy(folder, (copy) => copy.restore(proof.observe(chunks)))
+      await this.withCopy(folder, async (copy) => {
+        await proof.check(copy)
+        await check?.(copy)
+      })
+      return applied
+    } catch (error) {
+      await this.discard(folder).catch(() => undefined)
+      throw error
     }
   }
 
+  /** Opens a copy beside the store for as long as `use` runs. */
+  async withCopy<Result>(
+    folder: CopyFolder,
+    use: (copy: AppliedStore) => Promise<Result>,
+  ): Promise<Result> {
+    const copy = storeAt(join(this.#options.directory, folder), this.#options)
+    try {
+      await copy.open()
+      return await use(copy)
+    } finally {
+      await copy.close()
+    }
+  }
+
+  discard(folder: CopyFolder): Promise<void> {
+    return removeFolder(join(this.#options.directory, folder))
+  }
+
   /** Replaces the store with the snapshot that was received, and opens it. */
-  async replace(): Promise<void> {
+  async replace(folder: CopyFolder = 'incoming'): Promise<void> {
     const { directory } = this.#options
     const { store, incoming, outgoing } = paths(directory)
-    await this.#current.close()
-    await rename(store, outgoing)
-    await rename(incoming, store)
+    if (folder !== 'incoming') {
+      await removeFolder(incoming)
+      await replaceFile(join(directory, folder), incoming)
+    }
+    await syncDirectory(directory)
+    // A damaged store may fail to write its last checkpoint, which nobody needs.
+    await this.#current.close().catch(() => undefined)
+    await replaceFile(store, outgoing)
+    await syncDirectory(directory)
+    await replaceFile(incoming, store)
     await syncDirectory(directory)
     this.#isReplaced = true
     this.#current = await LockedStore.open(store, this.#options)
@@ -112,7 +166,7 @@ export class StoreDirectory {
   async settle(): Promise<void> {
     if (!this.#isReplaced) return
     const { directory } = this.#options
-    await rm(paths(directory).outgoing, { recursive: true, force: true })
+    await removeFolder(paths(directory).outgoing)
     await syncDirectory(directory)
     this.#isReplaced = false
   }
@@ -138,12 +192,15 @@ class LockedStore {
 
   static async open(path: string, options: StoreDirectoryOptions): Promise<LockedStore> {
     const lock = ownDirectory(path)
+    let store: AppliedStore | undefined
     try {
-      const store = storeAt(path, options)
+      store = storeAt(path, options)
       await store.open().catch(throwLocked)
       lock.noteHolder()
       return new LockedStore(store, lock)
     } catch (error) {
+      // The database is open if only its notes are damaged.
+      await store?.close().catch(() => undefined)
       lock.release()
       throw error
     }
@@ -176,6 +233,7 @@ function paths(directory: string) {
   return {
     store: join(directory, 'store'),
     incoming: join(directory, 'incoming'),
+    healed: join(directory, 'healed'),
     outgoing: join(directory, 'outgoing'),
   }
 }

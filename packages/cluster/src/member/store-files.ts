@@ -1,6 +1,7 @@
-/** Makes the files of a store durable where its database does not. */
-import { open, readdir } from 'node:fs/promises'
+/** What a member does with the files of a store, beside its database. */
+import { open, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { syncDirectory } from '@goethe/store'
 
 /**
  * Makes everything durable that LevelDB has written to its logs in this directory.
@@ -12,19 +13,20 @@ import { join } from 'node:path'
 export async function syncStoreFiles(directory: string): Promise<void> {
   const names = await readdir(directory)
   for (const name of names) {
-    if (name.endsWith('.log')) await syncFile(join(directory, name), isGone)
+    if (name.endsWith('.log')) await syncLog(join(directory, name))
   }
   await syncDirectory(directory)
 }
 
-/** Makes durable which files are in a directory. */
-export function syncDirectory(directory: string): Promise<void> {
-  return syncFile(directory)
+/** Removes a folder, if it exists. Windows refuses that for a moment while a virus scanner reads a file. */
+export function removeFolder(path: string): Promise<void> {
+  return rm(path, { recursive: true, force: true, maxRetries: 5 })
 }
 
-async function syncFile(path: string, mayFail: (error: unknown) => boolean = () => false) {
-  const handle = await open(path, 'r').catch((error: unknown) => {
-    if (mayFail(error)) return undefined
+async function syncLog(path: string): Promise<void> {
+  // Windows syncs only files that are open for writing.
+  const handle = await open(path, 'r+').catch((error: unknown) => {
+    if (isGone(error)) return undefined
     throw error
   })
   try {

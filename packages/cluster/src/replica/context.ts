@@ -18,7 +18,7 @@ export interface Context {
   peers: readonly string[]
   /** Whether every discovered peer was heard from and has never belonged to a cluster. */
   peersVirgin: boolean
-  /** Stores whose disks have so little room that they would refuse writes if they led. */
+  /** Stores that lead only if no other one can: they have no room for writes, or are damaged. */
   shortOfRoom: ReadonlySet<string>
   /**
    * Number of the latest `reconcile` request. It starts at a random number, so that a late answer

@@ -63,8 +63,8 @@ export type Input =
       readonly allVirgin: boolean
     }
   /**
-   * All stores whose disks have so little room that they would refuse writes if they led. This may
-   * include this member's own store. Each input replaces the previous list.
+   * All stores whose disks have so little room that they would refuse writes if they led, and damaged ones.
+   * This may include this member's own store. Each input replaces the previous list.
    */
   | { readonly type: 'short-of-room'; readonly storeIds: readonly string[] }
   /** An in-sync member reports over gossip that it hears the leader of this epoch. */

@@ -54,6 +54,10 @@ export interface ReplicaStatus extends MemberStore {
   readonly losses?: string | undefined
   /** What keeps this member from taking part, as a sentence. */
   readonly problem: string | undefined
+  /** What is damaged in this member's files, and how its healing goes. It may name files and topics. */
+  readonly damage?: string | undefined
+  /** What keeps this member from catching up, as a clause. It may name files and topics. */
+  readonly obstacle?: string | undefined
   /** Whether an operator can make this member lead. */
   readonly mayRecover: boolean
 }

@@ -155,6 +155,20 @@ function observeMembers(registry: Registry, cluster: Observed): void {
       })
     },
   )
+  gauge(
+    'member_damaged',
+    '1 for a member whose files are damaged, until it has healed.',
+    (state) => {
+      return state.members.members.map(
+        ({ member, report }) => [member, Number(report.isDamaged === true)] as const,
+      )
+    },
+  )
+  gauge('member_stuck', '1 for a member that cannot catch up. Its status says why.', (state) => {
+    return state.members.members.map(
+      ({ member, report }) => [member, Number(report.isStuck === true)] as const,
+    )
+  })
   gauge('member_suspected', '1 for a member that is probably gone.', (state) => {
     return othersOf(state).map(({ member, suspected }) => [member, Number(suspected)] as const)
   })

@@ -214,6 +214,8 @@ function successionProblem(
       others.length === 0 ? 'no other member is' : `these members can: ${others.join(', ')}`
     return `${to} is not in sync, so it cannot become the leader; ${who}`
   }
+  if (members.get(to)?.report.isDamaged === true)
+    return `${to} is damaged: wait until it has healed`
   const full = shortOf(to)
   return full === undefined ? undefined : `${to} would reject writes: ${full}`
 }

@@ -26,6 +26,7 @@ import { isDamage } from '@goethe/store'
 import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-log.js'
 import type { ServedLog } from '../store/served-log.js'
 import { Tracing } from '../observe/tracing.js'
+import { checkCopy } from './check-copy.js'
 import { ClusterOperations } from './cluster-operations.js'
 import { whyKeepFormat } from './common-format.js'
 import { followerState } from './follower-state.js'
@@ -34,6 +35,7 @@ import { type ForwardTarget, Forwarder } from './forwarder.js'
 import { ForwardingLog } from './forwarding-log.js'
 import { MajorityClock } from './majority-clock.js'
 import { MemberRefusals } from './member-refusals.js'
+import { withTrouble } from './member-trouble.js'
 import { isRoomElsewhere, whyNotWritable } from './why-not-writable.js'
 
 export interface ClusteredStoreOptions {
@@ -132,8 +134,8 @@ export class ClusteredStore implements LogStore {
   }
 
   get state(): StoreState {
-    const state = this.#ownState()
     const status = this.#member?.status
+    const state = withTrouble(this.#ownState(), status?.replica ?? {})
     if (state.type !== 'catching-up' || status?.needsMembersToStart !== true) return state
     return { ...state, waitsForStart: whyNotWritable(status) !== undefined }
   }
@@ -176,7 +178,7 @@ export class ClusteredStore implements LogStore {
   async #recover(): Promise<void> {
     if (this.#closing !== undefined) return
     if (this.#halted?.reopen === true && this.#options.guard.hasRoom) {
-      return this.#reopenMember(this.#halted)
+      return this.#reopenMember(0)
     }
     const log = this.#current
     // A leader gets no snapshot, so nothing else is about to open the store.
@@ -185,20 +187,29 @@ export class ClusteredStore implements LogStore {
     if (isMissing || failed) await this.#reopenLog()
   }
 
-  async #reopenMember(halted: { reason: string; reopen: boolean }): Promise<void> {
+  async #reopenMember(deadlineMs: number): Promise<void> {
     const before = this.#member
     this.#member = undefined
     await this.#closeLog()
-    await before?.close()
-    this.#halted = undefined
     try {
+      await before?.close(deadlineMs).finally(() => (this.#leads = undefined))
+      this.#halted = undefined
       await this.#openMember()
     } catch (error) {
       // A failing disk may work again, but damaged data stays damaged.
-      this.#halted = { ...halted, reopen: !(isGoetheError(error) && isDamage(error)) }
+      this.#halted = {
+        reason: (error as Error).message,
+        reopen: !(isGoetheError(error) && isDamage(error)),
+      }
       throw error
     }
     this.#options.logger.info('The member was opened again')
+  }
+
+  async #heal(): Promise<void> {
+    if (this.#closing !== undefined) return
+    this.#options.logger.info('This member replaces its damaged store with a sound copy')
+    await this.#reopenMember(handOverMsMax)
   }
 
   async handOver(deadlineMs: number): Promise<void> {
@@ -251,6 +262,7 @@ export class ClusteredStore implements LogStore {
         this.#halted = { reason, reopen }
         this.#options.logger.error({ reason }, 'This member no longer takes part in the cluster')
       },
+      healing: { check: checkCopy, reopen: () => void this.#change(() => this.#heal()) },
     })
     this.#member = member
     member.onForward((_, request, signal) => this.#requests.answer(request, signal))
@@ -348,6 +360,7 @@ export class ClusteredStore implements LogStore {
       this.#current = log
       this.#writes = leads
     } catch (error) {
+      if (isGoetheError(error) && isDamage(error)) store.noteDamage(error)
       // A new member has no log until the leader has created it.
       if (!leads && isGoetheError(error, 'GOETHE_INVALID_STORE')) return this.#openWhenApplied()
       logger.warn({ error }, 'The log could not be opened; the server will try again')

@@ -51,7 +51,10 @@ export function isRoomElsewhere({
   if (replica.namedLeader !== undefined) return false
   return replica.inSync.some(({ member }) => {
     const view = members.get(member)
-    const isAble = view?.suspected === false && view.report.shortOfRoom === undefined
+    const isAble =
+      view?.suspected === false &&
+      view.report.shortOfRoom === undefined &&
+      view.report.isDamaged !== true
     return member !== replica.leader && isAble
   })
 }
