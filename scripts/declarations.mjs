@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { join, relative, win32 } from 'node:path'
 import { rollup } from 'rollup'
 import { dts } from 'rollup-plugin-dts'
 import { root, runTool } from './run.mjs'
@@ -34,7 +34,7 @@ export async function writeDeclarations(folder, entries, { inlined = [], paths =
     const found = Object.entries(paths).map(([name, sources]) => [name, sources.map(declarationOf)])
     const bundle = await rollup({
       input: Object.fromEntries(input),
-      external: (id) => !/^[./]/.test(id) && !inlined.includes(id) && !(id in paths),
+      external: (id) => isPackage(id) && !inlined.includes(id) && !(id in paths),
       plugins: [
         dts({ includeExternal: inlined, compilerOptions: { paths: Object.fromEntries(found) } }),
       ],
@@ -47,4 +47,13 @@ export async function writeDeclarations(folder, entries, { inlined = [], paths =
   } finally {
     rmSync(modules, { recursive: true, force: true })
   }
+}
+
+/**
+ * Whether an import names a package. Rollup also asks for resolved paths, which on Windows begin with a drive.
+ *
+ * @param {string} id
+ */
+export function isPackage(id) {
+  return !id.startsWith('.') && !win32.isAbsolute(id)
 }

@@ -19,12 +19,12 @@ export class Skip extends Error {}
  */
 export function run(command, args, { cwd = root, env = process.env, loud = false } = {}) {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, args, {
+    const { file, words, shell } = spawnable(command, args)
+    const child = spawn(file, words, {
       cwd,
       env,
       stdio: loud ? 'inherit' : ['ignore', 'pipe', 'pipe'],
-      // On Windows, npm and npx are batch files, which only a shell can start.
-      shell: process.platform === 'win32' && command.startsWith('np'),
+      shell,
     })
     let stdout = ''
     let output = ''
@@ -43,6 +43,22 @@ export function run(command, args, { cwd = root, env = process.env, loud = false
       reject(new Error(output.trim() === '' ? line : `${line}\n${output.trimEnd()}`))
     })
   })
+}
+
+/**
+ * Returns how to spawn a command. On Windows, npm and npx are batch files, which only a shell can start, and
+ * Node.js does not quote arguments for a shell.
+ *
+ * @param {string} command
+ * @param {string[]} args
+ * @param {string} [platform]
+ */
+export function spawnable(command, args, platform = process.platform) {
+  const shell = platform === 'win32' && (command === 'npm' || command === 'npx')
+  if (!shell) return { file: command, words: args, shell }
+  // Backslashes before a quote would escape it.
+  const quoted = args.map((word) => `"${word.replaceAll(/(\\*)("|$)/g, '$1$1$2$2')}"`)
+  return { file: [command, ...quoted].join(' '), words: [], shell }
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Where `goethe backup` writes: standard output, a file, or a directory that keeps many backups. */
 import { mkdir, readdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import type { ByteSink, TransferResult } from '@goethe/core'
 import { exportEndBytesMax, recordsHashOf } from '@goethe/core/contract'
 import { type BackupName, backupName, backupsAmong, logStart } from './backup-name.js'
@@ -36,7 +36,7 @@ export async function backupTarget(
   if (path === '-') return standardOutput(shell, options)
   const isDirectory = await stat(path).then(
     (info) => info.isDirectory(),
-    () => path.endsWith('/'),
+    () => path.endsWith('/') || path.endsWith(sep),
   )
   if (isDirectory || options.sinceLast) return directoryTarget(path, options)
   const file = await NewFile.create(path)

@@ -21,8 +21,9 @@ export async function confirm(
     })
   }
   const lines = createInterface({ input: shell.input, output: shell.notes.stream })
-  // While readline reads, it receives Ctrl-C instead of the process.
-  lines.once('SIGINT', () => process.kill(process.pid, 'SIGINT'))
+  // While readline reads, it receives Ctrl-C instead of the process. On Windows, `process.kill` would
+  // end the process without calling its listeners.
+  lines.once('SIGINT', () => process.emit('SIGINT', 'SIGINT'))
   try {
     const answer = await lines.question(`${question} [y/N] `, { signal: shell.signal })
     if (/^y(es)?$/i.test(answer.trim())) return

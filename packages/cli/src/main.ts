@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+import { onEndSignal } from './end-signals.js'
 import { Ending } from './ending.js'
 import { exitCode } from './output/exit-code.js'
 import { exitCodeOf, linesOfError } from './output/failure.js'
@@ -12,12 +13,7 @@ const end = (ending: Ending): void => {
   if (stop.signal.aborted && ending.exitCode !== exitCode.done) process.exit(ending.exitCode)
   stop.abort(ending)
 }
-process.on('SIGINT', () => {
-  end(new Ending('Ended by Ctrl-C', exitCode.interrupted))
-})
-process.on('SIGTERM', () => {
-  end(new Ending('Ended by SIGTERM', exitCode.terminated))
-})
+onEndSignal(end)
 
 const shell: Shell = {
   environment: process.env,

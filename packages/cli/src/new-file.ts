@@ -1,4 +1,4 @@
-import { type FileHandle, open, rename, rm } from 'node:fs/promises'
+import { type FileHandle, open, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Failure } from './output/failure.js'
 
@@ -35,9 +35,13 @@ export class NewFile {
   async finish(path: string): Promise<void> {
     await this.#handle.sync()
     await this.#handle.close()
-    await rename(this.#partial, path)
+    const { replaceFile, syncDirectory } = await import('@goethe/server/store')
+    await replaceFile(this.#partial, path)
     this.#done = true
-    await syncDirectory(dirname(path))
+    // A directory may allow new files, but no reading.
+    await syncDirectory(dirname(path)).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'EACCES' && error.code !== 'EPERM') throw error
+    })
   }
 
   /** Removes the temporary file, unless `finish` has renamed it. */
@@ -45,19 +49,5 @@ export class NewFile {
     if (this.#done) return
     await this.#handle.close()
     await rm(this.#partial, { force: true })
-  }
-}
-
-/** Makes the new name durable, if the system can sync directories. */
-async function syncDirectory(path: string): Promise<void> {
-  try {
-    const directory = await open(path)
-    try {
-      await directory.sync()
-    } finally {
-      await directory.close()
-    }
-  } catch {
-    // Windows cannot sync a directory.
   }
 }

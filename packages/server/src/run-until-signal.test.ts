@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events'
 import { expect, test } from 'vitest'
+import { likeWindows } from '../../cluster/tests-support/like-windows.js'
 import { createLogger } from './observe/log-writer.js'
 import { type SignalSource, runUntilSignal } from './run-until-signal.js'
 
@@ -33,4 +34,14 @@ test('a second signal ends the process at once', async () => {
   expect(signals.exits).toEqual([143])
   finish()
   await running
+})
+
+test('on Windows, a closed console and Ctrl-Break count as signals', async () => {
+  using _windows = likeWindows()
+  const signals = new Signals()
+  const running = runUntilSignal({ logger, stop: () => Promise.resolve() }, signals as SignalSource)
+  signals.emit('SIGHUP', 'SIGHUP')
+  signals.emit('SIGBREAK', 'SIGBREAK')
+  await running
+  expect(signals.exits).toEqual([149])
 })

@@ -3,6 +3,9 @@ import type { Server } from './goethe.js'
 const signals = { SIGINT: 2, SIGTERM: 15 } as const
 type Signal = keyof typeof signals
 
+/** Windows never sends SIGTERM, but these: for Ctrl-Break, and when the console is closed. */
+const windowsSignals = { SIGBREAK: 21, SIGHUP: 1 } as const
+
 /** The part of `process` that this function uses. */
 export interface SignalSource {
   on(signal: Signal, listener: (signal: Signal) => void): unknown
@@ -18,21 +21,22 @@ export async function runUntilSignal(
   server: Pick<Server, 'stop' | 'logger'>,
   source: SignalSource = process,
 ): Promise<void> {
+  const numbers = { ...signals, ...(process.platform === 'win32' && windowsSignals) }
   let listener: ((signal: Signal) => void) | undefined
   const arrived = new Promise<Signal>((resolve) => {
     let isFirst = true
     listener = (signal) => {
-      if (!isFirst) source.exit(128 + signals[signal])
+      if (!isFirst) source.exit(128 + numbers[signal])
       isFirst = false
       resolve(signal)
     }
   })
-  for (const signal of Object.keys(signals) as Signal[]) source.on(signal, listener!)
+  for (const signal of Object.keys(numbers) as Signal[]) source.on(signal, listener!)
   try {
     const signal = await arrived
     server.logger.info({ signal }, 'Goethe stops; another signal ends it at once')
     await server.stop()
   } finally {
-    for (const signal of Object.keys(signals) as Signal[]) source.off(signal, listener!)
+    for (const signal of Object.keys(numbers) as Signal[]) source.off(signal, listener!)
   }
 }

@@ -30,7 +30,8 @@ export class Output {
     const plain = (environment['NO_COLOR'] ?? '') !== '' || environment['TERM'] === 'dumb'
     this.colors = picocolors.createColors(this.isTerminal && !plain)
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EPIPE') throw error
+      // Windows may report a closed pipe as EOF, and macOS as ENOTCONN.
+      if (!['EPIPE', 'EOF', 'ENOTCONN'].includes(error.code ?? '')) throw error
       this.#closed = true
       onClosed()
     })

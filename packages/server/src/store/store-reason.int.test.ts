@@ -102,3 +102,11 @@ test('unknown callers learn whether the server accepts requests, whatever they p
     })
   }
 })
+
+test.for([
+  String.raw`c:\Program Files (x86)\Goethe\CURRENT`,
+  String.raw`\\host\share\goethe\CURRENT`,
+  String.raw`'\\?\C:\My Data\CURRENT'`,
+])('the Windows path %s is hidden', (path) => {
+  expect(withoutPaths(`${path} is missing`)).toBe('a file of the server is missing')
+})

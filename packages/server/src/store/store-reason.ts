@@ -31,4 +31,5 @@ export function withoutPaths(reason: string): string {
 }
 
 /** Matches paths in quotes, as Node.js writes them, and plain paths, but not the path of a URL. */
-const paths = /'(?:\/|[A-Z]:\\)[^']+'|(?<![\w:/.])(?:\/[\w.@+~-]+){2,}\/?|\b[A-Z]:\\[^\s'",;)]+/g
+const paths =
+  /'(?:\/|[a-z]:\\|\\\\)[^']+'|(?<![\w:/.])(?:\/[\w.@+~-]+){2,}\/?|(?:\b[a-z]:|\\)\\(?:[^\\'",;:\n]*\\)*[^\s'",;)]+/gi
