@@ -12,4 +12,13 @@ export {
   runUntilSignal,
   startServer,
 } from '@goethe/server'
-export { SegmentLevel, type SegmentLevelOptions, openLog } from '@goethe/store'
+export {
+  type LostEvents,
+  type RepairNote,
+  type RepairOptions,
+  type RepairReport,
+  SegmentLevel,
+  type SegmentLevelOptions,
+  openLog,
+  repairLog,
+} from '@goethe/store'

@@ -43,3 +43,9 @@ export function lockDirectory(directory: string): DirectoryLockAttempt
  * serve".
  */
 export function describeLockHolder(directory: string): string | undefined
+
+/**
+ * Keeps owners out of a directory without writing to it. Other processes may read it too. A directory
+ * without a lock file has no owner, and is not locked.
+ */
+export function lockForReading(directory: string): DirectoryLockAttempt

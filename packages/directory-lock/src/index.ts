@@ -1,2 +1,2 @@
-export { lockDirectory } from './lock-directory.js'
+export { lockDirectory, lockForReading } from './lock-directory.js'
 export { describeLockHolder } from './lock-holder.js'

@@ -25,11 +25,25 @@ const fileName = 'goethe.lock'
  */
 export function lockDirectory(directory: string): DirectoryLockAttempt {
   mkdirSync(directory, { recursive: true })
-  const file = openLockFile(directory)
+  return lockFile(directory, openLockFile(directory), true)
+}
+
+/**
+ * Keeps owners out of a directory without writing to it. Other processes may read it too. A directory
+ * without a lock file has no owner, and is not locked.
+ */
+export function lockForReading(directory: string): DirectoryLockAttempt {
+  const path = join(directory, fileName)
+  if (statSync(path, { throwIfNoEntry: false }))
+    return lockFile(directory, openSync(path, 'r'), false)
+  return { lock: { noteHolder: () => undefined, release: () => undefined } }
+}
+
+function lockFile(directory: string, file: number, isExclusive: boolean): DirectoryLockAttempt {
   const identity = identityOf(file)
   const held = heldFiles()
   const system = systemLock()
-  if (held.has(identity) || !system.take(file)) {
+  if (held.has(identity) || !system.take(file, isExclusive)) {
     closeSync(file)
     return { refusal: refusalOf(directory, held.has(identity)) }
   }

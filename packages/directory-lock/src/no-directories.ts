@@ -8,3 +8,5 @@ export const lockDirectory: typeof Contract.lockDirectory = () => ({
 })
 
 export const describeLockHolder: typeof Contract.describeLockHolder = () => undefined
+
+export const lockForReading: typeof Contract.lockForReading = lockDirectory

@@ -6,7 +6,7 @@ import { createRequire } from 'node:module'
 
 export interface SystemLock {
   /** Returns false if another open file has the lock. */
-  take(file: number): boolean
+  take(file: number, isExclusive?: boolean): boolean
   release(file: number): void
 }
 
@@ -26,9 +26,9 @@ class NativeLock implements SystemLock {
     this.#addon = addon
   }
 
-  take(file: number): boolean {
+  take(file: number, isExclusive = true): boolean {
     try {
-      this.#addon.tryLock(file, 0, 0, true)
+      this.#addon.tryLock(file, 0, 0, isExclusive)
       return true
     } catch (error) {
       // Some network file systems do not support this lock. Then only LevelDB's own lock protects

@@ -32,6 +32,7 @@ export async function contentOf(directory: string): Promise<DirectoryContent> {
  * directory.
  */
 export async function checkLogDirectory(directory: string): Promise<void> {
+  await checkNotUnfinished(directory)
   const content = await contentOf(directory)
   if (content.type === 'member') {
     throw invalid(
@@ -40,6 +41,19 @@ export async function checkLogDirectory(directory: string): Promise<void> {
     )
   }
   if (content.type === 'other') throw foreign(directory, content.name, 'no log')
+}
+
+/** The folder in which a repair works, within the directory of the new log. */
+export const unfinishedRepair = 'unfinished-repair'
+
+/** Rejects with GOETHE_INVALID_STORE if a repair is writing to the directory, or was killed there. */
+export async function checkNotUnfinished(directory: string): Promise<void> {
+  const names: string[] = await readdir(directory).catch(() => [])
+  if (!names.includes(unfinishedRepair)) return
+  throw invalid(
+    `The directory ${directory} contains an unfinished repair. Unless that is still running, empty ` +
+      'the directory and run `goethe repair` again',
+  )
 }
 
 /** Rejects with GOETHE_INVALID_STORE if a cluster member must not use the directory. */
@@ -77,7 +91,7 @@ function isOfLog(name: string): boolean {
  * True for files that the operating system keeps in any directory, especially at the root of a
  * volume.
  */
-function isAnybodys(name: string): boolean {
+export function isAnybodys(name: string): boolean {
   return name.startsWith('.') || name === 'lost+found'
 }
 

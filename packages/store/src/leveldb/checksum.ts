@@ -28,6 +28,15 @@ export function levelChecksum(bytes: Uint8Array, from = 0, to = bytes.length): n
   return (((crc >>> 15) | (crc << 17)) + maskDelta) >>> 0
 }
 
+/** Searches the end of a block of a table. Returns its length with the type, which its checksum follows. */
+export function checkedLength(file: Buffer, from: number): number | undefined {
+  for (let crc = -1, at = from; at + 4 < file.length; at++) {
+    crc = (crc >>> 8) ^ effects[(crc ^ file[at]!) & 255]!
+    if (file[at]! <= 1 && ~crc === unmasked(file.readUInt32LE(at + 1))) return at + 1 - from
+  }
+  return undefined
+}
+
 export interface FlippedBit {
   readonly offset: number
   readonly mask: number

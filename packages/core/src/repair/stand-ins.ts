@@ -1,0 +1,118 @@
+/**
+ * Puts a stand-in in the place of each lost event, so that sequences have no gaps and readers see the loss.
+ * A stand-in needs an id between those of its neighbours that no other event has.
+ */
+import { LogEvent } from '../api/log-event.js'
+import { assert } from '../errors.js'
+import { encodeEvents } from '../format/block-parts.js'
+import { lostMark } from '../format/lost-mark.js'
+import { decodeTopicRecord, encodeTopicRecord } from '../format/topic-record.js'
+import { appendId } from '../store/keyspace.js'
+import type { Gap } from './block-chain.js'
+import type { BlockOrder, IdRun } from './block-order.js'
+import type { Rebuild } from './rebuild.js'
+import type { Survey } from './survey.js'
+
+/** So many stand-ins are about as large as other blocks with attributes. */
+const perBlockMax = 200
+
+interface StandInBlock extends IdRun {
+  readonly topic: string
+  readonly firstSequence: number
+}
+
+export async function fillGaps(
+  rebuild: Rebuild,
+  survey: Survey,
+  gaps: readonly Gap[],
+  at: Date,
+): Promise<void> {
+  const { order, target, keyspaces, report, features } = rebuild
+  // The key of a lost block has its last id. If that was the only one, its events get their own ids back.
+  const narrowed: Gap[] = []
+  for (const { topic, before, after } of gaps) {
+    const { lastId = after.id - 1n } = await survey.blocksBetween(topic, before.id, after.id)
+    narrowed.push({ topic, before, after: { ...after, id: lastId + 1n } })
+    report.lost.push({
+      topic,
+      firstSequence: before.sequence + 1,
+      lastSequence: after.sequence - 1,
+    })
+    features.add('attributes')
+  }
+  const blocks =
+    (await assignIds(order, narrowed)) ??
+    (await assignIds(order, gaps)) ??
+    (await assignIds(order, gaps.map(withAnyStart)))
+  assert(blocks !== undefined, 'lost events have left their ids free')
+  const mark = lostMark(at)
+  const empty = new Uint8Array(0)
+  for (const { topic, firstId, lastId, firstSequence } of blocks) {
+    const events = Array.from({ length: Number(lastId - firstId) + 1 }, (_, index) => {
+      return new LogEvent(firstId + BigInt(index), firstSequence + index, topic, empty, mark)
+    })
+    await target.put(
+      appendId(keyspaces.events.topicPrefix(topic), lastId),
+      encodeEvents(events, {}),
+    )
+    if (firstSequence === 1) await setCreatedId(rebuild, topic, firstId)
+  }
+}
+
+async function setCreatedId(
+  { target, keyspaces }: Rebuild,
+  topic: string,
+  createdId: bigint,
+): Promise<void> {
+  const key = keyspaces.topics.key(topic)
+  await target.flush()
+  const record = decodeTopicRecord((await target.store.get(key))!)
+  await target.put(key, encodeTopicRecord({ ...record, createdId }))
+}
+
+/** A record with a damaged key has the first id of another topic. */
+function withAnyStart(gap: Gap): Gap {
+  return gap.before.sequence === 0 ? { ...gap, before: { id: 0n, sequence: 0 } } : gap
+}
+
+/** The first event of a topic keeps its id if the record has it: that id tells topics of one name apart. */
+function withFirstApart(gap: Gap): Gap[] {
+  const { id, sequence } = gap.before
+  if (sequence > 0 || id === 0n) return [gap]
+  return [
+    { ...gap, after: { id: id + 2n, sequence: 2 } },
+    { ...gap, before: { id: id + 1n, sequence: 1 } },
+  ]
+}
+
+/**
+ * The gap that begins last chooses first, and takes the highest ids. That finds ids for all gaps if there is
+ * a way. Otherwise resolves with undefined, and leaves the order as it was.
+ */
+async function assignIds(
+  order: BlockOrder,
+  gaps: readonly Gap[],
+): Promise<StandInBlock[] | undefined> {
+  const blocks: StandInBlock[] = []
+  const sorted = gaps
+    .flatMap(withFirstApart)
+    .sort((one, other) => Number(other.before.id - one.before.id))
+  for (const { topic, before, after } of sorted) {
+    let left = after.sequence - before.sequence - 1
+    for await (const free of order.free({ firstId: before.id + 1n, lastId: after.id - 1n })) {
+      for (let { lastId } = free; left > 0 && lastId >= free.firstId;) {
+        const count = Math.min(left, perBlockMax, Number(lastId - free.firstId) + 1)
+        left -= count
+        const firstId = lastId - BigInt(count - 1)
+        blocks.push({ topic, firstId, lastId, firstSequence: before.sequence + left + 1 })
+        await order.add(topic, { firstId, lastId })
+        lastId = firstId - 1n
+      }
+      if (left === 0) break
+    }
+    if (left === 0) continue
+    for (const block of blocks) await order.remove(block)
+    return undefined
+  }
+  return blocks
+}

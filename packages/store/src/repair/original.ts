@@ -1,0 +1,129 @@
+/** The directory of the damaged store. A repair only reads it. */
+import { readdir, stat } from 'node:fs/promises'
+import { basename, dirname, join, relative, resolve } from 'node:path'
+import { GoetheError } from '@goethe/core'
+import type { RepairReport } from '@goethe/core/contract'
+import { type DirectoryLock, lockForReading } from '@goethe/directory-lock'
+import { checkNotUnfinished } from '../data-directory.js'
+import { closeFile, openFile, readBytes, unlessMissing } from '../files.js'
+
+const ofStore = /^(CURRENT|MANIFEST-\d+|segments|\d{6,}\.(log|ldb|sst))$/
+const openMax = 32
+const pageBytes = 4096
+
+export class Original {
+  readonly directory: string
+  readonly report: RepairReport = { events: 0, lost: [], unknown: [], damage: [], changes: [] }
+  readonly #lock: DirectoryLock
+  readonly #root: string
+  readonly #files = new Map<string, number>()
+  readonly #damaged = new Set<string>()
+
+  private constructor(root: string, directory: string, lock: DirectoryLock) {
+    this.#root = root
+    this.directory = directory
+    this.#lock = lock
+  }
+
+  /** Keeps others from opening the log until `close`. Rejects with GOETHE_INVALID_STORE and GOETHE_LOCKED. */
+  static async open(root: string): Promise<Original> {
+    await checkNotUnfinished(root)
+    const directory = await findStore(root)
+    const { lock, refusal } = lockForReading(root)
+    if (refusal === undefined) return new Original(root, directory, lock)
+    const holder = refusal.holder === undefined ? '' : ` in ${refusal.holder}`
+    throw new GoetheError(
+      'GOETHE_LOCKED',
+      `The log in ${root} is open${holder}. Close it before the repair`,
+    )
+  }
+
+  get isOfMember(): boolean {
+    return relative(this.#root, this.directory) !== ''
+  }
+
+  async list(folder: string): Promise<string[]> {
+    return ((await unlessMissing(readdir(join(this.directory, folder)))) ?? []).sort()
+  }
+
+  /** Resolves with undefined if the file is missing. */
+  async readAll(name: string): Promise<Buffer | undefined> {
+    const found = await unlessMissing(stat(join(this.directory, name)))
+    return found && this.read(name, 0, found.size)
+  }
+
+  /** One call at a time. Pages that the disk cannot read are zeros, which checksums then reveal. */
+  async read(name: string, offset: number, length: number): Promise<Buffer | undefined> {
+    const file = await this.#open(name)
+    if (file === undefined) return undefined
+    const whole = await unlessUnreadable(readBytes(file, offset, length))
+    if (whole !== undefined) return whole
+    this.noteDamage(name, 'The disk cannot read a part of it')
+    const bytes = Buffer.alloc(length)
+    for (let at = 0; at < length;) {
+      const count = Math.min(pageBytes - ((offset + at) % pageBytes), length - at)
+      bytes.set((await unlessUnreadable(readBytes(file, offset + at, count))) ?? [], at)
+      at += count
+    }
+    return bytes
+  }
+
+  /** Reports the first damage of each file. */
+  noteDamage(name: string, message: string): void {
+    if (this.#damaged.has(name)) return
+    this.#damaged.add(name)
+    this.report.damage.push({ file: this.#pathOf(name), message })
+  }
+
+  noteUnknown(name: string, message: string): void {
+    this.report.unknown.push({ file: this.#pathOf(name), message })
+  }
+
+  async close(): Promise<void> {
+    this.#lock.release()
+    await this.#closeFiles()
+  }
+
+  async #closeFiles(): Promise<void> {
+    for (const file of this.#files.values()) await closeFile(file)
+    this.#files.clear()
+  }
+
+  async #open(name: string): Promise<number | undefined> {
+    if (this.#files.has(name)) return this.#files.get(name)
+    if (this.#files.size === openMax) await this.#closeFiles()
+    const file = await unlessMissing(openFile(join(this.directory, name), 'r'))
+    if (file !== undefined) this.#files.set(name, file)
+    return file
+  }
+
+  #pathOf(name: string): string {
+    return relative(this.#root, join(this.directory, name)) || '.'
+  }
+}
+
+/** A member has its store in a folder. While a snapshot replaces it, that is `incoming` for a moment. */
+async function findStore(root: string): Promise<string> {
+  const namesIn = async (folder: string): Promise<string[]> =>
+    (await unlessMissing(readdir(join(root, folder)))) ?? []
+  if (basename(resolve(root)) === 'store' && (await namesIn('../journal')).includes('meta')) {
+    const message = `${root} is a part of a cluster member: repair ${dirname(resolve(root))}`
+    throw new GoetheError('GOETHE_INVALID_STORE', message)
+  }
+  const isReplacing = (await namesIn('.')).includes('outgoing')
+  for (const folder of ['.', 'store', ...(isReplacing ? ['incoming'] : [])]) {
+    if ((await namesIn(folder)).some((name) => ofStore.test(name))) return join(root, folder)
+  }
+  throw new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${root}`)
+}
+
+export async function unlessUnreadable<Result>(
+  reading: Promise<Result>,
+): Promise<Result | undefined> {
+  try {
+    return await reading
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EIO') return undefined
+    throw error
+  }
+}

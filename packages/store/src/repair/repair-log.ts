@@ -1,0 +1,78 @@
+import { ArgumentError, GoetheError, isGoetheError } from '@goethe/core'
+import {
+  type RepairReport,
+  abortedError,
+  checkOptions,
+  checkSignal,
+  describeValue,
+} from '@goethe/core/contract'
+import { copyStore } from './copy-store.js'
+import { NewDirectory } from './new-directory.js'
+import { Original } from './original.js'
+
+/** Options of `repairLog`. */
+export interface RepairOptions {
+  /** The directory for the new log. It must be empty or new. */
+  to: string
+  /** Called from time to time with the number of entries that were read or written so far. */
+  onProgress?: ((progress: { entries: number }) => void) | undefined
+  /** Ends the repair, which then removes what it has written. */
+  signal?: AbortSignal | undefined
+}
+
+/**
+ * Copies all that is intact in a damaged log to a new one, and reports what is lost. Only reads `directory`,
+ * which may also be that of a cluster member. Rejects with:
+ *
+ * - GOETHE_LOCKED if the log is open.
+ * - GOETHE_INVALID_STORE if `directory` has no log, if `to` is not empty, or if the system refuses to read or
+ *   write a file.
+ * - GOETHE_FORMAT if the log needs a newer version.
+ */
+export async function repairLog(directory: string, options: RepairOptions): Promise<RepairReport> {
+  checkOptions(options, ['to', 'onProgress', 'signal'])
+  checkPath('The damaged log', directory)
+  checkPath("'to'", options?.to)
+  checkSignal(options.signal)
+  try {
+    const original = await Original.open(directory)
+    try {
+      await repair(original, await NewDirectory.create(options.to, directory), options)
+    } finally {
+      await original.close()
+    }
+    return original.report
+  } catch (cause) {
+    if (isGoetheError(cause)) throw cause
+    const message = `The log in ${directory} was not repaired: ${(cause as Error).message}`
+    throw new GoetheError('GOETHE_INVALID_STORE', message, { cause })
+  }
+}
+
+async function repair(
+  original: Original,
+  to: NewDirectory,
+  { onProgress, signal }: RepairOptions,
+): Promise<void> {
+  let entries = 0
+  try {
+    await copyStore(original, to, (count) => {
+      if (signal?.aborted) throw abortedError(signal)
+      entries += count
+      onProgress?.({ entries })
+    })
+  } catch (error) {
+    await to.discard()
+    throw error
+  }
+  await to.finish()
+  original.report.lost.sort((one, other) => {
+    if (one.topic === other.topic) return one.firstSequence - other.firstSequence
+    return one.topic < other.topic ? -1 : 1
+  })
+}
+
+function checkPath(name: string, path: unknown): void {
+  if (typeof path === 'string' && path !== '') return
+  throw new ArgumentError(`${name} is the path of a directory; got ${describeValue(path)}`)
+}
