@@ -1,6 +1,13 @@
 import { readFile, readdir, stat } from 'node:fs/promises'
 import type { Client, TlsOptions } from '@goethe/client'
-import { type EventLogApi, isGoetheError } from '@goethe/core'
+import {
+  type EventLog,
+  type EventLogApi,
+  type KeepFormat,
+  holdFormat,
+  isGoetheError,
+} from '@goethe/core'
+import { featureFacts } from '@goethe/core/contract'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
 import { unreadable } from './input/input.js'
@@ -35,14 +42,26 @@ export async function withLog(
 }
 
 /** Opens the log at a place. Loads the necessary packages only now, because that takes time. */
-export async function openLog(place: LogPlace, { create }: OpenOptions): Promise<EventLogApi> {
-  if (place.type === 'server') return openServer(place)
+export function openLog(place: LogPlace, options: OpenOptions): Promise<EventLogApi> {
+  return place.type === 'server' ? openServer(place) : openDirectory(place.directory, options)
+}
+
+export async function openDirectory(
+  directory: string,
+  { create, upgrade }: OpenOptions & { upgrade?: boolean },
+): Promise<EventLog> {
   const { openStore } = await import('@goethe/server/store')
+  // A log without segments belongs to another program, so it gets only features that a command needs.
+  let isPlain = false
+  const keepFormat: KeepFormat = (feature) =>
+    isPlain && featureFacts[feature].isOptional ? holdFormat()(feature) : undefined
   try {
-    return await openStore(place.directory, { create })
+    const log = await openStore(directory, { create, upgrade, keepFormat })
+    isPlain = log.status().features?.includes('segments') === false
+    return log
   } catch (cause) {
-    if (await isFile(place.directory)) {
-      throw new Failure(`${place.directory} is a file, but a log is a directory`, {
+    if (await isFile(directory)) {
+      throw new Failure(`${directory} is a file, but a log is a directory`, {
         exitCode: exitCode.notFound,
         cause,
       })
@@ -51,8 +70,8 @@ export async function openLog(place: LogPlace, { create }: OpenOptions): Promise
     if (create || isThere || cause.cause !== undefined) throw cause
     throw new Failure(`${cause.message} (${cause.code})`, {
       // Advises to create a log only if the directory is empty or does not exist.
-      ...((await isVacant(place.directory)) && {
-        advice: `Check the path. To create a new log, run \`goethe append TOPIC PAYLOAD --data ${place.directory}\``,
+      ...((await isVacant(directory)) && {
+        advice: `Check the path. To create a new log, run \`goethe append TOPIC PAYLOAD --data ${directory}\``,
       }),
       exitCode: exitCode.notFound,
       cause,

@@ -23,6 +23,7 @@ import { tokenCommand } from './commands/token.js'
 import { topicsCommand } from './commands/topics.js'
 import { redactCommand } from './commands/redact.js'
 import { trimCommand } from './commands/trim.js'
+import { upgradeCommand } from './commands/upgrade.js'
 import { verifyCommand } from './commands/verify.js'
 import { exitCodeTable } from './output/exit-code.js'
 import { defaultServer } from './log-place.js'
@@ -96,6 +97,7 @@ and --json override this. NO_COLOR turns colours off.`,
       tokenCommand(shell),
       verifyCommand(shell),
       doctorCommand(shell),
+      upgradeCommand(shell),
       benchCommand(shell),
       completionCommand(shell),
     ],

@@ -25,6 +25,8 @@ export interface ClusterMemberStatus {
   readonly needsMembersToStart: boolean
   /** The members that this one cannot reach, with the reason as a sentence. */
   readonly unreached: ReadonlyMap<string, string>
+  /** The members whose version cannot read the log, with the reason as a sentence. */
+  readonly outdated?: ReadonlyMap<string, string>
 }
 
 /** Counters of a member since it was opened. */
@@ -82,7 +84,8 @@ export class ClusterMember {
     const { status: replica, gossip, coordinator, refusals, unreached } = this.#parts
     const { needsMembersToStart } = this.#parts
     const members = gossip.view
-    return { replica, members, coordinator, refusals, unreached, needsMembersToStart }
+    const { outdated } = gossip
+    return { replica, members, coordinator, refusals, unreached, needsMembersToStart, outdated }
   }
 
   /** The counters since this member was opened. */

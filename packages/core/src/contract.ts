@@ -82,10 +82,13 @@ export { withJson } from './api/result-json.js'
 export {
   featureFacts,
   featuresOf,
+  formatOf,
   hasFeature,
   logFeatures,
   replicatedFormat as logFormatMax,
 } from './format/features.js'
+export { storeFeature, storedFeatures } from './store/stored-features.js'
+export { checkLogOptions } from './options.js'
 export { checkRedact } from './upkeep/redact.js'
 export { checkRetention } from './upkeep/retention.js'
 export { sizeOfText, textOfSize } from './text/size-text.js'

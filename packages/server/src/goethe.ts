@@ -33,6 +33,7 @@ import { type Identity, serverItself } from './identity.js'
 import { type Logger, createLogger } from './observe/log-writer.js'
 import { Metrics } from './observe/metrics.js'
 import { connectionsWithin, openFilesMax } from './limits/open-files.js'
+import { keepFormatOf } from './store/held-format.js'
 import { openLog as openStore } from '@goethe/store'
 import type { LogStore, StoreState } from './store/log-store.js'
 import type { ServedLog } from './store/served-log.js'
@@ -271,7 +272,10 @@ async function startStore(
     },
   }
   store = await (config.cluster.mode === 'none'
-    ? ServedStore.open({ ...shared, open: openLog ?? (() => openConfigured(config, clock)) })
+    ? ServedStore.open({
+        ...shared,
+        open: openLog ?? (() => openConfigured(config, clock, logger)),
+      })
     : openClustered(config, clock, { ...shared, admission }))
   const opened = store
   // Handing over leadership takes a moment, so it gets this time even if the deadline has passed.
@@ -282,8 +286,16 @@ async function startStore(
   return { store, guard }
 }
 
-function openConfigured(config: Config, clock: Clock): Promise<EventLog> {
-  return openStore(config.data, { ...logOptionsOf(config, clock), durability: config.durability })
+async function openConfigured(config: Config, clock: Clock, logger: Logger): Promise<EventLog> {
+  const { data, durability } = config
+  const log = await openStore(data, { ...logOptionsOf(config, clock), durability })
+  if (log.status().segments === undefined) {
+    logger.info(
+      { data },
+      'The log has no segments, which make it faster. `goethe upgrade` adds them',
+    )
+  }
+  return log
 }
 
 /** Loads the cluster code only for members of a cluster. */
@@ -305,11 +317,18 @@ async function openClustered(
     forward: config.cluster.forward,
     fewestInSync: fewestInSync(config.cluster),
     logOptions: logOptionsOf(config, clock),
-    open: (listener) => openMember({ config, clock, logger, listener, guard }),
+    open: (listener, features) => openMember({ config, clock, logger, listener, features, guard }),
   })
 }
 
 function logOptionsOf(config: Config, clock: Clock): EventLogOptions {
   const { index, eventBytesMax, queueBytesMax, trustClock } = config
-  return { index, eventBytesMax, queueBytesMax, trustClock, clock }
+  return {
+    index,
+    eventBytesMax,
+    queueBytesMax,
+    trustClock,
+    clock,
+    keepFormat: keepFormatOf(config),
+  }
 }

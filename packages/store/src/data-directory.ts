@@ -4,6 +4,7 @@
  * member or the other way round.
  */
 import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
 
 type DirectoryContent =
@@ -17,14 +18,33 @@ type DirectoryContent =
   | { type: 'other'; name: string }
 
 export async function contentOf(directory: string): Promise<DirectoryContent> {
-  const names = (await readdir(directory).catch(() => [])).filter((name) => !isAnybodys(name))
+  const names = await namesIn(directory)
   if (names.includes('CURRENT')) return { type: 'log' }
   if (names.includes('journal') && names.includes('store')) return { type: 'member' }
   const other = names.find((name) => !isOfLog(name))
   if (other !== undefined) return { type: 'other', name: other }
-  return names.some((name) => /^(segments|goethe\.durable)$|\.(ldb|sst)$/.test(name))
-    ? { type: 'damaged-log' }
-    : { type: 'empty' }
+  return names.some(followsCurrent) ? { type: 'damaged-log' } : { type: 'empty' }
+}
+
+/** True if a database with segments has written to the directory. */
+export async function hasSegments(directory: string): Promise<boolean> {
+  if ((await namesIn(directory)).includes('goethe.durable')) return true
+  return (await namesIn(join(directory, 'segments'))).length > 0
+}
+
+/** A directory that cannot be listed does not count as empty. */
+async function namesIn(directory: string): Promise<string[]> {
+  try {
+    return (await readdir(directory)).filter((name) => !isAnybodys(name))
+  } catch (cause) {
+    const { code, message } = cause as NodeJS.ErrnoException
+    if (code === 'ENOENT' || code === 'ENOTDIR') return []
+    throw new GoetheError(
+      'GOETHE_INVALID_STORE',
+      `The directory ${directory} cannot be read: ${message}`,
+      { cause },
+    )
+  }
 }
 
 /**
@@ -75,14 +95,27 @@ export async function checkMemberDirectory(directory: string): Promise<void> {
  * Folders that a member creates one after the other, so a first start that was interrupted may
  * leave only some.
  */
-const memberNames: ReadonlySet<string> = new Set(['journal', 'store', 'incoming', 'outgoing'])
+const memberNames: ReadonlySet<string> = new Set([
+  'journal',
+  'store',
+  'incoming',
+  'outgoing',
+  'healed',
+  'damaged',
+  'damaged.new',
+])
 
-/**
- * True for the files of LevelDB, the folder of large values, the lock of the directory, and the note that
- * names its process.
- */
+/** True for the files of LevelDB, the folder of large values, and the store's own small files. */
 function isOfLog(name: string): boolean {
-  return /^(LOCK|LOG|LOG\.old|lost|segments|goethe\.(lock|pid|durable)|MANIFEST-\d+|\d+\.(log|ldb|sst|dbtmp))$/.test(
+  return (
+    followsCurrent(name) ||
+    /^(LOCK|LOG|LOG\.old|lost|goethe\.(lock|pid)|MANIFEST-000001|\d+\.dbtmp)$/.test(name)
+  )
+}
+
+/** True for the files that a new log creates after CURRENT. They show that there was a log. */
+function followsCurrent(name: string): boolean {
+  return /^(segments|goethe\.(durable|upgrade)(\.new)?|MANIFEST-(?!000001$)\d+|\d+\.(log|ldb|sst))$/.test(
     name,
   )
 }

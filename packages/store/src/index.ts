@@ -1,6 +1,7 @@
-export { checkMemberDirectory } from './data-directory.js'
+export { checkMemberDirectory, hasSegments } from './data-directory.js'
 export { type LogDatabaseOptions, logDatabase } from './log-database.js'
 export { type OpenLogOptions, isDamage, openLog } from './open-log.js'
+export { PlainLevel } from './plain-level.js'
 export { SegmentLevel, type SegmentLevelOptions } from './segment-level.js'
 export { journalPrefix } from './journal-entries.js'
 export { isCutOff } from './tail.js'

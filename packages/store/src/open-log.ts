@@ -1,12 +1,27 @@
 import { mkdir } from 'node:fs/promises'
-import { EventLog, type EventLogOptions, GoetheError, isGoetheError } from '@goethe/core'
-import { checkLogDirectory, contentOf } from './data-directory.js'
+import {
+  EventLog,
+  type EventLogOptions,
+  GoetheError,
+  type LogFeature,
+  isGoetheError,
+} from '@goethe/core'
+import { checkLogOptions, storedFeatures } from '@goethe/core/contract'
+import { beginAddingSegments, finishAddingSegments, isAddingSegments } from './add-segments.js'
+import { damageError } from './damage.js'
+import { checkLogDirectory, contentOf, hasSegments } from './data-directory.js'
 import { logDatabase } from './log-database.js'
+import { PlainLevel } from './plain-level.js'
 
 /** Options for opening a directory as a log. */
 export interface OpenLogOptions extends EventLogOptions {
   /** Creates the directory and a new log if they do not exist. Default: true. */
   create?: boolean | undefined
+  /**
+   * Gives segments to a log that a `ClassicLevel` wrote, which can then no longer open it. Default: false,
+   * so such a log stays in LevelDB alone.
+   */
+  upgrade?: boolean | undefined
 }
 
 /**
@@ -20,24 +35,60 @@ export interface OpenLogOptions extends EventLogOptions {
  */
 export async function openLog(
   directory: string,
-  { create = true, ...options }: OpenLogOptions = {},
+  { create = true, upgrade = false, ...options }: OpenLogOptions = {},
 ): Promise<EventLog> {
+  const { keepFormat, readOnly } = checkLogOptions(options)
+  const refusal = readOnly?.() ?? keepFormat('segments')
+  if (upgrade && refusal !== undefined) throw refusal
   if (create) await makeDirectory(directory)
   const { type } = await contentOf(directory)
   // LevelDB itself would start an empty database and delete the remaining files.
   if (type === 'damaged-log') throw damaged(directory, 'its file CURRENT is missing')
   // LevelDB would also create the directory, even if it must not create a database.
-  if (!create && (type === 'empty' || type === 'other')) {
-    throw new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${directory}`)
-  }
+  if (!create && (type === 'empty' || type === 'other')) throw noLog(directory)
   await checkLogDirectory(directory)
-  const database = logDatabase(directory, { createIfMissing: create })
+  const isNew = type === 'empty'
+  const isPlain = isNew ? refusal !== undefined : !(await hasSegments(directory))
+  const creation = { createIfMissing: isNew }
+  let database = isPlain ? new PlainLevel(directory, creation) : logDatabase(directory, creation)
   try {
+    const features = await storedFeatures(database)
+    if (features === undefined && !create) throw noLog(directory)
+    if (
+      database instanceof PlainLevel &&
+      (await movesToSegments(database, features, { upgrade, isHeld: refusal !== undefined }))
+    ) {
+      await database.close()
+      database = logDatabase(directory, creation)
+    }
+    if (!(database instanceof PlainLevel) && isAddingSegments(directory))
+      await finishAddingSegments(database)
     return await EventLog.open(database, options)
   } catch (cause) {
     await database.close()
     throw openingError(directory, cause)
   }
+}
+
+/** Decides whether a directory without segments gets them now, and prepares that. */
+async function movesToSegments(
+  database: PlainLevel,
+  features: readonly LogFeature[] | undefined,
+  { upgrade, isHeld }: { upgrade: boolean; isHeld: boolean },
+): Promise<boolean> {
+  // A first start that was interrupted leaves an empty database.
+  if (features === undefined)
+    return !isHeld && (await database.keys({ limit: 1 }).all()).length === 0
+  if (features.includes('segments')) {
+    if (isAddingSegments(database.location)) return true
+    throw new GoetheError('GOETHE_CORRUPT', 'its folder `segments` is missing or empty')
+  }
+  if (upgrade) await beginAddingSegments(database)
+  return upgrade
+}
+
+function noLog(directory: string): GoetheError {
+  return new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${directory}`)
 }
 
 /** Creates the error for a log that could not be opened, with its directory and the remedy. */
@@ -46,14 +97,15 @@ function openingError(directory: string, cause: unknown): unknown {
   if (isDamage(cause)) return damaged(directory, cause.message, cause)
   if (cause.code !== 'GOETHE_INVALID_STORE' && cause.code !== 'GOETHE_LOCKED') return cause
   const message = cause.message.replace(/^The store/, `The log in ${directory}`)
-  return new GoetheError(cause.code, message, { cause })
+  return message === cause.message ? cause : new GoetheError(cause.code, message, { cause })
 }
 
 function damaged(directory: string, reason: string, cause?: unknown): GoetheError {
+  const told = reason.includes('`goethe repair') ? reason : damageError(reason).message
   return new GoetheError(
     'GOETHE_CORRUPT',
-    `The log in ${directory} is damaged and cannot be opened: ${reason}. Keep a copy of the ` +
-      'directory, and restore the last backup into a new one',
+    `The log in ${directory} is damaged and cannot be opened: ${told}. You can also ` +
+      'restore the last backup into a new directory',
     { cause },
   )
 }

@@ -85,8 +85,11 @@ async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<F
   }
   try {
     yield good('lock', 'No other process has the log open.')
-    const { lastId, id, writable } = log.status()
-    yield good('format', `This version can read the log; its id is ${id}.`)
+    const { lastId, id, writable, features = [] } = log.status()
+    yield good(
+      'format',
+      `This version can read the log; its id is ${id}. Features: ${features.join(', ') || 'none'}.`,
+    )
     if (!writable) {
       yield bad(
         'restore',

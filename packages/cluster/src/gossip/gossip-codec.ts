@@ -68,6 +68,7 @@ function reportOf(report: Fields): MemberReport {
     (lastEpoch === undefined || isCount(lastEpoch)) &&
     (coordinatorSilentMs === undefined || isCount(coordinatorSilentMs)) &&
     typeof load === 'number' &&
+    (report['knownFormat'] === undefined || isCount(report['knownFormat'])) &&
     (report['logFormat'] === undefined || isCount(report['logFormat'])) &&
     (report['clockMs'] === undefined || isCount(report['clockMs'])) &&
     typeof hearsLeader === 'boolean'

@@ -45,6 +45,8 @@ export interface GossipOptions {
 export type GossipInput =
   | { readonly type: 'tick'; readonly nowMs: number }
   | { readonly type: 'message'; readonly nowMs: number; readonly message: GossipMessage }
+  /** Begins an exchange with this member now, without waiting for the next round. */
+  | { readonly type: 'ask'; readonly member: string }
   /** The state of this member has changed. */
   | { readonly type: 'local'; readonly report: MemberReport }
   /** The members that discovery names. This member is ignored if it is among them. */
@@ -94,6 +96,9 @@ export class Gossip {
         break
       case 'message':
         this.#receive(input.message, input.nowMs)
+        break
+      case 'ask':
+        this.#send(input.member, { type: 'digest', digest: this.#digest() })
         break
       case 'local':
         this.#own = { ...this.#own, version: this.#own.version + 1, report: input.report }

@@ -51,8 +51,10 @@ export interface MemberReport {
   readonly load: number
   /** True if it hears from the leader of `epoch`. */
   readonly hearsLeader: boolean
-  /** The highest format of a log that it reads. Earlier versions, which read format 1, do not send it. */
+  /** The format with all features that it accepts in the log. Default: 1, which has none. */
   readonly logFormat?: number | undefined
+  /** The format with all features that it can read, if it holds the log to fewer. */
+  readonly knownFormat?: number | undefined
   /** The time of its wall clock, in UNIX milliseconds. Earlier versions do not send it. */
   readonly clockMs?: number | undefined
 }

@@ -11,6 +11,7 @@ import { JournalSizes, type SizeMark } from '../replica/journal-sizes.js'
 import { type Position, origin } from '../replica/position.js'
 import type { Disk } from './disk.js'
 import { copyFiles, removeFiles } from './format-1/read-files.js'
+import { writeFiles } from './format-1/write-files.js'
 import { type EarlierMeta, type JournalMeta, writeMeta } from './journal-meta.js'
 import { type JournalHead, JournalRecords, damagedJournal } from './journal-records.js'
 import type { StoredEntry } from './stored-entry.js'
@@ -274,6 +275,19 @@ export class Journal {
   close(): Promise<void> {
     this.#closing ??= this.#close()
     return this.#closing
+  }
+
+  /** Closes the journal, and moves its entries from the database to files of format 1. */
+  async closeToFiles(): Promise<void> {
+    await this.close()
+    // After a failed write, only the next opening knows which entries are stored.
+    if (this.#failure !== undefined) throw sameFailure(this.#failure)
+    const { meta, epochs } = this
+    await writeFiles(this.#disk, {
+      meta,
+      epochs,
+      read: (lsn, bytesMax) => this.#records.read(epochs, lsn, bytesMax),
+    })
   }
 
   async #close(): Promise<void> {

@@ -2,10 +2,10 @@
  * Runs the gossip of a member: its state machine, the timer, and the messages.
  *
  * It combines what gossip and discovery know, and tells the transport and the replica which members
- * there are. It also tells the replica when other members hear the leader, and whose disks have too
- * little room.
+ * there are. It also tells the replica when other members hear the leader, whose disks have too
+ * little room, and who can read the log.
  */
-import type { Clock } from '@goethe/core'
+import type { Clock, LogFeature } from '@goethe/core'
 import type { Discovery } from '../discovery/discovery.js'
 import { decodeGossip, encodeGossip } from '../gossip/gossip-codec.js'
 import { Gossip, type GossipInput } from '../gossip/gossip.js'
@@ -14,6 +14,7 @@ import type { MembershipView } from '../gossip/membership-view.js'
 import type { PeerIdentity, PeerTransport } from '../transport/peer-transport.js'
 import { checkSpeaker } from '../transport/speaker.js'
 import { KnownPeers } from './known-peers.js'
+import { outdatedMembers } from './member-format.js'
 import type { ReplicaDriver } from './replica-driver.js'
 
 interface GossipDriverOptions {
@@ -25,6 +26,8 @@ interface GossipDriverOptions {
   readonly replica: Pick<ReplicaDriver, 'input' | 'status'>
   /** Returns what the others should know about this member now. */
   report(): MemberReport
+  /** The features that the log has now. */
+  features(): readonly LogFeature[]
   /** Called with a problem that a person should look at. */
   onProblem(problem: string): void
   /** Higher than at all earlier starts, if possible: the wall clock, in milliseconds. */
@@ -45,6 +48,8 @@ export class GossipDriver {
   readonly #stopDiscovery: () => void
   #peersTold = ''
   #shortTold = ''
+  #readersTold = ''
+  #outdated: ReadonlyMap<string, string> = new Map()
   /** For each other member, the version of the last report that said that it hears the leader. */
   readonly #heardVersions = new Map<string, string>()
   #stopTick: () => void = () => undefined
@@ -75,6 +80,11 @@ export class GossipDriver {
     return this.#gossip.view(this.#options.nowMs())
   }
 
+  /** The members that cannot read the log, with the reason as a sentence. */
+  get outdated(): ReadonlyMap<string, string> {
+    return this.#outdated
+  }
+
   /** The other members that discovery names: they run, or will start soon. */
   get discovered(): readonly string[] {
     return this.#peers.found
@@ -88,6 +98,7 @@ export class GossipDriver {
     const message = decodeGossip(bytes)
     checkSpeaker(peer, { member: message.from })
     this.#step({ type: 'message', nowMs: this.#options.nowMs(), message })
+    this.#tellReaders()
   }
 
   /** Tells the other members and the transport the current state of this member. */
@@ -96,6 +107,11 @@ export class GossipDriver {
     const { clusterId } = report
     if (clusterId !== undefined) this.#options.transport.setClusterId(clusterId)
     this.#step({ type: 'local', report })
+  }
+
+  /** Asks a process for its report at once, unless gossip has it. */
+  meet({ member, incarnation }: PeerIdentity): void {
+    if (this.view.get(member)?.incarnation !== incarnation) this.#step({ type: 'ask', member })
   }
 
   stop(): void {
@@ -112,6 +128,7 @@ export class GossipDriver {
       this.#tellPeers()
       this.#tellLeader()
       this.#tellRoom()
+      this.#tellReaders()
     }, tickMs)
   }
 
@@ -153,6 +170,21 @@ export class GossipDriver {
     if (told === this.#shortTold) return
     this.#shortTold = told
     this.#options.replica.input({ type: 'short-of-room', storeIds })
+  }
+
+  /** Tells the replica which processes can read the log, whenever that changes. */
+  #tellReaders(): void {
+    const features = this.#options.features()
+    if (features.length === 0 && this.#readersTold === '') return
+    const { members } = this.view
+    this.#outdated = outdatedMembers(members, features)
+    const canRead = members.map(
+      ({ member, incarnation }) => [incarnation, !this.#outdated.has(member)] as const,
+    )
+    const told = canRead.join()
+    if (told === this.#readersTold) return
+    this.#readersTold = told
+    this.#options.replica.input({ type: 'readers', canRead: new Map(canRead) })
   }
 
   #step(input: GossipInput): void {

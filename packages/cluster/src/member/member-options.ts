@@ -5,6 +5,7 @@ import type { Discovery } from '../discovery/discovery.js'
 import type { ReplicaLimits, ReplicaTimes } from '../replica/options.js'
 import type { PeerTransportOptions } from '../transport/peer-settings.js'
 import type { PeerTlsFiles } from '../transport/peer-tls.js'
+import type { MemberFormat } from './member-format.js'
 import type { NamedLeader } from './named-leader.js'
 import type { ReplicaListener } from './replica-listener.js'
 
@@ -44,6 +45,11 @@ export interface ClusterMemberOptions {
    * room for them. Another member then leads if it can. Default: there is always room.
    */
   shortOfRoom?(): string | undefined
+  /**
+   * With the features of its log, a leader keeps members out of the in-sync set that cannot read it.
+   * Default: every member can.
+   */
+  readonly format?: MemberFormat | undefined
   readonly times?: Partial<ReplicaTimes>
   readonly limits?: Partial<ReplicaLimits>
   /**

@@ -116,6 +116,7 @@ export class MemberParts {
       learnsPeers: discovery.isPartial === true && named === undefined,
       transport,
       replica: this.replica,
+      features: () => options.format?.features() ?? [],
       report: () => ({ ...this.#report(), clockMs: Number(clock.now() / 1_000_000n) }),
       onProblem: (problem) => {
         options.onProblem(problem)
@@ -199,11 +200,21 @@ export class MemberParts {
       await this.transport.close()
       await this.#snapshots.close()
       await this.#coordinator.close()
+      await this.#prepareRollback()
     } finally {
       await this.#upkeep.close()
       // Also after a failure: an open storage keeps the directory locked.
       await this.storage.close()
     }
+  }
+
+  async #prepareRollback(): Promise<void> {
+    if (this.#options.format?.keep?.('segments') === undefined) return
+    await this.storage.leaveWithoutSegments().catch(({ message }: Error) => {
+      this.#options.onProblem(
+        `The journal could not be written in format 1: ${message}. Before a rollback, start and stop this member again`,
+      )
+    })
   }
 
   #replicate(incarnation: string, named: NamedLeader | undefined): ReplicaDriver {
@@ -276,6 +287,8 @@ export class MemberParts {
       if (channel === 'gossip') return this.gossip.receive(peer, bytes)
       const message = decodePeerMessage(bytes)
       checkSpeaker(peer, message.from)
+      // A leader must know which formats a new follower reads.
+      if (message.body.type === 'reconcile') this.gossip.meet(peer)
       this.replica.input({ type: 'message', message })
     })
     this.transport.onProgress((peer, does) => {
@@ -297,6 +310,7 @@ export class MemberParts {
       coordinatorSilentMs:
         this.coordinator?.answers === false ? Math.round(this.coordinator.silentMs) : undefined,
       peerAddress: this.#reachedAt,
+      format: this.#options.format,
       load: this.#options.load?.() ?? 0,
     })
   }

@@ -1,9 +1,9 @@
 /**
  * What a member reports about itself to the others: above all its health, and the reason for it.
  */
-import { logFormatMax } from '@goethe/core/contract'
 import type { MemberReport } from '../gossip/member-state.js'
 import type { ReplicaStatus } from '../replica/status.js'
+import { type MemberFormat, formatReport } from './member-format.js'
 
 /** The condition of a member apart from its replica. */
 export interface MemberCondition {
@@ -21,6 +21,7 @@ export interface MemberCondition {
   readonly peerAddress: string | undefined
   /** How much of its capacity is in use, from 0 to 1. */
   readonly load: number
+  readonly format?: MemberFormat | undefined
 }
 
 /** Other members refuse gossip with very long texts. */
@@ -50,7 +51,7 @@ export function memberReport(replica: ReplicaStatus, condition: MemberCondition)
     commitLsn,
     load,
     hearsLeader: role === 'leader' || hearsLeader,
-    logFormat: logFormatMax,
+    ...formatReport(condition.format),
   }
 }
 

@@ -160,6 +160,30 @@ describe('the storage of a member', () => {
     await (await MemberStorage.open(options)).close()
   })
 
+  it.for([0, 20])('returns to a journal of format 1 with %i large entries', async (count) => {
+    await using folder = await tempFolder()
+    const journalPath = join(folder.path, 'journal')
+    const storage = await MemberStorage.open(optionsFor(folder.path))
+    await commit(storage, block('trimmed'))
+    await storage.stores.current.flush()
+    await storage.journal.trim(2)
+    const operations = Buffer.alloc(600_000, 7)
+    await storage.journal.append(
+      Array.from({ length: count }, (_, at) => ({ lsn: at + 2, epoch: at + 1, operations })),
+    )
+    const { last, meta } = storage.journal
+    await storage.leaveWithoutSegments()
+    await storage.close()
+    expect(await readFile(join(journalPath, metaName), 'utf8')).toContain('{"format":1,')
+    expect(await readdir(journalPath)).not.toContain('entries')
+
+    const again = await MemberStorage.open(withSegments(folder.path))
+    expect([again.journal.last, again.journal.meta.storeId]).toEqual([last, meta.storeId])
+    const entries = await again.journal.read(2, 1e9)
+    expect(entries?.filter((entry) => operations.equals(entry.operations))).toHaveLength(count)
+    await again.close()
+  })
+
   it('keeps its journal when its store gets segments', async () => {
     await using folder = await tempFolder()
     const metaOf = () => readFile(join(folder.path, 'journal', metaName), 'utf8')

@@ -3,6 +3,7 @@
  * depends on the other.
  */
 import { randomUUID } from 'node:crypto'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { SegmentLevel } from '@goethe/store'
@@ -42,7 +43,10 @@ export class MemberStorage {
         storeId: randomUUID(),
         isInStore: hasSegments,
       })
-      if (!meta.isInStore) own = await openEntries(join(options.directory, 'journal', 'entries'))
+      const entries = join(options.directory, 'journal', 'entries')
+      // The files of format 1 have all entries, so a database is left from an interrupted move.
+      if (earlier !== undefined) await rm(entries, { recursive: true, force: true })
+      if (!meta.isInStore) own = await openEntries(entries)
       else if (!hasSegments) {
         throw new GoetheError(
           'GOETHE_FORMAT',
@@ -72,6 +76,17 @@ export class MemberStorage {
       await stores.close().catch(() => undefined)
       throw error
     }
+  }
+
+  /**
+   * Leaves the directory as a version without segments needs it, if the store has none. After a failure
+   * this version can still open it. Call `close` afterwards.
+   */
+  async leaveWithoutSegments(): Promise<void> {
+    if (this.own === undefined || this.stores.current.root.sync !== undefined) return
+    await this.journal.closeToFiles()
+    await this.own.close()
+    await rm(this.own.location, { recursive: true })
   }
 
   async close(): Promise<void> {

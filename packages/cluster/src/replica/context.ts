@@ -20,6 +20,8 @@ export interface Context {
   peersVirgin: boolean
   /** Stores that lead only if no other one can: they have no room for writes, or are damaged. */
   shortOfRoom: ReadonlySet<string>
+  /** Whether a process can read the log, by its incarnation. Undefined while every version can. */
+  canRead: ReadonlyMap<string, boolean> | undefined
   /**
    * Number of the latest `reconcile` request. It starts at a random number, so that a late answer
    * to an earlier process of this member does not match.
@@ -59,6 +61,7 @@ export function contextOf(
     peers: [],
     peersVirgin: false,
     shortOfRoom: new Set(),
+    canRead: undefined,
     request: Math.floor(options.random() * 2 ** 31),
     nowMs: 0,
     clockMs: undefined,

@@ -67,6 +67,8 @@ export type Input =
    * This may include this member's own store. Each input replaces the previous list.
    */
   | { readonly type: 'short-of-room'; readonly storeIds: readonly string[] }
+  /** Whether each known process, by its incarnation, can read the format of the log. */
+  | { readonly type: 'readers'; readonly canRead: ReadonlyMap<string, boolean> }
   /** An in-sync member reports over gossip that it hears the leader of this epoch. */
   | { readonly type: 'leader-heard'; readonly epoch: number }
   | {

@@ -630,3 +630,31 @@ describe('a leader whose disk has too little room for writes', () => {
     expect(invited(member)).toEqual(['c'])
   })
 })
+
+describe('a member whose version lacks a feature of the log', () => {
+  const tell = (member: DrivenReplica, canRead: Record<string, boolean>) =>
+    member.step({ type: 'readers', canRead: new Map(Object.entries(canRead)) })
+
+  it('joins only when its present process is known to read the log', () => {
+    const member = leader()
+    tell(member, { 'b#0': true })
+    catchUpB(member)
+    tell(member, { 'b#1': false })
+    expect(member.has('change-record')).toBe(false)
+    tell(member, { 'b#1': true })
+    expect(change(member, '3').inSync).toEqual(['a', 'b', 'c'].map(storeOf))
+  })
+
+  it('leaves the in-sync set', () => {
+    const member = leader()
+    joinB(member)
+    tell(member, { 'b#1': false })
+    expect(change(member, '4').inSync).toEqual(['a', 'c'].map(storeOf))
+  })
+
+  it('does not count as a copy if the set cannot shrink', () => {
+    const member = leader()
+    tell(member, { 'c#1': false })
+    expect(member.status.notWritable).toBe('in sync 1 of 2 needed; c cannot read the log')
+  })
+})

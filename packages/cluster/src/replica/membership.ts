@@ -204,6 +204,7 @@ export class Membership {
     return [...this.leader.followers.values()]
       .filter(({ sender: { storeId } }) => this.leader.set.has(storeId))
       .filter(({ sender: { storeId } }) => !this.#removals.has(storeId))
+      .filter(({ sender }) => !this.#cannotRead(sender))
       .filter(({ heldLsn, leaving }) => heldLsn >= journal.last.lsn && !leaving)
       .filter(({ lastHeardMs }) => nowMs - lastHeardMs < options.times.electionTimeoutMs)
       .sort((first, second) => second.flushedLsn - first.flushedLsn)
@@ -217,7 +218,9 @@ export class Membership {
     if (this.handingOver) return `the leader of epoch ${leader.epoch} hands over`
     const { set } = leader
     const fewest = this.context.options.rules.fewest(set.record)
-    const missing = this.#members(set.needed).filter((store) => this.#lags(store))
+    const missing = this.#members(set.needed).filter(
+      (store) => this.#lags(store) || this.#cannotRead(store),
+    )
     const present = set.record.inSync.filter((store) => !missing.includes(store)).length
     const stuckMs = Math.max(0, ...missing.map((store) => this.#silentMs(store)))
     const stuck = stuckMs >= 2 * this.context.options.times.replicaTimeoutMs
@@ -232,7 +235,10 @@ export class Membership {
         ({ sender, heldLsn }) =>
           `${sender.member} is ${(lsn - heldLsn).toLocaleString('en-US')} entries behind`,
       )
-    const silent = missing.map(({ member }) => `${member} does not acknowledge`)
+    const silent = missing.map(
+      (store) =>
+        `${store.member} ${this.#cannotRead(store) ? 'cannot read the log' : 'does not acknowledge'}`,
+    )
     return [`in sync ${present} of ${fewest} needed`, ...silent, ...behind].join('; ')
   }
 
@@ -265,7 +271,10 @@ export class Membership {
       .map(({ sender: { member, storeId } }) => ({ member, storeId }))
     const wanted = [...record.inSync, ...joining]
     const going = this.#members(record.inSync)
-      .filter((store) => this.#lacks(store) || this.#lags(store) || this.#goes(store))
+      .filter(
+        (store) =>
+          this.#lacks(store) || this.#lags(store) || this.#goes(store) || this.#cannotRead(store),
+      )
       .sort(
         (first, second) =>
           Number(this.#lacks(second)) - Number(this.#lacks(first)) ||
@@ -280,8 +289,9 @@ export class Membership {
   }
 
   #mayJoin({ sender, heldLsn, leaving, lastProgressMs, nextLsn }: FollowerProgress): boolean {
-    const { applier, options, nowMs } = this.context
+    const { applier, options, nowMs, canRead } = this.context
     return (
+      (canRead === undefined || canRead.get(sender.incarnation) === true) &&
       nextLsn !== undefined &&
       !this.leader.set.has(sender.storeId) &&
       !leaving &&
@@ -363,6 +373,14 @@ export class Membership {
    */
   #lacks({ storeId }: MemberStore): boolean {
     return this.leader.followers.get(storeId)?.lacking ?? false
+  }
+
+  /** Whether the process of a store runs a version that lacks a feature of the log. */
+  #cannotRead({ storeId }: MemberStore): boolean {
+    const follower = this.leader.followers.get(storeId)
+    return (
+      follower !== undefined && this.context.canRead?.get(follower.sender.incarnation) === false
+    )
   }
 
   #lags(store: MemberStore): boolean {

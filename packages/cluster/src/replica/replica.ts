@@ -123,6 +123,9 @@ export class Replica {
       case 'short-of-room':
         this.#context.shortOfRoom = new Set(input.storeIds)
         return this.#roles.leader?.membership.coordinate()
+      case 'readers':
+        this.#context.canRead = input.canRead
+        return this.#roles.leader?.membership.coordinate()
       case 'leader-heard':
         if (input.epoch >= facts.seenEpoch) this.#roles.takeover.othersHeard()
         return

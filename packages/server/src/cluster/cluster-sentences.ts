@@ -130,8 +130,9 @@ function refusalConcerns({ replica, refusals }: ClusterMemberStatus): string[] {
 
 function memberConcern(
   { member, health, reason, shortOfRoom, suspected, silentMs, behind }: ClusterMember,
-  { replica, refusals, unreached }: ClusterMemberStatus,
+  { replica, refusals, unreached, outdated }: ClusterMemberStatus,
 ): string[] {
+  if (!suspected && outdated?.has(member)) return [`${outdated.get(member)}.`]
   const why = reason === undefined ? '' : `: ${reason}`
   // Another sentence says why this member is not heard.
   if (refusals.has(member) && (suspected || health === 'unknown')) return []

@@ -14,6 +14,7 @@ import {
   EventLog,
   type EventLogOptions,
   GoetheError,
+  type LogFeature,
   isGoetheError,
 } from '@goethe/core'
 import type { Admission } from '../limits/admission.js'
@@ -40,7 +41,7 @@ import { isRoomElsewhere, whyNotWritable } from './why-not-writable.js'
 
 export interface ClusteredStoreOptions {
   /** Opens the member: at the start, and again after a failure of its disk. */
-  open(listener: ReplicaListener): Promise<ClusterMember>
+  open(listener: ReplicaListener, features: () => readonly LogFeature[]): Promise<ClusterMember>
   readonly logOptions: EventLogOptions
   readonly guard: Pick<DiskGuard, 'hasRoom' | 'reason' | 'refusal'>
   /** Counts bytes in flight, including those of requests from other members. */
@@ -76,6 +77,8 @@ export class ClusteredStore implements LogStore {
   #member: ClusterMember | undefined
   #store: AppliedStore | undefined
   #current: EventLog | undefined
+  /** The log that was opened last. It tells the format also while no log is open. */
+  #latest: EventLog | undefined
   /** True if `#current` accepts writes. */
   #writes = false
   /** The log whose write failed. A log that refuses writes during an import has not failed. */
@@ -242,7 +245,7 @@ export class ClusteredStore implements LogStore {
   }
 
   async #openMember(): Promise<void> {
-    const member = await this.#options.open({
+    const listener: ReplicaListener = {
       onLead: (epoch) => {
         this.#leads = epoch
         this.#options.logger.info({ epoch }, 'This member is the leader')
@@ -263,7 +266,8 @@ export class ClusteredStore implements LogStore {
         this.#options.logger.error({ reason }, 'This member no longer takes part in the cluster')
       },
       healing: { check: checkCopy, reopen: () => void this.#change(() => this.#heal()) },
-    })
+    }
+    const member = await this.#options.open(listener, () => this.#latest?.status().features ?? [])
     this.#member = member
     member.onForward((_, request, signal) => this.#requests.answer(request, signal))
     await this.#use(member.store)
@@ -339,7 +343,10 @@ export class ClusteredStore implements LogStore {
       const log = await EventLog.open(level, {
         ...logOptions,
         retentionNow: () => time.now(),
-        keepFormat: (change) => whyKeepFormat(member.status.members.members, change),
+        keepFormat: (feature) => {
+          const { members, replica } = member.status
+          return whyKeepFormat(members.members, feature, replica.inSync)
+        },
         ...(!leads && { readOnly: () => this.#refusals.elsewhere(), index: {} }),
       })
       log.on('error', (error) => {
@@ -358,6 +365,7 @@ export class ClusteredStore implements LogStore {
       })
       if (onCommit !== undefined) log.on('commit', onCommit)
       this.#current = log
+      this.#latest = log
       this.#writes = leads
     } catch (error) {
       if (isGoetheError(error) && isDamage(error)) store.noteDamage(error)

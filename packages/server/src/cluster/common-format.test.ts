@@ -27,3 +27,17 @@ test('merges wait until all members know them, also those that are away', () => 
   ).toBeDefined()
   expect(whyKeepFormat([member('goethe-0', 6), member('goethe-1', 6)], 'merges')).toBeUndefined()
 })
+
+test('one member that holds the format holds it for all', () => {
+  const holder = member('goethe-1', 1)
+  const members = [{ ...holder, report: { ...holder.report, knownFormat: 6 } }]
+  expect(whyKeepFormat(members, 'attributes')?.message).toContain('end format.hold on goethe-1')
+})
+
+test('a feature waits for every in-sync member, even a silent one', () => {
+  const inSync = [{ member: 'goethe-1' }]
+  expect(whyKeepFormat([member('goethe-1', 1, true)], 'attributes', inSync)?.code).toBe(
+    'GOETHE_FORMAT',
+  )
+  expect(whyKeepFormat([], 'attributes', inSync)?.code).toBe('GOETHE_UNAVAILABLE')
+})

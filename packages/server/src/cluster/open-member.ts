@@ -12,11 +12,12 @@ import {
   inClusterAccess,
   kubeconfigAccess,
 } from '@goethe/cluster'
-import type { Clock } from '@goethe/core'
+import type { Clock, LogFeature } from '@goethe/core'
 import type { Config } from '../config/config.js'
 import type { DiskGuard } from '../store/disk-guard.js'
 import type { Logger } from '../observe/log-writer.js'
-import { memberDatabase } from './member-database.js'
+import { keepFormatOf } from '../store/held-format.js'
+import { memberDatabaseIn } from './member-database.js'
 import { memberOf } from './member-name.js'
 import { etcdAccess } from './etcd-access.js'
 import { memberSecurity } from './member-security.js'
@@ -27,6 +28,8 @@ interface OpenMemberOptions {
   readonly clock: Clock
   readonly logger: Logger
   readonly listener: ReplicaListener
+  /** The features that the member's log has now. */
+  readonly features: () => readonly LogFeature[]
   readonly guard: Pick<DiskGuard, 'shortage'>
 }
 
@@ -34,11 +37,14 @@ interface OpenMemberOptions {
 export async function openMember(options: OpenMemberOptions): Promise<ClusterMember> {
   const { config, clock, logger, listener, guard } = options
   const { cluster, data } = config
+  const keep = keepFormatOf(config)
+  const database = await memberDatabaseIn(data, keep)
   const security = await memberSecurity({ config, clock, logger })
   const { coordinator, discovery } = await agreement(options)
   return ClusterMember.open({
     directory: data,
-    database: memberDatabase,
+    database,
+    format: { features: options.features, keep },
     member: memberOf(config),
     address: addressOf(config),
     url: urlOf(config),

@@ -2,7 +2,7 @@
  * The table of all settings. Flags, variables, --print-config and the documentation are made from
  * it.
  */
-import { intervalOfText } from '@goethe/core/contract'
+import { intervalOfText, logFeatures } from '@goethe/core/contract'
 import { z } from 'zod'
 import { certificatesSchema, jwtSchema, tokensSchema } from './config-auth.js'
 import { type Kind, pathSchema } from './config-value.js'
@@ -109,6 +109,22 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
     { type: 'switch' },
     false,
     'Retention by age trusts the system clock at once when it jumps ahead by more than a minute. If off, it does so only after a day, because a wrong clock would remove new events.',
+  ],
+  [
+    'format.hold',
+    { type: 'switch' },
+    false,
+    'Keeps the stored format as it is, so that you can roll back to the version that ran before. Calls that need a new feature of the format fail.',
+  ],
+  [
+    'format.allow',
+    {
+      type: 'list',
+      item: z.enum(logFeatures),
+      expected: `a list with some of ${logFeatures.join(', ')}`,
+    },
+    [],
+    'Features that the log may get although its format is held. Default: none.',
   ],
   ['grpc.host', host, '127.0.0.1', 'Address on which the gRPC server listens.'],
   ['grpc.port', port, 1337, 'Port of the gRPC server.'],

@@ -3,7 +3,7 @@
  * from a file, with this priority; other settings have defaults. All of it is checked before
  * anything starts.
  */
-import type { Interval } from '@goethe/core'
+import type { Interval, LogFeature } from '@goethe/core'
 import type { AuthConfig } from './config-auth.js'
 import { configProblems } from './config-check.js'
 import { ConfigError } from './config-error.js'
@@ -19,6 +19,7 @@ export interface Config {
   eventBytesMax: number
   queueBytesMax: number
   trustClock: boolean
+  format?: { hold: boolean; allow: readonly LogFeature[] }
   grpc: { host: string; port: number }
   http: {
     host: string

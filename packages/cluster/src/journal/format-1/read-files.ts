@@ -1,4 +1,4 @@
-/** Earlier versions kept the entries in files. A member copies them once, at its first start. */
+/** A journal of format 1 has its entries in files. A member copies them when it starts. */
 import type { GoetheError } from '@goethe/core'
 import type { EpochHistory } from '../../replica/epoch-history.js'
 import { type Position, origin } from '../../replica/position.js'

@@ -13,7 +13,7 @@
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
 import type { Position } from '../../replica/position.js'
-import { takeNumber, viewOf } from '@goethe/core/contract'
+import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
 
 export const segmentHeaderBytes = 48
 const journalFormat = 1
@@ -29,6 +29,20 @@ export interface SegmentHeader {
    * The position before the segment's first entry; lsn 0 and epoch 0 at the start of the journal.
    */
   readonly previous: Position
+}
+
+export function encodeSegmentHeader({ number, salt, previous }: SegmentHeader): Uint8Array {
+  const bytes = new Uint8Array(segmentHeaderBytes)
+  const view = viewOf(bytes)
+  bytes.set(magic)
+  view.setUint32(8, journalFormat, true)
+  view.setUint32(12, salt, true)
+  putNumber(view, 16, number)
+  putNumber(view, 24, previous.lsn)
+  putNumber(view, 32, previous.epoch)
+  view.setUint32(crcAt, crc32(bytes.subarray(0, crcAt)), true)
+  view.setUint32(crcAt + 4, end, true)
+  return bytes
 }
 
 /**

@@ -1,0 +1,33 @@
+import { Command } from 'commander'
+import { placeOf } from '../log-place.js'
+import { openDirectory } from '../open-log.js'
+import { exitCode } from '../output/exit-code.js'
+import { Failure } from '../output/failure.js'
+import { withManual } from '../output/manual.js'
+import type { Shell } from '../shell.js'
+
+export function upgradeCommand(shell: Shell): Command {
+  const command = new Command('upgrade')
+    .description('Convert the directory of a ClassicLevel log to the faster store with segments.')
+    .option('-d, --data <directory>', 'log directory (GOETHE_DATA)')
+    .action(async (options: { data?: string }) => {
+      const place = placeOf(options, shell.environment)
+      if (place.type !== 'directory') {
+        throw new Failure('The command needs the directory of a log', {
+          advice: 'Stop the program that uses the log, and pass --data DIRECTORY',
+          exitCode: exitCode.wrongUsage,
+        })
+      }
+      const log = await openDirectory(place.directory, { create: false, upgrade: true })
+      await log.close()
+      await shell.output.line(`The log in ${place.directory} has segments`)
+    })
+  return withManual(command, {
+    details: [
+      `The command copies no events, and does nothing if the log already has segments. Afterwards, programs
+must open the directory with openLog or SegmentLevel: ClassicLevel and versions without segments
+cannot read it. Only a backup takes the log back to them.`,
+    ],
+    examples: [['goethe upgrade --data my-log', 'convert a directory that no program has open']],
+  })
+}

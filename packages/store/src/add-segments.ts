@@ -1,0 +1,33 @@
+/**
+ * Gives segments to a log that LevelDB alone has kept. The format changes first: a `ClassicLevel` must not
+ * write to the directory once it has segments, even if the upgrade is interrupted. Meanwhile a file tells
+ * that the segments are not lost, but still to come.
+ */
+import { existsSync } from 'node:fs'
+import { rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { storeFeature } from '@goethe/core/contract'
+import { syncDirectory } from './files.js'
+import type { PlainLevel } from './plain-level.js'
+import type { SegmentLevel } from './segment-level.js'
+
+const markName = 'goethe.upgrade'
+
+export function isAddingSegments(directory: string): boolean {
+  return existsSync(join(directory, markName))
+}
+
+export async function beginAddingSegments(database: PlainLevel): Promise<void> {
+  await writeFile(join(database.location, markName), '')
+  await syncDirectory(database.location)
+  await storeFeature(database, 'segments')
+}
+
+export async function finishAddingSegments(
+  database: SegmentLevel<Uint8Array, Uint8Array>,
+): Promise<void> {
+  // This write creates the first segment.
+  await storeFeature(database, 'segments')
+  await rm(join(database.location, markName))
+  await syncDirectory(database.location)
+}

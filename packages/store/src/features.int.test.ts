@@ -1,0 +1,61 @@
+/** Every later version must read the fixtures, which fixtures/write.mjs wrote. */
+import { createHash } from 'node:crypto'
+import { createReadStream } from 'node:fs'
+import { cp, readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { EventLog } from '@goethe/core'
+import { featureFacts, logFeatures } from '@goethe/core/contract'
+import { expect, it } from 'vitest'
+import { problemsOf } from '../../core/tests-support/problems.js'
+import { tempFolder } from '../../core/tests-support/temp-folder.js'
+import { openLog } from './open-log.js'
+
+const fixtures = join(import.meta.dirname, '../fixtures')
+
+async function contentOf(log: EventLog) {
+  const events = await log.read('*').toArray()
+  const rows = events.map((event) => [
+    `${event.id}`,
+    event.topic,
+    event.type,
+    event.tags,
+    event.text(),
+  ])
+  return {
+    hash: createHash('sha256').update(JSON.stringify(rows)).digest('hex'),
+    consumers: (await log.cursors()).map(({ consumer }) => consumer),
+    features: log.status().features,
+    problems: await problemsOf(log),
+  }
+}
+
+async function expectedOf(feature: string) {
+  const content = JSON.parse(await readFile(join(fixtures, feature, 'content.json'), 'utf8'))
+  return { ...content, features: expect.arrayContaining([feature]), problems: [] }
+}
+
+it.for(logFeatures)('reads a log with %s, before and after an upgrade', async (feature) => {
+  await using folder = await tempFolder()
+  await cp(join(fixtures, feature, 'log'), folder.path, { recursive: true })
+  for (const upgrade of [false, true]) {
+    await using log = await openLog(folder.path, { upgrade })
+    expect(await contentOf(log)).toEqual(await expectedOf(feature))
+  }
+})
+
+it.for(logFeatures.filter((feature) => featureFacts[feature].isExported))(
+  'imports an export with %s',
+  async (feature) => {
+    await using folder = await tempFolder()
+    await using log = await openLog(folder.path)
+    await log.importFrom(createReadStream(join(fixtures, feature, 'export')))
+    expect(await contentOf(log)).toEqual(await expectedOf(feature))
+  },
+)
+
+it('docs/upgrading.md lists every feature', async () => {
+  const page = await readFile(new URL('../../../docs/upgrading.md', import.meta.url), 'utf8')
+  for (const [name, { bit, content, isExported }] of Object.entries(featureFacts)) {
+    expect(page).toContain(`| \`${name}\` | ${bit} | ${content} | ${isExported ? 'yes' : 'no'} |`)
+  }
+})
