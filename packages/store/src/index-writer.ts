@@ -63,6 +63,8 @@ export class IndexWriter {
   /** True if somebody has read since the last write, and so will probably read after the next one. */
   #isAwaited = false
   #hasFailed = false
+  /** Keys that `rewrite` looks up, and that nobody has written since. */
+  #unchanged: Set<string> | undefined
 
   constructor(options: IndexWriterOptions) {
     this.#options = options
@@ -194,10 +196,21 @@ export class IndexWriter {
     await this.#write(entries)
   }
 
+  /** Notes from now on which of the keys are written. No write may be in progress. */
+  watch(keys: readonly Uint8Array[] | undefined): void {
+    this.#unchanged = keys && new Set(keys.map(nameOf))
+  }
+
+  /** Writes those of the watched keys again that have not changed. No write may be in progress. */
+  rewrite(entries: readonly IndexEntry[]): Promise<void> {
+    return this.#write(entries.filter(({ key }) => this.#unchanged!.has(nameOf(key))))
+  }
+
   async #write(entries: readonly IndexEntry[]): Promise<void> {
     const batch = this.#options.index.batch()
     for (const { key, value } of entries) {
       this.#bufferBytes += key.length + (value?.length ?? 0) + bytesPerEntry
+      this.#unchanged?.delete(nameOf(key))
       if (value === undefined) batch.del(key)
       else batch.put(key, value)
     }
@@ -216,7 +229,7 @@ export class IndexWriter {
     for (const { key, value, replaces } of entries) {
       if (!replaces && (value === undefined || !pointers.isMarked(value))) continue
       if (journal.has(key)) continue
-      const name = Buffer.from(key).toString('latin1')
+      const name = nameOf(key)
       const found = replaces ? stored[at++] : undefined
       const before = current.has(name) ? current.get(name) : found
       current.set(name, value)
@@ -227,4 +240,8 @@ export class IndexWriter {
       this.#options.onUnused(place!.length)
     }
   }
+}
+
+function nameOf(key: Uint8Array): string {
+  return Buffer.from(key).toString('latin1')
 }

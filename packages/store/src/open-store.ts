@@ -8,6 +8,7 @@ import { lostKeys } from './lost-keys.js'
 import { Pointers } from './pointer.js'
 import { recover } from './recovery.js'
 import { replay } from './replay.js'
+import { SplitKeys } from './split-keys.js'
 import type { StoreParts } from './store-parts.js'
 import { provenLog } from './store-state.js'
 import { Upkeep } from './upkeep/upkeep.js'
@@ -49,7 +50,7 @@ export async function openStore(
   { journalPrefix, onDamage, ...settings }: StoreSettings,
   { createIfMissing, errorIfExists }: OpenFlags,
 ): Promise<OpenStore> {
-  const { state, segments, end, hasUnchecked } = await recover(location)
+  const { state, segments, end, hasUnchecked, splits } = await recover(location)
   // LevelDB opens by itself in the next turn, so it must not exist before.
   const index: Index = new ClassicLevel(location, { ...views, writeBufferSize })
   const pointers = new Pointers(state.mark)
@@ -76,11 +77,17 @@ export async function openStore(
     onUnused: (bytes) => upkeep.noteUnused(bytes),
     onTrimmed: () => upkeep.noteTrimmed(),
   })
-  const parts = { ...shared, values: new ValueReader(segments, pointers, onDamage), writer }
+  const parts = {
+    ...shared,
+    values: new ValueReader(segments, pointers, onDamage),
+    writer,
+    splitKeys: new SplitKeys(index, writer, splits),
+  }
   const upkeep: Upkeep = new Upkeep(parts, state)
   try {
     await index.open({ createIfMissing, errorIfExists })
     await replay(segments, state.flushed, (segment, groups) => writer.repeat(segment, groups))
+    await parts.splitKeys.start(() => upkeep.noteCompaction())
     if (provenLog(state) === undefined) {
       const problem = await lostKeys(parts, comparedSegments)
       if (problem !== undefined) throw damageError(problem.message)
@@ -94,7 +101,13 @@ export async function openStore(
   return { ...parts, upkeep }
 }
 
-export async function closeFiles({ index, segments, watermark }: StoreParts): Promise<void> {
+export async function closeFiles({
+  index,
+  segments,
+  watermark,
+  splitKeys,
+}: StoreParts): Promise<void> {
+  splitKeys.close()
   await index.close()
   await segments.close()
   watermark.close()

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { rm } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { damageError, missing } from './damage.js'
 import {
   type LevelFiles,
@@ -25,6 +25,8 @@ export interface Recovered {
   readonly end: Position
   /** True if the store has so many tables that the older ones were not checked. */
   readonly hasUnchecked: boolean
+  /** LevelDB forgets these when it opens. */
+  readonly splits: LevelFiles['splits']
 }
 
 /** Bytes of tables that an opening waits for: about half a second. */
@@ -41,7 +43,8 @@ export async function recover(location: string): Promise<Recovered> {
   try {
     if (found === undefined) {
       await checkLevelFiles(location)
-      return { state, segments, end: state.flushed, hasUnchecked: false }
+      const splits = ((await listLevelFiles(location)) as LevelFiles | undefined)?.splits ?? []
+      return { state, segments, end: state.flushed, hasUnchecked: false, splits }
     }
     const files = await levelFilesFor(location, state)
     const ending = await findEnd(segments, state.flushed, reached?.durable ?? 0)
@@ -57,6 +60,7 @@ export async function recover(location: string): Promise<Recovered> {
       state,
       segments,
       end: ending.position,
+      splits: files.splits.filter(({ offset }) => !isMended(state, files, offset)),
       hasUnchecked: tables.length < files.tables.length,
     }
   } catch (error) {
@@ -102,6 +106,15 @@ async function removeLogs(
   // without proof may be ahead of the tables.
   if (provenLog(state) === undefined && logs.length > 1) return
   for (const { name } of logs) await rm(join(location, name))
+}
+
+/** A store that closes notes how far it has mended the split keys of its MANIFEST. */
+function isMended(
+  { isClean, mended }: StoreState,
+  { manifest }: LevelFiles,
+  offset: number,
+): boolean {
+  return isClean && mended?.manifest === basename(manifest) && offset <= mended.offset
 }
 
 function outdated(location: string): Error {

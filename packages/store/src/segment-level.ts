@@ -282,8 +282,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   /**
    * Erases from the segments what was deleted or replaced before the call. Waits for the iterators and snapshots
-   * that are open now. Resolves with true when the bytes are gone, and with false if the database closes or
-   * entries of the journal keep some. `release` is called if the journal should delete its entries.
+   * that are open now. Resolves with true when the bytes are gone, and with false if the caller must try again:
+   * for example while entries of the journal keep some. `release` is called if the journal should delete its entries.
    */
   async erase(release?: () => Promise<void>): Promise<boolean> {
     return this.#opened.upkeep.erase(release)

@@ -2,6 +2,7 @@ import type { Index } from './index-writer.js'
 import type { JournalEntries } from './journal-entries.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
+import type { SplitKeys } from './split-keys.js'
 import type { ValueReader } from './value-reader.js'
 import type { Watermark } from './watermark.js'
 import type { Writer } from './writer.js'
@@ -15,5 +16,6 @@ export interface StoreParts {
   readonly journal: JournalEntries
   readonly watermark: Watermark
   readonly writer: Writer
+  readonly splitKeys: SplitKeys
   readonly segmentBytes: number
 }

@@ -49,6 +49,8 @@ export interface StoreState {
   readonly mustErase: boolean
   /** If only the segments before this one are left to erase. */
   readonly eraseBefore?: number | undefined
+  /** The split keys up to this record were written again before the store closed; see `split-keys.ts`. */
+  readonly mended?: { readonly manifest: string; readonly offset: number } | undefined
   /** True from a crash until the bytes in use are counted again. */
   readonly mustCount?: true | undefined
   /** True if a table was damaged, so that the next opening checks all of them first. */

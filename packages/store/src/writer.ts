@@ -198,6 +198,24 @@ export class Writer {
     }
   }
 
+  /** Gives LevelDB the values again that `find` looks up, except those that writes replace meanwhile. */
+  async rewrite(
+    keys: readonly Uint8Array[],
+    find: () => Promise<(Uint8Array | undefined)[]>,
+  ): Promise<void> {
+    await this.afterWrites(() => this.#index.watch(keys))
+    try {
+      const entries = (await find()).map((value, at) => ({
+        key: keys[at]!,
+        value,
+        replaces: false,
+      }))
+      await this.exclusively(() => this.#index.rewrite(entries))
+    } finally {
+      this.#index.watch(undefined)
+    }
+  }
+
   /** Begins a new segment, so that the others do not change any more. */
   rotate(): Promise<void> {
     return this.exclusively(async () => {

@@ -7,7 +7,7 @@ import { type FileProblem, damageError, damagedAt, missing } from '../damage.js'
 import { readIfThere } from '../files.js'
 import { checkTable } from './check-table.js'
 import { type NumberedFile, levelFilesIn } from './file-names.js'
-import { type ListedTable, decodeManifest, manifestName } from './manifest.js'
+import { type ListedTable, type SplitKey, decodeManifest, manifestName } from './manifest.js'
 import { recordsOf } from './records.js'
 
 /** The files that count. */
@@ -19,6 +19,7 @@ export interface LevelFiles {
   readonly tables: readonly (ListedTable & { readonly path: string })[]
   /** True if a table is newer than `firstLog`, and the MANIFEST does not name it. */
   readonly hasUnlisted: boolean
+  readonly splits: readonly SplitKey[]
 }
 
 /**
@@ -76,7 +77,7 @@ export async function listLevelFiles(
   const manifest = join(directory, name)
   const file = await readIfThere(manifest)
   if (file === undefined) return fatal(manifest)
-  const { firstLog, tables, damagedAt: offset } = decodeManifest(file)
+  const { firstLog, tables, splits, damagedAt: offset } = decodeManifest(file)
   if (offset !== undefined) return badRecord(manifest, offset)
   if (firstLog === undefined)
     return fatal(manifest, damagedAt(manifest, file.length, 'it ends early'))
@@ -90,6 +91,7 @@ export async function listLevelFiles(
     tables: [...tables.values()]
       .map((table) => ({ ...table, path: pathOf(table.number) }))
       .sort((one, other) => other.number - one.number),
+    splits,
     hasUnlisted: found.tables.some(({ number }) => number > firstLog && !tables.has(number)),
   }
 }

@@ -32,7 +32,7 @@ export function entriesOfBlock(content: Buffer): LevelEntry[] {
   return pairsOfBlock(content).map(([key, value]) => ({
     key: userKey(key),
     value: key.readUInt8(key.length - suffixBytes) === put ? value : undefined,
-    sequence: key.readUIntLE(key.length - suffixBytes + 1, 6),
+    sequence: sequenceOf(key),
   }))
 }
 
@@ -52,6 +52,10 @@ export function pairsOfBlock(content: Buffer): [key: Buffer, value: Buffer][] {
     pairs.push([key, fields.bytes(length)])
   }
   return pairs
+}
+
+export function sequenceOf(key: Buffer): number {
+  return key.readUIntLE(key.length - suffixBytes + 1, 6)
 }
 
 /** A key of a table without its type and sequence. */

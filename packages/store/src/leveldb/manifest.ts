@@ -1,5 +1,5 @@
 /** LevelDB's MANIFEST: a list of changes that says which tables and logs count. */
-import { userKey } from './entries.js'
+import { sequenceOf, userKey } from './entries.js'
 import { Fields } from './fields.js'
 import { recordsOf } from './records.js'
 
@@ -11,10 +11,22 @@ export interface ListedTable {
   readonly largest: Buffer
 }
 
+/** A key with which one table ends and the next of its level begins; see `split-keys.ts`. */
+export interface SplitKey {
+  readonly key: Buffer
+  /** That of its last version in the first table. */
+  readonly sequence: number
+  /** Where the record with both tables begins. */
+  readonly offset: number
+}
+
 export interface Manifest {
   /** The tables have all entries of the logs before this one. Undefined if no intact record says it. */
   firstLog: number | undefined
   readonly tables: Map<number, ListedTable>
+  readonly splits: SplitKey[]
+  /** Where the last intact record begins. */
+  lastAt: number
   /** Where the first record begins that is damaged. A cut-off last record is no damage. */
   damagedAt: number | undefined
 }
@@ -28,19 +40,27 @@ export function manifestName(current: Buffer): string | undefined {
 
 /** Applies all intact records of a MANIFEST. */
 export function decodeManifest(file: Buffer): Manifest {
-  const manifest: Manifest = { firstLog: undefined, tables: new Map(), damagedAt: undefined }
+  const manifest: Manifest = {
+    firstLog: undefined,
+    tables: new Map(),
+    splits: [],
+    lastAt: 0,
+    damagedAt: undefined,
+  }
   let tornAt: number | undefined
   for (const record of recordsOf(file)) {
     // LevelDB syncs each record before it writes the next.
     manifest.damagedAt ??= tornAt
-    if (record.type === 'intact') apply(manifest, new Fields(record.bytes))
+    if (record.type === 'intact') apply(manifest, new Fields(record.bytes), record.offset)
     else if (record.type === 'torn') tornAt = record.offset
     else manifest.damagedAt ??= record.offset
   }
   return manifest
 }
 
-function apply(manifest: Manifest, fields: Fields): void {
+function apply(manifest: Manifest, fields: Fields, offset: number): void {
+  manifest.lastAt = offset
+  let before: { level: number; last: Buffer } | undefined
   while (fields.hasMore) {
     const tag = fields.varint()
     // Every field begins with a number: a length, a level, or its whole value.
@@ -51,8 +71,13 @@ function apply(manifest: Manifest, fields: Fields): void {
     else if (tag === tags.deletedTable) manifest.tables.delete(fields.varint())
     else if (tag === tags.newTable) {
       const [number, bytes] = [fields.varint(), fields.varint()]
-      const [smallest, largest] = [userKey(fields.bytes()), userKey(fields.bytes())]
-      manifest.tables.set(number, { number, level: first, bytes, smallest, largest })
+      const [smallest, last] = [userKey(fields.bytes()), fields.bytes()]
+      // The tables of level 0 overlap, and LevelDB knows that.
+      if (first > 0 && before?.level === first && userKey(before.last).equals(smallest)) {
+        manifest.splits.push({ key: smallest, sequence: sequenceOf(before.last), offset })
+      }
+      before = { level: first, last }
+      manifest.tables.set(number, { number, level: first, bytes, smallest, largest: userKey(last) })
     }
   }
 }

@@ -5,7 +5,7 @@
 import { isCutOff } from '../tail.js'
 import { levelChecksum } from './checksum.js'
 
-const pageBytes = 32 * 1024
+export const pageBytes = 32 * 1024
 const headerBytes = 7
 const types = { whole: 1, first: 2, middle: 3, last: 4 } as const
 

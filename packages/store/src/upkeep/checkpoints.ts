@@ -45,12 +45,13 @@ export class Checkpoints {
 
   /** Has LevelDB write its buffer to a table and compact a range, and stores the place that the tables reach. */
   async make(range?: KeyRange, changes: Partial<StoreState> = {}): Promise<void> {
-    const { writer, index, segments, watermark } = this.#parts
+    const { writer, index, segments, watermark, splitKeys } = this.#parts
     let turn = 0
     const { result: firstLog, ...reached } = await writer.flush(
       () => (turn = ++this.#begun),
       () => flushLevel(index, range),
     )
+    await splitKeys.mend()
     // A directory without segments stays one that ClassicLevel can use.
     if (segments.current === undefined) return
     const { group } = reached.flushed

@@ -14,17 +14,19 @@ import { type Span, type WalkedGroup, walk } from '../walk.js'
 export interface Moment {
   readonly snapshot: AbstractSnapshot
   readonly position: Position
+  /** See `SplitKeys`. */
+  readonly repairs: number
 }
 
 /**
  * The segment must lie before the checkpoint, because recovery could not read it any more, and before the
- * journal.
+ * journal. Resolves with false if the snapshot cannot be trusted.
  */
 export async function eraseSegment(
   parts: StoreParts,
   segment: Segment,
-  { snapshot, position }: Moment,
-): Promise<void> {
+  { snapshot, position, repairs }: Moment,
+): Promise<boolean> {
   const isLater = ({ offset }: { offset: number }): boolean =>
     segment.number === position.segment && offset >= position.offset
   const ownIn = (groups: WalkedGroup[]) =>
@@ -53,11 +55,14 @@ export async function eraseSegment(
     segment.isDamaged = true
     used.push(await usedIn(parts, segment, snapshot), await usedIn(parts, segment))
   }
+  await parts.splitKeys.mend()
+  if (parts.splitKeys.repairs !== repairs) return false
   const kept = used.flat().sort((one, other) => one.offset - other.offset)
   for (const { offset, length } of without(all, kept)) {
     if (length > 0) await segment.overwrite(offset, new Uint8Array(length))
   }
   await segment.syncAll()
+  return true
 }
 
 async function eraseCopies(

@@ -17,7 +17,7 @@ export interface ErasureOptions {
 
 /**
  * Waits for the readers that are open at the call, but not for later ones. Resolves with undefined when all
- * bytes are gone. If the journal keeps some, it resolves with `before` for the next attempt.
+ * bytes are gone. If the journal keeps some, or a key was split, it resolves with `before` for the next attempt.
  */
 export async function erase(
   parts: StoreParts,
@@ -28,6 +28,7 @@ export async function erase(
   const { due, ...moment } = await writer.afterWrites(() => ({
     snapshot: index.snapshot(),
     position: writer.applied,
+    repairs: parts.splitKeys.repairs,
     due: [...segments.detached, ...segments.all]
       .filter(({ number }) => number < before && number <= writer.applied.segment)
       .filter(({ hasUnused }) => hasUnused || checkpoints.state.mustCount)
@@ -45,7 +46,8 @@ export async function erase(
     }
     for (const { segment, changes } of due.filter((one) => one.segment.number < needed)) {
       signal.throwIfAborted()
-      await segments.holding(segment, () => eraseSegment(parts, segment, moment))
+      const isErased = await segments.holding(segment, () => eraseSegment(parts, segment, moment))
+      if (isErased === false) return last + 1
       if (segment.changes === changes) segment.hasUnused = false
     }
     // A loss of power must not bring back a freed file.

@@ -107,10 +107,11 @@ export class Reclaim {
   }
 
   /** Writes those of the values again that are still in use. Resolves with false if one is damaged. */
-  #move(candidates: readonly PlacedValue[]): Promise<boolean> {
-    const { values, writer } = this.#parts
-    return writer.exclusively(async () => {
+  async #move(candidates: readonly PlacedValue[]): Promise<boolean> {
+    const { values, writer, splitKeys } = this.#parts
+    const isMoved = await writer.exclusively(async () => {
       const used = await usedAmong(this.#parts, candidates)
+      if (await splitKeys.arePending()) return undefined
       const puts = (await values.read(used)).flatMap((value, at) => {
         const { key, checksum } = used[at]!
         return damageOf(value)
@@ -120,6 +121,7 @@ export class Reclaim {
       if (puts.length > 0) await writer.writeNow(puts)
       return puts.length === used.length
     })
+    return isMoved ?? splitKeys.mend().then(() => this.#move(candidates))
   }
 }
 

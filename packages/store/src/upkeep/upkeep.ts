@@ -28,6 +28,7 @@ export class Upkeep {
   readonly #spaceJob = this.#job(() => this.#free(false))
   readonly #erasureJob = this.#job(() => this.#eraseStored())
   readonly #journalJob = this.#job(() => this.#followJournal())
+  readonly #splitsJob = this.#job(() => this.#parts.splitKeys.mend())
   #isStarted = false
   #unusedBytes = 0
   /** The first segment that the journal needed at the last look. */
@@ -46,6 +47,9 @@ export class Upkeep {
     const { mustErase, mustCount } = this.checkpoints.state
     if (mustErase) this.#erasureJob.begin()
     if (mustCount) this.#job(() => this.#recount()).begin()
+    // The segments do not have the keys that the opening has mended.
+    if (this.#parts.splitKeys.repairs > 0) this.begin()
+    this.#splitsJob.begin()
     this.#spaceJob.beginIn(unusedDelayMs)
   }
 
@@ -71,6 +75,10 @@ export class Upkeep {
     if (!this.#isStarted) return
     this.#spaceJob.beginIn(unusedDelayMs)
     this.#spaceJob.postpone()
+  }
+
+  noteCompaction(): void {
+    if (this.#isStarted) this.#splitsJob.begin()
   }
 
   /** Frees and erases the segments that the journal no longer needs. */
@@ -114,7 +122,9 @@ export class Upkeep {
     if (writer.failure !== undefined || segments.current === undefined) return
     await writer.sync()
     // The segments have everything, so without a checkpoint the next opening only takes longer.
-    await this.checkpoints.make(undefined, { isClean: true }).catch(nothing)
+    await this.checkpoints
+      .make(undefined, { isClean: true, mended: this.#parts.splitKeys.mended })
+      .catch(nothing)
   }
 
   #job(work: () => Promise<void>): BackgroundJob {
@@ -178,9 +188,11 @@ export class Upkeep {
   }
 
   async #eraseStored(): Promise<void> {
+    const { repairs } = this.#parts.splitKeys
     const requests = this.#erasureRequests
     await this.checkpoints.settled()
     const eraseBefore = await this.#erase({ before: this.checkpoints.state.eraseBefore })
+    if (this.#parts.splitKeys.repairs !== repairs) this.#erasureJob.begin()
     if (requests !== this.#erasureRequests) return
     await this.checkpoints.store({ mustErase: eraseBefore !== undefined, eraseBefore })
   }
