@@ -15,6 +15,7 @@ import { histogramCommand } from './commands/histogram.js'
 import { importCommand } from './commands/import.js'
 import { openCommand } from './commands/open.js'
 import { readCommand } from './commands/read.js'
+import { repairCommand } from './commands/repair.js'
 import { restoreCommand } from './commands/restore.js'
 import { retentionCommand } from './commands/retention.js'
 import { seekCommand } from './commands/seek.js'
@@ -96,6 +97,7 @@ and --json override this. NO_COLOR turns colours off.`,
       clusterCommand(shell),
       tokenCommand(shell),
       verifyCommand(shell),
+      repairCommand(shell),
       doctorCommand(shell),
       upgradeCommand(shell),
       benchCommand(shell),

@@ -3,6 +3,6 @@
  * the time of the whole package.
  */
 export { diskSpace } from './store/disk-space.js'
-export { openLog as openStore, replaceFile, syncDirectory } from '@goethe/store'
+export { openLog as openStore, repairLog, replaceFile, syncDirectory } from '@goethe/store'
 export type { DiskSpace } from './store/disk-space.js'
 export type { OpenLogOptions as StoreOptions } from '@goethe/store'
