@@ -136,6 +136,18 @@ describe('a failed write', () => {
     await until(async () => (await server.get('/metrics')).text.includes('_free_bytes 0'))
     expect(store.opened).toBe(1)
 
+    // Below the reserve it opens for trims.
+    freeBytes = 200 * mebibyte
+    clock.advance(5000)
+    await until(() => server.server.storeState.type === 'read-only')
+    expect(
+      (
+        await server.send('POST', '/v1/topics/a/trim', '{"before":"seq:1"}', {
+          'content-type': 'application/json',
+        })
+      ).status,
+    ).toBe(200)
+
     freeBytes = 2000 * mebibyte
     clock.advance(5000)
     await until(() => server.server.storeState.type === 'open')

@@ -288,7 +288,11 @@ async function startStore(
 
 async function openConfigured(config: Config, clock: Clock, logger: Logger): Promise<EventLog> {
   const { data, durability } = config
-  const log = await openStore(data, { ...logOptionsOf(config, clock), durability })
+  const log = await openStore(data, {
+    ...logOptionsOf(config, clock),
+    durability,
+    reserveBytes: config.disk.reserveBytes,
+  })
   if (log.status().segments === undefined) {
     logger.info(
       { data },

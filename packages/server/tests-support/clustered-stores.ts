@@ -117,7 +117,7 @@ export class ClusteredStores implements AsyncDisposable {
   #guardOf(name: string): ClusteredStoreOptions['guard'] {
     const { full } = this
     return {
-      get hasRoom() {
+      get canReopen() {
         return !full.has(name)
       },
       get reason() {

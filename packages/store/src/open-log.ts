@@ -22,6 +22,8 @@ export interface OpenLogOptions extends EventLogOptions {
    * so such a log stays in LevelDB alone.
    */
   upgrade?: boolean | undefined
+  /** Free disk space that the program needs. Near it, the store frees all that it can. Default: 0. */
+  reserveBytes?: number | undefined
 }
 
 /**
@@ -35,7 +37,7 @@ export interface OpenLogOptions extends EventLogOptions {
  */
 export async function openLog(
   directory: string,
-  { create = true, upgrade = false, ...options }: OpenLogOptions = {},
+  { create = true, upgrade = false, reserveBytes, ...options }: OpenLogOptions = {},
 ): Promise<EventLog> {
   const { keepFormat, readOnly } = checkLogOptions(options)
   const refusal = readOnly?.() ?? keepFormat('segments')
@@ -50,7 +52,9 @@ export async function openLog(
   const isNew = type === 'empty'
   const isPlain = isNew ? refusal !== undefined : !(await hasSegments(directory))
   const creation = { createIfMissing: isNew }
-  let database = isPlain ? new PlainLevel(directory, creation) : logDatabase(directory, creation)
+  let database = isPlain
+    ? new PlainLevel(directory, creation)
+    : logDatabase(directory, { ...creation, reserveBytes })
   try {
     const features = await storedFeatures(database)
     if (features === undefined && !create) throw noLog(directory)
@@ -59,7 +63,7 @@ export async function openLog(
       (await movesToSegments(database, features, { upgrade, isHeld: refusal !== undefined }))
     ) {
       await database.close()
-      database = logDatabase(directory, creation)
+      database = logDatabase(directory, { ...creation, reserveBytes })
     }
     if (!(database instanceof PlainLevel) && isAddingSegments(directory))
       await finishAddingSegments(database)

@@ -25,6 +25,7 @@ export interface StoreSettings extends Pick<
   'largeBytes' | 'segmentBytes' | 'writtenOnce'
 > {
   readonly journalPrefix: string
+  readonly reserveBytes: number
   onDamage(error: GoetheError): void
 }
 

@@ -40,6 +40,8 @@ export interface SegmentLevelOptions {
    * database looks up each key that is written, to know which space is free.
    */
   writtenOnce?: readonly string[] | undefined
+  /** Free disk space that the program needs. Near it, the database frees all that it can. Default: 0. */
+  reserveBytes?: number | undefined
   /** What the keys of a journal begin with, whose entries share their bytes with later values. */
   journalPrefix?: string | undefined
   /** True if the caller keeps the directory to this process, so that the database need not. */
@@ -84,6 +86,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       segmentBytes = 64 * 1024 * 1024,
       writtenOnce,
       journalPrefix = usualJournalPrefix,
+      reserveBytes = 0,
       isLocked = false,
       ...options
     }: SegmentLevelOptions = {},
@@ -109,6 +112,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       segmentBytes,
       writtenOnce: new WrittenOnce(writtenOnce),
       journalPrefix,
+      reserveBytes,
       onDamage: (error) => this.#noteDamage(error),
     }
     this.#isLocked = isLocked

@@ -18,4 +18,5 @@ export interface StoreParts {
   readonly writer: Writer
   readonly splitKeys: SplitKeys
   readonly segmentBytes: number
+  readonly reserveBytes: number
 }

@@ -42,6 +42,9 @@ export const keyspaceNames = [
 ] as const
 export type KeyspaceName = (typeof keyspaceNames)[number]
 
+/** What the keys begin with whose large values are written once: events, and the index of their labels. */
+export const writtenOncePrefixes: readonly string[] = ['!events!', '!labels!']
+
 /** One sublevel. It builds complete keys with the sublevel's prefix, and takes them apart. */
 export class Keyspace {
   readonly name: KeyspaceName

@@ -42,7 +42,7 @@ async function openStore(folder: string, failures: Error[], refusals: Error[] = 
       return refusing(member, refusals)
     },
     logOptions: {},
-    guard: { hasRoom: true, reason: undefined, refusal: () => undefined },
+    guard: { canReopen: true, reason: undefined, refusal: () => undefined },
     admission: { bytes: () => () => undefined },
     forward: true,
     logger,

@@ -43,7 +43,7 @@ export interface ClusteredStoreOptions {
   /** Opens the member: at the start, and again after a failure of its disk. */
   open(listener: ReplicaListener, features: () => readonly LogFeature[]): Promise<ClusterMember>
   readonly logOptions: EventLogOptions
-  readonly guard: Pick<DiskGuard, 'hasRoom' | 'reason' | 'refusal'>
+  readonly guard: Pick<DiskGuard, 'canReopen' | 'reason' | 'refusal'>
   /** Counts bytes in flight, including those of requests from other members. */
   readonly admission: Pick<Admission, 'bytes'>
   /**
@@ -180,7 +180,7 @@ export class ClusteredStore implements LogStore {
 
   async #recover(): Promise<void> {
     if (this.#closing !== undefined) return
-    if (this.#halted?.reopen === true && this.#options.guard.hasRoom) {
+    if (this.#halted?.reopen === true && this.#options.guard.canReopen) {
       return this.#reopenMember(0)
     }
     const log = this.#current

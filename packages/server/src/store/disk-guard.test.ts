@@ -26,7 +26,7 @@ test('appends stop below the reserve, and continue when a tenth more is free', a
   const roomAt = async (freeBytes: number): Promise<boolean> => {
     disk.freeBytes = freeBytes
     await guard.check()
-    return guard.hasRoom
+    return guard.reason === undefined
   }
   const rooms = [1000, 500, 499, 549, 550, 500]
   const found: boolean[] = []

@@ -50,9 +50,9 @@ export class DiskGuard {
     return this.#totalBytes
   }
 
-  /** False from when less than the reserve is free until there is enough space again. */
-  get hasRoom(): boolean {
-    return !this.#short
+  /** True if a failed log has room to open again. It must do so below the reserve, because trims need it. */
+  get canReopen(): boolean {
+    return (this.#freeBytes ?? Infinity) >= this.#options.reserveBytes / 4
   }
 
   /** Why the log accepts no appends at the moment, as a sentence. */

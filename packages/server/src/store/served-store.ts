@@ -16,7 +16,7 @@ import type { ServedLog } from './served-log.js'
 interface ServedStoreOptions {
   /** Opens the log: at the start, and again after a failure. */
   open(): Promise<EventLog>
-  guard: Pick<DiskGuard, 'hasRoom' | 'reason' | 'refusal'>
+  guard: Pick<DiskGuard, 'canReopen' | 'reason' | 'refusal'>
   logger: Logger
   /** The retry delay in refusals while the log is not available. */
   retryDelayMs: number
@@ -74,7 +74,7 @@ export class ServedStore implements LogStore {
    */
   async recover(): Promise<void> {
     if (this.#failure === undefined || this.#closing !== undefined) return
-    if (!this.#options.guard.hasRoom) return
+    if (!this.#options.guard.canReopen) return
     if (this.#current !== undefined && isDamage(this.#failure)) return
     this.#reopening ??= this.#reopen().finally(() => {
       this.#reopening = undefined
@@ -165,7 +165,7 @@ export class ServedStore implements LogStore {
         'into a new directory'
       )
     }
-    const next = guard.hasRoom
+    const next = guard.canReopen
       ? 'the server opens it again soon'
       : 'the server waits for free disk space'
     return `A write to the log failed; ${next}`

@@ -16,8 +16,9 @@ import type { Checkpoints } from './checkpoints.js'
 const restMax = 0.01
 const shareMax = 0.9
 
-/** The disk is nearly full if it has room for fewer segments. */
+/** The disk is nearly full if it has room for fewer segments, or for fewer times the reserve. */
 const roomSegmentsMin = 8
+const reservesMin = 1.25
 
 /** A step ends after so many segments, or when its copies fill half of one. */
 const stepSegmentsMax = 16
@@ -38,11 +39,12 @@ export class Reclaim {
    * for room, or for readers that keep freed files.
    */
   async step(isUrgent: boolean): Promise<'more' | 'done' | 'later'> {
-    const { segments, writer, segmentBytes } = this.#parts
+    const { segments, writer, segmentBytes, reserveBytes } = this.#parts
     const forget = (): Promise<void> => this.#checkpoints.store()
     if (segments.hasLeftovers) await segments.remove([], forget)
     const freeBytes = await freeBytesIn(segments.directory)
-    const isShort = isUrgent || freeBytes < roomSegmentsMin * segmentBytes
+    const isShort =
+      isUrgent || freeBytes < Math.max(roomSegmentsMin * segmentBytes, reservesMin * reserveBytes)
     if (isShort && this.#isWasteful(segments.current)) await writer.rotate()
     const chosen = this.#choose(await writer.firstNeeded(), isShort)
     if (chosen.length === 0) return segments.detached.length > 0 ? 'later' : 'done'

@@ -89,6 +89,7 @@ export class Upkeep {
   /** With `erases`, the store also erases in the background, and remembers that across a crash. */
   async compact(range: KeyRange, erases: boolean): Promise<void> {
     await this.#call(this.checkpoints.make(range))
+    this.#spaceJob.beginIn(unusedDelayMs)
     if (!erases || this.#parts.segments.current === undefined) return
     this.#erasureRequests++
     await this.#call(this.checkpoints.store({ mustErase: true, eraseBefore: undefined }))
