@@ -17,6 +17,7 @@ import type { Store } from '../store/store.js'
 import { indexEntryBefore, readIndexEntry } from './time-index.js'
 import { statesOf, topicRecords } from './topic-catalog.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
+import { checkIdUnit } from './id-units.js'
 
 const nanosecondsPerMs = 1_000_000n
 const dayMs = 86_400_000
@@ -43,6 +44,7 @@ export async function histogramOf(
     intervalNs: BigInt(indexIntervalMs) * nanosecondsPerMs,
     bucketStart: bucketStartOf(options.interval, indexIntervalMs),
   }
+  for (const id of [range.from, range.to]) await checkIdUnit(store, id)
   const buckets: Buckets = new Map()
   if (selector.type === 'topic') {
     const state = await states.load(selector.topic)

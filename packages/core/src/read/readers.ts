@@ -33,6 +33,7 @@ import { type TopicCache, isShort } from '../state/topic-cache.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { matchesEvent } from '../arguments/event-match.js'
 import { withDamageLast, withDetour } from './damage-detours.js'
+import { checkIdUnit } from './id-units.js'
 
 interface ReadersContext {
   store: Store
@@ -81,7 +82,10 @@ export class Readers {
     const open = async (): Promise<BlockSource> => {
       this.#context.assertOpen()
       if (consistency === 'linearizable') await this.#context.store.confirm()
-      const { match, limit } = bounds
+      const { match, limit, to } = bounds
+      // A read from the end must find that end without waiting.
+      const doubt = this.#checkUnit(from) ?? checkIdUnit(this.#context.store, to)
+      if (doubt !== undefined) await doubt
       return this.#open(selector, from, { reverse, follow, signal, match, limit })
     }
     const isWhole = from.type === 'start' && bounds.to === undefined && bounds.limit === Infinity
@@ -176,6 +180,7 @@ export class Readers {
   ): Promise<LogEvent | undefined> {
     const { nearest, from, consistency } = checkSeek(topic, position, options)
     if (consistency === 'linearizable') await this.#context.store.confirm()
+    await this.#checkUnit(from)
     if (from.type === 'end') return this.#last(topic)
     const state = await this.#context.states.load(topic)
     const id = await (from.type === 'sequence'
@@ -196,6 +201,7 @@ export class Readers {
 
   /** Finds the place right before the first event at or after a position. */
   async placeBefore(selector: CheckedSelector, position: CheckedPosition): Promise<EventReference> {
+    if (position.type === 'id') await this.#checkUnit(position)
     if (selector.type === 'prefix') return { id: this.#idBefore(position), sequence: 0 }
     const state = await this.#context.states.load(selector.topic)
     const { lastId, lastSequence, trimmed } = state
@@ -217,7 +223,12 @@ export class Readers {
 
   /** Returns the lowest id at or after a position. */
   async firstIdAt(topic: string, position: CheckedPosition): Promise<bigint> {
+    await this.#checkUnit(position)
     return this.#firstId(await this.#context.states.load(topic), position)
+  }
+
+  #checkUnit(position: CheckedPosition): Promise<void> | undefined {
+    return position.type === 'id' ? checkIdUnit(this.#context.store, position.id) : undefined
   }
 
   #open(
