@@ -4,15 +4,25 @@
  */
 import type { IncomingHttpHeaders } from 'node:http'
 import { type Attributes, attributesOf, checkAttributes, notCloudEvent } from './cloud-event.js'
+import { textOf } from '../payload-text.js'
+import { isUriReference } from './uri.js'
 
 const prefix = 'ce-'
 
-/** Throws GOETHE_INVALID_ARGUMENT if the headers are not those of a CloudEvent. */
-export function attributesOfHeaders(headers: IncomingHttpHeaders, place: string): Attributes {
+/**
+ * Throws GOETHE_INVALID_ARGUMENT if the headers are not those of a CloudEvent. Unless `isStrict`, a value
+ * that cannot be decoded stays as it is.
+ */
+export function attributesOfHeaders(
+  headers: IncomingHttpHeaders,
+  place: string,
+  isStrict = true,
+): Attributes {
   const texts = Object.entries(headers)
     .filter(([name]) => name.startsWith(prefix) && name !== `${prefix}datacontenttype`)
     .map(
-      ([name, value]) => [name.slice(prefix.length), decoded(name, String(value), place)] as const,
+      ([name, value]) =>
+        [name.slice(prefix.length), decoded(name, String(value), place, isStrict)] as const,
     )
   const type = headers['content-type']
   if (type !== undefined) texts.push(['datacontenttype', type])
@@ -30,13 +40,21 @@ export function headersOfAttributes(attributes: Attributes): Record<string, stri
   return headers
 }
 
-/** Removes quotes around the value, which older clients send, and then decodes `%20` and the like. */
-function decoded(name: string, value: string, place: string): string {
+/**
+ * Removes quotes around the value, which older clients send, and then decodes `%20` and the like. Many
+ * clients do not encode: curl sends plain UTF-8, and the SDK for JavaScript sends a URI as it is.
+ */
+function decoded(name: string, header: string, place: string, isStrict: boolean): string {
+  // Node.js makes a character of each byte.
+  const value = textOf(Buffer.from(header, 'latin1')) ?? header
   const quoted = /^"(.*)"$/.exec(value)?.[1]
   const text = quoted === undefined ? value : quoted.replaceAll(/\\(.)/g, '$1')
+  const isUri = (name === 'ce-source' || name === 'ce-dataschema') && isUriReference(text)
   try {
-    return text.replaceAll(/(?:%[0-9a-f]{2})+/gi, decodeURIComponent)
+    const plain = text.replaceAll(/(?:%[0-9a-f]{2})+/gi, decodeURIComponent)
+    return isUri && !isUriReference(plain) ? text : plain
   } catch {
+    if (isUri || !isStrict) return text
     throw notCloudEvent(place, `the header '${name}' has encoded bytes that are not UTF-8`)
   }
 }

@@ -15,7 +15,7 @@ import {
 import { textOf } from '../payload-text.js'
 import { cloudEventOfJson } from './json-format.js'
 import { isMediaType } from './media-type.js'
-import { isUri, uriReferenceOf } from './uri.js'
+import { uriOf, uriReferenceOf } from './uri.js'
 
 /** The media type of a payload that is a whole CloudEvent in JSON, not only its data. */
 export const cloudEventType = 'application/cloudevents+json'
@@ -98,8 +98,7 @@ export function cloudEventOf(event: LogEvent): CloudEvent {
   set('time', validTime(text('time')) ?? (isCloudEvent ? undefined : event.time.toISOString()))
   const mediaType = validMediaType(text('datacontenttype'))
   set('datacontenttype', mediaType ?? (isCloudEvent ? undefined : typeOfPayload(event.payload)))
-  const schema = text('dataschema')
-  set('dataschema', schema !== undefined && isUri(schema) ? schema : undefined)
+  set('dataschema', uriOf(text('dataschema') ?? ''))
   for (const [name, value] of given) if (!known.has(name)) set(name, value)
   const tags = event.tags.filter((tag) => tag !== subject)
   set('goethetags', tags.length > 0 ? JSON.stringify(tags) : undefined)

@@ -14,11 +14,26 @@ const uri = new RegExp(`^${scheme}(?:${authorityAndPath}|(?!//)(?=[^?#])${path})
 // Before its first slash, a relative path cannot have a colon, which would end a scheme.
 const relative = new RegExp(`^(?:${authorityAndPath}|(?!//)(?![^/?#]*:)${path})${rest}$`, 'i')
 
-export function isUri(text: string): boolean {
+function isUri(text: string): boolean {
   return uri.test(text)
+}
+
+export function isUriReference(text: string): boolean {
+  return isUri(text) || relative.test(text)
+}
+
+/** Returns a URI with its spaces and characters beyond ASCII encoded; undefined for any other text. */
+export function uriOf(text: string): string | undefined {
+  const encoded = inAscii(text)
+  return isUri(encoded) ? encoded : undefined
 }
 
 /** Returns a text that is a URI or a relative reference, and encodes any other text. */
 export function uriReferenceOf(text: string): string {
-  return isUri(text) || relative.test(text) ? text : encodeURIComponent(text)
+  const encoded = inAscii(text)
+  return isUriReference(encoded) ? encoded : encodeURIComponent(text)
+}
+
+function inAscii(text: string): string {
+  return text.replaceAll(/[^\x21-\x7e]+/g, encodeURIComponent)
 }

@@ -51,7 +51,10 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
         tags: ['events'],
         params: topicParams,
         querystring: appendQuery,
-        response: answers(receiptSchema),
+        response: {
+          ...answers(receiptSchema),
+          204: { description: 'The batch of CloudEvents is empty', type: 'null' },
+        },
       },
       config: {
         takesEvents: true,
@@ -74,6 +77,8 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
       const append = (events: Events) => logOf(request).append(params.topic, events, options)
       const isImplied = query.onlyData !== true && announceCloudEvents(headers)
       const events = eventsOf(request)
+      // CloudEvents allow an empty batch. It does not reach the log, so it needs no right.
+      if (Array.isArray(events) && events.length === 0) return reply.code(204).send()
       const receipt = await (isImplied ? appendImplied(events, append) : append(events))
       return sendJson(reply, JSON.stringify(receiptJson(receipt)))
     },

@@ -26,7 +26,7 @@ export function eventsOfBody(
   onlyData = false,
 ): Uint8Array | NewEvent | (Uint8Array | NewEvent)[] {
   const cloudEvents = cloudEventsOfBody(body, headers, onlyData)
-  if (cloudEvents !== undefined) return Array.isArray(cloudEvents) ? some(cloudEvents) : cloudEvents
+  if (cloudEvents !== undefined) return cloudEvents
   const { type, charset } = contentTypeOf({ headers })
   if (lineTypes.has(type)) return some(eventsOfLines(textOfBody(body, 'The body', charset)))
   if (type === 'application/json') {

@@ -37,7 +37,7 @@ export function cloudEventsOfBody(
   if (!onlyData && headers['ce-specversion'] === undefined) return undefined
   const data = isStoredAsUtf8(type) ? utf8OfBody(body, charset) : body
   return eventOr(undefined, onlyData, () => {
-    const attributes = attributesOfHeaders(headers, 'The request')
+    const attributes = attributesOfHeaders(headers, 'The request', onlyData)
     // The charset of a body that was converted to UTF-8 is no longer true.
     const given = data === body ? attributes : new Map(attributes).set('datacontenttype', type)
     return checkedEvent(newEventOf(given, data), 'The request')

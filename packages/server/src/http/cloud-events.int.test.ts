@@ -184,7 +184,28 @@ describe('appending CloudEvents', () => {
   })
 })
 
+test('an empty batch is accepted, and creates no topic', async () => {
+  expect((await send({ headers: { 'content-type': batchType }, body: '[]' })).status).toBe(204)
+  expect((await server.get('/v1/topics/orders')).status).toBe(404)
+})
+
 describe('reading CloudEvents', () => {
+  test.each([
+    ['subject', 'März.pdf', 'März.pdf'],
+    ['subject', '100%de', '100%de'],
+    ['source', 'https://example.com/my%20files', 'https://example.com/my%20files'],
+    ['source', 'https://example.com/my%2520files', 'https://example.com/my%20files'],
+    ['dataschema', 'https://example.com/a%22b', 'https://example.com/a%22b'],
+    ['dataschema', 'https://example.com/März', 'https://example.com/M%C3%A4rz'],
+  ])('the header for %s %s comes back as %s', async (name, sent, value) => {
+    const { headers, body } = HTTP.binary(placed)
+    await send({
+      headers: { ...headers, [`ce-${name}`]: Buffer.from(sent).toString('latin1') },
+      body,
+    })
+    expect(await all()).toMatchObject([{ type: placed.type, [name]: value }])
+  })
+
   test.each([
     ['the binary mode', () => HTTP.binary(placed), { priority: '5' }],
     ['the structured mode', () => HTTP.structured(placed), {}],

@@ -25,6 +25,14 @@ describe('server-sent events', () => {
     expect(JSON.parse((await source.event())!.data)).toMatchObject({ sequence: 2, payload: '2' })
   })
 
+  test('Last-Event-ID continues a reverse stream before that event', async () => {
+    await append('1')
+    const { json } = await append('2')
+    const url = `${server.url}/v1/topics/a/events?reverse=true`
+    await using source = await TestEventSource.open(url, { 'last-event-id': json['lastId'] })
+    expect(JSON.parse((await source.event())!.data)).toMatchObject({ sequence: 1 })
+  })
+
   test('the headers arrive before there is an event', async () => {
     await using source = await TestEventSource.open(`${server.url}/v1/topics/none/events`)
     expect(source.response.status).toBe(200)

@@ -18,8 +18,10 @@ describe('web pages', () => {
     const preflight = await server.send('OPTIONS', '/v1/topics/a/events', undefined, {
       origin,
       'access-control-request-method': 'POST',
+      'access-control-request-headers': 'ce-id,CE-Priority, other',
     })
     expect(preflight.status).toBe(204)
+    expect(preflight.headers.get('access-control-allow-headers')).toMatch(/, ce-id, ce-priority$/)
     expect(preflight.headers.get('access-control-allow-methods')).toContain('POST')
     const answer = await server.send('POST', '/v1/topics/a/events', 'x', { origin })
     expect(answer.status).toBe(200)

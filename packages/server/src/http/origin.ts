@@ -14,10 +14,12 @@ export function checkOrigins(app: FastifyInstance, { config }: ServerContext): v
     if (origin === undefined) return
     const allowed = allowedOrigins.includes('*') || allowedOrigins.includes(origin)
     if (!allowed && !isSameOrigin(request, origin)) {
-      throw forbidden(`Pages of ${origin.slice(0, 100)} are not in http.allowedOrigins`)
+      throw forbidden(
+        `Pages of ${origin.slice(0, 100)} are not in http.allowedOrigins. A proxy in front of the console must keep the Host header`,
+      )
     }
     if (!allowed) return
-    allow(reply, allowedOrigins.includes('*') ? '*' : origin)
+    allow(request, reply, allowedOrigins.includes('*') ? '*' : origin)
     if (request.method === 'OPTIONS') return reply.code(204).send()
   })
   // Browsers send preflight requests for any path. The hook above answers them for allowed origins.
@@ -33,14 +35,17 @@ const streamAnswerHeaders =
   'stream-closed, stream-cursor, stream-expires-at, stream-next-offset, ' +
   'stream-sse-data-encoding, stream-ttl, stream-up-to-date'
 
-function allow(reply: FastifyReply, origin: string): void {
+function allow({ headers }: FastifyRequest, reply: FastifyReply, origin: string): void {
+  // The extensions of CloudEvents may have any name.
+  const asked = headers['access-control-request-headers']?.toLowerCase().split(',') ?? []
+  const attributes = asked.map((name) => name.trim()).filter((name) => /^ce-[\w-]+$/.test(name))
   void reply.headers({
     'access-control-allow-origin': origin,
     'access-control-allow-methods': 'GET, POST, PUT, DELETE',
     'access-control-allow-headers':
-      'authorization, content-type, last-event-id, goethe-expect, goethe-producer-id, ' +
-      `goethe-producer-sequence, goethe-time, traceparent, tracestate, ${streamRequestHeaders}`,
-    'access-control-expose-headers': `retry-after, ${streamAnswerHeaders}`,
+      'authorization, content-encoding, content-type, last-event-id, goethe-expect, goethe-producer-id, ' +
+      `goethe-producer-sequence, goethe-time, traceparent, tracestate, ${[streamRequestHeaders, ...attributes].join(', ')}`,
+    'access-control-expose-headers': `retry-after, ${streamAnswerHeaders}, *`,
     'access-control-max-age': '600',
     vary: 'origin',
   })

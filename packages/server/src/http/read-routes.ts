@@ -234,12 +234,12 @@ function readOptions(
 ): ReadOptions {
   const seen = format === 'sse' ? headers['last-event-id'] : undefined
   // An empty value means that the client has not received any event.
+  const lastId =
+    typeof seen === 'string' && seen !== '' ? parseEventId('last-event-id', seen) : undefined
   const from =
-    typeof seen === 'string' && seen !== ''
-      ? { after: parseEventId('last-event-id', seen) }
-      : query.from === undefined
-        ? undefined
-        : parsePosition('from', query.from, now)
+    lastId !== undefined || query.from === undefined
+      ? undefined
+      : parsePosition('from', query.from, now)
   return {
     match: matchOf(query),
     from,
@@ -248,7 +248,14 @@ function readOptions(
     reverse: query.reverse,
     consistency: query.consistency,
     follow: query.follow ?? (format === 'sse' && query.reverse !== true),
+    ...(lastId !== undefined && restAfter(lastId, query)),
   }
+}
+
+/** Continues a stream after the last event that its client has received. */
+function restAfter(id: bigint, { reverse }: ReadQuery): ReadOptions {
+  if (reverse !== true) return { from: { after: id } }
+  return id > 0n ? { from: id - 1n } : { limit: 0 }
 }
 
 export function countRead({ metrics }: ServerContext, events: readonly LogEvent[]): void {
