@@ -53,7 +53,7 @@ export function importCommand(shell: Shell): Command {
     details: [
       `Without --topic, --topic-field and --time-field, the command reads the output of goethe export and
 restores the topics, ids, types, tags, metadata and payloads. With --format events, --topic puts all of
-them into another topic. Otherwise, each whole line becomes a payload.`,
+them into another topic. Otherwise, each whole line becomes a payload, or the field of --data-field.`,
       inputHelp,
       `Topic names cannot contain a colon, so it is escaped: the topic of the source https://example.com is
 https%3A//example.com. Two sources never share a topic.

@@ -13,6 +13,7 @@ import {
   textAt,
   valueAt,
 } from './json-fields.js'
+import { jsonOfCell } from './cell-values.js'
 
 /** Options that name the fields. */
 export interface AttributeFieldOptions {
@@ -20,6 +21,8 @@ export interface AttributeFieldOptions {
   /** Each element is a path, or a name, an equals sign and a path. */
   tagField?: string[]
   metaField?: string[]
+  /** The field with the payload. With it, the cells of a table may hold lists and objects. */
+  dataField?: string
 }
 
 /** Adds --type-field, --tag-field and --meta-field to a command that appends. */
@@ -50,10 +53,14 @@ export class AttributeFields {
   readonly #typeField: NamedField | undefined
   readonly #tagFields: readonly NamedField[]
   readonly #metaFields: readonly NamedField[]
+  readonly #hasCellValues: boolean
   /** The paths that no event has had so far. */
   readonly #unseen: Set<string>
+  /** The columns in which a list or an object was taken as text. */
+  readonly takenAsText = new Set<string>()
 
-  constructor({ typeField, tagField = [], metaField = [] }: AttributeFieldOptions) {
+  constructor({ typeField, tagField = [], metaField = [], dataField }: AttributeFieldOptions) {
+    this.#hasCellValues = dataField !== undefined
     this.#typeField = typeField === undefined ? undefined : { name: undefined, path: typeField }
     this.#tagFields = tagField.map(namedField)
     this.#metaFields = metaField.map(namedField)
@@ -63,6 +70,10 @@ export class AttributeFields {
   /** The fields that no event had, probably because their names are misspelt. */
   get unseen(): readonly string[] {
     return [...this.#unseen]
+  }
+
+  get tagPaths(): string[] {
+    return this.#tagFields.map(({ path }) => path)
   }
 
   /** Returns the attributes of an event. `type` is the one of events without the field. */
@@ -84,10 +95,18 @@ export class AttributeFields {
     const value = valueAt(json, names)
     if (value !== undefined) this.#unseen.delete(path)
     // All rows have the same columns, so the name must be wrong.
-    else if (isRow) {
+    else if (isRow && !(this.#hasCellValues && Object.hasOwn(json.value, names[0]!))) {
       throw new Failure(`${place} has no column '${path}'`, {
         advice: `The columns are ${Object.keys(json.value).join(', ').slice(0, 300)}`,
       })
+    }
+    if (
+      isRow &&
+      !this.#hasCellValues &&
+      value !== 'null' &&
+      jsonOfCell(String(value), true) !== undefined
+    ) {
+      this.takenAsText.add(path)
     }
     return { name, path, names, value, json }
   }

@@ -24,15 +24,19 @@ export interface EventOptions extends InputOptions, AttributeOptions, AttributeF
   timeField?: string
 }
 
-/** Adds the options for type, tags and metadata to a command that appends. */
+/** Adds the options for data, type, tags and metadata to a command that appends. */
 export function withEventOptions(command: Command): Command {
+  command.option(
+    '--data-field <field>',
+    'field or column that becomes the payload (default: the whole line or row)',
+  )
   return withAttributeFieldOptions(withAttributeOptions(command))
 }
 
 /** Whether an option names a field of the input. */
 export function hasFields(options: EventOptions): boolean {
-  const { topicField, timeField } = options
-  return topicField !== undefined || timeField !== undefined || hasAttributeFields(options)
+  const { topicField, timeField, dataField } = options
+  return (topicField ?? timeField ?? dataField) !== undefined || hasAttributeFields(options)
 }
 
 interface ParserContext {
@@ -61,10 +65,17 @@ export class EventParser {
       this.parse = exportedRecordParser(attributes)
       return
     }
-    const { topicField, timeField } = options
+    const { topicField, timeField, dataField } = options
     checkTopic(topic ?? topicField)
     this.#fields = hasAttributeFields(options) ? new AttributeFields(options) : undefined
-    const parse = recordParser({ topic, topicField, timeField, attributes, fields: this.#fields })
+    const parse = recordParser({
+      topic,
+      topicField,
+      timeField,
+      dataField,
+      attributes,
+      fields: this.#fields,
+    })
     let isFirst = true
     this.parse = (record) => {
       const note = isFirst ? noteOfWrittenEvent(record) : undefined
@@ -74,11 +85,16 @@ export class EventParser {
     }
   }
 
-  /** After the last event, reports fields that no event had. */
+  /** After the last event, reports fields that no event had, and lists that became text. */
   async end(): Promise<void> {
     for (const field of this.#fields?.unseen ?? []) {
       await this.#notes.line(
         `No event has the field '${field}', so no event got a tag or metadata from it`,
+      )
+    }
+    for (const column of this.#fields?.takenAsText ?? []) {
+      await this.#notes.line(
+        `The column '${column}' has lists or objects, which became text. With --data-field, they are values`,
       )
     }
   }

@@ -1,11 +1,21 @@
 import { escapeTopic } from '@goethe/core'
 import type { EventAttributes } from '@goethe/core/contract'
+import { compactJson } from '@goethe/protocol/text'
 import { timeOfField } from '../arguments/time.js'
 import { Failure } from '../output/failure.js'
 import type { AttributeFields } from './attribute-fields.js'
 import type { InputRecord } from './input-record.js'
-import { type JsonObject, describeField, fieldOf, jsonObjectOf } from './json-fields.js'
+import {
+  type JsonObject,
+  describeField,
+  fieldOf,
+  jsonObjectOf,
+  namesOfPath,
+  textAt,
+  valueAt,
+} from './json-fields.js'
 import { type InputEvent, joinedAttributes } from './new-event.js'
+import { withCellValues } from './cell-values.js'
 
 /** How records become events. */
 interface RecordFormat {
@@ -15,6 +25,8 @@ interface RecordFormat {
   topicField?: string | undefined
   /** The JSON field that holds the time of a record. */
   timeField?: string | undefined
+  /** The JSON field that holds the payload. Default: the whole record. */
+  dataField?: string | undefined
   /** The type, tags and metadata of all events. */
   attributes: EventAttributes | undefined
   /** The fields that hold those of single events. */
@@ -24,21 +36,20 @@ interface RecordFormat {
 /** Creates an event from a part of the input. */
 export type RecordParser = (record: InputRecord) => InputEvent
 
-/**
- * Parses records that become payloads unchanged. Their fields set the topic, the time, and the type,
- * tags and metadata.
- */
+/** Parses records whose fields set the topic, the time, the payload, and the type, tags and metadata. */
 export function recordParser(format: RecordFormat): RecordParser {
-  const { topic, topicField, timeField, attributes, fields } = format
+  const { topic, topicField, timeField, dataField, attributes, fields } = format
   return (record) => {
     const { payload, place } = record
-    if (topicField === undefined && timeField === undefined && fields === undefined) {
+    if ((topicField ?? timeField ?? dataField ?? fields) === undefined) {
       return { topic: topic!, payload, attributes, time: undefined }
     }
-    const json = jsonObjectOf(record)
+    const plain = jsonObjectOf(record)
+    const hasCellValues = record.isRow === true && dataField !== undefined
+    const json = hasCellValues ? withCellValues(plain, fields?.tagPaths ?? []) : plain
     return {
       topic: topicField === undefined ? topic! : topicOf(json, topicField, topic, place),
-      payload,
+      payload: dataField === undefined ? payload : Buffer.from(dataOf(json, dataField, record)),
       attributes:
         fields === undefined
           ? attributes
@@ -50,6 +61,16 @@ export function recordParser(format: RecordFormat): RecordParser {
       time: timeField === undefined ? undefined : timeOf(json, timeField, place),
     }
   }
+}
+
+/** Returns the JSON of a field, or the text of a cell that has none. Null is no data. */
+function dataOf(json: JsonObject, field: string, { place, isRow }: InputRecord): string {
+  const names = namesOfPath(json, field)
+  const found = valueAt(json, names)
+  if (found === undefined) throw new Failure(`${place} has no field '${field}' with its data`)
+  if (found === null) return ''
+  const isCell = isRow === true && names.length === 1 && typeof found === 'string'
+  return isCell ? found : compactJson(textAt(json, names))
 }
 
 function topicOf(

@@ -51,7 +51,7 @@ const contentFields = ['data', 'payload', 'payloadJson', 'payloadBase64', 'paylo
 /** The fields of an event. `goethe consume` also writes the attempt. */
 const fields = [
   ...['topic', 'id', 'sequence', 'time', 'type', 'tags', 'metadata'],
-  ...['attempt', ...contentFields],
+  ...['attempt', 'payloadIsJson', ...contentFields],
 ]
 
 /**
@@ -171,7 +171,7 @@ function empty(place: string): never {
 }
 
 function payloadOf(json: JsonObject, place: string): Uint8Array | undefined {
-  const { payload, payloadBase64, payloadHex } = json.value
+  const { payload, payloadBase64, payloadHex, payloadIsJson } = json.value
   if (payloadBase64 !== undefined) {
     const bytes = typeof payloadBase64 === 'string' ? bytesOfBase64(payloadBase64) : undefined
     return bytes ?? damaged(place, 'payloadBase64', 'base64 (RFC 4648, with padding)')
@@ -180,7 +180,7 @@ function payloadOf(json: JsonObject, place: string): Uint8Array | undefined {
     const bytes = typeof payloadHex === 'string' ? bytesOfHex(payloadHex) : undefined
     return bytes ?? damaged(place, 'payloadHex', 'hexadecimal')
   }
-  if (typeof payload === 'string') {
+  if (typeof payload === 'string' && payloadIsJson !== true) {
     if (!/\p{Surrogate}/u.test(payload)) return Buffer.from(payload)
     damaged(place, 'payload', 'valid Unicode')
   }

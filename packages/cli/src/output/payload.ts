@@ -49,11 +49,14 @@ export function showPayload(payload: Uint8Array, form: PayloadForm = 'auto'): st
 export function payloadFields(
   payload: Uint8Array,
   form: PayloadForm,
-): { payload: unknown } | { payloadHex: string } | { payloadBase64: string } {
+): { payload: unknown; payloadIsJson?: true } | { payloadHex: string } | { payloadBase64: string } {
   if (form === 'hex') return { payloadHex: Buffer.from(payload).toString('hex') }
   const text = form === 'base64' ? undefined : textOf(payload)
   if (text !== undefined) {
-    return { payload: form === 'json' && isJson(text) ? new JsonText(compactJson(text)) : text }
+    if (form !== 'json' || !isJson(text)) return { payload: text }
+    const json = compactJson(text)
+    // A JSON string would look like a payload that is no JSON.
+    return { payload: new JsonText(json), ...(json.startsWith('"') && { payloadIsJson: true }) }
   }
   if (form === 'text') return { payload: lenientDecoder.decode(payload) }
   return { payloadBase64: Buffer.from(payload).toString('base64') }
