@@ -449,6 +449,9 @@ importers:
 
   packages/console:
     devDependencies:
+      '@goethe/core':
+        specifier: workspace:^
+        version: link:../core
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43

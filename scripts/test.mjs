@@ -106,12 +106,12 @@ const checks = {
     onSources: true,
   },
   chromium: {
-    title: 'Looking for Chromium, for the browser tests',
-    work: () => findDebian('chromium'),
+    title: 'Looking for Chromium and nginx, for the browser tests',
+    work: () => findDebian('chromium', 'nginx'),
   },
   etcd: { title: 'Looking for etcd, for the cluster tests', work: () => findDebian('etcd-server') },
   postgres: {
-    title: 'Looking for PostgreSQL, for the tests of projections',
+    title: 'Looking for PostgreSQL, for the tests of projections and imports',
     work: () => findDebian('postgresql'),
     leftToCi: 'tests with PostgreSQL',
   },

@@ -11,6 +11,7 @@ import { resultOf, startGoethe } from '../../packages/cli/tests-support/goethe-p
 import { LocalCluster, hasEtcd } from '../cluster/local-cluster'
 import { type ServerProcess, startServerProcess } from '../server/server-process'
 import { chromiumOptions, hasChromium } from './chromium'
+import { hasNginx, startNginx } from './nginx-process'
 
 /** Only a hang should reach this limit. */
 const waitMs = 60_000
@@ -182,6 +183,29 @@ describe.skipIf(!hasChromium)('the console', () => {
     await page.getByText('never gets the 2 events before it').waitFor()
     await page.getByRole('dialog').getByRole('button', { name: 'Move' }).click()
     await expect.poll(() => log.cursor('till', 'books').lag()).toBe(1)
+  })
+
+  test.skipIf(!hasNginx)('appends, filters and follows tags with spaces behind nginx', async () => {
+    await using nginx = await startNginx(folder, server.url)
+    await log.append('shops/us', { tags: ['city:New', 'York'], payload: 'other' })
+    await page.goto(`${nginx.url}#/topics/shops%2Fus`)
+    await button('Append').click()
+    const dialog = page.getByRole('dialog')
+    await dialog.getByLabel('Tags').fill('"city:New York" us')
+    await dialog.getByLabel('Payload').fill('wanted')
+    await dialog.getByRole('button', { name: 'Append' }).click()
+    await dialog.waitFor({ state: 'detached' })
+    await page.getByLabel('Tags').fill('"city:New York"')
+    await button('Show').click()
+    const shown = () => page.locator('.events .preview').allTextContents()
+    await expect.poll(shown, { timeout: waitMs }).toEqual(['wanted'])
+    await button('Live').click()
+    const appendAndLook = async () => {
+      await log.append('shops/us', { tags: ['city:New York'], payload: 'live' })
+      return shown()
+    }
+    await expect.poll(appendAndLook, { timeout: waitMs }).toContain('live')
+    expect(problems).toEqual([])
   })
 
   test('draws the chart of a log whose index has days', async () => {

@@ -4,6 +4,7 @@ import { Dialog } from '../parts/dialog.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import type { ActionDialogProps } from './topic-actions.js'
+import { tagsOfText } from './tag-list.js'
 
 export function AppendDialog({ topic, onChange, onClose }: ActionDialogProps): JSX.Element {
   const [type, setType] = useState('')
@@ -13,7 +14,7 @@ export function AppendDialog({ topic, onChange, onClose }: ActionDialogProps): J
     const event = {
       payload,
       ...(type.trim() !== '' && { type: type.trim() }),
-      ...(tags.trim() !== '' && { tags: tags.trim().split(/\s+/) }),
+      ...(tags.trim() !== '' && { tags: tagsOfText(tags) }),
     }
     const body = { entries: [{ topic, events: [event] }] }
     await call(pathOf(['v1', 'append-all']), { method: 'POST', body })

@@ -27,3 +27,15 @@ it('are for the events that the page shows', () => {
       `from: new Date("2026-01-01"), limit: 100 })`,
   )
 })
+
+it.each([
+  ['-1h', 'new Date(Date.now() - 3600000)'],
+  ['2026-01-31 12:00', 'new Date("2026-01-31T12:00:00.000Z")'],
+  ['1769860800000000001', '1769860800000000001n'],
+  ['after:1769860800000000001', '{ after: 1769860800000000001n }'],
+  ['seq:42', '42'],
+  ['cursor:billing', '{"cursor":"billing"}'],
+  ['start', '"start"'],
+])('the code for the position %s is %s', (from, code) => {
+  expect(typeScriptCode(filterOf('a', { from, order: 'oldest' }))).toContain(`from: ${code},`)
+})

@@ -1,6 +1,7 @@
 /** The same read as a program or a terminal would do it. */
 import type { EventFilter } from './event-filter.js'
 import { eventsPath } from './event-filter.js'
+import { positionCode } from './position-code.js'
 
 const limit = 100
 
@@ -35,8 +36,8 @@ export function typeScriptCode({ topic, type, tags, from, to, order }: EventFilt
   ].filter((part) => part !== '')
   const options = [
     match.length === 0 ? '' : `match: { ${match.join(', ')} }`,
-    begin === undefined ? '' : `from: new Date(${JSON.stringify(begin)})`,
-    end === undefined ? '' : `to: new Date(${JSON.stringify(end)})`,
+    begin === undefined ? '' : `from: ${positionCode(begin)}`,
+    end === undefined ? '' : `to: ${positionCode(end)}`,
     isReverse ? 'reverse: true' : '',
     `limit: ${limit}`,
   ].filter((part) => part !== '')

@@ -1,11 +1,12 @@
 /** Which events the page shows, as the address of the page says. */
 import { pathOf } from '../server/path.js'
+import { tagsOfText } from './tag-list.js'
 
 export interface EventFilter {
   /** Undefined for all topics. */
   readonly topic: string | undefined
   readonly type: string | undefined
-  /** Separated by spaces; an event has all of them. */
+  /** An event has all of them. */
   readonly tags: readonly string[]
   /** Dates, ids or ages, as the server reads them. */
   readonly from: string | undefined
@@ -20,7 +21,7 @@ export function filterOf(
   return {
     topic,
     type: query['type'],
-    tags: (query['tags'] ?? '').split(/\s+/).filter((tag) => tag !== ''),
+    tags: tagsOfText(query['tags'] ?? ''),
     from: query['from'],
     to: query['to'],
     order: query['order'] === 'oldest' ? 'oldest' : 'newest',

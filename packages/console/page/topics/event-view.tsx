@@ -10,6 +10,7 @@ import { curlCommand, goetheCommand, typeScriptCode } from './commands.js'
 import { type EventFilter, eventsPath } from './event-filter.js'
 import { EventTable } from './event-table.js'
 import { LiveEvents } from './live-events.js'
+import { textOfTags } from './tag-list.js'
 
 const pageSize = 100
 
@@ -52,7 +53,8 @@ function FilterForm({ filter }: { filter: EventFilter }): JSX.Element {
         Type <input name="type" defaultValue={type} size={9} />
       </label>
       <label>
-        Tags <input name="tags" defaultValue={tags.join(' ')} size={9} />
+        Tags{' '}
+        <input name="tags" defaultValue={textOfTags(tags)} placeholder='eu "New York"' size={12} />
       </label>
       <label>
         From <input name="from" defaultValue={from} placeholder="2026-01-31 or -1h" size={15} />

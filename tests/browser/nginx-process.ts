@@ -1,0 +1,47 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { freePort } from '../../packages/cluster/tests-support/free-ports'
+
+const program = '/usr/sbin/nginx'
+
+/** False if Debian's package nginx is not installed. */
+export const hasNginx = existsSync(program)
+
+/** Runs nginx in front of a server, with the configuration of docs/console.md and its files in `folder`. */
+export async function startNginx(
+  folder: string,
+  serverUrl: string,
+): Promise<{ url: string } & AsyncDisposable> {
+  const page = await readFile(new URL('../../docs/console.md', import.meta.url), 'utf8')
+  const address = `127.0.0.1:${await freePort()}`
+  const site = /```nginx\n(.*?)```/s
+    .exec(page)![1]!
+    .replace('127.0.0.1:8080', address)
+    .replace('http://127.0.0.1:1338', serverUrl)
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
+    (kind) => `${kind}_temp_path ${kind};`,
+  )
+  const file = join(folder, 'nginx.conf')
+  await writeFile(
+    file,
+    `daemon off; pid nginx.pid; error_log stderr notice; events {}
+    http { access_log off; ${paths.join(' ')} ${site} }`,
+  )
+  const child = spawn(program, ['-p', folder, '-c', file, '-e', 'stderr'])
+  const exited = once(child, 'exit')
+  const stop = async (): Promise<void> => {
+    child.kill()
+    await exited
+  }
+  const said: string[] = []
+  for await (const line of createInterface(child.stderr)) {
+    said.push(line)
+    if (!line.includes('start worker process')) continue
+    return { url: `http://${address}/goethe`, [Symbol.asyncDispose]: stop }
+  }
+  throw new Error(`nginx did not start:\n${said.join('\n')}`)
+}
