@@ -1,9 +1,9 @@
 import type { CursorRecord } from '../format/cursor-record.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
-import { decodeBlock } from '../read/topic-scan.js'
-import { appendId, within } from '../store/keyspace.js'
+import { damageAround } from '../store/damaged-range.js'
+import { appendId, trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
-import { reading } from '../store/stored-entry.js'
+import { blockAt, reading } from '../store/stored-entry.js'
 
 /**
  * Finds the ids of acknowledged ranges, which a record with many ranges does not have. If the last event of a
@@ -22,11 +22,22 @@ export async function withIds(
   let lastId = record.id
   const range = { ...within(prefix), gte: appendId(prefix, record.id + 1n) }
   for await (const [key, value] of store.scan(range)) {
-    const block = decodeBlock(topic, key, value)
-    const { firstId, firstSequence, lastSequence, lastId: end } = block
+    if (trailingId(key) <= lastId) continue
+    const block = blockAt(topic, key, value)
+    const {
+      firstId,
+      firstSequence,
+      lastSequence,
+      lastId: end,
+    } = block instanceof Error
+      ? await damageAround(store, { topic, lastId: trailingId(key) })
+      : block
     for (; found < acknowledged.length && acknowledged[found]!.to <= lastSequence; found++) {
       const inBlock = acknowledged[found]!.to - firstSequence
-      acknowledged[found]!.toId = inBlock < 0 ? firstId - 1n : block.idAt(inBlock)
+      // Of damaged events, only the last has a known id. An earlier id skips no event.
+      const isUnknown = inBlock < 0 || block instanceof Error
+      const id = isUnknown ? firstId - 1n : block.idAt(inBlock)
+      acknowledged[found]!.toId = acknowledged[found]!.to === lastSequence ? end : id
     }
     lastId = end
     if (found === acknowledged.length) return { ...record, acknowledged }

@@ -94,12 +94,16 @@ it('leaves a damaged block as it is, and merges the others', async () => {
 })
 
 it('a consumer with many separate acknowledgements continues in merged blocks', async () => {
-  const { first, merge } = await loneLog()
+  const { database, first, merge } = await loneLog()
   const acks: Promise<void>[] = []
   for await (const { event, ack } of first.consumer('orders', 'worker', { maxInFlight: 1000 })) {
     if (event.sequence % 2 === 0) acks.push(ack())
     if (event.sequence === 800 && (await Promise.all(acks))) break
   }
+  // A damaged block among the acknowledged ones does not hide the events before it.
+  const { lastId, bytes } = (await storedBlocks(database))[699]!
+  bytes[bytes.length - 1]! ^= 1
+  await database.put(appendId(events.topicPrefix('orders'), lastId), bytes)
   await using log = await merge()
   for await (const { ack } of log.consumer('orders', 'worker', { maxInFlight: 1 })) {
     await ack()
