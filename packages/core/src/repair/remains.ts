@@ -13,6 +13,8 @@ export interface Remnant {
   readonly isDoubtful: boolean
   /** True if the store has lost the key without notice, so that the log may have gone on without it. */
   readonly isForgotten: boolean
+  /** The last value of a key that is gone without a trace of its deletion, and so may be forgotten. */
+  readonly vanished?: Remnant
   /** Resolves with undefined if there is no intact value. */
   read(): Promise<Uint8Array | undefined>
 }

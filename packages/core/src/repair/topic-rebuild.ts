@@ -53,7 +53,7 @@ class TopicRebuild {
   /** `isDoubtful` is true if a later version of the record may be lost. */
   async run(isDoubtful: boolean): Promise<Gap[]> {
     const chain = this.#chain
-    await this.#takeBlocks()
+    await this.#takeBlocks(!isDoubtful && this.#record !== unknownRecord)
     const last = chain.last ?? startOf(this.#record)
     const end = await this.#findEnd(last)
     if (this.#record === unknownRecord) {
@@ -79,18 +79,19 @@ class TopicRebuild {
     return first?.firstSequence === 1 ? first.firstId : trimmed.id || createdId
   }
 
-  async #takeBlocks(): Promise<void> {
+  async #takeBlocks(isRecordCertain: boolean): Promise<void> {
     const { remains, keyspaces } = this.#rebuild
     const chain = this.#chain
     const prefix = keyspaces.events.topicPrefix(this.#topic)
     const { trimmed, createdId } = this.#record
     const range = { gt: appendId(prefix, trimmed.id), lt: within(prefix).lt, reverse: true }
     let nextId: bigint | undefined
-    for await (const remnant of remains.scan(range)) {
+    for await (const found of remains.scan(range)) {
       // A compaction deletes other keys, to mark its range.
-      if (remnant.key.length !== range.gt.length) continue
+      if (found.key.length !== range.gt.length) continue
       // A merged block has these events.
-      if (nextId !== undefined && trailingId(remnant.key) >= nextId) continue
+      if (nextId !== undefined && trailingId(found.key) >= nextId) continue
+      const remnant = (isRecordCertain && (await this.#neverRemoved(found, nextId))) || found
       if (remnant.state === 'deleted') this.#hasDeletedStart = true
       const block = await intactBlock(this.#topic, remnant)
       if (block === undefined || (await this.#mayBeRedacted(remnant, block))) {
@@ -98,6 +99,7 @@ class TopicRebuild {
         continue
       }
       nextId = block.firstId
+      this.#survey.noteId(block.lastId)
       this.#hasDeletedStart = false
       if (block.firstId >= createdId && chain.fits(block)) await chain.prepend(block)
       else if (remnant.isForgotten) await this.#displaced.prepend(block)
@@ -109,6 +111,18 @@ class TopicRebuild {
     if (first && first.firstSequence + first.indexOf(trimmed.id + 1n) <= trimmed.sequence) {
       this.#record = unknownRecord
     }
+  }
+
+  /** Returns a vanished block if no deletion of the topic and no merge can have removed it. */
+  async #neverRemoved(
+    { key, vanished }: Remnant,
+    nextId: bigint | undefined,
+  ): Promise<Remnant | undefined> {
+    const id = trailingId(key)
+    if (vanished === undefined || id < this.#record.createdId) return undefined
+    return (await this.#survey.blocksBetween(this.#topic, id, nextId)).count === 0
+      ? vanished
+      : undefined
   }
 
   /** True if a redaction may have replaced the block by one that is lost. */

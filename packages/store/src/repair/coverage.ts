@@ -25,8 +25,11 @@ export async function findCoverage(
   level: LevelLosses,
   segments: SegmentFiles,
 ): Promise<Coverage> {
-  const { runs, state } = segments
-  const flushed = state?.flushed.group ?? segments.applied.group
+  const { runs, state, reached, durable } = segments
+  const { first, last } = runs.at(-1) ?? { first: Infinity, last: 0 }
+  // The store frees only segments that the tables have.
+  const guess = Math.max(segments.applied.group, Math.min(first - 1, last))
+  const flushed = Math.max(state?.flushed.group ?? (reached ? 0 : guess), reached?.checkpoint ?? 0)
   const { isAhead, hasBeginning, firstKept, firstForgotten } = await compare(
     versions,
     level,
@@ -36,8 +39,7 @@ export async function findCoverage(
   const shared = runs.find(({ last }) => last >= segments.applied.group)
   const proven = isAhead && segments.applied.group > 0 ? shared!.last + 1 : segments.applied.group
   const applied = Math.max(flushed, proven)
-  const { first, last } = runs.at(-1) ?? { first: Infinity, last: 0 }
-  const unbrokenFrom = last < applied ? Infinity : first
+  const unbrokenFrom = last < Math.max(applied, durable) ? Infinity : first
   const isWhole = unbrokenFrom === 1 && hasBeginning
   const isForgetful = !isWhole && firstForgotten < firstKept
   if (firstForgotten < Infinity)
@@ -89,7 +91,8 @@ async function compare(
     if (segment?.content === undefined) continue
     if (textOfKey(key).endsWith('!meta!log')) found.hasBeginning = true
     const { group } = segment
-    if (group < run.first || group > flushed || run.last < flushed) continue
+    if (group < run.first || group > flushed || run.last < Math.max(flushed, segments.durable))
+      continue
     if (level === undefined && !isHidden(holes, key))
       found.firstForgotten = Math.min(found.firstForgotten, group)
     else if (level && segments.agrees(level.value, segment))

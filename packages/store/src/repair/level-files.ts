@@ -11,6 +11,7 @@ import { recordsOf } from '../leveldb/records.js'
 import { Table } from '../leveldb/table.js'
 import type { Original } from './original.js'
 import { leadingBlocks } from './leading-blocks.js'
+import { correctRecords } from './log-records.js'
 import type { Versions } from './versions.js'
 
 /** A lost part of a table. Its keys were between `from` and `to`; undefined means no bound. */
@@ -66,7 +67,10 @@ export async function readLevelFiles(
     if (needsLogs) original.noteDamage(nameOf(firstLog, 'log'), 'It is missing')
   }
   for (const { name } of logs) {
-    for (const record of recordsOf((await original.readAll(name))!)) {
+    const file = (await original.readAll(name))!
+    for (const offset of correctRecords(file))
+      original.noteDamage(name, `The record at offset ${offset} has a flipped bit`)
+    for (const record of recordsOf(file)) {
       if (record.type === 'intact') await add(entriesOfBatch(record.bytes), ofLogs)
       else if (!losses.logs.includes(name)) {
         losses.logs.push(name)

@@ -27,6 +27,12 @@ export async function applyJournal(
   const { report } = original
   const read = async (key: Uint8Array): Promise<Uint8Array | undefined> =>
     (await journal.get(key)).read()
+  if ((await original.list('..')).includes('damaged')) {
+    original.noteUnknown(
+      '../damaged',
+      'The member has set these files aside. They may have more events: repair this folder too',
+    )
+  }
   const head = await read(Buffer.from('journal'))
   if (head === undefined) {
     const message =

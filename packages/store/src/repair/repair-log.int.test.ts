@@ -22,7 +22,7 @@ import {
   isStandIn,
   spoil,
 } from '../../tests-support/repair-sample.js'
-import { openLog, repairLog } from '../index.js'
+import { type SegmentLevel, openLog, repairLog } from '../index.js'
 
 let directory: string
 let to: string
@@ -131,32 +131,72 @@ describe('what is saved', () => {
     expect(await texts('ClassicLevel')).toEqual(['orders 1 Faust', 'orders 2 lost'])
   })
 
-  it('events whose sequences were used again get a topic of their own', async () => {
+  it.each(['segments', 'ClassicLevel'] as const)(
+    'a flipped bit in the only copy of a small write costs nothing: %s',
+    async (kind) => {
+      await write((log) => log.append('orders', 'Faust'), kind)
+      for (const path of named(/ldb$/)) rmSync(path)
+      const [path] = named(kind === 'segments' ? /segment$/ : /\.log$/)
+      const bytes = readFileSync(path!)
+      bytes[5]! ^= 16
+      bytes[bytes.indexOf('Faust')]! ^= 1
+      writeFileSync(path!, bytes)
+      expect(await repairLog(directory, { to })).toMatchObject({
+        lost: [],
+        unknown: [],
+        changes: [],
+      })
+      expect(await texts(kind)).toEqual(['orders 1 Faust'])
+    },
+  )
+
+  it('a synced write that is cut away without a rest is reported', async () => {
     await write((log) => log.append('orders', 'Faust'))
-    let entries: [Buffer, Buffer][] = []
-    const bytes = { keyEncoding: 'buffer', valueEncoding: 'buffer' }
+    const { size } = statSync(named(/segment$/)[0]!)
     await write(async (log, database) => {
-      entries = await database.iterator<Buffer, Buffer>(bytes).all()
-      await log.append('orders', ['Egmont', 'Tasso'])
+      await log.append('orders', 'Egmont')
+      await (database as unknown as SegmentLevel).sync()
+      copyRunning(directory, aside)
     })
-    // LevelDB goes back to the first event, and keeps no trace of the others.
-    const level = new ClassicLevel<Buffer, Buffer>(directory, bytes)
-    await level.clear({ lt: Buffer.from('~') })
-    await level.batch(entries.map(([key, value]) => ({ type: 'put', key, value })))
-    await level.compactRange(Buffer.from('!'), Buffer.from('~'))
-    await level.close()
-    await write((log) => log.append('orders', 'Stella'))
+    directory = aside
+    truncateSync(named(/segment$/)[0]!, size)
+    for (const path of named(/\.log$/)) rmSync(path)
     expect(await repairLog(directory, { to })).toMatchObject({
-      lost: [],
-      changes: [{ topic: 'orders' }],
+      events: 1,
+      unknown: [{ file: 'segments' }],
     })
-    expect(await texts()).toEqual([
-      'orders 1 Faust',
-      'orders.recovered-1 2 Egmont',
-      'orders.recovered-1 3 Tasso',
-      'orders 2 Stella',
-    ])
   })
+
+  it.each([false, true])(
+    'events whose sequences were used again get a topic of their own (later groups are gone: %s)',
+    async (isBroken) => {
+      await write((log) => log.append('orders', 'Faust'))
+      let entries: [Buffer, Buffer][] = []
+      const bytes = { keyEncoding: 'buffer', valueEncoding: 'buffer' }
+      await write(async (log, database) => {
+        entries = await database.iterator<Buffer, Buffer>(bytes).all()
+        await log.append('orders', ['Egmont', 'Tasso'])
+      })
+      // LevelDB goes back to the first event, and keeps no trace of the others.
+      const level = new ClassicLevel<Buffer, Buffer>(directory, bytes)
+      await level.clear({ lt: Buffer.from('~') })
+      await level.batch(entries.map(([key, value]) => ({ type: 'put', key, value })))
+      await level.compactRange(Buffer.from('!'), Buffer.from('~'))
+      await level.close()
+      await write((log) => log.append('orders', 'Stella'))
+      if (isBroken) spoil(directory, /segment$/, 'Stella')
+      expect(await repairLog(directory, { to })).toMatchObject({
+        lost: [],
+        changes: [{ topic: 'orders' }],
+      })
+      expect(await texts()).toEqual([
+        'orders 1 Faust',
+        'orders.recovered-1 2 Egmont',
+        'orders.recovered-1 3 Tasso',
+        'orders 2 Stella',
+      ])
+    },
+  )
 
   it.each([10, 15])('a block whose key is damaged at byte %i gets its key back', async (at) => {
     await write(async (log, database) => {
@@ -192,6 +232,22 @@ describe('removed data', () => {
   const redaction = { match: { tags: ['user:1'] }, reason: 'asked' }
   const filesWith = (text: string): string[] =>
     filesIn(to).filter((name) => readFileSync(join(to, name)).includes(text))
+
+  it('zeros of an erasure neither replace a value nor pass for one', async () => {
+    await write(async (log, database) => {
+      await log.append('orders', 'Faust')
+      await log.append('orders', large('Egmont', 20_000))
+      await database.put('!app!name', 'Goethe')
+      await (database as unknown as SegmentLevel).erase()
+    })
+    await repairLog(directory, { to: aside })
+    expect(await contentOf(aside, 'segments')).toEqual(await contentOf(directory, 'segments'))
+    for (const path of named(/ldb$/)) rmSync(path)
+    const { unknown } = await repairLog(directory, { to })
+    expect(unknown).toContainEqual({ message: expect.stringContaining('!app!name') })
+    expect(await texts()).toEqual(['orders 1 lost', 'orders 2 Egmont'])
+    expect(filesWith('!app!name')).toEqual([])
+  })
 
   it('does not return from the segments when the tables are lost', async () => {
     await write(async (log, database) => {

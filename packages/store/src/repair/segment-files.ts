@@ -6,6 +6,7 @@ import type { StoredOperation } from '../group.js'
 import { isSamePlace } from '../pointer.js'
 import { segmentName, segmentNumber } from '../segment.js'
 import { type StoreState, readState, stateName } from '../store-state.js'
+import { type Reached, readWatermark } from '../watermark.js'
 import { type IntactGroup, intactGroups, isZeros } from './intact-groups.js'
 import { type Original, unlessUnreadable } from './original.js'
 import { StoreMark } from './store-mark.js'
@@ -25,6 +26,7 @@ export class SegmentFiles {
   readonly #original: Original
   readonly #numbers: readonly number[]
   readonly state: StoreState | undefined
+  readonly reached: Reached | undefined
   readonly runs: GroupRun[] = []
   mark: StoreMark | undefined
   /** The last write that LevelDB provably got. */
@@ -32,11 +34,18 @@ export class SegmentFiles {
   /** True if unreadable bytes follow the last group. */
   isTorn = false
 
-  private constructor(original: Original, numbers: number[], state: StoreState | undefined) {
+  private constructor(
+    original: Original,
+    numbers: number[],
+    state: StoreState | undefined,
+    reached: Reached | undefined,
+  ) {
     this.#original = original
     this.#numbers = numbers
     this.state = state
-    this.mark = state && new StoreMark(crc32(state.mark))
+    this.reached = reached
+    const known = state ?? reached
+    this.mark = known && new StoreMark(crc32(known.mark))
   }
 
   static async open(original: Original): Promise<SegmentFiles> {
@@ -48,19 +57,25 @@ export class SegmentFiles {
         throw error
       },
     )
+    const reached = await unlessUnreadable(readWatermark(original.directory))
     const hasState = names.includes(stateName)
-    if (state === undefined && (hasState || numbers.length > 0)) {
+    if (state === undefined && (hasState || reached || numbers.length > 0)) {
       original.noteDamage(join('segments', stateName), hasState ? 'It is damaged' : 'It is missing')
     }
     const present = new Set(numbers)
     for (const { number } of state?.segments ?? []) {
       if (!present.has(number)) original.noteDamage(segmentFile(number), 'It is missing')
     }
-    return new SegmentFiles(original, numbers, state)
+    return new SegmentFiles(original, numbers, state, reached)
   }
 
   get exist(): boolean {
-    return this.state !== undefined || this.#numbers.length > 0
+    return this.mark !== undefined || this.#numbers.length > 0
+  }
+
+  /** The last group that is known to have been on the disk. */
+  get durable(): number {
+    return Math.max(this.state?.flushed.group ?? 0, this.reached?.durable ?? 0)
   }
 
   /** `versions` must have those of LevelDB already. */
@@ -72,11 +87,7 @@ export class SegmentFiles {
       const { end = 0 } = this.state?.segments.find((facts) => facts.number === number) ?? {}
       if (file.length < end)
         this.#original.noteDamage(name, `It has ${file.length} of ${end} bytes`)
-      for (const found of intactGroups(
-        file,
-        this.mark?.saltOf(number) ?? 0,
-        this.state?.flushed.group ?? 0,
-      )) {
+      for (const found of intactGroups(file, this.mark?.saltOf(number) ?? 0, this.durable)) {
         this.isTorn = found.type === 'unreadable'
         if (found.type === 'group') await this.#add(versions, number, found)
         else {
@@ -112,7 +123,7 @@ export class SegmentFiles {
     else this.runs.push({ first: group, last: group })
     // An erasure takes all small values of a group, and only those that the tables have.
     const mayBeErased =
-      group <= (this.state?.flushed.group ?? Infinity) &&
+      group <= Math.max(this.state?.flushed.group ?? Infinity, this.reached?.checkpoint ?? 0) &&
       operations.every((one) => one.type !== 'put' || isZeros(one.value))
     for (const operation of operations) {
       const isErased = mayBeErased && operation.type === 'put' && operation.value.length > 0

@@ -61,12 +61,18 @@ export class StoreRemains implements Remains {
     const { level, segment } = versions
     const { content, state, isDoubtful } = this.#choose(key, versions)
     const isExpected = state === 'stored' && !isDoubtful && (segment?.group ?? Infinity) <= flushed
-    return {
+    const remnant: Remnant = {
       key: key.subarray(this.#prefix.length),
       state,
       isDoubtful,
       isForgotten: isExpected && level === undefined && !isHidden(holes, key),
       read: () => this.#read(content),
+    }
+    if (state !== 'deleted' || level || !segment?.content || segment.isErased) return remnant
+    const read = (): Promise<Uint8Array | undefined> => this.#read(segment.content)
+    return {
+      ...remnant,
+      vanished: { ...remnant, state: 'stored', isDoubtful: true, isForgotten: true, read },
     }
   }
 
