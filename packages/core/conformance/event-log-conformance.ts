@@ -18,6 +18,7 @@ import { followTests } from './follow.js'
 import { importTimeTests } from './import-time.js'
 import { jsonTests } from './json.js'
 import { lifecycleTests } from './lifecycle.js'
+import { ownEventTests } from './own-events.js'
 import { producerTests } from './producers.js'
 import { queryTests } from './queries.js'
 import { readTests } from './read.js'
@@ -42,6 +43,7 @@ const parts = [
   queryTests,
   severalTopicsTests,
   followTests,
+  ownEventTests,
   seekTests,
   cursorTests,
   cursorOfSeveralTests,

@@ -55,7 +55,7 @@ export class ReadAttributes {
   }
 }
 
-const none: readonly string[] = []
+const none: readonly string[] = Object.freeze([])
 
 /** In messages, an empty type and empty metadata mean that the event has none. */
 export function attributesOf(

@@ -12,7 +12,7 @@ declare class TextDecoder {
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 const strictDecoder = new TextDecoder('utf-8', { ignoreBOM: true, fatal: true })
 
-const none: readonly string[] = []
+const none: readonly string[] = Object.freeze([])
 
 /** Node.js calls the method of this name when `console.log` prints an object. */
 const inspect = Symbol.for('nodejs.util.inspect.custom')
@@ -45,8 +45,8 @@ export interface Redaction {
 }
 
 /**
- * An immutable event of a topic. `payload` is a view into bytes that other readers may share: do
- * not change it. If you keep only a small part of the events that you read, copy their payloads
+ * An event of a topic. Each reader gets its own. `payload` is a view into the bytes of several
+ * events. If you keep only a small part of the events that you read, copy their payloads
  * (`slice()`), because each view keeps all the bytes behind it in memory.
  */
 export class LogEvent {

@@ -11,6 +11,7 @@ import { checkNack } from './consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { GoetheError, abortedError } from '../errors.js'
 import type { GroupInstance, Held, InstanceOptions } from './group-instance.js'
+import { ownEvents } from '../format/own-events.js'
 import { HandlerLoop } from './handler-loop.js'
 import type { LogEvent } from '../api/log-event.js'
 
@@ -133,7 +134,9 @@ export class Consumer implements ConsumerApi {
         if (held.outcome !== undefined) continue
       }
       group.begin(held)
-      return { done: false, value: new GroupDelivery(group, held) }
+      // A dead letter must not have what the program changes in its event.
+      const [event] = this.#settings.deadLetter === undefined ? [] : ownEvents([held.event])
+      return { done: false, value: new GroupDelivery(group, held, event) }
     }
   }
 
@@ -200,8 +203,8 @@ class GroupDelivery implements OwnDelivery {
     this.#group.extend(this.#held)
   }
 
-  constructor(group: ConsumerGroup, held: Held) {
-    this.event = held.event
+  constructor(group: ConsumerGroup, held: Held, event = held.event) {
+    this.event = event
     this.attempt = held.attempt
     this.#group = group
     this.#held = held

@@ -342,6 +342,8 @@ function isWanted(
 }
 
 const none: string[] = []
+// All events without tags share it.
+Object.freeze(none)
 
 function textAt(texts: readonly string[], number: number | undefined): string {
   const text = texts[number ?? Infinity]

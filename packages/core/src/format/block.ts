@@ -131,6 +131,8 @@ export class Block {
   readonly firstId: bigint
   readonly firstSequence: number
   readonly count: number
+  /** True if the log keeps the block or its bytes. Readers then get copies of its events. */
+  isShared = false
   #events: LogEvent[] | undefined
   #attributes: BlockAttributes | undefined
   /** How far each id of a merged block is from the first one. */
@@ -241,7 +243,7 @@ export class Block {
     return sum
   }
 
-  /** The block's events. All readers share them, so they are decoded only once. */
+  /** The block's events, which are decoded only once. */
   events(): LogEvent[] {
     return (this.#events ??= this.#decodeEvents(0, this.count))
   }

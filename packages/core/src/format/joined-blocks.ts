@@ -1,5 +1,6 @@
 import { Block } from './block.js'
-import { EventAttributes } from '../api/event-attributes.js'
+import { ownAttributes } from './own-events.js'
+import type { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 
 /** An event without the view of its payload, which takes more memory than everything else. */
@@ -78,12 +79,14 @@ export class JoinedBlocks {
     for (; this.#decodedBlocks < this.length; this.#decodedBlocks++) {
       for (const event of this.at(this.#decodedBlocks).events()) this.#note(event)
     }
-    const { buffer } = this.#bytes
+    const { buffer } = this.#bytes.slice(0, this.bytes)
     const events: LogEvent[] = []
     for (const { id, sequence, offset, length, attributes } of this.#places) {
       if (events.length === 0 && id < firstId) continue
       const payload = new Uint8Array(buffer, offset, length)
-      events.push(new LogEvent(id, sequence, this.topic, payload, attributes && copyOf(attributes)))
+      events.push(
+        new LogEvent(id, sequence, this.topic, payload, attributes && ownAttributes(attributes)),
+      )
     }
     return events
   }
@@ -103,10 +106,12 @@ export class JoinedBlocks {
   }
 
   at(index: number): Block {
-    return new Block(
+    const block = new Block(
       this.topic,
       this.#bytes.subarray(this.#ends[index - 1] ?? 0, this.#ends[index]),
     )
+    block.isShared = true
+    return block
   }
 
   /** The index of the first block that ends with this id or a higher one; `length` if there is none. */
@@ -129,10 +134,4 @@ function isSame(one: EventAttributes, other: EventAttributes): boolean {
     one.tags.length === other.tags.length &&
     one.tags.every((tag, at) => tag === other.tags[at])
   )
-}
-
-/** Attributes keep their metadata once it is parsed, and a reader may change that object. */
-function copyOf(attributes: EventAttributes): EventAttributes {
-  const { type, tags, metadataJson } = attributes
-  return metadataJson === undefined ? attributes : new EventAttributes(type, tags, metadataJson)
 }

@@ -71,6 +71,7 @@ export class AnswerScan implements BlockScan {
     if (found === undefined) return ranges
     const parts = ranges.flatMap((range) => partsOf(range))
     for (const part of parts) {
+      part.isShared = true
       found.push(part)
       this.#size.events += part.count
       this.#size.bytes += part.bytes.length

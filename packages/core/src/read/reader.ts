@@ -1,6 +1,7 @@
 import type { CheckedQuery } from '../arguments/event-query.js'
 import type { CheckedSelector } from '../arguments/position.js'
 import type { EventReader } from '../api/read-api.js'
+import { ownEvents } from '../format/own-events.js'
 import { BlockRange } from '../format/block-range.js'
 import type { LogEvent } from '../api/log-event.js'
 import { damagedRangeOf } from '../errors.js'
@@ -222,6 +223,15 @@ class BatchIterator implements AsyncIterableIterator<LogEvent[]> {
   }
 
   #batch(): LogEvent[] {
+    const from = this.#at
+    const events = this.#joined()
+    for (let at = from; at < this.#at; at++) {
+      if (this.#pending[at]!.block.isShared) return ownEvents(events)
+    }
+    return events
+  }
+
+  #joined(): LogEvent[] {
     const first = this.#events(this.#pending[this.#at++]!)
     if (first.length >= batchEvents || this.#at === this.#pending.length) return first
     const events = first.slice()

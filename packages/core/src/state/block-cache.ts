@@ -67,6 +67,7 @@ export class BlockCache {
       const loading = reading.then((blocks) => blocks[index])
       this.#loading.set(key, loading)
       const end = (block?: Block): void => {
+        if (block !== undefined) block.isShared = true
         if (this.#loading.get(key) !== loading) return
         this.#loading.delete(key)
         if (block === undefined || !this.#isReadAgain(key)) return

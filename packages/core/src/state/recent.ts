@@ -73,6 +73,7 @@ export class Recent {
       return
     }
     const bytes = blocks.reduce((sum, block) => sum + block.bytes.length, 0)
+    for (const block of blocks) block.isShared = true
     this.#commits.push({ blocks, bytes })
     this.#bytes += bytes
     this.#dropTo(this.#bytesMax, recentCommitsMax)

@@ -33,12 +33,14 @@ export class StoreScan {
   readonly #countRead: () => void
   readonly #iterator: DatabaseIterator
   readonly #size: ReadSize
+  readonly #isInMemory: boolean
   /** What `peek` has read. */
   #ahead: StoreEntry[] | undefined
 
   /** `countRead` is called for each read. */
   constructor(root: Database, range: KeyRange, options: ScanOptions, countRead: () => void) {
     this.#countRead = countRead
+    this.#isInMemory = root.supports.permanence === false
     this.#size = new ReadSize(options.needed, options.bytesAtATime)
     // Keys are small, so the first read need not find out their size.
     if (options.keysOnly === true) this.#size.expectSmall()
@@ -71,7 +73,7 @@ export class StoreScan {
       const entries = (await this.#iterator.nextv(this.#size.next)) as StoreEntry[]
       const bytes = entries.reduce((sum, [, value]) => sum + (value?.length ?? 0), 0)
       this.#size.note(entries.length, bytes)
-      return entries
+      return this.#isInMemory ? entries.map(([key, value]) => [key, ownValue(value)]) : entries
     } catch (error) {
       return throwReadError(error)
     }
@@ -92,6 +94,11 @@ export class StoreScan {
       await this.close()
     }
   }
+}
+
+/** A database in memory returns the bytes that it stores, which no reader may get. */
+export function ownValue<Value extends Uint8Array | undefined>(value: Value): Value {
+  return value?.length ? (new Uint8Array(value) as Value) : value
 }
 
 export function openIterator(root: Database, options: DatabaseRangeOptions): DatabaseIterator {

@@ -21,7 +21,13 @@ import { describeValue } from '../arguments/names.js'
 import { claim, releaseClaim } from './store-claim.js'
 import { openLocked } from './store-directory.js'
 import { openError, throwReadError } from './store-errors.js'
-import { type ScanOptions, type StoreEntry, StoreScan, openIterator } from './store-scan.js'
+import {
+  type ScanOptions,
+  type StoreEntry,
+  StoreScan,
+  openIterator,
+  ownValue,
+} from './store-scan.js'
 
 /**
  * One entry of a batch. Without `options`, key and value are bytes of the log, and the key is
@@ -98,9 +104,10 @@ export class Store {
     if (keys.length === 0) return []
     this.reads++
     const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
-    return this.root.getMany(keys, options).catch(throwReadError) as Promise<
+    const values = this.root.getMany(keys, options).catch(throwReadError) as Promise<
       (Uint8Array | undefined)[]
     >
+    return this.durability === 'memory' ? (await values).map(ownValue) : values
   }
 
   /** The first entry of a range, or the last one in reverse. */
