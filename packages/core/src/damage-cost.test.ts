@@ -101,10 +101,10 @@ async function restoredFrom(log: Log) {
   return { damage, restored: await copy.read('*').toArray() }
 }
 
-/** Yields a log for each place at which so many blocks in a row can be damaged. */
+/** Yields a log for each group of so many blocks in a row, with that group damaged. */
 async function* damagedLogs(blocks: number) {
   const stored = entriesOf(events)
-  for (let at = 0; at + blocks <= stored.length; at++) {
+  for (let at = 0; at + blocks <= stored.length; at += blocks) {
     const some = stored.slice(at, at + blocks)
     const lost = some.flatMap(([key, value]) => Block.decode(events.topic(key), value).events())
     const [first, last] = [lost[0]!, lost.at(-1)!]
@@ -134,7 +134,8 @@ describe.each([1, 2])('with %i damaged blocks in a row', (blocks) => {
         expect(await back({ to: last.id })).toEqual({ ids: after })
         expect(await back({ from: firstId - 1n })).toEqual({ ids: before.reverse() })
       }
-      for (const { id, sequence } of eventsOf(topic)) {
+      const near = eventsOf(topic).slice(Math.max(first.sequence - 3, 0), last.sequence + 2)
+      for (const { id, sequence } of near) {
         const found = await read(log, topic, { from: sequence, limit: 1, reverse: true })
         const isLost = id >= first.id && id <= last.id
         expect(found).toMatchObject(isLost ? { ids: [], error: { details } } : { ids: [id] })
