@@ -5,13 +5,13 @@ import {
   CoordinatorMemory,
   type ReplicaListener,
   StaticDiscovery,
+  memberDatabaseIn,
 } from '@goethe/cluster'
-import { GoetheError, systemClock } from '@goethe/core'
+import { GoetheError, type KeepFormat, systemClock } from '@goethe/core'
 import { expect, vi } from 'vitest'
 import { freePorts } from '../../cluster/tests-support/free-ports.js'
 import { ClusteredStore, type ClusteredStoreOptions } from '../src/cluster/clustered-store.js'
 import { createLogger } from '../src/observe/log-writer.js'
-import { memberDatabase } from '../src/cluster/member-database.js'
 import { type TempFolder, tempFolder } from './temp-folder.js'
 
 export const silent = createLogger({ level: 'silent', format: 'json' })
@@ -23,6 +23,8 @@ interface ClusteredStoresOptions {
   readonly bytesMax?: number
   /** The leader that the configuration names. Default: a coordinator decides. */
   readonly namedLeader?: string
+  /** Holds the format of the members' files. */
+  readonly keep?: KeepFormat
 }
 
 // `tickMsMax` keeps members from suspecting each other when the process was paused, because all of
@@ -70,12 +72,13 @@ export class ClusteredStores implements AsyncDisposable {
     name: string,
     port: number,
     peers: string[],
-    { forward = true, bytesMax = Infinity, namedLeader }: ClusteredStoresOptions,
+    { forward = true, bytesMax = Infinity, namedLeader, keep }: ClusteredStoresOptions,
   ): Promise<void> {
     const open = async (listener: ReplicaListener): Promise<ClusterMember> => {
       const member = await ClusterMember.open({
         directory: this.directoryOf(name),
-        database: memberDatabase,
+        database: await memberDatabaseIn(this.directoryOf(name), keep),
+        ...(keep && { format: { features: () => [], keep } }),
         member: name,
         address: `${name}.test:1337`,
         url: `http://${name}.test:1338`,

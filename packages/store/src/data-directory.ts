@@ -125,7 +125,8 @@ function followsCurrent(name: string): boolean {
  * volume.
  */
 export function isAnybodys(name: string): boolean {
-  return name.startsWith('.') || name === 'lost+found'
+  const ofWindows = /^(desktop\.ini|thumbs\.db|system volume information|\$recycle\.bin)$/i
+  return name.startsWith('.') || name === 'lost+found' || ofWindows.test(name)
 }
 
 function foreign(directory: string, name: string, what: string): GoetheError {

@@ -127,6 +127,7 @@ describe('openLog', () => {
 
   test('files of the operating system, and files next to a log, do not matter', async () => {
     await mkdir(join(folder, 'lost+found'))
+    await mkdir(join(folder, 'System Volume Information'))
     await writeFile(join(folder, '.gitkeep'), '')
     await (await openLog(folder)).close()
     await writeFile(join(folder, 'notes.txt'), '')

@@ -1,6 +1,5 @@
 /** The journal as keys of a database: one for each entry, and the head, which says which entries count. */
 import { type Database, GoetheError } from '@goethe/core'
-import { journalPrefix } from '@goethe/store'
 import { type LocalDatabase, type Write, views, writeBatch } from '../local-database.js'
 import type { EpochHistory } from '../replica/epoch-history.js'
 import type { Position } from '../replica/position.js'
@@ -16,6 +15,9 @@ export interface JournalHead {
   /** The last entry of each epoch in it. */
   readonly ends: readonly Position[]
 }
+
+/** What the keys of entries begin with. */
+export const journalPrefix = '!cluster!entry:'
 
 const headKey = Buffer.from('!cluster!journal')
 const prefix = Buffer.from(journalPrefix)

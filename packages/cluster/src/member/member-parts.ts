@@ -200,9 +200,10 @@ export class MemberParts {
       await this.transport.close()
       await this.#snapshots.close()
       await this.#coordinator.close()
-      await this.#prepareRollback()
     } finally {
+      // A healed copy needs the journal, which a rollback closes.
       await this.#upkeep.close()
+      await this.#prepareRollback()
       // Also after a failure: an open storage keeps the directory locked.
       await this.storage.close()
     }

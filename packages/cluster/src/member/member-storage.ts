@@ -3,17 +3,18 @@
  * depends on the other.
  */
 import { randomUUID } from 'node:crypto'
-import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { SegmentLevel } from '@goethe/store'
 import { readMeta } from '../journal/journal-meta.js'
 import type { Disk } from '../journal/disk.js'
+import { journalPrefix } from '../journal/journal-records.js'
 import { Journal } from '../journal/journal.js'
 import { nodeDisk } from '../journal/node-disk.js'
 import { reapply } from './reapply.js'
 import { checkStoreAndJournal } from './store-and-journal.js'
 import { StoreDirectory, type StoreDirectoryOptions } from './store-directory.js'
+import { removeFolder } from './store-files.js'
 
 export class MemberStorage {
   private constructor(
@@ -45,7 +46,7 @@ export class MemberStorage {
       })
       const entries = join(options.directory, 'journal', 'entries')
       // The files of format 1 have all entries, so a database is left from an interrupted move.
-      if (earlier !== undefined) await rm(entries, { recursive: true, force: true })
+      if (earlier !== undefined) await removeFolder(entries)
       if (!meta.isInStore) own = await openEntries(entries)
       else if (!hasSegments) {
         throw new GoetheError(
@@ -86,7 +87,7 @@ export class MemberStorage {
     if (this.own === undefined || this.stores.current.root.sync !== undefined) return
     await this.journal.closeToFiles()
     await this.own.close()
-    await rm(this.own.location, { recursive: true })
+    await removeFolder(this.own.location)
   }
 
   async close(): Promise<void> {
@@ -102,7 +103,7 @@ export class MemberStorage {
 }
 
 async function openEntries(directory: string): Promise<SegmentLevel> {
-  const database = new SegmentLevel(directory, { isLocked: true, writtenOnce: [] })
+  const database = new SegmentLevel(directory, { isLocked: true, writtenOnce: [], journalPrefix })
   await database.open().catch((error: Error) => Promise.reject(error.cause ?? error))
   return database
 }

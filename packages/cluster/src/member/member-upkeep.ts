@@ -27,8 +27,6 @@ export class MemberUpkeep {
   readonly #ending = new AbortController()
   readonly #running: Promise<void>
   #told: readonly string[] = []
-  /** The beginning of the journal when the store last freed its space. */
-  #freedLsn: number | undefined
 
   constructor(options: MemberUpkeepOptions) {
     this.#options = options
@@ -110,9 +108,7 @@ export class MemberUpkeep {
     const { replica, storage, shortOfRoom } = this.#options
     if (shortOfRoom?.() === undefined) return
     await replica.releaseJournal()
-    const { lsn } = storage.journal.epochs.base
-    if (lsn !== this.#freedLsn) await storage.stores.current.root.freeSpace?.()
-    this.#freedLsn = lsn
+    await storage.stores.current.root.freeSpace?.()
   }
 
   /** Reports each problem once. */

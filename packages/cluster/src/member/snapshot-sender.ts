@@ -122,10 +122,10 @@ export class SnapshotSender {
 }
 
 /** LevelDB reads without its checksums, so damage in its files would spread to the receiver. */
-async function checkIndex({ root: { location, space } }: AppliedStore): Promise<void> {
+async function checkIndex({ root }: AppliedStore): Promise<void> {
   // The files of other databases are unknown.
-  if (location === undefined || space === undefined) return
-  for await (const { message } of verifyLevelFiles(location)) {
+  if (root.location === undefined || root.verifyFiles === undefined) return
+  for await (const { message } of verifyLevelFiles(root.location)) {
     throw new GoetheError('GOETHE_CORRUPT', message)
   }
 }

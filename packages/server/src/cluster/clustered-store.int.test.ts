@@ -5,12 +5,12 @@ import {
   CoordinatorMemory,
   type ReplicaListener,
   StaticDiscovery,
+  memberDatabase,
 } from '@goethe/cluster'
 import { GoetheError, systemClock } from '@goethe/core'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../tests-support/temp-folder.js'
 import { createLogger } from '../observe/log-writer.js'
-import { memberDatabase } from './member-database.js'
 import { ClusteredStore } from './clustered-store.js'
 
 /**

@@ -194,9 +194,13 @@ export class ClusteredStore implements LogStore {
     const before = this.#member
     this.#member = undefined
     await this.#closeLog()
+    // Only the opening tells whether damaged files can heal.
+    await before?.close(deadlineMs).catch((error: unknown) => {
+      this.#options.logger.warn({ error }, 'The member could not be closed properly')
+    })
+    this.#leads = undefined
+    this.#halted = undefined
     try {
-      await before?.close(deadlineMs).finally(() => (this.#leads = undefined))
-      this.#halted = undefined
       await this.#openMember()
     } catch (error) {
       // A failing disk may work again, but damaged data stays damaged.

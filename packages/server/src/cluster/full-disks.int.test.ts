@@ -31,3 +31,17 @@ test('appends continue on a member with disk space, and stop once none has any',
   // Trimming still works, because it frees space.
   expect(await log.trim('orders', { before: 2 })).toMatchObject({ count: 1 })
 })
+
+test('a trim frees the space on each member without room, also after a restart', async () => {
+  await using cluster = await ClusteredStores.start({ namedLeader: 'goethe-0' })
+  const { log } = cluster.stores.get('goethe-0')!
+  for (let count = 0; count < 8; count++) await log.append('orders', Buffer.alloc(900_000))
+  await log.trim('orders', { before: 9 })
+  await cluster.close('goethe-1')
+  await cluster.open('goethe-1')
+  for (const [name, { store }] of cluster.members) {
+    expect(store.root.space!.bytes).toBeGreaterThan(7_000_000)
+    cluster.full.add(name)
+    await expect.poll(() => store.root.space!.bytes).toBeLessThan(1_000_000)
+  }
+})

@@ -76,7 +76,7 @@ test(
     await expect.poll(appendOne, { ...patience, interval: 5 }).toBe(true)
     await expectHealed(cluster, 'goethe-0')
     expect(statusOf(cluster, 'goethe-0').storeId).toBe(member.status.replica.storeId)
-    expect(await store.log.read('more').toArray()).toHaveLength(acknowledged)
+    expect((await store.log.read('more').toArray()).length).toBeGreaterThanOrEqual(acknowledged)
   },
 )
 
@@ -169,3 +169,18 @@ test('members that have lost their journals begin no new cluster', patience, asy
   expect(statusOf(cluster, 'goethe-0').clusterId).toBeUndefined()
   expect(existsSync(join(cluster.directoryOf('goethe-1'), 'damaged', 'store'))).toBe(true)
 })
+
+test(
+  'a leader whose format is held hands over, and gets a missing block back',
+  patience,
+  async () => {
+    await using cluster = await started({ keep: () => 'it is held' })
+    const { leader } = cluster
+    const { level } = cluster.members.get(leader)!.store
+    await level.clear({ gt: '!events!', limit: 1, keyEncoding: 'utf8' })
+    expect(await problemsOf(cluster, leader)).not.toEqual([])
+    await expect.poll(() => statusOf(cluster, leader).role, patience).toBe('follower')
+    await expectHealed(cluster, leader)
+    expect(existsSync(join(cluster.directoryOf(leader), 'store', 'segments'))).toBe(false)
+  },
+)

@@ -11,13 +11,13 @@ import {
   StaticDiscovery,
   inClusterAccess,
   kubeconfigAccess,
+  memberDatabaseIn,
 } from '@goethe/cluster'
 import type { Clock, LogFeature } from '@goethe/core'
 import type { Config } from '../config/config.js'
 import type { DiskGuard } from '../store/disk-guard.js'
 import type { Logger } from '../observe/log-writer.js'
 import { keepFormatOf } from '../store/held-format.js'
-import { memberDatabaseIn } from './member-database.js'
 import { memberOf } from './member-name.js'
 import { etcdAccess } from './etcd-access.js'
 import { memberSecurity } from './member-security.js'

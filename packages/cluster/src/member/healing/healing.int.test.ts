@@ -5,6 +5,7 @@ import { Readable } from 'node:stream'
 import { logDatabase } from '@goethe/store'
 import { describe, expect, it } from 'vitest'
 import { tempFolder } from '../../../../core/tests-support/temp-folder.js'
+import { ForgetfulDisk } from '../../../../store/tests-support/forgetful-disk.js'
 import { isStoreDamage } from '../../damage.js'
 import { encodeOperations } from '../../operation-codec.js'
 import { MemberStorage } from '../member-storage.js'
@@ -82,10 +83,15 @@ describe('a copy from another member', () => {
 })
 
 describe('a directory with a missing part', () => {
-  it('opens whole, or reports damage', async () => {
+  it.for(['stop', 'crash'])('opens whole after a %s, or reports damage', async (end) => {
     await using folder = await tempFolder()
     const whole = join(folder.path, 'whole')
-    await (await filled(whole)).close()
+    {
+      using disk = new ForgetfulDisk(folder.path)
+      const storage = await filled(whole)
+      if (end === 'crash') disk.fail('end')
+      await storage.close().catch(() => undefined)
+    }
     for (const [at, part] of (await readdir(whole, { recursive: true })).entries()) {
       const copy = join(folder.path, `${at}`)
       await cp(whole, copy, { recursive: true })
