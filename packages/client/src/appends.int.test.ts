@@ -27,6 +27,22 @@ it.each(seeds)(
   },
 )
 
+it('append and appendAll keep the order of their calls in each topic', async () => {
+  await using served = await Served.start()
+  const client = served.connect()
+  const calls = ['a', 'ab', 'a', 'a', 'b', 'ba', 'ab', 'b', 'a', 'ab', 'a', 'ab', 'a', 'ab', 'a']
+  await Promise.all(
+    calls.map((topics, at) => {
+      const entries = topics.split('').map((topic) => ({ topic, payloads: String(at) }))
+      return entries.length > 1 ? client.appendAll(entries) : client.append(topics, String(at))
+    }),
+  )
+  for (const topic of ['a', 'b']) {
+    const own = calls.flatMap((topics, at) => (topics.includes(topic) ? [String(at)] : []))
+    expect(await textsOf(served.log, topic)).toEqual(own)
+  }
+})
+
 it('a stream for appends ends when none come, and the next one opens another', async () => {
   await using served = await Served.start({ flags: { keepaliveIdleMs: 1000 } })
   const client = served.connect({ clock: hastyClock() })

@@ -68,6 +68,10 @@ export class Group {
   sends = 0
   /** The last refusal. */
   refusal: GoetheError | undefined
+  /** Number of groups in other lanes that must be sent first, because they share a topic with it. */
+  waitsFor = 0
+  /** The groups that wait for this one. */
+  followers: Group[] | undefined
   /** Number of members that still wait. */
   #waiting = 0
 

@@ -61,7 +61,13 @@ export class AppendLane {
   /** True if the next group may be sent. */
   get ready(): boolean {
     const { next } = this
-    return next !== undefined && this.#underWay < (next.gathers ? gatheredMax : conditionalMax)
+    return next?.waitsFor === 0 && this.#underWay < (next.gathers ? gatheredMax : conditionalMax)
+  }
+
+  /** Lets no further append join the waiting groups, and returns the last of them. */
+  seal(): Group | undefined {
+    this.#last = undefined
+    return this.#queue.length === 0 ? undefined : this.#queue.at(this.#queue.length - 1)
   }
 
   add(part: StreamedAppend, member: Member, bytes: number, deadline: number, max: number): void {

@@ -21,6 +21,8 @@ export class AppendQueue implements CallerCount {
   groupBytesMax = groupBytesMax
   readonly #producer: string | undefined
   readonly #lanes = new Map<string, AppendLane>()
+  /** For each topic, the last waiting append to several topics, until an append to it alone follows. */
+  readonly #lastOfSeveral = new Map<string, Group>()
   #lanesMade = 0
   #lanesMax = idleLanesMax
   /** Lanes with a group that may be sent. */
@@ -38,6 +40,7 @@ export class AppendQueue implements CallerCount {
   add(part: StreamedAppend, member: Member, bytes: number, deadline: number): void {
     const lane = this.#lane(part.also === undefined ? part.topic : severalTopics)
     lane.add(part, member, bytes, deadline, this.groupBytesMax)
+    if (part.also !== undefined || this.#lastOfSeveral.size > 0) this.#order(member.group!)
     this.#list(lane)
   }
 
@@ -52,6 +55,7 @@ export class AppendQueue implements CallerCount {
       lane.listed = false
       if (!lane.ready) continue
       const group = lane.take()
+      this.#leave(group)
       this.#list(lane)
       if (group.waiting > 0) return group
       this.settle(group, 'refused')
@@ -76,6 +80,7 @@ export class AppendQueue implements CallerCount {
     for (const lane of this.#lanes.values()) {
       lane.expire(now, (group) => {
         group.reject(error())
+        this.#leave(group)
       })
       this.#list(lane)
     }
@@ -89,6 +94,7 @@ export class AppendQueue implements CallerCount {
       })
     }
     this.#lanes.clear()
+    this.#lastOfSeveral.clear()
     this.#ready = new Fifo()
   }
 
@@ -99,6 +105,33 @@ export class AppendQueue implements CallerCount {
       if (next !== undefined && next.deadline < first) first = next.deadline
     }
     return first
+  }
+
+  /** Lets a new group wait for the earlier appends to its topics that are in other lanes. */
+  #order(group: Group): void {
+    const { part } = group
+    if (part.also === undefined) {
+      follow(group, this.#lastOfSeveral.get(part.topic))
+      this.#lastOfSeveral.delete(part.topic)
+      return
+    }
+    for (const { topic } of [part, ...part.also]) {
+      follow(group, this.#lanes.get(topic)?.seal())
+      this.#lastOfSeveral.set(topic, group)
+    }
+  }
+
+  /** Frees the groups that have waited for one that leaves the queue. */
+  #leave(group: Group): void {
+    const { part, followers } = group
+    followers?.splice(0).forEach((follower) => {
+      follower.waitsFor--
+      this.#list(follower.lane)
+    })
+    if (part.also === undefined) return
+    for (const { topic } of [part, ...part.also]) {
+      if (this.#lastOfSeveral.get(topic) === group) this.#lastOfSeveral.delete(topic)
+    }
   }
 
   #list(lane: AppendLane): void {
@@ -124,4 +157,11 @@ export class AppendQueue implements CallerCount {
     for (const [topic, { idle }] of this.#lanes) if (idle) this.#lanes.delete(topic)
     this.#lanesMax = Math.max(idleLanesMax, 2 * this.#lanes.size)
   }
+}
+
+function follow(group: Group, earlier: Group | undefined): void {
+  if (earlier === undefined) return
+  earlier.followers ??= []
+  earlier.followers.push(group)
+  group.waitsFor++
 }
