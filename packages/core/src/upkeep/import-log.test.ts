@@ -19,6 +19,17 @@ it('restores a topic without events such that it goes on where it stood', async 
   expect((await copy.append('a', one)).firstSequence).toBe(4)
 })
 
+it('counts the bytes of a topic whose events came and went between two exports', async () => {
+  await using log = await EventLog.open(new MemoryLevel<string, string>())
+  await using copy = await EventLog.open(new MemoryLevel<string, string>())
+  for (const before of [1, 3, 3]) {
+    await log.append('a', 'Faust')
+    await log.trim('a', { before })
+    await copy.importFrom(asyncOf(await exportOf(log, copy.status().lastId)))
+    expect(await copy.describe('a')).toEqual(await log.describe('a'))
+  }
+})
+
 it('gives incremental exports a version of their own, which programs that misread them refuse', async () => {
   await using log = await EventLog.open(new MemoryLevel<string, string>())
   const { lastId } = await log.append('a', one)

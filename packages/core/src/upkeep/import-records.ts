@@ -69,7 +69,7 @@ export class RecordsImport {
     onTopic(topic, record.retention)
     const state = known?.createdId === record.createdId ? await states.load(topic) : undefined
     // The blocks of the two logs may differ, and with them the sizes of what was trimmed.
-    const bytesBefore = Math.max(state?.bytes ?? 0, record.trimmed.bytes)
+    const bytesBefore = state?.bytes ?? record.trimmed.bytes
     const hasTrimmed = state !== undefined && state.trimmed.id >= record.trimmed.id
     const trimmed = hasTrimmed ? state.trimmed : { ...record.trimmed, bytes: bytesBefore }
     this.topicBytes.set(topic, hasTrimmed ? state.bytes : bytesBefore)
