@@ -24,7 +24,11 @@ export class TopicProgress implements Progress {
     const { id, sequence } = record
     this.#floor = { id, sequence }
     this.#read = sequence
-    this.#settled = new SequenceRanges(record.acknowledged)
+    // Earlier versions may have stored ranges that begin before the position.
+    const ahead = record.acknowledged.filter(({ to }) => to > sequence)
+    this.#settled = new SequenceRanges(
+      ahead.map((range) => ({ ...range, from: Math.max(range.from, sequence + 1) })),
+    )
     this.#attempts = new DeliveryAttempts(record)
     this.#postponed = new PostponedEvents(record.postponed, now, nowMs)
     this.#postponed.deleteTo(sequence)
@@ -87,6 +91,8 @@ export class TopicProgress implements Progress {
     const next = this.#settled.takeFrom(this.#floor.sequence + 1)
     if (next !== undefined) {
       this.#floor = { id: next.toId, sequence: next.to }
+      // An earlier group may have settled events that this one has not read yet.
+      this.#read = Math.max(this.#read, next.to)
       this.#attempts.settledTo(next.to)
       this.#postponed.deleteTo(next.to)
     }
