@@ -1,0 +1,106 @@
+/** Judges why the log has stored, refused or repeated an append. */
+import type { AppendConditions, Expectation, Receipt } from '@goethe/core'
+import { check, checkEqual } from '../check.js'
+import { promiseFor } from './answers.js'
+import type { Append, History } from './history.js'
+import { isBefore } from './span.js'
+import type { Content, Selection, StoredEvent } from './stored-event.js'
+
+export interface Entry extends AppendConditions {
+  topic: string
+  payloads: readonly Content[]
+}
+
+/** Checks the conditions of a stored append against the events that stand before it. */
+export function judgeStored(history: History, { entries, firstEvents, span }: Append): void {
+  const promise = 'A condition is true at its place'
+  for (const [at, first] of firstEvents.entries()) {
+    const entry: Entry = entries[at]!
+    const { topic, expect, unless, producer, time } = entry
+    const { previous } = firstEvents.find((event) => event.topic === topic)!
+    check(promise, isMet(expect, previous), first, 'expected', expect, 'but follows', previous)
+    check('One order', typeof time !== 'bigint' || first.id >= time, first, 'is before', time)
+    for (const event of eventsAfter(history, entry)) {
+      if (event.id > first.id || event.stored === span) continue
+      const forbids = event.staysIn({ ...forbidden(entry), withoutCopies: true }, span)
+      check(promiseFor(event, promise), !forbids, first, { unless }, 'stands behind', event)
+    }
+    const [last] = producedUpTo(history, entry, previous)
+    const isNext = last === undefined || last.sequence + 1 === producer!.sequence
+    check('Retries are safe', isNext, first, producer, 'follows', last)
+  }
+}
+
+/** Checks that no later call to the same topic has overtaken an append. */
+export function judgeTurn({ firstEvents, span }: Append): void {
+  for (const first of firstEvents) {
+    const { previous } = first
+    check(
+      'One order',
+      !previous || previous.stored.begun <= span.begun,
+      previous,
+      'overtakes',
+      first,
+    )
+  }
+}
+
+/** Checks that an append which stored nothing had a reason. `answer` is a code, or repeated receipts. */
+export function judgeNotStored(
+  history: History,
+  { entries, span }: Append,
+  answer: string | readonly Receipt[],
+): void {
+  const hasReason = entries.map((entry: Entry, at) => {
+    // Appends to a topic get their turns in the order of the calls.
+    let last = history.of(entry.topic).findLast(({ stored }) => stored.begun < span.begun)
+    const since = { begun: last?.stored.begun ?? 0, ended: span.ended }
+    if (last && history.mayBeDeleted(entry.topic, since)) {
+      const isGone = history.deletions.some(({ topic, isDone, span: own }) => {
+        return topic === entry.topic && isDone && isBefore(last!.stored, own) && isBefore(own, span)
+      })
+      if (!isGone) return true
+      last = undefined
+    }
+    if (answer === 'GOETHE_CONFLICT') {
+      if (!isMet(entry.expect, last)) return true
+      return eventsAfter(history, entry).some((event) => event.mayBeIn(forbidden(entry), span))
+    }
+    const produced = producedUpTo(history, entry, last)
+    const same = produced.find(({ sequence }) => sequence === entry.producer!.sequence)
+    if (typeof answer !== 'string') {
+      const { firstId, count } = answer[at]!
+      checkEqual('Retries are safe', entry, [firstId, count], [same?.first.id, same?.count])
+      return true
+    }
+    // The log refuses an `appendAll` that repeats only some of its entries.
+    if (same !== undefined) return entries.length > 1
+    return produced.length > 0 && produced[0]!.sequence + 1 !== entry.producer!.sequence
+  })
+  check('A refusal has a reason', hasReason.includes(true), answer, span, entries)
+}
+
+function isMet(expect: Expectation | undefined, last: StoredEvent | undefined): boolean {
+  if (expect === 'empty' || expect === 0) return last === undefined
+  return expect === undefined || expect === last?.sequence || expect === last?.id
+}
+
+function forbidden({ topic, unless }: Entry): Selection {
+  return { topics: unless!.in ?? topic, match: unless!.match }
+}
+
+function eventsAfter(history: History, { unless }: Entry): StoredEvent[] {
+  return unless ? history.events.filter(({ id }) => id > (unless.after ?? 0n)) : []
+}
+
+/** The appends of an entry's producer to its topic, from an event back to the topic's first one. */
+function producedUpTo(history: History, { producer }: Entry, last: StoredEvent | undefined) {
+  const produced: { first: StoredEvent; sequence: number; count: number }[] = []
+  for (let first = last; first && producer; first = first.previous) {
+    const { entries, firstEvents } = history.appends.find(({ span }) => span === first.stored)!
+    const entry: Entry | undefined = entries[firstEvents.indexOf(first)]
+    if (entry?.producer?.id !== producer.id) continue
+    produced.push({ first, sequence: entry.producer.sequence, count: entry.payloads.length })
+  }
+  return produced
+}

@@ -1,0 +1,176 @@
+/**
+ * Every event that the log ever stored, in the order of the ids. Receipts and a read of the whole log
+ * after each round tell which these are. Each difference between two such reads needs a call that
+ * explains it.
+ */
+import type { DeadLetterOrigin, LogEvent, Receipt } from '@goethe/core'
+import { check } from '../check.js'
+import { type Span, isBefore, mayBeBefore, never, overlap } from './span.js'
+import { type Content, StoredEvent, looksRedacted } from './stored-event.js'
+
+/** A call of `append` or `appendAll`. */
+export interface Append {
+  readonly span: Span
+  readonly entries: readonly { readonly topic: string; readonly payloads: readonly Content[] }[]
+  outcome: readonly Receipt[] | 'refused' | 'unknown'
+  /** After the round: the first event of each entry, or none if nothing was stored. */
+  firstEvents: StoredEvent[]
+}
+
+/** A call that removes or redacts events. */
+export interface Change {
+  readonly span: Span
+  mayReach(event: StoredEvent): boolean
+  /** Asked only about events that it may reach, and that were stored before it began. */
+  mustReach(event: StoredEvent): boolean
+}
+
+export class History {
+  readonly events: StoredEvent[] = []
+  readonly appends: Append[] = []
+  readonly removals: Change[] = []
+  readonly redactions: Change[] = []
+  readonly deletions: { readonly topic: string; readonly span: Span; isDone: boolean }[] = []
+  /** The events that the log had after the last round. */
+  present: StoredEvent[] = []
+  readonly #byId = new Map<bigint, StoredEvent>()
+  #lastScan: Span = { begun: 0, ended: 0 }
+
+  /** `keptTags`: the names of the tags that all redactions keep. */
+  constructor(readonly keptTags: readonly string[]) {}
+
+  get lastId(): bigint {
+    return this.events.at(-1)?.id ?? 0n
+  }
+
+  of(topic: string): StoredEvent[] {
+    return this.events.filter((event) => event.topic === topic)
+  }
+
+  /** The stored event that a reader got. */
+  find(event: LogEvent): StoredEvent {
+    const stored = this.#byId.get(event.id)
+    check('Readers see stored events only', stored !== undefined, 'a reader got', event)
+    return stored
+  }
+
+  mayBeDeleted(topic: unknown, during: Span): boolean {
+    return this.deletions.some((one) => one.topic === topic && overlap(one.span, during))
+  }
+
+  /** When an event was redacted together with all its copies. */
+  erasureOf(event: StoredEvent): Span {
+    return effectOf(this.redactions, event.origin?.event ?? event)
+  }
+
+  /** Takes in a round. `all` is the whole log, read while nothing else ran. */
+  update(all: readonly LogEvent[], scan: Span): void {
+    const count = this.events.length
+    for (const append of this.appends) {
+      if (isBefore(this.#lastScan, append.span)) this.#addAppend(append, all, scan)
+    }
+    for (const event of all) if (!this.#byId.has(event.id)) this.#addDeadLetter(event, scan)
+    const added = this.events.splice(count).sort((one, other) => Number(one.id - other.id))
+    for (const event of added) this.#putLast(event)
+
+    const found = new Map(all.map((event) => [event.id, event]))
+    const removals = this.removals.splice(0)
+    for (const event of [...this.present, ...added]) {
+      this.#noteRedaction(event, found.get(event.id), scan)
+      noteRemoval(event, effectOf(removals, event), found.has(event.id), scan)
+    }
+    this.present = this.events.filter(({ id }) => found.has(id))
+    this.#lastScan = scan
+  }
+
+  #addAppend(append: Append, all: readonly LogEvent[], scan: Span): void {
+    const { entries, outcome, span } = append
+    // A repeated receipt is that of another call, or of the client's first attempt at this one.
+    const firsts =
+      typeof outcome === 'string' || outcome[0]!.repeated
+        ? entries.flatMap(({ topic, payloads }) =>
+            all.filter((event) => event.topic === topic && event.text() === payloads[0]!.payload),
+          )
+        : outcome.map(({ firstId, firstSequence }) => ({ id: firstId, sequence: firstSequence }))
+    if (outcome === 'refused') {
+      check('Unknown outcomes have their own codes', firsts.length === 0, 'refused:', firsts)
+    }
+    if (outcome === 'unknown') span.ended = scan.begun - 0.5
+    if (firsts.length === 0) return
+    check('All or nothing', firsts.length === entries.length, entries, 'left', firsts)
+    append.firstEvents = entries.map(({ topic, payloads }, entry) => {
+      const { id, sequence } = firsts[entry]!
+      const events = payloads.map((content, at) => {
+        const place = { topic, id: id + BigInt(at), sequence: sequence + at }
+        return new StoredEvent(place, content, span)
+      })
+      for (const event of events) this.#add(event)
+      return events[0]!
+    })
+  }
+
+  #addDeadLetter(letter: LogEvent, scan: Span): void {
+    const origin = letter.metadata?.['deadLetter'] as DeadLetterOrigin | undefined
+    const event = origin && this.#byId.get(BigInt(origin.id))
+    check('Readers see stored events only', event !== undefined, 'nobody appended', letter)
+    const stored = { begun: this.#lastScan.begun, ended: scan.begun - 0.5 }
+    this.#add(new StoredEvent(letter, event.content, stored, { event, consumer: origin!.consumer }))
+  }
+
+  #add(event: StoredEvent): void {
+    check('One order', !this.#byId.has(event.id), 'two events have the id of', event)
+    const isKept = (tag: string): boolean => this.keptTags.includes(tag.split(':')[0]!)
+    event.tagsIfRedacted = event.content.tags?.filter(isKept) ?? []
+    this.#byId.set(event.id, event)
+    this.events.push(event)
+  }
+
+  #putLast(event: StoredEvent): void {
+    const later = this.events.find(({ id, stored }) => {
+      return id > event.id || isBefore(event.stored, stored)
+    })
+    check('One order', later === undefined, event, 'and', later, 'have ids in the wrong order')
+    const last = this.events.findLast(({ topic }) => topic === event.topic)
+    this.events.push(event)
+    const between = { begun: last?.stored.begun ?? 0, ended: event.stored.ended }
+    if (event.sequence === 1 && (!last || this.mayBeDeleted(event.topic, between))) return
+    check('One order', last?.sequence === event.sequence - 1, event, 'follows', last)
+    event.previous = last
+  }
+
+  #noteRedaction(event: StoredEvent, found: LogEvent | undefined, scan: Span): void {
+    if (event.redacted.ended < Infinity) return
+    const erasure = this.erasureOf(event)
+    if (found === undefined) event.redacted = erasure
+    else if (looksRedacted(found)) {
+      check('Events do not change', erasure.begun < Infinity, 'nobody redacted', event)
+      event.redacted = endedBefore(scan, erasure)
+    } else check('Erased data does not return', !isBefore(erasure, scan), event, 'is whole')
+  }
+}
+
+function noteRemoval(event: StoredEvent, removal: Span, isThere: boolean, scan: Span): void {
+  if (isThere) {
+    check('Removals do what they say', !isBefore(removal, scan), event, 'is left by', removal)
+    return
+  }
+  check('Acknowledged events are stored', removal.begun < Infinity, event, 'is gone')
+  check('Events do not change', event.previous?.removed !== never, event, 'leaves a gap')
+  event.removed = endedBefore(scan, removal)
+}
+
+/** From the first change that may reach an event to the end of the first one that must. */
+function effectOf(changes: readonly Change[], event: StoredEvent): Span {
+  let { begun, ended } = never
+  for (const change of changes) {
+    const { span } = change
+    if (!mayBeBefore(event.stored, span) || !change.mayReach(event)) continue
+    begun = Math.min(begun, span.begun)
+    if (isBefore(event.stored, span) && change.mustReach(event)) ended = Math.min(ended, span.ended)
+  }
+  return { begun, ended }
+}
+
+function endedBefore(scan: Span, { begun, ended }: Span): Span {
+  return { begun, ended: Math.min(ended, scan.begun - 0.5) }
+}

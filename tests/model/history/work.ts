@@ -1,0 +1,118 @@
+/** Judges what the instances of one consumer got. */
+import type { EventQuery, LogEvent, ReplayOptions, TopicSelector } from '@goethe/core'
+import { check } from '../check.js'
+import { judgeContent, promiseFor } from './answers.js'
+import type { History } from './history.js'
+import { type Span, isBefore, mayBeBefore, never } from './span.js'
+import type { Selection, StoredEvent } from './stored-event.js'
+
+interface ConsumerSettings {
+  readonly name: string
+  readonly topics: TopicSelector
+  /** What all instances want, and what some want. */
+  readonly narrow: EventQuery | undefined
+  readonly wide: EventQuery | undefined
+  readonly orderBy: string | undefined
+}
+
+interface NotedDelivery {
+  readonly event: LogEvent
+  readonly match: EventQuery | undefined
+  /** From when the instance asked for it until it came. */
+  readonly span: Span
+  ack: Span
+}
+
+export class Work {
+  readonly deliveries: NotedDelivery[] = []
+  readonly replays: (ReplayOptions & { readonly span: Span })[] = []
+
+  constructor(
+    private readonly history: History,
+    readonly consumer: ConsumerSettings,
+  ) {}
+
+  note(event: LogEvent, match: EventQuery | undefined, span: Span): NotedDelivery {
+    this.deliveries.push({ event, match, span, ack: never })
+    return this.deliveries.at(-1)!
+  }
+
+  judge({ event: got, match, span }: NotedDelivery): void {
+    const { name } = this.consumer
+    const event = this.history.find(got)
+    judgeContent(got, event, this.history.erasureOf(event), span)
+    check('A query equals a filter', event.isOf(this.#wanted(match)), name, match, 'gets', event)
+    const done = this.#deliveriesOf(event).find(({ ack }) => isBefore(ack, span))
+    check('Handled work does not come again', !done, name, span, 'gets', event, 'after', done?.ack)
+    this.#judgeOrder(event, span)
+  }
+
+  /** Call this when all dead letters went back, and the consumer has no lag. */
+  judgeDone(): void {
+    const { name, narrow, wide } = this.consumer
+    for (const event of this.history.present) {
+      const deliveries = this.#deliveriesOf(event)
+      // The consumer passes over an event if none of its present instances wants it.
+      if (!event.staysIn(this.#wanted(deliveries.length > 0 ? wide : narrow), never)) continue
+      const letter = this.#lettersOf(event).at(-1)
+      const isDropped = letter !== undefined && !this.#wentBack(letter)
+      const isDone = isDropped || deliveries.some(({ ack }) => ack !== never)
+      const promise = promiseFor(event, 'Unhandled work never counts as done')
+      check(promise, isDone, name, 'has not handled', event, { letter })
+    }
+  }
+
+  #judgeOrder(event: StoredEvent, span: Span): void {
+    const lane = this.#laneOf(event, span)
+    // A dead letter that went back has lost its place.
+    if (lane === undefined || (this.replays.length > 0 && this.#lettersOf(event).length > 0)) return
+    const wanted = this.#wanted(this.consumer.narrow)
+    const open = this.history.events.find(
+      (earlier) =>
+        earlier.id < event.id &&
+        this.#laneOf(earlier, span) === lane &&
+        earlier.staysIn(wanted, span) &&
+        !this.#deliveriesOf(earlier).some(({ ack }) => mayBeBefore(ack, span)) &&
+        this.#lettersOf(earlier).length === 0,
+    )
+    check(
+      'Consumers keep order where they are told',
+      !open,
+      this.consumer,
+      span,
+      event,
+      'overtakes',
+      open,
+    )
+  }
+
+  #laneOf({ topic, content, redacted }: StoredEvent, span: Span): string | undefined {
+    const { orderBy } = this.consumer
+    if (orderBy === 'topic') return topic
+    if (orderBy === undefined || mayBeBefore(redacted, span)) return undefined
+    return content.tags?.find((tag) => tag.startsWith(orderBy))
+  }
+
+  #wentBack(letter: StoredEvent): boolean {
+    return this.replays.some(({ span, limit, match, consumer = this.consumer.name }) => {
+      if (span.ended === Infinity || limit !== undefined) return false
+      return (
+        consumer === this.consumer.name && letter.mustBeIn({ topics: letter.topic, match }, span)
+      )
+    })
+  }
+
+  #wanted(match: EventQuery | undefined): Selection {
+    return { topics: this.consumer.topics, match, withoutCopies: true }
+  }
+
+  #deliveriesOf({ id }: StoredEvent): NotedDelivery[] {
+    return this.deliveries.filter(({ event }) => event.id === id)
+  }
+
+  #lettersOf(event: StoredEvent): StoredEvent[] {
+    return this.history.events.filter(({ origin }) => {
+      return origin?.event === event && origin.consumer === this.consumer.name
+    })
+  }
+}

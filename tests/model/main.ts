@@ -1,0 +1,136 @@
+/** The command line of the model. It gives the seeds to processes that run this file too. */
+import { type ChildProcess, fork } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { availableParallelism, tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
+import { checked } from './check.js'
+import { contracts, guarantees } from './promises.js'
+import { type SeedOptions, runSeed } from './seed.js'
+import { type WayName, wayOf, ways } from './ways/index.js'
+
+const help = `npm run model -- [options]
+
+  --seeds N        how many seeds to run (default: 1 with --from, otherwise 200)
+  --from N         the first seed (default: a random one)
+  --way NAME       ${Object.keys(ways).join(', ')} (default: the seed decides)
+  --jobs N         processes (default: two for each core)
+  --trace          prints every call and its answer
+  --without A,B    leaves out these operations of operations/index.ts
+  --checkout DIR   tests the packages of another installed clone`
+
+interface Report {
+  failure?: string
+  checked: string[]
+  cpuMs: number
+}
+
+const text = { type: 'string' } as const
+const flag = { type: 'boolean', default: false } as const
+const { values } = parseArgs({
+  options: {
+    seeds: text,
+    from: text,
+    way: text,
+    jobs: text,
+    without: text,
+    checkout: text,
+    trace: flag,
+    help: flag,
+  },
+})
+
+if (process.send !== undefined) serve()
+else if (values.help) console.log(help)
+else await runSeeds()
+
+function serve(): void {
+  // `runSeed` reports the first error. What a failed seed throws after it does not matter.
+  process.on('uncaughtException', () => undefined)
+  process.on('disconnect', () => process.exit())
+  process.on('message', (options: SeedOptions) => {
+    const before = process.cpuUsage()
+    void runSeed(options).then((failure) => {
+      const { user, system } = process.cpuUsage(before)
+      process.send!({ failure, checked: [...checked], cpuMs: (user + system) / 1000 })
+    })
+  })
+}
+
+async function runSeeds(): Promise<void> {
+  const from = numberOf('from', Math.ceil(Math.random() * 1e9))
+  const count = numberOf('seeds', values.from === undefined ? 200 : 1)
+  const jobs = values.trace ? 1 : numberOf('jobs', 2 * availableParallelism())
+  if (values.way !== undefined && !(values.way in ways)) refuse(`There is no way '${values.way}'`)
+  const folder = mkdtempSync(join(tmpdir(), 'goethe-model-'))
+  const reports: (Report & { way: WayName })[] = []
+  let next = from
+  const job = async (): Promise<void> => {
+    let child: ChildProcess | undefined
+    while (next < from + count) {
+      const seed = next++
+      const way = (values.way as WayName | undefined) ?? wayOf(seed)
+      child ??= fork(fileURLToPath(import.meta.url), [], {
+        env: { ...process.env, TMPDIR: folder },
+      })
+      const without = values.without?.split(',') ?? []
+      const report = await ask(child, { seed, way, without, trace: values.trace })
+      reports.push({ ...report, way })
+      if (report.failure === undefined) continue
+      console.log(`Seed ${seed} fails on ${way}: ${report.failure}\n  ${commandFor(seed, way)}`)
+      // What a failed seed leaves running would disturb the next one.
+      if (way === 'memory' && child.connected) continue
+      child.kill()
+      child = undefined
+    }
+    child?.disconnect()
+  }
+  await Promise.all(Array.from({ length: jobs }, job))
+  rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+  summarize(reports, from)
+}
+
+async function ask(child: ChildProcess, options: SeedOptions): Promise<Report> {
+  const answered = new AbortController()
+  child.send(options)
+  const ended = once(child, 'exit', answered).then((how) => {
+    return [{ failure: `The process has ended with ${how.join('')}`, checked: [], cpuMs: 0 }]
+  })
+  const [report] = await Promise.race([once(child, 'message', answered), ended])
+  answered.abort()
+  return report as Report
+}
+
+function summarize(reports: readonly (Report & { way: WayName })[], from: number): void {
+  for (const name of Object.keys(ways)) {
+    const own = reports.filter(({ way }) => way === name)
+    const cpuMs = Math.round(own.reduce((sum, report) => sum + report.cpuMs, 0) / own.length)
+    if (own.length > 0) console.log(`${name}: ${own.length} seeds, ${cpuMs} ms of CPU each`)
+  }
+  for (const promise of [...guarantees, ...contracts]) {
+    if (!reports.some((report) => report.checked.includes(promise)))
+      console.log(`Not checked: ${promise}`)
+  }
+  const passed = reports.filter(({ failure }) => failure === undefined).length
+  console.log(`${passed} of ${reports.length} seeds from ${from} pass`)
+  process.exitCode = passed === reports.length ? 0 : 1
+}
+
+function commandFor(seed: number, way: WayName): string {
+  const kept = (['without', 'checkout'] as const).filter((name) => values[name] !== undefined)
+  const rest = kept.map((name) => ` --${name} ${values[name]}`).join('')
+  return `npm run model -- --from ${seed} --way ${way}${rest} --trace`
+}
+
+function numberOf(name: 'from' | 'seeds' | 'jobs', otherwise: number): number {
+  const value = Number(values[name] ?? otherwise)
+  if (!Number.isSafeInteger(value) || value < 1) refuse(`--${name} is a whole number from 1 on`)
+  return value
+}
+
+function refuse(reason: string): never {
+  console.error(`${reason}\n\n${help}`)
+  process.exit(2)
+}

@@ -1,0 +1,122 @@
+import { type GoetheError, type Receipt, isGoetheError } from '@goethe/core'
+import { check, checkEqual } from '../check.js'
+import { type Entry, judgeNotStored, judgeStored, judgeTurn } from '../history/decisions.js'
+import type { Append } from '../history/history.js'
+import { type World, orCode } from '../world.js'
+import { read } from './reads.js'
+
+const unknownOutcomes = ['GOETHE_DEADLINE', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WRITE_FAILED']
+
+/** Several appends at once, so that they share commits. */
+export async function appendSome(world: World): Promise<void> {
+  const { random, choose } = world
+  const calls = Array.from({ length: random.pick([1, 1, 2, 4]) }, () => {
+    const hasProducer = random.chance(0.25)
+    const topics = Array.from({ length: random.pick([1, 1, 1, 2, 3]) }, () => choose.topic())
+    const entries = (hasProducer ? [...new Set(topics)] : topics).map((topic) => {
+      return entryFor(world, topic, hasProducer)
+    })
+    return append(world, entries)
+  })
+  await Promise.all(calls)
+}
+
+/** Reads some events, and makes several appends that each rely on these being all. */
+export async function decide(world: World): Promise<void> {
+  const { random, choose } = world
+  const topics = choose.topics()
+  const match = choose.maybe(0.9, () => choose.query())
+  const after = (await read(world, { topics, match })).at(-1)?.id
+  const calls = Array.from({ length: random.int(1, 4) }, () => {
+    const unless = { in: topics, match, after }
+    return append(world, [{ topic: choose.topic(), payloads: [choose.content()], unless }])
+  })
+  await Promise.all(calls)
+}
+
+/** Appends an event with the metadata of one of the log's own records, as a program that passes metadata on. */
+export async function imitate(world: World): Promise<void> {
+  const { random, choose, history } = world
+  if (history.events.length === 0) return
+  const { topic, id, sequence } = random.pick(history.events)
+  const metadata = random.pick([
+    { deadLetter: { topic, id: String(id), sequence, consumer: 'worker-0', attempts: 1 } },
+    { redacted: { at: new Date(0).toISOString(), reason: 'copied' } },
+  ])
+  await append(world, [{ topic: choose.topic(), payloads: [{ ...choose.content(), metadata }] }])
+}
+
+function entryFor(world: World, topic: string, hasProducer: boolean): Entry {
+  const { random, choose, history, clock } = world
+  const entry: Entry = { topic, payloads: choose.contents() }
+  const calls = history.appends.filter(({ outcome }) => outcome !== 'refused')
+  if (random.chance(0.25)) {
+    const { lastId = 1n, lastSequence = 0 } =
+      calls
+        .flatMap(({ outcome }) => (typeof outcome === 'string' ? [] : outcome))
+        .findLast((receipt) => receipt.topic === topic) ?? {}
+    entry.expect = random.pick(['empty', lastId, lastSequence, lastSequence, lastSequence + 1])
+  }
+  if (random.chance(0.15)) {
+    const after = random.pick([undefined, random.pick(history.events)?.id, history.lastId])
+    entry.unless = { match: choose.query(), in: choose.maybe(0.5, () => choose.topics()), after }
+  }
+  if (hasProducer) {
+    const id = random.pick(['p', 'p', 'q'])
+    const last = calls
+      .flatMap(({ entries }): readonly Entry[] => entries)
+      .findLast((one) => one.topic === topic && one.producer?.id === id)
+    const step = random.pick([1, 1, 1, 0, 0, -1, 2, -70])
+    entry.producer = { id, sequence: Math.max((last?.producer?.sequence ?? 80) + step, 0) }
+  }
+  if (random.chance(0.1)) entry.time = clock.now() + BigInt(random.int(-60_000, 20_000) * 1e6)
+  return entry
+}
+
+async function append(world: World, entries: readonly Entry[]): Promise<void> {
+  const { history, round } = world
+  const span = world.begin('append', ...entries)
+  const call: Append = { span, entries, outcome: 'unknown', firstEvents: [] }
+  history.appends.push(call)
+  round.judges.push(() => {
+    judgeStored(history, call)
+    // If a refusal is lost, the client asks again, and then the log may accept.
+    const isConditional = entries.some(
+      (one) => (one.expect ?? one.unless ?? one.producer ?? one.time) !== undefined,
+    )
+    if (!isConditional || !round.hasFault) judgeTurn(call)
+  })
+  try {
+    const sent = orCode(send(world, entries), 'GOETHE_CONFLICT', 'GOETHE_PRODUCER_SEQUENCE')
+    const answer = await world.end(span, sent)
+    call.outcome = typeof answer === 'string' ? 'refused' : answer
+    round.judges.push(() => {
+      // The reason may be an append that was not stored after all.
+      if (call.firstEvents.length > 0 || round.hasFault) return
+      judgeNotStored(history, call, answer)
+    })
+  } catch (error) {
+    // The clock may have jumped back.
+    const isEarly =
+      isGoetheError(error, 'GOETHE_TIME_IN_FUTURE') && entries.some(({ time }) => time)
+    if (!isEarly && !world.isInterruption(error)) throw error
+    if (!unknownOutcomes.includes((error as GoetheError).code)) call.outcome = 'refused'
+  }
+}
+
+async function send({ log, trace }: World, entries: readonly Entry[]): Promise<Receipt[]> {
+  const { topic, payloads, ...conditions } = entries[0]!
+  const events = payloads.map((one) => (Object.keys(one).length > 1 ? one : one.payload))
+  const receipts =
+    entries.length > 1
+      ? await log.appendAll(entries)
+      : [await log.append(topic, events.length > 1 ? events : events[0]!, conditions)]
+  trace(...receipts)
+  for (const [at, receipt] of receipts.entries()) {
+    const { firstId, lastId, firstSequence, lastSequence, count, repeated } = receipt
+    const counts = [Number(lastId - firstId) + 1, lastSequence - firstSequence + 1]
+    checkEqual('One order', receipt, [receipt.topic, ...counts], [entries[at]!.topic, count, count])
+    check('All or nothing', repeated || count === entries[at]!.payloads.length, receipt)
+  }
+  return receipts
+}

@@ -1,0 +1,113 @@
+/** Calls that describe the log. */
+import type { EventLogApi, TopicDescription } from '@goethe/core'
+import { check, checkEqual } from '../check.js'
+import { deadLetterTopic } from '../choices.js'
+import { compare, judgeCount } from '../history/answers.js'
+import type { History } from '../history/history.js'
+import { type Span, isBefore, mayBeBefore, never, overlap } from '../history/span.js'
+import { type StoredEvent, selects } from '../history/stored-event.js'
+import { type World, orCode } from '../world.js'
+
+const promise = 'Counts equal the events'
+
+export async function listTopics(world: World): Promise<void> {
+  const { history, choose } = world
+  await world.ask(
+    ['topics'],
+    () => world.log.topics(),
+    (names, span) => {
+      const all = [...choose.topicNames, deadLetterTopic].sort()
+      for (const topic of all) judgeExistence(history, topic, names.includes(topic), span)
+      checkEqual(
+        promise,
+        'topics',
+        names,
+        all.filter((topic) => names.includes(topic)),
+      )
+    },
+  )
+}
+
+export async function describe(world: World, topic = world.choose.topic()): Promise<void> {
+  await world.ask(
+    ['describe', { topic }],
+    () => orCode(world.log.describe(topic), 'GOETHE_TOPIC_NOT_FOUND'),
+    (answer, span) => {
+      judgeExistence(world.history, topic, typeof answer !== 'string', span)
+      if (typeof answer !== 'string') judgeDescription(world.history, answer, span)
+    },
+  )
+}
+
+export function judgeExistence(history: History, topic: string, exists: boolean, span: Span): void {
+  const events = history.of(topic)
+  const isDeleted = ({ stored }: StoredEvent): boolean =>
+    history.deletions.some((one) => {
+      return (
+        one.topic === topic && one.isDone && isBefore(stored, one.span) && isBefore(one.span, span)
+      )
+    })
+  const staysKnown = ({ stored }: StoredEvent): boolean =>
+    isBefore(stored, span) && !history.mayBeDeleted(topic, { ...span, begun: stored.begun })
+  const isRight = exists
+    ? events.some((event) => mayBeBefore(event.stored, span) && !isDeleted(event))
+    : !events.some(staysKnown)
+  check(promise, isRight, { topic, exists }, span)
+}
+
+function judgeDescription(history: History, answer: TopicDescription, span: Span): void {
+  const { topic, first, last, count, bytes } = answer
+  const events = history.of(topic)
+  judgeCount('describe', count, events, { topics: topic }, span)
+  if (changeDuring(events, span)) return
+  const left = events.filter((event) => event.mustBeIn({ topics: topic }, span))
+  const newest = events.findLast(({ stored }) => isBefore(stored, span))!
+  checkEqual(
+    promise,
+    { describe: topic, ...span },
+    [first?.id, first?.sequence, last.id, last.sequence, bytes],
+    [left[0]?.id, left[0]?.sequence, newest.id, newest.sequence, bytesOf(left, span)],
+  )
+}
+
+export async function histogram(world: World): Promise<void> {
+  const topics = world.choose.topics()
+  await world.ask(
+    ['histogram', { topics }],
+    () => world.log.histogram(topics),
+    (buckets, span) => {
+      const events = world.history.events.filter(({ topic }) => selects(topics, topic))
+      // A histogram is not of one moment.
+      if (changeDuring(events, span)) return
+      const total = buckets.reduce((sum, { count }) => sum + count, 0)
+      judgeCount('histogram', total, events, { topics }, span)
+      const isWhole = events.every(
+        ({ removed, redacted }) => removed === never && redacted === never,
+      )
+      for (const [at, { start, count, bytes }] of buckets.entries()) {
+        const end = buckets[at + 1]?.start ?? 'end'
+        const own = events.filter((event) => compare(event, start) >= 0 && compare(event, end) < 0)
+        judgeCount({ bucket: start }, count, own, { topics }, span)
+        if (isWhole) checkEqual(promise, { bucket: start }, bytes, bytesOf(own, span))
+      }
+    },
+  )
+}
+
+export async function verify(log: EventLogApi): Promise<void> {
+  for await (const step of log.verify())
+    check('verify finds nothing', step.type !== 'problem', step)
+}
+
+function changeDuring(events: readonly StoredEvent[], span: Span): boolean {
+  return events.some(({ stored, removed, redacted }) => {
+    if (isBefore(removed, span)) return false
+    return overlap(stored, span) || overlap(removed, span) || overlap(redacted, span)
+  })
+}
+
+function bytesOf(events: readonly StoredEvent[], span: Span): number {
+  return events
+    .filter(({ stored, redacted }) => isBefore(stored, span) && !isBefore(redacted, span))
+    .reduce((sum, { content }) => sum + content.payload.length, 0)
+}

@@ -1,0 +1,161 @@
+/** Consumers whose instances come and go, fail, and get their dead letters back. */
+import {
+  type ConsumerApi,
+  type ConsumerOptions,
+  type Delivery,
+  type EventLogApi,
+  isGoetheError,
+} from '@goethe/core'
+import { check, checkEqual } from '../check.js'
+import { deadLetterTopic, types } from '../choices.js'
+import { Work } from '../history/work.js'
+import { type World, orCode } from '../world.js'
+
+/** The delivery or its instance has ended. */
+const tooLate = ['GOETHE_DELIVERY_EXPIRED', 'GOETHE_FENCED', 'GOETHE_CLOSED'] as const
+
+export class Consumers {
+  readonly #works: Work[]
+  #replayed = 0
+
+  constructor(private readonly world: World) {
+    const { random, choose, history } = world
+    this.#works = Array.from({ length: random.int(1, 2) }, (_, index) => {
+      const query = choose.maybe(0.3, () => choose.query())
+      const differ = random.chance(0.25)
+      return new Work(history, {
+        name: `worker-${index}`,
+        topics: choose.topics(),
+        narrow: differ ? { types: types.slice(0, 1) } : query,
+        wide: differ ? { types: types.slice(0, 2) } : query,
+        orderBy: random.pick([undefined, undefined, 'topic', 'course']),
+      })
+    })
+  }
+
+  get #log(): EventLogApi {
+    return this.world.way.forConsumers ?? this.world.log
+  }
+
+  /** Starts an instance. It ends after some deliveries, or with the round. */
+  async start(): Promise<void> {
+    const { world } = this
+    const { random } = world
+    const work = random.pick(this.#works)
+    const failures = random.pick([0, 0.3, 0.7])
+    let left = random.int(1, 20)
+    const options = {
+      match: random.pick([work.consumer.narrow, work.consumer.wide]),
+      maxInFlight: random.pick([1, 3, 256]),
+      ackTimeoutMs: random.pick([500, 30_000]),
+      retryDelayMs: random.pick([0, 5, 1000]),
+      ...(random.chance(0.8) && { maxAttempts: random.int(1, 2), deadLetter: deadLetterTopic }),
+    }
+    const stop = this.#instance(work, options, async (delivery, consumer) => {
+      await world.pause(0.3)
+      if (--left === 0) return void (await consumer.close())
+      if (random.chance(0.1)) delivery.extend()
+      if (random.chance(0.05)) return undefined
+      return random.chance(failures) ? 'nack' : 'ack'
+    })
+    world.round.stops.push(stop)
+    await world.pause(0.85)
+  }
+
+  async replay(isOfAll = this.world.random.chance(0.5)): Promise<number> {
+    const { world } = this
+    const { random, choose, history } = world
+    const share = isOfAll ? 0 : 0.5
+    const options = {
+      limit: choose.maybe(share, () => random.int(1, 3)),
+      match: choose.maybe(share, () => choose.query()),
+      consumer: choose.maybe(share, () => random.pick(this.#works).consumer.name),
+    }
+    const span = world.begin('replay', options)
+    for (const work of this.#works) work.replays.push({ span, ...options })
+    const result = await world.end(span, world.log.replayDeadLetters(deadLetterTopic, options))
+    checkEqual('Only the log writes its own records', 'unknown dead letters', result.unknown, 0)
+    const replayed = (this.#replayed += result.count)
+    world.round.judges.push(() => {
+      const { length } = history.of(deadLetterTopic)
+      check(
+        'Handled work does not come again',
+        replayed <= length,
+        replayed,
+        'of',
+        length,
+        'went back',
+      )
+    })
+    return result.count
+  }
+
+  /** Gives all dead letters back, and handles events until the log says that none is left. */
+  async finish(): Promise<void> {
+    const { world } = this
+    await this.replay(true)
+    checkEqual('Handled work does not come again', 'a second replay', await this.replay(true), 0)
+    for (const work of this.#works.filter(({ deliveries }) => deliveries.length > 0)) {
+      const { topics, name, wide: match } = work.consumer
+      const stop = this.#instance(work, { match, ackTimeoutMs: 3_600_000 }, async () => 'ack')
+      const cursor = this.#log.cursor(topics, name, { match })
+      await world.until(`${name} has no lag`, async () => (await cursor.lag()) === 0)
+      await stop()
+      world.round.judges.push(() => work.judgeDone())
+    }
+  }
+
+  /** Runs an instance, by `run` or in a loop. Returns a function that ends it. */
+  #instance(
+    work: Work,
+    options: ConsumerOptions,
+    decide: (delivery: Delivery, consumer: ConsumerApi) => Promise<'ack' | 'nack' | undefined>,
+  ): () => Promise<void> {
+    const { world } = this
+    const { topics, name, orderBy } = work.consumer
+    const runs = world.random.chance(0.3)
+    const life = world.begin('consumer', name, { topics, orderBy, runs, ...options })
+    const consumer = this.#log.consumer(topics, name, { ...options, orderBy })
+    const answers: Promise<void>[] = []
+    let askedAt = life.begun
+
+    const handle = async (delivery: Delivery): Promise<void> => {
+      const { event } = delivery
+      const ended = world.begin('delivery to', life.begun, event.id, delivery.attempt).begun
+      const noted = work.note(event, options.match, { begun: askedAt, ended })
+      world.round.judges.push(() => work.judge(noted))
+      const decided = await orCode(decide(delivery, consumer), ...tooLate)
+      // `run` acknowledges what its handler leaves open.
+      if (decided !== 'ack' && decided !== 'nack' && !runs) return
+      const span = world.begin(decided === 'ack' ? 'ack' : 'nack', name, event.id)
+      if (decided === 'ack') noted.ack = span
+      const answer = async (): Promise<void> => {
+        // Errors often quote the data.
+        const call = decided === 'ack' ? delivery.ack() : delivery.nack({ error: event.text() })
+        if ((await orCode(call, ...tooLate)) === undefined) span.ended = world.now()
+      }
+      answers.push(world.attempt('acknowledgement', answer))
+      if (world.random.chance(0.3)) await answers.at(-1)
+    }
+    const loop = async (): Promise<void> => {
+      for await (const delivery of consumer) {
+        await handle(delivery)
+        if (!world.way.isRemote) askedAt = world.now()
+      }
+    }
+    const onError = (error: unknown): void => {
+      if (!tooLate.some((code) => isGoetheError(error, code))) throw error
+    }
+    const running = world.attempt(name, async () => {
+      const concurrency = world.random.int(1, 3)
+      const call = runs ? consumer.run((_, one) => handle(one), { concurrency, onError }) : loop()
+      if ((await world.end(life, orCode(call, 'GOETHE_FENCED'))) === undefined) return
+      check('A refusal has a reason', world.history.mayBeDeleted(topics, life), name, 'is fenced')
+    })
+    return async () => {
+      await world.attempt(`closing ${name}`, () => consumer.close())
+      await running
+      await Promise.all(answers)
+    }
+  }
+}

@@ -1,0 +1,56 @@
+/** Everything that callers do. */
+import type { World } from '../world.js'
+import { appendSome, decide, imitate } from './appends.js'
+import { Backups } from './backups.js'
+import { describe, histogram, listTopics, verify } from './catalog.js'
+import { Consumers } from './consumers.js'
+import { Cursors } from './cursors.js'
+import { Projections } from './projections.js'
+import { follow, readSome, scribble, seek } from './reads.js'
+import { Removals } from './removals.js'
+
+export interface Operation {
+  /** How often callers choose it. */
+  readonly weight: number
+  readonly effect?: 'adds' | 'removes'
+  run(): unknown
+}
+
+export type OperationName = keyof ReturnType<typeof featuresOf>['operations']
+
+export function featuresOf(world: World) {
+  const cursors = new Cursors(world)
+  const removals = new Removals(world, cursors)
+  const consumers = new Consumers(world)
+  const projections = new Projections(world)
+  const backups = new Backups(world)
+  const operations = {
+    append: { weight: 20, effect: 'adds', run: () => appendSome(world) },
+    decide: { weight: 8, effect: 'adds', run: () => decide(world) },
+    imitate: { weight: 1, effect: 'adds', run: () => imitate(world) },
+    read: { weight: 10, run: () => readSome(world) },
+    seek: { weight: 4, run: () => seek(world) },
+    follow: { weight: 3, run: () => follow(world) },
+    scribble: { weight: 1, run: () => scribble(world) },
+    topics: { weight: 1, run: () => listTopics(world) },
+    describe: { weight: 3, run: () => describe(world) },
+    histogram: { weight: 2, run: () => histogram(world) },
+    verify: { weight: 1, run: () => verify(world.way.forTransfers ?? world.log) },
+    cursor: { weight: 5, run: () => cursors.use() },
+    consume: { weight: 8, run: () => consumers.start() },
+    replay: { weight: 4, run: () => consumers.replay() },
+    project: { weight: 1, run: () => projections.start() },
+    catchUp: { weight: 3, run: () => projections.catchUp() },
+    trim: { weight: 5, effect: 'removes', run: () => removals.trim() },
+    retain: {
+      weight: 2,
+      effect: 'removes',
+      run: () => world.alone(removals, () => removals.retain()),
+    },
+    redact: { weight: 4, effect: 'removes', run: () => removals.redact() },
+    deleteTopic: { weight: 1, effect: 'removes', run: () => removals.deleteTopic() },
+    backUp: { weight: 2, run: () => world.alone(backups, () => backups.backUp()) },
+    moveClock: { weight: 4, run: () => world.moveClock() },
+  } satisfies Record<string, Operation>
+  return { operations, consumers, projections, backups }
+}

@@ -1,0 +1,61 @@
+/**
+ * The operation that calls each method of the API. A new method fails the type check here: give it an
+ * operation that judges its answer.
+ */
+import type { EventEmitter } from 'node:events'
+import type {
+  ConsumerApi,
+  CursorApi,
+  Delivery,
+  EventLog,
+  EventLogApi,
+  EventReader,
+} from '@goethe/core'
+import type { Projection } from '@goethe/projections'
+import type { OperationName } from './index.js'
+
+type MethodOf<Api> = {
+  [Name in keyof Api & string]-?: NonNullable<Api[Name]> extends (...all: never[]) => unknown
+    ? Name
+    : never
+}[keyof Api & string]
+
+/** 'run': run.ts or a way calls it between the rounds. */
+type Calls<Api, Table extends Record<MethodOf<Api>, OperationName | 'run'>> = Table
+
+export type Methods = [
+  Calls<
+    EventLogApi & Omit<EventLog, keyof EventEmitter>,
+    {
+      append: 'append'
+      appendAll: 'append'
+      read: 'read'
+      seek: 'seek'
+      cursor: 'cursor'
+      cursors: 'cursor'
+      consumer: 'consume'
+      replayDeadLetters: 'replay'
+      topics: 'topics'
+      describe: 'describe'
+      histogram: 'histogram'
+      trim: 'trim'
+      redact: 'redact'
+      setRetention: 'retain'
+      enforceRetention: 'retain'
+      deleteTopic: 'deleteTopic'
+      verify: 'verify'
+      exportTo: 'backUp'
+      importFrom: 'backUp'
+      status: 'run'
+      confirm: 'run'
+      close: 'run'
+    }
+  >,
+  Calls<EventReader, { batches: 'read'; toArray: 'read'; close: 'follow' }>,
+  Calls<CursorApi, Record<'read' | 'commit' | 'seek' | 'lag' | 'position' | 'delete', 'cursor'>>,
+  Calls<ConsumerApi & Delivery, Record<'run' | 'close' | 'ack' | 'nack' | 'extend', 'consume'>>,
+  Calls<
+    Projection<unknown>,
+    { run: 'project'; close: 'project'; catchUp: 'catchUp'; lag: 'catchUp'; lagMs: 'catchUp' }
+  >,
+]

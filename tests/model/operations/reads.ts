@@ -1,0 +1,116 @@
+import type { EventReader, LogEvent } from '@goethe/core'
+import { check } from '../check.js'
+import { deadLetterTopic } from '../choices.js'
+import { type Question, compare, judgeRead } from '../history/answers.js'
+import type { World } from '../world.js'
+
+export async function readSome(world: World): Promise<void> {
+  const { random, choose } = world
+  const topics = random.chance(0.05) ? deadLetterTopic : choose.topics()
+  const reverse = random.chance(0.3)
+  const question = {
+    topics,
+    reverse,
+    match: choose.maybe(0.6, () => choose.query()),
+    from: choose.maybe(0.5, () => choose.place(topics, reverse)),
+    to: choose.maybe(0.2, () => choose.time()),
+    limit: choose.maybe(0.3, () => random.int(0, 10)),
+  }
+  // The log keeps what is read more than once.
+  do await read(world, question)
+  while (random.chance(0.3))
+}
+
+export function read(world: World, question: Question): Promise<LogEvent[]> {
+  const { topics, ...options } = question
+  return world.ask(
+    ['read', question],
+    () => collect(world, world.log.read(topics, options)),
+    (events, span) => judgeRead('A query equals a filter', world.history, question, events, span),
+  )
+}
+
+/** Reads all events at once, or slowly. */
+async function collect(world: World, reader: EventReader): Promise<LogEvent[]> {
+  if (world.random.chance(0.5)) return reader.toArray()
+  const events: LogEvent[] = []
+  for await (const some of world.random.pick([reader, reader.batches()])) {
+    events.push(...[some].flat())
+    await world.pause(0.3)
+  }
+  return events
+}
+
+export async function seek(world: World): Promise<void> {
+  const { random, choose, history } = world
+  const topics = choose.topic()
+  const nearest = random.pick(['next', 'previous', 'closest'] as const)
+  const from = nearest === 'closest' ? choose.time() : choose.place(topics, nearest !== 'next')
+  await world.ask(
+    ['seek', { topics, from, nearest }],
+    () => world.log.seek(topics, from, { nearest }),
+    (found, span) => {
+      const distance = found ? compare(found, from) : Infinity
+      const reverse =
+        nearest === 'closest' ? distance < 0 : nearest === 'previous' || from === 'end'
+      const question = { topics, from, reverse, limit: 1 }
+      judgeRead('A query equals a filter', history, question, found ? [found] : [], span)
+      if (nearest !== 'closest') return
+      const closer = history.events.find((event) => {
+        return (
+          event.mustBeIn({ topics }, span) && Math.abs(compare(event, from)) < Math.abs(distance)
+        )
+      })
+      check('A query equals a filter', closer === undefined, closer, 'is closer to', from)
+    },
+  )
+}
+
+/** Starts a live reader. After the round it must arrive at the end of the log. */
+export async function follow(world: World): Promise<void> {
+  const { choose, history, round } = world
+  const topics = choose.topics()
+  const match = choose.maybe(0.5, () => choose.query())
+  const from = choose.place(topics)
+  const question = { topics, match, from }
+  const span = world.begin('follow', question)
+  await world.way.catchUp?.()
+  const reader = world.log.read(topics, { match, from, follow: true })
+  const events: LogEvent[] = []
+  const reading = world.attempt('follow', async () => {
+    for await (const event of reader) {
+      events.push(event)
+      await world.pause(0.2)
+    }
+  })
+  round.stops.push(async () => round.isInterrupted && reader.close())
+  round.judges.push(async () => {
+    const last = history.present.findLast((event) => {
+      return event.staysIn(question, span) && (events.length > 0 || compare(event, from) >= 0)
+    })
+    const isMoved = typeof from === 'number' && history.mayBeDeleted(topics, span)
+    if (last !== undefined && !round.isInterrupted && !isMoved) {
+      const what = `live reader ${span.begun} has event ${last.id}`
+      await world.until(what, () => events.some(({ id }) => id >= last.id))
+    }
+    await reader.close()
+    await world.end(span, reading)
+    const promise = round.hasLostConnections ? 'Streams continue' : 'No gap, no duplicate'
+    judgeRead(promise, history, { ...question, limit: events.length }, events, span)
+  })
+}
+
+/** Changes the tags and the metadata of events that it has read, as a careless program does. */
+export async function scribble(world: World): Promise<void> {
+  const topics = world.choose.topics()
+  const partsOfRead = async (): Promise<object[]> => {
+    const events = await world.log.read(topics, { limit: 5 }).toArray()
+    return events.flatMap(({ tags, metadata = {} }) =>
+      [tags, metadata, ...Object.values(metadata)].map(Object),
+    )
+  }
+  const mark = Symbol('scribble')
+  for (const part of await partsOfRead()) Reflect.defineProperty(part, mark, {})
+  const shared = (await partsOfRead()).find((part) => mark in part)
+  check('No reader changes what others see', shared === undefined, 'readers share', shared)
+}

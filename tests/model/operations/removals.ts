@@ -1,0 +1,157 @@
+/** Trims, retention, redactions and deleted topics. The history checks their effects. */
+import type { Retention, TrimResult } from '@goethe/core'
+import { check, checkEqual } from '../check.js'
+import { deadLetterTopic, types } from '../choices.js'
+import { compare } from '../history/answers.js'
+import { type Span, isBefore, mayBeBefore, overlap } from '../history/span.js'
+import type { StoredEvent } from '../history/stored-event.js'
+import { type World, orCode } from '../world.js'
+import { judgeExistence } from './catalog.js'
+import type { Cursors } from './cursors.js'
+
+const promise = 'Removals do what they say'
+
+export class Removals {
+  /** What each topic may have as its retention. */
+  readonly #retentions = new Map<string, Retention[]>()
+
+  constructor(
+    private readonly world: World,
+    private readonly cursors: Cursors,
+  ) {}
+
+  async trim(): Promise<void> {
+    const { world, cursors } = this
+    const { random, choose, history, round } = world
+    const letters = history.of(deadLetterTopic)
+    const topic = letters.length > 0 && random.chance(0.3) ? deadLetterTopic : choose.topic()
+    // A dead letter must stay until the history has it.
+    const before =
+      topic === deadLetterTopic
+        ? random.pick(letters).id + 1n
+        : random.pick([choose.time(), choose.sequence(topic)])
+    const span = world.begin('trim', { topic, before })
+    let result: TrimResult | undefined
+    const isCovered = (event: StoredEvent) => event.topic === topic && compare(event, before) < 0
+    history.removals.push({
+      span,
+      mayReach: (event) => isCovered(event) && !cursors.mustHold(event, span),
+      mustReach: ({ sequence }) =>
+        result !== undefined && (result.heldBy === undefined || sequence <= result.throughSequence),
+    })
+    const answer = await this.#change(topic, span, world.log.trim(topic, { before }))
+    if (typeof answer === 'string') return
+    result = answer
+    round.judges.push(() => {
+      if (history.mayBeDeleted(topic, span)) return
+      const { count, heldBy } = answer
+      const gone = history.of(topic).filter(({ removed }) => overlap(removed, span))
+      const isAlone =
+        round.callers === 1 &&
+        !round.hasFault &&
+        gone.every(({ removed }) => removed.begun === span.begun && removed.ended === span.ended)
+      check(promise, isAlone ? count === gone.length : count <= gone.length, answer, 'for', gone)
+      const mayBeHeld = topic === deadLetterTopic || cursors.mayHold(topic)
+      check(promise, heldBy === undefined || mayBeHeld, answer, 'but no cursor holds')
+    })
+  }
+
+  /** Changes the retention of a topic, and enforces that of all. */
+  async retain(): Promise<void> {
+    const { world, cursors } = this
+    const { random, history } = world
+    const topic = world.choose.topic()
+    const count = random.int(1, 12)
+    const retention = random.pick<Retention | null>([
+      { count },
+      { count },
+      { bytes: count * 50 },
+      { ageMs: 30_000 },
+      null,
+    ])
+    const own = retention === null ? [] : [retention]
+    this.#retentions.set(topic, [...(this.#retentions.get(topic) ?? []), ...own])
+    const set = world.begin('setRetention', { topic, retention })
+    const refusal = await this.#change(topic, set, world.log.setRetention(topic, retention))
+    this.#retentions.set(topic, own)
+    if (refusal !== undefined || world.way.embedded === undefined) return
+
+    const span = world.begin('enforceRetention')
+    const retentions = new Map(this.#retentions)
+    const newer = (event: StoredEvent) => history.of(event.topic).filter(({ id }) => id > event.id)
+    history.removals.push({
+      span,
+      mayReach: (event) =>
+        !cursors.mustHold(event, span) &&
+        (retentions.get(event.topic) ?? []).some((one) => {
+          const kept = newer(event).filter(({ stored }) => mayBeBefore(stored, span))
+          return mayExceed(one, event, kept, world.latestTime)
+        }),
+      mustReach: (event) =>
+        // A log that closes leaves the rest for later.
+        !world.round.isInterrupted &&
+        event.topic === topic &&
+        !cursors.mayHold(topic) &&
+        !history.mayBeDeleted(topic, { ...span, begun: set.begun }) &&
+        newer(event).filter(({ stored }) => isBefore(stored, span)).length >=
+          (retention?.count ?? Infinity),
+    })
+    await world.end(span, world.way.embedded.enforceRetention())
+  }
+
+  async deleteTopic(): Promise<void> {
+    const { world } = this
+    const topic = world.choose.topic()
+    const span = world.begin('deleteTopic', { topic })
+    const deletion = { topic, span, isDone: false }
+    world.history.deletions.push(deletion)
+    world.history.removals.push({
+      span,
+      mayReach: (event) => event.topic === topic,
+      mustReach: () => true,
+    })
+    deletion.isDone = (await this.#change(topic, span, world.log.deleteTopic(topic))) === undefined
+  }
+
+  async redact(): Promise<void> {
+    const { world } = this
+    const { random, choose, history, round } = world
+    const topics = choose.topics()
+    const match = random.chance(0.8)
+      ? { tags: [choose.tag('person')] }
+      : { types: [random.pick(types)] }
+    const span = world.begin('redact', { topics, match })
+    history.redactions.push({
+      span,
+      mayReach: (event) => event.isOf({ topics, match }),
+      mustReach: () => true,
+    })
+    const { count } = await world.end(span, world.log.redact(topics, { match, reason: 'asked' }))
+    round.judges.push(() => {
+      if (round.callers > 1 || round.hasFault) return
+      const own = history.events.filter(
+        ({ redacted, removed }) => overlap(redacted, span) && !isBefore(removed, span),
+      )
+      if (own.some(({ origin, redacted }) => origin || redacted.begun < span.begun)) return
+      checkEqual(promise, { redact: span }, count, own.length)
+    })
+  }
+
+  /** A call that needs its topic to exist. */
+  async #change<Result>(topic: string, span: Span, call: Promise<Result>) {
+    const { history, round } = this.world
+    const answer = await this.world.end(span, orCode(call, 'GOETHE_TOPIC_NOT_FOUND'))
+    round.judges.push(() => judgeExistence(history, topic, typeof answer !== 'string', span))
+    return answer
+  }
+}
+
+function mayExceed(
+  { count = Infinity, bytes = Infinity, ageMs = Infinity }: Retention,
+  event: StoredEvent,
+  newer: readonly StoredEvent[],
+  now: bigint,
+): boolean {
+  const newerBytes = newer.reduce((sum, { content }) => sum + content.payload.length, 0)
+  return newer.length >= count || newerBytes >= bytes || Number(now - event.id) >= ageMs * 1e6
+}

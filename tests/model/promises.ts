@@ -1,0 +1,48 @@
+/** What the model checks. A failed check names one of these promises. */
+
+/** The promises of docs/guarantees.md, by their names there. */
+export const guarantees = [
+  'Acknowledged events are stored',
+  'All or nothing',
+  'One order',
+  'Readers see stored events only',
+  'No gap, no duplicate',
+  'Exactly once in a database',
+  'Consumers keep order where they are told',
+  'Events do not change',
+  'Damage is reported',
+  'Memory is bounded',
+  'Retries are safe',
+  'Unknown outcomes have their own codes',
+  'Streams continue',
+  'Acknowledged events are on two disks',
+  'All members have the same order',
+] as const
+
+/** Promises of the API. */
+export const contracts = [
+  'A condition is true at its place',
+  'A refusal has a reason',
+  'A query equals a filter',
+  'Counts equal the events',
+  'A cursor stays where it was put',
+  'Unhandled work never counts as done',
+  'Handled work does not come again',
+  'Removals do what they say',
+  'Erased data does not return',
+  'Only the log writes its own records',
+  'No reader changes what others see',
+  'A restore equals its source',
+  'verify finds nothing',
+] as const
+
+export type Promised = (typeof guarantees)[number] | (typeof contracts)[number]
+
+/** The other promises of docs/guarantees.md: the same check, or the test that has the faults for it. */
+export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
+  'Readers see committed events only': 'Readers see stored events only',
+  'Unknown outcomes have their own code': 'Unknown outcomes have their own codes',
+  'No single clock removes events': 'packages/server/src/cluster/majority-clock.test.ts',
+  'The cluster works without Kubernetes or etcd': 'tests/nemesis/nemesis.e2e.test.ts',
+  'Strangers are refused': 'packages/server/src/cluster/member-security.int.test.ts',
+}

@@ -1,0 +1,106 @@
+/**
+ * The run of one seed, in rounds. In a round, several callers do random things at the same time, and a
+ * fault may strike. Then the history takes in what the log has stored, and judges all answers.
+ */
+import { check } from './check.js'
+import { judgeRead } from './history/answers.js'
+import { describe, verify } from './operations/catalog.js'
+import { type Operation, featuresOf } from './operations/index.js'
+import { Round, type World } from './world.js'
+
+const rounds = 5
+const callsPerRound = 12
+
+/** The largest that a seed gives a log. */
+export const recentBytesMax = 4000
+
+type Fault = 'interrupt' | 'disconnect' | undefined
+type NamedOperation = Operation & { readonly name: string }
+
+export async function run(world: World, without: readonly string[]): Promise<void> {
+  const { random, way } = world
+  const { operations, consumers, projections, backups } = featuresOf(world)
+  // Each seed leaves some operations out and favours others, so that rare pairs meet often.
+  const mix = Object.entries<Operation>(operations).flatMap(([name, operation]) => {
+    const factor = name === 'append' ? 1 : random.pick([0, 1, 1, 3])
+    const length = without.includes(name) ? 0 : operation.weight * factor
+    return new Array<NamedOperation>(length).fill({ name, ...operation })
+  })
+  await way.reopen('empty')
+  await inRound(world, 3, () => Promise.all([1, 2, 3].map(operations.append.run)))
+  for (let count = 0; count < rounds; count++) {
+    await inRound(world, random.pick([1, 2, 4, 6]), () => callAtRandom(world, mix))
+    if (random.chance(0.03)) await inRound(world, 1, () => backups.replaceLog())
+  }
+  await inRound(world, 1, async () => {
+    await way.reopen()
+    await consumers.finish()
+    for (const topic of world.choose.topicNames) await describe(world, topic)
+    await verify(way.forTransfers ?? way.log)
+    if (backups.copy !== undefined) await projections.tryOn(backups.copy)
+    await backups.finish()
+  })
+}
+
+async function inRound(world: World, callers: number, work: () => Promise<unknown>): Promise<void> {
+  const { way } = world
+  const round = (world.round = new Round(callers))
+  world.trace('--- round with', callers, 'callers')
+  await world.attempt('round', work)
+  await Promise.all(round.stops.map((stop) => stop()))
+  if (round.isInterrupted) await way.reopen()
+  await readHistory(world)
+  for (const judge of round.judges) await judge()
+}
+
+async function callAtRandom(world: World, mix: readonly NamedOperation[]): Promise<void> {
+  const { random, way, round } = world
+  const fault = random.pick<Fault>([
+    'interrupt',
+    way.disconnect && 'disconnect',
+    undefined,
+    undefined,
+  ])
+  // If a receipt is lost and its events are removed, nobody can tell that they were stored.
+  const losesAnswers = fault !== undefined && way.log !== way.embedded
+  const barred = losesAnswers && random.pick(['adds', 'removes', 'removes'])
+  const allowed = mix.filter(({ effect }) => effect !== barred)
+  const faultAt = random.int(0, callsPerRound / 2)
+  let striking: Promise<void> | undefined
+  let left = callsPerRound
+  const caller = async (): Promise<void> => {
+    while (left-- > 0 && !round.isInterrupted) {
+      if (left === faultAt) striking = strike(world, fault)
+      const operation = random.pick(allowed)
+      await world.attempt(operation.name, operation.run)
+      const { recentBytes = 0 } = way.embedded?.status() ?? {}
+      check('Memory is bounded', recentBytes <= recentBytesMax, { recentBytes })
+      await world.pause(0.3)
+    }
+  }
+  await Promise.all(Array.from({ length: round.callers }, caller))
+  await striking
+}
+
+async function strike(world: World, fault: Fault): Promise<void> {
+  if (fault === undefined) return
+  await world.pause(0.7)
+  world.begin(fault)
+  world.round[fault === 'interrupt' ? 'isInterrupted' : 'hasLostConnections'] = true
+  await world.way[fault]!()
+}
+
+async function readHistory(world: World): Promise<void> {
+  const { history, way, round } = world
+  const options = { consistency: 'linearizable' } as const
+  const span = world.begin('read the history')
+  const all = await world.end(span, world.log.read('*', options).toArray())
+  history.update(all, span)
+  judgeRead('One order', history, { topics: '*' }, all, span)
+  const promise = round.isInterrupted
+    ? 'Acknowledged events are on two disks'
+    : 'All members have the same order'
+  for (const member of way.members ?? []) {
+    judgeRead(promise, history, { topics: '*' }, await member.read('*', options).toArray(), span)
+  }
+}

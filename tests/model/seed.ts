@@ -1,0 +1,66 @@
+/** Sets up the world of a seed, keeps its time going, and catches whatever goes wrong in it. */
+import { once } from 'node:events'
+import type { EventLogOptions } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
+import { Random } from '../../packages/core/tests-support/random.js'
+import { BrokenPromise, show } from './check.js'
+import { recentBytesMax, run } from './run.js'
+import { shrinkLimits } from './sizes.js'
+import { type WayName, ways } from './ways/index.js'
+import { World } from './world.js'
+
+export interface SeedOptions {
+  readonly seed: number
+  readonly way: WayName
+  readonly trace: boolean
+  /** Names of operations to leave out. */
+  readonly without: readonly string[]
+}
+
+/** A seed hangs if it takes more turns. A slow machine makes turns longer, not more. */
+const turnsMax = Number(process.env.TURNS ?? 8000)
+
+/** Resolves to what is wrong, if anything. */
+export async function runSeed(options: SeedOptions): Promise<string | undefined> {
+  const random = new Random(options.seed)
+  const clock = manualClock(options.way === 'memory' ? undefined : new Date())
+  const trace = (...facts: unknown[]): void => {
+    if (options.trace) console.log(show(facts))
+  }
+  const logOptions = (): EventLogOptions => {
+    const sizes = {
+      recentBytesMax: random.pick([0, 300, recentBytesMax]),
+      queueBytesMax: random.pick([0, 1000, 1e6, 1e6]),
+      cacheBytesMax: random.pick([0, 3000, 1e6, 1e6]),
+      index: { interval: random.pick([undefined, undefined, '1m', '15m', '1d', '1w'] as const) },
+    }
+    trace('open', sizes)
+    return { ...sizes, clock, retentionIntervalMs: 1e12 }
+  }
+  trace('limits', shrinkLimits(random))
+  const way = ways[options.way]({ random, logOptions })
+  const over = new AbortController()
+  const world = new World(random, clock, way, trace, over.signal)
+  const running = run(world, options.without).then(() => way.close())
+  try {
+    await Promise.race([running, keepTime(world), uncaught(over.signal)])
+    return undefined
+  } catch (error) {
+    return error instanceof BrokenPromise ? error.message : show([error])
+  } finally {
+    over.abort()
+  }
+}
+
+async function keepTime(world: World): Promise<never> {
+  for (let turn = 0; turn < turnsMax; turn++) {
+    await world.turn()
+    world.clock.advance(1)
+  }
+  throw new BrokenPromise(`The seed hangs in ${show([...world.running].flat())}`)
+}
+
+async function uncaught(signal: AbortSignal): Promise<never> {
+  const [error] = (await once(process, 'uncaughtException', { signal })) as unknown[]
+  throw error
+}

@@ -1,0 +1,44 @@
+/** Tiny limits, so that a short log takes the paths of a long one. */
+import * as limits from '../../packages/core/src/limits.js'
+import type { Random } from '../../packages/core/tests-support/random.js'
+
+type Limits = Record<keyof typeof limits, number>
+
+// bundle.mjs adds the function.
+const { setLimits, ...usual } = limits as unknown as Limits & { setLimits(all: Limits): void }
+
+/** Ranges of limits. Those of one group make sense only together. */
+const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
+  { blockBytesMax: [100, 1000], labelledBlockBytesMax: [150, 1000] },
+  { commitBytesMax: [200, 4000] },
+  { commitAheadBytesMin: [1, 200] },
+  { blocksPerEntryMax: [2, 6] },
+  { readAheadBlocks: [1, 4], matchedBlocksAtATime: [1, 4] },
+  { recentCommitsMax: [1, 8] },
+  { topicStatesMax: [1, 4] },
+  { producerStatesMax: [1, 3] },
+  { cursorStatesMax: [1, 3] },
+  { labelAgesMax: [2, 8] },
+  { shortTopicEventsMax: [1, 12] },
+  { scannedEventsMax: [0, 4] },
+  { recentLabelBlocksMax: [2, 12], segmentsPerLevel: [2, 3], frequentBlocksMin: [3, 20] },
+  { labelsPerPart: [2, 16], segmentReadsMax: [1, 3] },
+  { lagCommitsMax: [1, 5] },
+  { waitingEventsMax: [1, 3], deliveriesPerTurn: [1, 3] },
+  { deletesPerBatch: [2, 6] },
+  {
+    mergedBlocks: [4, 10],
+    mergedBlocksMax: [10, 20],
+    mergedBlocksMin: [2, 2],
+    mergedNamesMax: [4, 8],
+    unmergedBlocks: [1, 6],
+  },
+]
+
+/** Sets the limits of all logs in this process, and returns those that are tiny. */
+export function shrinkLimits(random: Random): Partial<Limits> {
+  const ranges = groups.filter(() => random.chance(0.7)).flatMap((group) => Object.entries(group))
+  const tiny = Object.fromEntries(ranges.map(([name, range]) => [name, random.int(...range)]))
+  setLimits({ ...usual, ...tiny })
+  return tiny
+}

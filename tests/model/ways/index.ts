@@ -1,0 +1,20 @@
+import { FollowerWay } from './follower.js'
+import { MemoryWay } from './memory.js'
+import { SegmentsWay } from './segments.js'
+import { ServedWay } from './served.js'
+import type { Way, WayOptions } from './way.js'
+
+export const ways = {
+  memory: (options) => new MemoryWay(options),
+  segments: (options) => new SegmentsWay(options),
+  grpc: (options) => new ServedWay('grpc', options),
+  http: (options) => new ServedWay('http', options),
+  follower: (options) => new FollowerWay(options),
+} satisfies Record<string, (options: WayOptions) => Way>
+
+export type WayName = keyof typeof ways
+
+/** Of fifty seeds, one takes each of the slow ways. */
+export function wayOf(seed: number): WayName {
+  return (Object.keys(ways) as WayName[])[(seed % 50) / 10] ?? 'memory'
+}

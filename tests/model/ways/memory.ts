@@ -1,0 +1,37 @@
+import { EventLog } from '@goethe/core'
+import { UnsteadyLevel } from '../../../packages/core/tests-support/unsteady-level.js'
+import type { Way, WayOptions } from './way.js'
+
+/** An embedded log in memory. It crashes or closes in the middle of calls. */
+export class MemoryWay implements Way {
+  readonly isRepeatable = true
+  log!: EventLog
+  #level!: UnsteadyLevel
+
+  constructor(private readonly options: WayOptions) {}
+
+  get embedded(): EventLog {
+    return this.log
+  }
+
+  async interrupt(): Promise<void> {
+    if (this.options.random.chance(0.7)) this.crash()
+    await this.log.close()
+  }
+
+  /** The store keeps what it has now, whatever the log still tries. */
+  crash(): void {
+    this.#level.isBroken = true
+  }
+
+  async reopen(how?: 'empty'): Promise<void> {
+    await this.close()
+    if (how === 'empty') this.#level = new UnsteadyLevel(this.options.random)
+    this.#level.isBroken = false
+    this.log = await EventLog.open(this.#level, this.options.logOptions())
+  }
+
+  async close(): Promise<void> {
+    await this.log?.close()
+  }
+}

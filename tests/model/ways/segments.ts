@@ -1,0 +1,50 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { EventLog } from '@goethe/core'
+import { SegmentLevel } from '@goethe/store'
+import { ForgetfulDisk } from '../../../packages/store/tests-support/forgetful-disk.js'
+import { smallSegments } from '../../../packages/store/tests-support/small-segments.js'
+import type { Way, WayOptions } from './way.js'
+
+/** An embedded log in a directory. It loses power or closes in the middle of calls. */
+export class SegmentsWay implements Way {
+  readonly directory = mkdtempSync(join(tmpdir(), 'goethe-model-'))
+  log!: EventLog
+  #disk: ForgetfulDisk | undefined
+
+  constructor(private readonly options: WayOptions) {}
+
+  get embedded(): EventLog {
+    return this.log
+  }
+
+  async interrupt(): Promise<void> {
+    const { random } = this.options
+    if (random.chance(0.3)) return this.log.close()
+    this.#disk!.fail('end')
+    await this.log.close().catch(() => undefined)
+    this.#disk!.losePower(random)
+    this.#disk!.fail()
+  }
+
+  async reopen(how?: 'empty'): Promise<void> {
+    const { random, logOptions } = this.options
+    if (how === 'empty') {
+      await this.close()
+      this.#disk = new ForgetfulDisk(this.directory)
+    } else await this.log.close()
+    const level = new SegmentLevel(this.directory, {
+      ...smallSegments,
+      largeBytes: random.pick([64, 200, 1024]),
+      segmentBytes: random.pick([2048, 8192, 32_768]),
+    })
+    this.log = await EventLog.open(level, logOptions())
+  }
+
+  async close(): Promise<void> {
+    await this.log?.close()
+    this.#disk?.[Symbol.dispose]()
+    rmSync(this.directory, { recursive: true, force: true })
+  }
+}

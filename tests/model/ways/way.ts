@@ -1,0 +1,36 @@
+import type { EventLog, EventLogApi, EventLogOptions } from '@goethe/core'
+import type { Random } from '../../../packages/core/tests-support/random.js'
+
+/** A way into a log, and the faults that can happen on it. */
+export interface Way {
+  /** What callers use. `reopen` replaces it. */
+  readonly log: EventLogApi
+  /** The log for the methods that `log` lacks. */
+  readonly forTransfers?: EventLogApi
+  readonly forConsumers?: EventLogApi
+  /** The log behind `log`, for the methods of an embedded one. */
+  readonly embedded?: EventLog
+  /** Other members' logs. */
+  readonly members?: readonly EventLogApi[]
+  /** Where the log has its files. */
+  readonly directory?: string
+  /** True if no thread and no socket takes part, so that a seed always gives the same run. */
+  readonly isRepeatable?: boolean
+  /** True if events travel to a consumer before it asks for them. */
+  readonly isRemote?: boolean
+  /** Strikes in the middle of calls, which may fail until `reopen`. */
+  interrupt(): Promise<void>
+  /** Cuts connections. Reads and consumers must go on. */
+  disconnect?(): void
+  /** Waits until `log` shows all that was acknowledged. */
+  catchUp?(): Promise<void>
+  /** Closes the log if it is open, and opens it. With 'empty', it opens a new one. */
+  reopen(how?: 'empty'): Promise<void>
+  close(): Promise<void>
+}
+
+export interface WayOptions {
+  readonly random: Random
+  /** Returns other options for each time that a log opens. */
+  logOptions(): EventLogOptions
+}

@@ -1,0 +1,177 @@
+/** What the operations of one seed share: the log, its history, the time, and the present round. */
+import { setImmediate, setTimeout } from 'node:timers/promises'
+import { type EventLogApi, type GoetheErrorCode, isGoetheError } from '@goethe/core'
+import type { ManualClock } from '@goethe/core/testing'
+import type { Random } from '../../packages/core/tests-support/random.js'
+import { Choices } from './choices.js'
+import { History } from './history/history.js'
+import type { Span } from './history/span.js'
+import type { Way } from './ways/way.js'
+
+/** The errors of calls that meet a crash, a closing log or a change of the leader. */
+const interruptions: readonly GoetheErrorCode[] = [
+  'GOETHE_CANCELLED',
+  'GOETHE_CLOSED',
+  'GOETHE_NOT_LEADER',
+  'GOETHE_OUTCOME_UNKNOWN',
+  'GOETHE_READ_ONLY',
+  'GOETHE_UNAVAILABLE',
+  'GOETHE_WRITE_FAILED',
+]
+
+/** The errors of calls that a client cannot repeat after a lost connection. */
+const lostAnswers: readonly GoetheErrorCode[] = ['GOETHE_OUTCOME_UNKNOWN', 'GOETHE_UNAVAILABLE']
+
+export class Round {
+  /** Calls may fail from now on. */
+  isInterrupted = false
+  /** The client may have sent calls twice. */
+  hasLostConnections = false
+  /** End the work that runs beside the callers, when these are done. */
+  readonly stops: (() => Promise<unknown>)[] = []
+  /** Judge answers, when the history has the round. */
+  readonly judges: (() => unknown)[] = []
+
+  constructor(readonly callers: number) {}
+
+  get hasFault(): boolean {
+    return this.isInterrupted || this.hasLostConnections
+  }
+}
+
+export class World {
+  readonly history: History
+  readonly choose: Choices
+  round = new Round(0)
+  /** What has not ended yet, for the report of a seed that hangs. */
+  readonly running = new Set<unknown[]>()
+  readonly #busy = new Set<unknown>()
+  #moment = 0
+  #setBack = 0n
+
+  constructor(
+    readonly random: Random,
+    readonly clock: ManualClock,
+    readonly way: Way,
+    readonly trace: (...facts: unknown[]) => void,
+    readonly signal: AbortSignal,
+  ) {
+    this.history = new History(random.chance(0.3) ? [] : [])
+    this.choose = new Choices(random, this.history)
+  }
+
+  get log(): EventLogApi {
+    return this.way.log
+  }
+
+  /** No time that the clock has shown is later. */
+  get latestTime(): bigint {
+    return this.clock.now() + this.#setBack
+  }
+
+  moveClock(): void {
+    const ms = this.random.pick([10, 1000, 60_000, 3_600_000, -1000, -3_600_000])
+    this.begin('move the clock by', ms)
+    if (ms > 0) return this.clock.advance(ms)
+    this.#setBack -= BigInt(ms * 1e6)
+    this.clock.set(this.clock.now() + BigInt(ms * 1e6))
+  }
+
+  /** A later moment each time. */
+  now(): number {
+    return ++this.#moment
+  }
+
+  begin(...what: unknown[]): Span {
+    const span = { begun: this.now(), ended: Infinity }
+    this.trace(span.begun, ...what)
+    return span
+  }
+
+  /** Ends the span when the call ends, unless it is interrupted. */
+  async end<Result>(span: Span, call: Promise<Result>): Promise<Result> {
+    try {
+      const result = await call
+      span.ended = this.now()
+      this.trace(span.ended, 'ends', span.begun, Array.isArray(result) ? result.length : result)
+      return result
+    } catch (error) {
+      if (!this.isInterruption(error)) span.ended = this.now()
+      this.trace(this.now(), 'fails', span.begun, String(error))
+      throw error
+    }
+  }
+
+  /** Makes a call now, and judges its answer after the round. */
+  async ask<Answer>(
+    what: unknown[],
+    call: () => Promise<Answer>,
+    judge: (answer: Answer, span: Span) => void,
+  ): Promise<Answer> {
+    const span = this.begin(...what)
+    await this.way.catchUp?.()
+    const answer = await this.end(span, call())
+    this.round.judges.push(() => judge(answer, span))
+    return answer
+  }
+
+  isInterruption(error: unknown): boolean {
+    if (!isGoetheError(error) || !this.round.hasFault) return false
+    return (this.round.isInterrupted ? interruptions : lostAnswers).includes(error.code)
+  }
+
+  /** Runs work that may be interrupted. Any other error fails the seed. */
+  async attempt(name: string, work: () => unknown): Promise<void> {
+    const entry = [name, this.#moment]
+    this.running.add(entry)
+    try {
+      await work()
+    } catch (error) {
+      if (!this.isInterruption(error)) throw error
+    } finally {
+      this.running.delete(entry)
+    }
+  }
+
+  /** Does nothing while another caller works on the same thing. */
+  async alone(thing: unknown, work: () => Promise<unknown>): Promise<void> {
+    if (this.#busy.has(thing)) return
+    this.#busy.add(thing)
+    await work().finally(() => this.#busy.delete(thing))
+  }
+
+  /** Lets others go first, for a random time. */
+  async pause(probability = 0.5): Promise<void> {
+    while (this.random.chance(probability)) await this.turn()
+  }
+
+  /** Waits for a condition, while the log's time passes quickly. */
+  async until(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
+    await this.attempt(`waiting until ${what}`, async () => {
+      while (!(await isDone())) {
+        for (let turn = 0; turn < 5; turn++) await this.turn()
+        this.clock.advance(500)
+      }
+    })
+  }
+
+  /** The shortest wait. It never ends once the seed is over. */
+  async turn(): Promise<void> {
+    await (this.way.isRepeatable ? setImmediate() : setTimeout(1))
+    if (this.signal.aborted) await new Promise(() => undefined)
+  }
+}
+
+/** Resolves to the code if the call fails with one of these. */
+export async function orCode<Result, Code extends GoetheErrorCode>(
+  call: Promise<Result>,
+  ...codes: Code[]
+): Promise<Result | Code> {
+  try {
+    return await call
+  } catch (error) {
+    const code = codes.find((one) => isGoetheError(error, one))
+    if (code === undefined) throw error
+    return code
+  }
+}
