@@ -89,7 +89,7 @@ export {
 } from './format/features.js'
 export { storeFeature, storedFeatures } from './store/stored-features.js'
 export { checkLogOptions } from './options.js'
-export { checkRedact } from './upkeep/redact.js'
+export { checkErasureOptions, checkRedact } from './arguments/erasure-options.js'
 export { checkRetention } from './upkeep/retention.js'
 export { sizeOfText, textOfSize } from './text/size-text.js'
 export { checkTopics } from './read/topic-catalog.js'

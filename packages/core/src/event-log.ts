@@ -62,7 +62,8 @@ import { type OpenedLog, openLog } from './open-log.js'
 import { type CheckedOptions, type EventLogOptions, checkLogOptions } from './options.js'
 import { type OwnReplayOptions, replayDeadLetters } from './consumer/replay-dead-letters.js'
 import { checkPosition } from './arguments/position.js'
-import { redactEvents } from './upkeep/redact.js'
+import type { OwnErasureOptions } from './upkeep/erasure/erasures.js'
+import { redactEvents, redactLettersOf } from './upkeep/erasure/redact.js'
 import type { Reader } from './read/reader.js'
 import { withJson } from './api/result-json.js'
 import { checkRetention, storeRetention } from './upkeep/retention.js'
@@ -118,8 +119,10 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     try {
       await feed.findEnd()
       await labels.load(format.has('attributes'))
+      await this.#parts.erasures.load()
     } catch (error) {
       feed.close()
+      this.#parts.erasures.stop()
       throw error
     }
     space.start()
@@ -245,6 +248,13 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     return this.#confirmed(await redactEvents(this.#parts.forRedactions, topics, options))
   }
 
+  async waitForErasure(options?: OwnErasureOptions): Promise<void> {
+    this.#assertOpen()
+    checkOptions(options, ['signal', 'upTo'])
+    checkSignal(options?.signal)
+    await this.#parts.erasures.wait(options)
+  }
+
   async replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult> {
     this.#assertWritable()
     return this.#confirmed(await replayDeadLetters(this.#parts.forCursors, topic, options))
@@ -273,7 +283,10 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#assertWritable()
     checkOptions(options, ['lastId'])
     nameBytes('topic', topic)
-    await deleteTopic(this.#parts.forTrims, topic, options, { keepsReplays: true })
+    await deleteTopic(this.#parts.forTrims, topic, options, {
+      keepsReplays: true,
+      eraseCopies: (lastId) => redactLettersOf(this.#parts.forRedactions, topic, lastId),
+    })
     this.#parts.retention.note(topic, null)
     this.emit('delete', topic)
   }
@@ -331,6 +344,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       segments: store.root.space,
       clockBehindMs: counts.clockBehindMs,
       retentionHeldMs: retention.heldMs,
+      pendingErasures: this.#parts.erasures.pending,
     })
   }
 
@@ -356,6 +370,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     await labelMerges.close()
     await blockMerges.close()
     await groups.close(closedError())
+    await this.#parts.erasures.close()
     await committer.close(closedError)
     recent.close(closedError())
     await space.close()

@@ -94,6 +94,7 @@ export type {
   ByteSinkWriter,
   ExportOptions,
   ImportOptions,
+  ErasureOptions,
   RedactOptions,
   RedactResult,
   TransferProgress,
@@ -101,3 +102,4 @@ export type {
   VerifyOptions,
   VerifyStep,
 } from './api/upkeep-api.js'
+export type { OwnErasureOptions } from './upkeep/erasure/erasures.js'

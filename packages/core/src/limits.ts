@@ -243,8 +243,17 @@ export const leftoversDelayMs = 60_000
  */
 export const leftoversTopicsMax = 100_000
 
-/** How long closing the log may wait for the compaction of topics that were just deleted. */
+/** How long closing the log may wait for the compaction of events that were just trimmed. */
 export const closingCompactionMs = 2000
+
+/** How long closing the log may wait for pending erasures. They continue when it opens again. */
+export const closingErasureMs = 5000
+
+/** The longest pause before the log tries an erasure again. Each attempt may read many files. */
+export const erasureRetryMsMax = 60_000
+
+/** An erasure deletes an unused key after so many bytes, so that each of LevelDB's 2 MiB files gets one. */
+export const erasureMarkBytes = 1024 * 1024
 
 /** How far the clock may be behind the last id before the log reports it. */
 export const clockBehindMsDefault = 1000

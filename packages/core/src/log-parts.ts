@@ -24,7 +24,7 @@ import type { CheckedOptions } from './options.js'
 import { ProducerStates } from './state/producer-states.js'
 import { Readers } from './read/readers.js'
 import { Recent } from './state/recent.js'
-import type { RedactContext } from './upkeep/redact.js'
+import type { RedactContext } from './upkeep/erasure/redact.js'
 import { RemovedEvents } from './store/removed-events.js'
 import { RetentionSchedule } from './upkeep/retention-schedule.js'
 import { RetentionTime } from './upkeep/retention-time.js'
@@ -39,6 +39,8 @@ import { Rewrites } from './upkeep/rewrites.js'
 import { TrimThrottle } from './upkeep/trim-throttle.js'
 import { TrimmedTopics } from './read/trimmed-topics.js'
 import { TopicDescriptions } from './read/topic-descriptions.js'
+import { ErasedTopics } from './state/erased-topics.js'
+import { Erasures } from './upkeep/erasure/erasures.js'
 
 export class LogParts {
   readonly store: Store
@@ -66,8 +68,10 @@ export class LogParts {
   readonly time: RetentionTime
   readonly retention: RetentionSchedule
   readonly space: SpaceRecovery
+  readonly erasures: Erasures
   /** Counters since the log was opened. */
   readonly counts = { commits: 0, events: 0, bytes: 0, clockBehindMs: 0 }
+  readonly #erased = new ErasedTopics()
   readonly #rewrites = new Rewrites()
   readonly #clock: Clock
   readonly #intervalNs: bigint
@@ -106,6 +110,7 @@ export class LogParts {
       producers,
       recent,
       removed,
+      erased: this.#erased,
       format,
       ages,
       labels,
@@ -139,6 +144,10 @@ export class LogParts {
     this.cursors = new CursorStore(store, this.format, this.committer)
     this.readers = this.#newReaders()
     this.groups = this.#newGroups()
+    this.erasures = this.#newErasures(options)
+    this.feed.onObligation = (obligation) => {
+      this.erasures.note(obligation)
+    }
     this.retention = this.#newRetention(options.retentionIntervalMs)
   }
 
@@ -168,6 +177,7 @@ export class LogParts {
       rewrites: this.#rewrites,
       intervalNs: this.#intervalNs,
       throttle: this.throttle,
+      erasures: this.erasures,
       lastId: () => this.feed.lastId,
       now: () => this.time.now(),
       forgetCursors: (topic) => {
@@ -181,8 +191,10 @@ export class LogParts {
   get forRedactions(): RedactContext {
     return {
       ...this.forTrims,
-      format: this.format,
-      read: (topics, match) => this.readers.matching(topics, match),
+      read: (topics, match, afterId) => this.readers.matching(topics, match, afterId),
+      redactHeld: (redact, topics) => {
+        this.groups.redact(redact, topics)
+      },
     }
   }
 
@@ -249,6 +261,7 @@ export class LogParts {
       store: this.store,
       states: this.states,
       recent: this.recent,
+      erased: this.#erased,
       cursors: this.cursors,
       labels: this.labels,
       topicCache: this.topicCache,
@@ -280,6 +293,22 @@ export class LogParts {
       },
       onDeadLetter: (dead) => {
         this.#emitter.emit('deadLetter', dead)
+      },
+    })
+  }
+
+  #newErasures({ clock, readOnly }: CheckedOptions): Erasures {
+    return new Erasures({
+      store: this.store,
+      committer: this.committer,
+      clock,
+      readOnly,
+      lastId: () => this.feed.lastId,
+      releaseReaders: () => {
+        this.readers.release()
+      },
+      onError: (error) => {
+        this.#emitError(error)
       },
     })
   }

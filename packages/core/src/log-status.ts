@@ -37,4 +37,6 @@ export interface LogStatus {
    * retention keeps events because of that; 0 otherwise. See `EventLogOptions.trustClock`.
    */
   retentionHeldMs: number
+  /** Steps of redactions and deletions whose old bytes may still be in the files of this store. */
+  pendingErasures: number
 }

@@ -40,10 +40,22 @@ export interface RedactOptions {
   match: EventQuery
   /** Why, for readers of the events: at most 1,000 characters. */
   reason: string
+  /**
+   * Names of the tags that stay: 'course' keeps 'course' and 'course:1'. Default: none, so that queries
+   * and conditions on tags no longer find the events.
+   */
+  keepTags?: readonly string[] | undefined
+  /** Only counts the events. Default: false. */
+  dryRun?: boolean | undefined
+}
+
+export interface ErasureOptions {
+  /** Ends the wait with GOETHE_ABORTED; the erasure goes on. */
+  signal?: AbortSignalLike | undefined
 }
 
 export interface RedactResult {
-  /** Number of redacted events. */
+  /** Number of redacted events, with their dead letters. */
   count: number
 }
 

@@ -39,6 +39,7 @@ import { ReplayProgress } from './replay-progress.js'
 import { retryDelayMs } from './retry-delay.js'
 import { type NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import { WantedEvents } from './wanted-events.js'
+import type { Redactor } from '../format/redaction-mark.js'
 
 export interface GroupContext extends GroupCursorContext, DeliverySourceContext {
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */
@@ -225,6 +226,27 @@ export class ConsumerGroup {
     held.deadlineMs = this.#deadlineMs(held)
   }
 
+  reads(topic: string): boolean {
+    const { selector } = this.#topics
+    return selector.type === 'topic' ? selector.topic === topic : selector.matches(topic)
+  }
+
+  /** Redacts the events in memory, so that no later delivery or dead letter has their content. */
+  redact(redact: Redactor): void {
+    for (const held of this.#unsettled.held) {
+      const event = redact(held.event)
+      if (event === undefined) continue
+      held.event = event
+      held.isRedacted = true
+      if (held.stage !== 'reserved') continue
+      // A client drops the event if it has fetched it ahead.
+      this.release(held)
+      held.onLost?.(this.#lost(held))
+    }
+    this.#source.forget(this.#cursor, (event) => redact(event) !== undefined)
+    this.#serve()
+  }
+
   /** Ends the group with an error, which its instances receive. */
   fail(error: unknown): void {
     void this.end(error)
@@ -373,7 +395,8 @@ export class ConsumerGroup {
     this.#unsettled.release(held)
     const { maxAttempts, deadLetter } = instance.options
     if (deadLetter !== undefined && attempt >= maxAttempts) {
-      await this.#bury(held, deadLetter, attempt, error)
+      // The error may quote what the program has received.
+      await this.#bury(held, deadLetter, attempt, held.isRedacted ? undefined : error)
       return
     }
     const dueMs = this.#context.elapsedMs() + delayMs

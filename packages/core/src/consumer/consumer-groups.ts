@@ -4,6 +4,7 @@ import { ConsumerGroup, type GroupContext } from './consumer-group.js'
 import type { GoetheError } from '../errors.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
+import type { Redactor } from '../format/redaction-mark.js'
 
 interface GroupsContext extends Omit<
   GroupContext,
@@ -52,6 +53,13 @@ export class ConsumerGroups {
     const group = new ConsumerGroup(context, topics, consumer, from)
     this.#groups.set(name, group)
     return group
+  }
+
+  /** Redacts the events that consumers have in memory: all consumers, or those that read one of these topics. */
+  redact(redact: Redactor, topics?: readonly string[]): void {
+    for (const group of this.#groups.values()) {
+      if (topics?.some((topic) => group.reads(topic)) ?? true) group.redact(redact)
+    }
   }
 
   /** Ends all groups with this error, and stores their pending acknowledgements. */

@@ -64,6 +64,8 @@ export class DeliverySource {
   /** True while the source takes over the cursor or reads an event again; other deliveries wait. */
   #preparing = false
   #closed = false
+  /** Number of calls of `forget`. */
+  #forgotten = 0
   /** True after the limit was reached, until at most half of the events are left. */
   #wasFull = false
 
@@ -143,6 +145,17 @@ export class DeliverySource {
     this.#lanes = this.#orders.size === 0 ? undefined : new Lanes(this.#orders)
     void this.#upcoming?.close()
     this.#upcoming = undefined
+  }
+
+  /** Drops what was read ahead, because these events were redacted or deleted. */
+  forget(cursor: GroupCursor, isStale: (event: LogEvent) => boolean): void {
+    this.#forgotten++
+    for (const next of this.#ready.splice(0)) {
+      if (isStale(next.event)) this.#unsettled.retry(next.task, next.attempt, 0)
+      else this.#ready.push(next)
+    }
+    this.#lanes?.forget(isStale)
+    if (this.#upcoming !== undefined) this.#follow(cursor)
   }
 
   /** Stops reading. */
@@ -266,8 +279,10 @@ export class DeliverySource {
 
   async #readAgain(cursor: GroupCursor, { task, attempt }: Retry): Promise<void> {
     const isReplay = ReplayProgress.isReplay(task)
+    const forgotten = this.#forgotten
     const stored = await this.#context.readOne(task.topic, task.id)
     if (cursor.isOver || this.#closed) return
+    if (forgotten !== this.#forgotten) return this.#unsettled.retry(task, attempt, 0)
     const event = stored !== undefined && isReplay ? originalOf(stored) : stored
     if (event !== undefined) {
       // Other events may have come before a dead letter since it was given up.

@@ -39,7 +39,9 @@ type DeliveryStage = 'reserved' | 'sent' | 'begun'
 
 /** An event that an instance holds. */
 export interface Held {
-  readonly event: LogEvent
+  event: LogEvent
+  /** True if the event was redacted while the instance held it. */
+  isRedacted?: true
   readonly task: Task
   readonly attempt: number
   readonly instance: GroupInstance

@@ -91,6 +91,15 @@ export class Lanes {
     return free
   }
 
+  /** Drops these waiting events from memory, so that they are read again. They keep their places. */
+  forget(isStale: (event: LogEvent) => boolean): void {
+    for (const entry of this.#entries.values()) {
+      if (entry.before === 0 || entry.event === undefined || !isStale(entry.event)) continue
+      entry.event = undefined
+      this.#kept--
+    }
+  }
+
   #lanesOf(event: LogEvent): string[] {
     const lanes: string[] = []
     for (const name of this.#names) {

@@ -14,6 +14,7 @@ import type { StoreFormat } from '../store/store-format.js'
 import { reading } from '../store/stored-entry.js'
 import type { WorkOptions } from '../append/work.js'
 import { withIds } from './acknowledged-ids.js'
+import { letterNotes } from '../store/erasure-records.js'
 
 /** A cursor that this process uses. */
 interface CursorState {
@@ -117,7 +118,11 @@ export class CursorStore {
         holdsMore = mayHoldMore(state.record, changed)
         state.record = changed
       },
-      operations: () => [...this.#put(state), ...operations],
+      operations: () => [
+        ...this.#put(state),
+        ...parts.flatMap((part) => letterNotes(this.#store, part.topic, part.attributes ?? [])),
+        ...operations,
+      ],
       ...(isLazy && { isLazy }),
     })
     // Only now, because a trim reads the stored records.

@@ -17,6 +17,14 @@ export function originOf({
   return isOrigin(origin) ? origin : undefined
 }
 
+/** The origin of a dead letter, then that of its event if this was a dead letter too, and so on. */
+export function originsOf(event: Pick<LogEvent, 'attributes'>): DeadLetterOrigin[] {
+  const origins: DeadLetterOrigin[] = []
+  for (let origin: unknown = originOf(event); isOrigin(origin); origin = origin.before)
+    origins.push(origin)
+  return origins
+}
+
 /** Imports, and logs of versions that did not reserve the name, may have any value there. */
 function isOrigin(value: unknown): value is DeadLetterOrigin {
   if (typeof value !== 'object' || value === null) return false

@@ -1,9 +1,29 @@
 /** The metadata that a redacted event has in place of its own. */
-import type { EventAttributes } from '../api/event-attributes.js'
+import { EventAttributes } from '../api/event-attributes.js'
 import type { Block } from './block.js'
+import { LogEvent } from '../api/log-event.js'
+import { withOriginOf } from './dead-letter-origin.js'
+
+/** Returns the redacted event, or undefined if the event stays as it is. */
+export type Redactor = (event: LogEvent) => LogEvent | undefined
 
 export function redactionMark(at: Date, reason: string): string {
   return JSON.stringify({ redacted: { at: at.toISOString(), reason } })
+}
+
+/** The event with a mark and some of its tags in place of its content; undefined if it has no more than that. */
+export function redactedEvent(
+  event: LogEvent,
+  mark: string,
+  tags: readonly string[],
+): LogEvent | undefined {
+  const { id, sequence, topic, type, redacted, attributes } = event
+  const isBare =
+    redacted !== undefined &&
+    attributes!.metadataJson === withOriginOf(event, JSON.stringify({ redacted }))
+  if (isBare && tags.length === event.tags.length) return undefined
+  const marked = new EventAttributes(type, tags, withOriginOf(event, mark))
+  return new LogEvent(id, sequence, topic, new Uint8Array(0), marked)
 }
 
 export function isRedacted(attributes: EventAttributes | undefined): boolean {

@@ -10,6 +10,7 @@ import { abortedError } from '../errors.js'
 import { readAheadBytes } from '../limits.js'
 import { type Recent, type TopicFilter, matches } from '../state/recent.js'
 import type { BlockScan } from './topic-scan.js'
+import type { ErasedTopics } from '../state/erased-topics.js'
 
 /** The last event that was read. */
 interface LastRead {
@@ -18,11 +19,17 @@ interface LastRead {
 }
 
 interface BlockSourceOptions {
-  /** The first id to read; a reverse scan has its own start. */
+  /** The first id to read; in reverse, the highest. */
   firstId: bigint
   filter: TopicFilter
   follow: boolean
   recent: Recent
+  reverse: boolean
+  erased: ErasedTopics
+  /** The sources that have a scan. */
+  scanning: Set<BlockSource>
+  /** The last id of the log. */
+  lastId(): bigint
   /**
    * Starts to read the store at an id; `last` is the event that was read before, if there is one.
    */
@@ -46,10 +53,18 @@ export class BlockSource {
   readonly #stopFollowing: (() => void) | undefined
   readonly #stopListening: (() => void) | undefined
   #ended = false
+  /** The count of erasures that the scan and the supplied blocks reflect. */
+  #erasures: number
+  #isReading = false
+  #mustRelease = false
+  /** Where the log ended for the first scan. Without `follow`, later scans stop there too. */
+  #endId = 0n
+  #hasEnd = false
 
   constructor(options: BlockSourceOptions) {
     this.#options = options
     this.#nextId = options.firstId
+    this.#erasures = options.erased.count
     this.#stopFollowing = options.follow ? options.recent.follow() : undefined
     this.#stopListening = options.signal && onAbort(options.signal, () => this.#cancel?.())
   }
@@ -63,12 +78,14 @@ export class BlockSource {
       if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
       if (this.#ended) return undefined
       this.#options.assertOpen()
+      if (this.isStale) this.release()
+      this.#erasures = this.#options.erased.count
       const wasLive = this.#live
       const ranges = wasLive ? this.#nextRecent() : await this.#nextStored()
       if (ranges.length > 0) {
         const { block, lastId: id, to } = ranges.at(-1)!
         this.#last = { id, sequence: block.firstSequence + to - 1 }
-        this.#nextId = id + 1n
+        this.#nextId = this.#options.reverse ? ranges.at(-1)!.firstId - 1n : id + 1n
         return ranges
       }
       // Commits that arrived during the scan come first; only then does the reader wait.
@@ -78,7 +95,37 @@ export class BlockSource {
     }
   }
 
+  /** True if events were erased that the source may have read before. */
+  get isStale(): boolean {
+    const { erased, filter } = this.#options
+    if (erased.count === this.#erasures) return false
+    if (erased.hasSince(this.#erasures, filter)) return true
+    this.#erasures = erased.count
+    return false
+  }
+
+  /** Continues with an event that it has supplied before. */
+  rewind(id: bigint): void {
+    this.release()
+    this.#nextId = id
+    this.#last = undefined
+    this.#live = false
+  }
+
+  /** Closes the scan, which keeps old bytes in the store. The next call of `next` opens another one. */
+  release(): void {
+    this.#mustRelease = this.#isReading
+    if (this.#isReading) return
+    const { scanning, follow, reverse } = this.#options
+    scanning.delete(this)
+    this.#hasEnd = !follow && !reverse && this.#endId > 0n
+    // The next scan reports a store that fails.
+    this.#scan?.close().catch(() => undefined)
+    this.#scan = undefined
+  }
+
   async close(): Promise<void> {
+    this.#options.scanning.delete(this)
     this.#ended = true
     this.#stopFollowing?.()
     this.#stopListening?.()
@@ -89,7 +136,33 @@ export class BlockSource {
   }
 
   async #nextStored(): Promise<BlockRange[]> {
+    this.#isReading = true
+    try {
+      return this.#upToEnd(await this.#scanned())
+    } finally {
+      this.#isReading = false
+      if (this.#mustRelease || this.#scan === undefined) this.release()
+    }
+  }
+
+  #upToEnd(ranges: BlockRange[]): BlockRange[] {
+    const id = ranges.at(-1)?.lastId ?? 0n
+    if (id <= this.#endId) return ranges
+    if (!this.#hasEnd) {
+      const lastId = this.#options.lastId()
+      this.#endId = id > lastId ? id : lastId
+      return ranges
+    }
+    const left = ranges
+      .map((range) => range.within(0n, this.#endId))
+      .filter(({ count }) => count > 0)
+    if (left.length === 0) this.#ended = true
+    return left
+  }
+
+  async #scanned(): Promise<BlockRange[]> {
     if (this.#scan === undefined) {
+      this.#options.scanning.add(this)
       this.#ordinal = this.#options.recent.nextOrdinal
       const scan = await this.#options.scan(this.#nextId, this.#last)
       if (this.#ended) {

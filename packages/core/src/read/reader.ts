@@ -26,6 +26,10 @@ export interface RangeSource {
   /** Returns at least one range, or undefined at the end. */
   next(): Promise<BlockRange[] | undefined>
   close(): Promise<void>
+  /** True if the ranges that it returned last may have events that were erased since. */
+  readonly isStale?: boolean
+  /** Continues with an event that it has returned before. Needed with `isStale`. */
+  rewind?(id: bigint): void
 }
 
 /** Opens the source for one iteration; rejects if the position cannot be found. */
@@ -99,6 +103,7 @@ class BoundedRanges {
   #source: RangeSource | undefined
   #left: number
   #ended = false
+  #hasReachedEnd = false
 
   constructor(open: OpenSource, bounds: ReaderBounds) {
     this.#open = open
@@ -107,7 +112,7 @@ class BoundedRanges {
   }
 
   async next(): Promise<BlockRange[] | undefined> {
-    while (!this.#ended && this.#left > 0) {
+    while (!this.#ended && !this.#hasReachedEnd && this.#left > 0) {
       try {
         this.#source ??= await this.#open()
         if (this.#ended) break
@@ -140,6 +145,17 @@ class BoundedRanges {
     return reverse ? damaged.lastId <= to : damaged.firstId >= to
   }
 
+  get isStale(): boolean {
+    return this.#source?.isStale === true
+  }
+
+  /** Returns the last `count` events once more, as they are now. The first of them has this id. */
+  rewind(id: bigint, count: number): void {
+    this.#source?.rewind?.(id)
+    this.#left += count
+    this.#hasReachedEnd = false
+  }
+
   #bound(ranges: BlockRange[]): BlockRange[] {
     const { to, reverse, limit, match, withoutCopiesIn } = this.#bounds
     if (to === undefined && limit === Infinity && match === undefined) return ranges
@@ -151,13 +167,13 @@ class BoundedRanges {
           : reverse
             ? range.within(to + 1n, range.lastId)
             : range.within(0n, to - 1n)
-      if (part.count < range.count) this.#ended = true
+      if (part.count < range.count) this.#hasReachedEnd = true
       if (match !== undefined) part = part.matching(match)
       if (withoutCopiesIn !== undefined) part = part.withoutCopies(withoutCopiesIn)
       if (part.count > this.#left) part = reverse ? part.last(this.#left) : part.first(this.#left)
       if (part.count > 0) bounded.push(part)
       this.#left -= part.count
-      if (this.#ended || this.#left === 0) break
+      if (this.#ended || this.#hasReachedEnd || this.#left === 0) break
     }
     return bounded
   }
@@ -200,8 +216,21 @@ class BatchIterator implements AsyncIterableIterator<LogEvent[]> {
     return { done: true, value: undefined }
   }
 
+  get isStale(): boolean {
+    return this.#ranges.isStale
+  }
+
+  /** Drops what was read ahead, to read it again. `unread` is the rest of the last array. */
+  rewind(unread: readonly LogEvent[] = []): void {
+    const pending = this.#pending.splice(this.#at)
+    const first = unread[0] ?? (pending[0] && this.#events(pending[0])[0])
+    const count = pending.reduce((sum, range) => sum + range.count, unread.length)
+    if (first !== undefined) this.#ranges.rewind(first.id, count)
+  }
+
   async #take(): Promise<IteratorResult<LogEvent[], undefined>> {
     try {
+      if (this.isStale) this.rewind()
       if (this.#at === this.#pending.length) {
         const ranges = await this.#ranges.next()
         if (ranges === undefined) return await this.return()
@@ -254,13 +283,13 @@ class BatchIterator implements AsyncIterableIterator<LogEvent[]> {
 
 /** Returns single events. Only the first event of each array waits for a read. */
 class EventIterator implements AsyncIterableIterator<LogEvent> {
-  readonly #batches: AsyncIterableIterator<LogEvent[]>
+  readonly #batches: BatchIterator
   readonly #onEnd: () => void
   #events: LogEvent[] = []
   #at = 0
   #refill: Promise<unknown> | undefined
 
-  constructor(batches: AsyncIterableIterator<LogEvent[]>, onEnd: () => void) {
+  constructor(batches: BatchIterator, onEnd: () => void) {
     this.#batches = batches
     this.#onEnd = onEnd
   }
@@ -271,7 +300,11 @@ class EventIterator implements AsyncIterableIterator<LogEvent> {
 
   next(): Promise<IteratorResult<LogEvent, undefined>> {
     if (this.#refill === undefined && this.#at < this.#events.length) {
-      return Promise.resolve({ done: false, value: this.#events[this.#at++]! })
+      if (!this.#batches.isStale) {
+        return Promise.resolve({ done: false, value: this.#events[this.#at++]! })
+      }
+      this.#batches.rewind(this.#events.slice(this.#at))
+      this.#events = []
     }
     const turn = this.#refill === undefined ? this.#take() : this.#refill.then(() => this.next())
     return turn
@@ -281,7 +314,7 @@ class EventIterator implements AsyncIterableIterator<LogEvent> {
     this.#events = []
     this.#at = 0
     this.#onEnd()
-    await this.#batches.return?.()
+    await this.#batches.return()
     return { done: true, value: undefined }
   }
 

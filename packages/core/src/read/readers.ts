@@ -14,7 +14,6 @@ import { LogScan } from './log-scan.js'
 import { PrefixScan } from './prefix-scan.js'
 import {
   type CheckedPosition,
-  checkSelector,
   type CheckedSelector,
   beyondAllIds,
   checkNoTime,
@@ -34,11 +33,13 @@ import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { matchesEvent } from '../arguments/event-match.js'
 import { withDamageLast, withDetour } from './damage-detours.js'
 import { checkIdUnit } from './id-units.js'
+import type { ErasedTopics } from '../state/erased-topics.js'
 
 interface ReadersContext {
   store: Store
   states: TopicStates
   recent: Recent
+  erased: ErasedTopics
   cursors: CursorStore
   labels: LabelIndex
   topicCache: TopicCache
@@ -71,6 +72,7 @@ interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCau
 /** Creates readers: checks the arguments, finds positions, opens scans. */
 export class Readers {
   readonly #context: ReadersContext
+  readonly #scanning = new Set<BlockSource>()
 
   constructor(context: ReadersContext) {
     this.#context = context
@@ -115,15 +117,21 @@ export class Readers {
     return match === undefined ? events : events?.filter((event) => matchesEvent(match, event))
   }
 
+  /** Has all readers close their scans, so that the store can drop what these still see. */
+  release(): void {
+    for (const source of this.#scanning) source.release()
+  }
+
   /**
-   * Reads the events that match a query, also dead letters, with the stored blocks. If damaged events may
-   * match, it rejects after the others.
+   * Reads the events after an id that match a query, also dead letters, with the stored blocks. If damaged
+   * events may match, it rejects after the others.
    */
-  matching(topics: TopicSelector, match: CheckedQuery): Reader {
-    const selector = checkSelector(topics)
+  matching(selector: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader {
     const options = { reverse: false, follow: false, match, asStored: true }
     const open = async (): Promise<RangeSource> =>
-      withDamageLast((id) => this.#open(selector, { type: 'id', id }, options))
+      withDamageLast((id) =>
+        this.#open(selector, { type: 'id', id: id > afterId ? id : afterId + 1n }, options),
+      )
     return new Reader(open, { reverse: false, limit: Infinity, to: undefined, match })
   }
 
@@ -246,7 +254,7 @@ export class Readers {
     from: CheckedPosition,
     options: SourceOptions,
   ): Promise<BlockSource> {
-    const { store, states, recent, topicCache, assertOpen } = this.#context
+    const { store, states, recent, erased, lastId, topicCache, assertOpen } = this.#context
     const { reverse, follow, signal, match, onCaughtUp, asStored } = options
     const needed = neededBlocks(options)
     const state = await states.load(topic)
@@ -256,6 +264,10 @@ export class Readers {
       firstId,
       filter: topic,
       follow,
+      reverse,
+      erased,
+      scanning: this.#scanning,
+      lastId,
       recent,
       signal,
       onCaughtUp: () => {
@@ -286,7 +298,7 @@ export class Readers {
           )
         }
         if (reverse || asStored === true || id > firstKeptId(current)) return search(id)
-        const { answerCache: cache, lastId } = this.#context
+        const { answerCache: cache } = this.#context
         return new AnswerScan({ cache, state: current, query: match, lastId: lastId(), search })
       },
     })
@@ -297,7 +309,7 @@ export class Readers {
     from: CheckedPosition,
     options: SourceOptions,
   ): Promise<BlockSource> {
-    const { store, states, recent, lastId, assertOpen } = this.#context
+    const { store, states, recent, erased, lastId, assertOpen } = this.#context
     const { reverse, follow, signal, match, onCaughtUp } = options
     const needed = neededBlocks(options)
     const first = from.type === 'id' ? from.id : from.type === 'end' ? lastId() + 1n : 0n
@@ -305,6 +317,10 @@ export class Readers {
       firstId: reverse && from.type === 'end' ? beyondAllIds : first,
       filter: selector.matches,
       follow,
+      reverse,
+      erased,
+      scanning: this.#scanning,
+      lastId,
       recent,
       signal,
       onCaughtUp: () => onCaughtUp?.({ id: lastId(), sequence: 0 }),

@@ -114,8 +114,10 @@ async function readFirst(store: Store, state: TopicState): Promise<FirstEvent | 
   if (range === undefined) return undefined
   const { block, from, firstId: id } = range
   const trimmedBytes = block.payloadBytesBefore(from)
-  state.first = { id, sequence: block.firstSequence + from, trimmedId: trimmed.id, trimmedBytes }
-  return state.first
+  const first = { id, sequence: block.firstSequence + from, trimmedId: trimmed.id, trimmedBytes }
+  // Otherwise the block may have lost its trimmed events meanwhile.
+  if (state.trimmed === trimmed) state.first = first
+  return first
 }
 
 /** Throws ArgumentError for invalid options of `topics`. */

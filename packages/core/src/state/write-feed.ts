@@ -21,6 +21,13 @@ import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import type { TopicCache } from './topic-cache.js'
 import type { TopicState, TopicStates } from './topic-state.js'
 import { mayHaveRedactions } from '../format/redaction-mark.js'
+import {
+  type EventSpan,
+  type Obligation,
+  obligationEntry,
+  readObligation,
+} from '../store/erasure-records.js'
+import type { ErasedTopics } from './erased-topics.js'
 
 interface WriteFeedContext {
   readonly store: Store
@@ -28,6 +35,7 @@ interface WriteFeedContext {
   readonly producers: ProducerStates
   readonly recent: Recent
   readonly removed: RemovedEvents
+  readonly erased: ErasedTopics
   readonly format: StoreFormat
   readonly ages: LabelAges
   readonly labels: LabelIndex
@@ -47,6 +55,9 @@ export class WriteFeed {
   trimmedId = 0n
   /** Called with the number of new blocks of a write. */
   onBlocks: (count: number) => void = () => undefined
+  onObligation: (obligation: Obligation) => void = () => undefined
+  /** Events that the current write may have redacted or deleted, unless it has an obligation for them. */
+  #unobliged: EventSpan[] = []
 
   constructor(context: WriteFeedContext) {
     this.#context = context
@@ -93,11 +104,35 @@ export class WriteFeed {
         if (put !== undefined) this.#committed(key)
         else this.#context.removed.noteCommit(key)
       } else if (labels.owns(key)) this.#context.labels.noteWrite(key, put)
-      else if (put !== undefined && meta.owns(key)) this.#context.format.noteWrite(key, put)
+      else if (put !== undefined && meta.owns(key)) this.#meta(key, put)
     }
+    if (this.#unobliged.length > 0) this.#obligeForLeader(operations)
     if (blocks.length === 0) return
     this.#context.recent.add(blocks)
     this.onBlocks(blocks.length)
+  }
+
+  #meta(key: Uint8Array, value: Uint8Array): void {
+    const { store, format, recent, answerCache, erased } = this.#context
+    format.noteWrite(key, value)
+    const obligation = readObligation(store, [key, value])
+    if (obligation === undefined) return
+    this.#unobliged = []
+    answerCache.changes++
+    recent.clear()
+    for (const { topic } of obligation.spans ?? []) erased.note(topic)
+    this.onObligation(obligation)
+  }
+
+  /** A leader of an earlier version stores no obligations. Its followers keep them in memory. */
+  #obligeForLeader(operations: WrittenOperation[]): void {
+    const { store } = this.#context
+    const spans = this.#unobliged.splice(0)
+    // A merge also writes blocks with redacted events, but no record of a topic.
+    const hasTopic = operations.some(
+      ({ encodedKey: key }) => key instanceof Uint8Array && store.keyspaces.topics.owns(key),
+    )
+    if (hasTopic) this.#meta(...obligationEntry(store, this.lastId, spans))
   }
 
   #committed(key: Uint8Array): void {
@@ -123,15 +158,17 @@ export class WriteFeed {
     this.#context.removed.noteBlock(key)
   }
 
-  /** An old block was merged, trimmed or redacted. Redacted content must go from memory and disk. */
+  /** An old block was merged, trimmed or redacted. */
   #rewritten(key: Uint8Array, bytes: Uint8Array): void {
-    const { store, recent, removed } = this.#context
+    const { store, states } = this.#context
+    const topic = store.keyspaces.events.topic(key)
     this.#forget(key)
-    const block = new Block(store.keyspaces.events.topic(key), bytes)
-    if (!mayHaveRedactions(block)) return
-    this.#context.answerCache.changes++
-    recent.clear()
-    removed.noteRedacted(key, block.firstId)
+    const state = states.peek(topic)
+    if (state !== undefined) state.first = undefined
+    if (store.root.localCopy === undefined) return
+    const block = new Block(topic, bytes)
+    if (mayHaveRedactions(block))
+      this.#unobliged.push({ topic, firstId: block.firstId, lastId: block.lastId })
   }
 
   #forget(key: Uint8Array): void {
@@ -149,8 +186,7 @@ export class WriteFeed {
   #topic(topic: string, bytes: Uint8Array | undefined): void {
     if (bytes === undefined) {
       this.#context.topicCache.forget(topic)
-      this.#context.answerCache.changes++
-      this.#context.removed.noteTopic(topic)
+      this.#unobliged.push({ topic, firstId: 0n, lastId: this.lastId })
     }
     const record = bytes && decodeTopicRecord(bytes)
     if (record !== undefined && record.trimmed.id > this.trimmedId)

@@ -78,12 +78,19 @@ export interface Database {
     options: EncodingOptions & { erases?: boolean },
   ): Promise<void>
   /**
+   * Added by Goethe: erases deleted and replaced values from the segments, after earlier reads have ended.
+   * Resolves with false if a journal still needs some of them.
+   */
+  erase?(releaseJournal?: () => Promise<void>): Promise<boolean>
+  /**
    * Only for a replicated database: the local database below it, and the prefix of its keys there.
    * Each replica frees its disk space by itself.
    */
   readonly localCopy?: {
     readonly database: Database
     readonly prefix: Uint8Array
+    /** Drops the applied entries from the replica's journal. */
+    releaseJournal?(): Promise<void>
     /** Called when the log finds damage in this copy. */
     onDamage?(error: GoetheError): void
   }

@@ -14,13 +14,11 @@ it('a topic has one range, from the first to the last block that was removed', (
       topic: 'orders',
       range: { gte: block('orders', 5n).slice(0, -1), lte: block('orders', 9n) },
       entries: 3,
-      mustErase: false,
     },
     {
       topic: 'mails',
       range: { gte: block('mails', 3n).slice(0, -1), lte: block('mails', 3n) },
       entries: 1,
-      mustErase: false,
     },
   ])
 })
@@ -42,12 +40,4 @@ it('keys that are no blocks are left out, such as those that a compaction delete
     removed.noteBlock(new Uint8Array([...key, ...new Uint8Array(9)]))
   }
   expect(removed.ranges()).toEqual([])
-})
-
-it('a deleted topic is removed as a whole, also when its events went long before', () => {
-  const removed = new RemovedEvents(events)
-  removed.noteTopic('orders')
-  const [{ range, mustErase }] = removed.ranges() as [ReturnType<RemovedEvents['ranges']>[0]]
-  expect(mustErase).toBe(true)
-  expect(range).toEqual({ gte: events.key('orders:'), lte: events.key('orders;') })
 })

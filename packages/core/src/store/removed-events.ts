@@ -1,5 +1,5 @@
 /** Tracks events that were removed from the store, by any writer, and still take disk space. */
-import { type KeyRange, type Keyspace, appendId, compareBytes, within } from './keyspace.js'
+import { type KeyRange, type Keyspace, compareBytes } from './keyspace.js'
 import { compactionTopicsMax } from '../limits.js'
 import { idBytes } from '../format/record.js'
 
@@ -10,11 +10,6 @@ export type EmptyRange = Required<Pick<KeyRange, 'gte' | 'lte'>>
 export interface RemovedRange {
   readonly topic: string
   readonly range: EmptyRange
-  /**
-   * True if all bytes must go, however few they are, because the topic was deleted or events were
-   * redacted.
-   */
-  readonly mustErase: boolean
   /** Number of deleted entries, if they were counted. */
   readonly entries?: number
 }
@@ -26,9 +21,7 @@ const ofCommits = '*'
 
 export class RemovedEvents {
   readonly #events: Keyspace
-  /** A range that must be erased does not grow by others, because erasing takes much longer. */
-  readonly #erased = new Map<string, RemovedRange>()
-  readonly #others = new Map<string, RemovedRange>()
+  readonly #ranges = new Map<string, RemovedRange>()
   /** Called when a range was added or has grown. */
   onChange: () => void = () => undefined
 
@@ -42,45 +35,27 @@ export class RemovedEvents {
     if (key.at(-idBytes - 1) !== separator) return
     // Without its last byte, a key sorts before itself.
     const range = { gte: key.slice(0, -1), lte: key }
-    this.add({ topic: this.#events.topic(key), range, mustErase: false, entries: 1 })
+    this.add({ topic: this.#events.topic(key), range, entries: 1 })
   }
 
   noteCommit(key: Uint8Array): void {
-    this.add({ topic: ofCommits, range: { gte: key, lte: key }, mustErase: false, entries: 1 })
+    this.add({ topic: ofCommits, range: { gte: key, lte: key }, entries: 1 })
   }
 
-  /**
-   * Records that events of a block were redacted. All bytes of the old block must go, and those of the
-   * blocks of which it was merged.
-   */
-  noteRedacted(key: Uint8Array, firstId: bigint): void {
-    const topic = this.#events.topic(key)
-    const gte = appendId(this.#events.topicPrefix(topic), firstId - 1n)
-    this.add({ topic, range: { gte, lte: key }, mustErase: true })
-  }
-
-  /** Records that a topic was deleted. Some of its events may have been removed long before. */
-  noteTopic(topic: string): void {
-    const { gte, lt: lte } = within(this.#events.topicPrefix(topic))
-    this.#others.delete(topic)
-    this.add({ topic, range: { gte, lte }, mustErase: true })
-  }
-
-  /** The ranges that wait for a compaction, the most urgent first. */
+  /** The ranges that wait for a compaction. */
   ranges(): RemovedRange[] {
-    return [...this.#erased.values(), ...this.#others.values()]
+    return [...this.#ranges.values()]
   }
 
   /** Takes a range out for its compaction, with what was added to it meanwhile. */
   take(removed: RemovedRange): RemovedRange {
-    const ranges = removed.mustErase ? this.#erased : this.#others
-    const current = ranges.get(removed.topic)
-    ranges.delete(removed.topic)
+    const current = this.#ranges.get(removed.topic)
+    this.#ranges.delete(removed.topic)
     return current ?? removed
   }
 
-  add({ topic, range, mustErase, entries = 0 }: RemovedRange): void {
-    const ranges = mustErase ? this.#erased : this.#others
+  add({ topic, range, entries = 0 }: RemovedRange): void {
+    const ranges = this.#ranges
     const known = ranges.get(topic)
     const before = known?.range ?? range
     const gte = compareBytes(range.gte, before.gte) < 0 ? range.gte : before.gte
@@ -88,7 +63,6 @@ export class RemovedEvents {
     ranges.set(topic, {
       topic,
       range: { gte, lte },
-      mustErase,
       entries: entries + (known?.entries ?? 0),
     })
     // The store's own compaction will free the dropped range later.

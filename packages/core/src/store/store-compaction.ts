@@ -2,23 +2,27 @@
  * Frees the disk space of deleted entries. LevelDB only marks an entry as deleted. It frees the
  * bytes when it rewrites their files, which it does by itself only when other entries are written.
  */
-import { type Database, type DatabaseBatch, views } from './database.js'
+import { type Database, type DatabaseSnapshot, views } from './database.js'
 import { compactionBytesMax } from '../limits.js'
 import { idBytes } from '../format/record.js'
 import type { EmptyRange } from './removed-events.js'
 
 type CompactingDatabase = Database & Required<Pick<Database, 'approximateSize' | 'compactRange'>>
 
-/**
- * Appended to a key, these bytes make a key that no entry ever has, because blocks end with an id.
- */
-const unusedEnd = new Uint8Array(idBytes + 1)
+/** A key right behind this one that no entry ever has, because blocks end with ':' and an id. */
+export function unusedKey(key: Uint8Array): Uint8Array {
+  const unused = new Uint8Array(key.length + idBytes + 1)
+  unused.set(key)
+  return unused
+}
 
 export class StoreCompaction {
   readonly #database: CompactingDatabase
   readonly #prefix: Uint8Array
+  readonly #root: Database
 
-  private constructor(database: CompactingDatabase, prefix: Uint8Array) {
+  private constructor(root: Database, database: CompactingDatabase, prefix: Uint8Array) {
+    this.#root = root
     this.#database = database
     this.#prefix = prefix
   }
@@ -29,7 +33,7 @@ export class StoreCompaction {
     const { approximateSize, compactRange } = database
     return approximateSize === undefined || compactRange === undefined
       ? undefined
-      : new StoreCompaction(database as CompactingDatabase, prefix)
+      : new StoreCompaction(root, database as CompactingDatabase, prefix)
   }
 
   /**
@@ -39,49 +43,66 @@ export class StoreCompaction {
     return this.#database.approximateSize(this.#unused(gte), this.#unused(lte), views)
   }
 
-  /** Splits a range into parts of at most `compactionBytesMax`, unless a single value is larger. */
-  parts(range: EmptyRange): AsyncGenerator<EmptyRange, void, undefined> {
+  /** Splits a range into parts of at most `bytesMax`, unless a single value is larger. */
+  parts(
+    range: EmptyRange,
+    bytesMax = compactionBytesMax,
+  ): AsyncGenerator<EmptyRange, void, undefined> {
     // The length of a block's key, if the range covers a whole topic.
-    return this.#parts(range, Math.max(range.gte.length, range.lte.length) + idBytes)
+    return this.#parts(range, Math.max(range.gte.length, range.lte.length) + idBytes, bytesMax)
   }
 
-  async *#parts(range: EmptyRange, keyLength: number): AsyncGenerator<EmptyRange, void, undefined> {
-    const isLarge = (await this.sizeOf(range)) > compactionBytesMax
+  async *#parts(
+    range: EmptyRange,
+    keyLength: number,
+    bytesMax: number,
+  ): AsyncGenerator<EmptyRange, void, undefined> {
+    const isLarge = (await this.sizeOf(range)) > bytesMax
     const middle = isLarge ? between(range, keyLength) : undefined
     if (middle === undefined) {
       yield range
       return
     }
-    yield* this.#parts({ gte: range.gte, lte: middle }, keyLength)
-    yield* this.#parts({ gte: middle, lte: range.lte }, keyLength)
+    yield* this.#parts({ gte: range.gte, lte: middle }, keyLength, bytesMax)
+    yield* this.#parts({ gte: middle, lte: range.lte }, keyLength, bytesMax)
   }
 
   /** Frees the space of deleted entries, except for a rest that LevelDB does not reach. */
-  compact({ gte, lte }: EmptyRange, erases = false): Promise<void> {
-    return this.#database.compactRange(this.#unused(gte), this.#unused(lte), { ...views, erases })
+  compact({ gte, lte }: EmptyRange): Promise<void> {
+    return this.#database.compactRange(this.#unused(gte), this.#unused(lte), {
+      ...views,
+      erases: false,
+    })
   }
 
-  /**
-   * Removes every byte of deleted entries, except those that an open snapshot still sees. A
-   * compaction merges files into those of the next level and leaves the last level as it is. So
-   * `erase` first writes the memory and the write-ahead log to a file. Then it writes deletions at
-   * both ends of the range: they form a newer file, and LevelDB merges all older files between them
-   * with it.
-   */
-  async erase(range: EmptyRange): Promise<void> {
-    await this.compact({ gte: range.gte, lte: range.gte })
-    const batch: DatabaseBatch = this.#database.batch()
-    batch.del(this.#unused(range.gte), views)
-    batch.del(this.#unused(range.lte), views)
+  /** Has LevelDB write its memory to a table, and remove its write-ahead log and all unused files. */
+  flush(): Promise<void> {
+    const beyondAllKeys = Uint8Array.of(255)
+    return this.compact({ gte: beyondAllKeys, lte: beyondAllKeys })
+  }
+
+  /** See `Database.erase`; true for a store without segments. */
+  async eraseSegments(): Promise<boolean> {
+    return this.#database.erase?.(async () => this.#root.localCopy?.releaseJournal?.()) ?? true
+  }
+
+  snapshot(): DatabaseSnapshot | undefined {
+    return this.#database.supports.explicitSnapshots ? this.#database.snapshot() : undefined
+  }
+
+  /** Deletes keys from the copy of this replica alone. */
+  async removeLocally(keys: readonly Uint8Array[]): Promise<void> {
+    const batch = this.#database.batch()
+    for (const key of keys) batch.del(this.#local(key), views)
     await batch.write({ sync: false })
-    await this.compact(range, true)
   }
 
   #unused(key: Uint8Array): Uint8Array {
-    const unused = new Uint8Array(this.#prefix.length + key.length + unusedEnd.length)
-    unused.set(this.#prefix)
-    unused.set(key, this.#prefix.length)
-    return unused
+    return unusedKey(this.#local(key))
+  }
+
+  #local(key: Uint8Array): Uint8Array {
+    return Uint8Array.of(...this.#prefix, ...key)
   }
 }
 

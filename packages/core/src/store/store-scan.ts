@@ -14,6 +14,7 @@ import type { KeyRange } from './keyspace.js'
 import { readAheadBytes } from '../limits.js'
 import { ReadSize } from './read-size.js'
 import { throwReadError } from './store-errors.js'
+import type { OpenReads, ReadGeneration } from './open-reads.js'
 
 export type StoreEntry = [key: Uint8Array, value: Uint8Array]
 
@@ -34,11 +35,19 @@ export class StoreScan {
   readonly #iterator: DatabaseIterator
   readonly #size: ReadSize
   readonly #isInMemory: boolean
+  /** Undefined once the scan is closed. */
+  #read: ReadGeneration | undefined
   /** What `peek` has read. */
   #ahead: StoreEntry[] | undefined
 
   /** `countRead` is called for each read. */
-  constructor(root: Database, range: KeyRange, options: ScanOptions, countRead: () => void) {
+  constructor(
+    root: Database,
+    range: KeyRange,
+    options: ScanOptions,
+    reads: OpenReads,
+    countRead: () => void,
+  ) {
     this.#countRead = countRead
     this.#isInMemory = root.supports.permanence === false
     this.#size = new ReadSize(options.needed, options.bytesAtATime)
@@ -55,6 +64,7 @@ export class StoreScan {
       ...{ highWaterMarkBytes: readAheadBytes },
       ...(snapshot && { snapshot }),
     })
+    this.#read = reads.begin()
   }
 
   /** Returns the next entry without taking it; undefined at the end. */
@@ -80,7 +90,12 @@ export class StoreScan {
   }
 
   async close(): Promise<void> {
-    await this.#iterator.close()
+    try {
+      await this.#iterator.close()
+    } finally {
+      this.#read?.end()
+      this.#read = undefined
+    }
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<StoreEntry, void, undefined> {

@@ -28,6 +28,7 @@ import {
   openIterator,
   ownValue,
 } from './store-scan.js'
+import { OpenReads } from './open-reads.js'
 
 /**
  * One entry of a batch. Without `options`, key and value are bytes of the log, and the key is
@@ -51,6 +52,7 @@ export class Store {
   readonly writesMax: number
   /** Number of reads from the database; tests use it to check caches. */
   reads = 0
+  readonly openReads = new OpenReads()
   readonly #prefix: string
   readonly #writeOptions: { sync: boolean }
   /** Encoding options for the log's operations; undefined if the database uses views by default. */
@@ -94,7 +96,7 @@ export class Store {
   async get(key: Uint8Array, snapshot?: DatabaseSnapshot): Promise<Uint8Array | undefined> {
     this.reads++
     const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
-    return this.root.get(key, options).catch(throwReadError) as Promise<Uint8Array | undefined>
+    return this.#counted(this.root.get(key, options)) as Promise<Uint8Array | undefined>
   }
 
   async getMany(
@@ -104,7 +106,7 @@ export class Store {
     if (keys.length === 0) return []
     this.reads++
     const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
-    const values = this.root.getMany(keys, options).catch(throwReadError) as Promise<
+    const values = this.#counted(this.root.getMany(keys, options)) as Promise<
       (Uint8Array | undefined)[]
     >
     return this.durability === 'memory' ? (await values).map(ownValue) : values
@@ -123,18 +125,19 @@ export class Store {
       limit: 1,
       ...(options.snapshot && { snapshot: options.snapshot }),
     })
+    const read = this.openReads.begin()
     try {
       return (await iterator.next()) as StoreEntry | undefined
     } catch (error) {
       return throwReadError(error)
     } finally {
-      await iterator.close()
+      await this.#counted(iterator.close(), read)
     }
   }
 
   /** Reads a range in order, `readAheadBytes` at a time. */
   scan(range: KeyRange, options: ScanOptions = {}): StoreScan {
-    return new StoreScan(this.root, range, options, () => {
+    return new StoreScan(this.root, range, options, this.openReads, () => {
       this.reads++
     })
   }
@@ -167,7 +170,9 @@ export class Store {
 
   /** A snapshot of the database, if it supports snapshots. */
   snapshot(): DatabaseSnapshot | undefined {
-    return this.root.supports.explicitSnapshots ? this.root.snapshot() : undefined
+    return this.root.supports.explicitSnapshots
+      ? this.openReads.watch(this.root.snapshot())
+      : undefined
   }
 
   /**
@@ -228,6 +233,17 @@ export class Store {
   /** Releases the claim without closing the database. */
   release(): void {
     releaseClaim(this.root, this.#prefix)
+  }
+
+  /** Counts a read as open until the promise settles. */
+  async #counted<Result>(reading: Promise<Result>, read = this.openReads.begin()): Promise<Result> {
+    try {
+      return await reading
+    } catch (error) {
+      return throwReadError(error)
+    } finally {
+      read.end()
+    }
   }
 
   #add(batch: DatabaseBatch, operation: StoreOperation): void {

@@ -8,8 +8,14 @@ import { checkOptions, checkSignal } from '../arguments/arguments.js'
 import type { Block } from '../format/block.js'
 import type { BlockName } from '../format/commit-record.js'
 import { contentHash } from '../format/content-hash.js'
-import { ArgumentError, type GoetheError, abortedError, damageError } from '../errors.js'
-import { appendId, trailingId } from '../store/keyspace.js'
+import {
+  ArgumentError,
+  type GoetheError,
+  abortedError,
+  damageError,
+  isGoetheError,
+} from '../errors.js'
+import { appendId, trailingId, within } from '../store/keyspace.js'
 import { describeValue } from '../arguments/names.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import type { Store } from '../store/store.js'
@@ -26,6 +32,8 @@ import { dateOf } from '../clock.js'
 import { lostMark } from '../format/lost-mark.js'
 import { blocksOfCommit } from '../store/commit-blocks.js'
 import { ExportMarks } from './export-marks.js'
+import { redactionsPrefix } from '../store/erasure-records.js'
+import { redactedSince } from './erasure/exported-redactions.js'
 
 interface ExportedLog {
   logId: string
@@ -150,6 +158,7 @@ class Exporter {
       reading('topics', key, topics.text(key), () => decodeTopicRecord(value))
       await this.#writeRecord('topic', new RecordWriter().text(topics.text(key)).bytes(value))
     }
+    await this.#redactions()
     await this.#commits(lastId)
     await this.#checkComplete()
     for (const [type, keyspace] of [
@@ -177,6 +186,28 @@ class Exporter {
     const range = this.#store.keyspaces.commits.range()
     const last = await this.#store.first(range, { reverse: true, snapshot })
     return last === undefined ? 0n : trailingId(last[0])
+  }
+
+  /** Repeats the events of earlier exports that were redacted since. They do not count as exported. */
+  async #redactions(): Promise<void> {
+    let hasAny = false
+    for await (const note of this.#scan(within(redactionsPrefix(this.#store)))) {
+      if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
+      this.#recordsHash = contentHash(note[1], this.#recordsHash)
+      const blocks = await redactedSince(this.#store, note, this.#after, this.#snapshot).catch(
+        (error: unknown) => {
+          if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+          this.#leaveOut(error)
+          return []
+        },
+      )
+      if (blocks === undefined) continue
+      hasAny = true
+      if (blocks.length > 0)
+        await this.#write('commit', commitRecord(blocks.at(-1)!.lastId, blocks))
+    }
+    // Some of the events may be trimmed. A commit with the id 0 has an import erase all trimmed events.
+    if (hasAny) await this.#write('commit', commitRecord(0n, []))
   }
 
   async #commits(lastId: bigint): Promise<void> {
@@ -219,17 +250,11 @@ class Exporter {
   }
 
   async #writeCommit(id: bigint, blocks: readonly Block[]): Promise<void> {
-    const size = blocks.reduce(
-      (sum, { topic, bytes }) => sum + 3 * topic.length + bytes.length + 16,
-      32,
-    )
-    const writer = new RecordWriter(size).id(id).number(blocks.length)
     for (const block of blocks) {
-      writer.text(block.topic).bytes(block.bytes)
       this.#events += block.count
       this.#bytes += block.payloadBytes
     }
-    await this.#write('commit', writer)
+    await this.#write('commit', commitRecord(id, blocks))
   }
 
   /** Returns a verified block, marks for a damaged one, or nothing if it was trimmed after its commit was read. */
@@ -287,4 +312,14 @@ class Exporter {
   async #write(type: FrameType, content: RecordWriter): Promise<void> {
     await this.#output.write(encodeFrame({ type, content: content.seal() }))
   }
+}
+
+function commitRecord(id: bigint, blocks: readonly Block[]): RecordWriter {
+  const size = blocks.reduce(
+    (sum, { topic, bytes }) => sum + 3 * topic.length + bytes.length + 16,
+    32,
+  )
+  const writer = new RecordWriter(size).id(id).number(blocks.length)
+  for (const { topic, bytes } of blocks) writer.text(topic).bytes(bytes)
+  return writer
 }

@@ -21,6 +21,10 @@ import { RecordReader } from '../format/record.js'
 import { reading } from '../store/stored-entry.js'
 import { type Frame, decodeFrames } from '../format/transfer-frame.js'
 import { BlockRange } from '../format/block-range.js'
+import { mayHaveRedactions } from '../format/redaction-mark.js'
+import { letterNotes } from '../store/erasure-records.js'
+import { importRedactions } from './erasure/exported-redactions.js'
+import { eraseTrimmedRemains } from './erasure/trimmed-remains.js'
 
 export interface ImportContext extends ImportBatchContext, RecordsContext {
   intervalNs: bigint
@@ -182,13 +186,22 @@ class Importer {
     const { batch } = into
     const id = reader.id()
     const blocks: Block[] = []
+    const redacted: Block[] = []
     for (let left = reader.number(); left > 0; left--) {
       const topic = reader.text()
       // A copy, because the source may change or reuse its bytes.
       const bytes = reader.bytes().slice()
       const key = keyspaces.events.key(topic)
       const block = reading('events', key, topic, () => Block.decode(topic, bytes))
+      if (block.firstId <= batch.throughId && mayHaveRedactions(block)) redacted.push(block)
       blocks.push(...eventsAfter(batch.throughId, block))
+    }
+    const erasesTrimmed = id === 0n && batch.throughId > 0n
+    if (redacted.length > 0 || erasesTrimmed) {
+      // A redaction changes the record of its topic, which may still be in the batch.
+      await batch.write({ complete: false })
+      await importRedactions(this.#context.trim, redacted, batch.throughId)
+      if (erasesTrimmed) await eraseTrimmedRemains(this.#context.trim, () => false)
     }
     // The log already has this commit, from the interrupted import or an earlier export.
     if (id <= batch.throughId) return
@@ -210,6 +223,10 @@ class Importer {
       const key = commitKey(this.#context.store.keyspaces.labels, block.lastId)
       const value = encodeCommitLabels([{ id: block.lastId, hashes }])
       batch.add({ type: 'put', key, value }, value.length)
+    }
+    if (block.attributes?.hasMetadata === true) {
+      for (const note of letterNotes(this.#context.store, topic, block.attributes.events()))
+        batch.add(note, 0)
     }
     batch.add({ type: 'put', key: state.eventKey(block.lastId), value: bytes }, bytes.length)
     for (const entry of indexEntriesOf(block, this.#context.intervalNs, before)) {

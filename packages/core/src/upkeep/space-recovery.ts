@@ -1,6 +1,6 @@
 /**
- * Frees the disk space of removed events in the background: for a deleted topic at once, otherwise
- * once they take enough space. It compacts one part after the other, with pauses.
+ * Frees the disk space of removed events in the background, once they take enough space.
+ * It compacts one part after the other, with pauses.
  */
 import { type Clock, elapsedMsOf } from '../clock.js'
 import { leftovers } from './leftovers.js'
@@ -82,14 +82,11 @@ export class SpaceRecovery {
   async #compactRemoved(compaction: StoreCompaction, mayGoOn: () => boolean): Promise<void> {
     for (const removed of this.#removed.ranges()) {
       if (!mayGoOn()) return
-      const { mustErase } = removed
-      if (!mustErase && !(await this.#isWorthwhile(compaction, removed))) continue
+      if (!(await this.#isWorthwhile(compaction, removed))) continue
       const taken = this.#removed.take(removed)
       let isDone = false
       try {
-        isDone = await this.#inParts(compaction, taken.range, mayGoOn, (part) =>
-          mustErase ? compaction.erase(part) : compaction.compact(part),
-        )
+        isDone = await this.#inParts(compaction, taken.range, mayGoOn)
       } finally {
         if (!isDone) this.#removed.add(taken)
       }
@@ -102,7 +99,7 @@ export class SpaceRecovery {
     for (const range of await leftovers(this.#store)) {
       if (!mayGoOn()) return
       if ((await compaction.sizeOf(range)) < compactionBytesMin) continue
-      await this.#inParts(compaction, range, mayGoOn, (part) => compaction.compact(part))
+      await this.#inParts(compaction, range, mayGoOn)
     }
   }
 
@@ -114,16 +111,15 @@ export class SpaceRecovery {
     return false
   }
 
-  /** Runs a function for each part of a range. Returns true if it reached the end of the range. */
+  /** Compacts each part of a range. Returns true if it reached the end of the range. */
   async #inParts(
     compaction: StoreCompaction,
     range: EmptyRange,
     mayGoOn: () => boolean,
-    run: (part: EmptyRange) => Promise<void>,
   ): Promise<boolean> {
     for await (const part of compaction.parts(range)) {
       if (!mayGoOn()) return false
-      await this.#pace.run(() => run(part))
+      await this.#pace.run(() => compaction.compact(part))
     }
     return true
   }

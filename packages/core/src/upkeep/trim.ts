@@ -18,10 +18,13 @@ import { encodeTopicRecord } from '../format/topic-record.js'
 import { decoded } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
 import type { TrimThrottle } from './trim-throttle.js'
+import { lettersPrefix, redactionsPrefix } from '../store/erasure-records.js'
+import type { Erasures } from './erasure/erasures.js'
 
 export interface TrimContext extends HoldContext {
   committer: Committer
   rewrites: Rewrites
+  erasures: Erasures
   throttle: TrimThrottle
   /** The last id of the log. */
   lastId(): bigint
@@ -74,12 +77,19 @@ export interface OwnDeleteOptions {
   lastId?: bigint | undefined
 }
 
-/** Deletes a topic with everything that belongs to it. `keepsReplays`: not while dead letters wait. */
+interface DeleteSteps {
+  /** Refuses while dead letters of the topic wait for their consumer. */
+  keepsReplays?: boolean
+  /** Runs once the events up to this id are gone. */
+  eraseCopies?: (throughId: bigint) => Promise<void>
+}
+
+/** Deletes a topic with everything that belongs to it. */
 export async function deleteTopic(
   context: TrimContext,
   topic: string,
   { lastId: expected }: OwnDeleteOptions = {},
-  { keepsReplays = false } = {},
+  { keepsReplays = false, eraseCopies }: DeleteSteps = {},
 ): Promise<void> {
   await existingTopic(context.states, topic)
   let done = false
@@ -87,6 +97,7 @@ export async function deleteTopic(
     const { lastId } = await context.states.load(topic)
     if (expected !== undefined && lastId !== expected) throw hasNewEvents(topic, lastId)
     await (keepsReplays ? trimUnlessReplayed : trimThrough)(context, topic, lastId)
+    await eraseCopies?.(lastId)
     let operations: StoreOperation[] = []
     await context.committer.commit({
       parts: [],
@@ -94,9 +105,8 @@ export async function deleteTopic(
       alone: true,
       prepare: async () => {
         const state = await context.states.load(topic)
-        const isExpected = expected === undefined || state.lastId === expected
-        done = isExpected && state.trimmed.sequence === state.lastSequence
-        operations = done ? await remains(context.store, state) : []
+        done = state.lastId === lastId && state.trimmed.sequence === state.lastSequence
+        operations = done ? await remains(context, state) : []
       },
       operations: () => {
         if (done) context.forgetCursors(topic)
@@ -190,8 +200,11 @@ async function removeExpiredProducers(context: TrimContext, topic: string): Prom
   })
 }
 
-/** The remaining entries of a topic whose events are all removed. */
-async function remains(store: Store, state: TopicState): Promise<StoreOperation[]> {
+/** Deletes the remaining entries of a topic whose events are all removed, and obliges the log to erase these. */
+async function remains(
+  { store, erasures, lastId }: TrimContext,
+  state: TopicState,
+): Promise<StoreOperation[]> {
   const { cursors, producers, topics } = store.keyspaces
   const operations: StoreOperation[] = [{ type: 'del', key: topics.key(state.topic) }]
   const prefixes = [
@@ -199,11 +212,16 @@ async function remains(store: Store, state: TopicState): Promise<StoreOperation[
     state.indexPrefix,
     cursors.topicPrefix(state.topic),
     producers.topicPrefix(state.topic),
+    redactionsPrefix(store, state.topic),
+    lettersPrefix(store, state.topic),
   ]
   for (const prefix of prefixes) {
     for await (const [key] of store.scan(within(prefix), { keysOnly: true })) {
       operations.push({ type: 'del', key })
     }
   }
-  return operations
+  return [
+    ...operations,
+    ...erasures.oblige([{ topic: state.topic, firstId: 0n, lastId: lastId() }]),
+  ]
 }

@@ -1,0 +1,55 @@
+import type { TopicSelector } from '../api/read-api.js'
+import type { ErasureOptions, RedactOptions } from '../api/upkeep-api.js'
+import { ArgumentError } from '../errors.js'
+import { redactReasonMax, tagsMax } from '../limits.js'
+import { checkBoolean, checkOptions, checkSignal } from './arguments.js'
+import { checkLabel } from './event-label.js'
+import { type CheckedQuery, checkQuery } from './event-query.js'
+import { describeValue } from './names.js'
+import { checkSelector } from './position.js'
+
+interface CheckedRedaction {
+  query: CheckedQuery
+  reason: string
+  keepTags: string[]
+  dryRun: boolean
+}
+
+/** Throws ArgumentError for wrong options. */
+export function checkRedact(topics: TopicSelector, options: RedactOptions): CheckedRedaction {
+  checkOptions(options, ['match', 'reason', 'keepTags', 'dryRun'])
+  checkSelector(topics)
+  const { match, reason, keepTags = [], dryRun } = options ?? {}
+  const query = checkQuery(match)
+  if (query === undefined) {
+    throw new ArgumentError("'match' selects the events to redact; it cannot select all events")
+  }
+  if (typeof reason !== 'string' || reason === '' || reason.length > redactReasonMax) {
+    throw new ArgumentError(
+      `'reason' is a text of 1 to ${redactReasonMax} characters; got ${describeValue(reason)}`,
+    )
+  }
+  return { query, reason, keepTags: checkNames(keepTags), dryRun: checkBoolean('dryRun', dryRun) }
+}
+
+function checkNames(names: readonly string[]): string[] {
+  if (!Array.isArray(names) || names.length > tagsMax) {
+    throw new ArgumentError(
+      `'keepTags' is an array of at most ${tagsMax} names, such as ['course']; got ${describeValue(names)}`,
+    )
+  }
+  return Array.from(names as string[], (name) => {
+    checkLabel("A name in 'keepTags'", name)
+    // Such a name would keep nothing, and a redaction cannot be undone.
+    if (!/[:*]$/.test(name)) return name
+    throw new ArgumentError(
+      `'keepTags' has names of tags, such as 'course' for 'course:1'; got ${describeValue(name)}`,
+    )
+  })
+}
+
+/** Throws ArgumentError for wrong options. */
+export function checkErasureOptions(options: ErasureOptions | undefined): void {
+  checkOptions(options, ['signal'])
+  checkSignal(options?.signal)
+}

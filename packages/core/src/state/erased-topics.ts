@@ -1,0 +1,24 @@
+import { type TopicFilter, matches } from './recent.js'
+
+/** A reader that has missed more erasures takes its own topics for changed. */
+const rememberedMax = 64
+
+/** The topics whose events were erased lately. Readers drop what they have read ahead of these. */
+export class ErasedTopics {
+  /** Grows with each erasure. */
+  count = 0
+  readonly #topics: string[] = []
+
+  note(topic: string): void {
+    this.#topics[this.count++ % rememberedMax] = topic
+  }
+
+  /** Whether one of these topics may have changed since `count` had this value. */
+  hasSince(count: number, filter: TopicFilter): boolean {
+    if (this.count - count > rememberedMax) return true
+    for (let at = count; at < this.count; at++) {
+      if (matches(filter, this.#topics[at % rememberedMax]!)) return true
+    }
+    return false
+  }
+}

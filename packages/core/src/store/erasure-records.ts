@@ -1,0 +1,123 @@
+/**
+ * The entries of the `meta` sublevel that erasure needs:
+ *
+ *     'erasure:' id, random text      an obligation: old bytes of these events may be in the files
+ *     'redacted:' topic ':' id        a block that was redacted, for incremental exports
+ *     'letters:' topic ':' topic      the second topic has dead letters of the first one
+ */
+import type { EventAttributes } from '../api/event-attributes.js'
+import { originsOf } from '../format/dead-letter-origin.js'
+import { uint64BigEndian } from '../format/fixed-integers.js'
+import { RecordReader, RecordWriter, idBytes } from '../format/record.js'
+import { bytesOfText, textOfBytes } from '../text/utf8.js'
+import { appendId, compareBytes, trailingId } from './keyspace.js'
+import { randomLogId } from './meta.js'
+import type { Store, StoreOperation } from './store.js'
+import type { StoreEntry } from './store-scan.js'
+import { reading } from './stored-entry.js'
+import { contentHash } from '../format/content-hash.js'
+
+/** The events of a topic between two ids, including both. */
+export interface EventSpan {
+  readonly topic: string
+  readonly firstId: bigint
+  readonly lastId: bigint
+}
+
+export interface Obligation {
+  readonly key: Uint8Array
+  /** The last id of the log when the obligation was stored. */
+  readonly atId: bigint
+  /** Undefined if the entry is damaged; then it may be about any event. */
+  readonly spans: readonly EventSpan[] | undefined
+}
+
+export function obligationsPrefix({ keyspaces }: Store): Uint8Array {
+  return keyspaces.meta.key('erasure:')
+}
+
+export function obligationEntry(
+  store: Store,
+  atId: bigint,
+  spans: readonly EventSpan[],
+): StoreEntry {
+  const key = Uint8Array.of(
+    ...appendId(obligationsPrefix(store), atId),
+    ...bytesOfText(randomLogId()),
+  )
+  const writer = new RecordWriter()
+  for (const { topic, firstId, lastId } of spans) writer.text(topic).id(firstId).id(lastId)
+  return [key, writer.seal()]
+}
+
+/** Undefined for any other entry. */
+export function readObligation(store: Store, [key, value]: StoreEntry): Obligation | undefined {
+  const prefix = obligationsPrefix(store)
+  if (compareBytes(key.subarray(0, prefix.length), prefix) !== 0) return undefined
+  const atId = uint64BigEndian(key, prefix.length)
+  // A copy, because the key may be a view of a large write.
+  return { key: Uint8Array.from(key), atId, spans: spansOf(value) }
+}
+
+function spansOf(value: Uint8Array): EventSpan[] | undefined {
+  try {
+    const reader = new RecordReader(value)
+    const spans: EventSpan[] = []
+    while (!reader.ended) {
+      spans.push({ topic: reader.text(), firstId: reader.id(), lastId: reader.id() })
+    }
+    return spans
+  } catch {
+    return undefined
+  }
+}
+
+/** The prefix of the notes of one topic's redactions, or of all. */
+export function redactionsPrefix({ keyspaces }: Store, topic?: string): Uint8Array {
+  return keyspaces.meta.key(topic === undefined ? 'redacted:' : `redacted:${topic}:`)
+}
+
+/** `atId` is the last id of the log. With the hash of the new block, each redaction changes the note. */
+export function redactionNote(
+  store: Store,
+  atId: bigint,
+  span: EventSpan,
+  block: Uint8Array,
+): StoreOperation {
+  const key = appendId(redactionsPrefix(store, span.topic), span.lastId)
+  return {
+    type: 'put',
+    key,
+    value: new RecordWriter().id(atId).id(span.firstId).number(contentHash(block)).seal(),
+  }
+}
+
+export function readRedactionNote(
+  store: Store,
+  [key, value]: StoreEntry,
+): EventSpan & { atId: bigint } {
+  const topic = textOfBytes(key, redactionsPrefix(store).length, key.length - idBytes - 1)
+  return reading('meta', key, topic, () => {
+    const reader = new RecordReader(value)
+    return { topic, atId: reader.id(), firstId: reader.id(), lastId: trailingId(key) }
+  })
+}
+
+/** After this prefix, a key has the name of a topic with dead letters of `topic`. */
+export function lettersPrefix({ keyspaces }: Store, topic: string): Uint8Array {
+  return keyspaces.meta.key(`letters:${topic}:`)
+}
+
+/** Notes the origins of the dead letters among these events of a topic. */
+export function letterNotes(
+  { keyspaces }: Store,
+  topic: string,
+  events: readonly (EventAttributes | undefined)[],
+): StoreOperation[] {
+  const origins = events.flatMap((attributes) => originsOf({ attributes }))
+  return Array.from(new Set(origins.map((origin) => origin.topic)), (from) => ({
+    type: 'put',
+    key: keyspaces.meta.key(`letters:${from}:${topic}`),
+    value: new RecordWriter().seal(),
+  }))
+}

@@ -1,0 +1,146 @@
+/**
+ * Replaces the content of events, and of their dead letters, by a mark that says when and why. Ids,
+ * sequences and types stay, so that readers and cursors notice nothing. Each step rewrites a block in one
+ * atomic batch, so a crash between two steps leaves some events for the next call.
+ */
+import type { LogEvent } from '../../api/log-event.js'
+import type { TopicSelector } from '../../api/read-api.js'
+import type { RedactOptions, RedactResult } from '../../api/upkeep-api.js'
+import { checkRedact } from '../../arguments/erasure-options.js'
+import { matchesEvent } from '../../arguments/event-match.js'
+import type { CheckedQuery } from '../../arguments/event-query.js'
+import { type CheckedSelector, checkSelector, selects } from '../../arguments/position.js'
+import { dateOf } from '../../clock.js'
+import { isGoetheError } from '../../errors.js'
+import { originsOf } from '../../format/dead-letter-origin.js'
+import { isOwnTopic } from '../../format/own-records.js'
+import { type Redactor, redactedEvent, redactionMark } from '../../format/redaction-mark.js'
+import type { Reader } from '../../read/reader.js'
+import { lettersPrefix } from '../../store/erasure-records.js'
+import { within } from '../../store/keyspace.js'
+import { textOfBytes } from '../../text/utf8.js'
+import type { TrimContext } from '../trim.js'
+import { redactStored } from './redact-block.js'
+import { eraseTrimmedRemains } from './trimmed-remains.js'
+
+export interface RedactContext extends TrimContext {
+  /** Reads the matching events after an id, also dead letters. */
+  read(topics: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader
+  /** See `ConsumerGroups.redact`. */
+  redactHeld(redact: Redactor, topics?: readonly string[]): void
+}
+
+/** See `EventLog.redact`. */
+export async function redactEvents(
+  context: RedactContext,
+  topics: TopicSelector,
+  options: RedactOptions,
+): Promise<RedactResult> {
+  const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
+  const throughId = context.lastId()
+  const mark = redactionMark(dateOf(context.now()), reason)
+  const isKept = (tag: string): boolean =>
+    keepTags.some((name) => tag === name || tag.startsWith(`${name}:`))
+  const redact: Redactor = (event) =>
+    matchesEvent(query, event) && !isOwnTopic(event.topic) && stemsFrom(event, topics, throughId)
+      ? redactedEvent(event, mark, event.tags.filter(isKept))
+      : undefined
+  const everywhere = (afterId: bigint): Reader => context.read(checkSelector('*'), query, afterId)
+  let count = 0
+  if (dryRun) {
+    for await (const event of everywhere(0n)) if (redact(event) !== undefined) count++
+    return { count }
+  }
+  // Damage must not keep the content of the other events.
+  let damage: Error | undefined
+  const noteDamage = (error: unknown): number => {
+    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    damage ??= error
+    return 0
+  }
+  count += await redactFound(context, everywhere(0n), redact).catch(noteDamage)
+  count += await redactCopies(context, redact, throughId, (afterId) => [everywhere(afterId)]).catch(
+    noteDamage,
+  )
+  await eraseTrimmedRemains(context, (topic) => selects(topics, topic))
+  if (damage !== undefined) throw damage
+  return { count }
+}
+
+/** Redacts the dead letters of a topic's events up to an id, because the topic is being deleted. */
+export async function redactLettersOf(
+  context: RedactContext,
+  topic: string,
+  throughId: bigint,
+): Promise<void> {
+  const { store } = context
+  const mark = redactionMark(dateOf(context.now()), 'The topic of the event was deleted')
+  const redact: Redactor = (event) =>
+    stemsFrom(event, topic, throughId) ? redactedEvent(event, mark, []) : undefined
+  await redactHeld(context, redact, [topic])
+  const prefix = lettersPrefix(store, topic)
+  const holders = new Set<string>()
+  const findHolders = async (): Promise<string[]> => {
+    for await (const [key] of store.scan(within(prefix), { keysOnly: true })) {
+      holders.add(textOfBytes(key, prefix.length, key.length))
+    }
+    return [...holders]
+  }
+  if ((await findHolders()).length === 0) return
+  await redactCopies(context, redact, 0n, async (afterId) =>
+    (await findHolders()).map((holder) => context.read(checkSelector(holder), undefined, afterId)),
+  )
+  await eraseTrimmedRemains(context, (name) => holders.has(name))
+}
+
+/** Whether an event is one of these topics up to an id, or a dead letter of such an event. */
+function stemsFrom(event: LogEvent, topics: TopicSelector, throughId: bigint): boolean {
+  return [event, ...originsOf(event)].some(
+    ({ topic, id }) => selects(topics, topic) && BigInt(id) <= throughId,
+  )
+}
+
+/**
+ * Redacts what consumers hold, and the dead letters after an id. A consumer may copy a dead letter while
+ * this goes on, so it searches the end of the log until it finds nothing.
+ */
+async function redactCopies(
+  context: RedactContext,
+  redact: Redactor,
+  afterId: bigint,
+  search: (afterId: bigint) => Reader[] | Promise<Reader[]>,
+): Promise<number> {
+  await redactHeld(context, redact)
+  const lastId = context.lastId()
+  let count = 0
+  for (const reader of await search(afterId)) count += await redactFound(context, reader, redact)
+  return count === 0 ? 0 : count + (await redactCopies(context, redact, lastId, search))
+}
+
+/** Also waits for the dead letters that are in the queue, so that a search finds them. */
+async function redactHeld(
+  context: RedactContext,
+  redact: Redactor,
+  topics?: readonly string[],
+): Promise<void> {
+  context.redactHeld(redact, topics)
+  await context.committer.change(async () => [])
+}
+
+async function redactFound(
+  context: RedactContext,
+  reader: Reader,
+  redact: Redactor,
+): Promise<number> {
+  let count = 0
+  for await (const ranges of reader.blocks()) {
+    const found = new Map<string, bigint[]>()
+    for (const event of ranges.flatMap((range) => range.events())) {
+      if (redact(event) === undefined) continue
+      if (!found.has(event.topic)) found.set(event.topic, [])
+      found.get(event.topic)!.push(event.id)
+    }
+    for (const [topic, ids] of found) count += await redactStored(context, topic, ids, redact)
+  }
+  return count
+}
