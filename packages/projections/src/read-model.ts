@@ -56,7 +56,8 @@ export class ReadModel<Transaction> {
 
   /** Undefined if this version did not begin yet. */
   async progress(): Promise<Progress | undefined> {
-    return this.#progress(decodeVersions(await this.#store.readState()))
+    const versions = decodeVersions(await this.#store.readState())
+    return progressOf(versions, this.#options.version, this.#store.name)
   }
 
   /** Creates the read model if this version is new. `endId` finds the end of its topics. */

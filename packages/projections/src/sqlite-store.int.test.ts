@@ -116,6 +116,7 @@ test.each(['ROLLBACK', 'COMMIT', 'ROLLBACK; BEGIN', 'COMMIT; nonsense'])(
       /ended inside|syntax/,
     )
     await expect(project().catchUp()).rejects.toThrow('ended inside')
+    expect(await project().lag()).toBe(2)
     await project({ version: 2, create: (own) => own.exec('DELETE FROM orders') }).catchUp()
     expect(items()).toEqual(['Faust', 'Egmont'])
   },
