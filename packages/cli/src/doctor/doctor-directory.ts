@@ -134,7 +134,7 @@ async function sample(log: EventLog, signal: AbortSignal): Promise<Finding> {
     return bad(
       'events',
       `${messageOf(error)}.`,
-      'To find all damage, run goethe verify. To restore a backup, run goethe restore.',
+      'To find all damage, run goethe verify. Then run goethe repair, or restore a backup.',
     )
   }
   return good(

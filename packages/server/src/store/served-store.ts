@@ -161,7 +161,7 @@ export class ServedStore implements LogStore {
     const { guard } = this.#options
     if (this.#current !== undefined && isDamage(failure)) {
       return (
-        'The store is damaged, so the log is read-only; back up what is readable, and restore it ' +
+        'The store is damaged, so the log is read-only; `goethe repair` copies what is intact ' +
         'into a new directory'
       )
     }

@@ -12,7 +12,7 @@ import { withoutPaths } from './store-reason.js'
 
 const cause = 'Corruption: bad block of secret in /srv/goethe/000005.ldb'
 const reason =
-  'The store is damaged, so the log is read-only; back up what is readable, and restore it ' +
+  'The store is damaged, so the log is read-only; `goethe repair` copies what is intact ' +
   'into a new directory'
 const getStatus = eventLogMethods.status as unknown as Method<never, never>
 
