@@ -5,7 +5,9 @@ import { partsOf } from '../format/block-parts.js'
 import { BlockRange } from '../format/block-range.js'
 import { type TopicRecord, encodeTopicRecord } from '../format/topic-record.js'
 import { appendId } from '../store/keyspace.js'
+import { writeErasureNotes } from './erasure-notes.js'
 import type { Rebuild } from './rebuild.js'
+import type { Survey } from './survey.js'
 
 /** The events between `before` and `after` are lost. */
 export interface Gap {
@@ -18,11 +20,13 @@ export class BlockChain {
   readonly topic: string
   readonly gaps: Gap[] = []
   readonly #rebuild: Rebuild
+  readonly #survey: Survey
   /** The earliest block so far. It is not written yet, because it may have trimmed events. */
   first: Block | undefined
   last: EventReference | undefined
 
-  constructor(rebuild: Rebuild, topic: string) {
+  constructor(rebuild: Rebuild, survey: Survey, topic: string) {
+    this.#survey = survey
     this.#rebuild = rebuild
     this.topic = topic
   }
@@ -64,6 +68,7 @@ export class BlockChain {
       if (block.hasAttributes) features.add('attributes')
       await target.put(appendId(keyspaces.events.topicPrefix(topic), block.lastId), block.bytes)
       await order.add(topic, block, block.attributes?.hashes())
+      await writeErasureNotes(this.#rebuild, block, this.#survey.lastId)
     }
     report.events += kept.count
   }

@@ -26,7 +26,7 @@ export class DisplacedBlocks {
 
   async prepend(block: Block): Promise<void> {
     if (this.#chains.at(-1)?.fits(block) !== true) {
-      this.#chains.push(new BlockChain(this.#rebuild, await this.#newName()))
+      this.#chains.push(new BlockChain(this.#rebuild, this.#survey, await this.#newName()))
     }
     await this.#chains.at(-1)!.prepend(block)
   }

@@ -4,6 +4,7 @@ import { featuresOf, formatOf, isKnownFormat } from '../format/features.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import { type IndexMeta, formatOperation, randomLogId } from '../store/meta.js'
 import { newFormat } from '../store/store-format.js'
+import { isErasureEntry } from './erasure-notes.js'
 import type { Rebuild } from './rebuild.js'
 import { decodeRemnant, exists } from './remains.js'
 
@@ -31,7 +32,7 @@ export async function writeMeta(rebuild: Rebuild, format: number | undefined): P
   } = rebuild
   for await (const remnant of remains.scan(meta.range())) {
     const name = meta.text(remnant.key)
-    if (!exists(remnant) || rebuilt.has(name)) continue
+    if (!exists(remnant) || rebuilt.has(name) || isErasureEntry(name)) continue
     const isIntact = (await entry(rebuild, name)) !== undefined
     if (isIntact) await target.put(remnant.key, await remnant.read())
     else report.unknown.push({ message: `The meta entry '${name}' is lost` })

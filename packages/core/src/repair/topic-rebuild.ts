@@ -5,6 +5,7 @@ import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/t
 import { appendId, trailingId, within } from '../store/keyspace.js'
 import { BlockChain, type Gap, startOf } from './block-chain.js'
 import { DisplacedBlocks } from './displaced-blocks.js'
+import { isBeforeRedaction } from './erasure-notes.js'
 import type { Rebuild } from './rebuild.js'
 import { type Remnant, decodeRemnant, exists } from './remains.js'
 import type { Survey } from './survey.js'
@@ -46,7 +47,7 @@ class TopicRebuild {
     this.#survey = survey
     this.#topic = topic
     this.#record = record
-    this.#chain = new BlockChain(rebuild, topic)
+    this.#chain = new BlockChain(rebuild, survey, topic)
     this.#displaced = new DisplacedBlocks(rebuild, survey, topic)
   }
 
@@ -126,8 +127,10 @@ class TopicRebuild {
   }
 
   /** True if a redaction may have replaced the block by one that is lost. */
-  async #mayBeRedacted({ isDoubtful }: Remnant, { hasAttributes }: Block): Promise<boolean> {
-    if (!isDoubtful || !hasAttributes) return false
+  async #mayBeRedacted({ isDoubtful }: Remnant, block: Block): Promise<boolean> {
+    if (!isDoubtful || !block.hasAttributes) return false
+    if (await isBeforeRedaction(this.#rebuild, block, this.#record.trimmed.id)) return true
+    // The note may be lost as well, and earlier versions wrote none.
     if (this.#mayUndoRedaction === undefined) {
       const surplus = await surplusBytes(this.#rebuild, this.#topic, this.#record)
       this.#mayUndoRedaction = (surplus ?? 0) > 0

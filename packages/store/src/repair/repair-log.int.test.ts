@@ -267,21 +267,28 @@ describe('removed data', () => {
     expect(filesWith('secret')).toEqual([])
   })
 
-  it('does not return from an older table when the redacted block is lost', async () => {
-    await write(async (log, database) => {
-      database.compactRange = () => Promise.resolve()
-      const writeTable = () => ClassicLevel.prototype.compactRange.call(database, '~', '~', {})
-      await log.append('people', [person('secret'), { type: 'Joined', data: large('other', 5000) }])
-      await writeTable()
-      await log.redact('people', redaction)
-      await writeTable()
-      copyRunning(directory, aside)
-    }, 'ClassicLevel')
-    spoil(aside, /ldb$/, '{"redacted"')
-    await repairLog(aside, { to })
-    expect(filesWith('secret')).toEqual([])
-    expect(await texts('ClassicLevel')).toEqual(['people 1 lost', 'people 2 lost'])
-  })
+  it.each(['note', 'count of bytes'])(
+    'does not return from an older table when the redacted block is lost, by its %s',
+    async (proof) => {
+      await write(async (log, database) => {
+        database.compactRange = () => Promise.resolve()
+        const writeTable = () => ClassicLevel.prototype.compactRange.call(database, '~', '~', {})
+        await log.append('people', [
+          proof === 'note' ? { tags: ['user:1', 'secret'] } : person('secret'),
+          { type: 'Joined', data: large('other', 5000) },
+        ])
+        await writeTable()
+        await log.redact('people', redaction)
+        if (proof !== 'note') await database.clear({ gte: '!meta!redacted', lt: '!meta!s' })
+        await writeTable()
+        copyRunning(directory, aside)
+      }, 'ClassicLevel')
+      spoil(aside, /ldb$/, '{"redacted"')
+      await repairLog(aside, { to })
+      expect(filesWith('secret')).toEqual([])
+      expect(await texts('ClassicLevel')).toEqual(['people 1 lost', 'people 2 lost'])
+    },
+  )
 
   it('does not return from a block when the end of a trim is lost', async () => {
     await write(async (log, database) => {

@@ -1,0 +1,57 @@
+/** The meta entries of erasure: what they prove about a block, and those that the new log needs. */
+import type { Block } from '../format/block.js'
+import { RecordReader } from '../format/record.js'
+import { mayHaveRedactions } from '../format/redaction-mark.js'
+import {
+  letterNotes,
+  readRedactionNote,
+  redactionNote,
+  redactionsPrefix,
+} from '../store/erasure-records.js'
+import { appendId, compareBytes, within } from '../store/keyspace.js'
+import type { Rebuild } from './rebuild.js'
+import { decodeRemnant, exists } from './remains.js'
+
+/** True for entries that are not copied. The new files have nothing to erase, and the notes follow from blocks. */
+export function isErasureEntry(name: string): boolean {
+  // The note for '*' is about no block.
+  return /^(erasure:|letters:|redacted:(?!\*:))/.test(name)
+}
+
+/** True if the note of a redaction names the events of this block, but another content. */
+export async function isBeforeRedaction(
+  { remains, target: { store } }: Rebuild,
+  block: Block,
+  trimmedId: bigint,
+): Promise<boolean> {
+  const prefix = redactionsPrefix(store, block.topic)
+  for await (const remnant of remains.scan({
+    ...within(prefix),
+    gte: appendId(prefix, block.lastId),
+  })) {
+    if (!exists(remnant)) continue
+    const value = await decodeRemnant(remnant, (bytes) =>
+      new RecordReader(bytes).ended ? undefined : bytes,
+    )
+    if (value === undefined) return false
+    const note = readRedactionNote(store, [remnant.key, value])
+    if (note.firstId > block.firstId) return false
+    const own = redactionNote(store, note.atId, note, block.bytes) as { value: Uint8Array }
+    const isCut =
+      note.lastId === block.lastId && note.firstId <= trimmedId && trimmedId < block.firstId
+    return compareBytes(own.value, value) !== 0 && !(isCut && mayHaveRedactions(block))
+  }
+  return false
+}
+
+/** Lets later redactions find the dead letters in a block, and later backups its redactions. */
+export async function writeErasureNotes(
+  { target }: Rebuild,
+  block: Block,
+  atId: bigint,
+): Promise<void> {
+  if (block.attributes?.hasMetadata !== true) return
+  await target.add(letterNotes(target.store, block.topic, block.attributes.events()))
+  if (mayHaveRedactions(block))
+    await target.add([redactionNote(target.store, atId, block, block.bytes)])
+}
