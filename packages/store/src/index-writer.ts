@@ -1,5 +1,6 @@
 /** Writes to LevelDB what the segments have: small values, and pointers to large ones. */
 import type { ClassicLevel } from 'classic-level'
+import { type IndexEntry, PendingEntries } from './pending-entries.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
 import type { Position } from './store-state.js'
@@ -7,14 +8,6 @@ import { clearImmediate, clearTimeout, setImmediate, setTimeout } from 'node:tim
 import type { JournalEntries } from './journal-entries.js'
 
 export type Index = ClassicLevel<Uint8Array, Uint8Array>
-
-/** What LevelDB gets. Without a value, it deletes the key. */
-export interface IndexEntry {
-  readonly key: Uint8Array
-  readonly value: Uint8Array | undefined
-  /** True if the key may have a large value, which is no longer in use then. */
-  readonly replaces: boolean
-}
 
 /** The entries of one write to a segment. */
 interface Entries {
@@ -47,12 +40,13 @@ const entriesMax = 10_000
 /** Writes that may wait for LevelDB. */
 const waitingMax = 1000
 
-/** While nobody reads, small writes wait for others: a batch costs much more than an entry. */
+/** While no read waits, small writes wait for others: a batch costs much more than an entry. */
 const gatherMs = 20
 const gatheredMax = 32
 
 export class IndexWriter {
   readonly #options: IndexWriterOptions
+  readonly #pending = new PendingEntries()
   #queue: (Entries | (() => void))[] = []
   #working: Promise<void> | undefined
   #applied: Position
@@ -60,7 +54,7 @@ export class IndexWriter {
   #flushes = 0
   #soon: NodeJS.Immediate | undefined
   #timer: NodeJS.Timeout | undefined
-  /** True if somebody has read since the last write, and so will probably read after the next one. */
+  /** True if a read has waited since the last write, and so one will probably wait after the next one. */
   #isAwaited = false
   #hasFailed = false
   /** Keys that `rewrite` looks up, and that nobody has written since. */
@@ -86,12 +80,18 @@ export class IndexWriter {
     this.#hasFailed = true
   }
 
+  /** Undefined if reads should wait for LevelDB instead. */
+  get pending(): PendingEntries | undefined {
+    return this.#pending.areFew && !this.#hasFailed ? this.#pending : undefined
+  }
+
   get isFull(): boolean {
     return this.#queue.length >= waitingMax
   }
 
   add(entries: Entries): void {
     this.#queue.push(entries)
+    this.#pending.add(entries.entries)
     if (this.#working !== undefined) return
     if (this.#isAwaited) this.#begin()
     else if (entries.entries.length >= gatheredMax || this.#queue.length >= gatheredMax) {
@@ -183,6 +183,7 @@ export class IndexWriter {
       // LevelDB may write a table with these entries.
       if (isFull || this.#flushes > 0) await segments.sync()
       await this.#write(entries)
+      this.#pending.drop(entries.length)
       this.#applied = some.at(-1)!.position
     } catch (cause) {
       this.#hasFailed = true

@@ -50,6 +50,9 @@ export class JournalEntries {
   async firstSegment(index: Index, pointers: Pointers): Promise<number | undefined> {
     const [first] = await index.iterator({ gte: this.#lowest, lt: this.#beyond, limit: 1 }).all()
     if (first === undefined) return undefined
+    // An iterator skips a table that it cannot open, and reports that only at the end of its range.
+    const skipped = await index.keys({ gte: this.#lowest, lte: first[0], limit: 2 }).all()
+    if (skipped.length > 1) return this.firstSegment(index, pointers)
     this.#lowest = first[0]
     return pointers.decode(first[1])?.segment ?? 0
   }

@@ -1,18 +1,18 @@
 import { AbstractChainedBatch } from 'abstract-level'
 import type { SegmentLevel } from './segment-level.js'
-import type { WriteOperation } from './writer.js'
+import type { WriteOperation, WriteOptions } from './writer.js'
 import type { Database } from '@goethe/core'
 
 type ByteOperations = Parameters<NonNullable<ReturnType<Database['batch']>['setBytes']>>[0]
 
 export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>, K, V> {
-  readonly #write: (operations: readonly WriteOperation[], sync: boolean) => Promise<void>
+  readonly #write: (operations: readonly WriteOperation[], options: WriteOptions) => Promise<void>
   #operations: WriteOperation[] = []
   #hasBytes = false
 
   constructor(
     level: SegmentLevel<K, V>,
-    write: (operations: readonly WriteOperation[], sync: boolean) => Promise<void>,
+    write: (operations: readonly WriteOperation[], options: WriteOptions) => Promise<void>,
   ) {
     super(level)
     this.#write = write
@@ -46,7 +46,7 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
     return true
   }
 
-  override async write(options: { sync?: boolean } = {}): Promise<void> {
+  override async write(options: WriteOptions = {}): Promise<void> {
     if (!this.#hasBytes) return super.write(options)
     try {
       await this._write(options)
@@ -78,7 +78,7 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
     this.#operations = []
   }
 
-  _write({ sync }: { sync?: boolean }): Promise<void> {
-    return this.#write(this.#operations, sync === true)
+  _write(options: WriteOptions): Promise<void> {
+    return this.#write(this.#operations, options)
   }
 }

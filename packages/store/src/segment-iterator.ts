@@ -7,6 +7,7 @@ import type { SegmentLevel } from './segment-level.js'
 import { type ValueReader, checkIntact, damageOf } from './value-reader.js'
 
 type Entry = [key: Uint8Array, value: Uint8Array]
+type Range = Pick<AbstractIteratorOptions<Uint8Array, Uint8Array>, 'gt' | 'gte' | 'lt' | 'lte'>
 type Below = AbstractIterator<any, Uint8Array, Uint8Array>
 
 /** Reads entries of LevelDB, and replaces pointers by their values. */
@@ -21,6 +22,8 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
   /** Entries for the next calls of `_next`. */
   #ready: Entry[] = []
   #size = 1
+  readonly #range: Range
+  #isOutside = false
 
   /** `below` is a promise while LevelDB lacks earlier writes. `leave` is called when the iterator closes. */
   constructor(
@@ -38,6 +41,7 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
     this.#values = values
     this.#bytesMax = options.highWaterMarkBytes ?? bytesMaxDefault
     this.#emptyIfDamaged = options.emptyIfDamaged === true
+    this.#range = options
     this.#leave = leave
   }
 
@@ -51,6 +55,7 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
   }
 
   async _nextv(size: number): Promise<Entry[]> {
+    if (this.#isOutside) return []
     if (this.#ready.length > 0) return this.#ready.splice(-size).reverse()
     if (this.#stored.length === 0) this.#stored = await (await this.#below).nextv(size)
     const entries = this.#stored.slice(0, this.#countFor(size))
@@ -69,6 +74,9 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
     this.#stored = []
     this.#ready = []
     this.#size = 1
+    // On an empty LevelDB, such a seek ends the process.
+    this.#isOutside = !isWithin(this.#range, target)
+    if (this.#isOutside) return
     const seek = (below: Below): Below => {
       below.seek(target, { keyEncoding: 'view' })
       return below
@@ -94,6 +102,11 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
     }
     return count
   }
+}
+
+function isWithin({ gt, gte, lt, lte }: Range, key: Uint8Array): boolean {
+  const isAbove = gte ? Buffer.compare(key, gte) >= 0 : !gt || Buffer.compare(key, gt) > 0
+  return isAbove && (lte ? Buffer.compare(key, lte) <= 0 : !lt || Buffer.compare(key, lt) < 0)
 }
 
 /** As much as LevelDB reads at a time by default, and more because its values are small. */

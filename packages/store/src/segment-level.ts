@@ -7,6 +7,7 @@ import { mkdir } from 'node:fs/promises'
 import { lockDirectory } from '@goethe/directory-lock'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { type AbstractIteratorOptions, AbstractLevel, AbstractSnapshot } from 'abstract-level'
+import { BusyLoop } from './busy-loop.js'
 import { type FileProblem, damageError } from './damage.js'
 import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
 import {
@@ -22,7 +23,7 @@ import { SegmentBatch } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
 import { checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
-import type { WriteOperation } from './writer.js'
+import type { WriteOperation, WriteOptions } from './writer.js'
 import { WrittenOnce } from './written-once.js'
 
 export interface SegmentLevelOptions {
@@ -61,7 +62,6 @@ interface ReadOptions {
 }
 
 const keysNowMax = 32
-const getsPerTurn = 32
 
 /** Number of keys that `clear` deletes at a time. */
 const clearKeysMax = 1000
@@ -74,7 +74,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly #settings: StoreSettings
   readonly #isLocked: boolean
   readonly #getPace = new Pace(2)
-  #gets = 0
+  readonly #loop = new BusyLoop()
   #parts: OpenStore | undefined
   #damage: GoetheError | undefined
   #unlock: () => void = () => undefined
@@ -165,10 +165,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const { index, segments, values, writer } = this.#opened
     const generation = segments.readers.enter()
     try {
-      await writer.afterWrites(nothing)
-      const stored =
-        (snapshot === undefined ? this.#getNow(keys) : undefined) ??
-        (await index.getMany(keys, await reading(snapshot)))
+      let stored = snapshot === undefined ? this.#storedNow(keys) : undefined
+      if (stored === undefined) {
+        await writer.afterWrites(nothing)
+        stored = await index.getMany(keys, await reading(snapshot))
+      }
       if (stored.every((value) => values.placeOf(value) === undefined)) return stored
       const found = await values.resolve(stored)
       if (emptyIfDamaged !== true) found.forEach(checkIntact)
@@ -178,11 +179,28 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     }
   }
 
-  /** Reads a few keys without the thread pool, but not always: a loop of reads must not block timers. */
-  #getNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {
-    if (keys.length > keysNowMax || ++this.#gets % getsPerTurn === 0) return undefined
-    const { index } = this.#opened
-    return this.#getPace.try(() => keys.map((key) => index.getSync(key)))
+  /**
+   * Reads a few keys at once, as bytes and with `emptyIfDamaged`. Returns undefined if that might keep the event
+   * loop waiting: use `getMany` then.
+   */
+  getNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {
+    const stored = this.status === 'open' ? this.#storedNow(keys) : undefined
+    return stored && this.#opened.values.resolveNow(stored)
+  }
+
+  #storedNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {
+    const {
+      index,
+      writer: { pending },
+    } = this.#opened
+    if (pending === undefined || keys.length > keysNowMax || this.#loop.needsTurn())
+      return undefined
+    return this.#getPace.try(() =>
+      keys.map((key) => {
+        const entry = pending.find(key)
+        return entry === undefined ? index.getSync(key) : entry.value && Buffer.from(entry.value)
+      }),
+    )
   }
 
   async _has(key: Bytes, { snapshot }: ReadOptions): Promise<boolean> {
@@ -202,9 +220,14 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       segments.readers.leave(generation)
     }
     const { snapshot } = options as ReadOptions
+    const [first, last] = [options.gte ?? options.gt, options.lte ?? options.lt]
+    const isCurrent = first && last && writer.pending?.hasBetween(first, last) === false
+    const open = () => index.iterator({ ...options, ...views })
     const below =
       snapshot === undefined
-        ? writer.afterWrites(() => index.iterator({ ...options, ...views }))
+        ? isCurrent
+          ? open()
+          : writer.afterWrites(open)
         : reading(snapshot).then((own) => index.iterator({ ...options, ...own }))
     return new SegmentIterator(this, below, values, options, leave)
   }
@@ -235,11 +258,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         ? { ...one, key, value: Buffer.from(one.value) }
         : { type: 'del', key }
     })
-    return this.#write(copies, sync === true)
+    return this.#write(copies, { sync })
   }
 
   _chainedBatch(): SegmentBatch<K, V> {
-    return new SegmentBatch(this, (operations, sync) => this.#write(operations, sync))
+    return new SegmentBatch(this, (operations, options) => this.#write(operations, options))
   }
 
   async _clear(options: IteratorOptions): Promise<void> {
@@ -325,8 +348,10 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return keys.map((key) => (encoding as { encode(key: unknown): Bytes }).encode(key))
   }
 
-  #write(operations: readonly WriteOperation[], sync: boolean): Promise<void> {
-    return operations.length === 0 ? Promise.resolve() : this.#opened.writer.write(operations, sync)
+  #write(operations: readonly WriteOperation[], options: WriteOptions): Promise<void> {
+    return operations.length === 0
+      ? Promise.resolve()
+      : this.#opened.writer.write(operations, options)
   }
 
   /** Locks the directory, unless somebody has done so. */

@@ -26,7 +26,7 @@ import { Serial } from './serial.js'
 const durableFlags = process.platform === 'linux' ? constants.O_RDWR | constants.O_DSYNC : undefined
 
 /** Reads of more bytes use the thread pool. */
-const readNowMax = 256 * 1024
+export const readNowMax = 256 * 1024
 
 /**
  * Small synced writes fill the file with zeros for this many bytes ahead. While a file does not grow, a
@@ -79,10 +79,12 @@ export class Segment {
   #durableFile: Promise<number> | undefined
   #syncing: Promise<void> = Promise.resolve()
   #busy = 0
-  /** The descriptor of `#file`, once it is open. */
+  /** The descriptors of both files, once they are open. */
+  #durableDescriptor: number | undefined
   #descriptor: number | undefined
   readonly #context: SegmentContext
   readonly #writes = new Pace(4)
+  readonly #syncedWrites = new Pace(1)
   /** Zeros follow the end of the data up to this offset. */
   #filled = 0
   #onIdle: (() => void) | undefined
@@ -108,19 +110,31 @@ export class Segment {
   /** Adds bytes at the end. With `sync`, resolves when all of the segment would survive a loss of power. */
   async append(
     parts: readonly Uint8Array[],
-    { bytes, sync, segmentBytes }: { bytes: number; sync: boolean; segmentBytes: number },
+    {
+      bytes,
+      sync,
+      isLone,
+      segmentBytes,
+    }: { bytes: number; sync: boolean; isLone: boolean; segmentBytes: number },
   ): Promise<void> {
     const at = this.end
     if (sync && this.durable === at && durableFlags !== undefined) {
-      this.#durableFile ??= this.#open(durableFlags, () => (this.#durableFile = undefined))
+      this.#durableFile ??= this.#open(durableFlags, () => (this.#durableFile = undefined)).then(
+        (file) => (this.#durableDescriptor = file),
+      )
       const isFilling = bytes < smallBytes && at + bytes > this.#filled
       const ahead = isFilling ? zeros.subarray(0, Math.max(segmentBytes - at - bytes, 0)) : noBytes
       const written = ahead.length > 0 ? [...parts, ahead] : parts
-      await this.#using(this.#durableFile, (file) => writeParts(file, written, at))
+      const isQuick = isLone && bytes < smallBytes && !isFilling
+      const done = isQuick ? writeNow(this.#durableDescriptor, this.#syncedWrites, parts, at) : 0
+      if (done < bytes)
+        await this.#using(this.#durableFile, (file) =>
+          writeParts(file, behind(written, done), at + done),
+        )
       if (isFilling) this.#filled = at + bytes + ahead.length
       this.durable = at + bytes
     } else {
-      const written = this.#writeNow(parts, at)
+      const written = writeNow(this.#descriptor, this.#writes, parts, at)
       if (written < bytes) {
         await this.#use((file) => writeParts(file, behind(parts, written), at + written))
       }
@@ -201,15 +215,9 @@ export class Segment {
     const files = [this.#file, this.#durableFile]
     this.#file = undefined
     this.#descriptor = undefined
+    this.#durableDescriptor = undefined
     this.#durableFile = undefined
     for (const file of files) if (file !== undefined) await file.then(closeFile, () => undefined)
-  }
-
-  /** Returns how many bytes were written; the others should not keep the event loop waiting. */
-  #writeNow(parts: readonly Uint8Array[], at: number): number {
-    const file = this.#descriptor
-    if (file === undefined) return 0
-    return this.#writes.try(() => writePartsNow(file, parts, at)) ?? 0
   }
 
   #use<Result>(work: (file: number) => Promise<Result>): Promise<Result> {
@@ -240,6 +248,16 @@ export class Segment {
       if (this.#busy === 0) this.#onIdle?.()
     }
   }
+}
+
+/** Returns how many bytes were written; the others should not keep the event loop waiting. */
+function writeNow(
+  file: number | undefined,
+  pace: Pace,
+  parts: readonly Uint8Array[],
+  at: number,
+): number {
+  return file === undefined ? 0 : (pace.try(() => writePartsNow(file, parts, at)) ?? 0)
 }
 
 const zeros = new Uint8Array(filledBytes)

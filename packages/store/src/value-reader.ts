@@ -4,6 +4,7 @@ import { type GoetheError, isGoetheError } from '@goethe/core'
 import { damageError, damagedAt, missing } from './damage.js'
 import { hasCode } from './files.js'
 import type { Place, Pointers } from './pointer.js'
+import { readNowMax } from './segment.js'
 import type { Segments } from './segments.js'
 
 /** Values this close to each other are read together. */
@@ -49,6 +50,19 @@ export class ValueReader {
       [...stored],
       stored.map((value) => this.placeOf(value)),
     )
+  }
+
+  /** Like `resolve`, but in place. Returns undefined if that might keep the event loop waiting. */
+  resolveNow(stored: (Uint8Array | undefined)[]): (Uint8Array | undefined)[] | undefined {
+    const places = stored.map((value) => this.placeOf(value))
+    const total = places.reduce((sum, place) => sum + (place?.length ?? 0), 0)
+    if (total > readNowMax) return undefined
+    for (const run of runsOf(places)) {
+      const bytes = this.#segments.find(run.segment)?.readNow(run.from, run.to - run.from)
+      if (bytes === undefined) return undefined
+      for (const member of run.members) stored[member] = this.#valueIn(bytes, run, places[member]!)
+    }
+    return stored
   }
 
   /** Like `resolve`, for places. */
@@ -126,7 +140,9 @@ export function checkIntact(value: Uint8Array | undefined): void {
 
 /** Groups the places that are read together. */
 function runsOf(places: readonly (Place | undefined)[]): Run[] {
-  const order = [...places.keys()].filter((index) => places[index] !== undefined)
+  const order: number[] = []
+  for (let index = 0; index < places.length; index++)
+    if (places[index] !== undefined) order.push(index)
   if (order.length > 1) {
     order.sort((one, other) => {
       const [first, second] = [places[one]!, places[other]!]

@@ -10,13 +10,14 @@
  */
 import { GoetheError } from '@goethe/core'
 import { type EncodedGroup, type Operation, type StoredOperation, encodeGroup } from './group.js'
-import { type Index, type IndexEntry, IndexWriter } from './index-writer.js'
+import { type Index, IndexWriter } from './index-writer.js'
+import type { IndexEntry, PendingEntries } from './pending-entries.js'
 import type { Place, Pointers } from './pointer.js'
 import type { Segment } from './segment.js'
 import type { Segments } from './segments.js'
 import type { Position, StoreState } from './store-state.js'
 import type { WrittenOnce } from './written-once.js'
-import { setImmediate } from 'node:timers'
+import { BusyLoop } from './busy-loop.js'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { JournalEntries } from './journal-entries.js'
 import type { WalkedGroup } from './walk.js'
@@ -53,9 +54,14 @@ export interface WriterOptions {
   onTrimmed(): void
 }
 
-interface Write {
+export interface WriteOptions {
+  readonly sync?: boolean | undefined
+  /** True if the caller expects no other write meanwhile, so that a fast disk may keep the event loop waiting. */
+  readonly isLone?: boolean | undefined
+}
+
+interface Write extends WriteOptions {
   readonly operations: readonly WriteOperation[]
-  readonly sync: boolean
   resolve(): void
   reject(error: unknown): void
 }
@@ -68,8 +74,6 @@ interface Task {
 /** Bytes of batches that share a write, unless a single one is larger. */
 const writeBytesMax = 8 * 1024 * 1024
 
-const busyMsMax = 10
-
 export class Writer {
   readonly #options: WriterOptions
   readonly #index: IndexWriter
@@ -81,8 +85,7 @@ export class Writer {
   #group: number
   #durable: number
   #failure: GoetheError | undefined
-  /** Since when the event loop has had no turn; undefined if it has had one since the last write. */
-  #busySinceMs: number | undefined
+  readonly #loop = new BusyLoop()
 
   constructor(options: WriterOptions) {
     this.#options = options
@@ -106,6 +109,11 @@ export class Writer {
     return this.#index.applied
   }
 
+  /** What LevelDB still lacks; undefined if reads must use `afterWrites`. */
+  get pending(): PendingEntries | undefined {
+    return this.#index.pending
+  }
+
   /** Refuses all further reads and writes, because a file of LevelDB is damaged. */
   distrustIndex(damage: GoetheError): GoetheError {
     this.#index.fail()
@@ -127,9 +135,9 @@ export class Writer {
    * Writes all operations or none, after those of earlier calls. With `sync`, resolves when they would
    * survive a loss of power. After a failure all further writes reject.
    */
-  write(operations: readonly WriteOperation[], sync: boolean): Promise<void> {
+  write(operations: readonly WriteOperation[], { sync, isLone }: WriteOptions): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ operations, sync, resolve, reject })
+      this.#waiting.push({ operations, sync, isLone, resolve, reject })
       if (!this.#isWriting) void this.#work()
     })
   }
@@ -251,7 +259,7 @@ export class Writer {
   async #work(): Promise<void> {
     this.#isWriting = true
     // Batches of the same turn share a write.
-    await this.#turn()
+    await (this.#loop.needsTurn() ? nextTurn() : Promise.resolve())
     while (this.#waiting.length > 0) {
       const [first] = this.#waiting
       if ('run' in first!) {
@@ -261,15 +269,6 @@ export class Writer {
       } else await this.#write(this.#take())
     }
     this.#isWriting = false
-  }
-
-  /** Writes without a sync end at once. A loop of them must not keep timers and requests waiting. */
-  #turn(): Promise<void> {
-    if (this.#busySinceMs === undefined) {
-      this.#busySinceMs = performance.now()
-      setImmediate(() => (this.#busySinceMs = undefined))
-    } else if (performance.now() - this.#busySinceMs > busyMsMax) return nextTurn()
-    return Promise.resolve()
   }
 
   #take(): Write[] {
@@ -297,13 +296,14 @@ export class Writer {
       const groups = this.#encode(writes, segment)
       const bytes = groups.reduce((sum, group) => sum + group.bytes, 0)
       // With the first group, the watermark learns that the store has a segment.
-      const sync = this.#group === 0 || writes.some((write) => write.sync)
+      const sync = this.#group === 0 || writes.some((write) => write.sync === true)
       const { segments, segmentBytes } = this.#options
       if (sync && !segments.isSyncedBefore) await segments.sync()
+      const isLone = writes.length === 1 && writes[0]!.isLone === true
       const begin = segment.end
       const parts = groups.flatMap((group) => group.parts)
       try {
-        await segment.append(parts, { bytes, sync, segmentBytes })
+        await segment.append(parts, { bytes, sync, isLone, segmentBytes })
       } catch (error) {
         // Frees what a full disk has taken, which LevelDB may need.
         await segment.cut(begin).catch(nothing)

@@ -11,6 +11,7 @@ import type { Receipt } from '../api/append-api.js'
 import { type Clock, elapsedMsOf } from '../clock.js'
 import { type CommitPlan, type Outcome, planCommit } from './commit.js'
 import { Conflicts } from './conflicts.js'
+import { Contention } from './contention.js'
 import { CommitsUnderWay } from './commits-under-way.js'
 import type { GoetheError } from '../errors.js'
 import type { CheckedConflict } from './append-part.js'
@@ -63,6 +64,7 @@ export class Committer {
   readonly #queue: WorkQueue
   readonly #preparation: WorkPreparation
   readonly #underWay = new CommitsUnderWay()
+  readonly #contention = new Contention()
   readonly #conflicts: Conflicts
   /** Resolves with whether the last started commit was written; never rejects. */
   #written: Promise<boolean> = Promise.resolve(true)
@@ -186,8 +188,12 @@ export class Committer {
       const begunMs = this.#elapsedMs()
       plan = this.#plan(ready, this.#options.clock.now())
       const isLazy = ready.every(({ options }) => options?.isLazy?.() === true)
+      if (taken.length > 1 || before !== undefined) this.#contention.note()
+      const isLone = this.#contention.isLone()
       const writing =
-        plan.operations.length > 0 ? this.#options.store.write(plan.operations, isLazy) : done
+        plan.operations.length > 0
+          ? this.#options.store.write(plan.operations, isLazy, isLone)
+          : done
       this.#underWay.add(plan)
       // No commit after a failed one is acknowledged, but the store may report how each of them
       // ended.
@@ -196,6 +202,7 @@ export class Committer {
         if (!(await before)) throw await writing.then(outOfOrder, rejectionOf)
       }
       await writing
+      if (!this.#queue.isEmpty) this.#contention.note()
       this.#settle(ready, plan, begunMs)
       return true
     } catch (cause) {

@@ -42,6 +42,8 @@ export interface Database {
   get(key: Uint8Array, options: DatabaseReadOptions): Promise<unknown>
   /** Values in the order of the keys. */
   getMany(keys: Uint8Array[], options: DatabaseReadOptions): Promise<unknown[]>
+  /** Added by Goethe: `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. */
+  getNow?(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined
   iterator(options: DatabaseRangeOptions): DatabaseIterator
   /** Called only if `supports.explicitSnapshots` is true. */
   snapshot(): DatabaseSnapshot
@@ -164,7 +166,7 @@ export interface DatabaseBatch {
   /** Added by Goethe: takes all operations at once, without encodings. Returns false if it cannot. */
   setBytes?(operations: readonly ByteOperation[]): boolean
   /** With `sync`, resolves once the batch is on the disk, if the database supports that. */
-  write(options: { sync: boolean }): Promise<void>
+  write(options: { sync: boolean; isLone?: boolean }): Promise<void>
   /** Drops a batch that was not written. */
   close(): Promise<void>
 }

@@ -39,6 +39,7 @@ export type StoreOperation =
   | { type: 'del'; key: unknown; options?: OperationOptions }
 
 const lazyWrite = { sync: false }
+const loneWrite = { sync: true, isLone: true }
 
 export class Store {
   readonly root: Database
@@ -93,7 +94,20 @@ export class Store {
     return store
   }
 
+  /** Reads a few keys at once. Returns undefined if the caller must use `getMany`. */
+  getNow(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined {
+    try {
+      const values = this.root.getNow?.(keys)
+      if (values !== undefined) this.reads++
+      return values
+    } catch (error) {
+      return throwReadError(error)
+    }
+  }
+
   async get(key: Uint8Array, snapshot?: DatabaseSnapshot): Promise<Uint8Array | undefined> {
+    const now = snapshot === undefined ? this.getNow([key]) : undefined
+    if (now !== undefined) return now[0]
     this.reads++
     const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
     return this.#counted(this.root.get(key, options)) as Promise<Uint8Array | undefined>
@@ -104,6 +118,8 @@ export class Store {
     snapshot?: DatabaseSnapshot,
   ): Promise<(Uint8Array | undefined)[]> {
     if (keys.length === 0) return []
+    const now = snapshot === undefined ? this.getNow(keys) : undefined
+    if (now !== undefined) return now
     this.reads++
     const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
     const values = this.#counted(this.root.getMany(keys, options)) as Promise<
@@ -177,9 +193,9 @@ export class Store {
 
   /**
    * Writes all operations or none, with the log's durability. A `lazy` write does not wait for the
-   * disk.
+   * disk. For `isLone`, see `Contention`.
    */
-  async write(operations: readonly StoreOperation[], lazy = false): Promise<void> {
+  async write(operations: readonly StoreOperation[], lazy = false, isLone = false): Promise<void> {
     if (this.#withNextWrite !== undefined) operations = [this.#withNextWrite, ...operations]
     const batch = this.root.batch()
     try {
@@ -190,7 +206,8 @@ export class Store {
       throw error
     }
     this.#withNextWrite = undefined
-    await batch.write(lazy ? lazyWrite : this.#writeOptions)
+    const usual = isLone && this.#writeOptions.sync ? loneWrite : this.#writeOptions
+    await batch.write(lazy ? lazyWrite : usual)
   }
 
   /** Makes this the first operation of the next write, if one comes. */

@@ -1,0 +1,17 @@
+import { setImmediate } from 'node:timers'
+
+const busyMsMax = 10
+
+/** Reads and writes may end at once. A loop of them must not keep timers and requests waiting. */
+export class BusyLoop {
+  /** Undefined if the event loop has had a turn since the last call. */
+  #sinceMs: number | undefined
+
+  /** True if the event loop should have a turn before the next call. */
+  needsTurn(): boolean {
+    if (this.#sinceMs !== undefined) return performance.now() - this.#sinceMs > busyMsMax
+    this.#sinceMs = performance.now()
+    setImmediate(() => (this.#sinceMs = undefined))
+    return false
+  }
+}

@@ -1,0 +1,63 @@
+/** The entries that the segments have and LevelDB does not have yet. Most reads need not wait for them. */
+
+/** What LevelDB gets. Without a value, it deletes the key. */
+export interface IndexEntry {
+  readonly key: Uint8Array
+  readonly value: Uint8Array | undefined
+  /** True if the key may have a large value, which is no longer in use then. */
+  readonly replaces: boolean
+}
+
+/** Searching more entries takes longer than waiting for LevelDB. */
+const searchedMax = 2000
+
+export class PendingEntries {
+  readonly #entries: IndexEntry[] = []
+  /** Those of the first keys. Only reads compute them, so that a program that only writes pays nothing. */
+  readonly #hashes: number[] = []
+
+  get areFew(): boolean {
+    return this.#entries.length <= searchedMax
+  }
+
+  add(entries: readonly IndexEntry[]): void {
+    for (const entry of entries) this.#entries.push(entry)
+  }
+
+  /** Forgets the oldest entries. */
+  drop(count: number): void {
+    this.#entries.splice(0, count)
+    this.#hashes.splice(0, count)
+  }
+
+  /** The last entry of a key. */
+  find(key: Uint8Array): IndexEntry | undefined {
+    const entries = this.#entries
+    const hashes = this.#hashes
+    if (entries.length === 0) return undefined
+    while (hashes.length < entries.length) hashes.push(hashOf(entries[hashes.length]!.key))
+    const hash = hashOf(key)
+    for (let at = entries.length - 1; at >= 0; at--) {
+      if (hashes[at] === hash && compare(entries[at]!.key, key) === 0) return entries[at]
+    }
+    return undefined
+  }
+
+  /** True if some key lies between two others, inclusive. */
+  hasBetween(first: Uint8Array, last: Uint8Array): boolean {
+    return this.#entries.some(({ key }) => compare(key, first) >= 0 && compare(key, last) <= 0)
+  }
+}
+
+function hashOf(key: Uint8Array): number {
+  let hash = 0
+  for (let at = 0; at < key.length; at++) hash = (Math.imul(hash, 31) + key[at]!) | 0
+  return hash
+}
+
+/** For short keys, a call of `Buffer.compare` takes several times as long. */
+function compare(one: Uint8Array, other: Uint8Array): number {
+  const length = Math.min(one.length, other.length)
+  for (let at = 0; at < length; at++) if (one[at] !== other[at]) return one[at]! - other[at]!
+  return one.length - other.length
+}
