@@ -1,0 +1,13 @@
+// `npm run campaigns`: fills a disk below a log, and damages its files.
+//
+//     npm run campaigns                                           1,000 and 3,000 rounds
+//     npm run campaigns -- --full-disk 0 --damage 1 --from 4711   one seed
+import './check-node.mjs'
+
+// Imported after the check of Node.js, because an old version cannot parse these modules.
+const { pathToFileURL } = await import('node:url')
+const { setUpTools } = await import('./set-up.mjs')
+
+if ((await setUpTools()).result !== 'ok') process.exit(1)
+const { bundleCampaigns } = await import('../tests/campaigns/bundle.mjs')
+await import(pathToFileURL(await bundleCampaigns()).href)

@@ -1,0 +1,139 @@
+/**
+ * One round: a file gets a flipped bit, loses its end, or goes. The log must be whole or report the damage,
+ * and must never give a wrong answer. A repair must then give a sound log, and account for each missing event.
+ */
+import assert from 'node:assert/strict'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { isGoetheError } from '@goethe/core'
+import { openLog, repairLog } from '@goethe/store'
+import { problemsOf } from '../../packages/core/tests-support/problems.js'
+import { Random } from '../../packages/core/tests-support/random.js'
+import { type Expected, compareOne, nameOf, questions } from './expected.js'
+import { copyAtOnce, filesIn, remove } from './files.js'
+import type { Samples } from './samples.js'
+
+type Fault = 'bit' | 'cut' | 'missing'
+
+export interface DamageResult {
+  readonly fault: Fault
+  readonly kind: string
+  readonly outcome: 'whole' | 'reported' | 'refused'
+  /** Events that the repaired log lacks. */
+  readonly lost: number
+  /** True if the report covers some difference only as damage with unknown content. */
+  readonly isVague: boolean
+}
+
+/** The files with events come more often. */
+const kinds = [
+  '.segment',
+  '.segment',
+  '.segment',
+  '.ldb',
+  '.ldb',
+  '.ldb',
+  '.log',
+  'MANIFEST',
+  'CURRENT',
+  'state',
+  'goethe.durable',
+  'other',
+]
+
+export async function damageRound(
+  seed: number,
+  folder: string,
+  samples: Samples,
+): Promise<DamageResult> {
+  const random = new Random(seed)
+  const { closed, killed, expected } = await samples.for(seed, seed % 20 === 0 ? 'merged' : 'mixed')
+  const [data, repaired] = [join(folder, 'damaged'), join(folder, 'repaired')]
+  copyAtOnce(random.pick([closed, killed]), data)
+  remove(repaired)
+  const fault = random.pick<Fault>(['bit', 'bit', 'bit', 'cut', 'missing'])
+  const name = spoil(data, fault, random)
+  try {
+    const outcome = await use(data, expected)
+    const cost = await repair(data, repaired, expected)
+    assert.ok(
+      outcome !== 'whole' || (cost.lost === 0 && !cost.isVague),
+      'the repair has changed a whole log',
+    )
+    return { fault, kind: kindOf(name), outcome, ...cost }
+  } catch (cause) {
+    throw new Error(`${fault}: ${name}`, { cause })
+  }
+}
+
+function kindOf(name: string): string {
+  return kinds.find((kind) => basename(name).replace(/-\d+$/, '').endsWith(kind)) ?? 'other'
+}
+
+/** Returns the name of the file. */
+function spoil(directory: string, fault: Fault, random: Random): string {
+  for (;;) {
+    const kind = random.pick(kinds)
+    const names = filesIn(directory).filter((one) => kindOf(one) === kind)
+    if (names.length === 0) continue
+    const name = random.pick(names)
+    const path = join(directory, name)
+    const bytes = readFileSync(path)
+    // The zeros at the end of a segment would take most of the faults.
+    const last = bytes.findLastIndex((byte) => byte !== 0)
+    const at = random.int(0, random.chance(0.9) ? last : bytes.length - 1)
+    if (fault === 'missing') remove(path)
+    else if (last < 0) continue
+    else if (fault === 'cut') writeFileSync(path, bytes.subarray(0, at))
+    else writeFileSync(path, bytes.fill(bytes[at]! ^ (1 << random.int(0, 7)), at, at + 1))
+    return name
+  }
+}
+
+async function use(directory: string, expected: Expected): Promise<DamageResult['outcome']> {
+  let isWhole = true
+  const noteDamage = (error: unknown): undefined => {
+    if (!isGoetheError(error, 'GOETHE_CORRUPT') || !error.message.includes('goethe repair'))
+      throw error
+    isWhole = false
+  }
+  await using log = await openLog(directory).catch(noteDamage)
+  if (log === undefined) return 'refused'
+  for (const ask of questions(log, expected)) await ask().catch(noteDamage)
+  if ((await problemsOf(log)).length > 0) return 'reported'
+  assert.ok(isWhole, 'a read has met damage, but verify calls the log sound')
+  return 'whole'
+}
+
+async function repair(
+  directory: string,
+  to: string,
+  { events }: Expected,
+): Promise<Pick<DamageResult, 'lost' | 'isVague'>> {
+  const report = await repairLog(directory, { to })
+  await using log = await openLog(to, { create: false })
+  assert.deepEqual(await problemsOf(log), [])
+  const found = new Map((await log.read('*').toArray()).map((event) => [nameOf(event), event]))
+  const cost = { lost: 0, isVague: false }
+  for (const event of events) {
+    const name = nameOf(event)
+    const stored = found.get(name)
+    found.delete(name)
+    const isListed = report.lost.some(
+      ({ topic, firstSequence, lastSequence }) =>
+        topic === event.topic && event.sequence >= firstSequence && event.sequence <= lastSequence,
+    )
+    const isSaved = stored !== undefined && stored.redacted?.lost !== true
+    if (isSaved) compareOne(stored, event)
+    else if (event.isThere) cost.lost++
+    assert.ok(stored === undefined || isSaved !== isListed, `the report is wrong about ${name}`)
+    if (isSaved === event.isThere || isListed) continue
+    assert.ok(
+      report.unknown.length > 0,
+      `the report does not say that ${name} is ${isSaved ? 'back' : 'lost'}`,
+    )
+    cost.isVague = true
+  }
+  assert.deepEqual([...found.keys()], [], 'the repaired log has other events')
+  return cost
+}
