@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { type RunOptions, jsonLines, runGoethe } from '../tests-support/run-goethe.js'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
+import { filesWith } from '../../store/tests-support/files-with.js'
 
 const placed = ['--type', 'OrderPlaced', '--tag', 'order:17', '--tag', 'customer:4']
 
@@ -30,6 +31,14 @@ describe('redact', () => {
     const [first] = await json('read', 'orders')
     expect(first).toMatchObject({ type: 'OrderPlaced', payload: '' })
     expect(first).toMatchObject({ metadata: { redacted: { reason: 'asked for' } } })
+  })
+
+  test('keeps the named tags, and leaves no bytes in the files', async () => {
+    await goethe(['append', 'orders', 'Faust', ...placed])
+    expect(filesWith(data, 'Faust')).not.toEqual([])
+    await json(...redaction, '--yes', '--keep-tag', 'order')
+    expect(filesWith(data, 'Faust')).toEqual([])
+    expect(await json('read', 'orders')).toMatchObject([{ tags: ['order:17'] }])
   })
 
   test('needs to know which events', async () => {

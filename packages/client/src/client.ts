@@ -24,6 +24,7 @@ import type {
   Payload,
   Position,
   ReadOptions,
+  ErasureOptions,
   RedactOptions,
   RedactResult,
   ReplayOptions,
@@ -58,6 +59,7 @@ import {
   intervalMs,
   nameBytes,
   withJson,
+  checkErasureOptions,
 } from '@goethe/core/contract'
 import {
   type Method,
@@ -79,6 +81,7 @@ import {
   redactEventsRequest,
   replayDeadLettersRequest,
   replayFromMessage,
+  throwRedactError,
   trimTopicRequest,
   unknownToServer,
 } from '@goethe/protocol'
@@ -88,7 +91,7 @@ import { callUnary } from './connection/calls.js'
 import type { ClientEventMap } from './client-events.js'
 import { ClusterCalls } from './cluster-calls.js'
 import { Connection } from './connection/connection.js'
-import { closedError } from './connection/failures.js'
+import { closedError, isUnknownMethod } from './connection/failures.js'
 import type { CheckedConnectOptions } from './options.js'
 import { ReadSource } from './read-source.js'
 import { RemoteConsumer } from './consume/remote-consumer.js'
@@ -290,8 +293,24 @@ export class Client extends TypedEventEmitter implements EventLogApi {
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#assertOpen()
-    const { count } = await this.#call(methods.redactEvents, redactEventsRequest(topics, options))
+    const { count } = await this.#call(
+      methods.redactEvents,
+      redactEventsRequest(topics, options),
+    ).catch(throwRedactError)
     return { count: Number(count) }
+  }
+
+  async waitForErasure(options?: ErasureOptions): Promise<void> {
+    checkErasureOptions(options)
+    for (let answer = { erased: false, upTo: 0n }; !answer.erased;) {
+      this.#assertOpen()
+      const request = create(messages.WaitForErasureRequestSchema, { upTo: answer.upTo })
+      try {
+        answer = await this.#call(methods.waitForErasure, request, options?.signal)
+      } catch (error) {
+        throw isUnknownMethod(error) ? unknownToServer('how to wait for an erasure') : error
+      }
+    }
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {

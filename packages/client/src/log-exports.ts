@@ -36,6 +36,7 @@ export type {
   Payload,
   Position,
   ReadOptions,
+  ErasureOptions,
   RedactOptions,
   RedactResult,
   ReplayOptions,

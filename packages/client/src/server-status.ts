@@ -20,6 +20,8 @@ export interface ServerStatus {
   eventBytesMax: number
   /** Largest message, in bytes. */
   messageBytesMax: number
+  /** Steps of redactions and deletions whose old bytes may still be in the files of this server. */
+  pendingErasures: number
 }
 
 export function statusFromMessage(message: messages.StatusResponse): ServerStatus {
@@ -35,5 +37,6 @@ export function statusFromMessage(message: messages.StatusResponse): ServerStatu
     now,
     eventBytesMax: Number(message.eventBytesMax),
     messageBytesMax: Number(message.messageBytesMax),
+    pendingErasures: Number(message.pendingErasures),
   }
 }

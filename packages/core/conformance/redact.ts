@@ -2,6 +2,7 @@ import type { RedactOptions } from '../src/api/upkeep-api.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { assertSound, eventsOf, iterate, nextOf, texts } from './support.js'
+import type { GoetheError } from '../src/errors.js'
 
 const ofAlice = { tags: ['person:alice'] }
 const reason = 'She asked for it'
@@ -43,9 +44,41 @@ export function redactTests({ group, test }: Suite): void {
       assertEqual(texts(await eventsOf(log, 'a')), ['', 'b', 'c'])
     })
 
+    test('keeps the tags that it is told, also for conditions', async ({ log }) => {
+      const tags = ['course:1', 'person:alice', 'courses:2', 'course']
+      const unless = { match: { tags: ['course:1'] } }
+      await log.append('a', { tags, payload: 'Alice' }, { unless })
+      const options = { ...unless, reason, keepTags: ['course'] }
+      assertEqual(await log.redact('a', options), { count: 1 })
+      assertEqual(await log.redact('a', options), { count: 0 })
+      const [event] = await eventsOf(log, 'a')
+      assertEqual([event!.text(), event!.tags], ['', ['course:1', 'course']])
+      const refusal = await log.append('a', 'b', { unless }).catch(({ code }: GoetheError) => code)
+      assertEqual(refusal, 'GOETHE_CONFLICT')
+    })
+
+    test('counts and reaches dead letters, and can be waited for', async ({ log }) => {
+      for (const topic of ['a', 'b']) {
+        await log.append(topic, { ...ofAlice, payload: topic })
+        for await (const { nack } of log.consumer(topic, 'c', {
+          maxAttempts: 1,
+          deadLetter: 'dead',
+        })) {
+          await nack()
+          break
+        }
+      }
+      assertEqual(await log.redact('a', { match: ofAlice, reason, dryRun: true }), { count: 2 })
+      assertEqual(await log.redact('a', { match: ofAlice, reason }), { count: 2 })
+      assertEqual(texts(await eventsOf(log, 'dead')), ['', 'b'])
+      await log.deleteTopic('b')
+      await log.waitForErasure()
+      assertEqual(texts(await eventsOf(log, 'dead')), ['', ''])
+    })
+
     test('needs to know which events, and why', async ({ log }) => {
       const wrong = [{}, { match: {}, reason }, { match: ofAlice }, { match: ofAlice, reason: '' }]
-      for (const options of wrong) {
+      for (const options of [...wrong, { match: ofAlice, reason, keepTags: ['course:*'] }]) {
         await assertArgumentError(() => log.redact('*', options as RedactOptions))
       }
     })

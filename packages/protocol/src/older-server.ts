@@ -25,6 +25,12 @@ export function explainRefusal(
   )
 }
 
+/** Throws the error of a checked redaction. An earlier version misses the reason in one with settings. */
+export function throwRedactError(error: unknown, who?: string): never {
+  const missesReason = error instanceof Error && error.message.startsWith("'reason' is a text")
+  throw missesReason ? unknownToServer("'keepTags' and 'dryRun'", who) : error
+}
+
 /** Creates the error for a request that a server of an earlier version would misunderstand. */
 export function unknownToServer(
   what: string,

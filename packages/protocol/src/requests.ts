@@ -68,11 +68,11 @@ export function redactEventsRequest(
   topics: TopicSelector,
   options: RedactOptions,
 ): messages.RedactEventsRequest {
-  const { query, reason } = checkRedact(topics, options)
+  const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
   return create(messages.RedactEventsRequestSchema, {
     topics: selectorToMessage(topics),
     match: queryToMessage(query),
-    reason,
+    ...(keepTags.length > 0 || dryRun ? { settings: { reason, keepTags, dryRun } } : { reason }),
   })
 }
 

@@ -129,6 +129,7 @@ export const eventLogMethods = {
   trimTopic: methodOf(log.trimTopic),
   redactEvents: methodOf(log.redactEvents),
   deleteTopic: methodOf(log.deleteTopic),
+  waitForErasure: methodOf(log.waitForErasure),
   verify: methodOf(log.verify),
   export: methodOf(log.export),
   import: methodOf(log.import),

@@ -147,6 +147,11 @@ export class ClusteredStores implements AsyncDisposable {
     await vi.waitFor(() => expect(states()).toEqual(settled), patience)
   }
 
+  /** Has the directories of all members. */
+  get path(): string {
+    return this.#folder.path
+  }
+
   get leader(): string {
     return [...this.stores].find(([, { state }]) => state.type === 'open')![0]
   }

@@ -11,8 +11,9 @@ import { escapeControls } from '../output/payload.js'
 import { plural } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
 import { formatTime } from '../arguments/time.js'
+import { type WaitOptions, awaitErasure, waitOption } from '../erasure-wait.js'
 
-interface Options extends LogCommandOptions {
+interface Options extends LogCommandOptions, WaitOptions {
   consumer?: string
   yes?: true
 }
@@ -24,6 +25,7 @@ export function deleteCommand(shell: Shell): Command {
   )
     .argument('<topic>')
     .option('-c, --consumer <name>', 'delete only this consumer and keep the topic')
+    .addOption(waitOption())
     .option('-y, --yes', 'do not ask for confirmation')
     .action(async (topic: string, options: Options) => {
       const { consumer } = options
@@ -41,7 +43,10 @@ export function deleteCommand(shell: Shell): Command {
     details: [
       `The command deletes the topic with its events, consumers and settings. A later append creates a new
 topic that starts with sequence 1. The command first prints what it will delete. Then it asks for
-confirmation, unless you pass --yes. Without a terminal, --yes is required.`,
+confirmation, unless you pass --yes. Without a terminal, --yes is required.
+
+The log also redacts the dead letters of the topic's events. The command ends when the old bytes have
+left the files of all members.`,
     ],
     examples: [
       ['goethe delete scratch --yes', 'delete a topic'],
@@ -70,6 +75,7 @@ async function deleteTopic(
   )
   await confirm(shell, `Remove ${name} with ${events} for good?`, options)
   await log.deleteTopic(topic)
+  await awaitErasure(shell, log, options)
 }
 
 async function deleteConsumer(shell: Shell, cursor: CursorApi, options: Options): Promise<void> {

@@ -1,4 +1,10 @@
-import type { EventQueryItem, TopicSelector } from '@goethe/core'
+import {
+  type EventLogApi,
+  type EventQueryItem,
+  type RedactOptions,
+  type TopicSelector,
+  isGoetheError,
+} from '@goethe/core'
 import { type Command, InvalidArgumentError } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseSelector } from '../arguments/position.js'
@@ -11,8 +17,10 @@ import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
+import { type WaitOptions, awaitErasure, isUnknownToServer, waitOption } from '../erasure-wait.js'
 
-interface Options extends LogCommandOptions, MatchOptions {
+interface Options extends LogCommandOptions, MatchOptions, WaitOptions {
+  keepTag?: string[]
   reason: string
   dryRun?: true
   yes?: true
@@ -26,14 +34,24 @@ export function redactCommand(shell: Shell): Command {
     ).argument('<topics>', "a topic, 'prefix*', or '*' for all topics", parseSelector),
   )
     .requiredOption('--reason <text>', 'for readers of the events', parseReason)
+    .option(
+      '--keep-tag <name>',
+      'keep the tags of this name, such as course for course:1; repeatable',
+      (name, names: string[] = []) => [...names, name],
+    )
+    .addOption(waitOption())
     .option('--dry-run', 'only print how many events would be redacted')
     .option('-y, --yes', 'do not ask for confirmation')
     .action(async (topics: TopicSelector, options: Options) => {
       const { output, notes } = shell
-      const match = wantedOf(options)
+      const redaction = {
+        match: wantedOf(options),
+        reason: options.reason,
+        keepTags: options.keepTag,
+      }
       const json = isJson(options, output)
       await withLog(shell, options, { create: false }, async (log) => {
-        const count = await ifAllowed(countOf(log.read(topics, { match })))
+        const count = await ifAllowed(countOf(shell, log, topics, redaction))
         if (options.dryRun) {
           if (count === undefined) throw new Failure('You have no right to read these events')
           if (json) return output.json({ wouldRedact: count })
@@ -41,18 +59,22 @@ export function redactCommand(shell: Shell): Command {
         }
         if (count !== 0) {
           const what = count === undefined ? 'the matching events' : plural(count, 'event')
-          await notes.line(`This removes the payload, tags and metadata of ${what}.`)
+          const tags = options.keepTag === undefined ? 'tags' : 'other tags'
+          await notes.line(`This removes the payload, ${tags} and metadata of ${what}.`)
           await confirm(shell, `Redact ${what} for good?`, options)
         }
-        const result = await log.redact(topics, { match, reason: options.reason })
+        const result = await log.redact(topics, redaction)
+        await awaitErasure(shell, log, options)
         if (json) return output.json(result)
         await output.line(`${plural(result.count, 'event')} redacted`)
       })
     })
   return withManual(command, {
     details: [
-      `A redacted event keeps its id, its sequence and its type. Its payload is empty, it has no tags, and
-its metadata says when and why it was redacted. Backups from before still have the old content.
+      `A redacted event keeps its id, its sequence and its type. Its payload is empty, and its metadata
+says when and why it was redacted. It loses all tags that --keep-tag does not name, so conditions on
+these tags no longer find it. Its dead letters are redacted too. The command ends when the old bytes
+have left the files of all members. Backups from before still have the old content.
 
 The command first prints how many events it will redact. Then it asks for confirmation, unless you
 pass --yes. Without a terminal, --yes is required (otherwise, the exit code is ${exitCode.wrongUsage}).`,
@@ -77,8 +99,21 @@ function parseReason(text: string): string {
   return text
 }
 
-async function countOf(events: AsyncIterable<unknown>): Promise<number> {
+async function countOf(
+  { notes }: Shell,
+  log: EventLogApi,
+  topics: TopicSelector,
+  options: RedactOptions,
+): Promise<number> {
+  try {
+    return (await log.redact(topics, { ...options, dryRun: true })).count
+  } catch (error) {
+    if (!isGoetheError(error, 'GOETHE_FORBIDDEN') && !isUnknownToServer(error)) throw error
+  }
   let count = 0
-  for await (const _ of events) count++
+  for await (const _ of log.read(topics, { match: options.match })) count++
+  await notes.line(
+    'The count leaves out dead letters: that needs the right admin and a current server.',
+  )
   return count
 }

@@ -24,6 +24,15 @@ export function errorOf(failure: unknown): GoetheError {
   return new GoetheError(known.code, known.message, { cause: failure, details: known.details })
 }
 
+/** True if the server is too old to know the method. */
+export function isUnknownMethod(failure: unknown): boolean {
+  if (!(failure instanceof Error)) return false
+  return (
+    (failure as Partial<ServiceError>).code === grpcStatus.UNIMPLEMENTED ||
+    isUnknownMethod(failure.cause)
+  )
+}
+
 /**
  * When a server stops, its streams end without a status. grpc-js reports that as INTERNAL; only the
  * text tells it from an answer of the server.

@@ -8,7 +8,7 @@ import type { AbortSignalLike, GoetheError } from '@goethe/core'
 import { type ReadPage, create, eventLogMethods, messages } from '@goethe/protocol'
 import { openDuplex } from './calls.js'
 import type { Connection } from './connection.js'
-import { errorOf, isPassing } from './failures.js'
+import { errorOf, isPassing, isUnknownMethod } from './failures.js'
 import { before } from './waiting.js'
 
 type PagesCall = ClientDuplexStream<messages.ReadPagesRequest, readonly ReadPage[]>
@@ -163,9 +163,4 @@ class PageStream {
       'background',
     )
   }
-}
-
-/** True if the server is too old to know the method. */
-function isUnknownMethod(failure: Error): boolean {
-  return (failure as { code?: unknown }).code === status.UNIMPLEMENTED
 }

@@ -20,6 +20,7 @@ import type {
   Position,
   ReadOptions,
   Receipt,
+  ErasureOptions,
   RedactOptions,
   RedactResult,
   ReplayOptions,
@@ -50,6 +51,7 @@ import {
   checkTopics,
   intervalMs,
   nameBytes,
+  checkErasureOptions,
 } from '@goethe/core/contract'
 import { closedError } from '../connection/error-kinds.js'
 import { AppendSender } from './append/append-sender.js'
@@ -237,8 +239,22 @@ export class WebClient implements WebLogApi {
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#assertOpen()
-    const { query, reason } = checkRedact(topics, options)
-    return this.#post<RedactResult>('/redact', { topics, match: itemsOf(query), reason })
+    const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
+    return this.#post<RedactResult>('/redact', {
+      topics,
+      match: itemsOf(query),
+      reason,
+      ...(keepTags.length > 0 && { keepTags }),
+      ...(dryRun && { dryRun }),
+    })
+  }
+
+  async waitForErasure(options?: ErasureOptions): Promise<void> {
+    checkErasureOptions(options)
+    for (let answer = { erased: false, upTo: '0' }; !answer.erased;) {
+      this.#assertOpen()
+      answer = await this.#call({ path: '/erasure', query: { upTo: answer.upTo } }, options?.signal)
+    }
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {

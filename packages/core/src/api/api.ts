@@ -31,6 +31,7 @@ import type {
 } from './topic-api.js'
 import type {
   ByteSink,
+  ErasureOptions,
   ExportOptions,
   ImportOptions,
   RedactOptions,
@@ -129,10 +130,19 @@ export interface EventLogApi {
   /**
    * Replaces the payload, the tags and the metadata of events by a mark that says when and why: the
    * event then has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences and
-   * types stay. Soon after that, the old bytes are gone from the store; backups still have them.
+   * types stay. The dead letters of these events are redacted too, in whichever topic.
+   * Conditions no longer find an event by its tags, except for those of `keepTags`. The old bytes leave
+   * the files in the background (see `waitForErasure`); earlier backups still have them.
    * Rejects as `append` does if the log takes no writes.
    */
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult>
+  /**
+   * Resolves when no file of the log has bytes of what `redact` and `deleteTopic` removed before this
+   * call; in a cluster, on all members. It has no deadline: an open export delays it, and so does a member
+   * that is down. Rejects with GOETHE_ABORTED, GOETHE_CORRUPT and GOETHE_WRITE_FAILED; the log then
+   * keeps trying.
+   */
+  waitForErasure(options?: ErasureOptions): Promise<void>
   /**
    * Replaces a topic's retention; null keeps all events. The log enforces retention periodically,
    * by default every minute. Rejects as `trim` does.
@@ -142,6 +152,8 @@ export interface EventLogApi {
    * Deletes a topic with its events, cursors, producers and settings. Cursors over several topics
    * stay. The next append creates a new topic that starts with sequence 1. Rejects as `trim` does, and
    * with GOETHE_CONFLICT while the topic has dead letters that went back and are not handled yet.
+   *
+   * The log redacts the dead letters of the events, and erases the old bytes as after `redact`.
    */
   deleteTopic(topic: string): Promise<void>
   /**

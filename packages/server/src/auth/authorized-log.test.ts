@@ -140,6 +140,7 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
     { call: (log) => log[Symbol.asyncDispose](), needs: [['admin', '**']] },
   ],
   status: () => [{ call: (log) => log.status(), needs: [] }],
+  waitForErasure: () => [{ call: (log) => log.waitForErasure(), needs: [] }],
   confirm: () => [{ call: (log) => log.confirm(), needs: [] }],
 }
 

@@ -33,6 +33,7 @@ import {
   type TrimResult,
   type VerifyOptions,
   type VerifyStep,
+  type OwnErasureOptions,
   type RedactOptions,
   type RedactResult,
   type OwnReplayOptions,
@@ -218,6 +219,11 @@ class AuthorizedLog implements ServedLog {
   }
 
   /** Allowed for every identified caller, because it names no topic. */
+  /** Needs no right, like `status`: it names no topic, and changes no event. */
+  async waitForErasure(options?: OwnErasureOptions): Promise<void> {
+    return this.#log.waitForErasure(options)
+  }
+
   status(): LogStatus {
     return this.#log.status()
   }

@@ -135,7 +135,7 @@ const whole: Record<string, unknown> = {
 }
 
 /** These are never refused: lists are shortened, and the status names no topic. */
-const open = ['describeCluster', 'readPages', 'listTopics', 'status']
+const open = ['describeCluster', 'readPages', 'listTopics', 'status', 'waitForErasure']
 
 /** These need no token, and show nothing of the log. */
 const anonymous = [

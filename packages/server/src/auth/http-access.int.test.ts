@@ -148,6 +148,7 @@ const open = [
   'GET /cluster',
   'GET /v1/topics',
   'GET /v1/status',
+  'GET /v1/erasure',
   'GET /v1/caller',
   'POST /v1/deliveries/ack',
   'POST /v1/deliveries/nack',

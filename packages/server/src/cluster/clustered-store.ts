@@ -28,6 +28,7 @@ import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-lo
 import type { ServedLog } from '../store/served-log.js'
 import { Tracing } from '../observe/tracing.js'
 import { checkCopy } from './check-copy.js'
+import { ClusterErasure } from './cluster-erasure.js'
 import { ClusterOperations } from './cluster-operations.js'
 import { whyKeepFormat } from './common-format.js'
 import { followerState } from './follower-state.js'
@@ -95,11 +96,17 @@ export class ClusteredStore implements LogStore {
     this.#options = options
     const { clock, admission, logger, retryDelayMs } = options
     this.#refusals = new MemberRefusals({ status: () => this.#member?.status, retryDelayMs })
+    const erasure = new ClusterErasure({
+      member: () => this.#member,
+      log: () => this.#open(),
+      isClosed: () => this.#closing !== undefined,
+    })
     const logOptions: ReopenableLogOptions = {
       id: () => this.#current?.id ?? '',
       current: () => this.#open(),
       refusal: () => this.#refusal(),
       appendRefusal: () => this.#refusal() ?? this.#roomRefusal(),
+      waitForErasure: (waitOptions) => erasure.wait(waitOptions),
       close: () => this.close(0),
     }
     this.log = new ReopenableLog(logOptions)
@@ -108,6 +115,7 @@ export class ClusteredStore implements LogStore {
     this.forwardingLog = options.forward ? new ForwardingLog(logOptions, forwarder) : undefined
     this.#requests = new ForwardedRequests({
       log: this.log,
+      erasure,
       admission,
       logger,
       tracing: new Tracing(),

@@ -19,6 +19,7 @@ import type { Logger } from '../observe/log-writer.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { Tracing } from '../observe/tracing.js'
 import { type ForwardedRequest, decodeRequest, encodeAnswer } from './forward-codec.js'
+import { type ClusterErasure, memberErasureMethod } from './cluster-erasure.js'
 
 interface ForwardedRequestsOptions {
   /**
@@ -27,6 +28,7 @@ interface ForwardedRequestsOptions {
    */
   readonly log: ServedLog
   readonly admission: Pick<Admission, 'bytes'>
+  readonly erasure: ClusterErasure
   readonly logger: Logger
   readonly tracing: Pick<Tracing, 'begin'>
   /** Returns the last entry that readers of this member see. */
@@ -36,6 +38,7 @@ interface ForwardedRequestsOptions {
 interface Call {
   readonly log: ServedLog
   readonly context: Pick<ForwardedRequestsOptions, 'admission'>
+  readonly erasure: ClusterErasure
   readonly signal: AbortSignal
 }
 
@@ -71,7 +74,7 @@ export class ForwardedRequests {
     { path, headers, request }: ForwardedRequest,
     signal: AbortSignal,
   ): Promise<Uint8Array> {
-    const { log, admission, tracing } = this.#options
+    const { log, erasure, admission, tracing } = this.#options
     const work = works.get(path)
     if (work === undefined) throw unknown(path)
     const span = tracing.begin(path.slice(1), (name) => headers[name], {
@@ -79,7 +82,9 @@ export class ForwardedRequests {
       'rpc.method': path.slice(path.lastIndexOf('/') + 1),
     })
     try {
-      const done = await span.run(() => work({ log, context: { admission }, signal }, request))
+      const done = await span.run(() =>
+        work({ log, erasure, context: { admission }, signal }, request),
+      )
       span.end('OK')
       return done
     } catch (error) {
@@ -101,10 +106,11 @@ const works = new Map<string, Work>([
   carried(methods.redactEvents, redactEvents),
   carried(methods.replayDeadLetters, replayDeadLetters),
   carried(methods.deleteTopic, deleteTopic),
+  carried(memberErasureMethod, ({ erasure }, question) => erasure.answer(question)),
 ])
 
 function carried<Request, Response>(
-  { path, request, response }: Method<Request, Response>,
+  { path, request, response }: Pick<Method<Request, Response>, 'path' | 'request' | 'response'>,
   work: (call: Call, request: Request) => Promise<Response>,
 ): [path: string, work: Work] {
   return [path, async (call, bytes) => response.encode(await work(call, request.decode(bytes)))]

@@ -38,6 +38,7 @@ import {
   redactEventsRequest,
   replayDeadLettersRequest,
   replayFromMessage,
+  throwRedactError,
   trimTopicRequest,
 } from '@goethe/protocol'
 import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-log.js'
@@ -127,7 +128,9 @@ export class ForwardingLog extends ReopenableLog {
     const request = redactEventsRequest(topics, options)
     return this.#forwarder.whenLed(async (target) => {
       if (target === undefined) return super.redact(topics, options)
-      const { count } = await this.#forwarder.carry(target, methods.redactEvents, request)
+      const { count } = await this.#forwarder
+        .carry(target, methods.redactEvents, request)
+        .catch((error: unknown) => throwRedactError(error, `The leader, ${target.leader},`))
       return { count: Number(count) }
     })
   }

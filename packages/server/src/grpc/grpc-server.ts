@@ -49,6 +49,7 @@ import {
   setRetention,
   redactEvents,
   trimTopic,
+  waitForErasure,
 } from './topic-service.js'
 import { exportLog, importLog, status, verify } from './transfer-service.js'
 
@@ -187,6 +188,7 @@ function eventLogService(context: ServerContext, consumers: RemoteConsumers): Se
   unary('replayDeadLetters', methods.replayDeadLetters, replayDeadLetters)
   unary('redactEvents', methods.redactEvents, redactEvents)
   unary('deleteTopic', methods.deleteTopic, deleteTopic)
+  unary('waitForErasure', methods.waitForErasure, waitForErasure)
   unary('status', methods.status, status)
   stream('appendStream', methods.appendStream, appendStream)
   // Read takes one message, but the caller can end the request later to stop reading; see `read`.

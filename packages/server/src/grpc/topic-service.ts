@@ -14,6 +14,7 @@ import {
 } from '@goethe/protocol'
 import { notEmpty } from './append-service.js'
 import type { Call } from './grpc-call.js'
+import { pollErasure } from '../store/erasure-poll.js'
 
 export async function listTopics(
   { log }: Pick<Call, 'log'>,
@@ -72,13 +73,25 @@ export async function trimTopic(
 
 export async function redactEvents(
   { log }: Pick<Call, 'log'>,
-  { topics, match, reason }: messages.RedactEventsRequest,
+  { topics, match, reason, settings }: messages.RedactEventsRequest,
 ): Promise<messages.RedactEventsResponse> {
   const { count } = await log.redact(
     notEmpty(selectorFromMessage(topics), 'The topics of the events to redact'),
-    { match: notEmpty(queryFromMessage(match), 'The events to redact'), reason },
+    {
+      match: notEmpty(queryFromMessage(match), 'The events to redact'),
+      reason: settings?.reason || reason,
+      keepTags: settings?.keepTags,
+      dryRun: settings?.dryRun,
+    },
   )
   return create(messages.RedactEventsResponseSchema, { count: BigInt(count) })
+}
+
+export async function waitForErasure(
+  { log }: Pick<Call, 'log'>,
+  { upTo }: messages.WaitForErasureRequest,
+): Promise<messages.WaitForErasureResponse> {
+  return create(messages.WaitForErasureResponseSchema, await pollErasure(log, upTo))
 }
 
 export async function deleteTopic(

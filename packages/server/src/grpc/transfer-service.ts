@@ -77,7 +77,7 @@ export async function importLog(
 }
 
 export async function status({ log, context, identity }: Call): Promise<messages.StatusResponse> {
-  const { id, lastId, durability, indexIntervalMs, writable } = log.status()
+  const { id, lastId, durability, indexIntervalMs, writable, pendingErasures } = log.status()
   const state = context.storeState()
   return create(messages.StatusResponseSchema, {
     logId: id,
@@ -90,5 +90,6 @@ export async function status({ log, context, identity }: Call): Promise<messages
     now: context.clock.now(),
     eventBytesMax: BigInt(context.config.eventBytesMax),
     messageBytesMax: BigInt(context.config.limits.messageBytesMax),
+    pendingErasures: BigInt(pendingErasures),
   })
 }

@@ -257,6 +257,12 @@ export const redactBody = object(
       description: 'The events to redact, or several such items',
     },
     reason: { type: 'string', description: 'For readers of the events' },
+    keepTags: {
+      type: 'array',
+      items: { type: 'string' },
+      description: 'Names of the tags that stay: course keeps course:1',
+    },
+    dryRun: { type: 'boolean', description: 'Only count the events' },
   },
   ['topics', 'match', 'reason'],
 )

@@ -24,9 +24,11 @@ import {
   topicParams,
   topicSchema,
   topicsQuery,
+  idSchema,
   redactBody,
   trimBody,
 } from './schemas.js'
+import { pollErasure } from '../store/erasure-poll.js'
 
 interface TopicParams {
   topic: string
@@ -202,6 +204,26 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
     async (request, reply) => {
       const { topics, ...options } = request.body
       return sendJson(reply, toJson(await logOf(request).redact(topics, options)))
+    },
+  )
+  app.get<{ Querystring: { upTo?: string } }>(
+    '/erasure',
+    {
+      schema: {
+        summary: 'Wait up to a second until redacted and deleted events have left the files',
+        tags,
+        querystring: object({
+          upTo: {
+            ...idSchema,
+            description: 'From the answer before, to leave out erasures that began since',
+          },
+        }),
+        response: answers(object({ erased: { type: 'boolean' }, upTo: idSchema })),
+      },
+    },
+    async (request, reply) => {
+      const answer = await pollErasure(logOf(request), BigInt(request.query.upTo ?? 0))
+      return sendJson(reply.header('cache-control', 'no-store'), toJson(answer))
     },
   )
   app.delete<{ Params: TopicParams }>(

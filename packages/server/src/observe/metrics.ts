@@ -185,6 +185,11 @@ export class Metrics {
         return current && current.retentionHeldMs / 1000
       },
     )
+    gauge(
+      'log_pending_erasures',
+      'Steps of redactions and deletions whose old bytes may still be in the files.',
+      () => status()?.pendingErasures,
+    )
     gauge('in_flight_bytes', 'Bytes of appends that were received but not answered.', () => {
       return sources.inFlightBytes()
     })

@@ -17,6 +17,7 @@ import type {
   LogStatus,
   OwnCursorsOptions,
   OwnDeleteOptions,
+  OwnErasureOptions,
   NewEvent,
   Payload,
   Position,
@@ -56,6 +57,8 @@ export interface ReopenableLogOptions {
    * space.
    */
   appendRefusal(): GoetheError | undefined
+  /** Default: waits for the current log alone. */
+  waitForErasure?(options?: OwnErasureOptions): Promise<void>
   close(): Promise<void>
 }
 
@@ -150,6 +153,12 @@ export class ReopenableLog implements ServedLog {
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#assertWritable()
     return this.#options.current().redact(topics, options)
+  }
+
+  async waitForErasure(options?: OwnErasureOptions): Promise<void> {
+    return (
+      this.#options.waitForErasure?.(options) ?? this.#options.current().waitForErasure(options)
+    )
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {

@@ -15,6 +15,7 @@ import type {
   OwnCursorsOptions,
   OwnDeleteOptions,
   OwnDelivery,
+  OwnErasureOptions,
   OwnReplayOptions,
   ReplayResult,
   Position,
@@ -39,6 +40,7 @@ export interface ServedLog extends EventLogApi {
   consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): ServedConsumer
   cursors(options?: OwnCursorsOptions): Promise<CursorDescription[]>
   deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void>
+  waitForErasure(options?: OwnErasureOptions): Promise<void>
   replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
 }
 

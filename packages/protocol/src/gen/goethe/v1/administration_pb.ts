@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/administration.proto.
  */
 export const file_goethe_v1_administration: GenFile = /*@__PURE__*/
-  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSJvChFMaXN0VG9waWNzUmVxdWVzdBIOCgZwcmVmaXgYASABKAkSDQoFYWZ0ZXIYAiABKAkSDQoFbGltaXQYAyABKA0SGgoNdHJpbW1lZF9hZnRlchgEIAEoBkgAiAEBQhAKDl90cmltbWVkX2FmdGVyIjoKEkxpc3RUb3BpY3NSZXNwb25zZRIOCgZ0b3BpY3MYASADKAkSFAoMb25seV90cmltbWVkGAIgASgIIlIKFERlc2NyaWJlVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEisKC2NvbnNpc3RlbmN5GAIgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5Is8BChVEZXNjcmliZVRvcGljUmVzcG9uc2USDQoFdG9waWMYASABKAkSFQoNY3JlYXRlZF9hdF9tcxgCIAEoBBIkCgVmaXJzdBgDIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEiMKBGxhc3QYBCABKAsyFS5nb2V0aGUudjEuRXZlbnRQbGFjZRINCgVjb3VudBgFIAEoBBINCgVieXRlcxgGIAEoBBInCglyZXRlbnRpb24YByABKAsyFC5nb2V0aGUudjEuUmV0ZW50aW9uIioKCkV2ZW50UGxhY2USCgoCaWQYASABKAYSEAoIc2VxdWVuY2UYAiABKAQiZwoJUmV0ZW50aW9uEhMKBmFnZV9tcxgBIAEoBEgAiAEBEhIKBWJ5dGVzGAIgASgESAGIAQESEgoFY291bnQYAyABKARIAogBAUIJCgdfYWdlX21zQggKBl9ieXRlc0IICgZfY291bnQifQoQSGlzdG9ncmFtUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISEQoEZnJvbRgCIAEoBkgAiAEBEg8KAnRvGAMgASgGSAGIAQESEAoIaW50ZXJ2YWwYBCABKAlCBwoFX2Zyb21CBQoDX3RvIkAKEUhpc3RvZ3JhbVJlc3BvbnNlEisKB2J1Y2tldHMYASADKAsyGi5nb2V0aGUudjEuSGlzdG9ncmFtQnVja2V0IkEKD0hpc3RvZ3JhbUJ1Y2tldBIQCghzdGFydF9tcxgBIAEoAxINCgVjb3VudBgCIAEoBBINCgVieXRlcxgDIAEoBCJNChNTZXRSZXRlbnRpb25SZXF1ZXN0Eg0KBXRvcGljGAEgASgJEicKCXJldGVudGlvbhgCIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24iFgoUU2V0UmV0ZW50aW9uUmVzcG9uc2UiRgoQVHJpbVRvcGljUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgZiZWZvcmUYAiABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24iTQoRVHJpbVRvcGljUmVzcG9uc2USDQoFY291bnQYASABKAQSGAoQdGhyb3VnaF9zZXF1ZW5jZRgCIAEoBBIPCgdoZWxkX2J5GAMgASgJIm8KE1JlZGFjdEV2ZW50c1JlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEiMKBW1hdGNoGAIgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIOCgZyZWFzb24YAyABKAkiJQoUUmVkYWN0RXZlbnRzUmVzcG9uc2USDQoFY291bnQYASABKAQiIwoSRGVsZXRlVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJIhUKE0RlbGV0ZVRvcGljUmVzcG9uc2UiDwoNVmVyaWZ5UmVxdWVzdCJ0Cg5WZXJpZnlSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIZLmdvZXRoZS52MS5WZXJpZnlQcm9ncmVzc0gAEisKB3Byb2JsZW0YAiABKAsyGC5nb2V0aGUudjEuVmVyaWZ5UHJvYmxlbUgAQgYKBHN0ZXAiMAoOVmVyaWZ5UHJvZ3Jlc3MSDQoFcGhhc2UYASABKAkSDwoHY2hlY2tlZBgCIAEoBCJ5Cg1WZXJpZnlQcm9ibGVtEhAKCGtleXNwYWNlGAEgASgJEhIKBXRvcGljGAIgASgJSACIAQESCwoDa2V5GAMgASgJEg8KB21lc3NhZ2UYBCABKAkSEQoEZmlsZRgFIAEoCUgBiAEBQggKBl90b3BpY0IHCgVfZmlsZSIPCg1TdGF0dXNSZXF1ZXN0IusBCg5TdGF0dXNSZXNwb25zZRIOCgZsb2dfaWQYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIPCgdsYXN0X2lkGAMgASgGEikKCmR1cmFiaWxpdHkYBCABKA4yFS5nb2V0aGUudjEuRHVyYWJpbGl0eRIZChFpbmRleF9pbnRlcnZhbF9tcxgFIAEoBBIQCgh3cml0YWJsZRgGIAEoCBIOCgZyZWFzb24YByABKAkSCwoDbm93GAggASgGEhcKD2V2ZW50X2J5dGVzX21heBgJIAEoBBIZChFtZXNzYWdlX2J5dGVzX21heBgKIAEoBGIGcHJvdG8z", [file_goethe_v1_append, file_goethe_v1_read]);
+  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSJvChFMaXN0VG9waWNzUmVxdWVzdBIOCgZwcmVmaXgYASABKAkSDQoFYWZ0ZXIYAiABKAkSDQoFbGltaXQYAyABKA0SGgoNdHJpbW1lZF9hZnRlchgEIAEoBkgAiAEBQhAKDl90cmltbWVkX2FmdGVyIjoKEkxpc3RUb3BpY3NSZXNwb25zZRIOCgZ0b3BpY3MYASADKAkSFAoMb25seV90cmltbWVkGAIgASgIIlIKFERlc2NyaWJlVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEisKC2NvbnNpc3RlbmN5GAIgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5Is8BChVEZXNjcmliZVRvcGljUmVzcG9uc2USDQoFdG9waWMYASABKAkSFQoNY3JlYXRlZF9hdF9tcxgCIAEoBBIkCgVmaXJzdBgDIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEiMKBGxhc3QYBCABKAsyFS5nb2V0aGUudjEuRXZlbnRQbGFjZRINCgVjb3VudBgFIAEoBBINCgVieXRlcxgGIAEoBBInCglyZXRlbnRpb24YByABKAsyFC5nb2V0aGUudjEuUmV0ZW50aW9uIioKCkV2ZW50UGxhY2USCgoCaWQYASABKAYSEAoIc2VxdWVuY2UYAiABKAQiZwoJUmV0ZW50aW9uEhMKBmFnZV9tcxgBIAEoBEgAiAEBEhIKBWJ5dGVzGAIgASgESAGIAQESEgoFY291bnQYAyABKARIAogBAUIJCgdfYWdlX21zQggKBl9ieXRlc0IICgZfY291bnQifQoQSGlzdG9ncmFtUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISEQoEZnJvbRgCIAEoBkgAiAEBEg8KAnRvGAMgASgGSAGIAQESEAoIaW50ZXJ2YWwYBCABKAlCBwoFX2Zyb21CBQoDX3RvIkAKEUhpc3RvZ3JhbVJlc3BvbnNlEisKB2J1Y2tldHMYASADKAsyGi5nb2V0aGUudjEuSGlzdG9ncmFtQnVja2V0IkEKD0hpc3RvZ3JhbUJ1Y2tldBIQCghzdGFydF9tcxgBIAEoAxINCgVjb3VudBgCIAEoBBINCgVieXRlcxgDIAEoBCJNChNTZXRSZXRlbnRpb25SZXF1ZXN0Eg0KBXRvcGljGAEgASgJEicKCXJldGVudGlvbhgCIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24iFgoUU2V0UmV0ZW50aW9uUmVzcG9uc2UiRgoQVHJpbVRvcGljUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgZiZWZvcmUYAiABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24iTQoRVHJpbVRvcGljUmVzcG9uc2USDQoFY291bnQYASABKAQSGAoQdGhyb3VnaF9zZXF1ZW5jZRgCIAEoBBIPCgdoZWxkX2J5GAMgASgJIpwBChNSZWRhY3RFdmVudHNSZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SDgoGcmVhc29uGAMgASgJEisKCHNldHRpbmdzGAQgASgLMhkuZ29ldGhlLnYxLlJlZGFjdFNldHRpbmdzIkQKDlJlZGFjdFNldHRpbmdzEg4KBnJlYXNvbhgBIAEoCRIRCglrZWVwX3RhZ3MYAiADKAkSDwoHZHJ5X3J1bhgDIAEoCCIlChRSZWRhY3RFdmVudHNSZXNwb25zZRINCgVjb3VudBgBIAEoBCImChVXYWl0Rm9yRXJhc3VyZVJlcXVlc3QSDQoFdXBfdG8YASABKAYiNwoWV2FpdEZvckVyYXN1cmVSZXNwb25zZRIOCgZlcmFzZWQYASABKAgSDQoFdXBfdG8YAiABKAYiIwoSRGVsZXRlVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJIhUKE0RlbGV0ZVRvcGljUmVzcG9uc2UiDwoNVmVyaWZ5UmVxdWVzdCJ0Cg5WZXJpZnlSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIZLmdvZXRoZS52MS5WZXJpZnlQcm9ncmVzc0gAEisKB3Byb2JsZW0YAiABKAsyGC5nb2V0aGUudjEuVmVyaWZ5UHJvYmxlbUgAQgYKBHN0ZXAiMAoOVmVyaWZ5UHJvZ3Jlc3MSDQoFcGhhc2UYASABKAkSDwoHY2hlY2tlZBgCIAEoBCJ5Cg1WZXJpZnlQcm9ibGVtEhAKCGtleXNwYWNlGAEgASgJEhIKBXRvcGljGAIgASgJSACIAQESCwoDa2V5GAMgASgJEg8KB21lc3NhZ2UYBCABKAkSEQoEZmlsZRgFIAEoCUgBiAEBQggKBl90b3BpY0IHCgVfZmlsZSIPCg1TdGF0dXNSZXF1ZXN0IoUCCg5TdGF0dXNSZXNwb25zZRIOCgZsb2dfaWQYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIPCgdsYXN0X2lkGAMgASgGEikKCmR1cmFiaWxpdHkYBCABKA4yFS5nb2V0aGUudjEuRHVyYWJpbGl0eRIZChFpbmRleF9pbnRlcnZhbF9tcxgFIAEoBBIQCgh3cml0YWJsZRgGIAEoCBIOCgZyZWFzb24YByABKAkSCwoDbm93GAggASgGEhcKD2V2ZW50X2J5dGVzX21heBgJIAEoBBIZChFtZXNzYWdlX2J5dGVzX21heBgKIAEoBBIYChBwZW5kaW5nX2VyYXN1cmVzGAsgASgEYgZwcm90bzM", [file_goethe_v1_append, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.ListTopicsRequest
@@ -427,6 +427,13 @@ export type RedactEventsRequest = Message<"goethe.v1.RedactEventsRequest"> & {
    * @generated from field: string reason = 3;
    */
   reason: string;
+
+  /**
+   * Instead of `reason`. A server that does not know this field misses the reason, and changes nothing.
+   *
+   * @generated from field: goethe.v1.RedactSettings settings = 4;
+   */
+  settings?: RedactSettings | undefined;
 };
 
 /**
@@ -435,6 +442,39 @@ export type RedactEventsRequest = Message<"goethe.v1.RedactEventsRequest"> & {
  */
 export const RedactEventsRequestSchema: GenMessage<RedactEventsRequest> = /*@__PURE__*/
   messageDesc(file_goethe_v1_administration, 13);
+
+/**
+ * @generated from message goethe.v1.RedactSettings
+ */
+export type RedactSettings = Message<"goethe.v1.RedactSettings"> & {
+  /**
+   * For readers of the events, 1 to 1,000 characters.
+   *
+   * @generated from field: string reason = 1;
+   */
+  reason: string;
+
+  /**
+   * Names of the tags that stay: "course" keeps "course" and "course:1".
+   *
+   * @generated from field: repeated string keep_tags = 2;
+   */
+  keepTags: string[];
+
+  /**
+   * Only counts the events.
+   *
+   * @generated from field: bool dry_run = 3;
+   */
+  dryRun: boolean;
+};
+
+/**
+ * Describes the message goethe.v1.RedactSettings.
+ * Use `create(RedactSettingsSchema)` to create a new message.
+ */
+export const RedactSettingsSchema: GenMessage<RedactSettings> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 14);
 
 /**
  * @generated from message goethe.v1.RedactEventsResponse
@@ -453,7 +493,52 @@ export type RedactEventsResponse = Message<"goethe.v1.RedactEventsResponse"> & {
  * Use `create(RedactEventsResponseSchema)` to create a new message.
  */
 export const RedactEventsResponseSchema: GenMessage<RedactEventsResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 14);
+  messageDesc(file_goethe_v1_administration, 15);
+
+/**
+ * @generated from message goethe.v1.WaitForErasureRequest
+ */
+export type WaitForErasureRequest = Message<"goethe.v1.WaitForErasureRequest"> & {
+  /**
+   * From the answer before, to leave out erasures that began since; 0 in the first request.
+   *
+   * @generated from field: fixed64 up_to = 1;
+   */
+  upTo: bigint;
+};
+
+/**
+ * Describes the message goethe.v1.WaitForErasureRequest.
+ * Use `create(WaitForErasureRequestSchema)` to create a new message.
+ */
+export const WaitForErasureRequestSchema: GenMessage<WaitForErasureRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 16);
+
+/**
+ * @generated from message goethe.v1.WaitForErasureResponse
+ */
+export type WaitForErasureResponse = Message<"goethe.v1.WaitForErasureResponse"> & {
+  /**
+   * False if bytes are left after a second; then ask again.
+   *
+   * @generated from field: bool erased = 1;
+   */
+  erased: boolean;
+
+  /**
+   * For the next request.
+   *
+   * @generated from field: fixed64 up_to = 2;
+   */
+  upTo: bigint;
+};
+
+/**
+ * Describes the message goethe.v1.WaitForErasureResponse.
+ * Use `create(WaitForErasureResponseSchema)` to create a new message.
+ */
+export const WaitForErasureResponseSchema: GenMessage<WaitForErasureResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 17);
 
 /**
  * @generated from message goethe.v1.DeleteTopicRequest
@@ -470,7 +555,7 @@ export type DeleteTopicRequest = Message<"goethe.v1.DeleteTopicRequest"> & {
  * Use `create(DeleteTopicRequestSchema)` to create a new message.
  */
 export const DeleteTopicRequestSchema: GenMessage<DeleteTopicRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 15);
+  messageDesc(file_goethe_v1_administration, 18);
 
 /**
  * @generated from message goethe.v1.DeleteTopicResponse
@@ -483,7 +568,7 @@ export type DeleteTopicResponse = Message<"goethe.v1.DeleteTopicResponse"> & {
  * Use `create(DeleteTopicResponseSchema)` to create a new message.
  */
 export const DeleteTopicResponseSchema: GenMessage<DeleteTopicResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 16);
+  messageDesc(file_goethe_v1_administration, 19);
 
 /**
  * @generated from message goethe.v1.VerifyRequest
@@ -496,7 +581,7 @@ export type VerifyRequest = Message<"goethe.v1.VerifyRequest"> & {
  * Use `create(VerifyRequestSchema)` to create a new message.
  */
 export const VerifyRequestSchema: GenMessage<VerifyRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 17);
+  messageDesc(file_goethe_v1_administration, 20);
 
 /**
  * @generated from message goethe.v1.VerifyResponse
@@ -525,7 +610,7 @@ export type VerifyResponse = Message<"goethe.v1.VerifyResponse"> & {
  * Use `create(VerifyResponseSchema)` to create a new message.
  */
 export const VerifyResponseSchema: GenMessage<VerifyResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 18);
+  messageDesc(file_goethe_v1_administration, 21);
 
 /**
  * @generated from message goethe.v1.VerifyProgress
@@ -551,7 +636,7 @@ export type VerifyProgress = Message<"goethe.v1.VerifyProgress"> & {
  * Use `create(VerifyProgressSchema)` to create a new message.
  */
 export const VerifyProgressSchema: GenMessage<VerifyProgress> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 19);
+  messageDesc(file_goethe_v1_administration, 22);
 
 /**
  * @generated from message goethe.v1.VerifyProblem
@@ -596,7 +681,7 @@ export type VerifyProblem = Message<"goethe.v1.VerifyProblem"> & {
  * Use `create(VerifyProblemSchema)` to create a new message.
  */
 export const VerifyProblemSchema: GenMessage<VerifyProblem> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 20);
+  messageDesc(file_goethe_v1_administration, 23);
 
 /**
  * @generated from message goethe.v1.StatusRequest
@@ -609,7 +694,7 @@ export type StatusRequest = Message<"goethe.v1.StatusRequest"> & {
  * Use `create(StatusRequestSchema)` to create a new message.
  */
 export const StatusRequestSchema: GenMessage<StatusRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 21);
+  messageDesc(file_goethe_v1_administration, 24);
 
 /**
  * @generated from message goethe.v1.StatusResponse
@@ -680,6 +765,13 @@ export type StatusResponse = Message<"goethe.v1.StatusResponse"> & {
    * @generated from field: uint64 message_bytes_max = 10;
    */
   messageBytesMax: bigint;
+
+  /**
+   * Steps of redactions and deletions whose old bytes may still be in the files of this server.
+   *
+   * @generated from field: uint64 pending_erasures = 11;
+   */
+  pendingErasures: bigint;
 };
 
 /**
@@ -687,5 +779,5 @@ export type StatusResponse = Message<"goethe.v1.StatusResponse"> & {
  * Use `create(StatusResponseSchema)` to create a new message.
  */
 export const StatusResponseSchema: GenMessage<StatusResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_administration, 22);
+  messageDesc(file_goethe_v1_administration, 25);
 

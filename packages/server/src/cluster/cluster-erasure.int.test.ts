@@ -1,0 +1,32 @@
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { filesWith } from '../../../store/tests-support/files-with.js'
+import { ClusteredStores } from '../../tests-support/clustered-stores.js'
+import { pollErasure } from '../store/erasure-poll.js'
+
+test('the wait for an erasure covers the files of all members, while appends go on', async () => {
+  await using cluster = await ClusteredStores.start()
+  const [follower, other] = cluster.followers as [string, string]
+  const log = cluster.stores.get(follower)!.forwardingLog!
+  await log.append('people', { tags: ['person:4'], payload: 'Gretchen' })
+  await log.append('diary', 'Gretchen'.repeat(1000))
+  expect(filesWith(join(cluster.path, other), 'Gretchen')).not.toEqual([])
+  const done = new AbortController()
+  const appending = (async () => {
+    while (!done.signal.aborted) await log.append('others', 'x')
+  })()
+  await log.redact('*', { match: { tags: ['person:4'] }, reason: 'asked', keepTags: ['course'] })
+  await log.deleteTopic('diary')
+  await log.waitForErasure()
+  done.abort()
+  await appending
+  expect(filesWith(cluster.path, 'Gretchen')).toEqual([])
+  for (const store of cluster.stores.values()) expect(store.log.status().pendingErasures).toBe(0)
+
+  await cluster.close(other)
+  await log.deleteTopic('others')
+  const pending = () =>
+    [...cluster.stores.values()].map((store) => store.log.status().pendingErasures)
+  await expect.poll(pending, { timeout: 30_000 }).toEqual([0, 0])
+  expect(await pollErasure(log, 0n)).toMatchObject({ erased: false })
+}, 90_000)
