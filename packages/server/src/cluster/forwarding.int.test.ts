@@ -249,7 +249,8 @@ describe('a write that reaches a follower', () => {
       await forwardingLog!.append('anywhere', text(`by way of ${name}`))
     }
     const { forwardingLog } = cluster.stores.get(before)!
-    expect(await forwardingLog!.read('anywhere').toArray()).toHaveLength(3)
+    const latest = forwardingLog!.read('anywhere', { consistency: 'linearizable' })
+    expect(await latest.toArray()).toHaveLength(3)
     await cluster.close(cluster.leader)
     await cluster.settled()
     for (const { forwardingLog: any } of cluster.stores.values()) {
