@@ -22,7 +22,7 @@ export class Upkeep {
   readonly #reclaiming = new Serial()
   readonly #closing = new AbortController()
   readonly #jobs: BackgroundJob[] = []
-  /** What callers wait for. */
+  /** What callers wait for, and the work that holds a snapshot. */
   readonly #calls = new Set<Promise<unknown>>()
   readonly #checkpointJob = this.#job(() => this.#checkpoint())
   readonly #spaceJob = this.#job(() => this.#free(false))
@@ -97,8 +97,12 @@ export class Upkeep {
   }
 
   async erase(release: ErasureOptions['release']): Promise<boolean> {
+    // Their snapshots would keep old values in the tables that the caller compacts next.
+    const earlier = Promise.allSettled(this.#calls)
     try {
-      return (await this.#call(this.#erase({ release }))) === undefined
+      const left = await this.#call(this.#erase({ release }))
+      await earlier
+      return left === undefined
     } catch (error) {
       if (this.#closing.signal.aborted) return false
       throw error
@@ -145,7 +149,7 @@ export class Upkeep {
   }
 
   async #recount(): Promise<void> {
-    await recount(this.#parts, this.#closing.signal)
+    await this.#call(recount(this.#parts, this.#closing.signal))
     await this.checkpoints.make(undefined, { mustCount: undefined })
     this.#spaceJob.begin()
   }
@@ -192,7 +196,9 @@ export class Upkeep {
     const { repairs } = this.#parts.splitKeys
     const requests = this.#erasureRequests
     await this.checkpoints.settled()
-    const eraseBefore = await this.#erase({ before: this.checkpoints.state.eraseBefore })
+    const eraseBefore = await this.#call(
+      this.#erase({ before: this.checkpoints.state.eraseBefore }),
+    )
     if (this.#parts.splitKeys.repairs !== repairs) this.#erasureJob.begin()
     if (requests !== this.#erasureRequests) return
     await this.checkpoints.store({ mustErase: eraseBefore !== undefined, eraseBefore })
