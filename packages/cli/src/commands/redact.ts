@@ -37,7 +37,7 @@ export function redactCommand(shell: Shell): Command {
     .option(
       '--keep-tag <name>',
       'keep the tags of this name, such as course for course:1; repeatable',
-      (name, names: string[] = []) => [...names, name],
+      (name, names: string[] | undefined) => [...(names ?? []), name],
     )
     .addOption(waitOption())
     .option('--dry-run', 'only print how many events would be redacted')

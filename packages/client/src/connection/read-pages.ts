@@ -3,7 +3,7 @@
  * each costs several times as much as the read itself. If that is not possible, the read uses a call
  * of its own, which also reports errors.
  */
-import { type ClientDuplexStream, type Client as GrpcClient, status } from '@grpc/grpc-js'
+import type { ClientDuplexStream, Client as GrpcClient } from '@grpc/grpc-js'
 import type { AbortSignalLike, GoetheError } from '@goethe/core'
 import { type ReadPage, create, eventLogMethods, messages } from '@goethe/protocol'
 import { openDuplex } from './calls.js'
