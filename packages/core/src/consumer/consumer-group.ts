@@ -119,7 +119,8 @@ export class ConsumerGroup {
 
   /** Removes an instance; other instances get its unacknowledged events. */
   async leave(instance: GroupInstance, reason: GoetheError): Promise<void> {
-    if (!this.#instances.delete(instance)) return
+    // The instances of a group that has ended hold nothing.
+    if (!this.#instances.delete(instance) || this.#failure !== undefined) return
     this.#requests.drop(instance, reason)
     const all = this.#unsettled.held.filter((held) => held.instance === instance)
     for (const held of all) if (held.stage !== 'begun') this.release(held)
@@ -412,15 +413,17 @@ export class ConsumerGroup {
     attempts: number,
     error: string | undefined,
   ): Promise<void> {
-    this.#source.settle(this.#cursor, task)
+    const cursor = this.#cursor
     const given = { consumer: this.#consumer, topics: this.#topics.name, attempts, error }
-    const buried = this.#cursor.write([deadLetterPart(event, deadLetter, given)])
+    const buried = cursor.write({ task, letter: deadLetterPart(event, deadLetter, given) })
     this.#burials.add(buried)
     try {
       await buried
     } finally {
       this.#burials.delete(buried)
     }
+    if (!cursor.isOver) this.#source.continueAfter(cursor, task)
+    this.#serve()
     this.#context.onDeadLetter(event, deadLetter, attempts, error)
   }
 

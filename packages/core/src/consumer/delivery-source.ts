@@ -128,6 +128,11 @@ export class DeliverySource {
   /** Records that an event was acknowledged or no longer exists, and continues with those behind it. */
   settle(cursor: GroupCursor, task: Task): void {
     cursor.progressOf(task).settle(task)
+    this.continueAfter(cursor, task)
+  }
+
+  /** Frees the events that have waited for a settled one. */
+  continueAfter(cursor: GroupCursor, task: Task): void {
     if (this.#lanes === undefined) return
     for (const free of this.#lanes.leave(task)) {
       const progress = cursor.progressOf(free.task)

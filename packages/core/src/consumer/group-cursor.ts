@@ -171,12 +171,13 @@ export class GroupCursor {
    * failure, unless other changes are stored with them.
    */
   storeAttempts(): Promise<void> {
-    this.#storing ??= this.write([])
+    this.#storing ??= this.write()
     return this.#storing
   }
 
-  /** Stores the settled events together with appends, in one atomic write. */
-  async write(parts: readonly AppendPart[]): Promise<void> {
+  /** Stores the settled events. An event that is given up is settled only in the write that has its dead letter. */
+  async write(givenUp?: { task: Task; letter: AppendPart }): Promise<void> {
+    const parts = givenUp === undefined ? [] : [givenUp.letter]
     const { name } = this.#topics
     const acks: [GroupInstance, number][] = []
     let isLazy = false
@@ -193,6 +194,7 @@ export class GroupCursor {
       }
       if (this.#isOver) throw fencedError(name, this.#consumer, 'moved')
       checkSession(record, this.#session, name, this.#consumer)
+      if (givenUp !== undefined) this.progressOf(givenUp.task).settle(givenUp.task)
       const { clock, elapsedMs } = this.#context
       const [now, nowMs] = [clock.now(), elapsedMs()]
       const changed = this.#progress.record(record, now, nowMs)

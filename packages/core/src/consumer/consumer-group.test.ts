@@ -1,0 +1,33 @@
+import { MemoryLevel } from 'memory-level'
+import { expect, it } from 'vitest'
+import { FaultyLevel } from '../../tests-support/faulty-level.js'
+import { EventLog } from '../index.js'
+
+it('keeps an event whose dead letter was not stored before a crash', async () => {
+  const level = new FaultyLevel(new MemoryLevel())
+  // With no room in the queue, each change gets a commit of its own.
+  const log = await EventLog.open(level, { queueBytesMax: 0 })
+  await log.append('mails', ['sent', 'fails'])
+  const consumer = log.consumer('mails', 'mailer', { maxAttempts: 1, deadLetter: 'dead' })
+  const [sent, fails] = await consumer.take(2)
+  let writes = 0
+  level.faults.write = (operations, write) =>
+    writes++ === 0 ? write(operations) : Promise.reject(new Error('crash'))
+  await Promise.allSettled([sent!.ack(), fails!.nack()])
+  await log.close()
+  level.faults = {}
+  await using again = await EventLog.open(level)
+  expect([await again.topics(), await again.cursor('mails', 'mailer').lag()]).toEqual([
+    ['mails'],
+    1,
+  ])
+})
+
+it('closes an instance that has reserved events of a deleted cursor', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('mails', 'a')
+  const consumer = log.consumer('mails', 'mailer')
+  await consumer.reserve(1)
+  await log.cursor('mails', 'mailer').delete()
+  await expect(consumer.close()).resolves.toBeUndefined()
+})
