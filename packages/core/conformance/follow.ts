@@ -37,6 +37,18 @@ export function followTests({ group, test }: Suite): void {
       await iterator.return?.()
     })
 
+    test('from a sequence that is still to come leaves out the events before it', async ({
+      log,
+    }) => {
+      await appendTexts(log, 'orders', '1')
+      const iterator = iterate(log.read('orders', { follow, from: 4 }))
+      const next = nextOf(iterator)
+      await appendTexts(log, 'orders', '2')
+      await log.append('orders', ['3', '4'])
+      assertEqual((await next).text(), '4')
+      await iterator.return?.()
+    })
+
     test("from 'end' reads only what comes", async ({ log }) => {
       await appendTexts(log, 'orders', '1')
       const iterator = iterate(log.read('orders', { follow, from: 'end' }))

@@ -1,5 +1,7 @@
+import { setImmediate } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
+import { FaultyLevel } from '../../tests-support/faulty-level.js'
 import { EventLog } from '../event-log.js'
 
 test('what is appended while the store is read to its end is not left out', async () => {
@@ -10,4 +12,22 @@ test('what is appended while the store is read to its end is not left out', asyn
   const next = events.next()
   await log.append('orders', Uint8Array.of(2))
   expect((await next).value?.payload).toEqual(Uint8Array.of(2))
+})
+
+test('other calls know an event by the time that a reader has it', async () => {
+  const level = new FaultyLevel(new MemoryLevel())
+  await using log = await EventLog.open(level)
+  await log.append('orders', 'first')
+  const countTwice = async (): Promise<number[]> => [
+    (await log.read('*').toArray()).length,
+    (await log.describe('orders')).count,
+  ]
+  let counts: Promise<number[]> | undefined
+  level.faults.write = async (operations, write) => {
+    await write(operations)
+    counts ??= countTwice()
+    await setImmediate()
+  }
+  await log.append('orders', 'second')
+  expect(await counts).toEqual([2, 2])
 })

@@ -21,6 +21,8 @@ interface LastRead {
 interface BlockSourceOptions {
   /** The first id to read; in reverse, the highest. */
   firstId: bigint
+  /** The first sequence to read, if the topic has not reached it yet. */
+  firstSequence?: number | undefined
   filter: TopicFilter
   follow: boolean
   recent: Recent
@@ -30,6 +32,8 @@ interface BlockSourceOptions {
   scanning: Set<BlockSource>
   /** The last id of the log. */
   lastId(): bigint
+  /** See `Store.written`. */
+  written(): Promise<void>
   /**
    * Starts to read the store at an id; `last` is the event that was read before, if there is one.
    */
@@ -44,6 +48,7 @@ interface BlockSourceOptions {
 export class BlockSource {
   readonly #options: BlockSourceOptions
   #nextId: bigint
+  #firstSequence: number | undefined
   #last: LastRead | undefined
   #scan: BlockScan | undefined
   /** The ordinal of the recent commit to continue with after the store. */
@@ -64,6 +69,7 @@ export class BlockSource {
   constructor(options: BlockSourceOptions) {
     this.#options = options
     this.#nextId = options.firstId
+    this.#firstSequence = options.firstSequence
     this.#erasures = options.erased.count
     this.#stopFollowing = options.follow ? options.recent.follow() : undefined
     this.#stopListening = options.signal && onAbort(options.signal, () => this.#cancel?.())
@@ -86,7 +92,9 @@ export class BlockSource {
         const { block, lastId: id, to } = ranges.at(-1)!
         this.#last = { id, sequence: block.firstSequence + to - 1 }
         this.#nextId = this.#options.reverse ? ranges.at(-1)!.firstId - 1n : id + 1n
-        return ranges
+        const wanted = this.#fromFirstSequence(ranges)
+        if (wanted.length > 0) return wanted
+        continue
       }
       // Commits that arrived during the scan come first; only then does the reader wait.
       if (!wasLive || !this.#live) continue
@@ -138,11 +146,26 @@ export class BlockSource {
   async #nextStored(): Promise<BlockRange[]> {
     this.#isReading = true
     try {
-      return this.#upToEnd(await this.#scanned())
+      const ranges = await this.#scanned()
+      const { reverse, lastId, written } = this.#options
+      // Other calls must know an event by the time that a reader has it.
+      if ((ranges.at(reverse ? 0 : -1)?.lastId ?? 0n) > lastId()) await written()
+      return this.#upToEnd(ranges)
     } finally {
       this.#isReading = false
       if (this.#mustRelease || this.#scan === undefined) this.release()
     }
+  }
+
+  #fromFirstSequence(ranges: BlockRange[]): BlockRange[] {
+    const first = this.#firstSequence
+    if (first === undefined) return ranges
+    const at = ranges.findIndex(({ block, to }) => block.firstSequence + to > first)
+    if (at === -1) return []
+    this.#firstSequence = undefined
+    const { block, from, to } = ranges[at]!
+    const rest = new BlockRange(block, Math.max(from, first - block.firstSequence), to)
+    return [rest, ...ranges.slice(at + 1)]
   }
 
   #upToEnd(ranges: BlockRange[]): BlockRange[] {

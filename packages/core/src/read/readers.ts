@@ -258,15 +258,18 @@ export class Readers {
     const { reverse, follow, signal, match, onCaughtUp, asStored } = options
     const needed = neededBlocks(options)
     const state = await states.load(topic)
+    const isAhead = !reverse && from.type === 'sequence' && from.sequence > state.lastSequence
     const firstId =
       reverse && from.type === 'end' ? beyondAllIds : await this.#firstId(state, from, reverse)
     return new BlockSource({
       firstId,
+      firstSequence: isAhead ? from.sequence : undefined,
       filter: topic,
       follow,
       reverse,
       erased,
       scanning: this.#scanning,
+      written: () => store.written(),
       lastId,
       recent,
       signal,
@@ -320,6 +323,7 @@ export class Readers {
       reverse,
       erased,
       scanning: this.#scanning,
+      written: () => store.written(),
       lastId,
       recent,
       signal,

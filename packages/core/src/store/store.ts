@@ -58,6 +58,7 @@ export class Store {
   readonly #writeOptions: { sync: boolean }
   /** Encoding options for the log's operations; undefined if the database uses views by default. */
   readonly #viewOptions: typeof views | undefined
+  #lastWrite: Promise<void> | undefined
   #withNextWrite: StoreOperation | undefined
 
   private constructor(root: Database, prefix: string, durability: 'os' | 'fsync') {
@@ -207,7 +208,12 @@ export class Store {
     }
     this.#withNextWrite = undefined
     const usual = isLone && this.#writeOptions.sync ? loneWrite : this.#writeOptions
-    await batch.write(lazy ? lazyWrite : usual)
+    await (this.#lastWrite = batch.write(lazy ? lazyWrite : usual))
+  }
+
+  /** Resolves when the writes under way have ended. A read may find their entries before that. */
+  async written(): Promise<void> {
+    await this.#lastWrite?.catch(() => undefined)
   }
 
   /** Makes this the first operation of the next write, if one comes. */
