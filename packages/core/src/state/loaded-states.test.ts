@@ -65,3 +65,15 @@ describe('LoadedStates', () => {
     expect(kept.filter((state) => state !== undefined)).toHaveLength(1000)
   })
 })
+
+it('keeps a pinned state, whenever an earlier load of it ends', async () => {
+  for (let turns = 0; turns < 6; turns++) {
+    const states = new LoadedStates(1, (name) => Promise.resolve(name))
+    await states.load('other')
+    const earlier = states.load('a')
+    for (let turn = 0; turn < turns; turn++) await Promise.resolve()
+    states.pin()
+    await Promise.all([states.load('a'), earlier])
+    expect(states.peek('a')).toBe('a')
+  }
+})

@@ -54,7 +54,7 @@ export class LoadedStates<State> {
     if (known !== undefined) return known
     let loading = this.#loading.get(name)
     if (loading === undefined) {
-      loading = this.#load(name).finally(() => this.#loading.delete(name))
+      loading = this.#load(name)
       this.#loading.set(name, loading)
     }
     return loading
@@ -83,13 +83,18 @@ export class LoadedStates<State> {
   }
 
   async #load(name: string): Promise<State> {
-    for (;;) {
-      this.#stale.delete(name)
-      const state = await this.#read(name)
-      if (this.#stale.delete(name)) continue
-      this.#new.set(name, { state, loaded: this.#loads++, isUsed: false })
-      this.#evict()
-      return state
+    try {
+      for (;;) {
+        this.#stale.delete(name)
+        const state = await this.#read(name)
+        if (this.#stale.delete(name)) continue
+        this.#new.set(name, { state, loaded: this.#loads++, isUsed: false })
+        this.#evict()
+        return state
+      }
+    } finally {
+      // At once, because the state may be evicted already: a later call must load it again.
+      this.#loading.delete(name)
     }
   }
 
