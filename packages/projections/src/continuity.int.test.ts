@@ -102,3 +102,18 @@ describe.each([
     expect([await journal.read(), errors]).toEqual([['1 old', '2 old'], []])
   })
 })
+
+test('a projection stops if a restored log has only an earlier topic of that name', async () => {
+  await using lost = await EventLog.open(new MemoryLevel())
+  await using restored = await EventLog.open(new MemoryLevel())
+  await lost.append('orders', ['a', 'b'])
+  await lost.trim('orders', { before: 2 })
+  const backup: Uint8Array[] = []
+  await lost.exportTo((chunk) => void backup.push(Buffer.from(chunk)))
+  await restored.importFrom(Readable.from(backup))
+  await lost.deleteTopic('orders')
+  await lost.append('orders', 'c')
+  const options = levelJournal(new MemoryLevel()).projection(1)
+  await new Projection(lost, 'orders', options).catchUp()
+  await expect(new Projection(restored, 'orders', options).catchUp()).rejects.toMatchObject(missing)
+})

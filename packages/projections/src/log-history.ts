@@ -76,7 +76,8 @@ export class LogHistory {
     if (isInPlace && (event.id === lastId || event.redacted?.lost === true)) return 'known'
     const described = await this.#describe(topic)
     if (described !== undefined && !isCreatedAfter(described, lastId)) {
-      return described.last.sequence - described.count >= sequence ? 'known' : 'foreign'
+      const isTrimmed = described.last.sequence - described.count >= sequence
+      return isTrimmed && described.last.id >= lastId ? 'known' : 'foreign'
     }
     const logId = await this.logId()
     const isOther = logId !== undefined && last.logId !== undefined && logId !== last.logId
