@@ -43,6 +43,27 @@ it('append and appendAll keep the order of their calls in each topic', async () 
   }
 })
 
+it.each(['GOETHE_READ_ONLY', 'GOETHE_UNAUTHENTICATED'] as const)(
+  'a stored append whose retry meets %s has an unknown outcome',
+  async (code) => {
+    let isStored = false
+    const refuse = () => Promise.reject(new GoetheError(code, 'Not now'))
+    const identify = async () =>
+      isStored && code === 'GOETHE_UNAUTHENTICATED' ? refuse() : everybody
+    await using served = await Served.start({ context: { identify } })
+    served.log.once('append', () => {
+      isStored = true
+      served.log.append = refuse
+      served.proxy.cut()
+    })
+    const appended = served.connect().append('t', 'stored')
+    await expect(appended).rejects.toMatchObject({
+      code: 'GOETHE_OUTCOME_UNKNOWN',
+      cause: { code },
+    })
+  },
+)
+
 it('a stream for appends ends when none come, and the next one opens another', async () => {
   await using served = await Served.start({ flags: { keepaliveIdleMs: 1000 } })
   const client = served.connect({ clock: hastyClock() })

@@ -12,6 +12,7 @@ export function producerTests({ group, test }: Suite): void {
       await log.append('orders', payload('other'))
       const again = await log.append('orders', numbered('o', 3), { producer })
       assertEqual(again, { ...first, repeated: true })
+      assertEqual(await log.append('orders', payload('fewer'), { producer }), again)
       assertEqual(texts(await eventsOf(log, 'orders')), ['o1', 'o2', 'o3', 'other'])
     })
 

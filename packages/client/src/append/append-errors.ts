@@ -63,6 +63,27 @@ export function answerLost(cause: GoetheError | undefined): GoetheError {
   )
 }
 
+/** Refusals that prove that no earlier attempt was stored either. */
+const ofAllAttempts: ReadonlySet<GoetheErrorCode> = new Set([
+  'GOETHE_CONFLICT',
+  'GOETHE_EVENT_TOO_LARGE',
+  'GOETHE_INVALID_ARGUMENT',
+  'GOETHE_PRODUCER_SEQUENCE',
+])
+
+/**
+ * Returns the error for a refused append of which an earlier attempt got no answer. The server checks rights,
+ * room and times before it looks for that attempt.
+ */
+export function refusedAfterLostAnswer(refusal: GoetheError): GoetheError {
+  if (ofAllAttempts.has(refusal.code)) return refusal
+  return new GoetheError(
+    'GOETHE_OUTCOME_UNKNOWN',
+    `The append was sent, and its outcome is unknown. ${refusal.message}`,
+    { cause: refusal },
+  )
+}
+
 /** Creates the error for an append that was never sent. */
 export function neverSent(cause: GoetheError | undefined): GoetheError {
   return new GoetheError(

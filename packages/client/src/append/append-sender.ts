@@ -20,6 +20,7 @@ import {
   isProducerForgotten,
   neverSent,
   noAnswerInTime,
+  refusedAfterLostAnswer,
   refusedAllTheTime,
 } from './append-errors.js'
 import { type Group, type Member, bytesOf } from './append-group.js'
@@ -291,6 +292,7 @@ export class AppendSender {
       } else {
         this.#queue.settle(group, harmless.has(error.code) ? 'refused' : 'unknown')
         if (group.size > 1 && isOfOneEvent(error)) this.#queue.split(group)
+        else if (group.sends > 1) group.reject(refusedAfterLostAnswer(error))
         else group.reject(explainRefusal(error, [group.part, ...(group.part.also ?? [])]))
       }
     }

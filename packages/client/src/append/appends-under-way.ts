@@ -5,6 +5,7 @@
  */
 import type { GoetheError } from '@goethe/core'
 import type { AppendOutcome } from '@goethe/protocol'
+import { refusedAfterLostAnswer } from './append-errors.js'
 import type { Group } from './append-group.js'
 import { isUndone } from '../connection/failures.js'
 import { Fifo } from './fifo.js'
@@ -91,7 +92,11 @@ export class AppendsUnderWay {
 
   /** Rejects and drops all appends. */
   fail(error: GoetheError): void {
-    this.reject(error)
+    let at = 0
+    for (const group of this.#groups) {
+      const lostAnswers = group.sends - (at++ < this.#sent ? 1 : 0)
+      group.reject(lostAnswers > 0 ? refusedAfterLostAnswer(error) : error)
+    }
     this.#groups.filter(() => false)
     this.#sent = 0
     this.#bytes = 0

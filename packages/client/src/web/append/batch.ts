@@ -20,6 +20,7 @@ export interface Call {
 export interface ReceiptJson {
   firstId: string
   firstSequence: number
+  count: number
   durability: Durability
   repeated: boolean
 }
@@ -59,12 +60,12 @@ export class Batch {
     for (const { parts, resolve } of this.calls) {
       const own = parts.map((part) => {
         const { entry, before } = this.#places.get(part)!
-        const { firstId, firstSequence, durability, repeated } = receipts[entry]!
+        const { firstId, firstSequence, count, durability, repeated } = receipts[entry]!
         return new AppendReceipt(
           part.topic,
           BigInt(firstId) + BigInt(before),
           firstSequence + before,
-          part.payloads.length,
+          part.producer === undefined ? part.payloads.length : count,
           durability,
           // The client's own retries are nobody's business.
           repeated && part.producer !== undefined,
