@@ -8,7 +8,6 @@ import { describe, verify } from './operations/catalog.js'
 import { type Operation, featuresOf } from './operations/index.js'
 import { Round, type World } from './world.js'
 
-const rounds = 5
 const callsPerRound = 12
 
 /** The largest that a seed gives a log. */
@@ -28,7 +27,7 @@ export async function run(world: World, without: readonly string[]): Promise<voi
   })
   await way.reopen('empty')
   await inRound(world, 3, () => Promise.all([1, 2, 3].map(operations.append.run)))
-  for (let count = 0; count < rounds; count++) {
+  for (let rounds = random.chance(0.05) ? 12 : 4; rounds > 0; rounds--) {
     await inRound(world, random.pick([1, 2, 4, 6]), () => callAtRandom(world, mix))
     if (random.chance(0.03)) await inRound(world, 1, () => backups.replaceLog())
   }
@@ -39,6 +38,7 @@ export async function run(world: World, without: readonly string[]): Promise<voi
     await verify(way.forTransfers ?? way.log)
     if (backups.copy !== undefined) await projections.tryOn(backups.copy)
     await backups.finish()
+    if (!without.includes('waitForErasure')) await operations.waitForErasure.run()
   })
 }
 
@@ -97,6 +97,8 @@ async function readHistory(world: World): Promise<void> {
   const all = await world.end(span, world.log.read('*', options).toArray())
   history.update(all, span)
   judgeRead('One order', history, { topics: '*' }, all, span)
+  const { lastId = history.lastId } = way.embedded?.status() ?? {}
+  check('One order', lastId >= history.lastId, 'the last id has gone back to', lastId)
   const promise = round.isInterrupted
     ? 'Acknowledged events are on two disks'
     : 'All members have the same order'

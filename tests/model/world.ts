@@ -56,7 +56,7 @@ export class World {
     readonly trace: (...facts: unknown[]) => void,
     readonly signal: AbortSignal,
   ) {
-    this.history = new History(random.chance(0.3) ? [] : [])
+    this.history = new History(random.chance(0.3) ? ['course'] : [])
     this.choose = new Choices(random, this.history)
   }
 

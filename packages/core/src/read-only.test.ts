@@ -1,6 +1,6 @@
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
-import { assertCode } from '../tests-support/log-machine.js'
+import { assertCode } from '../tests-support/assert-code.js'
 import { GoetheError, isGoetheError } from './errors.js'
 import { EventLog } from './event-log.js'
 

@@ -1,7 +1,7 @@
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { FaultyLevel, until } from '../tests-support/faulty-level.js'
-import { assertCode } from '../tests-support/log-machine.js'
+import { assertCode } from '../tests-support/assert-code.js'
 import { EventLog, GoetheError } from './index.js'
 import { commitAheadBytesMin } from './limits.js'
 import { manualClock } from './testing.js'

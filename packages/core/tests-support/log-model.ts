@@ -1,18 +1,11 @@
-/** What an event log should hold, as plain arrays: the dumb version of it. */
-import type { Expectation, Position, Receipt, TopicSelector } from '../src/index.js'
+/** Which appends a commit should accept, decided on plain arrays. */
+import type { Expectation, Receipt, TopicSelector } from '../src/index.js'
 
-export interface ModelEvent {
+interface ModelEvent {
   id: bigint
   sequence: number
   topic: string
   payload: Uint8Array
-}
-
-interface ModelCursor {
-  sequence: number
-  /** 0n before the first commit. */
-  id: bigint
-  hold: boolean
 }
 
 interface ModelResult {
@@ -22,17 +15,8 @@ interface ModelResult {
 }
 
 class ModelTopic {
-  /** All since its first event; what is trimmed stays here. */
   readonly events: ModelEvent[] = []
-  /** Sequences up to this one are gone. */
-  trimmed = 0
-  retained: number | undefined
   readonly producers = new Map<string, ModelResult[]>()
-  readonly cursors = new Map<string, ModelCursor>()
-
-  get live(): ModelEvent[] {
-    return this.events.slice(this.trimmed)
-  }
 
   get lastSequence(): number {
     return this.events.length
@@ -48,7 +32,7 @@ export interface ModelPart {
 }
 
 /** How a request must end: with receipts whose ids are not known yet, or with an error. */
-export type ModelOutcome = 'GOETHE_CONFLICT' | 'GOETHE_PRODUCER_SEQUENCE' | ModelPlaced[]
+type ModelOutcome = 'GOETHE_CONFLICT' | 'GOETHE_PRODUCER_SEQUENCE' | ModelPlaced[]
 
 interface ModelPlaced {
   topic: string
@@ -61,7 +45,6 @@ const resultsRemembered = 64
 
 export class LogModel {
   readonly topics = new Map<string, ModelTopic>()
-  lastId = 0n
 
   topic(name: string): ModelTopic {
     return this.topics.get(name) ?? new ModelTopic()
@@ -125,68 +108,6 @@ export class LogModel {
     for (let index = 0; index < count; index++) {
       events[firstSequence - 1 + index]!.id = firstId + BigInt(index)
     }
-    if (receipt.lastId > this.lastId) this.lastId = receipt.lastId
-  }
-
-  /** Removes events up to and including a sequence, as far as holding cursors let it. */
-  trim(topic: string, through: number): { count: number; throughSequence: number } {
-    const state = this.topic(topic)
-    const before = state.trimmed
-    const holds = [...state.cursors.values()].filter(({ hold }) => hold)
-    const allowed = Math.min(through, state.lastSequence, ...holds.map(({ sequence }) => sequence))
-    state.trimmed = Math.max(state.trimmed, allowed)
-    return { count: state.trimmed - before, throughSequence: state.trimmed }
-  }
-
-  /** All that is there of these topics, in the order of the log. */
-  events(selector: TopicSelector): ModelEvent[] {
-    const all = [...this.topics].flatMap(([name, topic]) => {
-      return names(selector, name) ? topic.live : []
-    })
-    return all.sort((a, b) => (a.id < b.id ? -1 : 1))
-  }
-
-  /** What a read must give. */
-  read(
-    selector: TopicSelector,
-    options: {
-      from?: Position | undefined
-      to?: bigint | undefined
-      reverse?: boolean
-      limit?: number | undefined
-    },
-  ): ModelEvent[] {
-    const { from, to, reverse = false, limit = Infinity } = options
-    const events = this.events(selector)
-    const chosen = reverse
-      ? events
-          .filter((event) => this.#atOrBefore(selector, event, from ?? 'end'))
-          .filter(({ id }) => to === undefined || id > to)
-          .reverse()
-      : events
-          .filter((event) => this.#atOrAfter(selector, event, from ?? 'start'))
-          .filter(({ id }) => to === undefined || id < to)
-    return chosen.slice(0, limit)
-  }
-
-  #atOrAfter(selector: TopicSelector, event: ModelEvent, position: Position): boolean {
-    if (position === 'start') return true
-    if (position === 'end') return false
-    if (typeof position === 'bigint') return event.id >= position
-    if (typeof position === 'number') return event.sequence >= position
-    if (position instanceof Date) return event.id >= BigInt(position.getTime()) * 1_000_000n
-    if ('after' in position) return event.id > position.after
-    const cursor = this.topic(selector as string).cursors.get(position.cursor)
-    return event.sequence > (cursor?.sequence ?? 0)
-  }
-
-  #atOrBefore(_: TopicSelector, event: ModelEvent, position: Position): boolean {
-    if (position === 'start') return event.id <= 0n
-    if (position === 'end') return true
-    if (typeof position === 'bigint') return event.id <= position
-    if (typeof position === 'number') return event.sequence <= position
-    if (position instanceof Date) return event.id <= BigInt(position.getTime()) * 1_000_000n
-    throw new Error('there is no such read in reverse')
   }
 }
 

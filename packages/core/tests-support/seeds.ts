@@ -1,7 +1,7 @@
 /**
  * Random tests say which seed failed, and this repeats it:
  *
- *     GOETHE_TEST_SEED=123 npm test -- model.test.ts
+ *     GOETHE_TEST_SEED=123 npm test -- commit.test.ts
  *
  * GOETHE_TEST_RUNS=10 makes ten times as many runs of each.
  */

@@ -58,7 +58,7 @@ export function promiseFor({ content }: StoredEvent, otherwise: Promised): Promi
 export function judgeContent(got: LogEvent, event: StoredEvent, redacted: Span, call: Span): void {
   const isRedacted = looksRedacted(got)
   if (isRedacted) check('Events do not change', mayBeBefore(redacted, call), event, 'is redacted')
-  else check('Erased data does not return', !isBefore(redacted, call), call, 'gets all of', event)
+  else check('Erasure is finished', !isBefore(redacted, call), call, 'gets all of', event)
   const right = isRedacted ? { payload: '', tags: event.tagsIfRedacted } : event.content
   const isSame =
     got.topic === event.topic &&
@@ -70,7 +70,7 @@ export function judgeContent(got: LogEvent, event: StoredEvent, redacted: Span, 
   check('Events do not change', isSame, event, 'is read as', got)
   if (!isRedacted || event.secret === '') return
   const rest = JSON.stringify(got.metadata)
-  check('Erased data does not return', !rest.includes(event.secret), event, 'keeps', rest)
+  check('Erasure is finished', !rest.includes(event.secret), event, 'keeps', rest)
 }
 
 /** Checks a number of events. */

@@ -145,7 +145,7 @@ export class History {
     else if (looksRedacted(found)) {
       check('Events do not change', erasure.begun < Infinity, 'nobody redacted', event)
       event.redacted = endedBefore(scan, erasure)
-    } else check('Erased data does not return', !isBefore(erasure, scan), event, 'is whole')
+    } else check('Erasure is finished', !isBefore(erasure, scan), event, 'is whole')
   }
 }
 

@@ -6,6 +6,6 @@ import { type Span, isBefore } from './span.js'
 export function judgeBytes(history: History, where: string, bytes: Buffer, taken: Span): void {
   for (const event of history.events) {
     if (event.secret === '' || !isBefore(history.erasureOf(event), taken)) continue
-    check('Erased data does not return', !bytes.includes(event.secret), where, taken, 'has', event)
+    check('Erasure is finished', !bytes.includes(event.secret), where, taken, 'has', event)
   }
 }

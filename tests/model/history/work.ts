@@ -53,7 +53,8 @@ export class Work {
     for (const event of this.history.present) {
       const deliveries = this.#deliveriesOf(event)
       // The consumer passes over an event if none of its present instances wants it.
-      if (!event.staysIn(this.#wanted(deliveries.length > 0 ? wide : narrow), never)) continue
+      const isBegun = deliveries.length > 0 && event.redacted === never
+      if (!event.staysIn(this.#wanted(isBegun ? wide : narrow), never)) continue
       const letter = this.#lettersOf(event).at(-1)
       const isDropped = letter !== undefined && !this.#wentBack(letter)
       const isDone = isDropped || deliveries.some(({ ack }) => ack !== never)

@@ -59,7 +59,9 @@ function judgeDescription(history: History, answer: TopicDescription, span: Span
   const { topic, first, last, count, bytes } = answer
   const events = history.of(topic)
   judgeCount('describe', count, events, { topics: topic }, span)
-  if (changeDuring(events, span)) return
+  // Each redaction also cuts trimmed events out of their blocks, in all topics.
+  if (changeDuring(events, span) || history.redactions.some((one) => overlap(one.span, span)))
+    return
   const left = events.filter((event) => event.mustBeIn({ topics: topic }, span))
   const newest = events.findLast(({ stored }) => isBefore(stored, span))!
   checkEqual(

@@ -5,6 +5,7 @@ import { Backups } from './backups.js'
 import { describe, histogram, listTopics, verify } from './catalog.js'
 import { Consumers } from './consumers.js'
 import { Cursors } from './cursors.js'
+import { waitForErasure } from './erasure.js'
 import { Projections } from './projections.js'
 import { follow, readSome, scribble, seek } from './reads.js'
 import { Removals } from './removals.js'
@@ -48,7 +49,13 @@ export function featuresOf(world: World) {
       run: () => world.alone(removals, () => removals.retain()),
     },
     redact: { weight: 4, effect: 'removes', run: () => removals.redact() },
-    deleteTopic: { weight: 1, effect: 'removes', run: () => removals.deleteTopic() },
+    waitForErasure: { weight: 2, run: () => waitForErasure(world) },
+    // The history knows one redacted form of an event, and a deleted topic leaves its dead letters no tags.
+    deleteTopic: {
+      weight: world.history.keptTags.length > 0 ? 0 : 2,
+      effect: 'removes',
+      run: () => removals.deleteTopic(),
+    },
     backUp: { weight: 2, run: () => world.alone(backups, () => backups.backUp()) },
     moveClock: { weight: 4, run: () => world.moveClock() },
   } satisfies Record<string, Operation>

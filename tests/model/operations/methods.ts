@@ -40,6 +40,7 @@ export type Methods = [
       histogram: 'histogram'
       trim: 'trim'
       redact: 'redact'
+      waitForErasure: 'waitForErasure'
       setRetention: 'retain'
       enforceRetention: 'retain'
       deleteTopic: 'deleteTopic'

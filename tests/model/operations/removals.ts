@@ -3,6 +3,7 @@ import type { Retention, TrimResult } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import { compare } from '../history/answers.js'
+import type { Change } from '../history/history.js'
 import { type Span, isBefore, mayBeBefore, overlap } from '../history/span.js'
 import type { StoredEvent } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
@@ -105,11 +106,14 @@ export class Removals {
     const span = world.begin('deleteTopic', { topic })
     const deletion = { topic, span, isDone: false }
     world.history.deletions.push(deletion)
-    world.history.removals.push({
+    const change: Change = {
       span,
       mayReach: (event) => event.topic === topic,
       mustReach: () => true,
-    })
+    }
+    world.history.removals.push(change)
+    // Dead letters of its events stay, but redacted.
+    world.history.redactions.push(change)
     deletion.isDone = (await this.#change(topic, span, world.log.deleteTopic(topic))) === undefined
   }
 
@@ -120,19 +124,22 @@ export class Removals {
     const match = random.chance(0.8)
       ? { tags: [choose.tag('person')] }
       : { types: [random.pick(types)] }
-    const span = world.begin('redact', { topics, match })
+    const { keptTags } = history
+    const options = { match, reason: 'asked', ...(keptTags.length > 0 && { keepTags: keptTags }) }
+    const span = world.begin('redact', { topics, ...options })
     history.redactions.push({
       span,
       mayReach: (event) => event.isOf({ topics, match }),
       mustReach: () => true,
     })
-    const { count } = await world.end(span, world.log.redact(topics, { match, reason: 'asked' }))
+    const { count } = await world.end(span, world.log.redact(topics, options))
     round.judges.push(() => {
       if (round.callers > 1 || round.hasFault) return
       const own = history.events.filter(
         ({ redacted, removed }) => overlap(redacted, span) && !isBefore(removed, span),
       )
       if (own.some(({ origin, redacted }) => origin || redacted.begun < span.begun)) return
+      if (own.some(({ removed }) => mayBeBefore(removed, span))) return
       checkEqual(promise, { redact: span }, count, own.length)
     })
   }

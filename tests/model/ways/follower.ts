@@ -4,14 +4,18 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { ClusterMember, CoordinatorMemory, StaticDiscovery } from '@goethe/cluster'
 import { systemClock } from '@goethe/core'
+import { logDatabase } from '@goethe/store'
 import { freePorts } from '../../../packages/cluster/tests-support/free-ports.js'
 import { ClusteredStore } from '../../../packages/server/src/cluster/clustered-store.js'
-import { memberDatabase } from '../../../packages/server/src/cluster/member-database.js'
 import { createLogger } from '../../../packages/server/src/observe/log-writer.js'
 import type { ServedLog } from '../../../packages/server/src/store/served-log.js'
+import { filesIn } from './files.js'
 import type { Way, WayOptions } from './way.js'
 
 const names = ['goethe-0', 'goethe-1', 'goethe-2']
+
+/** As a server opens it, but with small segments. */
+const database = { prefix: '!store!', isLocked: true, segmentBytes: 32_768 }
 
 // With `tickMsMax`, members do not suspect each other when this process was paused.
 const times = {
@@ -52,6 +56,10 @@ export class FollowerWay implements Way {
     await this.#stop(this.#leader)
     if (this.options.random.chance(0.5))
       rmSync(join(this.directory, this.#leader), { recursive: true })
+  }
+
+  async storedBytes(): Promise<[string, Buffer][]> {
+    return filesIn(this.directory)
   }
 
   async reopen(how?: 'empty'): Promise<void> {
@@ -97,7 +105,7 @@ export class FollowerWay implements Way {
       open: async (listener) => {
         const member = await ClusterMember.open({
           directory: join(this.directory, name),
-          database: memberDatabase,
+          database: (path) => logDatabase(path, database),
           member: name,
           address: `${name}.test:1337`,
           peers: { host: '127.0.0.1', port: this.#ports[names.indexOf(name)]! },

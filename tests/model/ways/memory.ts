@@ -24,6 +24,11 @@ export class MemoryWay implements Way {
     this.#level.isBroken = true
   }
 
+  async storedBytes(): Promise<[string, Buffer][]> {
+    if (this.#level.status !== 'open') return []
+    return [['the store', Buffer.concat((await this.#level.iterator().all()).flat())]]
+  }
+
   async reopen(how?: 'empty'): Promise<void> {
     await this.close()
     if (how === 'empty') this.#level = new UnsteadyLevel(this.options.random)

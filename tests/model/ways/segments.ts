@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { EventLog } from '@goethe/core'
 import { SegmentLevel } from '@goethe/store'
+import { ClassicLevel } from 'classic-level'
 import { ForgetfulDisk } from '../../../packages/store/tests-support/forgetful-disk.js'
 import { smallSegments } from '../../../packages/store/tests-support/small-segments.js'
+import { filesIn } from './files.js'
 import type { Way, WayOptions } from './way.js'
 
 /** An embedded log in a directory. It loses power or closes in the middle of calls. */
@@ -12,6 +14,9 @@ export class SegmentsWay implements Way {
   readonly directory = mkdtempSync(join(tmpdir(), 'goethe-model-'))
   log!: EventLog
   #disk: ForgetfulDisk | undefined
+
+  /** A program may also open a log on LevelDB alone. */
+  #hasSegments = true
 
   constructor(private readonly options: WayOptions) {}
 
@@ -21,24 +26,32 @@ export class SegmentsWay implements Way {
 
   async interrupt(): Promise<void> {
     const { random } = this.options
-    if (random.chance(0.3)) return this.log.close()
+    if (!this.#hasSegments || random.chance(0.3)) return this.log.close()
     this.#disk!.fail('end')
     await this.log.close().catch(() => undefined)
     this.#disk!.losePower(random)
     this.#disk!.fail()
   }
 
+  async storedBytes(): Promise<[string, Buffer][]> {
+    return filesIn(this.directory)
+  }
+
   async reopen(how?: 'empty'): Promise<void> {
     const { random, logOptions } = this.options
     if (how === 'empty') {
       await this.close()
+      this.#hasSegments = random.chance(0.75)
       this.#disk = new ForgetfulDisk(this.directory)
     } else await this.log.close()
-    const level = new SegmentLevel(this.directory, {
+    const sizes = {
       ...smallSegments,
       largeBytes: random.pick([64, 200, 1024]),
       segmentBytes: random.pick([2048, 8192, 32_768]),
-    })
+    }
+    const level = this.#hasSegments
+      ? new SegmentLevel(this.directory, sizes)
+      : new ClassicLevel(this.directory)
     this.log = await EventLog.open(level, logOptions())
   }
 

@@ -47,6 +47,10 @@ export class ServedWay implements Way {
     this.#proxy!.cut()
   }
 
+  async storedBytes(): Promise<[string, Buffer][]> {
+    return this.#behind.storedBytes()
+  }
+
   async reopen(how?: 'empty'): Promise<void> {
     await this.close()
     await this.#behind.reopen(how)

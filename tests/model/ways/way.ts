@@ -12,8 +12,6 @@ export interface Way {
   readonly embedded?: EventLog
   /** Other members' logs. */
   readonly members?: readonly EventLogApi[]
-  /** Where the log has its files. */
-  readonly directory?: string
   /** True if no thread and no socket takes part, so that a seed always gives the same run. */
   readonly isRepeatable?: boolean
   /** True if events travel to a consumer before it asks for them. */
@@ -24,6 +22,8 @@ export interface Way {
   disconnect?(): void
   /** Waits until `log` shows all that was acknowledged. */
   catchUp?(): Promise<void>
+  /** All that the store has, read past the log. */
+  storedBytes(): Promise<[name: string, bytes: Buffer][]>
   /** Closes the log if it is open, and opens it. With 'empty', it opens a new one. */
   reopen(how?: 'empty'): Promise<void>
   close(): Promise<void>

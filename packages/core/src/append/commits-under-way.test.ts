@@ -1,7 +1,7 @@
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { FaultyLevel, until } from '../../tests-support/faulty-level.js'
-import { assertCode } from '../../tests-support/log-machine.js'
+import { assertCode } from '../../tests-support/assert-code.js'
 import { problemsOf } from '../../tests-support/problems.js'
 import { EventLog } from '../index.js'
 import { manualClock } from '../testing.js'

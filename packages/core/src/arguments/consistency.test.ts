@@ -1,7 +1,7 @@
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { CopyLevel } from '../../tests-support/copy-level.js'
-import { assertCode } from '../../tests-support/log-machine.js'
+import { assertCode } from '../../tests-support/assert-code.js'
 import { type ConsistencyOptions, EventLog, GoetheError } from '../index.js'
 
 const one = new Uint8Array([1])
