@@ -12,6 +12,12 @@ async function pageModule() {
   const { build } = await import('esbuild')
   const { outputFiles } = await build({
     entryPoints: [fileURLToPath(new URL('../packages/console/page/main.tsx', import.meta.url))],
+    // Other packages may not be built yet.
+    alias: {
+      '@goethe/directory-lock': fileURLToPath(
+        new URL('../packages/directory-lock/src/no-directories.ts', import.meta.url),
+      ),
+    },
     bundle: true,
     minify: true,
     format: 'esm',

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { openStore } from '@goethe/server'
 import { beforeEach, describe, expect, test } from 'vitest'
+import { logDatabase } from '@goethe/store'
 import { type RunOptions, jsonLines, runGoethe } from '../tests-support/run-goethe.js'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
 
@@ -497,14 +498,11 @@ async function fill(): Promise<void> {
 
 /** Flips a bit of the payload `a1` in the LevelDB file that holds it. */
 async function damage(): Promise<void> {
-  for (const name of await readdir(data)) {
-    if (!name.endsWith('.ldb')) continue
-    const path = join(data, name)
-    const bytes = await readFile(path)
-    const at = bytes.indexOf('*\u0002a1')
-    if (at === -1) continue
-    bytes.writeUInt8(bytes.readUInt8(at + 2) ^ 1, at + 2)
-    await writeFile(path, bytes)
+  // The store would correct a bit that flips in a table.
+  await using database = logDatabase(data)
+  for (const [key, value] of await database.iterator().all()) {
+    const at = Buffer.from(value).indexOf('*\u0002a1')
+    if (at !== -1) await database.put(key, value.fill(0, at + 2, at + 3))
   }
 }
 
