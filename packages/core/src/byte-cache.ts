@@ -1,3 +1,6 @@
+/** Texts are slow to make, so blocks have numbers from 0 on, and parts of the label index negative ones. */
+type Key = string | number
+
 interface Entry {
   readonly value: object
   readonly bytes: number
@@ -13,7 +16,7 @@ interface Entry {
 export class ByteCache {
   readonly #bytesMax: number
   /** In the order of their turns: a value that was used since the last one gets another. */
-  readonly #entries = new Map<string, Entry>()
+  readonly #entries = new Map<Key, Entry>()
   #bytes = 0
 
   constructor(bytesMax: number) {
@@ -24,14 +27,14 @@ export class ByteCache {
     return this.#bytes
   }
 
-  get(key: string): object | undefined {
+  get(key: Key): object | undefined {
     const entry = this.#entries.get(key)
     if (entry === undefined) return undefined
     entry.isUsed = true
     return entry.value
   }
 
-  set(key: string, value: object, bytes: number): void {
+  set(key: Key, value: object, bytes: number): void {
     const before = this.#entries.get(key)
     this.#entries.set(key, { value, bytes, isUsed: before !== undefined })
     this.#bytes += bytes - (before?.bytes ?? 0)
@@ -45,14 +48,14 @@ export class ByteCache {
     }
   }
 
-  delete(key: string): void {
+  delete(key: Key): void {
     const entry = this.#entries.get(key)
     if (entry === undefined) return
     this.#entries.delete(key)
     this.#bytes -= entry.bytes
   }
 
-  #again(key: string, entry: Entry): void {
+  #again(key: Key, entry: Entry): void {
     entry.isUsed = false
     this.#entries.set(key, entry)
     this.#bytes += entry.bytes

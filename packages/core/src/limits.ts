@@ -115,7 +115,16 @@ export const frequentBlocksMin = 4096
 export const segmentReadsMax = 64
 
 /** Blocks that a query reads at a time, once the label index has found them. */
-export const matchedBlocksAtATime = 64
+export const matchedBlocksAtATime = 32
+
+/** The same for a load of all matching events: so many blocks of any size fit into memory that the store lends. */
+export const loadedBlocksAtATime = 12
+
+/** If more events of a block match, reading it as a whole is faster than copying them. */
+export const loadedEventsPerBlockMax = 8
+
+/** Merged commits whose blocks a query finds without a search. Each has 1,024 events or more. */
+export const knownCommitsMax = 32_768
 
 /** In a topic with so few events, a query reads all of them instead of the label index. */
 export const scannedEventsMax = 4096
@@ -290,6 +299,16 @@ export const mergedBlocksMin = 8
 
 /** Larger blocks are not merged: for them, a key of their own costs little. */
 export const smallBlockBytes = 4096
+
+/**
+ * A merged block with tags ends at this size, once it has `mergedBlocksMin` blocks. A query reads all of it for
+ * one event, and up to this size that costs less than finding it.
+ */
+export const taggedRunBytesMax = 4096
+
+/** A block with tags that has both so many events and bytes is not merged: queries would lose more than scans gain. */
+export const taggedBlockEventsMin = 8
+export const taggedBlockBytesMin = 1024
 
 /** Blocks that a merged commit names: a trim of one topic rewrites the entry, and queries decode it. */
 export const mergedNamesMax = 256

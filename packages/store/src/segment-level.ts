@@ -63,6 +63,9 @@ interface ReadOptions {
 
 const keysNowMax = 32
 
+/** V8 keeps arrays of up to this many bytes in its heap. */
+const heapBytesMax = 64
+
 /** Number of keys that `clear` deletes at a time. */
 const clearKeysMax = 1000
 
@@ -75,6 +78,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly #isLocked: boolean
   readonly #getPace = new Pace(2)
   readonly #loop = new BusyLoop()
+  /** One for each length. */
+  readonly #keyCopies: Bytes[] = []
   #parts: OpenStore | undefined
   #damage: GoetheError | undefined
   #unlock: () => void = () => undefined
@@ -181,11 +186,13 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   /**
    * Reads a few keys at once, as bytes and with `emptyIfDamaged`. Returns undefined if that might keep the event
-   * loop waiting: use `getMany` then.
+   * loop waiting: use `getMany` then. With `borrows`, the values are valid only until the next such call.
    */
-  getNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {
+  getNow(keys: readonly Bytes[], borrows = false): (Bytes | undefined)[] | undefined {
     const stored = this.status === 'open' ? this.#storedNow(keys) : undefined
-    return stored && this.#opened.values.resolveNow(stored)
+    if (stored === undefined) return undefined
+    const { values } = this.#opened
+    return borrows ? values.lendNow(stored) : values.resolveNow(stored)
   }
 
   #storedNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {
@@ -198,9 +205,19 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return this.#getPace.try(() =>
       keys.map((key) => {
         const entry = pending.find(key)
-        return entry === undefined ? index.getSync(key) : entry.value && Buffer.from(entry.value)
+        return entry === undefined
+          ? index.getSync(this.#outsideHeap(key))
+          : entry.value && Buffer.from(entry.value)
       }),
     )
+  }
+
+  /** Native code would first give a short array memory of its own, which takes longer than this copy. */
+  #outsideHeap(key: Bytes): Bytes {
+    if (key.length > heapBytesMax) return key
+    const copy = (this.#keyCopies[key.length] ??= Buffer.allocUnsafeSlow(key.length))
+    copy.set(key)
+    return copy
   }
 
   async _has(key: Bytes, { snapshot }: ReadOptions): Promise<boolean> {

@@ -32,6 +32,7 @@ export class ValueReader {
   readonly #segments: Segments
   readonly #pointers: Pointers
   readonly #onDamage: (error: GoetheError) => void
+  #lent: ArrayBuffer | undefined
 
   constructor(segments: Segments, pointers: Pointers, onDamage: (error: GoetheError) => void) {
     this.#onDamage = onDamage
@@ -61,6 +62,22 @@ export class ValueReader {
       const bytes = this.#segments.find(run.segment)?.readNow(run.from, run.to - run.from)
       if (bytes === undefined) return undefined
       for (const member of run.members) stored[member] = this.#valueIn(bytes, run, places[member]!)
+    }
+    return stored
+  }
+
+  /** Like `resolveNow`, into memory that the next call uses again. Also returns undefined for damage. */
+  lendNow(stored: (Uint8Array | undefined)[]): (Uint8Array | undefined)[] | undefined {
+    this.#lent ??= new ArrayBuffer(readNowMax)
+    for (let index = 0, at = 0; index < stored.length; index++) {
+      const place = this.placeOf(stored[index])
+      if (place === undefined) continue
+      if (at + place.length > readNowMax) return undefined
+      const value = new Uint8Array(this.#lent, at, place.length)
+      at += place.length
+      const isRead = this.#segments.find(place.segment)?.fillNow(place.offset, value)
+      if (isRead !== true || crc32(value) !== place.checksum) return undefined
+      stored[index] = withChecksum(value, place)
     }
     return stored
   }
@@ -112,9 +129,7 @@ export class ValueReader {
     const begin = place.offset - run.from
     const value = bytes.subarray(begin, begin + place.length)
     if (value.length === place.length && crc32(value) === place.checksum) {
-      return value.length < notedBytesMin
-        ? value
-        : Object.defineProperty(value, knownCrc32, { value: place.checksum })
+      return withChecksum(value, place)
     }
     const what =
       value.length < place.length ? 'the file ends' : 'a value does not match its checksum'
@@ -125,6 +140,11 @@ export class ValueReader {
     this.#onDamage(damageError(reason))
     return Object.defineProperty(Buffer.alloc(0), damageKey, { value: reason })
   }
+}
+
+function withChecksum(value: Uint8Array, { checksum }: Place): Uint8Array {
+  if (value.length < notedBytesMin) return value
+  return Object.defineProperty(value, knownCrc32, { value: checksum })
 }
 
 /** Why a value is empty instead of what was stored; undefined if it is intact. */

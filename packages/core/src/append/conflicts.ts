@@ -33,13 +33,17 @@ export class Conflicts {
   /** True if memory is enough to know that no event conflicts with the part. */
   isFree({ unless }: AppendPart): boolean {
     if (unless === undefined) return true
-    const { ages, lastId, headOf } = this.#context
+    const { ages, answers, lastId, headOf } = this.#context
     const { selector, query, after } = unless
     ages.start(lastId())
     if (lastId() <= after) return true
     const head = selector.type === 'topic' ? headOf(selector.topic) : undefined
     if (head !== undefined && head.lastId <= after) return true
-    return query !== undefined && !ages.mayMatchAfter(query, after)
+    if (query === undefined) return false
+    if (!ages.mayMatchAfter(query, after)) return true
+    if (selector.type !== 'topic') return false
+    // The read before the decision has searched the older events already.
+    return !ages.mayMatchAfter(query, answers.freeUpTo(selector.topic, query, after))
   }
 
   /** Reads what `refusal` needs. No commit may be in flight. */

@@ -53,7 +53,7 @@ export class FieldReader {
         at = this.#at
       }
     }
-    numbers.length = count
+    if (count < numbers.length) numbers.length = count
     return numbers
   }
 

@@ -99,6 +99,10 @@ export class BlockAttributes {
     return this.#metadata.length > 0
   }
 
+  get hasTags(): boolean {
+    return this.#tags.length > 0
+  }
+
   /** Each type of the block once, and each tag. */
   terms(): { types: string[]; tags: string[] } {
     return { types: this.#texts(this.#types), tags: this.#texts(this.#tags) }
@@ -255,15 +259,18 @@ export class BlockAttributes {
   #texts(places: Places): string[] {
     const first = places[0]
     if (first === undefined) return none
+    if (places.length === 2) return [this.#text(places, 0)]
     const all = this.#bytes.subarray(first, places.at(-1))
     const text = decoder.decode(all)
     // In ASCII, characters and bytes have the same places. Decoding all texts at once is much faster.
-    if (text.length === all.length) {
-      return Array.from({ length: places.length / 2 }, (_, number) =>
-        text.slice(places[2 * number]! - first, places[2 * number + 1]! - first),
-      )
+    const isAscii = text.length === all.length
+    const texts = new Array<string>(places.length / 2)
+    for (let at = 0; at < places.length; at += 2) {
+      texts[at / 2] = isAscii
+        ? text.slice(places[at]! - first, places[at + 1]! - first)
+        : this.#text(places, at / 2)
     }
-    return Array.from({ length: places.length / 2 }, (_, number) => this.#text(places, number))
+    return texts
   }
 }
 

@@ -10,13 +10,17 @@ import { encodeIds } from './merged-ids.js'
  * false, leaves out types, tags and metadata.
  */
 export function partsOf(range: BlockRange, attributes = true): Block[] {
-  const events = range.events()
+  return blocksOf(range.events(), attributes)
+}
+
+/** Like `partsOf`, for events of a topic in their order. */
+export function blocksOf(events: readonly LogEvent[], attributes = true): Block[] {
   const parts: Block[] = []
   for (let from = 0, to = 1; from < events.length; from = to++) {
     while (to < events.length && events[to]!.id === events[to - 1]!.id + 1n) to++
     const some = events.slice(from, to)
     const bytes = encodeEvents(some, { attributes })
-    parts.push(new Block(range.block.topic, bytes, attributes ? some : undefined))
+    parts.push(new Block(some[0]!.topic, bytes, attributes ? some : undefined))
   }
   return parts
 }

@@ -15,6 +15,7 @@ export class BlockRange {
   readonly picked: readonly number[] | undefined
   /** A query that is known to match all of these events. */
   #query: CheckedQuery | undefined
+  #events: LogEvent[] | undefined
 
   constructor(block: Block, from: number, to: number, picked?: readonly number[]) {
     this.block = block
@@ -105,7 +106,6 @@ export class BlockRange {
 
   events(): LogEvent[] {
     const { block, from, to, picked } = this
-    if (picked === undefined) return block.slice(from, to)
-    return block.pick(picked)
+    return (this.#events ??= picked === undefined ? block.slice(from, to) : block.pick(picked))
   }
 }

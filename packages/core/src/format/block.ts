@@ -133,10 +133,11 @@ export class Block {
   readonly count: number
   /** True if the log keeps the block or its bytes. Readers then get copies of its events. */
   isShared = false
+  #lastId: bigint | undefined
   #events: LogEvent[] | undefined
   #attributes: BlockAttributes | undefined
   /** How far each id of a merged block is from the first one. */
-  #distances: Float64Array | undefined
+  #distances: readonly number[] | undefined
 
   /**
    * Does not verify the checksum, which is fine for bytes that this process just wrote. For bytes
@@ -187,7 +188,7 @@ export class Block {
   }
 
   get lastId(): bigint {
-    return this.idAt(this.count - 1)
+    return (this.#lastId ??= this.idAt(this.count - 1))
   }
 
   /** The id of the event with this index. */
@@ -271,14 +272,7 @@ export class Block {
       for (; next <= index; next++) {
         if (bytes[at] !== payloadTag) throw new BlockError(framing)
         const field = fieldAt(bytes, at)
-        // `subarray` of a Buffer takes several times as long.
-        if (next === index) {
-          payload = new Uint8Array(
-            bytes.buffer,
-            bytes.byteOffset + field.from,
-            field.to - field.from,
-          )
-        }
+        if (next === index) payload = viewOf(bytes, field.from, field.to)
         at = field.to
       }
       return new LogEvent(
@@ -313,10 +307,10 @@ export class Block {
     return new Block(topic, plain)
   }
 
-  get #idDistances(): Float64Array {
+  get #idDistances(): readonly number[] {
     if (this.#distances !== undefined) return this.#distances
     const { from, to } = fieldAt(this.bytes, blockHeaderBytes)
-    return (this.#distances = decodeIds(this.bytes.subarray(from, to), this.count))
+    return (this.#distances = decodeIds(viewOf(this.bytes, from, to), this.count))
   }
 
   get #attributesAt(): number {
@@ -341,7 +335,7 @@ export class Block {
 
   #decodeAttributes(): BlockAttributes {
     const { from, to } = fieldAt(this.bytes, this.#attributesAt)
-    return new BlockAttributes(this.bytes.subarray(from, to), this.count)
+    return new BlockAttributes(viewOf(this.bytes, from, to), this.count)
   }
 
   #decodeEvents(from: number, to: number): LogEvent[] {
@@ -393,6 +387,11 @@ function fieldAt(bytes: Uint8Array, begin: number): { from: number; to: number }
   }
   if (from + length > bytes.length) throw new BlockError(framing)
   return { from, to: from + length }
+}
+
+/** `subarray` of a Buffer takes several times as long. */
+function viewOf({ buffer, byteOffset }: Uint8Array, from: number, to: number): Uint8Array {
+  return new Uint8Array(buffer, byteOffset + from, to - from)
 }
 
 const framing = 'its payloads are not framed as its count says'

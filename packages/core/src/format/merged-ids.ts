@@ -16,8 +16,8 @@ export function encodeIds(ids: readonly bigint[]): Uint8Array {
 }
 
 /** Returns how far each id is from the first one. */
-export function decodeIds(bytes: Uint8Array, count: number): Float64Array {
-  const distances = new Float64Array(count)
+export function decodeIds(bytes: Uint8Array, count: number): number[] {
+  const distances = [0]
   let distance = 0
   let at = 0
   for (let index = 1; index < count; index++) {
@@ -30,14 +30,14 @@ export function decodeIds(bytes: Uint8Array, count: number): Float64Array {
       if (part < 0x80) break
       scale *= 0x80
     }
-    distances[index] = distance
+    distances.push(distance)
   }
   if (at !== bytes.length) throw new BlockError('it has more ids than events')
   return distances
 }
 
 /** Like `decodeIds`, where the number of ids is not known. */
-export function distancesOf(bytes: Uint8Array): Float64Array {
+export function distancesOf(bytes: Uint8Array): number[] {
   const ends = bytes.filter((part) => part < 0x80).length
   return decodeIds(bytes, ends + 1)
 }

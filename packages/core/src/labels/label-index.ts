@@ -16,6 +16,11 @@ import { RecentLabels } from './recent-labels.js'
 import type { Store } from '../store/store.js'
 import { decoded, reading } from '../store/stored-entry.js'
 
+export interface KnownSegment extends Segment {
+  /** The key of its first part in the cache. Those of the others count down from it. */
+  readonly cacheKey: number
+}
+
 export class LabelIndex {
   readonly #store: Store
   readonly #labels: Keyspace
@@ -23,7 +28,8 @@ export class LabelIndex {
   /** Has parts of segments that searches have read. */
   readonly cache: ByteCache
   /** In the order of the log. */
-  #segments: Segment[] = []
+  #segments: KnownSegment[] = []
+  #nextCacheKey = -1
   #unknown: { first: bigint; last: bigint }[] = []
   /** Writes before the end of `load`, in their order; undefined after that. */
   #pending: [key: Uint8Array, value: Uint8Array | undefined][] | undefined = []
@@ -36,7 +42,7 @@ export class LabelIndex {
     this.#labels = store.keyspaces.labels
   }
 
-  get segments(): readonly Segment[] {
+  get segments(): readonly KnownSegment[] {
     return this.#segments
   }
 
@@ -78,8 +84,10 @@ export class LabelIndex {
 
   #addSegment(name: Pick<Segment, 'level' | 'lastId'>, key: Uint8Array, value: Uint8Array): void {
     const segment = reading('labels', key, undefined, () => decodeSegment(name, value))
+    const known = { ...segment, cacheKey: this.#nextCacheKey }
+    this.#nextCacheKey -= 2 ** segment.partBits
     const at = this.#segments.findIndex(({ lastId }) => lastId > segment.lastId)
-    this.#segments.splice(at === -1 ? this.#segments.length : at, 0, segment)
+    this.#segments.splice(at === -1 ? this.#segments.length : at, 0, known)
     this.recent.dropTo(segment.lastId)
     this.#unknown = this.#unknown.filter(({ last }) => last > segment.lastId)
   }

@@ -2,9 +2,9 @@
 import type { CheckedQuery, Term } from '../arguments/event-query.js'
 import { segmentReadsMax } from '../limits.js'
 import { labelHash } from '../format/label-hash.js'
-import type { LabelIndex } from './label-index.js'
+import type { KnownSegment, LabelIndex } from './label-index.js'
 import { partOf } from './label-parts.js'
-import { type Postings, type Segment, decodePart, partKey, rangeMark } from './label-records.js'
+import { type Postings, decodePart, partKey, rangeMark } from './label-records.js'
 import type { Store } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'
 
@@ -29,9 +29,8 @@ export interface Found {
 type HashedItem = readonly (readonly number[])[]
 
 interface SearchedPart {
-  readonly segment: Segment
+  readonly segment: KnownSegment
   readonly number: number
-  readonly name: string
   /** Undefined until it is read; an error if it is damaged. */
   postings: Postings | Error | undefined
 }
@@ -42,16 +41,30 @@ export class LabelSearch {
   readonly #store: Store
   readonly #index: LabelIndex
   readonly #items: readonly HashedItem[]
-  readonly #hashes: readonly number[]
+  readonly #hashes: number[] = []
 
   constructor(store: Store, index: LabelIndex, { items }: CheckedQuery) {
     this.#store = store
     this.#index = index
-    this.#items = items.map(({ types, tags }) => [
-      ...tags.map((tag) => [hashOf('tag', tag)]),
-      ...(types === undefined ? [] : [types.map((type) => hashOf('type', type))]),
-    ])
-    this.#hashes = [...new Set(this.#items.flat(2))]
+    this.#items = items.map(({ types, tags }) => {
+      const item = tags.map((tag) => [this.#add('tag', tag)])
+      if (types !== undefined) item.push(types.map((type) => this.#add('type', type)))
+      return item
+    })
+  }
+
+  /** The last ids of all blocks after an id; undefined if the index knows some only as a range. */
+  async singleBlocks(after: bigint): Promise<bigint[] | undefined> {
+    const ids: bigint[] = []
+    for (let next: bigint | undefined = after; next !== undefined;) {
+      const found: Found = await this.following(next)
+      for (const { first, last } of found.spans) {
+        if (first !== last) return undefined
+        ids.push(first)
+      }
+      next = found.next
+    }
+    return ids
   }
 
   /** Searches the blocks whose last id is higher than `after`. */
@@ -82,6 +95,12 @@ export class LabelSearch {
     return { spans: spans.filter(({ first }) => first < before), next }
   }
 
+  #add(kind: 'type' | 'tag', { bytes }: Term): number {
+    const hash = labelHash(kind, bytes)
+    if (!this.#hashes.includes(hash)) this.#hashes.push(hash)
+    return hash
+  }
+
   #recent(): BlockSpan[] {
     const { recent, unknown } = this.#index
     const spans = this.#spans((hash) => recent.find(hash).map((id) => ({ first: id, last: id })))
@@ -89,43 +108,44 @@ export class LabelSearch {
   }
 
   /** Undefined if a segment was merged meanwhile: the index then knows the new one. */
-  async #spansIn(segments: readonly Segment[]): Promise<BlockSpan[] | undefined> {
-    const parts = this.#partsOf(segments)
-    if (parts.some(({ postings }) => postings === undefined)) {
-      await this.#read(parts.filter(({ postings }) => postings === undefined))
+  async #spansIn(segments: readonly KnownSegment[]): Promise<BlockSpan[] | undefined> {
+    const unread: SearchedPart[] = []
+    const parts = segments.map((segment) => this.#partsOf(segment, unread))
+    if (unread.length > 0) {
+      await this.#read(unread)
       const known = this.#index.segments
       if (!segments.every((segment) => known.includes(segment))) return undefined
     }
     const spans: BlockSpan[] = []
-    for (const segment of segments) {
+    segments.forEach((segment, at) => {
       const found = this.#spans((hash) => {
-        const number = partOf(hash, segment.partBits)
-        const { postings } = parts.find(
-          (part) => part.segment === segment && part.number === number,
-        )!
+        const { postings } = parts[at]![this.#hashes.indexOf(hash)]!
         return postings instanceof Error ? [this.#wholeOf(segment)] : spansOf(postings!, hash)
       })
       for (const span of found) spans.push(span)
-    }
+    })
     return spans
   }
 
   /** Where a part is damaged, any block of its segment may have the label. */
-  #wholeOf(segment: Segment): BlockSpan {
+  #wholeOf(segment: KnownSegment): BlockSpan {
     const { segments } = this.#index
     const before = segments[segments.indexOf(segment) - 1]
     return { first: (before?.lastId ?? 0n) + 1n, last: segment.lastId }
   }
 
-  /** The parts of segments that have the labels of the query, with what is known of them. */
-  #partsOf(segments: readonly Segment[]): SearchedPart[] {
-    const { cache } = this.#index
+  /** The part of a segment for each label of the query. Adds those to `unread` that are not in memory. */
+  #partsOf(segment: KnownSegment, unread: SearchedPart[]): SearchedPart[] {
     const parts: SearchedPart[] = []
-    for (const segment of segments) {
-      for (const number of new Set(this.#hashes.map((hash) => partOf(hash, segment.partBits)))) {
-        const name = `labels:${segment.level}:${segment.lastId}:${number}`
-        parts.push({ segment, number, name, postings: cache.get(name) as Postings | undefined })
+    for (const hash of this.#hashes) {
+      const number = partOf(hash, segment.partBits)
+      let part = parts.find((other) => other.number === number)
+      if (part === undefined) {
+        const postings = this.#index.cache.get(segment.cacheKey - number) as Postings | undefined
+        part = { segment, number, postings }
+        if (postings === undefined) unread.push(part)
       }
+      parts.push(part)
     }
     return parts
   }
@@ -139,7 +159,11 @@ export class LabelSearch {
       // A part without labels is not stored.
       part.postings = value === undefined ? noPostings : decoded(() => decodePart(value))
       if (part.postings instanceof Error) continue
-      this.#index.cache.set(part.name, part.postings, 200 + (value?.length ?? 0))
+      this.#index.cache.set(
+        part.segment.cacheKey - part.number,
+        part.postings,
+        200 + (value?.length ?? 0),
+      )
     }
   }
 
@@ -153,10 +177,6 @@ export class LabelSearch {
     })
     return united(found)
   }
-}
-
-function hashOf(kind: 'type' | 'tag', { bytes }: Term): number {
-  return labelHash(kind, bytes)
 }
 
 function spansOf({ hashes, ids }: Postings, hash: number): BlockSpan[] {
@@ -180,7 +200,7 @@ function weight(spans: readonly BlockSpan[]): number {
 
 /** Sorts spans, and joins those that overlap. */
 function united(spans: BlockSpan[]): BlockSpan[] {
-  if (spans.length < 2) return spans
+  if (spans.every(({ first }, at) => at === 0 || first > spans[at - 1]!.last)) return spans
   spans.sort((one, other) => (one.first < other.first ? -1 : one.first > other.first ? 1 : 0))
   const result: BlockSpan[] = []
   for (const span of spans) {

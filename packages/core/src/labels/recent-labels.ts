@@ -1,9 +1,6 @@
 /** The labels of the last commits, which no segment covers yet. They are in memory. */
 import type { BlockLabels } from './label-records.js'
 
-/** So many labels are searched quickly without their places. */
-const unindexedMax = 1024
-
 export class RecentLabels {
   #hashes = new Uint32Array(1024)
   #count = 0
@@ -12,7 +9,7 @@ export class RecentLabels {
   /** Where each label was last, and for each place the one before it with the same label. */
   readonly #last = new Map<number, number>()
   #before = new Int32Array(0)
-  /** Number of labels in `#last`. Further ones are searched one by one. */
+  /** Number of labels in `#last`. */
   #indexed = 0
 
   /** Number of labels. */
@@ -43,15 +40,12 @@ export class RecentLabels {
 
   /** The blocks with a label, in their order. */
   find(hash: number): bigint[] {
-    if (this.#count - this.#indexed > unindexedMax) this.#index()
-    const places: number[] = []
-    for (let at = this.#last.get(hash) ?? -1; at >= 0; at = this.#before[at]!) places.push(at)
-    places.reverse()
-    const rest = this.#hashes.subarray(this.#indexed, this.#count)
-    for (let at = rest.indexOf(hash); at !== -1; at = rest.indexOf(hash, at + 1)) {
-      places.push(this.#indexed + at)
+    this.#index()
+    const ids: bigint[] = []
+    for (let at = this.#last.get(hash | 0) ?? -1; at >= 0; at = this.#before[at]!) {
+      ids.push(this.#blocks[this.#blockAt(at)]!.id)
     }
-    return places.map((place) => this.#blocks[this.#blockAt(place)]!.id)
+    return ids.reverse()
   }
 
   /** All labels, and the block of each. */
@@ -84,7 +78,8 @@ export class RecentLabels {
       this.#before = larger
     }
     for (let at = this.#indexed; at < this.#count; at++) {
-      const hash = this.#hashes[at]!
+      // As a signed number, a key needs no memory of its own.
+      const hash = this.#hashes[at]! | 0
       this.#before[at] = this.#last.get(hash) ?? -1
       this.#last.set(hash, at)
     }

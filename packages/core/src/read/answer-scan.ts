@@ -3,9 +3,10 @@
  * the later ones. Begins at the first event.
  */
 import type { CheckedQuery } from '../arguments/event-query.js'
-import { partsOf } from '../format/block-parts.js'
-import type { Block } from '../format/block.js'
-import { BlockRange } from '../format/block-range.js'
+import type { LogEvent } from '../api/log-event.js'
+import type { BlockRange } from '../format/block-range.js'
+import { ownEvents } from '../format/own-events.js'
+import { contentBytesOf } from '../state/answer-events.js'
 import type { Answer, AnswerCache } from '../state/answer-cache.js'
 import { isTooLong } from '../state/topic-cache.js'
 import type { TopicState } from '../state/topic-state.js'
@@ -27,10 +28,10 @@ export class AnswerScan implements BlockScan {
   readonly #answer: Answer
   /** Up to where the answer was complete when this scan began. */
   readonly #upTo: bigint
-  readonly #held: HeldScan
+  readonly #held: HeldScan | undefined
   /** What was found after `#upTo`; undefined if it is too much to keep. */
-  #found: Block[] | undefined = []
-  readonly #size = { events: 0, bytes: 0 }
+  #found: LogEvent[] | undefined = []
+  #foundBytes = 0
   #search: BlockScan | undefined
 
   constructor(options: AnswerScanOptions) {
@@ -39,17 +40,17 @@ export class AnswerScan implements BlockScan {
     this.#options = options
     this.#answer = cache.get(topic, query) ?? cache.begin(topic, query)
     this.#upTo = this.#answer.upTo
-    this.#held = new HeldScan(this.#answer.events, state, 0n, false)
+    if (this.#upTo > 0n) this.#held = new HeldScan(cache.blocks(this.#answer), state, 0n, false)
   }
 
   async next(): Promise<BlockRange[]> {
     const { cache, state, query, search } = this.#options
-    if (this.#search === undefined) {
+    if (this.#search === undefined && this.#held !== undefined) {
       const held = await this.#held.next()
       if (held.length > 0) return held.map((range) => range.matchedBy(query))
-      if (this.#upTo > 0n && cache.isComplete(state, query, this.#upTo)) return []
-      this.#search = search(this.#upTo + 1n)
+      if (cache.isComplete(state, query, this.#upTo)) return []
     }
+    this.#search ??= search(this.#upTo + 1n)
     for (;;) {
       const ranges = await this.#search.next()
       if (ranges.length === 0) {
@@ -65,19 +66,22 @@ export class AnswerScan implements BlockScan {
     await this.#search?.close()
   }
 
-  /** Copies the events into small blocks, so that the answer does not keep all others in memory. */
+  /** Copies the events, so that the answer does not keep all others in memory. */
   #note(ranges: BlockRange[]): BlockRange[] {
     const found = this.#found
     if (found === undefined) return ranges
-    const parts = ranges.flatMap((range) => partsOf(range))
-    for (const part of parts) {
-      part.isShared = true
-      found.push(part)
-      this.#size.events += part.count
-      this.#size.bytes += part.bytes.length
+    const count = ranges.reduce((sum, range) => sum + range.count, found.length)
+    const events: LogEvent[] = []
+    for (const range of ranges) {
+      this.#foundBytes += contentBytesOf(range.events())
+      if (isTooLong({ events: count, bytes: this.#foundBytes })) {
+        this.#found = undefined
+        return ranges
+      }
+      events.push(...range.events())
     }
-    if (isTooLong(this.#size)) this.#found = undefined
-    return parts.map((part) => new BlockRange(part, 0, part.count).matchedBy(this.#options.query))
+    found.push(...ownEvents(events))
+    return ranges
   }
 
   /** Extends the answer, unless another read has done so meanwhile. */
@@ -89,9 +93,9 @@ export class AnswerScan implements BlockScan {
       cache.drop(answer)
       return
     }
-    answer.events.add(...this.#found)
+    answer.events.add(this.#found)
     // The search may also have found events that were appended after it began.
-    const foundId = this.#found.at(-1)?.lastId ?? 0n
+    const foundId = this.#found.at(-1)?.id ?? 0n
     answer.upTo = foundId > lastId ? foundId : lastId
     cache.keep(answer)
   }

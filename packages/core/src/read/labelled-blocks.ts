@@ -1,17 +1,18 @@
 /**
  * Reads the events that the label index has found. The index knows a block by the id of its last event, also
- * after the block has become a part of a merged one.
+ * after the block has become a part of a merged one. Mostly one point read finds it; otherwise its commit
+ * tells where it is.
  */
 import type { Block } from '../format/block.js'
 import { BlockRange } from '../format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
-import { hasDistance } from '../format/merged-ids.js'
 import type { BlockCache } from '../state/block-cache.js'
 import { type TopicFilter, matches } from '../state/recent.js'
-import { appendId, compareBytes } from '../store/keyspace.js'
+import { compareBytes } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
-import { blockAt } from '../store/stored-entry.js'
-import { type CommitBlock, blocksOfCommit } from '../store/commit-blocks.js'
+import type { StoreEntry } from '../store/store-scan.js'
+import { BlockReading, type Wanted } from './block-reading.js'
+import { type CommitBlock, blocksOfCommit, holderOf } from '../store/commit-blocks.js'
 
 interface LabelledContext {
   store: Store
@@ -19,98 +20,129 @@ interface LabelledContext {
   filter: TopicFilter
 }
 
+/** A damaged or missing block comes as its name. */
+export type Labelled = BlockRange | BlockName
+
 /**
  * Returns the events of the blocks that ended with these ids, without those of other topics and removed ones.
- * A part of a merged block may begin with some earlier events, but no other event lies within it. A
- * damaged or missing block comes as its name.
+ * A part of a merged block may begin with some earlier events, but no other event lies within it.
  */
 export async function labelledBlocks(
   context: LabelledContext,
   ids: readonly bigint[],
-): Promise<(BlockRange | BlockName)[]> {
-  const { filter } = context
-  const found = new Map<bigint, BlockRange | BlockName>()
-  const names =
-    typeof filter === 'string'
-      ? new Map(ids.map((lastId) => [lastId, { topic: filter, lastId }]))
-      : await namesOf(context, ids)
-  let unread = await read(context, names, found)
+): Promise<Labelled[]> {
+  const all = guessNames(context, ids)
+  await read(context, all)
   // The others may have been merged or removed, even after their commit was read.
-  while (unread.size > 0) {
-    const renamed = new Map<bigint, BlockName>()
-    for (const [id, name] of await namesOf(context, [...unread.keys()])) {
-      if (name.lastId === unread.get(id)!.lastId) found.set(id, name)
-      else renamed.set(id, name)
-    }
-    unread = await read(context, renamed, found)
+  for (let left = all.filter(isUnread); left.length > 0; left = left.filter(isUnread)) {
+    left = await rename(context, left)
+    await read(context, left)
   }
-  return ids.flatMap((id) => found.get(id) ?? [])
+  return rangesOf(all)
 }
 
-/** Returns the names of the blocks that it could not read. */
-async function read(
-  { store, cache }: LabelledContext,
-  names: ReadonlyMap<bigint, BlockName>,
-  found: Map<bigint, BlockRange | BlockName>,
-): Promise<Map<bigint, BlockName>> {
-  const { events } = store.keyspaces
-  const blocks = await cache.load([...new Set(names.values())], async (missing) => {
-    const keys = missing.map(({ topic, lastId }) => appendId(events.topicPrefix(topic), lastId))
-    const values = await store.getMany(keys)
-    return values.map((value, at) => {
-      const block = value && blockAt(missing[at]!.topic, keys[at]!, value)
-      return block instanceof Error ? undefined : block
-    })
-  })
-  const byId = new Map<bigint, Block>(blocks.map((block) => [block.lastId, block]))
-  const unread = new Map<bigint, BlockName>()
-  for (const [id, name] of names) {
-    const block = byId.get(name.lastId)
-    if (block === undefined) {
-      unread.set(id, name)
-      continue
-    }
-    const index = block.indexOf(id)
-    if (block.idAt(index) !== id) continue
-    found.set(id, new BlockRange(block, block.consecutiveFrom(index), index + 1))
-  }
-  return unread
-}
-
-/** Finds the blocks that have these events, as the commits tell. */
-async function namesOf(
-  { store, filter }: LabelledContext,
+/**
+ * Like `labelledBlocks`, but the bytes are valid only until the next read. Undefined unless all blocks can be
+ * read at once.
+ */
+export function borrowedBlocks(
+  context: LabelledContext,
   ids: readonly bigint[],
-): Promise<Map<bigint, BlockName>> {
-  const { commits } = store.keyspaces
-  const entries = await Promise.all(
-    ids.map((id) => store.first({ ...commits.range(), gte: commits.idKey(id) })),
-  )
-  const names = new Map<bigint, BlockName>()
-  let last: { value: Uint8Array; blocks: CommitBlock[] } | undefined
-  for (const [index, id] of ids.entries()) {
-    const [key, value] = entries[index] ?? []
-    if (key === undefined || value === undefined) continue
-    if (last === undefined || value.length === 0 || compareBytes(last.value, value) !== 0) {
-      last = { value, blocks: await blocksOfCommit(store, [key, value]) }
-    }
-    const name =
-      holderOf(id, last.blocks) ??
-      last.blocks.find(({ hasUnknownIds, topic, lastId }) => {
-        return hasUnknownIds === true && lastId >= id && matches(filter, topic)
-      })
-    if (name !== undefined && matches(filter, name.topic)) names.set(id, name)
-  }
-  return names
+): Labelled[] | undefined {
+  const all = guessNames(context, ids)
+  const reading = new BlockReading(context, all)
+  const values = context.store.getNow(reading.keys, true)
+  if (values === undefined) return undefined
+  reading.take(values)
+  if (all.some(isUnread)) return undefined
+  reading.remember()
+  return rangesOf(all)
 }
 
-function holderOf(id: bigint, blocks: readonly CommitBlock[]): BlockName | undefined {
-  const around = blocks.filter(
-    ({ lastId, merged }) => lastId >= id && (merged?.firstId ?? lastId) <= id,
+function rangesOf(all: readonly Wanted[]): Labelled[] {
+  const found: Labelled[] = []
+  for (const { id, name, block } of all) {
+    const one = block === undefined ? name : rangeOf(block, id)
+    if (one !== undefined) found.push(one)
+  }
+  return found
+}
+
+function guessNames({ cache, filter }: LabelledContext, ids: readonly bigint[]): Wanted[] {
+  const all: Wanted[] = []
+  for (const id of ids) {
+    let name = cache.holders.find(id)
+    if (name !== undefined && !matches(filter, name.topic)) continue
+    if (typeof filter === 'string') name ??= { topic: filter, lastId: id }
+    all.push({ id, name, block: undefined })
+  }
+  return all
+}
+
+function isUnread({ id, block }: Wanted): boolean {
+  return block === undefined || id < block.firstId
+}
+
+function rangeOf(block: Block, id: bigint): BlockRange | undefined {
+  if (!block.isMerged && id === block.lastId) return new BlockRange(block, 0, block.count)
+  const index = block.indexOf(id)
+  if (block.idAt(index) !== id) return undefined
+  return new BlockRange(block, block.consecutiveFrom(index), index + 1)
+}
+
+async function read(context: LabelledContext, all: readonly Wanted[]): Promise<void> {
+  const { store } = context
+  const reading = new BlockReading(context, all)
+  if (reading.keys.length === 0) return
+  // Without a pause, queries that run at the same time find each other's blocks in the cache.
+  reading.take(store.getNow(reading.keys) ?? (await store.getMany(reading.keys)))
+  reading.remember()
+}
+
+/** Takes the names from the commits. Returns the events that are in another block than expected. */
+async function rename(context: LabelledContext, all: readonly Wanted[]): Promise<Wanted[]> {
+  const { store, cache, filter } = context
+  const entries = await commitsOf(store, all)
+  const renamed: Wanted[] = []
+  let last: { value: Uint8Array; blocks: CommitBlock[] } | undefined
+  for (const [index, wanted] of all.entries()) {
+    const entry = entries[index]
+    if (entry && !(last?.value.length && compareBytes(last.value, entry[1]) === 0)) {
+      last = { value: entry[1], blocks: await blocksOfCommit(store, entry) }
+      cache.holders.note(last.blocks)
+    }
+    const name = entry && nameOf(wanted.id, last!.blocks, filter)
+    if (name !== undefined && name.lastId !== wanted.name?.lastId) renamed.push(wanted)
+    wanted.name = name
+  }
+  return renamed
+}
+
+/** Only a block that is not the last one of its commit needs a search. */
+async function commitsOf(
+  store: Store,
+  all: readonly Wanted[],
+): Promise<(StoreEntry | undefined)[]> {
+  const { commits } = store.keyspaces
+  const keys = all.map(({ id }) => commits.idKey(id))
+  const values = await store.getMany(keys)
+  return Promise.all(
+    keys.map(async (key, at): Promise<StoreEntry | undefined> => {
+      const value = values[at]
+      return value === undefined ? store.first({ ...commits.range(), gte: key }) : [key, value]
+    }),
   )
-  if (around.length === 1) return around[0]
-  return around.find(({ lastId, merged, hasUnknownIds }) => {
-    if (lastId === id) return true
-    return hasUnknownIds !== true && hasDistance(merged!.ids, Number(id - merged!.firstId))
-  })
+}
+
+function nameOf(
+  id: bigint,
+  blocks: readonly CommitBlock[],
+  filter: TopicFilter,
+): BlockName | undefined {
+  const name =
+    holderOf(id, blocks) ??
+    blocks.find(({ hasUnknownIds, topic, lastId }) => {
+      return hasUnknownIds === true && lastId >= id && matches(filter, topic)
+    })
+  return name !== undefined && matches(filter, name.topic) ? name : undefined
 }

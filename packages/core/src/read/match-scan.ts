@@ -74,7 +74,9 @@ export class MatchScan implements BlockScan {
     const { reverse } = this.#options
     const unread: BlockRange[] = []
     for (const range of ranges) {
-      const part = reverse ? range.within(0n, this.#from) : range.within(this.#from, beyondAllIds)
+      let part = range
+      if (reverse) part = range.within(0n, this.#from)
+      else if (range.block.firstId < this.#from) part = range.within(this.#from, beyondAllIds)
       if (part.count === 0) continue
       this.#from = reverse ? part.firstId - 1n : part.lastId + 1n
       unread.push(part)
@@ -132,7 +134,9 @@ export class MatchScan implements BlockScan {
       }
       const { topic } = range.block
       const { trimmed } = states.peek(topic) ?? (await states.load(topic))
-      ranges.push(range.within(trimmed.id + 1n, beyondAllIds))
+      ranges.push(
+        trimmed.id < range.block.firstId ? range : range.within(trimmed.id + 1n, beyondAllIds),
+      )
     }
     return ranges
   }

@@ -35,18 +35,20 @@ export interface RangeSource {
 /** Opens the source for one iteration; rejects if the position cannot be found. */
 export type OpenSource = () => Promise<RangeSource>
 
+/** Returns all events of a read if the log has a faster way to them than an iteration. */
+export type Shortcut = () => LogEvent[] | undefined | Promise<LogEvent[] | undefined>
+
 /** Small blocks are joined into arrays of up to this many events. */
 const batchEvents = 256
 
 export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
   readonly #open: OpenSource
   readonly #bounds: ReaderBounds
-  readonly #inMemory: (() => LogEvent[] | undefined) | undefined
+  readonly #shortcut: Shortcut | undefined
   readonly #running = new Set<AsyncIterator<unknown>>()
 
-  /** `inMemory` returns all events of the read if the log has them at hand. */
-  constructor(open: OpenSource, bounds: ReaderBounds, inMemory?: () => LogEvent[] | undefined) {
-    this.#inMemory = inMemory
+  constructor(open: OpenSource, bounds: ReaderBounds, shortcut?: Shortcut) {
+    this.#shortcut = shortcut
     this.#open = open
     this.#bounds = bounds
   }
@@ -80,7 +82,8 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
   }
 
   async toArray(): Promise<Event[]> {
-    const known = this.#inMemory?.()
+    const found = this.#shortcut?.()
+    const known = found instanceof Promise ? await found : found
     if (known !== undefined) return known as Event[]
     const all: Event[] = []
     for await (const events of this.batches()) for (const event of events) all.push(event)

@@ -10,6 +10,7 @@ import { BlockSource } from './block-source.js'
 import { HeldScan, readShortTopic } from './held-scan.js'
 import type { CursorStore } from '../cursor/cursor-store.js'
 import type { LogEvent } from '../api/log-event.js'
+import { loadAnswer } from './load-answer.js'
 import { LogScan } from './log-scan.js'
 import { PrefixScan } from './prefix-scan.js'
 import {
@@ -101,8 +102,20 @@ export class Readers {
       return new Reader(open, bounds)
     }
     return new Reader(open, bounds, () =>
-      signal?.aborted ? undefined : this.#inMemory(selector.topic, bounds.match),
+      signal?.aborted
+        ? undefined
+        : (this.#inMemory(selector.topic, bounds.match) ??
+          this.#load(selector.topic, bounds.match, signal)),
     )
+  }
+
+  #load(
+    topic: string,
+    match: CheckedQuery | undefined,
+    signal: ReadOptions['signal'],
+  ): Promise<LogEvent[] | undefined> | undefined {
+    const state = match && this.#context.states.peek(topic)
+    return state && !isShort(state) ? loadAnswer(this.#context, state, match, signal) : undefined
   }
 
   /** What a decision reads is mostly in memory, because the decision before has read it too. */

@@ -5,11 +5,10 @@
 import { textOfQuery } from '../arguments/event-match.js'
 import { type CheckedQuery, isMatch } from '../arguments/event-query.js'
 import type { ByteCache } from '../byte-cache.js'
-import { JoinedBlocks } from '../format/joined-blocks.js'
+import { AnswerEvents } from './answer-events.js'
+import type { JoinedBlocks } from '../format/joined-blocks.js'
 import { isTooLong } from './topic-cache.js'
 import type { LogEvent } from '../api/log-event.js'
-import { Block } from '../format/block.js'
-import { encodeEvents } from '../format/block-parts.js'
 import type { LabelAges } from './label-ages.js'
 import type { TopicState } from './topic-state.js'
 
@@ -19,7 +18,7 @@ const bytesPerAnswer = 700
 export interface Answer {
   readonly key: string
   /** The events that match, from the first one of the topic on. */
-  readonly events: JoinedBlocks
+  readonly events: AnswerEvents
   /** The answer has all events up to this id. */
   upTo: bigint
   /** The value of `changes` when the answer was found. */
@@ -57,15 +56,27 @@ export class AnswerCache {
     return events
   }
 
+  /** The id up to which a read has shown that no event after `after` matches; at least `after`. */
+  freeUpTo(topic: string, query: CheckedQuery, after: bigint): bigint {
+    const answer = this.get(topic, query)
+    if (answer === undefined || answer.events.lastId > after) return after
+    return answer.upTo > after ? answer.upTo : after
+  }
+
+  /** The events of an answer as blocks. */
+  blocks(answer: Answer): JoinedBlocks {
+    const { capacity } = answer.events
+    const blocks = answer.events.encoded()
+    if (answer.events.capacity !== capacity) this.keep(answer)
+    return blocks
+  }
+
   /** Adds the events of an append, which has proved that no other event after `after` matches. */
   extend(query: CheckedQuery, after: bigint, appended: readonly LogEvent[]): void {
     const { topic, id } = appended[0]!
     const answer = this.get(topic, query)
     if (answer === undefined || answer.upTo < after || answer.upTo >= id) return
-    for (const event of appended) {
-      if (isMatch(query, event.attributes))
-        answer.events.add(new Block(topic, encodeEvents([event], {})))
-    }
+    answer.events.add(appended.filter((event) => isMatch(query, event.attributes)))
     answer.upTo = appended.at(-1)!.id
     this.keep(answer)
   }
@@ -73,7 +84,17 @@ export class AnswerCache {
   /** An answer that has nothing yet. */
   begin(topic: string, query: CheckedQuery): Answer {
     const { changes } = this
-    return { key: keyOf(topic, query), events: new JoinedBlocks(topic), upTo: 0n, changes }
+    return { key: keyOf(topic, query), events: new AnswerEvents(topic), upTo: 0n, changes }
+  }
+
+  /** What is known, as an answer that nobody else changes. */
+  copy(topic: string, query: CheckedQuery): Answer {
+    const answer = this.begin(topic, query)
+    const known = this.#cache.get(answer.key) as Answer | undefined
+    if (known?.changes !== this.changes) return answer
+    answer.events.add(known.events.decoded(0n))
+    answer.upTo = known.upTo
+    return answer
   }
 
   /** Keeps an answer, unless it has become too long. */

@@ -4,7 +4,7 @@
  */
 import type { Block } from '../format/block.js'
 import { type BlockName, decodeCommit } from '../format/commit-record.js'
-import { encodeIds } from '../format/merged-ids.js'
+import { encodeIds, hasDistance } from '../format/merged-ids.js'
 import type { DatabaseSnapshot } from './database.js'
 import { appendId, trailingId } from './keyspace.js'
 import type { Store } from './store.js'
@@ -24,6 +24,18 @@ export function blocksOfCommit(
 ): CommitBlock[] | Promise<CommitBlock[]> {
   const names = decoded(() => decodeCommit(value))
   return names instanceof Error ? searchBlocks(store, trailingId(key), snapshot) : names
+}
+
+/** The block of a commit that has the event with which a labelled block ended. */
+export function holderOf(id: bigint, blocks: readonly CommitBlock[]): BlockName | undefined {
+  const around = blocks.filter(
+    ({ lastId, merged }) => lastId >= id && (merged?.firstId ?? lastId) <= id,
+  )
+  if (around.length === 1) return around[0]
+  return around.find(({ lastId, merged, hasUnknownIds }) => {
+    if (lastId === id) return true
+    return hasUnknownIds !== true && hasDistance(merged!.ids, Number(id - merged!.firstId))
+  })
 }
 
 /** The lowest id that an event can have in the commit that contains this id. */

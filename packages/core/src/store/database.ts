@@ -43,7 +43,7 @@ export interface Database {
   /** Values in the order of the keys. */
   getMany(keys: Uint8Array[], options: DatabaseReadOptions): Promise<unknown[]>
   /** Added by Goethe: `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. */
-  getNow?(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined
+  getNow?(keys: readonly Uint8Array[], borrows?: boolean): (Uint8Array | undefined)[] | undefined
   iterator(options: DatabaseRangeOptions): DatabaseIterator
   /** Called only if `supports.explicitSnapshots` is true. */
   snapshot(): DatabaseSnapshot

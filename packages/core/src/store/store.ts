@@ -95,10 +95,13 @@ export class Store {
     return store
   }
 
-  /** Reads a few keys at once. Returns undefined if the caller must use `getMany`. */
-  getNow(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined {
+  /**
+   * Reads a few keys at once. Returns undefined if the caller must use `getMany`. With `borrows`, the values
+   * are valid only until the next such call.
+   */
+  getNow(keys: readonly Uint8Array[], borrows = false): (Uint8Array | undefined)[] | undefined {
     try {
-      const values = this.root.getNow?.(keys)
+      const values = this.root.getNow?.(keys, borrows)
       if (values !== undefined) this.reads++
       return values
     } catch (error) {

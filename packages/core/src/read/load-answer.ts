@@ -1,0 +1,81 @@
+/**
+ * Loads all events of a topic that match a query, as an application does before each decision. A reader finds
+ * the same events, but its steps take as long as reading them.
+ */
+import type { AbortSignalLike } from '../api/abort-signal.js'
+import type { LogEvent } from '../api/log-event.js'
+import type { CheckedQuery } from '../arguments/event-query.js'
+import { abortedError } from '../errors.js'
+import { BlockRange } from '../format/block-range.js'
+import { ownEvents } from '../format/own-events.js'
+import type { LabelIndex } from '../labels/label-index.js'
+import { LabelSearch } from '../labels/label-search.js'
+import { loadedBlocksAtATime, loadedEventsPerBlockMax } from '../limits.js'
+import type { AnswerCache } from '../state/answer-cache.js'
+import type { BlockCache } from '../state/block-cache.js'
+import { isTooLong } from '../state/topic-cache.js'
+import type { TopicState } from '../state/topic-state.js'
+import type { Store } from '../store/store.js'
+import { type Labelled, borrowedBlocks, labelledBlocks } from './labelled-blocks.js'
+import { firstKeptId } from './topic-scan.js'
+
+interface LoadContext {
+  store: Store
+  labels: LabelIndex
+  blockCache: BlockCache
+  answerCache: AnswerCache
+  lastId(): bigint
+  assertOpen(): void
+}
+
+/**
+ * Resolves with undefined if this needs a reader: because a large share of the events match, or some are
+ * damaged, or were erased meanwhile.
+ */
+export async function loadAnswer(
+  { store, labels, blockCache, answerCache, lastId, assertOpen }: LoadContext,
+  state: TopicState,
+  query: CheckedQuery,
+  signal: AbortSignalLike | undefined,
+): Promise<LogEvent[] | undefined> {
+  const answer = answerCache.copy(state.topic, query)
+  const events = answer.upTo === 0n ? [] : answer.events.decoded(0n)
+  if (state.trimmed.id > answer.upTo) answer.upTo = state.trimmed.id
+  const endId = lastId()
+  const ids = await new LabelSearch(store, labels, query).singleBlocks(answer.upTo)
+  if (ids === undefined) return undefined
+  const context = { store, cache: blockCache, filter: state.topic }
+  for (let at = 0; at < ids.length; at += loadedBlocksAtATime) {
+    assertOpen()
+    if (signal?.aborted) throw abortedError(signal)
+    const some = ids.slice(at, at + loadedBlocksAtATime)
+    const blocks = borrowedBlocks(context, some) ?? (await labelledBlocks(context, some))
+    const found = matchingEvents(blocks, query, answer.upTo)
+    if (found === undefined) return undefined
+    if (at === 0 && found.length > loadedBlocksAtATime * loadedEventsPerBlockMax) return undefined
+    if (!isTooLong(answer.events)) answer.events.add(found)
+    answer.upTo = some.at(-1)!
+    for (const event of ownEvents(found)) events.push(event)
+  }
+  if (answer.changes !== answerCache.changes) return undefined
+  if (endId > answer.upTo) answer.upTo = endId
+  answerCache.keep(answer)
+  const firstId = firstKeptId(state)
+  return events.filter(({ id }) => id >= firstId)
+}
+
+/** The events after an id, each once. Undefined if a block is damaged. */
+function matchingEvents(
+  blocks: readonly Labelled[],
+  query: CheckedQuery,
+  after: bigint,
+): LogEvent[] | undefined {
+  const events: LogEvent[] = []
+  for (const range of blocks) {
+    if (!(range instanceof BlockRange)) return undefined
+    for (const event of range.matching(query).events()) {
+      if (event.id > (events.at(-1)?.id ?? after)) events.push(event)
+    }
+  }
+  return events
+}
