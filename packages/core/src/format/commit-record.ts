@@ -31,10 +31,9 @@ export function encodeCommit(blocks: readonly BlockName[]): Uint8Array {
 /** Throws RecordError if the bytes are damaged. */
 export function decodeCommit(bytes: Uint8Array): BlockName[] {
   const reader = new RecordReader(bytes)
-  const blocks = Array.from({ length: reader.number() }, (): BlockName => ({
-    topic: reader.text(),
-    lastId: reader.id(),
-  }))
+  const blocks: BlockName[] = []
+  for (let left = reader.number(); left > 0; left--)
+    blocks.push({ topic: reader.text(), lastId: reader.id() })
   while (!reader.ended) {
     const block = blocks[reader.number()]
     if (block === undefined) throw new RecordError('it describes a block that it does not list')

@@ -7,13 +7,13 @@ import { BlockRange } from '../format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
 import type { Block } from '../format/block.js'
 import { RangeOrder, inReadOrder, neededAt } from './range-order.js'
-import { appendId, within } from '../store/keyspace.js'
+import { within } from '../store/keyspace.js'
 import { type TopicFilter, matches } from '../state/recent.js'
-import { ReadSize } from '../store/read-size.js'
+import { BlockFetches } from './block-fetches.js'
 import type { Store } from '../store/store.js'
 import type { StoreScan } from '../store/store-scan.js'
-import { type Trimmed, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
-import { type BlockScan, gapError } from './topic-scan.js'
+import { decodeTopicRecord } from '../format/topic-record.js'
+import { type BlockScan, type TopicPlace, firstKeptId, gapError } from './topic-scan.js'
 import { blockAt, reading } from '../store/stored-entry.js'
 import { topicRecords } from './topic-catalog.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
@@ -25,11 +25,6 @@ const topicsMax = 65_536
 
 /** Bytes of `commits` entries that name several hundred blocks. */
 const fewBytes = 16 * 1024
-
-interface SeenTopic {
-  trimmed: Trimmed
-  before: { id: bigint; sequence: number } | undefined
-}
 
 interface LogScanOptions {
   reverse?: boolean | undefined
@@ -46,16 +41,18 @@ export class LogScan implements BlockScan {
   #id: bigint
   readonly #reverse: boolean
   #scan: StoreScan | undefined
-  #names: BlockName[] = []
+  readonly #fetches: BlockFetches
   #order: RangeOrder
   /** The last ids of blocks that were not as their commits say, since the last events were returned. */
   readonly #changed = new Set<bigint>()
   /** The block at which the scan ends, and why. */
   #damage: { name: BlockName; error: GoetheError } | undefined
-  readonly #size: ReadSize
   readonly #skippedMax: number
   #skipped = 0
-  readonly #topics = new Map<string, SeenTopic>()
+  /** For each topic, the last event that was read. */
+  readonly #before = new Map<string, TopicPlace>()
+  /** For topics with blocks of several events, the first id that is not trimmed. */
+  readonly #keptIds = new Map<string, bigint>()
 
   /** Reads ids from `id` on, or in reverse up to it. */
   constructor(
@@ -64,7 +61,7 @@ export class LogScan implements BlockScan {
     id: bigint,
     { reverse = false, needed, skippedMax = Infinity }: LogScanOptions = {},
   ) {
-    this.#size = new ReadSize(needed)
+    this.#fetches = new BlockFetches(store, needed)
     this.#skippedMax = skippedMax
     this.#store = store
     this.#filter = filter
@@ -81,9 +78,8 @@ export class LogScan implements BlockScan {
   async next(): Promise<BlockRange[]> {
     for (;;) {
       if (this.#damage !== undefined) throw this.#damage.error
-      const names = await this.#nextNames()
-      if (names.length === 0) return []
-      if (!(await this.#read(names))) {
+      if (!(await this.#list())) return []
+      if (!(await this.#read())) {
         await this.#beginAgain()
         continue
       }
@@ -101,52 +97,61 @@ export class LogScan implements BlockScan {
 
   /** Takes the events before the first block that was not read. */
   #takeReady(): BlockRange[] {
-    const next = this.#damage?.name ?? this.#names[0]
+    const next = this.#damage?.name ?? this.#fetches.next
     return this.#order.takeBefore(next && neededAt(next, this.#reverse))
   }
 
-  /** Returns the names of the next blocks, as many as one read should fetch. */
-  async #nextNames(): Promise<BlockName[]> {
+  /** Reads commits until there are blocks to fetch. Returns false at the end. */
+  async #list(): Promise<boolean> {
     const scan = (this.#scan ??= await this.#open())
-    while (this.#names.length === 0) {
+    while (this.#fetches.next === undefined) {
       const entries = this.isSparse ? [] : await scan.next()
-      if (entries.length === 0) return []
+      if (entries.length === 0) return false
       const listed: BlockName[] = []
       for (const entry of entries) {
         const found = blocksOfCommit(this.#store, entry)
         const names = Array.isArray(found) ? found : await found
         for (const name of inReadOrder(names, this.#reverse)) listed.push(name)
       }
-      this.#names = listed.filter(({ topic, lastId }) => {
+      const wanted = listed.filter(({ topic, lastId }) => {
         return (this.#reverse || lastId >= this.#id) && matches(this.#filter, topic)
       })
-      this.#skipped = this.#names.length > 0 ? 0 : this.#skipped + listed.length
+      this.#fetches.begin(wanted)
+      this.#skipped = wanted.length > 0 ? 0 : this.#skipped + listed.length
     }
-    return this.#names.splice(0, this.#size.next)
+    return true
   }
 
   /** Continues with the commits as they are now. */
   async #beginAgain(): Promise<void> {
     await this.#scan?.close()
     this.#scan = undefined
-    this.#names = []
+    this.#fetches.begin([])
     this.#order = new RangeOrder(this.#reverse)
     // The next block of a topic may begin with events that were read before.
-    this.#topics.clear()
+    this.#before.clear()
+    this.#keptIds.clear()
   }
 
   /** Returns false if blocks were merged since their commits were read. */
-  async #read(names: BlockName[]): Promise<boolean> {
-    const { events } = this.#store.keyspaces
-    await this.#meet(names)
-    const keys = names.map(({ topic, lastId }) => appendId(events.topicPrefix(topic), lastId))
-    const values = await this.#store.getMany(keys)
+  async #read(): Promise<boolean> {
+    const { names, keys, values: fetched } = this.#fetches.take()
+    let values = await fetched
+    const decode = (): (Block | Error)[] =>
+      names.map(({ topic }, at) => blockAt(topic, keys[at]!, values[at]))
+    let blocks = decode()
+    if (!(await this.#meet(blocks))) {
+      values = await this.#store.getMany(keys)
+      blocks = decode()
+    }
+    if (this.#before.size > topicsMax) this.#before.clear()
     let bytes = 0
-    for (const [index, name] of names.entries()) {
+    for (let index = 0; index < names.length; index++) {
+      const name = names[index]!
       const value = values[index]
       if (value === undefined && (await this.#isRemoved(name))) continue
       // A block that is still missing after its commit was read again is reported as damaged.
-      const block = blockAt(name.topic, keys[index]!, value)
+      const block = blocks[index]!
       const isDamaged = block instanceof Error
       const isChanged = isDamaged
         ? value === undefined
@@ -155,7 +160,8 @@ export class LogScan implements BlockScan {
         this.#changed.add(name.lastId)
         return false
       }
-      const error = await (isDamaged ? this.#damageAt(name, block) : this.#gapBefore(block))
+      const doubt = isDamaged ? this.#damageAt(name, block) : this.#gapBefore(block)
+      const error = doubt && (await doubt)
       if (error !== undefined) {
         this.#damage = { name, error }
         break
@@ -164,7 +170,7 @@ export class LogScan implements BlockScan {
       bytes += block.bytes.length
       this.#order.add(this.#range(block))
     }
-    this.#size.note(names.length, bytes)
+    this.#fetches.note(names.length, bytes)
     return true
   }
 
@@ -176,36 +182,38 @@ export class LogScan implements BlockScan {
       : damagedEventsError(damage, cause)
   }
 
-  async #gapBefore(block: Block): Promise<GoetheError | undefined> {
+  /** Only a gap needs a promise. */
+  #gapBefore(block: Block): Promise<GoetheError | undefined> | undefined {
     if (this.#reverse) return undefined
-    const seen = this.#topics.get(block.topic)!
-    const { before } = seen
-    seen.before = { id: block.lastId, sequence: block.lastSequence }
+    const before = this.#before.get(block.topic)
+    this.#before.set(block.topic, { id: block.lastId, sequence: block.lastSequence })
     if (before === undefined || before.sequence + 1 === block.firstSequence) return undefined
     return gapError(this.#store, block.topic, before, block)
   }
 
   #range(block: Block): BlockRange {
-    const seen = this.#topics.get(block.topic)!
-    const firstId = seen.trimmed.id + 1n
+    const firstId = this.#keptIds.get(block.topic) ?? 0n
     return this.#reverse
       ? BlockRange.between(block, firstId, this.#id)
       : BlockRange.between(block, firstId > this.#id ? firstId : this.#id, block.lastId)
   }
 
-  /** Loads the trimmed start of topics that appear for the first time. */
-  async #meet(names: BlockName[]): Promise<void> {
-    const fresh = [...new Set(names.map(({ topic }) => topic))].filter(
-      (topic) => !this.#topics.has(topic),
-    )
-    if (fresh.length === 0) return
-    if (this.#topics.size + fresh.length > topicsMax) this.#topics.clear()
-    const all = this.#topics.size === 0 ? [...new Set(names.map(({ topic }) => topic))] : fresh
-    const records = await topicRecords(this.#store, all)
-    for (const topic of all) {
-      const trimmed = records.get(topic)?.trimmed ?? nothingTrimmed
-      this.#topics.set(topic, { trimmed, before: undefined })
+  /**
+   * Loads the trimmed start of the blocks' topics. A block of one event needs none, because a trim deletes it.
+   * Returns false if a topic has no record: it may have been deleted since the blocks were read.
+   */
+  async #meet(blocks: readonly (Block | Error)[]): Promise<boolean> {
+    if (this.#keptIds.size > topicsMax) this.#keptIds.clear()
+    const fresh = new Set<string>()
+    for (const block of blocks) {
+      if (block instanceof Error || block.count === 1) continue
+      if (!this.#keptIds.has(block.topic)) fresh.add(block.topic)
     }
+    const records = await topicRecords(this.#store, [...fresh])
+    for (const [topic, record] of records) {
+      this.#keptIds.set(topic, firstKeptId({ record, trimmed: record.trimmed }))
+    }
+    return records.size === fresh.size
   }
 
   /** True if a block that a commit names was trimmed meanwhile, or deleted with its topic. */

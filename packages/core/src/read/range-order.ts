@@ -32,6 +32,10 @@ export class RangeOrder {
   takeBefore(id?: bigint): BlockRange[] {
     const taken: BlockRange[] = []
     for (const range of this.#ranges.splice(0)) {
+      if (id === undefined || this.#isBefore(this.endOf(range), id)) {
+        taken.push(range)
+        continue
+      }
       const [part, rest] = this.#split(range, id)
       if (part !== undefined) taken.push(part)
       if (rest !== undefined) this.#ranges.push(rest)

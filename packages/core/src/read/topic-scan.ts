@@ -21,7 +21,7 @@ export interface BlockScan {
 }
 
 /** An event of a topic. */
-interface TopicPlace {
+export interface TopicPlace {
   id: bigint
   sequence: number
 }
@@ -83,7 +83,8 @@ export class TopicScan implements BlockScan {
           this.#damage = damagedEventsError(damage, block)
           break
         }
-        this.#damage = await this.#gapBefore(block)
+        const gap = this.#gapBefore(block)
+        this.#damage = gap && (await gap)
         if (this.#damage !== undefined) break
         const range = BlockRange.between(block, this.#firstId, block.lastId)
         if (range.count > 0) ranges.push(range)
@@ -96,7 +97,8 @@ export class TopicScan implements BlockScan {
     return this.#scan.close()
   }
 
-  async #gapBefore(block: Block): Promise<GoetheError | undefined> {
+  /** Only a gap needs a promise. */
+  #gapBefore(block: Block): Promise<GoetheError | undefined> | undefined {
     const before = this.#before
     const isFirst = this.#isFirst
     this.#before = { id: block.lastId, sequence: block.lastSequence }
@@ -200,7 +202,7 @@ export class ReverseTopicScan implements BlockScan {
  * The lowest id that an event of the topic can have now. An event from before the topic was created
  * belongs to a deleted topic of the same name.
  */
-export function firstKeptId({ trimmed, record }: TopicState): bigint {
+export function firstKeptId({ trimmed, record }: Pick<TopicState, 'trimmed' | 'record'>): bigint {
   return record === undefined || record.createdId <= trimmed.id ? trimmed.id + 1n : record.createdId
 }
 

@@ -10,6 +10,7 @@ import type { Store } from '../store/store.js'
 import { blockAt, reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { StoreEntry } from '../store/store-scan.js'
+import { TopicCensus } from './topic-census.js'
 
 export interface FirstEvent extends EventReference {
   /** The last trimmed event when this one was looked up. */
@@ -74,20 +75,32 @@ interface IndexedLog {
 
 /** The states of the topics in use. */
 export class TopicStates extends LoadedStates<TopicState> {
+  readonly census: TopicCensus
+
   /** A load rejects with GOETHE_CORRUPT if nothing intact tells where the topic ends. */
   constructor(store: Store, log: IndexedLog) {
     super(topicStatesMax, async (topic) => {
       const state = new TopicState(topic, store)
-      await readState(store, log, state)
+      await readState(store, log, this.census, state)
       return state
     })
+    this.census = new TopicCensus(store)
   }
 }
 
-async function readState(store: Store, log: IndexedLog, state: TopicState): Promise<void> {
+async function readState(
+  store: Store,
+  log: IndexedLog,
+  census: TopicCensus,
+  state: TopicState,
+): Promise<void> {
   const recordKey = store.keyspaces.topics.key(state.topic)
   const bytes = await store.get(recordKey)
-  if (bytes === undefined) return checkUnborn(store, state, recordKey)
+  if (bytes === undefined) {
+    if (census.excludes(state.topic)) return
+    await checkUnborn(store, state, recordKey)
+    return census.noteSearch()
+  }
   // Reads the index first: a commit between the two reads then makes the block newer than the
   // index, never older.
   const lastIndex = await lastIndexEntry(store, log, state)

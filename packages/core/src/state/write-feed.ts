@@ -188,6 +188,7 @@ export class WriteFeed {
       this.#context.topicCache.forget(topic)
       this.#unobliged.push({ topic, firstId: 0n, lastId: this.lastId })
     }
+    this.#context.states.census.noteTopic(topic)
     const record = bytes && decodeTopicRecord(bytes)
     if (record !== undefined && record.trimmed.id > this.trimmedId)
       this.trimmedId = record.trimmed.id

@@ -17,7 +17,7 @@
  */
 import { putUint64BigEndian, uint64BigEndian } from '../format/fixed-integers.js'
 import { idBytes } from '../format/record.js'
-import { bytesOfText, textOfBytes } from '../text/utf8.js'
+import { bytesOfText, putText, textOfBytes } from '../text/utf8.js'
 
 const separator = 0x3a // ':'
 
@@ -79,6 +79,26 @@ export class Keyspace {
     prefix.set(key)
     prefix[key.length] = separator
     return prefix
+  }
+
+  /** The `topic:id` keys of many blocks. They share one buffer, which saves LevelDB's binding one for each. */
+  blockKeys(names: readonly { topic: string; lastId: bigint }[]): Uint8Array[] {
+    const { prefix } = this
+    const fixedBytes = prefix.length + 1 + idBytes
+    const bytes = new Uint8Array(
+      names.reduce((sum, { topic }) => sum + fixedBytes + 3 * topic.length, 0),
+    )
+    const { buffer } = bytes
+    let end = 0
+    return names.map(({ topic, lastId }) => {
+      const begin = end
+      bytes.set(prefix, begin)
+      const at = putText(bytes, begin + prefix.length, topic)
+      bytes[at] = separator
+      putUint64BigEndian(bytes, at + 1, lastId)
+      end = at + 1 + idBytes
+      return new Uint8Array(buffer, begin, end - begin)
+    })
   }
 
   /** The key of a consumer or producer of this topic. */

@@ -28,6 +28,16 @@ export function bytesOfText(text: string): Uint8Array {
   return bytes
 }
 
+/** Writes a text, which takes up to 3 bytes for each character, and returns the offset after it. */
+export function putText(bytes: Uint8Array, begin: number, text: string): number {
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at)
+    if (code >= 0x80) return begin + encoder.encodeInto(text, bytes.subarray(begin)).written
+    bytes[begin + at] = code
+  }
+  return begin + text.length
+}
+
 const poolBytes = 16 * 1024
 
 /** Encodes many texts into shared memory, which takes longer to allocate than to fill. */

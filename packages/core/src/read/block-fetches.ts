@@ -1,0 +1,71 @@
+/**
+ * Fetches blocks by their names. Small blocks lie all over the store, which takes about as long to find them
+ * as the reader takes for their events. So in a long read, the store finds the next ones meanwhile.
+ */
+import type { BlockName } from '../format/commit-record.js'
+import { readAheadBlocks } from '../limits.js'
+import { ReadSize } from '../store/read-size.js'
+import type { Store } from '../store/store.js'
+
+/** Fetches that run beside the reader. The thread pool of Node.js has four threads, and writes need some. */
+const aheadMax = 2
+
+/** Together, they take no more memory than one usual read. */
+const blocksPerFetchAhead = readAheadBlocks / 4
+
+interface Fetch {
+  readonly names: BlockName[]
+  readonly keys: Uint8Array[]
+  readonly values: Promise<(Uint8Array | undefined)[]>
+}
+
+export class BlockFetches {
+  readonly #store: Store
+  readonly #size: ReadSize
+  #ahead: Fetch[] = []
+  /** The blocks behind those of `#ahead`. */
+  #names: BlockName[] = []
+  #taken = 0
+
+  /** `needed` is the number of blocks after which the caller probably stops. */
+  constructor(store: Store, needed: number | undefined) {
+    this.#store = store
+    this.#size = new ReadSize(needed)
+  }
+
+  /** The first block that was not taken. */
+  get next(): BlockName | undefined {
+    return this.#ahead[0]?.names[0] ?? this.#names[0]
+  }
+
+  /** Replaces the blocks that are left. */
+  begin(names: BlockName[]): void {
+    this.#names = names
+    this.#ahead = []
+  }
+
+  take(): Fetch {
+    const readsAhead = this.#size.next === readAheadBlocks && this.#taken >= readAheadBlocks
+    const count = readsAhead ? blocksPerFetchAhead : this.#size.next
+    const fetch = this.#ahead.shift() ?? this.#fetch(count)
+    this.#taken += fetch.names.length
+    if (!readsAhead) return fetch
+    while (this.#ahead.length < aheadMax && this.#names.length > 0)
+      this.#ahead.push(this.#fetch(count))
+    return fetch
+  }
+
+  /** Takes note of the size of the blocks that were taken last. */
+  note(blocks: number, bytes: number): void {
+    this.#size.note(blocks, bytes)
+  }
+
+  #fetch(count: number): Fetch {
+    const names = this.#names.splice(0, count)
+    const keys = this.#store.keyspaces.events.blockKeys(names)
+    const values = this.#store.getMany(keys)
+    // The reader may stop before it takes this fetch.
+    values.catch(() => undefined)
+    return { names, keys, values }
+  }
+}
