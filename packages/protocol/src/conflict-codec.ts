@@ -68,7 +68,8 @@ export function readConflict(
   before: SentConflict | undefined,
 ): SentConflict {
   const outer = reader.enter()
-  const match = [...(before?.match ?? [])]
+  // A copy for each part would take quadratic time.
+  const match = (before?.match ?? []) as EventQueryItem[]
   let { in: topics, after = 0n } = before ?? {}
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.match) match.push(readItem(reader))

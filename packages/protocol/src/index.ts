@@ -103,3 +103,4 @@ export {
   reflectionMethods,
 } from './standard-services.js'
 export * as messages from './messages.js'
+export { costMaxOf, costOfMessage, itemCosts, tooManyItems } from './request-cost.js'

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { isJson } from './json-check.js'
 import {
   compactJson,
   elementsOfJson,
   indentJson,
-  isJson,
   membersOfJson,
   quoteJsonMembers,
 } from './json-text.js'

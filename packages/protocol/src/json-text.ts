@@ -1,33 +1,32 @@
 /**
  * Handles JSON as text, so that it stays as it was written. JavaScript reads 12345678901234567890
  * and 0.10 as other numbers. So Goethe cuts the JSON that it stores, shows or compares out of the
- * original text, and never serializes it from parsed values. Except for `isJson`, the functions
+ * original text, and never serializes it from parsed values. The functions
  * expect a text that `JSON.parse` accepts, and do not check it.
  */
+import { afterSpace, isSpace } from './json-check.js'
 
-/** True if the text is JSON. */
-export function isJson(text: string): boolean {
-  try {
-    JSON.parse(text)
-    return true
-  } catch {
-    return false
-  }
-}
+/** Called before each item is cut out. It can throw to limit their number. */
+type OnItem = () => void
+
+/** A text of many pieces keeps an object for each, unless they are joined now and then. */
+const piecesMax = 4096
 
 /** Removes white space between tokens, so that the text is on one line. */
 export function compactJson(text: string): string {
   let compact = ''
+  const pieces: string[] = []
   let start = 0
   for (let at = 0; at < text.length; at++) {
     if (text[at] === '"') {
       at = endOfString(text, at)
     } else if (isSpace(text, at)) {
-      compact += text.slice(start, at)
-      start = at + 1
+      if (pieces.push(text.slice(start, at)) === piecesMax) compact += pieces.splice(0).join('')
+      start = afterSpace(text, at)
+      at = start - 1
     }
   }
-  return compact + text.slice(start)
+  return start === 0 ? text : compact + pieces.join('') + text.slice(start)
 }
 
 /** Formats the text for people, with one line for each member and element. */
@@ -64,10 +63,16 @@ export function indentJson(text: string): string {
   return [...lines, line].join('\n')
 }
 
+/** Returns the string that a value is, or undefined for another value, which it does not parse. */
+export function stringOfJson(text: string): string | undefined {
+  return text.startsWith('"') ? (JSON.parse(text) as string) : undefined
+}
+
 /** Returns the texts of an array's elements. */
-export function elementsOfJson(text: string): string[] {
+export function elementsOfJson(text: string, onItem?: OnItem): string[] {
   const elements: string[] = []
   for (let at = afterSpace(text, afterSpace(text, 0) + 1); text[at] !== ']';) {
+    onItem?.()
     const end = endOfValue(text, at)
     elements.push(text.slice(at, end))
     at = afterComma(text, end)
@@ -79,9 +84,10 @@ export function elementsOfJson(text: string): string[] {
  * Returns the texts of an object's values by their names. If a name occurs more than once, the last
  * value counts, as in JavaScript.
  */
-export function membersOfJson(text: string): Map<string, string> {
+export function membersOfJson(text: string, onItem?: OnItem): Map<string, string> {
   const members = new Map<string, string>()
   for (let at = afterSpace(text, afterSpace(text, 0) + 1); text[at] !== '}';) {
+    onItem?.()
     const nameEnd = endOfString(text, at) + 1
     const start = afterSpace(text, afterSpace(text, nameEnd) + 1)
     const end = endOfValue(text, start)
@@ -96,13 +102,14 @@ export function membersOfJson(text: string): Map<string, string> {
  * text of the value: `{"a":1.0}` becomes `{"a":"1.0"}`. After `JSON.parse`, such a member is still
  * as it was written.
  */
-export function quoteJsonMembers(text: string, name: string): string {
+export function quoteJsonMembers(text: string, name: string, onItem?: OnItem): string {
   let quoted = ''
   let copied = 0
   for (let at = text.indexOf('"'); at !== -1; at = text.indexOf('"', at)) {
     const nameEnd = endOfString(text, at) + 1
     const colon = afterSpace(text, nameEnd)
     if (text[colon] === ':' && JSON.parse(text.slice(at, nameEnd)) === name) {
+      onItem?.()
       const start = afterSpace(text, colon + 1)
       at = endOfValue(text, start)
       quoted += text.slice(copied, start) + JSON.stringify(compactJson(text.slice(start, at)))
@@ -180,16 +187,6 @@ function endOfValue(text: string, start: number): number {
 
 function isEnd(token: string): boolean {
   return token === '}' || token === ']'
-}
-
-function isSpace(text: string, at: number): boolean {
-  const code = text.charCodeAt(at)
-  return code === 0x20 || code === 0x0a || code === 0x0d || code === 0x09
-}
-
-function afterSpace(text: string, at: number): number {
-  while (isSpace(text, at)) at++
-  return at
 }
 
 function afterComma(text: string, end: number): number {

@@ -50,6 +50,8 @@ export interface Method<Request, Response> {
   responseStream: boolean
   request: Codec<Request>
   response: Codec<Response>
+  /** Describes the request, for `costOfMessage`. */
+  input?: DescMessage
 }
 
 /** Creates the codec of a message with protobuf-es. */
@@ -78,6 +80,7 @@ export function methodOf<Desc extends DescribedMethod>(desc: Desc): MethodOf<Des
     path: `/${desc.parent.typeName}/${desc.name}`,
     requestStream: desc.methodKind === 'client_streaming' || desc.methodKind === 'bidi_streaming',
     responseStream: desc.methodKind === 'server_streaming' || desc.methodKind === 'bidi_streaming',
+    input: desc.input,
     request: messageCodec(desc.input) as Codec<MessageShape<Desc['input']>>,
     response: messageCodec(desc.output) as Codec<MessageShape<Desc['output']>>,
   }

@@ -4,13 +4,14 @@
  * take a while to load.
  */
 export { bytesOfBase64, bytesOfHex } from './binary-text.js'
+export { checkJson, countJsonValues, isJson } from './json-check.js'
 export {
   compactJson,
   elementsOfJson,
   indentJson,
-  isJson,
   lostNumberOfJson,
   membersOfJson,
   quoteJsonMembers,
+  stringOfJson,
 } from './json-text.js'
 export { type ShownEncoding, decodeText, encodingBytes, encodingOf } from './text-encoding.js'

@@ -39,10 +39,14 @@ const characterBytesMax = 3
 type Events = Pick<SentAppend, 'payloads' | 'attributes'>
 
 /** How many bytes the events of an append count for; at least as many as they have in a message. */
-export function bytesOf({ payloads, attributes, also }: Events & StreamedAppend): number {
+export function bytesOf({ payloads, attributes, unless, also }: Events & StreamedAppend): number {
   let bytes = payloads.length * eventOverheadBytes
   for (const { length } of payloads) bytes += length
   for (const own of attributes ?? []) if (own !== undefined) bytes += characterBytesMax * own.size
+  for (const { types = [], tags = [] } of unless?.match ?? []) {
+    for (const { length } of [...types, ...tags])
+      bytes += eventOverheadBytes + characterBytesMax * length
+  }
   for (const part of also ?? []) {
     bytes += bytesOf(part) + characterBytesMax * part.topic.length + eventOverheadBytes
   }

@@ -9,7 +9,6 @@ import {
   type AppendOutcome,
   type StreamedAppend,
   type StreamedReceipt,
-  appendRequestSize,
   eventLogMethods,
   explainRefusal,
 } from '@goethe/protocol'
@@ -32,7 +31,7 @@ import { backoffMs, retryDelayMs } from '../connection/backoff.js'
 import { openDuplex } from '../connection/calls.js'
 import type { Connection } from '../connection/connection.js'
 import { closedError, errorOf, isDisconnect, isPassing } from '../connection/failures.js'
-import { tooLarge } from './too-large.js'
+import { whyTooLarge } from './too-large.js'
 import { lateMs } from '../connection/lead-search.js'
 import { deadlineOf, pause } from '../connection/waiting.js'
 
@@ -194,10 +193,11 @@ export class AppendSender {
     while (this.#underWay.bytes < inFlightBytesMax) {
       const group = this.#queue.take()
       if (group === undefined) return undefined
-      if (isTooLarge(group, bytesMax)) {
+      const refusal = whyTooLarge(group, bytesMax)
+      if (refusal !== undefined) {
         this.#queue.settle(group, 'refused')
         if (group.size > 1) this.#queue.split(group)
-        else group.reject(tooLarge(group, bytesMax))
+        else group.reject(refusal)
         continue
       }
       this.#underWay.add(group)
@@ -363,6 +363,3 @@ function tooLate({ sends, refusal }: Group, cause: GoetheError | undefined): Goe
 }
 
 /** Checks the estimated size first, and computes the exact size only if that is too large. */
-function isTooLarge({ bytes, part }: Group, max: number): boolean {
-  return bytes > max && appendRequestSize(part) > max
-}

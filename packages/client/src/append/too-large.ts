@@ -1,9 +1,33 @@
 import { GoetheError } from '@goethe/core'
-import { appendRequestSize } from '@goethe/protocol'
+import {
+  type StreamedAppend,
+  appendRequestSize,
+  costMaxOf,
+  costOfMessage,
+  eventLogMethods,
+  tooManyItems,
+} from '@goethe/protocol'
 import type { Group } from './append-group.js'
 
-/** Creates the error for an append that is not sent because the server would refuse it. */
-export function tooLarge({ part }: Group, max: number): GoetheError {
+/** An append costs the server at most this many times the bytes that it counts for in the client. */
+const costPerByteMax = 32
+
+/** A simple append with this many events is within every limit of items. */
+const fewEvents = 2
+
+/** Returns the error for an append that is not sent because the server would refuse it. */
+export function whyTooLarge({ bytes, part }: Group, max: number): GoetheError | undefined {
+  if (bytes > max && appendRequestSize(part) > max) return tooManyBytes(part, max)
+  const costMax = costMaxOf(max)
+  if (bytes * costPerByteMax <= costMax) return undefined
+  if (part.payloads.length <= fewEvents && (part.also ?? part.unless) === undefined)
+    return undefined
+  const { input, request } = eventLogMethods.appendStream
+  const cost = costOfMessage(input!, request.encode([part]), costMax)
+  return cost > costMax ? tooManyItems(costMax) : undefined
+}
+
+function tooManyBytes(part: StreamedAppend, max: number): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_TOO_LARGE',
     `An append of ${appendRequestSize(part)} bytes for topic '${part.topic}' is larger than the ` +

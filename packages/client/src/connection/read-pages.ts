@@ -11,6 +11,9 @@ import type { Connection } from './connection.js'
 import { errorOf, isPassing, isUnknownMethod } from './failures.js'
 import { before } from './waiting.js'
 
+/** The server limits the items of a message. */
+const pagesPerMessage = 500
+
 type PagesCall = ClientDuplexStream<messages.ReadPagesRequest, readonly ReadPage[]>
 
 /** An idle stream ends after this time, because it would keep the process alive. */
@@ -146,7 +149,11 @@ class PageStream {
   #send(): void {
     const pages = this.#unsent
     this.#unsent = []
-    if (!this.#isOver) this.#call.write(create(messages.ReadPagesRequestSchema, { pages }))
+    for (let at = 0; at < pages.length && !this.#isOver; at += pagesPerMessage) {
+      this.#call.write(
+        create(messages.ReadPagesRequestSchema, { pages: pages.slice(at, at + pagesPerMessage) }),
+      )
+    }
   }
 
   #watchIdling(): void {

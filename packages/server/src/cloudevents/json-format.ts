@@ -2,7 +2,13 @@
  * CloudEvents in JSON, which HTTP calls the structured mode. Data that is JSON keeps the digits of its
  * numbers.
  */
-import { bytesOfBase64, compactJson, isJson, membersOfJson } from '@goethe/protocol/text'
+import {
+  bytesOfBase64,
+  compactJson,
+  isJson,
+  membersOfJson,
+  stringOfJson,
+} from '@goethe/protocol/text'
 import {
   type CloudEvent,
   type Data,
@@ -15,6 +21,10 @@ import { isJsonType, isTextType } from './media-type.js'
 
 const encoder = new TextEncoder()
 
+/** Limits of the attributes, checked before they are parsed. The metadata of an event holds fewer. */
+const attributesMax = 10_000
+const attributesLengthMax = 1024 * 1024
+
 /**
  * Expects valid JSON. `place` names its place in the request for errors. Throws
  * GOETHE_INVALID_ARGUMENT if it is not a CloudEvent.
@@ -22,18 +32,25 @@ const encoder = new TextEncoder()
 export function cloudEventOfJson(json: string, place: string): CloudEvent {
   const text = json.trimStart()
   if (!text.startsWith('{')) throw notCloudEvent(place, 'it is not an object')
-  const members = membersOfJson(text)
+  let count = 0
+  const members = membersOfJson(text, () => {
+    if (++count > attributesMax)
+      throw notCloudEvent(place, `it has more than ${attributesMax} attributes`)
+  })
   const data = members.get('data')
   const base64 = members.get('data_base64')
   members.delete('data')
   members.delete('data_base64')
+  if (text.length - (data?.length ?? 0) - (base64?.length ?? 0) > attributesLengthMax) {
+    throw notCloudEvent(place, `its attributes have more than ${attributesLengthMax} characters`)
+  }
   const attributes = attributesOf(members)
   checkAttributes(attributes, place)
   if (base64 === undefined || base64 === 'null') {
     return { attributes, data: data === undefined ? undefined : { json: compactJson(data) } }
   }
   if (data !== undefined) throw notCloudEvent(place, "it has both 'data' and 'data_base64'")
-  const encoded: unknown = JSON.parse(base64)
+  const encoded = stringOfJson(base64)
   const bytes = typeof encoded === 'string' ? bytesOfBase64(encoded) : undefined
   if (bytes === undefined) throw notCloudEvent(place, "its 'data_base64' is not valid base64")
   return { attributes, data: { bytes } }
@@ -75,6 +92,6 @@ export function withBytes({ attributes, data }: CloudEvent): Omit<CloudEvent, 'd
     const implied = new Map(attributes).set('datacontenttype', 'application/json')
     return { attributes: implied, bytes: encoder.encode(data.json) }
   }
-  const value: unknown = isJsonType(String(type)) ? undefined : JSON.parse(data.json)
+  const value = isJsonType(String(type)) ? undefined : stringOfJson(data.json)
   return { attributes, bytes: encoder.encode(typeof value === 'string' ? value : data.json) }
 }

@@ -119,6 +119,7 @@ export class ClusteredStore implements LogStore {
       admission,
       logger,
       tracing: new Tracing(),
+      bytesMax: () => this.#member?.forwardBytesMax ?? 0,
       appliedLsn: () => this.#member?.status.replica.appliedLsn ?? 0,
     })
     this.cluster = new ClusterOperations({

@@ -15,6 +15,7 @@ import { append, appendAll } from '../grpc/append-service.js'
 import { replayDeadLetters } from '../grpc/consume-service.js'
 import { commitCursor, deleteCursor, openCursor, seekCursor } from '../grpc/cursor-service.js'
 import { deleteTopic, redactEvents, setRetention, trimTopic } from '../grpc/topic-service.js'
+import { ReceivedMessage } from '../grpc/received-message.js'
 import type { Logger } from '../observe/log-writer.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { Tracing } from '../observe/tracing.js'
@@ -33,6 +34,8 @@ interface ForwardedRequestsOptions {
   readonly tracing: Pick<Tracing, 'begin'>
   /** Returns the last entry that readers of this member see. */
   appliedLsn(): number
+  /** Returns the size of the largest request, from which the limit of its items follows. */
+  bytesMax(): number
 }
 
 interface Call {
@@ -42,7 +45,7 @@ interface Call {
   readonly signal: AbortSignal
 }
 
-type Work = (call: Call, request: Uint8Array) => Promise<Uint8Array>
+type Work = (call: Call, request: Uint8Array, bytesMax: number) => Promise<Uint8Array>
 
 export class ForwardedRequests {
   readonly #options: ForwardedRequestsOptions
@@ -83,7 +86,7 @@ export class ForwardedRequests {
     })
     try {
       const done = await span.run(() =>
-        work({ log, erasure, context: { admission }, signal }, request),
+        work({ log, erasure, context: { admission }, signal }, request, this.#options.bytesMax()),
       )
       span.end('OK')
       return done
@@ -110,10 +113,16 @@ const works = new Map<string, Work>([
 ])
 
 function carried<Request, Response>(
-  { path, request, response }: Pick<Method<Request, Response>, 'path' | 'request' | 'response'>,
+  method: Pick<Method<Request, Response>, 'path' | 'request' | 'response' | 'input'>,
   work: (call: Call, request: Request) => Promise<Response>,
 ): [path: string, work: Work] {
-  return [path, async (call, bytes) => response.encode(await work(call, request.decode(bytes)))]
+  return [
+    method.path,
+    async (call, bytes, bytesMax) => {
+      const request = new ReceivedMessage(method, bytes, bytesMax).decode()
+      return method.response.encode(await work(call, request))
+    },
+  ]
 }
 
 /** The other member has renamed its caller's records. Those that are left are its own. */

@@ -16,6 +16,7 @@ import {
   type StreamedReceipt,
   create,
   goetheError,
+  itemCosts,
   messageBytesHeader,
   messages,
   receiptToMessage,
@@ -87,9 +88,13 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
   let wake: () => void = () => undefined
   const ending = AbortSignal.any([signal, refusing.signal])
   ending.addEventListener('abort', () => wake(), { once: true })
+  let cost = 0
+  const noteCost = (next: number): void => {
+    cost = Math.min(next, context.admission.roomBeside(0))
+  }
   try {
-    for await (const parts of incoming<readonly StreamedAppend[]>(stream, ending)) {
-      const size = parts.reduce((sum, part) => sum + bytesOf(part), 0)
+    for await (const parts of incoming<readonly StreamedAppend[]>(stream, ending, noteCost)) {
+      const size = sizeInFlight(parts, cost)
       let release: Release
       try {
         release = context.admission.bytes(size, call.identity)
@@ -236,6 +241,18 @@ function metadataOf(attributes: EventAttributes): object | undefined {
       { cause },
     )
   }
+}
+
+/** How many bytes the appends of a message count for: their own, or the cost of their items. */
+function sizeInFlight(parts: readonly StreamedAppend[], cost: number): number {
+  let bytes = 0
+  let events = 0
+  for (const part of parts) {
+    bytes += bytesOf(part)
+    events += part.payloads.length
+  }
+  // Payloads are views of the message, which need half the memory of other events.
+  return Math.max(bytes, cost - (events * itemCosts.event) / 2)
 }
 
 /** How many bytes an append counts for while it is in flight. */

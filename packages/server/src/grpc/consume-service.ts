@@ -14,6 +14,7 @@ import { notEmpty } from './append-service.js'
 import type { Call } from './grpc-call.js'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
+import { admitWhileOpen } from './received-message.js'
 import type { RemoteConsumers } from './remote-consumers.js'
 
 export async function consume(
@@ -21,7 +22,7 @@ export async function consume(
   call: StreamCall,
   stream: ServerDuplexStream<ConsumeCommand, ConsumeReport>,
 ): Promise<void> {
-  const commands = incoming<ConsumeCommand>(stream, call.signal)
+  const commands = incoming<ConsumeCommand>(stream, call.signal, admitWhileOpen(call, stream))
   const first = await commands.next()
   if (first.done === true) return
   const open = notEmpty(first.value.open, 'What to consume (the first message has to open)')

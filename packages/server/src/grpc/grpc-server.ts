@@ -36,7 +36,8 @@ import { GrpcListener, type PortTls } from './grpc-listener.js'
 import { addHealthService } from './health-service.js'
 import { legacyService } from './legacy-service.js'
 import { messageAdmission } from './message-admission.js'
-import { methodDefinition } from './method-definition.js'
+import { lazyDefinition, methodDefinition } from './method-definition.js'
+import type { ReceivedMessage } from './received-message.js'
 import { read, seek } from './read-service.js'
 import { readPages } from './page-service.js'
 import { addReflectionService } from './reflection-service.js'
@@ -122,7 +123,11 @@ function serviceBuilder(context: ServerContext) {
   const definition: Record<string, unknown> = {}
   const implementation: UntypedServiceImplementation = {}
   const add = (name: string, method: Method<never, never>, handler: unknown): void => {
-    definition[name] = methodDefinition(method as unknown as Method<unknown, unknown>)
+    // grpc-js keeps the one request of a streamed answer in `stream.request`. None of them has a list.
+    const isKept = method.responseStream && !method.requestStream
+    definition[name] = isKept
+      ? methodDefinition(method)
+      : lazyDefinition(method, context.config.limits.messageBytesMax)
     implementation[name] = handler as UntypedServiceImplementation[string]
   }
   const unary = <Request, Response>(
@@ -132,11 +137,15 @@ function serviceBuilder(context: ServerContext) {
   ): void => {
     const title = titleOf(method)
     const handler = (
-      call: ServerUnaryCall<Request, Response>,
+      call: ServerUnaryCall<ReceivedMessage<Request>, Response>,
       callback: sendUnaryData<Response>,
     ): void => {
       const record = new CallRecord(context, title, 'request', call.metadata, serviceOf(method))
-      answer(record, async () => work(await beginUnaryCall(context, call), call.request), callback)
+      const run = async (): Promise<Response> => {
+        const begun = await beginUnaryCall(context, call)
+        return call.request.use(begun, (request) => work(begun, request))
+      }
+      answer(record, run, callback)
     }
     add(name, method as Method<never, never>, handler)
   }

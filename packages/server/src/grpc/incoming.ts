@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { ReceivedMessage } from './received-message.js'
 
 /**
  * Yields the messages of a stream as they arrive, until the caller ends the stream. It differs from
@@ -7,10 +8,13 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
  *
  * - It rejects with the signal's reason as soon as the signal fires, even if no message arrives.
  * - Leaving the loop does not destroy the stream, so the caller still learns how the call ended.
+ *
+ * It decodes each message when its turn comes, with `admit`; see `ReceivedMessage`.
  */
 export async function* incoming<Message>(
   stream: Readable,
   signal: AbortSignal,
+  admit?: (cost: number) => void,
 ): AsyncGenerator<Message, void, undefined> {
   let wake: () => void = () => undefined
   const onEvent = (): void => wake()
@@ -19,8 +23,8 @@ export async function* incoming<Message>(
   try {
     for (;;) {
       signal.throwIfAborted()
-      const message = stream.read() as Message | null
-      if (message !== null) yield message
+      const message = stream.read() as ReceivedMessage<Message> | null
+      if (message !== null) yield message.decode(admit)
       else if (stream.readableEnded || stream.destroyed) {
         // Until the end of this turn, a broken stream looks like one that the caller has ended.
         await nextTurn()

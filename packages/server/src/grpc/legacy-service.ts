@@ -24,7 +24,7 @@ import { type Call, CallRecord, answer, beginUnaryCall } from './grpc-call.js'
 import { type StreamCall, serveStream, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
 import { LegacyConsumption } from './legacy-consumption.js'
-import { methodDefinition } from './method-definition.js'
+import { lazyDefinition, methodDefinition } from './method-definition.js'
 
 type CursorStream = ServerDuplexStream<messages.LegacyCursor, messages.LegacyCursor>
 
@@ -36,7 +36,7 @@ export function legacyService(context: ServerContext): {
   return {
     definition: {
       produce: methodDefinition(legacyMethods.produce),
-      consume: methodDefinition(legacyMethods.consume),
+      consume: lazyDefinition(legacyMethods.consume, 0),
     } as ServiceDefinition,
     implementation: {
       produce: (

@@ -26,6 +26,7 @@ import type { Identity } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 import { SlowInput } from '../limits/slow-input.js'
 import { type SurfaceCall, callerOf, serviceError } from './grpc-call.js'
+import { undecodable } from './received-message.js'
 
 /**
  * How many bytes the server buffers for unknown callers, such as health checks, which may arrive in
@@ -244,7 +245,7 @@ function clearStatus(
 
 function unreadable(details: string): string | undefined {
   if (details.startsWith('Error deserializing request')) {
-    return 'The message cannot be decoded as a request of this method'
+    return undecodable
   }
   if (details.startsWith('Failed to decompress')) {
     return "The message cannot be decompressed with its 'grpc-encoding'"

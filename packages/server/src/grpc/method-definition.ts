@@ -1,6 +1,7 @@
 import type { Method } from '@goethe/protocol'
+import { ReceivedMessage } from './received-message.js'
 
-/** Converts a method to the form that grpc-js takes. */
+/** Converts a method to the form that grpc-js takes. Its requests have the lowest limit of items. */
 export function methodDefinition<Request, Response>(method: Method<Request, Response>) {
   const { path, requestStream, responseStream, request, response } = method
   return {
@@ -8,10 +9,19 @@ export function methodDefinition<Request, Response>(method: Method<Request, Resp
     requestStream,
     responseStream,
     requestSerialize: (value: Request) => bufferOf(request.encode(value)),
-    requestDeserialize: (bytes: Buffer) => request.decode(bytes),
+    requestDeserialize: (bytes: Buffer) => new ReceivedMessage(method, bytes, 0).decode(),
     responseSerialize: (value: Response) => bufferOf(response.encode(value)),
     responseDeserialize: (bytes: Buffer) => response.decode(bytes),
   }
+}
+
+/** Like `methodDefinition`, but the handler gets each request as a `ReceivedMessage`. */
+export function lazyDefinition<Request, Response>(
+  method: Method<Request, Response>,
+  messageBytesMax: number,
+) {
+  const requestDeserialize = (bytes: Buffer) => new ReceivedMessage(method, bytes, messageBytesMax)
+  return { ...methodDefinition(method), requestDeserialize }
 }
 
 function bufferOf({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {

@@ -10,6 +10,7 @@ import {
 import { notEmpty } from './append-service.js'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
+import { admitWhileOpen } from './received-message.js'
 import { bytesIn, eventsIn, readOptions } from './read-service.js'
 import { sentRanges } from './sent-ranges.js'
 
@@ -33,7 +34,11 @@ export async function readPages(call: StreamCall, stream: PageStream): Promise<v
     running--
     wake()
   }
-  for await (const { pages } of incoming<messages.ReadPagesRequest>(stream, signal)) {
+  for await (const { pages } of incoming<messages.ReadPagesRequest>(
+    stream,
+    signal,
+    admitWhileOpen(call, stream),
+  )) {
     for (const request of pages) {
       running++
       void answer(request)

@@ -18,6 +18,7 @@ import { notEmpty } from './append-service.js'
 import type { Call } from './grpc-call.js'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
+import { admitWhileOpen } from './received-message.js'
 import { sentRanges } from './sent-ranges.js'
 
 /**
@@ -33,7 +34,7 @@ type ReadStream = ServerDuplexStream<messages.ReadRequest, ReadMessage>
  * stop the read. Other clients end their request as soon as it is complete.
  */
 export async function read(call: StreamCall, stream: ReadStream): Promise<void> {
-  const requests = incoming<messages.ReadRequest>(stream, call.signal)
+  const requests = incoming<messages.ReadRequest>(stream, call.signal, admitWhileOpen(call, stream))
   const first = await requests.next()
   if (first.done === true) throw oneMessage()
   const leaving = new AbortController()
@@ -43,8 +44,8 @@ export async function read(call: StreamCall, stream: ReadStream): Promise<void> 
       if (done !== true) leaving.abort(oneMessage())
       else if (endsByRequest) leaving.abort()
     },
-    // The caller has gone away, or the server stops: `call.signal` fires for both.
-    () => undefined,
+    // A second message is invalid, the caller has gone away, or the server stops.
+    (error: unknown) => leaving.abort(error),
   )
   const signal = AbortSignal.any([call.signal, leaving.signal])
   try {

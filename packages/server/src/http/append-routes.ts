@@ -9,6 +9,7 @@ import {
   conditionsOfEntry,
   conditionsOfQuery,
 } from './append-conditions.js'
+import { type Spend, spenderOf } from './body-cost.js'
 import { eventsOfBody } from './body-events.js'
 import { contentTypeOf } from './content-type.js'
 import { parseEntriesBody } from './entries-body.js'
@@ -76,7 +77,7 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
       const options = { ...conditionsOfQuery(request, context.clock.now()), signal: call.gone }
       const append = (events: Events) => logOf(request).append(params.topic, events, options)
       const isImplied = query.onlyData !== true && announceCloudEvents(headers)
-      const events = eventsOf(request)
+      const events = eventsOf(context, request)
       // CloudEvents allow an empty batch. It does not reach the log, so it needs no right.
       if (Array.isArray(events) && events.length === 0) return reply.code(204).send()
       const receipt = await (isImplied ? appendImplied(events, append) : append(events))
@@ -87,12 +88,15 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
 
 /** The parser returns the events of the body as JSON texts. */
 export function appendAllRoutes(app: FastifyInstance, context: ServerContext): void {
+  const spenders = new WeakMap<FastifyRequest, Spend>()
   app.removeContentTypeParser('application/json')
   app.addContentTypeParser<Buffer>(
     'application/json',
     { parseAs: 'buffer' },
     async (request: FastifyRequest, body: Buffer) => {
-      return parseEntriesBody(body, contentTypeOf(request).charset)
+      const spend = spenderOf(context, request, body)
+      spenders.set(request, spend)
+      return parseEntriesBody(body, contentTypeOf(request).charset, spend)
     },
   )
   app.post<{ Body: { entries: ({ topic: string; events: string[] } & EntryConditions)[] } }>(
@@ -108,10 +112,11 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
     },
     async (request, reply) => {
       const now = context.clock.now()
+      const spend = spenders.get(request)!
       const entries = request.body.entries.map(({ topic, events, ...conditions }, entry) => ({
         topic,
         payloads: events.map((event, index) => {
-          return eventOfJson(event, `entries[${entry}].events[${index}]`)
+          return eventOfJson(event, `entries[${entry}].events[${index}]`, spend)
         }),
         ...conditionsOfEntry(conditions, now),
       }))
@@ -121,13 +126,18 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
   )
 }
 
-function eventsOf({
-  query,
-  body = Buffer.alloc(0),
-  headers,
-}: FastifyRequest<{ Querystring: AppendQuery; Body: Buffer | undefined }>): Events {
+function eventsOf(
+  context: ServerContext,
+  {
+    call,
+    query,
+    body = Buffer.alloc(0),
+    headers,
+  }: FastifyRequest<{ Querystring: AppendQuery; Body: Buffer | undefined }>,
+): Events {
   const { type, tag: tags, raw, onlyData } = query
-  const events = raw === true ? body : eventsOfBody(body, headers, onlyData)
+  const events =
+    raw === true ? body : eventsOfBody(body, headers, spenderOf(context, { call }, body), onlyData)
   if (type === undefined && tags === undefined) return events
   if (events instanceof Uint8Array) {
     return checkedEvent({ type, tags, payload: events }, 'The event')

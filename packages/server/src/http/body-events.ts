@@ -1,11 +1,13 @@
 /** Extracts the events of a body by its content type and headers. */
 import type { IncomingHttpHeaders } from 'node:http'
 import { GoetheError, type NewEvent } from '@goethe/core'
+import { itemCosts } from '@goethe/protocol'
 import { elementsOfJson } from '@goethe/protocol/text'
+import type { Spend } from './body-cost.js'
 import { cloudEventsOfBody } from './cloud-event-bodies.js'
 import { contentTypeOf, isStoredAsUtf8 } from './content-type.js'
 import { eventOfJson } from './event-input.js'
-import { parseJson, textOfBody, utf8OfBody } from './exact-json.js'
+import { checkJsonText, textOfBody, utf8OfBody } from './exact-json.js'
 
 /** The content types in use for JSON lines. */
 const lineTypes = new Set([
@@ -23,30 +25,38 @@ const lineTypes = new Set([
 export function eventsOfBody(
   body: Uint8Array,
   headers: IncomingHttpHeaders,
+  spend: Spend,
   onlyData = false,
 ): Uint8Array | NewEvent | (Uint8Array | NewEvent)[] {
-  const cloudEvents = cloudEventsOfBody(body, headers, onlyData)
+  const cloudEvents = cloudEventsOfBody(body, headers, spend, onlyData)
   if (cloudEvents !== undefined) return cloudEvents
   const { type, charset } = contentTypeOf({ headers })
-  if (lineTypes.has(type)) return some(eventsOfLines(textOfBody(body, 'The body', charset)))
+  if (lineTypes.has(type)) return some(eventsOfLines(textOfBody(body, 'The body', charset), spend))
   if (type === 'application/json') {
     const text = textOfBody(body, 'The body', charset)
-    if (Array.isArray(parseJson(text, 'The body'))) return some(eventsOfList(text))
+    if (checkJsonText(text, 'The body')) return some(eventsOfList(text, spend))
   }
   return isStoredAsUtf8(type) ? utf8OfBody(body, charset) : body
 }
 
-function eventsOfList(text: string): (Uint8Array | NewEvent)[] {
-  return elementsOfJson(text).map((event, index) => eventOfJson(event, `The event [${index}]`))
+function eventsOfList(text: string, spend: Spend): (Uint8Array | NewEvent)[] {
+  return elementsOfJson(text, () => spend(itemCosts.event)).map((event, index) =>
+    eventOfJson(event, `The event [${index}]`, spend),
+  )
 }
 
-function eventsOfLines(text: string): (Uint8Array | NewEvent)[] {
+function eventsOfLines(text: string, spend: Spend): (Uint8Array | NewEvent)[] {
   const found: (Uint8Array | NewEvent)[] = []
-  for (const [index, line] of text.split('\n').entries()) {
-    if (/^[ \t\r]*$/.test(line)) continue
-    const place = `Line ${index + 1}`
-    parseJson(line, place)
-    found.push(eventOfJson(line, place))
+  for (let start = 0, end = 0, number = 1; start < text.length; start = end + 1, number++) {
+    end = text.indexOf('\n', start)
+    if (end === -1) end = text.length
+    const line = text.slice(start, end)
+    const isBlank = /^[ \t\r]*$/.test(line)
+    spend(isBlank ? itemCosts.value : itemCosts.event)
+    if (isBlank) continue
+    const place = `Line ${number}`
+    checkJsonText(line, place)
+    found.push(eventOfJson(line, place, spend))
   }
   return found
 }

@@ -8,13 +8,15 @@
  */
 import type { IncomingHttpHeaders } from 'node:http'
 import { GoetheError, type NewEvent, isGoetheError } from '@goethe/core'
+import { itemCosts } from '@goethe/protocol'
 import { compactJson, elementsOfJson } from '@goethe/protocol/text'
+import type { Spend } from './body-cost.js'
 import { attributesOfHeaders } from '../cloudevents/http-headers.js'
 import { cloudEventOfJson, withBytes } from '../cloudevents/json-format.js'
 import { cloudEventType, newEventOf } from '../cloudevents/log-event.js'
 import { contentTypeOf, isStoredAsUtf8 } from './content-type.js'
 import { checkedEvent } from './event-input.js'
-import { parseJson, textOfBody, utf8OfBody } from './exact-json.js'
+import { checkJsonText, textOfBody, utf8OfBody } from './exact-json.js'
 
 const encoder = new TextEncoder()
 
@@ -24,11 +26,12 @@ type Found = Uint8Array | NewEvent
 export function cloudEventsOfBody(
   body: Uint8Array,
   headers: IncomingHttpHeaders,
+  spend: Spend,
   onlyData: boolean,
 ): Found | Found[] | undefined {
   const { type, charset } = contentTypeOf({ headers })
   if (type === 'application/cloudevents-batch+json') {
-    return eventsOfBatch(textOfBody(body, 'The body', charset), onlyData)
+    return eventsOfBatch(textOfBody(body, 'The body', charset), spend, onlyData)
   }
   if (type === cloudEventType) {
     const json = utf8OfBody(body, charset)
@@ -44,23 +47,26 @@ export function cloudEventsOfBody(
   })
 }
 
-function eventsOfBatch(text: string, onlyData: boolean): Found[] {
-  if (!Array.isArray(parseJson(text, 'The body'))) {
+function eventsOfBatch(text: string, spend: Spend, onlyData: boolean): Found[] {
+  if (!checkJsonText(text, 'The body')) {
     throw invalid('The body is not an array, but a batch of CloudEvents must be one')
   }
-  return elementsOfJson(text).map((element, index) => {
+  return elementsOfJson(text, () => spend(itemCosts.described)).map((element, index) => {
     const place = `The event [${index}]`
     if (!element.startsWith('{')) {
       throw invalid(`${place} is not a CloudEvent, because it is not an object`)
     }
     const json = encoder.encode(compactJson(element))
-    return eventOr(json, onlyData, () => eventOfJson(json, place, onlyData))
+    const event = eventOr(json, onlyData, () => eventOfJson(json, place, onlyData))
+    const { tags = [], metadata = {} } = event instanceof Uint8Array ? {} : event
+    spend(itemCosts.value * (tags.length + Object.keys(metadata).length))
+    return event
   })
 }
 
 function eventOfJson(body: Uint8Array, place: string, onlyData: boolean): NewEvent {
   const text = textOfBody(body, place)
-  parseJson(text, place)
+  checkJsonText(text, place)
   const event = cloudEventOfJson(text, place)
   if (onlyData) {
     const { attributes, bytes } = withBytes(event)

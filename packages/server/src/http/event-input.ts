@@ -4,22 +4,30 @@
  */
 import { ArgumentError, GoetheError, type NewEvent } from '@goethe/core'
 import { checkAppend } from '@goethe/core/contract'
-import { bytesOfBase64, compactJson, membersOfJson } from '@goethe/protocol/text'
-import { parseExactText } from './exact-json.js'
+import { itemCosts } from '@goethe/protocol'
+import { bytesOfBase64, compactJson, membersOfJson, stringOfJson } from '@goethe/protocol/text'
+import type { Spend } from './body-cost.js'
+import { countValues, parseExactText } from './exact-json.js'
 
 const encoder = new TextEncoder()
 
 const payloadFields = ['payload', 'payloadJson', 'payloadBase64']
 const attributeFields = ['type', 'tags', 'metadata']
 
+/** More than an event has, so that the error can name the unknown field of a usual object. */
+const fieldsMax = 1000
+
 /**
  * Returns the event that a valid JSON text describes. `place` names its place in the request for
  * errors. Throws GOETHE_INVALID_ARGUMENT.
  */
-export function eventOfJson(json: string, place: string): Uint8Array | NewEvent {
+export function eventOfJson(json: string, place: string, spend: Spend): Uint8Array | NewEvent {
   const text = json.trimStart()
   if (!text.startsWith('{')) throw wrong(place, 'is not an object')
-  const fields = membersOfJson(text)
+  let count = 0
+  const fields = membersOfJson(text, () => {
+    if (++count > fieldsMax) throw wrong(place, `has more than ${fieldsMax} fields`)
+  })
   const names = [...fields.keys()]
   const unknown = names.find((name) => {
     return !payloadFields.includes(name) && !attributeFields.includes(name)
@@ -35,15 +43,22 @@ export function eventOfJson(json: string, place: string): Uint8Array | NewEvent 
       : payloadOf(payloadField, fields.get(payloadField)!, place)
   const attributes = names
     .filter((name) => attributeFields.includes(name))
-    .map((name) => [name, parseExactText(fields.get(name)!, `${place}'s ${name}`)] as const)
+    .map((name) => {
+      const value = fields.get(name)!
+      if (!value.startsWith('"')) spend(itemCosts.value * countValues(value, place))
+      return [name, parseExactText(value, `${place}'s ${name}`)] as const
+    })
   if (attributes.length === 0) return payload
-  return checkedEvent({ ...Object.fromEntries(attributes), payload }, place)
+  spend(itemCosts.described - itemCosts.event)
+  const { type, tags, metadata }: NewEvent = Object.fromEntries(attributes)
+  // A spread would take several times the memory.
+  return checkedEvent({ type, tags, metadata, payload }, place)
 }
 
 function payloadOf(field: string, json: string, place: string): Uint8Array {
   // Keeps the original text, because the parsed value would lose digits of its numbers.
   if (field === 'payloadJson') return encoder.encode(compactJson(json))
-  const text: unknown = JSON.parse(json)
+  const text = stringOfJson(json)
   if (field === 'payload') {
     if (typeof text !== 'string') throw wrong(place, 'has a payload that is not text')
     // The encoder would replace them with other characters.

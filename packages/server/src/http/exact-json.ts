@@ -5,9 +5,18 @@
  * are refused. Payloads are cut out of the original text instead.
  */
 import { GoetheError } from '@goethe/core'
-import { decodeText, encodingOf, lostNumberOfJson } from '@goethe/protocol/text'
+import {
+  checkJson,
+  countJsonValues,
+  decodeText,
+  encodingOf,
+  lostNumberOfJson,
+} from '@goethe/protocol/text'
 
 const encoder = new TextEncoder()
+
+/** More than any valid request has outside its payloads. */
+const depthMax = 1000
 
 /**
  * Parses a body. `place` names the part of the request in errors. Throws GOETHE_INVALID_ARGUMENT.
@@ -18,7 +27,7 @@ export function parseExactJson(body: Uint8Array, place: string, charset?: string
 
 /** Like `parseExactJson`, for a text. */
 export function parseExactText(text: string, place: string): unknown {
-  const value = parseJson(text, place)
+  const value: unknown = asJson(JSON.parse, text, place)
   const lost = lostNumberOfJson(text)
   if (lost === undefined) return value
   throw invalid(
@@ -27,10 +36,20 @@ export function parseExactText(text: string, place: string): unknown {
   )
 }
 
-/** Parses a text whose numbers may lose digits, for callers that store the text itself. */
-export function parseJson(text: string, place: string): unknown {
+/** Checks a text that the caller stores as it is. Returns true if it is an array. */
+export function checkJsonText(text: string, place: string): boolean {
+  asJson(checkJson, text, place)
+  return text.trimStart().startsWith('[')
+}
+
+/** Returns the number of values in a text that the caller is about to parse, and limits their depth. */
+export function countValues(text: string, place: string): number {
+  return asJson(() => countJsonValues(text, depthMax), text, place)
+}
+
+function asJson<Result>(read: (text: string) => Result, text: string, place: string): Result {
   try {
-    return JSON.parse(text)
+    return read(text)
   } catch (cause) {
     throw invalid(`${place} is not valid JSON: ${(cause as Error).message}`, cause)
   }

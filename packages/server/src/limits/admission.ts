@@ -84,6 +84,14 @@ export class Admission {
   }
 
   /**
+   * The most that the items of a request may count beside its bytes. With more, not even an idle server
+   * would admit the request.
+   */
+  roomBeside(bytes: number): number {
+    return Math.max(0, Math.floor(callerShare * this.#limits.inFlightBytes) - bytes)
+  }
+
+  /**
    * Changes the number of admitted bytes from `before` to `count`, for messages that arrive in
    * pieces. Throws GOETHE_LIMIT if too many are in flight.
    */

@@ -1,5 +1,6 @@
 /** Appends to a stream, closes it, or both at once. */
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
+import type { Spend } from '../http/body-cost.js'
 import { type Producer, orderOf } from './producer-order.js'
 import { StreamChanges } from './stream-changes.js'
 import { messageEvent } from './stream-end.js'
@@ -16,6 +17,7 @@ export interface AppendRequest extends Writer {
   readonly topic: string
   readonly contentType: string
   readonly charset: string | undefined
+  readonly spend: Spend
   /** Empty for a request that only closes the stream. */
   readonly body: Uint8Array
   readonly closes: boolean
@@ -96,7 +98,8 @@ async function write(
 ): Promise<Place | undefined> {
   const { topic, record, changed, last } = stream
   const { body, charset, closes, producer, signal } = request
-  const messages = body.length === 0 ? [] : someMessagesOf(record.contentType, body, charset)
+  const messages =
+    body.length === 0 ? [] : someMessagesOf(record.contentType, body, charset, request.spend)
   const plain = messages.map((message) => messageEvent(record, message))
   const { events, entry } = writtenBy(stream, request, plain)
   const changes = new StreamChanges()

@@ -1,4 +1,5 @@
 /** Creates streams and forks. Repeating a request for a stream that exists changes nothing. */
+import type { Spend } from '../http/body-cost.js'
 import { deleteLoaded } from './delete-stream.js'
 import { type ForkPoint, forkPointOf } from './fork-point.js'
 import { StreamChanges } from './stream-changes.js'
@@ -26,6 +27,7 @@ export interface CreateRequest {
   /** Undefined if the request has none. */
   readonly contentType: string | undefined
   readonly charset: string | undefined
+  readonly spend: Spend
   readonly expiry: Expiry
   /** Whether the caller has the right to delete the events of the topic. */
   readonly mayDelete: boolean
@@ -95,7 +97,9 @@ async function create(streams: Streams, before: Stream, request: CreateRequest):
   changes.set(before, record)
   const payloads = [
     ...(point?.copied ?? []).map((copy) => ({ ...copy, ...messageEvent(record, copy.payload) })),
-    ...messagesOf(contentType, body, charset).map((message) => messageEvent(record, message)),
+    ...messagesOf(contentType, body, charset, request.spend).map((message) =>
+      messageEvent(record, message),
+    ),
   ]
   if (payloads.length > 0) changes.append({ topic, payloads })
   const [receipt] = await changes.write(streams.log)

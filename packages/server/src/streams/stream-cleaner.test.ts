@@ -31,6 +31,7 @@ async function open() {
         topic,
         contentType: 'text/plain',
         charset: undefined,
+        spend: () => undefined,
         expiry: {},
         mayDelete: true,
         isClosed: false,

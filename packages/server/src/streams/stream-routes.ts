@@ -3,6 +3,7 @@ import { type Consistency, GoetheError } from '@goethe/core'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { refusalOf } from '../auth/authorized-log.js'
 import { allows } from '../auth/grants.js'
+import { spenderOf } from '../http/body-cost.js'
 import { contentTypeOf } from '../http/content-type.js'
 import { answers, consistencyProperties } from '../http/schemas.js'
 import { type Right, serverItself } from '../identity.js'
@@ -112,7 +113,7 @@ export async function streamRoutes(app: FastifyInstance, context: ServerContext)
     check(request, rights[request.method]!, topicOf(request))
   })
   const turns = new Turns()
-  writeRoutes(app, streams, turns)
+  writeRoutes(app, streams, turns, context)
   readRoutes(app, streams, context)
   app.delete<StreamRoute>(path, { schema: schemaOf('Delete a stream') }, async (request, reply) => {
     await cleaner.clean(await deleteStream(streams, turns, topicOf(request)))
@@ -120,7 +121,12 @@ export async function streamRoutes(app: FastifyInstance, context: ServerContext)
   })
 }
 
-function writeRoutes(app: FastifyInstance, streams: Streams, turns: Turns): void {
+function writeRoutes(
+  app: FastifyInstance,
+  streams: Streams,
+  turns: Turns,
+  context: ServerContext,
+): void {
   const config = { takesEvents: true }
   app.put<StreamRoute>(
     path,
@@ -133,6 +139,7 @@ function writeRoutes(app: FastifyInstance, streams: Streams, turns: Turns): void
         topic: topicOf(request),
         contentType: contentTypeOfStream(headers),
         charset: contentTypeOf(request).charset,
+        spend: spenderOf(context, request, body),
         expiry: expiryOf(headers),
         mayDelete: allows(request.call.identity!.grants, 'admin', topicOf(request)),
         isClosed: closes(headers),
@@ -159,6 +166,7 @@ function writeRoutes(app: FastifyInstance, streams: Streams, turns: Turns): void
         topic: topicOf(request),
         contentType: contentType ?? '',
         charset: contentTypeOf(request).charset,
+        spend: spenderOf(context, request, body),
         body,
         closes: isClosing,
         producer: producerOf(headers),

@@ -17,6 +17,7 @@ const chat = {
   topic: 'chat',
   contentType: 'application/json',
   charset: undefined,
+  spend: () => undefined,
   body: Buffer.from('1'),
 }
 const tags = ['stream-producer:anna', 'stream-seq']
