@@ -15,6 +15,19 @@ export const eventBytesMaxDefault = 16 * 1024 * 1024
 /** Upper limit for `eventBytesMax`: a block must fit into one protobuf message of any language. */
 export const eventBytesMaxLimit = 1024 * 1024 * 1024
 
+/** Events of one append. Each takes some hundred bytes until it is written, however small it is. */
+export const appendEventsMax = 5_000_000
+
+/** Items of a query, and their types and tags together: each is compared with blocks and events. */
+export const queryItemsMax = 10_000
+export const queryTermsMax = 50_000
+
+/** Depth of an event's metadata. The log and its readers copy it by recursion. */
+export const metadataDepthMax = 256
+
+/** Blocks of one commit in an export: an import holds all of them in memory. */
+export const importedBlocksMax = 1_000_000
+
 /** Bytes of appends that may be queued before `append` waits for room. */
 export const queueBytesMaxDefault = 64 * 1024 * 1024
 
@@ -60,6 +73,9 @@ export const recentCommitsMax = 4096
  * commits have several entries.
  */
 export const blocksPerEntryMax = 100
+
+/** Topics whose state a commit loads at a time: each load takes about 10 KiB until it ends. */
+export const topicLoadsMax = 1000
 
 /** Topics whose state stays in memory between commits. */
 export const topicStatesMax = 65_536

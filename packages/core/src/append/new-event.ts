@@ -4,7 +4,7 @@ import { EventAttributes } from '../api/event-attributes.js'
 import { ArgumentError } from '../errors.js'
 import { checkLabel } from '../arguments/event-label.js'
 import { mayHaveRecords, withRecordsRenamed } from '../format/own-records.js'
-import { metadataBytesMax, tagsMax } from '../limits.js'
+import { appendEventsMax, metadataBytesMax, metadataDepthMax, tagsMax } from '../limits.js'
 import { describeValue } from '../arguments/names.js'
 import { PooledEncoder } from '../text/utf8.js'
 
@@ -28,6 +28,11 @@ export function checkEvents(events: unknown, keepRecords = false): AppendedEvent
   const list = Array.isArray(events) ? (events as unknown[]) : [events]
   if (list.length === 0) {
     throw new ArgumentError('An append needs at least one event; got an empty array')
+  }
+  if (list.length > appendEventsMax) {
+    throw new ArgumentError(
+      `An append can have at most ${appendEventsMax} events; got ${list.length}`,
+    )
   }
   // A new array, because the caller may change its own at once.
   const payloads = new Array<Uint8Array>(list.length)
@@ -145,12 +150,32 @@ function checkMetadata(metadata: unknown, tags: readonly string[], keepRecords: 
   }
   let json = jsonOf('metadata', metadata)
   if (!json.startsWith('{')) throw new ArgumentError("'metadata' does not become a JSON object")
+  if (json.length > 2 * metadataDepthMax && depthOf(json) > metadataDepthMax) {
+    throw new ArgumentError(
+      `The metadata of an event can be nested at most ${metadataDepthMax} levels deep`,
+    )
+  }
   if (!keepRecords && mayHaveRecords(metadata)) json = withRecordsRenamed(json, tags)
   const { length } = json.length * 3 > metadataBytesMax ? encoder.encode(json) : json
   if (length <= metadataBytesMax) return json
   throw new ArgumentError(
     `The metadata of an event can have at most ${metadataBytesMax} bytes; got ${length}`,
   )
+}
+
+function depthOf(json: string): number {
+  let depth = 0
+  let deepest = 0
+  let isInString = false
+  for (let at = 0; at < json.length; at++) {
+    const token = json[at]
+    if (token === '\\') at++
+    else if (token === '"') isInString = !isInString
+    else if (isInString) continue
+    else if (token === '{' || token === '[') deepest = Math.max(deepest, ++depth)
+    else if (token === '}' || token === ']') depth--
+  }
+  return deepest
 }
 
 function jsonOf(name: string, value: unknown): string {

@@ -4,6 +4,7 @@
  */
 import type { AppendPart } from './append-part.js'
 import type { Conflicts } from './conflicts.js'
+import { topicLoadsMax } from '../limits.js'
 import { type ProducerStates, producerName } from '../state/producer-states.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { Work } from './work.js'
@@ -47,6 +48,8 @@ export class WorkPreparation {
 
   /** Loads what the works need. Rejects and leaves out works for which this fails. */
   async run(works: readonly Work[]): Promise<Work[]> {
+    const parts = works.flatMap((work) => work.parts)
+    if (parts.length > topicLoadsMax) await this.#loadTopics(parts)
     const prepared = await Promise.all(
       works.map(async (work) => {
         try {
@@ -63,6 +66,17 @@ export class WorkPreparation {
       }),
     )
     return works.filter((_, index) => prepared[index])
+  }
+
+  /** Loads many topics in steps. `#load` then finds them in memory, or meets their errors again. */
+  async #loadTopics(parts: readonly AppendPart[]): Promise<void> {
+    const missing = new Set<string>()
+    for (const { topic } of parts) {
+      if (this.#states.peek(topic) === undefined) missing.add(topic)
+      if (missing.size < topicLoadsMax) continue
+      await Promise.allSettled([...missing].map((name) => this.#states.load(name)))
+      missing.clear()
+    }
   }
 
   async #load(part: AppendPart): Promise<void> {

@@ -1,6 +1,7 @@
 import type { EventAttributes } from '../api/event-attributes.js'
 import type { EventQuery, EventQueryItem } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
+import { queryItemsMax, queryTermsMax } from '../limits.js'
 import { checkOptions } from './arguments.js'
 import { checkLabel } from './event-label.js'
 import { describeValue } from './names.js'
@@ -31,6 +32,7 @@ export function checkQuery(match: EventQuery | undefined): CheckedQuery | undefi
   if (list.length === 0) {
     throw new ArgumentError("'match' has at least one item; {} matches all events")
   }
+  checkSize(list)
   const items = list.map(checkItem)
   return items.some(({ types, tags }) => types === undefined && tags.length === 0)
     ? undefined
@@ -46,6 +48,19 @@ export function isMatch({ items }: CheckedQuery, attributes: EventAttributes | u
       (item.types === undefined || item.types.some(({ text }) => text === type)) &&
       item.tags.every(({ text }) => tags.includes(text)),
   )
+}
+
+function checkSize(items: readonly EventQueryItem[]): void {
+  if (items.length > queryItemsMax) {
+    throw new ArgumentError(`A query can have at most ${queryItemsMax} items; got ${items.length}`)
+  }
+  let terms = 0
+  for (const item of items) terms += (item?.types?.length ?? 0) + (item?.tags?.length ?? 0)
+  if (terms > queryTermsMax) {
+    throw new ArgumentError(
+      `A query can have at most ${queryTermsMax} types and tags; got ${terms}`,
+    )
+  }
 }
 
 function checkItem(item: EventQueryItem): QueryTerms {

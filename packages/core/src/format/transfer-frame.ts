@@ -26,6 +26,7 @@ export type FrameType = keyof typeof frameTypes
 const headBytes = 5
 const checksumBytes = 4
 const contentBytesMax = 2 ** 31
+const unjoinedChunksMax = 4096
 
 export interface Frame {
   type: FrameType
@@ -109,12 +110,17 @@ function corrupt(at: number, what: string): GoetheError {
 /** Collects chunks of bytes and returns them in pieces of another size. */
 class ChunkBuffer {
   #chunks: Uint8Array[] = []
+  #unjoined = 0
   length = 0
 
   push(chunk: Uint8Array): void {
     if (chunk.length === 0) return
     this.#chunks.push(chunk)
     this.length += chunk.length
+    // Each chunk takes memory of its own, however small it is.
+    if (++this.#unjoined < unjoinedChunksMax) return
+    this.#chunks.push(joined(this.#chunks.splice(-unjoinedChunksMax)))
+    this.#unjoined = 0
   }
 
   peek(bytes: number): Uint8Array {
@@ -132,12 +138,16 @@ class ChunkBuffer {
   }
 
   #join(): void {
-    const joined = new Uint8Array(this.length)
-    let at = 0
-    for (const chunk of this.#chunks) {
-      joined.set(chunk, at)
-      at += chunk.length
-    }
-    this.#chunks = [joined]
+    this.#chunks = [joined(this.#chunks)]
   }
+}
+
+function joined(chunks: readonly Uint8Array[]): Uint8Array {
+  const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0))
+  let at = 0
+  for (const chunk of chunks) {
+    bytes.set(chunk, at)
+    at += chunk.length
+  }
+  return bytes
 }

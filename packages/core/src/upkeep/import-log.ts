@@ -12,6 +12,7 @@ import { commitKey, encodeCommitLabels } from '../labels/label-records.js'
 import { encodeCommit } from '../format/commit-record.js'
 import { ArgumentError, GoetheError, abortedError } from '../errors.js'
 import { featuresOfExport } from '../format/features.js'
+import { importedBlocksMax } from '../limits.js'
 import { ImportBatch, type ImportBatchContext } from './import-batch.js'
 import { RecordsImport, type RecordsContext } from './import-records.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
@@ -187,7 +188,14 @@ class Importer {
     const id = reader.id()
     const blocks: Block[] = []
     const redacted: Block[] = []
-    for (let left = reader.number(); left > 0; left--) {
+    const count = reader.number()
+    if (count > importedBlocksMax) {
+      throw new GoetheError(
+        'GOETHE_CORRUPT',
+        `A commit of the export has ${count} blocks, but can have at most ${importedBlocksMax}`,
+      )
+    }
+    for (let left = count; left > 0; left--) {
       const topic = reader.text()
       // A copy, because the source may change or reuse its bytes.
       const bytes = reader.bytes().slice()
