@@ -6,10 +6,10 @@
 import { existsSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { Database } from '@goethe/core'
 import { storeFeature } from '@goethe/core/contract'
 import { syncDirectory } from './files.js'
 import type { PlainLevel } from './plain-level.js'
-import type { SegmentLevel } from './segment-level.js'
 
 const markName = 'goethe.upgrade'
 
@@ -24,7 +24,7 @@ export async function beginAddingSegments(database: PlainLevel): Promise<void> {
 }
 
 export async function finishAddingSegments(
-  database: SegmentLevel<Uint8Array, Uint8Array>,
+  database: Database & { readonly location: string },
 ): Promise<void> {
   // This write creates the first segment.
   await storeFeature(database, 'segments')

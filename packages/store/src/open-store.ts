@@ -26,6 +26,7 @@ export interface StoreSettings extends Pick<
 > {
   readonly journalPrefix: string
   readonly reserveBytes: number
+  readonly checkedTableBytes: number
   onDamage(error: GoetheError): void
 }
 
@@ -48,10 +49,10 @@ const comparedSegments = 3
 /** The caller has locked the directory. */
 export async function openStore(
   location: string,
-  { journalPrefix, onDamage, ...settings }: StoreSettings,
+  { journalPrefix, checkedTableBytes, onDamage, ...settings }: StoreSettings,
   { createIfMissing, errorIfExists }: OpenFlags,
 ): Promise<OpenStore> {
-  const { state, segments, end, hasUnchecked, splits } = await recover(location)
+  const { state, segments, end, hasUnchecked, splits } = await recover(location, checkedTableBytes)
   // LevelDB opens by itself in the next turn, so it must not exist before.
   const index: Index = new ClassicLevel(location, { ...views, writeBufferSize })
   const pointers = new Pointers(state.mark)

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import {
   cpSync,
   mkdirSync,
@@ -6,10 +7,12 @@ import {
   rmSync,
   statSync,
   truncateSync,
+  writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
+import { EventLog } from '@goethe/core'
 import { ClassicLevel } from 'classic-level'
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { flip, killedAfter, segmentsIn, synced, tiny } from '../tests-support/stored-files.js'
 import { SegmentLevel } from './index.js'
@@ -117,4 +120,51 @@ it('a directory of ClassicLevel gets no files before the first write', async () 
   expect(await level.erase()).toBe(true)
   await level.close()
   expect(readdirSync(path).filter((name) => /segments|durable/.test(name))).toEqual([])
+})
+
+it('opens what an earlier version left in a crash, also after an opening has failed', async () => {
+  const killed = await killedAfter(path, putPlays)
+  const { proof: _, ...state } = (await readState(join(killed, 'segments')))!
+  await writeState(join(killed, 'segments'), state)
+  writeFileSync(join(killed, '000009.ldb'), 'the beginning of a table')
+  await expect(new SegmentLevel(killed, { errorIfExists: true }).open()).rejects.toThrow(
+    'failed to open',
+  )
+  await using level = new SegmentLevel(killed)
+  expect(await level.keys().all()).toHaveLength(3)
+})
+
+it('a log refuses a store that has lost its segments and its watermark', async () => {
+  const log = await EventLog.open(new SegmentLevel(path))
+  await log.append('plays', 'Faust'.repeat(500))
+  await log.close()
+  for (const name of ['segments', 'goethe.durable']) rmSync(join(path, name), { recursive: true })
+  await expect(EventLog.open(new SegmentLevel(path))).rejects.toMatchObject(corrupt)
+  expect(readdirSync(path)).not.toContain('segments')
+})
+
+/** Flips bits of a table that the opening does not wait for. Resolves with the closed store. */
+async function stoppedByTable(offsets: number[]) {
+  await writeClosed(path)
+  const table = readdirSync(path).find((name) => name.endsWith('.ldb'))!
+  for (const offset of offsets) flip(join(path, table), offset)
+  const level = new SegmentLevel(path, { checkedTableBytes: 0 })
+  await once(level, 'damage')
+  await expect(level.get('Faust')).rejects.toMatchObject(corrupt)
+  await expect(level.put('Stella', '')).rejects.toMatchObject(corrupt)
+  await level.close()
+  return level
+}
+
+it('stops at a damaged table that it checks in the background, and does not open again', async () => {
+  const level = await stoppedByTable([30, 31])
+  await expect(level.open()).rejects.toMatchObject({ cause: corrupt })
+})
+
+it('corrects one flipped bit of such a table at the next opening', async () => {
+  using warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  await using level = await stoppedByTable([30])
+  await level.open()
+  expect(warn).toHaveBeenCalledOnce()
+  expect(await level.values().all()).toHaveLength(3)
 })

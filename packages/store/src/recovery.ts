@@ -3,7 +3,7 @@
  * changes no file before all checks have passed, except for a flipped bit that it corrects.
  */
 import { randomBytes } from 'node:crypto'
-import { rm } from 'node:fs/promises'
+import { truncate } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { damageError, missing } from './damage.js'
 import {
@@ -29,11 +29,8 @@ export interface Recovered {
   readonly splits: LevelFiles['splits']
 }
 
-/** Bytes of tables that an opening waits for: about half a second. */
-const checkedBytesMax = 256 * 1024 * 1024
-
 /** Rejects with GOETHE_CORRUPT and GOETHE_FORMAT. */
-export async function recover(location: string): Promise<Recovered> {
+export async function recover(location: string, checkedTableBytes: number): Promise<Recovered> {
   const directory = join(location, 'segments')
   const found = await readState(directory)
   const reached = await readWatermark(location)
@@ -51,11 +48,11 @@ export async function recover(location: string): Promise<Recovered> {
     if (state.isClean && ending.position.group > state.flushed.group) throw outdated(location)
     let bytes = 0
     const tables = files.tables.filter(
-      (table) => (bytes += table.bytes) <= checkedBytesMax || state.mustCheck,
+      (table) => (bytes += table.bytes) <= checkedTableBytes || state.mustCheck,
     )
     await checkTables({ ...files, tables })
     await cutToEnd(segments, ending)
-    if (!state.isClean) await removeLogs(location, files, state)
+    if (!state.isClean) await emptyLogs(location, files, state)
     return {
       state,
       segments,
@@ -94,18 +91,15 @@ async function levelFilesFor(location: string, state: StoreState): Promise<Level
 }
 
 /**
- * Removes the logs of LevelDB after a crash: the segments have everything that is in them. They may also have
- * what the segments have lost, if the power failed.
+ * Empties the logs of LevelDB after a crash: the segments have everything that is in them. They may also have
+ * what the segments have lost, if the power failed. The files stay: if this opening fails, the next one would
+ * take a missing log for a sign of an outdated MANIFEST.
  */
-async function removeLogs(
-  location: string,
-  { logs }: LevelFiles,
-  state: StoreState,
-): Promise<void> {
+async function emptyLogs(location: string, { logs }: LevelFiles, state: StoreState): Promise<void> {
   // With two logs, LevelDB was writing a table, so both have only durable groups. If it failed, a checkpoint
   // without proof may be ahead of the tables.
   if (provenLog(state) === undefined && logs.length > 1) return
-  for (const { name } of logs) await rm(join(location, name))
+  for (const { name } of logs) await truncate(join(location, name))
 }
 
 /** A store that closes notes how far it has mended the split keys of its MANIFEST. */

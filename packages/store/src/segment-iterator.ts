@@ -3,6 +3,7 @@ import {
   type AbstractIteratorOptions,
   type AbstractSeekOptions,
 } from 'abstract-level'
+import { type Later, closeLater, later } from './later.js'
 import type { SegmentLevel } from './segment-level.js'
 import { type ValueReader, checkIntact, damageOf } from './value-reader.js'
 
@@ -12,7 +13,7 @@ type Below = AbstractIterator<any, Uint8Array, Uint8Array>
 
 /** Reads entries of LevelDB, and replaces pointers by their values. */
 export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, K, V> {
-  #below: Below | Promise<Below>
+  #below: Later<Below>
   readonly #values: ValueReader
   readonly #bytesMax: number
   readonly #emptyIfDamaged: boolean
@@ -28,7 +29,7 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
   /** `below` is a promise while LevelDB lacks earlier writes. `leave` is called when the iterator closes. */
   constructor(
     level: SegmentLevel<K, V>,
-    below: Below | Promise<Below>,
+    below: Later<Below>,
     values: ValueReader,
     options: AbstractIteratorOptions<Uint8Array, Uint8Array> & {
       highWaterMarkBytes?: number
@@ -37,7 +38,7 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
     leave: () => void,
   ) {
     super(level, options as AbstractIteratorOptions<any, any>)
-    this.#below = below
+    this.#below = later(below)
     this.#values = values
     this.#bytesMax = options.highWaterMarkBytes ?? bytesMaxDefault
     this.#emptyIfDamaged = options.emptyIfDamaged === true
@@ -81,13 +82,13 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
       below.seek(target, { keyEncoding: 'view' })
       return below
     }
-    if (this.#below instanceof Promise) this.#below = this.#below.then(seek)
+    if (this.#below instanceof Promise) this.#below = later(this.#below.then(seek))
     else seek(this.#below)
   }
 
   async _close(): Promise<void> {
     this.#leave()
-    await (await this.#below).close()
+    await closeLater(this.#below)
   }
 
   /** The number of entries that have about `bytesMax` bytes, but at least one. */

@@ -7,9 +7,11 @@ import { mkdir } from 'node:fs/promises'
 import { lockDirectory } from '@goethe/directory-lock'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { type AbstractIteratorOptions, AbstractLevel, AbstractSnapshot } from 'abstract-level'
+import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from './busy-loop.js'
 import { type FileProblem, damageError } from './damage.js'
 import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
+import { type Later, closeLater, later } from './later.js'
 import {
   type OpenFlags,
   type OpenStore,
@@ -43,6 +45,8 @@ export interface SegmentLevelOptions {
   writtenOnce?: readonly string[] | undefined
   /** Free disk space that the program needs. Near it, the database frees all that it can. Default: 0. */
   reserveBytes?: number | undefined
+  /** The opening checks so many bytes of LevelDB's tables, and the rest in the background. Default: 256 MiB. */
+  checkedTableBytes?: number | undefined
   /** What the keys of a journal begin with, whose entries share their bytes with later values. */
   journalPrefix?: string | undefined
   /** True if the caller keeps the directory to this process, so that the database need not. */
@@ -92,6 +96,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       writtenOnce,
       journalPrefix = usualJournalPrefix,
       reserveBytes = 0,
+      checkedTableBytes = 256 * 1024 * 1024,
       isLocked = false,
       ...options
     }: SegmentLevelOptions = {},
@@ -118,6 +123,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       writtenOnce: new WrittenOnce(writtenOnce),
       journalPrefix,
       reserveBytes,
+      checkedTableBytes,
       onDamage: (error) => this.#noteDamage(error),
     }
     this.#isLocked = isLocked
@@ -126,6 +132,12 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   /** The disk space of the segments; undefined unless the database is open. */
   get space(): SegmentSpace | undefined {
     return this.#parts?.segments.space
+  }
+
+  /** True if the directory has no segments, and no upgrade is about to add them. */
+  get lacksSegments(): boolean {
+    const parts = this.#parts
+    return parts !== undefined && !parts.segments.current && !isAddingSegments(this.location)
   }
 
   /** The first damage that the database has met since it opened. It also emits that as `damage`. */
@@ -342,6 +354,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   async *verifyFiles(): AsyncGenerator<FileProblem, void, undefined> {
     for await (const problem of verifyFiles(this.#opened)) {
       this.#noteDamage(damageError(problem.message))
+      if (problem.isFatal) await this.#opened.upkeep.checkAtNextOpening().catch(nothing)
       yield problem
     }
   }
@@ -391,23 +404,19 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
 class SegmentSnapshot extends AbstractSnapshot {
   /** A promise while LevelDB lacks earlier writes. */
-  readonly below: AbstractSnapshot | Promise<AbstractSnapshot>
+  readonly below: Later<AbstractSnapshot>
   readonly #leave: () => void
 
-  constructor(
-    options: object,
-    below: AbstractSnapshot | Promise<AbstractSnapshot>,
-    leave: () => void,
-  ) {
+  constructor(options: object, below: Later<AbstractSnapshot>, leave: () => void) {
     // The declaration lacks the options, which name the owner of the snapshot.
     super(...([options] as unknown as []))
-    this.below = below
+    this.below = later(below)
     this.#leave = leave
   }
 
   async _close(): Promise<void> {
     this.#leave()
-    await (await this.below).close()
+    await closeLater(this.below)
   }
 }
 

@@ -1,10 +1,12 @@
 /** The store under the limits and traits of operating systems. */
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
+import { ClassicLevel } from 'classic-level'
 import { afterEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
-import { synced, tiny } from '../tests-support/stored-files.js'
+import { segmentsIn, synced, tiny } from '../tests-support/stored-files.js'
 import { SegmentLevel } from './index.js'
+import { Segment } from './segment.js'
 
 const failure = (code: string) => Object.assign(new Error(code), { code, syscall: 'open' })
 const large = 'x'.repeat(9000)
@@ -66,3 +68,45 @@ it('lets the caller use its buffers again', async () => {
   bytes.fill('d')
   expect((await level.iterator().all()).join()).toBe('a,a,b,b,c,c')
 })
+
+it('closes with readers that began just before LevelDB failed', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path)
+  await level.put('play', 'Faust')
+  vi.spyOn(ClassicLevel.prototype, 'batch').mockImplementationOnce(() => {
+    throw failure('ENOSPC')
+  })
+  level.snapshot()
+  const iterator = level.iterator()
+  iterator.seek('play')
+  await new Promise((resolve) => setImmediate(resolve))
+  await expect(iterator.next()).rejects.toMatchObject({ code: 'GOETHE_WRITE_FAILED' })
+  await level.close()
+  await level.open()
+  expect(await level.get('play')).toBe('Faust')
+})
+
+it.for(['verify', 'erase'])(
+  'replaces a segment in which %s meets an unreadable sector',
+  async (call) => {
+    await using folder = await tempFolder()
+    await using level = new SegmentLevel(folder.path, tiny)
+    await level.put('small', 'secret')
+    for (const key of ['a', 'b']) await level.put(key, large)
+    const [file] = segmentsIn(folder.path)
+    const { read } = Segment.prototype
+    vi.spyOn(Segment.prototype, 'read').mockImplementation(function (this: Segment, at, length) {
+      return this.path === file && at === 0
+        ? Promise.reject(failure('EIO'))
+        : read.call(this, at, length)
+    })
+    const found = await (call === 'verify'
+      ? level.verifyFiles().next()
+      : level.erase().catch((error: unknown) => error))
+    expect(found).toMatchObject(call === 'verify' ? { value: { file } } : { code: 'EIO' })
+    await level.freeSpace()
+    expect(await level.erase()).toBe(true)
+    expect(segmentsIn(folder.path)).not.toContain(file)
+    expect(await level.get('a')).toBe(large)
+  },
+)

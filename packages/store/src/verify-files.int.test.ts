@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { flip, segmentsIn, tiny } from '../tests-support/stored-files.js'
 import { SegmentLevel } from './index.js'
+import { readState } from './store-state.js'
 
 const named = (part: string) => (directory: string) =>
   join(
@@ -43,4 +44,15 @@ it.for<[string, (directory: string) => string, (path: string) => unknown]>([
   const path = fileIn(folder.path)
   await damage(path)
   expect(await damagedFiles()).toEqual([path])
+})
+
+it('makes the next opening check all tables if one is damaged', async () => {
+  await using folder = await tempFolder()
+  const level = new SegmentLevel(folder.path)
+  await level.put('play', 'Faust')
+  await level.compactRange('~', '~', { erases: false })
+  await overwrite(named('.ldb')(folder.path))
+  await level.verifyFiles().next()
+  await level.close()
+  expect(await readState(join(folder.path, 'segments'))).toMatchObject({ mustCheck: true })
 })

@@ -11,7 +11,7 @@ import type { Segment } from './segment.js'
 import type { StoreParts } from './store-parts.js'
 import { readState, stateName } from './store-state.js'
 import { damageOf } from './value-reader.js'
-import { walk } from './walk.js'
+import { walkReadable } from './walk.js'
 
 export async function* verifyFiles(
   parts: StoreParts,
@@ -53,7 +53,7 @@ async function checkSegment(parts: StoreParts, segment: Segment): Promise<string
   const size = (await unlessMissing(stat(path)))?.size
   if (size === undefined) return [missing(path)]
   const found = size < end ? [damagedAt(path, size, `it ends there, but had ${end} bytes`)] : []
-  for await (const { groups, damaged } of walk(segment)) {
+  for await (const { groups, damaged, isUnreadable } of walkReadable(segment)) {
     const used = await usedAmong(parts, valuesIn(segment, groups))
     for (const [at, value] of (await parts.values.read(used)).entries()) {
       const reason = damageOf(value)
@@ -61,7 +61,10 @@ async function checkSegment(parts: StoreParts, segment: Segment): Promise<string
     }
     if (damaged === undefined) continue
     segment.isDamaged = true
-    found.push(damagedAt(path, damaged.offset, 'a group does not match its checksum'))
+    const what = isUnreadable
+      ? 'the disk cannot read all that follows'
+      : 'a group does not match its checksum'
+    found.push(damagedAt(path, damaged.offset, what))
   }
   return found
 }

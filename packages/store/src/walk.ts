@@ -1,6 +1,8 @@
 /** Reads the operations of the groups in a segment, without their large values. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
+import { isGoetheError } from '@goethe/core'
+import { hasCode } from './files.js'
 import {
   type StoredOperation,
   decodeGroupHeader,
@@ -28,6 +30,7 @@ export interface Span {
 interface Stretch {
   readonly groups: readonly WalkedGroup[]
   readonly damaged?: Span
+  readonly isUnreadable?: boolean
 }
 
 /**
@@ -67,6 +70,24 @@ export async function* walk(segment: Segment, begin = 0): AsyncGenerator<Stretch
     offset = next
   }
   if (groups.length > 0) yield { groups }
+}
+
+/** Like `walk`, but all that follows an unreadable sector or a missing file counts as one damaged part. */
+export async function* walkReadable(segment: Segment): AsyncGenerator<Stretch, void, undefined> {
+  let offset = 0
+  try {
+    for await (const stretch of walk(segment)) {
+      yield stretch
+      offset = stretch.groups.at(-1)?.offset ?? offset
+    }
+  } catch (error) {
+    if (!isUnreadable(error)) throw error
+    yield { groups: [], damaged: { offset, length: segment.end - offset }, isUnreadable: true }
+  }
+}
+
+export function isUnreadable(error: unknown): boolean {
+  return hasCode(error, 'EIO') || isGoetheError(error, 'GOETHE_CORRUPT')
 }
 
 /** Returns a function that reads ascending parts of a segment, and reads ahead. */

@@ -25,6 +25,8 @@ export interface Database {
   readonly status: string
   /** Added by Goethe: only a database with segments has this, while it is open. */
   readonly space?: SegmentSpace | undefined
+  /** Added by Goethe: true if a database that supports segments has found none. */
+  readonly lacksSegments?: boolean | undefined
   /** Does nothing if the database is open. */
   open(): Promise<void>
   close(): Promise<void>

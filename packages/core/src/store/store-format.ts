@@ -1,5 +1,5 @@
 /** Adds a feature to the format of a log, in the same batch as the first write that needs it. */
-import { GoetheError } from '../errors.js'
+import { GoetheError, damageError } from '../errors.js'
 import {
   type LogFeature,
   featuresOf,
@@ -61,9 +61,12 @@ export function newFormat(store: Store): number {
   return formatOf(hasSegments(store) ? ['segments'] : [])
 }
 
-/** Throws GOETHE_FORMAT if the store cannot read a log of this format. */
+/** Throws GOETHE_FORMAT if the store cannot read a log of this format, and GOETHE_CORRUPT without its segments. */
 export function checkStoreReads(store: Store, format: number): void {
-  if (!hasFeature(format, 'segments') || hasSegments(store)) return
+  if (!hasFeature(format, 'segments')) return
+  if (store.root.lacksSegments)
+    throw damageError('The folder `segments` of the store is missing or empty')
+  if (hasSegments(store)) return
   throw new GoetheError(
     'GOETHE_FORMAT',
     'The store has large values in its folder `segments`: open it with `openLog(directory)`, or with ' +

@@ -42,7 +42,7 @@ export async function checkTable(
   const isCorrecting = corrects && found.length === 0
   for (const { offset } of table.corrected) {
     if (isCorrecting) await writeBack(path, file, offset)
-    else found.push(damagedAt(path, offset, 'one bit has flipped'))
+    else found.push(damagedAt(path, offset, 'one bit has flipped, which the next opening corrects'))
   }
   return found
 }

@@ -1,6 +1,7 @@
 /** Erases from the segments what was deleted or replaced before some moment. */
 import { syncDirectory } from '../files.js'
 import type { StoreParts } from '../store-parts.js'
+import { isUnreadable } from '../walk.js'
 import type { Checkpoints } from './checkpoints.js'
 import { eraseSegment } from './erase-segment.js'
 
@@ -46,7 +47,13 @@ export async function erase(
     }
     for (const { segment, changes } of due.filter((one) => one.segment.number < needed)) {
       signal.throwIfAborted()
-      const isErased = await segments.holding(segment, () => eraseSegment(parts, segment, moment))
+      const isErased = await segments
+        .holding(segment, () => eraseSegment(parts, segment, moment))
+        .catch((error: unknown) => {
+          // The store then copies what is in use, and deletes the file.
+          segment.isDamaged ||= isUnreadable(error)
+          throw error
+        })
       if (isErased === false) return last + 1
       if (segment.changes === changes) segment.hasUnused = false
     }

@@ -9,7 +9,7 @@ import { type PlacedValue, usedAmong, usedIn, valuesIn } from '../large-values.j
 import type { Segment } from '../segment.js'
 import type { StoreParts } from '../store-parts.js'
 import { damageOf } from '../value-reader.js'
-import { walk } from '../walk.js'
+import { walkReadable } from '../walk.js'
 import type { Checkpoints } from './checkpoints.js'
 
 /** Segments with a smaller share in use are freed at once, and those with a larger one never. */
@@ -96,7 +96,7 @@ export class Reclaim {
   async #evacuate(segment: Segment): Promise<boolean> {
     let isEmpty = true
     let hasGaps = false
-    for await (const { groups, damaged } of walk(segment)) {
+    for await (const { groups, damaged } of walkReadable(segment)) {
       const values = valuesIn(segment, groups).filter(({ key }) => !this.#parts.journal.has(key))
       if (values.length > 0 && !(await this.#move(values))) isEmpty = false
       hasGaps ||= damaged !== undefined

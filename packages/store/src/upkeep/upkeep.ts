@@ -59,9 +59,15 @@ export class Upkeep {
     this.#job(async () => {
       for await (const { message } of verifyLevelFiles(index.location, this.#closing.signal)) {
         onDamage(writer.distrustIndex(damageError(message)))
-        return this.checkpoints.store({ mustCheck: true })
+        return this.checkAtNextOpening()
       }
     }).begin()
+  }
+
+  /** Makes the next opening check all tables first, so that it corrects the damage or refuses the store. */
+  async checkAtNextOpening(): Promise<void> {
+    if (this.#parts.segments.current === undefined || this.checkpoints.state.mustCheck) return
+    await this.#call(this.checkpoints.store({ mustCheck: true }))
   }
 
   /** Begins a checkpoint, and frees space after it. */
