@@ -21,6 +21,7 @@ const limits = {
   deletesPerBatch: 3,
   recentLabelBlocksMax: 15,
   labelsPerPart: 16,
+  segmentsPerLevel: 3,
   frequentBlocksMin: 5,
   scannedEventsMax: 30,
 }
@@ -232,10 +233,9 @@ it('a query does not pass over a missing block', async () => {
 })
 
 it('damaged commits and labels cost no event', async () => {
-  const lists = entriesOf(labels).filter(([key]) => key[labels.prefix.length] !== 0x73)
   const tagged = all.filter(({ tags }) => tags.length > 0)
   const match = [...new Set(tagged.flatMap(({ tags }) => tags))].map((tag) => ({ tags: [tag] }))
-  for (const [key] of [...entriesOf(commits), ...lists]) {
+  for (const [key] of [...entriesOf(commits), ...entriesOf(labels)]) {
     await using log = await openWith([key], empty)
     expect(await problemsOf(log)).toHaveLength(1)
     expect(await read(log, '*')).toEqual({ ids: idsOf(all) })
@@ -245,6 +245,44 @@ it('damaged commits and labels cost no event', async () => {
     if (commits.owns(key)) expect(await problemsOf(log)).toEqual([])
   }
 })
+
+async function appendLabelled(log: Log, count: number) {
+  for (let at = 0; at < count; at++) {
+    await log.append('later', { tags: [`later:${at}`] })
+    await new Promise((resolve) => setImmediate(resolve))
+  }
+}
+
+const labelKeys = (kind: string): Uint8Array[] =>
+  entriesOf(labels)
+    .map(([key]) => key)
+    .filter((key) => key[labels.prefix.length] === kind.charCodeAt(0))
+
+it.for(['c', 'p', 's'])('merges rebuild the damaged labels of kind %s', async (kind) => {
+  await using log = await openWith(labelKeys(kind), empty)
+  await appendLabelled(log, 45)
+  await expect.poll(() => problemsOf(log)).toEqual([])
+  for (const tag of new Set(all.flatMap(({ tags }) => tags))) {
+    const ids = idsOf(all.filter(({ tags }) => tags.includes(tag)))
+    expect(await read(log, '*', { match: { tags: [tag] } })).toEqual({ ids })
+  }
+})
+
+it.for(['c', 's'])(
+  'a rebuild of labels of kind %s waits until damaged blocks are gone',
+  async (kind) => {
+    const blocks = entriesOf(events)
+      .map(([key]) => key)
+      .filter((key) => events.topic(key) === 'long')
+    await using log = await openWith([...labelKeys(kind), ...blocks], empty)
+    await appendLabelled(log, 35)
+    const { tags } = eventsOf('long').at(kind === 'c' ? -1 : 0)!
+    expect(await read(log, '*', { match: { tags } })).toMatchObject({ error: corrupt })
+    await log.deleteTopic('long')
+    await appendLabelled(log, 65)
+    await expect.poll(() => problemsOf(log)).toEqual([])
+  },
+)
 
 it('a damaged block prevents a new index interval, but not the next opening', async () => {
   const database = await copyWith([entriesOf(events)[0]![0]], empty)

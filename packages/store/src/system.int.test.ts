@@ -45,7 +45,10 @@ it('works where directories cannot be synced and a scanner holds files, as on Wi
   await using level = new SegmentLevel(folder.path, { ...tiny, isLocked: true })
   await level.open()
   vi.spyOn(process, 'platform', 'get').mockReturnValue('win32')
-  vi.spyOn(fs.promises, 'open').mockRejectedValue(failure('EPERM'))
+  const { open } = fs.promises
+  vi.spyOn(fs.promises, 'open').mockImplementation((path, flags) =>
+    fs.statSync(path).isDirectory() ? Promise.reject(failure('EPERM')) : open(path, flags),
+  )
   vi.spyOn(fs.promises, 'rename').mockRejectedValueOnce(failure('EPERM'))
   syncBuiltinESMExports()
   for (const key of ['a', 'b']) await level.put(key, large, synced)
@@ -110,3 +113,13 @@ it.for(['verify', 'erase'])(
     expect(await level.get('a')).toBe(large)
   },
 )
+
+it('near the reserve, keeps freeing the copies of small values before their segment is full', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path, { ...tiny, reserveBytes: Infinity })
+  // The opening itself frees space once.
+  for (let round = 0; round < 2; round++) {
+    await level.batch([...'abcdefgh'].map((key) => ({ type: 'put', key, value: key.repeat(90) })))
+    await expect.poll(() => level.space!.bytes, { timeout: 20_000 }).toBe(0)
+  }
+})

@@ -14,7 +14,7 @@ import {
 } from './label-records.js'
 import { RecentLabels } from './recent-labels.js'
 import type { Store } from '../store/store.js'
-import { decoded, reading } from '../store/stored-entry.js'
+import { decoded } from '../store/stored-entry.js'
 
 export interface KnownSegment extends Segment {
   /** The key of its first part in the cache. Those of the others count down from it. */
@@ -74,7 +74,7 @@ export class LabelIndex {
       this.#segments = this.#segments.filter(
         (other) => other.lastId !== id || other.level !== level,
       )
-      if (value !== undefined) this.#addSegment({ level, lastId: id }, key, value)
+      if (value !== undefined) this.#addSegment({ level, lastId: id }, value)
     } else if (kind === 'c' && value !== undefined) {
       const blocks = decoded(() => decodeCommitLabels(value))
       if (!(blocks instanceof Error)) this.#addCommit(blocks)
@@ -82,8 +82,10 @@ export class LabelIndex {
     }
   }
 
-  #addSegment(name: Pick<Segment, 'level' | 'lastId'>, key: Uint8Array, value: Uint8Array): void {
-    const segment = reading('labels', key, undefined, () => decodeSegment(name, value))
+  #addSegment(name: Pick<Segment, 'level' | 'lastId'>, value: Uint8Array): void {
+    const read = decoded(() => decodeSegment(name, value))
+    const segment =
+      read instanceof Error ? { ...name, blocks: 0, partBits: 0, isDamaged: true } : read
     const known = { ...segment, cacheKey: this.#nextCacheKey }
     this.#nextCacheKey -= 2 ** segment.partBits
     const at = this.#segments.findIndex(({ lastId }) => lastId > segment.lastId)

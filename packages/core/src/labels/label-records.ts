@@ -28,6 +28,8 @@ export interface Segment {
   readonly blocks: number
   /** The segment has 2 ^ `partBits` parts. */
   readonly partBits: number
+  /** True if its entry cannot be read, so that nobody knows its parts. */
+  readonly isDamaged?: boolean
 }
 
 type EntryKind = 'c' | 's' | 'p' | 'd'

@@ -120,14 +120,16 @@ export class LabelSearch {
     segments.forEach((segment, at) => {
       const found = this.#spans((hash) => {
         const { postings } = parts[at]![this.#hashes.indexOf(hash)]!
-        return postings instanceof Error ? [this.#wholeOf(segment)] : spansOf(postings!, hash)
+        return segment.isDamaged || postings instanceof Error
+          ? [this.#wholeOf(segment)]
+          : spansOf(postings!, hash)
       })
       for (const span of found) spans.push(span)
     })
     return spans
   }
 
-  /** Where a part is damaged, any block of its segment may have the label. */
+  /** Where a segment or its part is damaged, any of its blocks may have the label. */
   #wholeOf(segment: KnownSegment): BlockSpan {
     const { segments } = this.#index
     const before = segments[segments.indexOf(segment) - 1]

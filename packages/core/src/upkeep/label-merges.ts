@@ -26,11 +26,13 @@ import {
   segmentKey,
 } from '../labels/label-records.js'
 import { distribute, joined, partBitsFor, withoutFrequent } from '../labels/label-parts.js'
+import { rebuiltLabels } from '../labels/rebuilt-labels.js'
+import type { RecentLabels } from '../labels/recent-labels.js'
 import { blocksOfCommit } from '../store/commit-blocks.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
-import { reading } from '../store/stored-entry.js'
+import { decoded } from '../store/stored-entry.js'
 
 interface LabelMergesContext {
   store: Store
@@ -38,10 +40,16 @@ interface LabelMergesContext {
   committer: Committer
 }
 
+/** The labels of damaged segments, as their blocks tell them. */
+type Rebuilt = ReadonlyMap<Segment, RecentLabels>
+
 export class LabelMerges {
   readonly #context: LabelMergesContext
   #work: Promise<void> | undefined
   #isClosed = false
+  /** After a failed rebuild, so many commits pass before the next one. The pause doubles each time. */
+  #pauseLeft = 0
+  #pause = recentLabelBlocksMax
 
   constructor(context: LabelMergesContext) {
     this.#context = context
@@ -49,6 +57,7 @@ export class LabelMerges {
 
   start(): void {
     this.#context.index.onGrowth = () => {
+      if (this.#pauseLeft > 0) this.#pauseLeft--
       if (this.#work !== undefined || this.#isClosed || !this.#isDue) return
       // An error is that of a failed write or read, which other calls report.
       this.#work = this.#run().catch(() => undefined)
@@ -66,8 +75,7 @@ export class LabelMerges {
 
   get #isDue(): boolean {
     const { recent, unknown } = this.#context.index
-    // A segment would hide that some labels are missing.
-    if (unknown.length > 0) return false
+    if (unknown.length > 0 && this.#pauseLeft > 0) return false
     return recent.count >= recentLabelsMax || recent.blockCount >= recentLabelBlocksMax
   }
 
@@ -77,8 +85,8 @@ export class LabelMerges {
     while (!this.#isClosed) {
       await this.#segmentOfCommits()
       const sources = this.#nextSources()
-      if (sources !== undefined) await this.#merge(sources)
-      else if (!this.#isDue) return
+      const isMerged = sources !== undefined && (await this.#mergeOrRebuild(sources))
+      if (!isMerged && !this.#isDue) return
     }
   }
 
@@ -95,9 +103,11 @@ export class LabelMerges {
   async #segmentOfCommits(): Promise<void> {
     const { store, index } = this.#context
     const { labels } = store.keyspaces
-    const { lastId, blockCount: blocks } = index.recent
+    const { lastId } = index.recent
     if (lastId === undefined || !this.#isDue) return
-    const all = index.recent.all()
+    const recent = index.unknown.length > 0 ? await this.#rebuild(lastId) : index.recent
+    if (recent === undefined) return
+    const [all, blocks] = [recent.all(), recent.blockCount]
     const segment = { level: 1, lastId, blocks, partBits: partBitsFor(all.hashes.length) }
     const operations = partOperations(store, segment, 0, distribute(all, 0, segment.partBits))
     operations.push(this.#put(segment))
@@ -111,47 +121,83 @@ export class LabelMerges {
     await this.#write(() => operations)
   }
 
+  /** Reads the labels for a segment that ends with this id from the blocks; undefined if it must wait. */
+  async #rebuild(lastId: bigint): Promise<RecentLabels | undefined> {
+    if (this.#pauseLeft > 0) return undefined
+    const { store, index } = this.#context
+    const before = index.segments.filter((segment) => segment.lastId < lastId).at(-1)
+    try {
+      return await rebuiltLabels(store, before?.lastId ?? 0n, lastId, () => !this.#isClosed)
+    } catch (error) {
+      this.#pauseLeft = this.#pause
+      this.#pause *= 2
+      throw error
+    }
+  }
+
+  /** Returns false if a damaged segment must wait. */
+  async #mergeOrRebuild(sources: readonly Segment[]): Promise<boolean> {
+    const rebuilt = new Map<Segment, RecentLabels>()
+    for (;;) {
+      const damaged =
+        sources.find((one) => one.isDamaged && !rebuilt.has(one)) ??
+        (await this.#merge(sources, rebuilt))
+      if (damaged === undefined) return true
+      const labels = await this.#rebuild(damaged.lastId)
+      if (labels === undefined) return false
+      rebuilt.set(damaged, labels)
+    }
+  }
+
   /**
    * Merges segments into one of the next level, some parts at a time. Readers use the old segments
-   * until the last write.
+   * until the last write. Stops at a segment with a damaged part, and returns it.
    */
-  async #merge(sources: readonly Segment[]): Promise<void> {
+  async #merge(sources: readonly Segment[], rebuilt: Rebuilt): Promise<Segment | undefined> {
     const { store } = this.#context
-    const blocks = sources.reduce((sum, source) => sum + source.blocks, 0)
+    const blocks = sources.reduce(
+      (sum, source) => sum + (rebuilt.get(source)?.blockCount ?? source.blocks),
+      0,
+    )
+    const bits = sources.map((one) =>
+      one.isDamaged ? partBitsFor(rebuilt.get(one)!.count) : one.partBits,
+    )
     // Each source has about as many labels as its parts can hold.
-    const partBits = Math.ceil(Math.log2(sources.reduce((sum, one) => sum + 2 ** one.partBits, 0)))
+    const partBits = Math.ceil(Math.log2(bits.reduce((sum, one) => sum + 2 ** one, 0)))
     const { level, lastId } = sources.at(-1)!
     const segment = { level: level + 1, lastId, blocks, partBits }
-    const shared = Math.min(...sources.map((source) => source.partBits))
+    const shared = Math.min(...bits)
+    const groups = new Map(
+      [...rebuilt].map(([one, labels]) => [one, distribute(labels.all(), 0, shared)]),
+    )
     for (let group = 0; group < 2 ** shared; group++) {
-      if (this.#isClosed) return
+      if (this.#isClosed) return undefined
       // New labels must not fill the memory during a long merge.
       await this.#segmentOfCommits()
-      const all = await this.#parts(sources, group, shared)
+      const all = await Promise.all(
+        sources.map(async (one) => groups.get(one)?.[group] ?? this.#parts(one, group, shared)),
+      )
+      if (!all.every((one) => one !== undefined)) return sources[all.indexOf(undefined)]
       const first = group * 2 ** (partBits - shared)
-      const parts = distribute(all, shared, partBits - shared)
+      const parts = distribute(joined(all), shared, partBits - shared)
       await this.#write(() => partOperations(store, segment, first, parts))
     }
     await this.#write(() => [this.#put(segment), ...sources.flatMap((one) => this.#replaced(one))])
     await this.#deleteReplaced()
+    return undefined
   }
 
-  /** Reads the labels whose hash begins with the bits of `group`. */
-  async #parts(sources: readonly Segment[], group: number, bits: number): Promise<Postings> {
+  /** Reads the labels whose hash begins with the bits of `group`; undefined if a part is damaged. */
+  async #parts(source: Segment, group: number, bits: number): Promise<Postings | undefined> {
     const { store } = this.#context
-    const { labels } = store.keyspaces
-    const keys = sources.flatMap((source) => {
-      const count = 2 ** (source.partBits - bits)
-      return Array.from({ length: count }, (_, at) => partKey(labels, source, group * count + at))
-    })
-    const values = await store.getMany(keys)
-    return joined(
-      values.flatMap((value, index) =>
-        value === undefined
-          ? []
-          : [reading('labels', keys[index]!, undefined, () => decodePart(value))],
-      ),
+    const count = 2 ** (source.partBits - bits)
+    const keys = Array.from({ length: count }, (_, at) =>
+      partKey(store.keyspaces.labels, source, group * count + at),
     )
+    const values = (await store.getMany(keys)).filter((value) => value !== undefined)
+    const parts = decoded(() => values.map(decodePart))
+    if (parts instanceof Error) return undefined
+    return parts.length === 1 ? parts[0] : joined(parts)
   }
 
   /** Drops the segments before the first block that still exists. */

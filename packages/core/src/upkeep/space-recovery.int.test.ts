@@ -116,3 +116,25 @@ it('what was removed before a crash is found a minute after the log is opened', 
   expect((await again.describe('trimmed')).count).toBe(3)
   await again.close()
 })
+
+it.for([false, true])(
+  'short topics give their space back together (reopened: %s)',
+  async (reopens) => {
+    let log = await open()
+    const topics = [...'abcdef']
+    for (const topic of [...topics, 'c-kept']) await fill(log, topic, 2)
+    log = await reopen(log)
+    // The search for leftovers must not do the work.
+    clock.advance(60_000)
+    await log.read('*').toArray()
+    for (const topic of topics) await log.trim(topic, { before: 33 })
+    if (reopens) log = await reopen(log)
+    const sizeLater = (): number => {
+      clock.advance(60_000)
+      return sizeOf()
+    }
+    await expect.poll(sizeLater).toBeLessThan(6)
+    expect(await log.read('*').toArray()).toHaveLength(32)
+    await log.close()
+  },
+)

@@ -3,6 +3,7 @@
  * It compacts one part after the other, with pauses.
  */
 import { type Clock, elapsedMsOf } from '../clock.js'
+import { type SizedRange, bytesOfAll, jointRanges } from './joint-ranges.js'
 import { leftovers } from './leftovers.js'
 import { Pace } from './pace.js'
 import {
@@ -23,10 +24,11 @@ export class SpaceRecovery {
   readonly #elapsedMs: () => number
   readonly #pace: Pace
   readonly #compaction: StoreCompaction | undefined
-  /** Ranges that are too small for a compaction. If a range grows, a new object replaces it. */
-  readonly #small = new WeakSet<RemovedRange>()
+  /** The bytes of ranges that are too small for a compaction. If a range grows, a new object replaces it. */
+  readonly #small = new WeakMap<RemovedRange, number>()
   #cancelLeftovers: (() => void) | undefined
   #cancelNext: (() => void) | undefined
+  #cancelJoint: (() => void) | undefined
   #work: Promise<void> = Promise.resolve()
   #isClosed = false
 
@@ -45,9 +47,10 @@ export class SpaceRecovery {
     if (compaction === undefined) return
     this.#removed.onChange = () => {
       if (this.#isClosed) return
-      this.#cancelNext ??= this.#after(compactionDelayMs, () => {
+      this.#cancelNext ??= this.#after(compactionDelayMs, async () => {
         this.#cancelNext = undefined
-        return this.#compactRemoved(compaction, () => !this.#isClosed)
+        await this.#compactRemoved(compaction, () => !this.#isClosed)
+        this.#planJoint(compaction)
       })
     }
     this.#cancelLeftovers = this.#after(leftoversDelayMs, () => this.#compactLeftovers(compaction))
@@ -61,6 +64,7 @@ export class SpaceRecovery {
     this.#isClosed = true
     this.#cancelLeftovers?.()
     this.#cancelNext?.()
+    this.#cancelJoint?.()
     this.#pace.end()
     await this.#work
     if (this.#compaction === undefined) return
@@ -84,21 +88,55 @@ export class SpaceRecovery {
       if (!mayGoOn()) return
       if (!(await this.#isWorthwhile(compaction, removed))) continue
       const taken = this.#removed.take(removed)
-      let isDone = false
-      try {
-        isDone = await this.#inParts(compaction, taken.range, mayGoOn)
-      } finally {
-        if (!isDone) this.#removed.add(taken)
+      await this.#compactTaken(compaction, taken.range, [taken], mayGoOn)
+    }
+  }
+
+  /** Compacts small ranges together, once trims and merges pause. */
+  #planJoint(compaction: StoreCompaction): void {
+    this.#cancelJoint?.()
+    const isQuiet = (): boolean => !this.#isClosed && this.#cancelNext === undefined
+    if (!isQuiet()) return
+    const small = this.#removed
+      .ranges()
+      .map((one) => ({ ...one, bytes: this.#small.get(one) ?? 0 }))
+    if (bytesOfAll(small) < compactionBytesMin) return
+    this.#cancelJoint = this.#after(compactionDelayMs, async () => {
+      if (!isQuiet()) return
+      for await (const { range, parts } of jointRanges(compaction, small)) {
+        const taken = parts.map((part) => this.#removed.take(part))
+        await this.#compactTaken(compaction, range, taken, () => !this.#isClosed)
+        if (!isQuiet()) return
       }
+    })
+  }
+
+  /** Compacts a range around some removed ones. These wait again unless it reaches the end. */
+  async #compactTaken(
+    compaction: StoreCompaction,
+    range: EmptyRange,
+    removed: readonly RemovedRange[],
+    mayGoOn: () => boolean,
+  ): Promise<void> {
+    let isDone = false
+    try {
+      isDone = await this.#inParts(compaction, range, mayGoOn)
+    } finally {
+      if (!isDone) for (const one of removed) this.#removed.add(one)
     }
   }
 
   /** Frees the space of events that were removed before the log was opened. */
   async #compactLeftovers(compaction: StoreCompaction): Promise<void> {
     const mayGoOn = (): boolean => !this.#isClosed
+    const small: SizedRange[] = []
     for (const range of await leftovers(this.#store)) {
       if (!mayGoOn()) return
-      if ((await compaction.sizeOf(range)) < compactionBytesMin) continue
+      const bytes = await compaction.sizeOf(range)
+      if (bytes < compactionBytesMin) small.push({ range, bytes })
+      else await this.#inParts(compaction, range, mayGoOn)
+    }
+    for await (const { range } of jointRanges(compaction, small)) {
       await this.#inParts(compaction, range, mayGoOn)
     }
   }
@@ -106,8 +144,9 @@ export class SpaceRecovery {
   async #isWorthwhile(compaction: StoreCompaction, removed: RemovedRange): Promise<boolean> {
     if ((removed.entries ?? 0) >= compactionEntriesMin) return true
     if (this.#small.has(removed)) return false
-    if ((await compaction.sizeOf(removed.range)) >= compactionBytesMin) return true
-    this.#small.add(removed)
+    const bytes = await compaction.sizeOf(removed.range)
+    if (bytes >= compactionBytesMin) return true
+    this.#small.set(removed, bytes)
     return false
   }
 

@@ -66,6 +66,11 @@ export class Reclaim {
     return 'more'
   }
 
+  async isNearReserve(): Promise<boolean> {
+    const { segments, reserveBytes } = this.#parts
+    return (await freeBytesIn(segments.directory)) < reservesMin * reserveBytes
+  }
+
   /** True if the current segment should end early, so that it can be freed. */
   #isWasteful(current: Segment | undefined): boolean {
     return (

@@ -15,6 +15,8 @@ import { recount } from './recount.js'
 /** Space is freed once deletions pause this long. Earlier, the store would copy what is deleted next. */
 const unusedDelayMs = 1000
 
+const reserveCheckMs = 500
+
 export class Upkeep {
   readonly checkpoints: Checkpoints
   readonly #parts: StoreParts
@@ -26,6 +28,7 @@ export class Upkeep {
   readonly #calls = new Set<Promise<unknown>>()
   readonly #checkpointJob = this.#job(() => this.#checkpoint())
   readonly #spaceJob = this.#job(() => this.#free(false))
+  readonly #reserveJob = this.#job(() => this.#watchReserve())
   readonly #erasureJob = this.#job(() => this.#eraseStored())
   readonly #journalJob = this.#job(() => this.#followJournal())
   readonly #splitsJob = this.#job(() => this.#parts.splitKeys.mend())
@@ -51,6 +54,7 @@ export class Upkeep {
     if (this.#parts.splitKeys.repairs > 0) this.begin()
     this.#splitsJob.begin()
     this.#spaceJob.beginIn(unusedDelayMs)
+    if (this.#parts.reserveBytes > 0) this.#reserveJob.beginIn(reserveCheckMs)
   }
 
   /** Checks all tables in the background. Damage stops reads and writes, and each later opening. */
@@ -152,6 +156,12 @@ export class Upkeep {
   async #checkpoint(): Promise<void> {
     await this.checkpoints.make()
     this.#spaceJob.begin()
+  }
+
+  /** A long trim writes much, and would use up the reserve before it pauses. */
+  async #watchReserve(): Promise<void> {
+    if (await this.#reclaim.isNearReserve()) await this.#free(false)
+    this.#reserveJob.beginIn(reserveCheckMs)
   }
 
   async #recount(): Promise<void> {
