@@ -119,7 +119,9 @@ it('near the reserve, keeps freeing the copies of small values before their segm
   await using level = new SegmentLevel(folder.path, { ...tiny, reserveBytes: Infinity })
   // The opening itself frees space once.
   for (let round = 0; round < 2; round++) {
-    await level.batch([...'abcdefgh'].map((key) => ({ type: 'put', key, value: key.repeat(90) })))
+    await level.batch(
+      'abcdefgh'.split('').map((key) => ({ type: 'put', key, value: key.repeat(90) })),
+    )
     await expect.poll(() => level.space!.bytes, { timeout: 20_000 }).toBe(0)
   }
 })

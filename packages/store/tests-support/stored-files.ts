@@ -26,7 +26,7 @@ export async function killedAfter(
 ): Promise<string> {
   await using level = new SegmentLevel(directory, { largeBytes: tiny.largeBytes })
   await work(level)
-  await level.get('waits for LevelDB')
+  await level.has('waits for LevelDB')
   cpSync(directory, `${directory}-killed`, { recursive: true })
   return `${directory}-killed`
 }

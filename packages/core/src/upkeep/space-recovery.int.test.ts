@@ -121,7 +121,7 @@ it.for([false, true])(
   'short topics give their space back together (reopened: %s)',
   async (reopens) => {
     let log = await open()
-    const topics = [...'abcdef']
+    const topics = 'abcdef'.split('')
     for (const topic of [...topics, 'c-kept']) await fill(log, topic, 2)
     log = await reopen(log)
     // The search for leftovers must not do the work.

@@ -51,7 +51,7 @@ it('records that change often take no space in segments', async () => {
     .put(block!, new Uint8Array(2000), { replaces: true } as object)
     .write()
   expect(await database.get(block!)).toHaveLength(2000)
-  expect(database.space).toMatchObject({ usedBytes: 2000 })
+  await expect.poll(() => database.space).toMatchObject({ usedBytes: 2000 })
 })
 
 it.for(['stays open', 'closes'])(
@@ -77,7 +77,7 @@ it('counts a value as unused that one batch writes and deletes', async () => {
     { type: 'del', key },
   ])
   expect(await database.get(key)).toBeUndefined()
-  expect(database.space).toMatchObject({ usedBytes: 0 })
+  await expect.poll(() => database.space).toMatchObject({ usedBytes: 0 })
 })
 
 it('on request, frees segments that are mostly in use, a few at a time', async () => {
