@@ -13,8 +13,6 @@ export const taggedTopic = 'tagged orders'
 
 /** A log that has only plain events. */
 export const plainLog = (data: string) => join(data, 'plain')
-/** The same without segments, so that an earlier version can read it. */
-export const earlierLog = (data: string): string => join(data, 'earlier')
 /** A log that has as many tagged events in another topic. */
 export const mixedLog = (data: string) => join(data, 'mixed')
 
@@ -33,10 +31,6 @@ export const plainAndTagged: DataSet = {
       }
     }
     await buildLog(plainLog(directory), fillPlain)
-    const core = await import('@goethe/core')
-    await buildLog(earlierLog(directory), fillPlain, {
-      open: (...given) => core.EventLog.open(...given),
-    })
     await buildLog(mixedLog(directory), async (log) => {
       for (let index = 0; index < batches; index++) {
         await log.append(plainTopic, plain[index % plain.length]!)
@@ -79,14 +73,10 @@ export const tenMillionTagged: DataSet = {
   },
 }
 
-async function buildLog(
-  directory: string,
-  fill: (log: EventLog) => Promise<void>,
-  version?: Pick<typeof EventLog, 'open'>,
-) {
+async function buildLog(directory: string, fill: (log: EventLog) => Promise<void>) {
   const { openLog } = await import('../src/stores/goethe')
   await mkdir(directory, { recursive: true })
-  const { db, log, close } = await openLog(directory, 'os', version)
+  const { db, log, close } = await openLog(directory, 'os')
   await fill(log)
   await backgroundWork()
   await compact(db)

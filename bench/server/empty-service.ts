@@ -1,5 +1,6 @@
-/** A gRPC server in its own process with one method that does nothing. Its argument is the port. */
-import { emptyPath } from './empty-path'
+/** A gRPC server in its own process with methods that do no work. Its argument is the port. */
+import type { Duplex } from 'node:stream'
+import { echoPath, emptyPath } from './empty-path'
 import { grpc } from './plain-grpc'
 
 const { Server, ServerCredentials } = grpc()
@@ -16,8 +17,12 @@ const call = {
 const nothing = Buffer.alloc(0)
 const server = new Server()
 server.addService(
-  { call },
-  { call: (_: unknown, answer: (error: null, response: Buffer) => void) => answer(null, nothing) },
+  { call, echo: { ...call, path: echoPath, requestStream: true, responseStream: true } },
+  {
+    call: (_: unknown, answer: (error: null, response: Buffer) => void) => answer(null, nothing),
+    echo: (stream: Duplex) =>
+      stream.on('data', (message) => stream.write(message)).on('end', () => stream.end()),
+  },
 )
 server.bindAsync(`127.0.0.1:${process.argv[2]}`, ServerCredentials.createInsecure(), (error) => {
   if (error !== null) throw error

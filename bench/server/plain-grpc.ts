@@ -1,9 +1,18 @@
+import type { Duplex } from 'node:stream'
 import { peerModule } from '../src/stores/peer-module'
 
 /** The parts of grpc-js that the benchmark uses. It has its own copy among the peers. */
 interface GrpcModule {
   Server: new () => GrpcServer
   ServerCredentials: { createInsecure(): unknown }
+  Client: new (address: string, credentials: unknown, options: object) => GrpcClient
+  credentials: { createInsecure(): unknown }
+}
+
+type Codec = (message: Buffer) => Buffer
+
+interface GrpcClient {
+  makeBidiStreamRequest(path: string, encode: Codec, decode: Codec): Duplex
 }
 
 interface GrpcServer {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { parseArgs } from 'node:util'
-import { corePath } from './earlier-version'
+import { storePath } from './earlier-version'
 import type { Scenario } from './scenario'
 import type { Suite } from './suite'
 
@@ -15,7 +15,7 @@ ${suites.map(({ name, description }) => `  ${name.padEnd(20)}${description}`).jo
   --only <names>      only these scenarios, separated by commas; --list shows them
   --rounds <n>        how often each contestant takes its turn (5; with --quick 3)
   --directory <path>  where to make the stores (the system's temporary directory)
-  --earlier <path>    a built checkout of an earlier version, which the suite events measures too
+  --earlier <path>    a built checkout of an earlier version, for the suite earlier
   --cpu-prof          write CPU profiles of the last round to bench/results/profiles
   --list              show the scenarios of the suite
   --help              show this`
@@ -58,9 +58,12 @@ export function parseArguments(args: string[], suites: readonly Suite[]): Argume
   const rounds = Number(values.rounds ?? (quick ? 3 : 5))
   if (!Number.isSafeInteger(rounds) || rounds < 1) throw new Error('--rounds must be 1 or more')
   const { earlier } = values
-  if (earlier !== undefined && !existsSync(corePath(earlier))) {
+  if (!help && !list && (suite.name === 'earlier') !== (earlier !== undefined)) {
+    throw new Error('The suite earlier needs --earlier, and no other suite takes it')
+  }
+  if (earlier !== undefined && !existsSync(storePath(earlier))) {
     throw new Error(
-      `--earlier: there is no ${corePath(earlier)}; run npm run build in the checkout`,
+      `--earlier: there is no ${storePath(earlier)}; run npm run build in the checkout`,
     )
   }
   const selected =

@@ -5,22 +5,29 @@ import { suites } from './suites'
 
 process.once('message', (job: Job) => {
   void perform(job).then(
-    (sample) => answer({ sample }),
+    (samples) => answer({ samples }),
     (error: unknown) => answer({ error: error instanceof Error ? describe(error) : String(error) }),
   )
 })
 
-async function perform(job: Job): Promise<Sample | undefined> {
+async function perform(job: Job): Promise<Sample[]> {
   const { scenarios } = suites.find(({ name }) => name === job.suite)!
   const scenario = scenarios.find(({ name }) => name === job.scenario)!
   const scale = scaleOf(job.scale)
   if (job.contestant === undefined) {
     await scenario.data!.build(job.data, scale)
-    return undefined
+    return []
   }
   const contestant = scenario.contestants.find(({ name }) => name === job.contestant)!
   const { directory, data, verify, earlier } = job
-  return contestant.run({ directory, data, scale, verify, earlier })
+  return [await contestant.run({ directory, data, scale, verify, earlier, pause })].flat()
+}
+
+function pause(): Promise<void> {
+  return new Promise((resolve) => {
+    process.once('message', () => resolve())
+    process.send!('paused')
+  })
 }
 
 function answer(result: JobResult) {

@@ -1,5 +1,6 @@
 import { mkdtemp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { alternate } from './alternate'
 import type { Job } from './job'
 import { runJob } from './run-job'
 import type { Contestant, Sample, ScaleName, Scenario } from './scenario'
@@ -26,7 +27,7 @@ export interface Comparison {
 /** The rounds of a contestant, or the reason why it could not be measured. */
 export interface Outcome {
   contestant: string
-  /** One sample for each round. Contestants with `once` have only one. */
+  /** One sample for each round or lap. Contestants with `once` run only one round. */
   samples: Sample[]
   failure: string | undefined
 }
@@ -50,12 +51,14 @@ export async function compare(
   for (let round = 0; round < settings.rounds; round++) {
     const turns = scenario.contestants.map((contestant, index) => ({ contestant, index }))
     if (round % 2 === 1) turns.reverse()
-    for (const { contestant, index } of turns) {
-      const outcome = outcomes[index]!
-      if (outcome.failure !== undefined || (contestant.once === true && round > 0)) continue
-      onTurn(contestant.name)
-      await takeTurn(scenario, contestant, settings, data, round, outcome)
-    }
+    await alternate(
+      turns.map(({ contestant, index }) => async (pause) => {
+        const outcome = outcomes[index]!
+        if (outcome.failure !== undefined || (contestant.once === true && round > 0)) return
+        onTurn(contestant.name)
+        await takeTurn(scenario, contestant, settings, data, round, outcome, pause)
+      }),
+    )
   }
   mustAgree(scenario, outcomes)
   return { scenario, outcomes }
@@ -91,11 +94,12 @@ async function takeTurn(
   data: string,
   round: number,
   outcome: Outcome,
+  pause: () => Promise<void>,
 ) {
   const directory = await mkdtemp(join(settings.directory, 'turn-'))
   try {
     const job = jobFor(scenario, contestant.name, settings, directory, data, round === 0)
-    outcome.samples.push((await runJob(job, settings.profiles))!)
+    outcome.samples.push(...(await runJob(job, settings.profiles, pause)))
   } catch (error) {
     outcome.failure = messageOf(error)
   } finally {

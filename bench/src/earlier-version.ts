@@ -1,15 +1,11 @@
-import type { EventLog } from '@goethe/core'
+import type * as Store from '@goethe/store'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
-/** The built core package of a checkout of Goethe. */
-export const corePath = (checkout: string) => resolve(checkout, 'packages/core/dist/index.js')
+/** The built store package of a checkout of Goethe. */
+export const storePath = (checkout: string) => resolve(checkout, 'packages/store/dist/index.js')
 
-/** Loads the event log of the checkout that `--earlier` names. */
-export async function earlierEventLog(checkout: string | undefined): Promise<typeof EventLog> {
-  if (checkout === undefined) throw new Error('name a checkout with --earlier')
-  const core = (await import(pathToFileURL(corePath(checkout)).href)) as {
-    EventLog: typeof EventLog
-  }
-  return core.EventLog
+/** Loads the store of a checkout. Its `openLog` uses the core package of that checkout. */
+export async function earlierStore(checkout: string): Promise<typeof Store> {
+  return (await import(pathToFileURL(storePath(checkout)).href)) as typeof Store
 }

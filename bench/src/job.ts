@@ -13,4 +13,4 @@ export interface Job {
   earlier: string | undefined
 }
 
-export type JobResult = { sample: Sample | undefined } | { error: string }
+export type JobResult = { samples: Sample[] } | { error: string }

@@ -5,17 +5,32 @@ import type { Sample } from './scenario'
 
 const childPath = fileURLToPath(new URL('child.js', import.meta.url))
 
-/** Runs a job in its own process. Rejects with the error if the job fails. */
-export function runJob(job: Job, profiles?: string): Promise<Sample | undefined> {
+/**
+ * Runs a job in its own process. Rejects with the error if the job fails. A job that pauses
+ * continues when `pause` resolves.
+ */
+export function runJob(
+  job: Job,
+  profiles?: string,
+  pause = () => Promise.resolve(),
+): Promise<Sample[]> {
   return new Promise((resolve, reject) => {
     const child = fork(childPath, { execArgv: ['--expose-gc', ...profileFlags(job, profiles)] })
     let result: JobResult | undefined
-    child.on('message', (message) => (result = message as JobResult))
+    let paused: Promise<unknown> = Promise.resolve()
+    child.on('message', (message) => {
+      if (message === 'paused')
+        paused = pause().then(() => child.connected && child.send('continue'))
+      else result = message as JobResult
+    })
     child.on('error', reject)
     child.on('exit', (code, signal) => {
-      if (result === undefined) reject(new Error(`Ended by ${signal ?? `exit code ${code}`}`))
-      else if ('error' in result) reject(new Error(result.error))
-      else resolve(result.sample)
+      // A process that dies in a pause must not end the lap of another one.
+      void paused.then(() => {
+        if (result === undefined) reject(new Error(`Ended by ${signal ?? `exit code ${code}`}`))
+        else if ('error' in result) reject(new Error(result.error))
+        else resolve(result.samples)
+      })
     })
     child.send(job)
   })

@@ -19,7 +19,8 @@ export interface Contestant {
   name: string
   /** Runs only in the first round, for contestants that are slow and serve only as a reference. */
   once?: boolean
-  run(run: Run): Promise<Sample>
+  /** Resolves with one sample, or with one for each lap. */
+  run(run: Run): Promise<Sample | Sample[]>
 }
 
 /** Stores with events, which several rounds and scenarios only read. */
@@ -42,6 +43,8 @@ export interface Run {
   verify: boolean
   /** A checkout of an earlier version of Goethe, if there is one to compare with. */
   earlier: string | undefined
+  /** Lets the other contestants run until each of them pauses or ends. */
+  pause: () => Promise<void>
 }
 
 /** How much work a round does. `--quick` does only a part of it. */

@@ -3,7 +3,7 @@ import type { Scenario } from './scenario'
 /** The scenarios that one run of the benchmark measures. */
 export interface Suite {
   /** The name that selects the suite after `npm run bench --`. The first suite is the default. */
-  name: 'embedded' | 'server' | 'cluster' | 'events' | 'size' | 'large'
+  name: 'embedded' | 'server' | 'cluster' | 'events' | 'everyday' | 'earlier' | 'size' | 'large'
   /** A sentence for --help. */
   description: string
   /** The scenarios, in the order in which they run. */

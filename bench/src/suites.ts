@@ -1,5 +1,7 @@
 import { clusterSuite } from '../cluster/suite'
+import { earlierSuite } from '../earlier/suite'
 import { eventsSuite } from '../events/suite'
+import { everydaySuite } from '../everyday/suite'
 import { serverSuite } from '../server/suite'
 import { largeSuite, sizeSuite } from '../size/suite'
 import { embeddedSuite } from './embedded-suite'
@@ -11,6 +13,8 @@ export const suites: readonly Suite[] = [
   serverSuite,
   clusterSuite,
   eventsSuite,
+  everydaySuite,
+  earlierSuite,
   sizeSuite,
   largeSuite,
 ]

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../src/scenario'
 import { appendScenario } from './append'
-import { commandsScenario } from './commands'
+import { commandsScenario, firstCommandsScenario } from './commands'
 import { findScenario } from './find'
 import { liveReadersScenario } from './live-readers'
 import { scanScenario } from './scan'
@@ -13,4 +13,5 @@ export const scenarios: readonly Scenario[] = [
   liveReadersScenario,
   findScenario,
   commandsScenario,
+  firstCommandsScenario,
 ]

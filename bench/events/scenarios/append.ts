@@ -1,12 +1,11 @@
 import type { NewEvent } from '@goethe/core'
 import type { Durability } from '../../src/durability'
-import { earlierEventLog } from '../../src/earlier-version'
 import { payloadBatches } from '../../src/payloads'
 import type { Contestant, Run, Scenario } from '../../src/scenario'
 import { measureBatches } from '../../src/scenarios/append'
 import type { OpenedLog } from '../../src/stores/goethe'
 import { taggedTopic } from '../data-sets'
-import { plain, plainAmongTagged, plainGoals, plainInEarlier, tagged } from '../plain-events'
+import { plain, plainAmongTagged, plainGoals, tagged } from '../plain-events'
 import { taggedBatches } from '../tagged-events'
 
 const events = 1_000_000
@@ -22,11 +21,6 @@ export function appendScenario(durability: Durability): Scenario {
     for (const batch of taggedBatches()) await opened.log.append(taggedTopic, batch)
     return opened
   }
-  const openEarlier = async ({ directory, earlier }: Run) => {
-    const { openLog } = await import('../../src/stores/goethe')
-    return openLog(directory, durability, await earlierEventLog(earlier))
-  }
-  const goal = { ours: tagged, theirs: plain, atLeast: 0.6 }
   return {
     name: `append-${durability}`,
     title: `append in batches of 1,000, ${durability}, 100-byte events`,
@@ -34,10 +28,9 @@ export function appendScenario(durability: Durability): Scenario {
     contestants: [
       contestant(plain, open, () => payloadBatches(100)),
       contestant(plainAmongTagged, openWithTags, () => payloadBatches(100)),
-      contestant(plainInEarlier, openEarlier, () => payloadBatches(100)),
       contestant(tagged, open, taggedBatches),
     ],
-    goals: durability === 'os' ? [...plainGoals, goal] : plainGoals,
+    goals: plainGoals,
   }
 }
 

@@ -41,6 +41,20 @@ export const commandsScenario: Scenario = {
   ],
 }
 
+/** Only the first command of each order, for which no earlier one has loaded the events. */
+export const firstCommandsScenario: Scenario = {
+  name: 'first-commands',
+  title: `first commands on 10,000 orders, ${inFlight} in flight, fsync`,
+  unit: 'commands/s',
+  contestants: [embeddedByTag, embeddedByTopic, servedByTag, servedByTopic, eventsTable].map(
+    (kind) => ({ name: kind.name, run: (run) => measureFirst(kind, run) }),
+  ),
+  goals: [
+    ...[embeddedByTag, embeddedByTopic].map((ours) => goal(ours, eventsTable, 2)),
+    ...[servedByTag, servedByTopic].map((ours) => goal(ours, eventsTable, 1)),
+  ],
+}
+
 function contestant(kind: OrderStoreKind, options: { once?: boolean } = {}): Contestant {
   return { name: kind.name, ...options, run: (run) => measure(kind, run) }
 }
@@ -49,12 +63,31 @@ function goal(ours: OrderStoreKind, theirs: OrderStoreKind, atLeast: number): Ra
   return { ours: ours.name, theirs: theirs.name, atLeast }
 }
 
-async function measure(kind: OrderStoreKind, { directory, scale, verify }: Run): Promise<Sample> {
+async function runFirstCommands(kind: OrderStoreKind, { directory, scale }: Run) {
   const count = scale.events(orders)
   const store = await kind.open(directory)
   await store.fill(count)
   const addItem = (index: number) => store.addItem((index * step) % count)
   const firstRate = await rateOf(count, () => eachInFlight(count, inFlight, addItem))
+  return { store, count, addItem, firstRate }
+}
+
+async function measureFirst(kind: OrderStoreKind, run: Run): Promise<Sample> {
+  const { store, count, firstRate } = await runFirstCommands(kind, run)
+  if (run.verify) {
+    mustEqual(
+      'Items in all orders',
+      await countItems(store, count),
+      count * (firstItems.length + 1),
+    )
+  }
+  await store.close()
+  return { rate: firstRate }
+}
+
+async function measure(kind: OrderStoreKind, run: Run): Promise<Sample> {
+  const { scale, verify } = run
+  const { store, count, addItem, firstRate } = await runFirstCommands(kind, run)
   const warmUp = await timedCalls(addItem, inFlight, scale.durationMs(2000))
   const latencies = new Latencies()
   const timed = async (index: number) => {

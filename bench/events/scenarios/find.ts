@@ -1,8 +1,8 @@
-import { readFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Latencies, p50, p99 } from '../../server/latencies'
 import { mustEqual, rateOf } from '../../src/measure'
 import type { Contestant, Scenario } from '../../src/scenario'
+import { loadIntoPageCache } from '../../src/store-files'
 import {
   batchesLog,
   eventsOfOrder,
@@ -28,7 +28,7 @@ export const findScenario: Scenario = {
   data: tenMillionTagged,
   charted: [p50, p99],
   contestants: [singles, batches],
-  goals: [singles, batches].map(({ name }) => ({ ours: name, metric: p50, atMost: 1000 })),
+  goals: [],
 }
 
 function find(name: string, directoryIn: (data: string) => string): Contestant {
@@ -58,9 +58,4 @@ function find(name: string, directoryIn: (data: string) => string): Contestant {
       return { rate, metrics: latencies.metrics() }
     },
   }
-}
-
-/** Some virtual machines drop files from memory after a minute. Each search would then measure the disk. */
-async function loadIntoPageCache(directory: string): Promise<void> {
-  for (const name of await readdir(directory)) await readFile(join(directory, name))
 }

@@ -1,8 +1,6 @@
-import { earlierEventLog } from '../../src/earlier-version'
 import type { Contestant, Scenario } from '../../src/scenario'
 import { measureScan } from '../../src/scenarios/scan'
 import {
-  earlierLog,
   mixedLog,
   plainAndTagged,
   plainLog,
@@ -10,7 +8,7 @@ import {
   scanEvents,
   taggedTopic,
 } from '../data-sets'
-import { plain, plainAmongTagged, plainGoals, plainInEarlier, tagged } from '../plain-events'
+import { plain, plainAmongTagged, plainGoals, tagged } from '../plain-events'
 
 /** Reads all events of a topic in order, one by one. */
 export const scanScenario: Scenario = {
@@ -21,7 +19,6 @@ export const scanScenario: Scenario = {
   contestants: [
     scan(plain, plainLog, plainTopic),
     scan(plainAmongTagged, mixedLog, plainTopic),
-    scan(plainInEarlier, earlierLog, plainTopic, true),
     scan(tagged, mixedLog, taggedTopic),
   ],
   goals: plainGoals,
@@ -32,14 +29,12 @@ export function scan(
   name: string,
   directoryIn: (data: string) => string,
   topic: string,
-  byEarlierVersion = false,
 ): Contestant {
   return {
     name,
-    async run({ data, scale, earlier }) {
+    async run({ data, scale }) {
       const { openLog } = await import('../../src/stores/goethe')
-      const version = byEarlierVersion ? await earlierEventLog(earlier) : undefined
-      const { log, close } = await openLog(directoryIn(data), 'os', version)
+      const { log, close } = await openLog(directoryIn(data), 'os')
       const sample = await measureScan(log, topic, scanEvents(scale))
       await close()
       return sample

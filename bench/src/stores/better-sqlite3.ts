@@ -6,9 +6,27 @@ import type { BatchStore } from './store'
 interface Sqlite {
   pragma(text: string): unknown
   exec(sql: string): unknown
-  prepare(sql: string): { run(value: Buffer): unknown; pluck(): { get(): number } }
-  transaction<Argument>(work: (argument: Argument) => void): (argument: Argument) => void
+  prepare<Row>(sql: string): Statement<Row>
+  transaction<Values extends unknown[]>(
+    work: (...values: Values) => void,
+  ): (...values: Values) => void
   close(): void
+}
+
+interface Statement<Row> {
+  run(...values: unknown[]): { lastInsertRowid: number }
+  all(...values: unknown[]): Row[]
+  iterate(): Iterable<Row>
+  pluck(): { get(): number }
+}
+
+export function openSqlite(directory: string, durability: Durability, pageBytes = 4096): Sqlite {
+  const Database = peerModule<new (path: string) => Sqlite>('better-sqlite3')
+  const db = new Database(join(directory, 'events.sqlite'))
+  db.pragma(`page_size = ${pageBytes}`)
+  db.pragma('journal_mode = WAL')
+  db.pragma(`synchronous = ${durability === 'fsync' ? 'FULL' : 'OFF'}`)
+  return db
 }
 
 /**
@@ -19,11 +37,7 @@ export async function openBetterSqlite3(
   directory: string,
   durability: Durability,
 ): Promise<BatchStore> {
-  const Database = peerModule<new (path: string) => Sqlite>('better-sqlite3')
-  const db = new Database(join(directory, 'events.sqlite'))
-  db.pragma('page_size = 8192')
-  db.pragma('journal_mode = WAL')
-  db.pragma(`synchronous = ${durability === 'fsync' ? 'FULL' : 'OFF'}`)
+  const db = openSqlite(directory, durability, 8192)
   db.exec('CREATE TABLE events (id INTEGER PRIMARY KEY, payload BLOB NOT NULL)')
   const insert = db.prepare('INSERT INTO events (payload) VALUES (?)')
   return {

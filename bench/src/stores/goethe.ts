@@ -1,27 +1,15 @@
 import { EventLog, type NewEvent } from '@goethe/core'
 import { type SegmentLevel, logDatabase } from '@goethe/store'
-import { ClassicLevel } from 'classic-level'
 import type { Durability } from '../durability'
-import { levelOptions, topic } from './raw-level'
+import { topic } from './raw-level'
 import type { BatchStore, SingleStore } from './store'
 
-/**
- * Opens a log on a new store. `close` closes both. `version` may be the class of another version of
- * Goethe, which gets the store that this version had.
- */
-export async function openLog(
-  directory: string,
-  durability: Durability,
-  version: Pick<typeof EventLog, 'open'> = EventLog,
-): Promise<OpenedLog> {
-  const encodings = { keyEncoding: 'view', valueEncoding: 'view' } as const
-  const db: ClassicLevel<Uint8Array, Uint8Array> | SegmentLevel<Uint8Array, Uint8Array> =
-    version === EventLog
-      ? logDatabase(directory)
-      : new ClassicLevel(directory, { ...encodings, ...levelOptions })
+/** Opens a log on a new store. `close` closes both. */
+export async function openLog(directory: string, durability: Durability): Promise<OpenedLog> {
+  const db = logDatabase(directory)
   await db.open()
   const start = performance.now()
-  const log = await version.open(db, { durability })
+  const log = await EventLog.open(db, { durability })
   return {
     db,
     log,
@@ -34,7 +22,7 @@ export async function openLog(
 }
 
 export interface OpenedLog {
-  db: ClassicLevel<Uint8Array, Uint8Array> | SegmentLevel<Uint8Array, Uint8Array>
+  db: SegmentLevel<Uint8Array, Uint8Array>
   log: EventLog
   /** How long it took to open the log, without the store. */
   openTimeMs: number

@@ -5,7 +5,7 @@ import type { BatchStore, SingleStore } from './store'
 export type RawLevel = ClassicLevel<Buffer, Buffer>
 
 /** The log and the plain store use the same options. */
-export const levelOptions = { writeBufferSize: 64 * 1024 * 1024 }
+const levelOptions = { writeBufferSize: 64 * 1024 * 1024 }
 
 export const topic = 'orders'
 /**

@@ -1,0 +1,214 @@
+import { monitorEventLoopDelay } from 'node:perf_hooks'
+import { setImmediate, setTimeout } from 'node:timers/promises'
+import { eachInFlight } from '../events/in-flight'
+import { lapsInRound, measureLaps } from '../src/laps'
+import { mustEqual } from '../src/measure'
+import type { Contestant, RatioGoal, Run, Sample, Scenario } from '../src/scenario'
+import { copyStore, diskBytes, loadIntoPageCache } from '../src/store-files'
+import {
+  directoryOf,
+  long,
+  longOrders,
+  type Stock,
+  tenfold,
+  twoSizes,
+  usual,
+  usualOrders,
+} from './data-sets'
+import { mustBeOrder } from './order-events'
+import { byTag, byTopic, type Shop, type ShopKind, table } from './shops'
+
+/** An open shop, and what it has. */
+interface Stocked {
+  shop: Shop
+  orders: number
+  steps: number
+}
+
+type Measure = (stocked: Stocked, run: Run) => Promise<Sample | Sample[]>
+type Call = (stocked: Stocked, index: number) => Promise<unknown>
+
+const ours = [byTag, byTopic]
+const kinds = [...ours, table]
+const warmUpLaps = 3
+const delayP99 = 'delay p99 ms'
+const longestDelay = 'longest delay ms'
+const tenTimes = (name: string) => `${name}, 10 x`
+
+export const orderScenarios: readonly Scenario[] = [
+  {
+    name: 'disk',
+    title: 'disk space',
+    unit: 'events/MB',
+    data: usualOrders,
+    contestants: kinds.map(diskSpace),
+    goals: againstTable(1),
+  },
+  {
+    name: 'load',
+    title: 'load an order for the first time',
+    unit: 'loads/s',
+    data: usualOrders,
+    contestants: contestants(usual, calls(load, 300)),
+    goals: againstTable(0.5),
+  },
+  {
+    name: 'command',
+    title: 'command: load, decide, append',
+    unit: 'commands/s',
+    data: usualOrders,
+    contestants: contestants(usual, calls(command, 200), { writes: true }),
+    goals: againstTable(0.8),
+  },
+  {
+    name: 'first-append',
+    title: 'append the first event of an order',
+    unit: 'events/s',
+    data: usualOrders,
+    contestants: contestants(usual, firstAppends, { writes: true }),
+    goals: againstTable(0.8),
+  },
+  {
+    name: 'replay',
+    title: 'replay all events',
+    unit: 'events/s',
+    data: usualOrders,
+    contestants: contestants(usual, replays),
+    goals: againstTable(1),
+  },
+  {
+    name: 'event-loop',
+    title: 'delay of the event loop during commands',
+    unit: 'commands/s',
+    data: usualOrders,
+    charted: [delayP99, longestDelay],
+    contestants: contestants(usual, loopDelay, { writes: true }),
+    goals: [],
+  },
+  {
+    name: 'load-long',
+    title: 'load an order of 1,000 events for the first time',
+    unit: 'loads/s',
+    data: longOrders,
+    contestants: contestants(long, calls(load, 5)),
+    goals: againstTable(0.5),
+  },
+  {
+    name: 'load-tenfold',
+    title: 'load an order among ten times as many',
+    unit: 'loads/s',
+    extra: true,
+    data: twoSizes,
+    contestants: [
+      ...contestants(usual, calls(load, 300)),
+      ...contestants(tenfold, calls(load, 300)).map((one) => ({
+        ...one,
+        name: tenTimes(one.name),
+      })),
+    ],
+    // A load may take 1.5 times as long.
+    goals: ours.map(({ name }) => ({ ours: tenTimes(name), theirs: name, atLeast: 0.67 })),
+  },
+  {
+    name: 'command-tenfold',
+    title: 'command among ten times as many orders',
+    unit: 'commands/s',
+    extra: true,
+    data: twoSizes,
+    contestants: contestants(tenfold, calls(command, 200), { writes: true }),
+    goals: againstTable(0.8),
+  },
+]
+
+function againstTable(atLeast: number): RatioGoal[] {
+  return ours.map(({ name }) => ({ ours: name, theirs: table.name, atLeast }))
+}
+
+function contestants(stock: Stock, measure: Measure, { writes = false } = {}): Contestant[] {
+  return kinds.map((kind) => ({
+    name: kind.name,
+    async run(run) {
+      const original = directoryOf(run.data, stock, kind)
+      await (writes ? copyStore(original, run.directory) : loadIntoPageCache(original))
+      const shop = await kind.open(writes ? run.directory : original, 'fsync')
+      const samples = await measure(
+        { shop, orders: stock.orders(run.scale), steps: stock.steps },
+        run,
+      )
+      await shop.close()
+      return samples
+    },
+  }))
+}
+
+function diskSpace(kind: ShopKind): Contestant {
+  return {
+    name: kind.name,
+    once: true,
+    async run({ data, scale }) {
+      const megabytes = (await diskBytes(directoryOf(data, usual, kind))) / 1e6
+      return { rate: (usual.orders(scale) * usual.steps) / megabytes, metrics: { MB: megabytes } }
+    },
+  }
+}
+
+/** Each call has another index, also in the warm-up. */
+function calls(call: Call, inLap: number): Measure {
+  return async (stocked, run) => {
+    const lap = (number: number) =>
+      eachInFlight(inLap, 1, (index) => call(stocked, number * inLap + index))
+    await eachInFlight(warmUpLaps, 1, (number) => lap(lapsInRound + number))
+    return measureLaps(run, inLap, lap)
+  }
+}
+
+/** Goes through the orders in steps of a prime number, so that none comes twice. */
+function orderAt(index: number, orders: number): number {
+  if (index >= orders) throw new Error('All orders have been used')
+  return (index * 7919) % orders
+}
+
+async function load({ shop, orders, steps }: Stocked, index: number) {
+  const order = orderAt(index, orders)
+  const events = await shop.load(order)
+  mustBeOrder(order, events, steps)
+  return events
+}
+
+async function command(stocked: Stocked, index: number) {
+  await stocked.shop.appendAfter(orderAt(index, stocked.orders), await load(stocked, index))
+}
+
+async function firstAppends(stocked: Stocked, run: Run) {
+  const { shop, orders } = stocked
+  const samples = await calls(async (_, index) => shop.append(orders + index, 0), 300)(stocked, run)
+  mustBeOrder(orders, await shop.load(orders), 1)
+  return samples
+}
+
+function replays({ shop, orders, steps }: Stocked, run: Run) {
+  async function replay() {
+    let sum = 0
+    await shop.replay(({ step }) => (sum += step + 1))
+    mustEqual('Sum of the steps', sum, (orders * steps * (steps + 1)) / 2)
+  }
+  return measureLaps(run, orders * steps, replay, 2)
+}
+
+/** Each command begins in a turn of its own, as a request to a web server does. */
+async function loopDelay(stocked: Stocked): Promise<Sample> {
+  const count = 2000
+  await eachInFlight(count / 4, 1, (index) => command(stocked, count + index))
+  const delays = monitorEventLoopDelay({ resolution: 1 })
+  delays.enable()
+  // The monitor measures from its first tick on.
+  await setTimeout(2)
+  const start = performance.now()
+  await eachInFlight(count, 1, (index) => command(stocked, index).then(() => setImmediate()))
+  const rate = (count / (performance.now() - start)) * 1000
+  delays.disable()
+  return {
+    rate,
+    metrics: { [delayP99]: delays.percentile(99) / 1e6, [longestDelay]: delays.max / 1e6 },
+  }
+}
