@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { FaultyLevel } from '../../tests-support/faulty-level.js'
@@ -30,4 +31,12 @@ it('closes an instance that has reserved events of a deleted cursor', async () =
   await consumer.reserve(1)
   await log.cursor('mails', 'mailer').delete()
   await expect(consumer.close()).resolves.toBeUndefined()
+})
+
+it('does not take the cursor after it was closed, which would fence the next instance', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const consumer = log.consumer('mails', 'mailer')
+  await Promise.all([consumer.take(1), consumer.close()])
+  await setImmediate()
+  expect(await log.cursors()).toEqual([])
 })

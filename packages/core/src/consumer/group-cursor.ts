@@ -128,11 +128,11 @@ export class GroupCursor {
           ...before,
           ...place,
           updatedAt: clock.now(),
-          session: before.session + 1,
+          session: this.#nextSession(before),
         }))
       : await cursors.change(name, this.#consumer, (before) => ({
           ...before,
-          session: before.session + 1,
+          session: this.#nextSession(before),
         }))
     this.#session = record.session
     this.#progress = this.#newProgress(record)
@@ -218,6 +218,12 @@ export class GroupCursor {
   end(): void {
     this.#isOver = true
     this.#stopTimer?.()
+  }
+
+  /** A group that has ended must not take the cursor from the next one. */
+  #nextSession({ session }: CursorRecord): number {
+    if (this.#isOver) throw fencedError(this.#topics.name, this.#consumer, 'moved')
+    return session + 1
   }
 
   /** Continues from the stored record. */

@@ -218,8 +218,9 @@ export class CursorStore {
 
   /** Removes all cursors of a topic from the cache while the topic is being deleted. */
   forgetTopic(topic: string): void {
-    for (const { topic: of, consumer } of this.#states.values()) {
-      if (of === topic) this.forget(topic, consumer)
+    // A full cache may have dropped the cursor of a consumer that runs.
+    for (const name of new Set([...this.#states.keys(), ...this.#listeners.keys()])) {
+      if (name.startsWith(`${topic}:`)) this.forget(topic, name.slice(topic.length + 1))
     }
   }
 

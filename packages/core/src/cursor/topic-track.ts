@@ -78,7 +78,11 @@ export class TopicTrack implements Track {
   async #checkPair(state: TopicState, id: bigint, sequence: number): Promise<void> {
     if (id <= state.trimmed.id) return
     const event = await this.#context.readOne(this.#topic, id)
-    if (event?.sequence !== sequence) throw notFound(state, id, sequence)
+    if (event?.sequence === sequence) return
+    // A trim may have removed it meanwhile.
+    await this.#context.store.written()
+    const { trimmed } = await this.#context.states.load(this.#topic)
+    if (id > trimmed.id) throw notFound(state, id, sequence)
   }
 }
 
