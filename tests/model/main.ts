@@ -81,7 +81,6 @@ async function runSeeds(): Promise<void> {
       if (report.failure === undefined) continue
       console.log(`Seed ${seed} fails on ${way}: ${report.failure}\n  ${commandFor(seed, way)}`)
       // What a failed seed leaves running would disturb the next one.
-      if (way === 'memory' && child.connected) continue
       child.kill()
       child = undefined
     }

@@ -33,11 +33,11 @@ export async function run(world: World, without: readonly string[]): Promise<voi
   }
   await inRound(world, 1, async () => {
     await way.reopen()
+    if (backups.copy !== undefined) await projections.tryOn(backups.copy)
+    await backups.finish()
     await consumers.finish()
     for (const topic of world.choose.topicNames) await describe(world, topic)
     await verify(way.forTransfers ?? way.log)
-    if (backups.copy !== undefined) await projections.tryOn(backups.copy)
-    await backups.finish()
     if (!without.includes('waitForErasure')) await operations.waitForErasure.run()
   })
 }

@@ -17,8 +17,8 @@ export interface SeedOptions {
   readonly without: readonly string[]
 }
 
-/** A seed hangs if it takes more turns. A slow machine makes turns longer, not more. */
-const turnsMax = Number(process.env.TURNS ?? 8000)
+/** A seed hangs if it takes more turns. With files or sockets, that is at least a minute of waiting. */
+const turnsMax = 60_000
 
 /** Resolves to what is wrong, if anything. */
 export async function runSeed(options: SeedOptions): Promise<string | undefined> {

@@ -112,7 +112,7 @@ export class Backups {
   }
 }
 
-/** A line for each topic and each cursor. */
+/** The topics and the cursors, as plain values. */
 async function stateOf(log: EventLogApi): Promise<unknown[]> {
   const topics = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
   return JSON.parse(JSON.stringify([...topics, ...(await log.cursors())])) as unknown[]

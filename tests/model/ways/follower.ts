@@ -23,7 +23,8 @@ const times = {
   electionTimeoutMs: 500,
   replicaTimeoutMs: 60_000,
   tickMsMax: 50,
-  renewMs: 200,
+  renewMs: 100,
+  retryMs: 50,
 }
 
 /**

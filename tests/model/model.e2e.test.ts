@@ -1,0 +1,51 @@
+import { execFile } from 'node:child_process'
+import { beforeAll, expect, it } from 'vitest'
+import { bundleModel } from './bundle.mjs'
+
+let program: string
+
+beforeAll(async () => {
+  program = await bundleModel()
+})
+
+/** Runs the first seeds, and returns what the model prints. */
+async function assertPasses(seeds: number, way: string, ...more: string[]): Promise<string> {
+  const options = ['--from', '1', '--seeds', String(seeds), '--way', way, '--jobs', '1', ...more]
+  const output = await new Promise<string>((resolve) => {
+    execFile(process.execPath, [program, ...options], (_, out, errors) => resolve(out + errors))
+  })
+  expect(output).toContain(`\n${seeds} of ${seeds} seeds from 1 pass`)
+  return output
+}
+
+it('a log in memory keeps all its promises', async () => {
+  expect((await assertPasses(400, 'memory')).match(/(?<=Not checked: ).*/g)).toEqual([
+    'Streams continue',
+    'Acknowledged events are on two disks',
+    'All members have the same order',
+  ])
+})
+
+// Few seeds, because these ways are slow and do not repeat exactly.
+it.each([
+  ['segments', 8],
+  ['grpc', 5],
+  ['http', 3],
+  ['follower', 2],
+])('the way %s keeps them too', async (way, seeds) => {
+  await assertPasses(seeds, way)
+})
+
+/*
+ * With `--checkout` of release e8315a4, these seeds fail:
+ *
+ *     19, 32      an event stands behind the one that its condition forbids
+ *     4, 11, 25   a delivery or a dead letter has redacted content
+ *     6, 15, 24   copied metadata hides an event
+ *     10, 33      a read model is ahead of its restored log; a replayed event is never handled
+ *
+ * That release has no `waitForErasure`, and `scribble` would find its fault before these.
+ */
+it('the seeds pass that find the faults of an earlier release', async () => {
+  await assertPasses(33, 'memory', '--without', 'waitForErasure,scribble')
+})
