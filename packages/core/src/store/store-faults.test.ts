@@ -251,3 +251,10 @@ async function nextUnhandledRejection(): Promise<unknown> {
     for (const listener of listeners) process.on('unhandledRejection', listener)
   }
 }
+
+it('reports a log that closes before its verification begins', async () => {
+  const log = await EventLog.open(new MemoryLevel())
+  const steps = log.verify()
+  await log.close()
+  await assertCode(steps.next(), 'GOETHE_CLOSED')
+})

@@ -176,7 +176,11 @@ export class Store {
         reverse: true,
       })
       if (holder === undefined) return scan
-      const first = await scan.peek()
+      const first = await scan.peek().catch(async (error: unknown) => {
+        // An open scan would hold up every erasure.
+        await scan.close()
+        throw error
+      })
       if (first !== undefined && compareBytes(first[0], holder[0]) === 0) return scan
       // The entry was removed or merged with a later one before the scan began.
       await scan.close()
@@ -190,9 +194,12 @@ export class Store {
 
   /** A snapshot of the database, if it supports snapshots. */
   snapshot(): DatabaseSnapshot | undefined {
-    return this.root.supports.explicitSnapshots
-      ? this.openReads.watch(this.root.snapshot())
-      : undefined
+    if (!this.root.supports.explicitSnapshots) return undefined
+    try {
+      return this.openReads.watch(this.root.snapshot())
+    } catch (error) {
+      return throwReadError(error)
+    }
   }
 
   /**
