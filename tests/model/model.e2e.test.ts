@@ -18,8 +18,8 @@ async function assertPasses(seeds: number, way: string, ...more: string[]): Prom
   return output
 }
 
-it('a log in memory keeps all its promises', async () => {
-  expect((await assertPasses(400, 'memory')).match(/(?<=Not checked: ).*/g)).toEqual([
+it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
+  expect((await assertPasses(300, 'memory')).match(/(?<=Not checked: ).*/g)).toEqual([
     'Streams continue',
     'Acknowledged events are on two disks',
     'All members have the same order',

@@ -26,7 +26,11 @@ export class UnsteadyLevel extends MemoryLevel<Uint8Array, Uint8Array> {
     const methods = this as unknown as Record<'_get' | '_getMany' | '_batch', Method>
     for (const name of ['_get', '_getMany'] as const) {
       const read = methods[name].bind(this)
-      methods[name] = (...parameters) => read(...parameters).finally(delay)
+      methods[name] = async (...parameters) => {
+        const found = await read(...parameters)
+        await delay()
+        return found
+      }
     }
     const write = methods._batch.bind(this)
     methods._batch = async (...parameters) => {

@@ -53,7 +53,7 @@ export class Consumers {
     }
     const stop = this.#instance(work, options, async (delivery, consumer) => {
       await world.pause(0.3)
-      if (--left === 0) return void (await consumer.close())
+      if (--left === 0) return consumer.close().then(() => undefined)
       if (random.chance(0.1)) delivery.extend()
       if (random.chance(0.05)) return undefined
       return random.chance(failures) ? 'nack' : 'ack'

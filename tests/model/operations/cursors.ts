@@ -1,6 +1,6 @@
 /** Cursors. One caller at a time uses each, while others append to its topics, trim and delete them. */
 import type { CursorApi, LogEvent } from '@goethe/core'
-import { check, checkEqual } from '../check.js'
+import { checkEqual } from '../check.js'
 import { type Place, judgeCount, judgeRead } from '../history/answers.js'
 import type { Span } from '../history/span.js'
 import { type Selection, type StoredEvent, isOneTopic, selects } from '../history/stored-event.js'
