@@ -7,8 +7,8 @@ import {
   StaticDiscovery,
   memberDatabase,
 } from '@goethe/cluster'
-import { GoetheError, systemClock } from '@goethe/core'
-import { expect, test } from 'vitest'
+import { EventLog, GoetheError, systemClock } from '@goethe/core'
+import { expect, test, vi } from 'vitest'
 import { tempFolder } from '../../tests-support/temp-folder.js'
 import { createLogger } from '../observe/log-writer.js'
 import { ClusteredStore } from './clustered-store.js'
@@ -172,3 +172,24 @@ test('an import continues while the store checks whether the log has failed', as
     await store.close(0)
   }
 })
+
+test.for(['GOETHE_READ_FAILED', 'GOETHE_INVALID_STORE'] as const)(
+  'a follower opens its log again after %s, without a further write',
+  async (code) => {
+    await using folder = await tempFolder()
+    const { store, opened } = await openStore(folder.path, [])
+    try {
+      await isOpen(store)
+      await store.log.append('orders', 'first')
+      using open = vi
+        .spyOn(EventLog, 'open')
+        .mockRejectedValueOnce(new GoetheError(code, 'Not now'))
+      opened[0]!.onFollow()
+      await store.recover()
+      expect(open).toHaveBeenCalledTimes(2)
+      expect(await store.log.read('orders').toArray()).toHaveLength(1)
+    } finally {
+      await store.close(0)
+    }
+  },
+)

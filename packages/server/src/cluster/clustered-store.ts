@@ -90,6 +90,8 @@ export class ClusteredStore implements LogStore {
   /** Changes of the log run one after the other. */
   #changing: Promise<void> = Promise.resolve()
   #stopWaiting: (() => void) | undefined
+  /** True after an opening of the log that may succeed when it is repeated. */
+  #mayOpen = false
   #closing: Promise<void> | undefined
 
   private constructor(options: ClusteredStoreOptions) {
@@ -194,7 +196,7 @@ export class ClusteredStore implements LogStore {
     }
     const log = this.#current
     // A leader gets no snapshot, so nothing else is about to open the store.
-    const isMissing = log === undefined && this.#leads !== undefined
+    const isMissing = log === undefined && (this.#leads !== undefined || this.#mayOpen)
     const failed = log !== undefined && this.#writes && this.#failed === log
     if (isMissing || failed) await this.#reopenLog()
   }
@@ -325,6 +327,7 @@ export class ClusteredStore implements LogStore {
 
   async #closeLog(): Promise<void> {
     this.#stopWaiting?.()
+    this.#mayOpen = false
     const log = this.#current
     this.#current = undefined
     this.#writes = false
@@ -382,6 +385,7 @@ export class ClusteredStore implements LogStore {
       this.#writes = leads
     } catch (error) {
       if (isGoetheError(error) && isDamage(error)) store.noteDamage(error)
+      else this.#mayOpen = !isGoetheError(error, 'GOETHE_FORMAT')
       // A new member has no log until the leader has created it.
       if (!leads && isGoetheError(error, 'GOETHE_INVALID_STORE')) return this.#openWhenApplied()
       logger.warn({ error }, 'The log could not be opened; the server will try again')
