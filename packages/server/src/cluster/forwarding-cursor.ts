@@ -17,6 +17,7 @@ import {
   checkPosition,
   checkQuery,
   checkReference,
+  checkSelector,
   isOverSeveral,
   topicsOfCursor,
 } from '@goethe/core/contract'
@@ -102,7 +103,9 @@ export class ForwardingCursor implements ServedCursor {
         close: async () => void (await blocks.return?.()),
       }
     }
-    return new Reader(open, { reverse: false, limit, match: this.#match, to: undefined })
+    const match = this.#match
+    const withoutCopiesIn = match && checkSelector(topicsOfCursor(this.topic))
+    return new Reader(open, { reverse: false, limit, match, withoutCopiesIn, to: undefined })
   }
 
   async commit(event: EventReference): Promise<void> {

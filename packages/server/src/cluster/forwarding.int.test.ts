@@ -70,6 +70,18 @@ describe('a write that reaches a follower', () => {
     ])
   })
 
+  test('lets a cursor with a query find an event once, without its dead letter', async () => {
+    await leading.append('mails', { type: 'Mailed' })
+    await using consumer = leading.consumer('mails', 'mailer', {
+      maxAttempts: 1,
+      deadLetter: 'dead',
+    })
+    await (await consumer.take(1))[0]!.nack()
+    const cursor = log.cursor('*', 'counter', { match: { types: ['Mailed'] } })
+    expect((await cursor.read().toArray()).map(({ topic }) => topic)).toEqual(['mails'])
+    await cursor.delete()
+  })
+
   test('can append to several topics, all or nothing', async () => {
     const time = new Date('2026-01-01')
     const [from, to] = await log.appendAll([
