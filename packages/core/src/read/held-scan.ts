@@ -1,11 +1,8 @@
 /** Reads the blocks of a short topic, which are in memory. */
 import { BlockRange } from '../format/block-range.js'
-import { isGoetheError } from '../errors.js'
-import { JoinedBlocks } from '../format/joined-blocks.js'
-import type { Store } from '../store/store.js'
-import { isTooLong } from '../state/topic-cache.js'
+import type { JoinedBlocks } from '../format/joined-blocks.js'
 import type { TopicState } from '../state/topic-state.js'
-import { type BlockScan, TopicScan, firstKeptId } from './topic-scan.js'
+import { type BlockScan, firstKeptId } from './topic-scan.js'
 
 /** Number of blocks that `next` returns. */
 const blocksAtATime = 100
@@ -42,28 +39,5 @@ export class HeldScan implements BlockScan {
 
   close(): Promise<void> {
     return Promise.resolve()
-  }
-}
-
-/** Reads a whole topic from the store; undefined if it turns out to be too long or is damaged. */
-export async function readShortTopic(
-  store: Store,
-  state: TopicState,
-): Promise<JoinedBlocks | undefined> {
-  const blocks = new JoinedBlocks(state.topic)
-  const scan = new TopicScan(store, state, 0n)
-  try {
-    for (;;) {
-      const ranges = await scan.next()
-      if (ranges.length === 0) return blocks
-      for (const { block } of ranges) blocks.add(block)
-      if (isTooLong(blocks)) return undefined
-    }
-  } catch (error) {
-    // The events before and behind the damage can still be read without the others.
-    if (isGoetheError(error, 'GOETHE_CORRUPT')) return undefined
-    throw error
-  } finally {
-    await scan.close()
   }
 }

@@ -7,7 +7,8 @@ import type { AnswerCache } from '../state/answer-cache.js'
 import { AnswerScan } from './answer-scan.js'
 import type { BlockCache } from '../state/block-cache.js'
 import { BlockSource } from './block-source.js'
-import { HeldScan, readShortTopic } from './held-scan.js'
+import { HeldScan } from './held-scan.js'
+import { loadEvents, loadShortTopic } from './short-topic.js'
 import type { CursorStore } from '../cursor/cursor-store.js'
 import type { LogEvent } from '../api/log-event.js'
 import { loadAnswer } from './load-answer.js'
@@ -114,8 +115,9 @@ export class Readers {
     match: CheckedQuery | undefined,
     signal: ReadOptions['signal'],
   ): Promise<LogEvent[] | undefined> | undefined {
-    const state = match && this.#context.states.peek(topic)
-    return state && !isShort(state) ? loadAnswer(this.#context, state, match, signal) : undefined
+    const state = this.#context.states.peek(topic)
+    if (state && !isShort(state)) return match && loadAnswer(this.#context, state, match, signal)
+    return match === undefined ? loadEvents(this.#context, topic, signal) : undefined
   }
 
   /** What a decision reads is mostly in memory, because the decision before has read it too. */
@@ -267,9 +269,12 @@ export class Readers {
     from: CheckedPosition,
     options: SourceOptions,
   ): Promise<BlockSource> {
-    const { store, states, recent, erased, lastId, topicCache, assertOpen } = this.#context
+    const { store, states, recent, erased, lastId, assertOpen } = this.#context
     const { reverse, follow, signal, match, onCaughtUp, asStored } = options
     const needed = neededBlocks(options)
+    // One read finds both the state and the blocks.
+    if (from.type !== 'end' && states.peek(topic) === undefined)
+      await loadShortTopic(this.#context, topic)
     const state = await states.load(topic)
     const isAhead = !reverse && from.type === 'sequence' && from.sequence > state.lastSequence
     const firstId =
@@ -296,7 +301,7 @@ export class Readers {
       scan: async (id, last) => {
         const current = await states.load(topic)
         if (isShort(current)) {
-          const blocks = await topicCache.load(topic, () => readShortTopic(store, current))
+          const blocks = await loadShortTopic(this.#context, topic)
           if (blocks !== undefined) return new HeldScan(blocks, current, id, reverse)
         }
         const scan = (from: bigint, before?: typeof last): BlockScan =>

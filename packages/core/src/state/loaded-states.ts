@@ -48,13 +48,13 @@ export class LoadedStates<State> {
     return entry.state
   }
 
-  /** Rejects as `read` does. */
-  async load(name: string): Promise<State> {
+  /** Rejects as `read` does. That is called only if the state is neither loaded nor being loaded. */
+  async load(name: string, read = this.#read): Promise<State> {
     const known = this.peek(name)
     if (known !== undefined) return known
     let loading = this.#loading.get(name)
     if (loading === undefined) {
-      loading = this.#load(name)
+      loading = this.#load(name, read)
       this.#loading.set(name, loading)
     }
     return loading
@@ -82,11 +82,11 @@ export class LoadedStates<State> {
     this.#evict()
   }
 
-  async #load(name: string): Promise<State> {
+  async #load(name: string, read: (name: string) => Promise<State>): Promise<State> {
     try {
       for (;;) {
         this.#stale.delete(name)
-        const state = await this.#read(name)
+        const state = await read(name)
         if (this.#stale.delete(name)) continue
         this.#new.set(name, { state, loaded: this.#loads++, isUsed: false })
         this.#evict()

@@ -10,6 +10,8 @@ import type { Store } from '../store/store.js'
 import { blockAt, reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { StoreEntry } from '../store/store-scan.js'
+import { readSmallRange } from '../store/small-range.js'
+import { isShort } from './topic-cache.js'
 import { TopicCensus } from './topic-census.js'
 
 export interface FirstEvent extends EventReference {
@@ -76,46 +78,79 @@ interface IndexedLog {
 /** The states of the topics in use. */
 export class TopicStates extends LoadedStates<TopicState> {
   readonly census: TopicCensus
+  readonly #store: Store
+  readonly #log: IndexedLog
 
   /** A load rejects with GOETHE_CORRUPT if nothing intact tells where the topic ends. */
   constructor(store: Store, log: IndexedLog) {
-    super(topicStatesMax, async (topic) => {
-      const state = new TopicState(topic, store)
-      await readState(store, log, this.census, state)
-      return state
-    })
+    super(topicStatesMax, (topic) => this.#read(topic, (state) => this.#lastBlock(state)))
     this.census = new TopicCensus(store)
+    this.#store = store
+    this.#log = log
+  }
+
+  /** Also reads the `events` entries if the topic is short. They save the search for its last block. */
+  async loadWithEntries(
+    topic: string,
+  ): Promise<{ state: TopicState; entries: StoreEntry[] | undefined }> {
+    let found: { state: TopicState; entries: StoreEntry[] | undefined } | undefined
+    const lastBlock = async (state: TopicState): Promise<StoreEntry | undefined> => {
+      found = { state, entries: await this.#entries(state) }
+      return found.entries === undefined ? this.#lastBlock(state) : found.entries.at(-1)
+    }
+    const state = await this.load(topic, () => this.#read(topic, lastBlock))
+    if (found?.state === state) return found
+    return { state, entries: state.record === undefined ? [] : await this.#entries(state) }
+  }
+
+  async #read(
+    topic: string,
+    lastBlock: (state: TopicState) => Promise<StoreEntry | undefined>,
+  ): Promise<TopicState> {
+    const store = this.#store
+    const state = new TopicState(topic, store)
+    const recordKey = store.keyspaces.topics.key(topic)
+    const bytes = await store.get(recordKey)
+    if (bytes === undefined) {
+      if (this.census.excludes(topic)) return state
+      await checkUnborn(store, state, recordKey)
+      await this.census.noteSearch()
+      return state
+    }
+    state.record = reading('topics', recordKey, topic, () => decodeTopicRecord(bytes))
+    // Reads the index first: a commit between the two reads then makes the block newer than the
+    // index, never older.
+    const lastIndex = await lastIndexEntry(store, this.#log, state)
+    const entry =
+      lastIndex && reading('index', lastIndex[0], topic, () => decodeIndexEntry(lastIndex[1]))
+    state.bytes = (entry ?? state.trimmed).bytes
+    state.lastSequence = Math.max(entry?.lastSequence ?? 0, state.trimmed.sequence)
+    findEnd(state, entry, await lastBlock(state))
+    return state
+  }
+
+  #lastBlock({ eventsPrefix }: TopicState): Promise<StoreEntry | undefined> {
+    return this.#store.first(within(eventsPrefix), { reverse: true })
+  }
+
+  #entries(state: TopicState): Promise<StoreEntry[] | undefined> | undefined {
+    if (!isShort(state)) return undefined
+    const { eventsPrefix, lastSequence, trimmed } = state
+    // LevelDB would otherwise walk through everything that trims have deleted.
+    const range = { gte: state.eventKey(trimmed.id), lt: within(eventsPrefix).lt }
+    return readSmallRange(this.#store, range, lastSequence - trimmed.sequence)
   }
 }
 
-async function readState(
-  store: Store,
-  log: IndexedLog,
-  census: TopicCensus,
+/** Sets the last event of a topic. */
+function findEnd(
   state: TopicState,
-): Promise<void> {
-  const recordKey = store.keyspaces.topics.key(state.topic)
-  const bytes = await store.get(recordKey)
-  if (bytes === undefined) {
-    if (census.excludes(state.topic)) return
-    await checkUnborn(store, state, recordKey)
-    return census.noteSearch()
-  }
-  // Reads the index first: a commit between the two reads then makes the block newer than the
-  // index, never older.
-  const lastIndex = await lastIndexEntry(store, log, state)
-  const lastBlock = await store.first(within(state.eventsPrefix), { reverse: true })
-  const record = reading('topics', recordKey, state.topic, () => decodeTopicRecord(bytes))
-  state.record = record
-  state.lastId = record.trimmed.id
-  state.lastSequence = record.trimmed.sequence
-  state.bytes = record.trimmed.bytes
-  const entry =
-    lastIndex && reading('index', lastIndex[0], state.topic, () => decodeIndexEntry(lastIndex[1]))
-  if (entry !== undefined) {
-    state.bytes = entry.bytes
-    checkEnd(state, entry, lastBlock?.[0])
-  }
+  entry: IndexEntry | undefined,
+  lastBlock: StoreEntry | undefined,
+): void {
+  state.lastId = state.trimmed.id
+  state.lastSequence = state.trimmed.sequence
+  if (entry !== undefined) checkEnd(state, entry, lastBlock?.[0])
   if (lastBlock === undefined) return
   const [key, value] = lastBlock
   const end = reading('events', key, state.topic, () => {
