@@ -9,7 +9,7 @@ import {
   isExpectedVersionConflictError,
 } from '@event-driven-io/emmett'
 import type { EventLogApi } from '@goethe/core'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { logs } from '../tests-support/logs.js'
 import {
   type ProductItem,
@@ -169,6 +169,17 @@ describe.each(Object.keys(logs))('on %s', (kind) => {
       await expect(append('counts', -1n)).rejects.toEqual(conflict('2'))
       await expect(append('counts', 2n ** 64n)).rejects.toEqual(conflict('2'))
       expect((await store.readStream('counts')).currentStreamVersion).toBe(2n)
+    })
+
+    test('that the stream exists holds beside other writers, but not after a deletion', async () => {
+      await append('counts', STREAM_DOES_NOT_EXIST)
+      await Promise.all(Array.from({ length: 8 }, () => append('counts', STREAM_EXISTS)))
+      expect(await log.describe('counts')).toMatchObject({ count: 9 })
+      vi.spyOn(log, 'append').mockImplementationOnce(async (...given) => {
+        await log.deleteTopic('counts')
+        return log.append(...given)
+      })
+      await expect(append('counts', STREAM_EXISTS)).rejects.toEqual(conflict('0'))
     })
 
     test('can be that the stream exists, or does not', async () => {

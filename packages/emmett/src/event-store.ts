@@ -15,7 +15,7 @@ import {
 import type { Consistency, EventLogApi } from '@goethe/core'
 import { checkConsistencyOptions, checkOptions } from '@goethe/core/contract'
 import { GoetheEventConsumer } from './event-consumer.js'
-import { conflictOf, expectationOf } from './expected-version.js'
+import { appendExpecting } from './expected-version.js'
 import {
   type GoetheReadEvent,
   type GoetheReadEventMetadata,
@@ -98,11 +98,9 @@ export function getGoetheEventStore(
       const stored = downcastRecordedMessages(events, schema?.versioning)
       const payloads = stored.map((event) => newEventOf(event, tags?.(event, streamName)))
       const currentVersion = async () => (await reader.current(streamName)).version
-      const expect = await expectationOf(expectedStreamVersion, currentVersion)
-      const appended = log.append(topicOf(streamName), payloads, { expect })
-      const receipt = await appended.catch((error: unknown) => {
-        throw conflictOf(error, expectedStreamVersion)
-      })
+      const receipt = await appendExpecting(expectedStreamVersion, currentVersion, (expect) =>
+        log.append(topicOf(streamName), payloads, { expect }),
+      )
       await tryPublishMessagesAfterCommit<GoetheEventStore>(
         appendedEvents(events, streamName, receipt),
         hooks,
