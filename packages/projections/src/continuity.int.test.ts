@@ -42,6 +42,21 @@ describe.each([
     expect((await journal.read()).at(-1)).toBe('4 d')
   })
 
+  test('stops if a trim overtakes it while it is built', async () => {
+    await log.append(
+      'orders',
+      Array.from({ length: 1003 }, () => 'a'),
+    )
+    await log.trim('orders', { before: 2 })
+    const stop = new AbortController()
+    const begun = project({ apply: () => stop.abort() })
+    await expect(begun.catchUp({ signal: stop.signal })).rejects.toMatchObject({
+      code: 'GOETHE_ABORTED',
+    })
+    await log.trim('orders', { before: 1003 })
+    await expect(project().catchUp()).rejects.toMatchObject(missing)
+  })
+
   test('needs no event that it has applied, or that was trimmed before it began', async () => {
     await log.append('orders', 'a')
     await log.append('orders-old', 'gone')

@@ -59,12 +59,12 @@ export class Continuity {
 
   async #gapBefore(progress: Progress, next: readonly LogEvent[]): Promise<Gap | undefined> {
     const { history, match, skipTrimmed, isOfOneTopic } = this.#context
-    const { lastId, last, since } = progress
+    const { lastId, last, since, beganWhole } = progress
     // For a whole topic, sequences prove it without a request.
     const isCounted = isOfOneTopic && match === undefined && last !== undefined && next.length > 0
     if (isCounted && next.every(({ sequence }, at) => sequence === last.sequence + 1 + at))
       return undefined
-    const sinceId = BigInt(since ?? 0)
+    const sinceId = beganWhole === true && lastId > 0n ? lastId : BigInt(since ?? 0)
     const [fate, trimmed] = await Promise.all([
       this.checkLog(progress),
       skipTrimmed ? undefined : history.trimmedAfter(lastId > sinceId ? lastId : sinceId),

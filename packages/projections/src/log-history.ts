@@ -44,6 +44,12 @@ export class LogHistory {
     }
   }
 
+  /** Whether the topics have all events since the first one that is left. */
+  async isWhole(): Promise<boolean> {
+    const [first] = await this.#log.read(this.#topics, { limit: 1 }).toArray()
+    return first !== undefined && (await this.trimmedAfter(first.id)) === undefined
+  }
+
   /** One of the topics from which an event after this id was trimmed. */
   async trimmedAfter(id: bigint): Promise<string | undefined> {
     const selector = checkSelector(this.#topics)

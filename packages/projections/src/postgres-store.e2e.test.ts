@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import { EventLog } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
 import { Pool, type PoolClient } from 'pg'
-import { afterAll, beforeAll, beforeEach, describe, expect, expectTypeOf, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
 import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'
 import { checkCrashes } from '../tests-support/check-crashes.js'
 import { postgresJournal } from '../tests-support/postgres-journal.js'
@@ -109,9 +109,24 @@ describe.skipIf(!hasPostgres)('a read model in PostgreSQL', () => {
     test('an instance that falls silent does not stop the others', async () => {
       await log.append('orders', 'Faust')
       const store = postgresStore(pool, 'totals', { idleTimeoutMs: 200 })
-      const silent = project({ store, apply: () => project().catchUp() })
+      const silent = project({
+        store,
+        async apply(_, client) {
+          using _cutOff = vi.spyOn(client, 'query').mockResolvedValue(undefined)
+          await project().catchUp()
+        },
+      })
       await expect(silent.catchUp()).rejects.toMatchObject({ code: '25P03' })
       await project().catchUp()
+      expect(await total()).toBe(1)
+    })
+
+    test('an instance that waits in `apply` keeps its transaction', async () => {
+      await log.append('orders', 'Faust')
+      await project({
+        store: postgresStore(pool, 'totals', { idleTimeoutMs: 3000 }),
+        apply: (_, client) => pool.query('SELECT pg_sleep(3.2)').then(() => count(1, client)),
+      }).catchUp()
       expect(await total()).toBe(1)
     })
 

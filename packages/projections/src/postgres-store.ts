@@ -1,5 +1,6 @@
 import { checkNumber, checkOptions } from '@goethe/core/contract'
 import { EndedTransaction } from './ended-transaction.js'
+import { keepAlive } from './keep-alive.js'
 import type { ProjectionChange, ProjectionStore } from './projection-store.js'
 
 /** The part of a pool of `pg` that the store uses. */
@@ -19,8 +20,9 @@ export interface PostgresClient {
 
 export interface PostgresStoreOptions {
   /**
-   * PostgreSQL ends a transaction that sends no query for so many milliseconds, so that an instance
-   * that freezes does not stop the others. 0: never. Default: 30,000.
+   * PostgreSQL ends the transaction of an instance that is frozen or cut off for so many milliseconds,
+   * so that it does not stop the others. A living instance may wait 60 times as long in `apply`.
+   * 0: never. Default: 30,000.
    */
   idleTimeoutMs?: number | undefined
 }
@@ -93,7 +95,13 @@ class PostgresStore<Client extends PostgresClient> implements ProjectionStore<Cl
          ${declareGuard}`,
       )
       const change = plan(await this.#lockState(client))
-      for (const step of change?.steps ?? []) await step(client)
+      for (const step of change?.steps ?? []) {
+        await keepAlive(
+          this.#idleTimeoutMs,
+          () => client.query('SELECT 1'),
+          () => step(client),
+        )
+      }
       await client.query('CLOSE goethe_guard').catch((error: unknown) => {
         throw codeOf(error) === undefinedCursor ? new EndedTransaction() : error
       })

@@ -148,7 +148,7 @@ export class Projection<Transaction> {
   /** Applies the events up to the end of the log, and publishes a version that is now complete. */
   async #applyStored(signal: AbortSignal, attempts: Attempts): Promise<Standing> {
     const options = { consistency: 'linearizable', signal } as const
-    let standing = await this.#model.begin(() => this.#history.endId())
+    let standing = await this.#model.begin(this.#history)
     // The former version may get ahead during each read.
     for (let mayPublish = false; ; mayPublish = true) {
       const { shownId } = standing

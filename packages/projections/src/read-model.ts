@@ -1,6 +1,7 @@
 import { GoetheError, type LogEvent } from '@goethe/core'
 import { EndedTransaction, brokenError } from './ended-transaction.js'
 import { stepsFor } from './event-steps.js'
+import type { LogHistory } from './log-history.js'
 import type { ProjectionStore } from './projection-store.js'
 import type { CheckedProjection } from './projection-options.js'
 import {
@@ -60,15 +61,16 @@ export class ReadModel<Transaction> {
     return progressOf(versions, this.#options.version, this.#store.name)
   }
 
-  /** Creates the read model if this version is new. `endId` finds the end of its topics. */
-  async begin(endId: () => Promise<bigint>): Promise<Standing> {
+  /** Creates the read model if this version is new. */
+  async begin(history: Pick<LogHistory, 'endId' | 'isWhole'>): Promise<Standing> {
     if (this.#mustMarkBroken) await this.#markBroken()
     const stored = decodeVersions(await this.#store.readState())
     if (this.#progress(stored)?.since !== undefined) return this.#standing(stored!)
-    const since = String(await endId())
+    const since = String(await history.endId())
+    const beganWhole = await history.isWhole()
     return this.#update((versions) => {
       const progress = this.#progress(versions)
-      if (progress === undefined) return this.#creation(versions, since)
+      if (progress === undefined) return this.#creation(versions, { since, beganWhole })
       return { versions: withProgress(versions!, { since, ...progress }), steps: [] }
     })
   }
@@ -116,9 +118,12 @@ export class ReadModel<Transaction> {
   }
 
   /** The first version of all is published at once, because there is nothing else to read. */
-  #creation(versions: Versions | undefined, since: string): Plan<Transaction> {
+  #creation(
+    versions: Versions | undefined,
+    start: Pick<Progress, 'since' | 'beganWhole'>,
+  ): Plan<Transaction> {
     const { version, create } = this.#options
-    const created = withNew(versions, { version, lastId: 0n, since }, this.#isSeparate)
+    const created = withNew(versions, { version, lastId: 0n, ...start }, this.#isSeparate)
     const steps = create === undefined ? [] : [create]
     return {
       versions: created,

@@ -19,6 +19,8 @@ export interface Progress {
   readonly last?: LastEvent
   /** The end of its topics when it began, as decimal text. It needs no event that was trimmed by then. */
   readonly since?: string
+  /** True if no event was trimmed by then that came after one that was left. So each gap is a new one. */
+  readonly beganWhole?: boolean
   /** True if the read model may have changes that the position does not count. */
   readonly isBroken?: boolean
 }
