@@ -24,4 +24,7 @@ it.each([
   await using early = await EventLog.open(new MemoryLevel())
   await early.append('a', 'x', { time: id })
   expect(await early.seek('a', id)).toMatchObject({ id })
+  await early.append('a', 'y')
+  await early.trim('a', { before: 2 })
+  expect(await early.read('a', { from: { after: id } }).toArray()).toHaveLength(1)
 })
