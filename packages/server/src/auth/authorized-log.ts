@@ -218,12 +218,12 @@ class AuthorizedLog implements ServedLog {
     return this.#log.confirm()
   }
 
-  /** Allowed for every identified caller, because it names no topic. */
   /** Needs no right, like `status`: it names no topic, and changes no event. */
   async waitForErasure(options?: OwnErasureOptions): Promise<void> {
     return this.#log.waitForErasure(options)
   }
 
+  /** Allowed for every identified caller, because it names no topic. */
   status(): LogStatus {
     return this.#log.status()
   }
@@ -312,6 +312,6 @@ function recordsForbidden(): GoetheError {
   return new GoetheError(
     'GOETHE_FORBIDDEN',
     "This identity has no right to admin '*', which it needs to import the log's own records, such " +
-      'as dead letters and redacted events',
+      'as dead letters and redacted events; `goethe import --format events` makes ordinary events of them',
   )
 }

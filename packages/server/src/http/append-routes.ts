@@ -78,7 +78,7 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
       const append = (events: Events) => logOf(request).append(params.topic, events, options)
       const isImplied = query.onlyData !== true && announceCloudEvents(headers)
       const events = eventsOf(context, request)
-      // CloudEvents allow an empty batch. It does not reach the log, so it needs no right.
+      // CloudEvents allow an empty batch. The right to append was checked before the body was read.
       if (Array.isArray(events) && events.length === 0) return reply.code(204).send()
       const receipt = await (isImplied ? appendImplied(events, append) : append(events))
       return sendJson(reply, JSON.stringify(receiptJson(receipt)))
