@@ -43,6 +43,11 @@ export type LogEventMap = {
    * the same value (`retries`, 100,000 at most).
    */
   consumerFull: (full: { topic: string; consumer: string; held: number; retries: number }) => void
+  /**
+   * A consumer begins to pass over events that only its former instances have wanted. If that is not
+   * intended, start such an instance, and move the cursor to `{ after }`.
+   */
+  consumerNarrowed: (narrowed: { topic: string; consumer: string; after: bigint }) => void
   /** The log takes no more appends, or a background task such as retention failed. */
   error: (error: GoetheError) => void
   close: () => void

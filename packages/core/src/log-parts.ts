@@ -183,7 +183,7 @@ export class LogParts {
       forgetCursors: (topic) => {
         this.cursors.forgetTopic(topic)
       },
-      firstMatch: (search) => this.readers.firstConflict(search),
+      read: (topics, match, afterId) => this.readers.matching(topics, match, afterId),
       holds: () => this.cursors.holds,
     }
   }
@@ -191,7 +191,6 @@ export class LogParts {
   get forRedactions(): RedactContext {
     return {
       ...this.forTrims,
-      read: (topics, match, afterId) => this.readers.matching(topics, match, afterId),
       redactHeld: (redact, topics) => {
         this.groups.redact(redact, topics)
       },
@@ -290,6 +289,9 @@ export class LogParts {
         placeCursor(forCursors, topics, consumer, position, placement),
       onFull: (full) => {
         this.#emitter.emit('consumerFull', full)
+      },
+      onNarrowed: (narrowed) => {
+        this.#emitter.emit('consumerNarrowed', narrowed)
       },
       onDeadLetter: (dead) => {
         this.#emitter.emit('deadLetter', dead)

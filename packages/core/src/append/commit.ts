@@ -29,6 +29,7 @@ import { IndexDraft } from './index-draft.js'
 import { intervalStart } from '../format/index-entry.js'
 import { conflictWith } from './conflicts.js'
 import { FreshEvents } from './fresh-events.js'
+import { letterNotes } from '../store/erasure-records.js'
 import type { Keyspaces } from '../store/keyspace.js'
 import { blockBytesMax, blocksPerEntryMax, labelledBlockBytesMax } from '../limits.js'
 import { OpenConditions } from './open-conditions.js'
@@ -109,6 +110,8 @@ class Planner {
   #bytes = 0
   /** True if any event of the commit has attributes. */
   #described = false
+  /** The notes of imported dead letters. */
+  #notes: StoreOperation[] | undefined
 
   constructor(context: CommitContext) {
     this.#context = context
@@ -193,6 +196,11 @@ class Planner {
   }
 
   #take(part: AppendPart, keepsPlace: boolean): Placed {
+    if (part.keepRecords) {
+      this.#notes ??= []
+      for (const note of letterNotes(this.#context, part.topic, part.attributes ?? []))
+        this.#notes.push(note)
+    }
     const draft = this.#draft(part.topic)
     const count = part.payloads.length
     const firstSequence = draft.plannedSequence + 1
@@ -280,6 +288,7 @@ class Planner {
   #operations(): StoreOperation[] {
     const { keyspaces, intervalNs } = this.#context
     const operations = this.#described ? this.#context.forAttributes() : []
+    if (this.#notes !== undefined) for (const note of this.#notes) operations.push(note)
     const blocks: StoreOperation[] = []
     const names: BlockName[] = []
     const labels: BlockLabels[] = []

@@ -17,7 +17,7 @@ export function anyOf(queries: readonly (CheckedQuery | undefined)[]): CheckedQu
   return { items }
 }
 
-/** A text that is equal for equal queries. Cursors store it. */
+/** A text that is equal for equal queries. */
 export function textOfQuery(query: CheckedQuery | undefined): string {
   // No label has a control character.
   let text = ''

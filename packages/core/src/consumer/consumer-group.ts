@@ -44,6 +44,7 @@ import type { Redactor } from '../format/redaction-mark.js'
 export interface GroupContext extends GroupCursorContext, DeliverySourceContext {
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */
   onFull(held: number, retries: number): void
+  onNarrowed(after: bigint): void
   onDeadLetter(
     event: LogEvent,
     deadLetter: string,
@@ -77,8 +78,11 @@ export class ConsumerGroup {
     this.#context = context
     this.#topics = topics
     this.#consumer = consumer
-    this.#wanted = new WantedEvents(context.clock, context.elapsedMs, () => {
-      this.#selectWanted()
+    this.#wanted = new WantedEvents(context.clock, context.elapsedMs, {
+      changed: () => {
+        this.#selectWanted()
+      },
+      narrowed: context.onNarrowed,
     })
     this.#cursor = this.#newCursor()
     this.#unsettled = new UnsettledEvents(context.clock, context.elapsedMs, (expired) => {

@@ -8,9 +8,10 @@ import type { Redactor } from '../format/redaction-mark.js'
 
 interface GroupsContext extends Omit<
   GroupContext,
-  'elapsedMs' | 'onFull' | 'onDeadLetter' | 'onEnd'
+  'elapsedMs' | 'onFull' | 'onNarrowed' | 'onDeadLetter' | 'onEnd'
 > {
   onFull(full: { topic: string; consumer: string; held: number; retries: number }): void
+  onNarrowed(narrowed: { topic: string; consumer: string; after: bigint }): void
   onDeadLetter(dead: {
     event: LogEvent
     consumer: string
@@ -42,6 +43,9 @@ export class ConsumerGroups {
       elapsedMs: this.#elapsedMs,
       onFull: (held, retries) => {
         this.#context.onFull({ topic, consumer, held, retries })
+      },
+      onNarrowed: (after) => {
+        this.#context.onNarrowed({ topic, consumer, after })
       },
       onDeadLetter: (event, deadLetter, attempts, error) => {
         this.#context.onDeadLetter({ event, consumer, deadLetter, attempts, error })

@@ -266,7 +266,7 @@ export class DeliverySource {
       const event = upcoming.take()
       if (event === undefined) return undefined
       this.#readId = event.id
-      if (isCopyWithin(this.#topics.selector, event)) {
+      if (isCopyWithin(this.#topics.selector, event) || cursor.isSurplus(event)) {
         cursor.pass(event)
         continue
       }

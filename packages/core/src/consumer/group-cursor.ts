@@ -6,6 +6,7 @@
  */
 import type { AppendPart } from '../append/append-part.js'
 import type { EventReference } from '../api/cursor-api.js'
+import type { LogEvent } from '../api/log-event.js'
 import type { Clock } from '../clock.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
 import type { Placement } from '../cursor/cursor-placement.js'
@@ -153,6 +154,11 @@ export class GroupCursor {
       this.storeAttempts().catch(() => undefined)
     }
     this.#stopTimer ??= this.#context.clock.setTimer(store, passedStoreMs, 'background')
+  }
+
+  /** See `WantedEvents.isSurplus`. */
+  isSurplus(event: LogEvent): boolean {
+    return this.#wanted.isSurplus(event)
   }
 
   /** True if something is not stored that `pass` has recorded. */

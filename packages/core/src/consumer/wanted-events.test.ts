@@ -70,6 +70,21 @@ describe.each([
     expect(await lag()).toBe(0)
   })
 
+  test('tells once from where it passes events, so that they can be fetched', async () => {
+    const places: bigint[] = []
+    log.on('consumerNarrowed', ({ after }) => places.push(after))
+    const staying = start({ ...narrow, maxAttempts: 5, deadLetter: 'failed' })
+    await placeFor(staying)
+    await first.return!()
+    await log.append('orders', refund('new'))
+    expect(places).toEqual([])
+    clock.advance(absentQueryMs)
+    await placeFor(staying)
+    expect(places).toHaveLength(1)
+    const passed = await log.read('orders', { from: { after: places[0]! } }).toArray()
+    expect(passed.map((event) => event.text())).toContain('new')
+  })
+
   test('keeps only that event if the program starts with another query', async () => {
     await log.append('orders', refund('new'))
     for (let life = 0; life < 2; life++) {
@@ -80,3 +95,38 @@ describe.each([
     expect((await nextOf(start(leaving))).event.text()).toBe('begun')
   })
 })
+
+test.each([
+  [wide, narrow, 1],
+  [narrow, wide, 0],
+  [wide, {}, 0],
+  [wide, wide, 0],
+])('a restart from %j to %j gives %i reports', async (before, after, count) => {
+  await using log = await EventLog.open(new MemoryLevel())
+  let reports = 0
+  log.on('consumerNarrowed', () => reports++)
+  for (const options of [before, after]) {
+    await log.append('orders', { type: 'Placed' })
+    await using consumer = log.consumer('orders', 'billing', options)
+    await (await nextOf(iterate(consumer))).ack()
+  }
+  expect(reports).toBe(count)
+})
+
+test.each(['orders', '*'])(
+  'a stored query of %s keeps no events with other tags',
+  async (topics) => {
+    await using log = await EventLog.open(new MemoryLevel())
+    await log.append('orders', [
+      { type: 'Refunded', tags: ['a'] },
+      refund('begun'),
+      { type: 'Placed' },
+    ])
+    const first = iterate(log.consumer(topics, 'billing', wide))
+    await nextOf(first)
+    await first.return!()
+    const options = { ...narrow, maxAttempts: 5, deadLetter: 'failed' }
+    await (await nextOf(iterate(log.consumer(topics, 'billing', options)))).ack()
+    expect((await log.read('failed').toArray()).map((event) => event.text())).toEqual(['begun'])
+  },
+)

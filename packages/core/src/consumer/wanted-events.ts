@@ -9,33 +9,51 @@
  *
  * All events of an absent query wait. A retired query only finds the events that were delivered before.
  */
-import { anyOf, matchesEvent, queryOfText, textOfQuery } from '../arguments/event-match.js'
+import { anyOf, matchesEvent, textOfQuery } from '../arguments/event-match.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { Clock } from '../clock.js'
+import { HashedQuery, hashedLabels } from '../cursor/hashed-query.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { absentQueriesMax, absentQueryMs } from '../limits.js'
 import type { GroupInstance } from './group-instance.js'
 import { WakeTimer } from './wake-timer.js'
 
+/** No text of a query starts with this. */
+const restoredPrefix = '\u0000'
+
 interface KnownQuery {
+  /** What the consumer reads for it. That may be too much if it `isRestored`. */
   readonly query: CheckedQuery | undefined
+  readonly hashed: HashedQuery
+  /** True if only the cursor tells of it. */
+  readonly isRestored: boolean
+  /** True once its retirement needs no more report. */
+  isReported: boolean
   /** When it retires, in monotonic time; Infinity while it is present. */
   untilMs: number
 }
 
+interface WantedListener {
+  /** A query has got another state. */
+  changed(): void
+  /** Events after this id may be passed over, although an instance has wanted them. */
+  narrowed(after: bigint): void
+}
+
 export class WantedEvents {
   readonly #elapsedMs: () => number
-  readonly #onChange: () => void
+  readonly #on: WantedListener
   readonly #timer: WakeTimer
   #isStopped = false
-  /** By their texts. */
+  /** The stored position; undefined before the group has taken over the cursor. */
+  #positionId: bigint | undefined
+  /** By their texts, with a prefix if they are restored. */
   readonly #queries = new Map<string, KnownQuery>()
 
-  /** Calls `onChange` when a query gets another state. */
-  constructor(clock: Clock, elapsedMs: () => number, onChange: () => void) {
+  constructor(clock: Clock, elapsedMs: () => number, on: WantedListener) {
     this.#elapsedMs = elapsedMs
-    this.#onChange = onChange
+    this.#on = on
     this.#timer = new WakeTimer(clock, elapsedMs, () => {
       this.#changed()
     })
@@ -51,11 +69,16 @@ export class WantedEvents {
     return this.#queries.size > 1
   }
 
+  /** True for an event that the consumer reads only because a restored query lacks its tags. */
+  isSurplus(event: LogEvent): boolean {
+    return this.differ && ![...this.#queries.values()].some((known) => matches(known, event))
+  }
+
   /** Whether an instance wants the event that is present, or one that may return. */
   whoWants(event: LogEvent): 'present' | 'absent' | 'nobody' {
     let latestMs = -Infinity
-    for (const { query, untilMs } of this.#queries.values()) {
-      if (untilMs > latestMs && matchesEvent(query, event)) latestMs = untilMs
+    for (const known of this.#queries.values()) {
+      if (known.untilMs > latestMs && matches(known, event)) latestMs = known.untilMs
     }
     if (latestMs === Infinity) return 'present'
     return latestMs > this.#elapsedMs() ? 'absent' : 'nobody'
@@ -69,19 +92,37 @@ export class WantedEvents {
     const before = [...this.#queries].filter(([, { untilMs }]) => untilMs === Infinity)
     if (before.length === present.size && before.every(([text]) => present.has(text))) return
     for (const [, known] of before) known.untilMs = this.#elapsedMs() + absentQueryMs
-    for (const [text, query] of present) this.#queries.set(text, { query, untilMs: Infinity })
+    for (const [text, query] of present) {
+      const hashed = HashedQuery.of(query)
+      this.#queries.delete(restoredPrefix + hashed.text)
+      this.#queries.set(text, {
+        query,
+        hashed,
+        isRestored: false,
+        isReported: false,
+        untilMs: Infinity,
+      })
+    }
     this.#changed()
   }
 
   /** Adds the queries of the stored cursor. */
   restore(record: CursorRecord): void {
+    this.#positionId = record.id
     const stored = record.queries ?? (isOfOneTopic(record) ? [{ text: '', waitMs: 0 }] : [])
     // A program whose instances agreed has ended, and starts with another query: that is no restart.
     const isReplaced = stored.filter(({ waitMs }) => waitMs > 0).length === 1
     for (const { text, waitMs } of stored) {
-      if (this.#queries.has(text)) continue
+      if ([...this.#queries.values()].some(({ hashed }) => hashed.text === text)) continue
+      const hashed = new HashedQuery(text)
       const untilMs = this.#elapsedMs() + (isReplaced ? 0 : waitMs)
-      this.#queries.set(text, { query: queryOfText(text), untilMs })
+      this.#queries.set(restoredPrefix + text, {
+        query: hashed.wider,
+        hashed,
+        isRestored: true,
+        isReported: waitMs === 0,
+        untilMs,
+      })
     }
     this.#forgetRetired(record)
     this.#changed()
@@ -92,9 +133,10 @@ export class WantedEvents {
     if (this.differ && this.#forgetRetired(record)) {
       void Promise.resolve().then(() => this.#changed())
     }
+    this.#positionId = record.id
     if (!this.differ && this.#queries.has('') && isOfOneTopic(record)) return undefined
     const nowMs = this.#elapsedMs()
-    return Array.from(this.#queries, ([text, { untilMs }]) => {
+    return Array.from(this.#queries.values(), ({ hashed: { text }, untilMs }) => {
       return { text, waitMs: Math.min(Math.max(Math.ceil(untilMs - nowMs), 0), absentQueryMs) }
     })
   }
@@ -106,6 +148,7 @@ export class WantedEvents {
 
   /** Returns true if it has forgotten a query. */
   #forgetRetired({ sequence, deliveredTo, attempts, ahead }: CursorRecord): boolean {
+    this.#reportRetired()
     if (deliveredTo > sequence || attempts.size > 0) return false
     if (ahead?.spans.some((span) => (span.attempts ?? 0) > 0)) return false
     const { size } = this.#queries
@@ -115,17 +158,35 @@ export class WantedEvents {
     return this.#queries.size < size
   }
 
+  /** Nothing tells an update from an outage of all instances with a query, so the operator has to hear of it. */
+  #reportRetired(): void {
+    if (this.#positionId === undefined) return
+    const nowMs = this.#elapsedMs()
+    const all = [...this.#queries.values()]
+    const active = all.filter(({ untilMs }) => untilMs > nowMs).map(({ hashed }) => hashed)
+    const retired = all.filter(({ untilMs, isReported }) => untilMs <= nowMs && !isReported)
+    for (const known of retired) known.isReported = true
+    if (retired.some(({ hashed }) => !hashed.isWithin(active))) this.#on.narrowed(this.#positionId)
+  }
+
   #changed(): void {
     if (this.#isStopped) return
     const absent = [...this.#queries].filter(([, { untilMs }]) => untilMs !== Infinity)
     absent.sort(([, one], [, other]) => one.untilMs - other.untilMs)
-    for (const [text] of absent.slice(0, -absentQueriesMax)) this.#queries.delete(text)
+    const tooMany = absent.slice(0, -absentQueriesMax)
+    for (const [, known] of tooMany) known.untilMs = -Infinity
+    this.#reportRetired()
+    for (const [text] of tooMany) this.#queries.delete(text)
     this.#timer.stop()
     for (const [, { untilMs }] of absent) {
       if (untilMs > this.#elapsedMs()) this.#timer.wakeAt(untilMs)
     }
-    this.#onChange()
+    this.#on.changed()
   }
+}
+
+function matches({ query, hashed, isRestored }: KnownQuery, event: LogEvent): boolean {
+  return isRestored ? hashed.matches(hashedLabels(event)) : matchesEvent(query, event)
 }
 
 /** Such a record tells without the queries which events were delivered. Spans of ids do not. */

@@ -9,7 +9,7 @@ import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { type Clock, dateOf } from '../clock.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
 import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
-import { textOfQuery } from '../arguments/event-match.js'
+import { HashedQuery } from './hashed-query.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import {
   type CursorCommitOptions,
@@ -244,7 +244,7 @@ export class Cursor implements CursorApi {
   #holding(before: CursorRecord, match?: CheckedQuery): Pick<CursorRecord, 'hold' | 'queries'> {
     const hold = this.#hold ?? before.hold
     if (!hold) return { hold }
-    return { hold, queries: match && [{ text: textOfQuery(match), waitMs: 0 }] }
+    return { hold, queries: match && [{ text: HashedQuery.of(match).text, waitMs: 0 }] }
   }
 
   /**

@@ -2,7 +2,7 @@
 import type { RecordReader, RecordWriter } from './record.js'
 
 export interface StoredQuery {
-  /** As `textOfQuery` writes it; empty for all events. */
+  /** That of a `HashedQuery`; empty for all events. */
   readonly text: string
   /** How much longer new events wait for an instance with this query while other instances run. */
   readonly waitMs: number

@@ -110,7 +110,7 @@ export function lettersPrefix({ keyspaces }: Store, topic: string): Uint8Array {
 
 /** Notes the origins of the dead letters among these events of a topic. */
 export function letterNotes(
-  { keyspaces }: Store,
+  { keyspaces }: Pick<Store, 'keyspaces'>,
   topic: string,
   events: readonly (EventAttributes | undefined)[],
 ): StoreOperation[] {

@@ -91,7 +91,13 @@ export function newMetaOperations(store: Store, meta: LogMeta): StoreOperation[]
     formatOperation(store, meta.format),
     put(store, 'log', new RecordWriter().text(meta.logId)),
     indexMetaOperation(store, meta.index),
+    lettersNotedOperation(store),
   ]
+}
+
+/** Says that the log has a note of each topic with dead letters. */
+export function lettersNotedOperation(store: Store): StoreOperation {
+  return put(store, 'letters', new RecordWriter())
 }
 
 export function formatOperation(store: Store, version: number): StoreOperation {

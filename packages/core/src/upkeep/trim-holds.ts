@@ -1,13 +1,13 @@
 /** Finds the events that a trim must keep, because a consumer has yet to handle them. */
-import type { LogEvent } from '../api/log-event.js'
-import type { CheckedConflict } from '../append/append-part.js'
 import { allTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
-import { anyOf, queryOfText } from '../arguments/event-match.js'
-import { selects } from '../arguments/position.js'
+import { anyOf } from '../arguments/event-match.js'
+import type { CheckedQuery } from '../arguments/event-query.js'
+import { type CheckedSelector, selects } from '../arguments/position.js'
 import { replayConsumer } from '../consumer/replay-dead-letters.js'
+import { HashedQuery, hashedLabels } from '../cursor/hashed-query.js'
 import { isGoetheError } from '../errors.js'
 import { decodeCursor } from '../format/cursor-entry.js'
-import type { CursorRecord } from '../format/cursor-record.js'
+import type { Reader } from '../read/reader.js'
 import { findSequence, idOf } from '../read/time-index.js'
 import type { TopicStates } from '../state/topic-state.js'
 import { within } from '../store/keyspace.js'
@@ -18,7 +18,8 @@ export interface HoldContext {
   store: Store
   states: TopicStates
   intervalNs: bigint
-  firstMatch(search: CheckedConflict): Promise<LogEvent | undefined>
+  /** Reads the matching events after an id, also dead letters. */
+  read(topics: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader
 }
 
 /** A consumer needs the events after this id. */
@@ -27,11 +28,21 @@ interface Hold {
   readonly id: bigint
 }
 
-/** The hold that keeps the most events of a topic. */
-export async function firstHold(context: HoldContext, topic: string): Promise<Hold | undefined> {
+/** A consumer needs only those of these events that match. */
+interface QueryHold extends Hold {
+  readonly query: HashedQuery
+}
+
+/** The hold that keeps the most events of a topic. It is exact up to `throughId`. */
+export async function firstHold(
+  context: HoldContext,
+  topic: string,
+  throughId: bigint,
+): Promise<Hold | undefined> {
   const { store } = context
   const { cursors } = store.keyspaces
   let first = await firstReplayHold(context, topic)
+  const withQueries: QueryHold[] = []
   // All cursors over several topics have keys with the same prefix.
   for (const prefix of [cursors.topicPrefix(topic), cursors.topicPrefix(allTopics)]) {
     for await (const [key, value] of store.scan(within(prefix))) {
@@ -39,11 +50,19 @@ export async function firstHold(context: HoldContext, topic: string): Promise<Ho
       if (!selects(topicsOfCursor(of), topic)) continue
       const record = reading('cursors', key, topic, () => decodeCursor(of, value))
       if (!record.hold) continue
-      const id = await unlessDamaged(lastUnwanted(context, topic, record), record.id)
-      if (first === undefined || id < first.id) first = { consumer: name, id }
+      const hold = { consumer: name, id: record.id }
+      const queries = record.queries?.map(({ text }) => new HashedQuery(text))
+      if (queries === undefined) first = earlier(first, hold)
+      else withQueries.push(...queries.map((query) => ({ ...hold, query })))
     }
   }
-  return first
+  if (withQueries.length === 0) return first
+  const endId = first !== undefined && first.id < throughId ? first.id : throughId
+  return earlier(first, await firstWanted(context, topic, withQueries, endId))
+}
+
+function earlier(one: Hold | undefined, other: Hold): Hold {
+  return one !== undefined && one.id <= other.id ? one : other
 }
 
 /** The hold of the first dead letter that went back to its consumer and is not handled. */
@@ -74,25 +93,37 @@ export async function firstReplayHold(
   return first
 }
 
-/** The last id before the next event of the topic that the readers of a cursor want. */
-async function lastUnwanted(
-  { states, firstMatch }: HoldContext,
+/** The hold before the first event that one of the queries wants. One read serves all, and ends at `endId`. */
+async function firstWanted(
+  { states, read }: HoldContext,
   topic: string,
-  { id, queries }: CursorRecord,
-): Promise<bigint> {
-  const query = queries && anyOf(queries.map(({ text }) => queryOfText(text)))
+  holds: readonly QueryHold[],
+  endId: bigint,
+): Promise<Hold> {
+  const oldest = holds.reduce<Hold>(earlier, holds[0]!)
   const { lastId } = await states.load(topic)
-  if (query === undefined || lastId <= id) return id
-  const next = await firstMatch({ selector: { type: 'topic', topic }, query, after: id })
-  return next === undefined ? lastId : next.id - 1n
+  if (oldest.id >= lastId || oldest.id >= endId) return oldest
+  const search = async (): Promise<Hold> => {
+    const match = anyOf(holds.map(({ query }) => query.wider))
+    for await (const event of read({ type: 'topic', topic }, match, oldest.id)) {
+      const labels = hashedLabels(event)
+      const hold =
+        event.id > endId
+          ? oldest
+          : holds.find(({ id, query }) => id < event.id && query.matches(labels))
+      if (hold !== undefined) return { consumer: hold.consumer, id: event.id - 1n }
+    }
+    return { consumer: oldest.consumer, id: lastId }
+  }
+  return unlessDamaged(search(), oldest)
 }
 
 /** Damage must not prevent the trim that removes it. */
-async function unlessDamaged(exactId: Promise<bigint>, safeId: bigint): Promise<bigint> {
+async function unlessDamaged<Place>(exact: Promise<Place>, safe: Place): Promise<Place> {
   try {
-    return await exactId
+    return await exact
   } catch (error) {
-    if (isGoetheError(error, 'GOETHE_CORRUPT')) return safeId
+    if (isGoetheError(error, 'GOETHE_CORRUPT')) return safe
     throw error
   }
 }

@@ -47,7 +47,7 @@ export async function trimTopic(
   let heldBy: string | undefined
   for (let isDone = false; !isDone;) {
     const holds = context.holds()
-    const hold = await firstHold(context, topic)
+    const hold = await firstHold(context, topic, throughId)
     heldBy = hold !== undefined && hold.id < throughId ? hold.consumer : undefined
     const through = heldBy === undefined ? throughId : hold!.id
     const mayTrim = (): boolean => context.holds() === holds

@@ -1,5 +1,7 @@
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
+import { DamagedFiles } from '../../../cluster/src/member/healing/damaged-files.js'
 import { filesWith } from '../../../store/tests-support/files-with.js'
 import { ClusteredStores } from '../../tests-support/clustered-stores.js'
 import { pollErasure } from '../store/erasure-poll.js'
@@ -29,4 +31,25 @@ test('the wait for an erasure covers the files of all members, while appends go 
     [...cluster.stores.values()].map((store) => store.log.status().pendingErasures)
   await expect.poll(pending, { timeout: 30_000 }).toEqual([0, 0])
   expect(await pollErasure(log, 0n)).toMatchObject({ erased: false })
+}, 90_000)
+
+test('the wait lasts while a member keeps damaged files', async () => {
+  await using cluster = await ClusteredStores.start()
+  const name = cluster.followers[0]!
+  const log = cluster.stores.get(cluster.leader)!.forwardingLog!
+  await log.append('diary', 'Gretchen')
+  await cluster.close(name)
+  await rm(join(cluster.directoryOf(name), 'journal'), { recursive: true })
+  using removal = vi.spyOn(DamagedFiles.prototype, 'removeIfReplaced').mockResolvedValue()
+  await cluster.open(name)
+  await log.deleteTopic('diary')
+  for (const { log: own } of cluster.stores.values()) {
+    const pending = () => own.confirm().then(() => own.status().pendingErasures)
+    await expect.poll(pending, { timeout: 60_000 }).toBe(0)
+  }
+  expect(filesWith(cluster.path, 'Gretchen')).not.toEqual([])
+  expect(await pollErasure(log, 0n)).toMatchObject({ erased: false })
+  removal.mockRestore()
+  await log.waitForErasure()
+  expect(filesWith(cluster.path, 'Gretchen')).toEqual([])
 }, 90_000)

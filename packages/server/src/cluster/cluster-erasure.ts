@@ -82,7 +82,11 @@ export class ClusterErasure {
   async answer({ lsn, upTo }: Question): Promise<boolean> {
     const { member, log } = this.#options
     const isApplied = (member()?.status.replica.appliedLsn ?? -1) >= lsn
-    return isApplied && endsSoon((signal) => log().waitForErasure({ signal, upTo }))
+    if (!isApplied) return false
+    const asked = member()!
+    const isErased = await endsSoon((signal) => log().waitForErasure({ signal, upTo }))
+    // Until it has healed, a member has a second store, which no erasure reaches.
+    return isErased && asked.status.replica.damage === undefined
   }
 
   async #ask(

@@ -10,6 +10,12 @@ export function logConsumers(log: EventLog, logger: Logger): void {
       'An event moved to the dead-letter topic',
     )
   })
+  log.on('consumerNarrowed', ({ topic, consumer, after }) => {
+    logger.warn(
+      { topic, consumer, after: String(after) },
+      'A consumer now passes over events that only its former instances have wanted; to get them, move its cursor back',
+    )
+  })
   log.on('consumerFull', (full) => {
     logger.warn(
       full,

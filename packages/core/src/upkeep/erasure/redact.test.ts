@@ -148,3 +148,31 @@ it('a backup notices a redaction that removes only tags', async () => {
   }
   expect(hashes.size).toBe(3)
 })
+
+it.each(['an earlier version', 'an import'])(
+  'deleteTopic reaches dead letters of %s',
+  async (writer) => {
+    const database = new MemoryLevel()
+    await using log = await EventLog.open(database)
+    const { lastId } = await log.append('a', personal)
+    const deadLetter = { topic: 'a', id: String(lastId), sequence: 1, consumer: 'c', attempts: 1 }
+    await log.append('dead', [other, { ...personal, metadata: { deadLetter } }], {
+      keepRecords: true,
+    })
+    if (writer !== 'an import') await database.clear({ gte: '!meta!letters', lt: '!meta!lf' })
+    await log.deleteTopic('a')
+    expect(texts(await log.read('dead').toArray())).toEqual(['other', ''])
+    await assertSound(log)
+  },
+)
+
+it.each(['a', '*'])('no cursor of %s keeps a redacted tag', async (topics) => {
+  await using log = await open()
+  const { match } = erasure
+  await log.append('a', [other, personal])
+  await (await nextOf(iterate(log.consumer(topics, 'c', { match })))).ack()
+  await log.cursor(topics, 'holding', { hold: true, match }).read().toArray()
+  expect(await log.trim('a', { before: 3 })).toMatchObject({ count: 1, heldBy: 'holding' })
+  await log.redact('a', erasure)
+  expect((await exported(log)).includes('person:4')).toBe(false)
+})

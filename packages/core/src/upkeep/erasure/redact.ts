@@ -8,8 +8,7 @@ import type { TopicSelector } from '../../api/read-api.js'
 import type { RedactOptions, RedactResult } from '../../api/upkeep-api.js'
 import { checkRedact } from '../../arguments/erasure-options.js'
 import { matchesEvent } from '../../arguments/event-match.js'
-import type { CheckedQuery } from '../../arguments/event-query.js'
-import { type CheckedSelector, checkSelector, selects } from '../../arguments/position.js'
+import { checkSelector, selects } from '../../arguments/position.js'
 import { dateOf } from '../../clock.js'
 import { isGoetheError } from '../../errors.js'
 import { originsOf } from '../../format/dead-letter-origin.js'
@@ -20,12 +19,11 @@ import { lettersPrefix } from '../../store/erasure-records.js'
 import { within } from '../../store/keyspace.js'
 import { textOfBytes } from '../../text/utf8.js'
 import type { TrimContext } from '../trim.js'
+import { noteEarlierLetters } from './earlier-letters.js'
 import { redactStored } from './redact-block.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 
 export interface RedactContext extends TrimContext {
-  /** Reads the matching events after an id, also dead letters. */
-  read(topics: CheckedSelector, match: CheckedQuery | undefined, afterId: bigint): Reader
   /** See `ConsumerGroups.redact`. */
   redactHeld(redact: Redactor, topics?: readonly string[]): void
 }
@@ -78,6 +76,7 @@ export async function redactLettersOf(
   const redact: Redactor = (event) =>
     stemsFrom(event, topic, throughId) ? redactedEvent(event, mark, []) : undefined
   await redactHeld(context, redact, [topic])
+  await noteEarlierLetters(context)
   const prefix = lettersPrefix(store, topic)
   const holders = new Set<string>()
   const findHolders = async (): Promise<string[]> => {
