@@ -496,7 +496,7 @@ async function fill(): Promise<void> {
   await log.close()
 }
 
-/** Flips a bit of the payload `a1` in the LevelDB file that holds it. */
+/** Changes the payload `a1` in its stored block. */
 async function damage(): Promise<void> {
   // The store would correct a bit that flips in a table.
   await using database = logDatabase(data)

@@ -59,6 +59,19 @@ it('works where directories cannot be synced and a scanner holds files, as on Wi
   expect(await level.keys().all()).toEqual(['b'])
 })
 
+it('takes a table that the disk cannot read for damage', async () => {
+  await using folder = await tempFolder()
+  const level = new SegmentLevel(folder.path)
+  await level.put('play', 'Faust')
+  await level.close()
+  const { readFile } = fs.promises
+  vi.spyOn(fs.promises, 'readFile').mockImplementation((path, options) =>
+    (path as string).endsWith('.ldb') ? Promise.reject(failure('EIO')) : readFile(path, options),
+  )
+  syncBuiltinESMExports()
+  await expect(level.open()).rejects.toMatchObject({ cause: { code: 'GOETHE_CORRUPT' } })
+})
+
 it('lets the caller use its buffers again', async () => {
   await using folder = await tempFolder()
   await using level = new SegmentLevel<Buffer, Buffer>(folder.path, {

@@ -5,7 +5,7 @@
 import { open } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { damagedAt, describeKey, missing } from '../damage.js'
-import { readIfThere } from '../files.js'
+import { hasCode, readIfThere } from '../files.js'
 import type { ListedTable } from './manifest.js'
 import { Table } from './table.js'
 
@@ -23,7 +23,12 @@ export async function checkTable(
 ): Promise<string[]> {
   const keys = (from = smallest, to = largest): string =>
     `the keys from ${describeKey(from)} to ${describeKey(to)}`
-  const file = await readIfThere(path)
+  const file = await readIfThere(path).catch((error: unknown) => {
+    if (hasCode(error, 'EIO')) return 'unreadable' as const
+    throw error
+  })
+  if (file === 'unreadable')
+    return [`${path} is damaged: the disk cannot read the table of ${keys()}`]
   if (file === undefined) return [`${missing(path)}, with ${keys()}`]
   if (file.length < bytes)
     return [damagedAt(path, file.length, `the table of ${keys()} ends early`)]
