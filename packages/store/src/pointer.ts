@@ -26,6 +26,9 @@ export interface Place {
 
 export class Pointers {
   readonly #mark: Uint8Array
+  /** Copying a pointer is faster than making a view of it. */
+  readonly #copy = new Uint8Array(pointerBytes)
+  readonly #view = viewOf(this.#copy)
 
   /** `mark` has `markBytes` random bytes. */
   constructor(mark: Uint8Array) {
@@ -53,7 +56,8 @@ export class Pointers {
   /** Returns undefined if the value is not a pointer. */
   decode(value: Uint8Array): Place | undefined {
     if (value.length !== pointerBytes || !this.isMarked(value)) return undefined
-    const view = viewOf(value)
+    const view = this.#view
+    this.#copy.set(value)
     return {
       segment: view.getUint32(12, true),
       offset: takeNumber(view, 16),

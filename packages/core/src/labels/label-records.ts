@@ -124,15 +124,16 @@ export function encodePart({ hashes, ids }: Postings): Uint8Array {
 /** Throws RecordError if the bytes are damaged. */
 export function decodePart(bytes: Uint8Array): Postings {
   const reader = new RecordReader(bytes)
-  const hashes = reader.words()
-  return { hashes, ids: new BigUint64Array(copyOf(reader.raw(8 * hashes.length))) }
-}
-
-/** A copy of its own, because the bytes may begin at any offset, but arrays of numbers may not. */
-function copyOf(bytes: Uint8Array): ArrayBuffer {
-  const copy = new Uint8Array(bytes.length)
-  copy.set(bytes)
-  return copy.buffer
+  const count = reader.number()
+  const [hashes, ids] = [reader.raw(4 * count), reader.raw(8 * count)]
+  // A copy, because the bytes may be borrowed, and arrays of numbers cannot begin at any offset.
+  const copy = new Uint8Array(12 * count)
+  copy.set(ids)
+  copy.set(hashes, ids.length)
+  return {
+    hashes: new Uint32Array(copy.buffer, ids.length),
+    ids: new BigUint64Array(copy.buffer, 0, count),
+  }
 }
 
 /** The numbers are little-endian on all machines that JavaScript runs on today. */

@@ -155,7 +155,7 @@ export class LabelSearch {
   async #read(parts: readonly SearchedPart[]): Promise<void> {
     const { labels } = this.#store.keyspaces
     const keys = parts.map(({ segment, number }) => partKey(labels, segment, number))
-    const values = await this.#store.getMany(keys)
+    const values = this.#store.getNow(keys, true) ?? (await this.#store.getMany(keys))
     for (const [index, part] of parts.entries()) {
       const value = values[index]
       // A part without labels is not stored.
