@@ -124,6 +124,20 @@ it('decisions see every event, also those that they find in memory', async () =>
   })
 })
 
+it('finds the events of a segment that the store has replaced before it reports that', async () => {
+  const database = new MemoryLevel()
+  await using log = await EventLog.open(database)
+  await log.append(
+    'a',
+    Array.from({ length: 50 }, (_, at) => ({ tags: [`order:${at}`] })),
+  )
+  const segments = { gte: '!labels!p', lt: '!labels!t' }
+  await expect.poll(() => database.keys(segments).all()).not.toEqual([])
+  // `clear` emits no `write`.
+  await database.clear(segments)
+  expect(await log.read('a', { match: { tags: ['order:7'] } }).toArray()).toHaveLength(1)
+})
+
 async function compare(log: EventLogClass, random: Random): Promise<void> {
   const all = await log.read('*').toArray()
   const match = random.chance(0.5) ? anyItem(random) : [anyItem(random), anyItem(random)]

@@ -4,7 +4,7 @@ import { segmentReadsMax } from '../limits.js'
 import { labelHash } from '../format/label-hash.js'
 import type { KnownSegment, LabelIndex } from './label-index.js'
 import { partOf } from './label-parts.js'
-import { type Postings, decodePart, partKey, rangeMark } from './label-records.js'
+import { type Postings, decodePart, partKey, rangeMark, segmentKey } from './label-records.js'
 import type { Store } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'
 
@@ -31,7 +31,7 @@ type HashedItem = readonly (readonly number[])[]
 interface SearchedPart {
   readonly segment: KnownSegment
   readonly number: number
-  /** Undefined until it is read; an error if it is damaged. */
+  /** Undefined until it is read; an error if it is damaged or gone. */
   postings: Postings | Error | undefined
 }
 
@@ -158,15 +158,28 @@ export class LabelSearch {
     const values = this.#store.getNow(keys, true) ?? (await this.#store.getMany(keys))
     for (const [index, part] of parts.entries()) {
       const value = values[index]
-      // A part without labels is not stored.
-      part.postings = value === undefined ? noPostings : decoded(() => decodePart(value))
-      if (part.postings instanceof Error) continue
-      this.#index.cache.set(
-        part.segment.cacheKey - part.number,
-        part.postings,
-        200 + (value?.length ?? 0),
-      )
+      if (value !== undefined)
+        this.#take(
+          part,
+          decoded(() => decodePart(value)),
+        )
     }
+    const missing = parts.filter(({ postings }) => postings === undefined)
+    if (missing.length === 0) return
+    // A part without labels is not stored. But a read may also see a merge before the index learns of it.
+    const stored = await this.#store.getMany(
+      missing.map(({ segment }) => segmentKey(labels, 's', segment)),
+    )
+    for (const [index, part] of missing.entries()) {
+      this.#take(part, stored[index] ? noPostings : new Error('The segment was replaced'))
+    }
+  }
+
+  #take(part: SearchedPart, postings: Postings | Error): void {
+    part.postings = postings
+    if (postings instanceof Error) return
+    const bytes = 200 + postings.hashes.byteLength + postings.ids.byteLength
+    this.#index.cache.set(part.segment.cacheKey - part.number, postings, bytes)
   }
 
   /** The blocks that may match, in their order. `find` returns the blocks with a label. */
