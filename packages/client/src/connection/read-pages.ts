@@ -136,7 +136,9 @@ class PageStream {
     if (this.#isOver) return Promise.resolve(undefined)
     const number = ++this.#asked
     if (this.#unsent.length === 0) {
-      queueMicrotask(() => {
+      // While the server has other reads to answer, those of a whole turn share a message.
+      const defer = this.#waiting.size === 0 ? queueMicrotask : setImmediate
+      defer(() => {
         this.#send()
       })
     }

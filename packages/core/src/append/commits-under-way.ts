@@ -9,7 +9,7 @@ import type { TopicHead } from './topic-draft.js'
 export class CommitsUnderWay {
   readonly #plans = new Set<CommitPlan>()
   readonly #heads = new Map<string, { plan: CommitPlan; head: TopicHead }>()
-  readonly #producers = new Map<string, { plan: CommitPlan; results: ProducerResults }>()
+  readonly #producers = new Map<string, { plan: CommitPlan; record: Uint8Array }>()
   #lastId: bigint | undefined
 
   get count(): number {
@@ -27,7 +27,8 @@ export class CommitsUnderWay {
 
   /** Results by the name from `producerName`. */
   producerResults(name: string): ProducerResults | undefined {
-    return this.#producers.get(name)?.results
+    const record = this.#producers.get(name)?.record
+    return record && new ProducerResults(record)
   }
 
   add(plan: CommitPlan): void {
@@ -36,7 +37,7 @@ export class CommitsUnderWay {
     this.#lastId = plan.lastId
     for (const { state, head } of plan.topics) this.#heads.set(state.topic, { plan, head })
     for (const [name, record] of plan.producers) {
-      this.#producers.set(name, { plan, results: new ProducerResults(record) })
+      this.#producers.set(name, { plan, record })
     }
   }
 

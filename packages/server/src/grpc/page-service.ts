@@ -1,5 +1,6 @@
 /** ReadPages: answers many short reads through one stream. */
 import type { ServerDuplexStream } from '@grpc/grpc-js'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { BlockRange } from '@goethe/core/contract'
 import {
   type ReadPage,
@@ -30,7 +31,7 @@ export async function readPages(call: StreamCall, stream: PageStream): Promise<v
   let wake: () => void = () => undefined
   signal.addEventListener('abort', () => wake(), { once: true })
   const answer = async (request: messages.PageRequest): Promise<void> => {
-    await answers.send(await pageOf(call, request))
+    await answers.send(await pageOf(call, request), running === 1)
     running--
     wake()
   }
@@ -100,16 +101,17 @@ class Answers {
   }
 
   /** Resolves when the page was sent, or the caller has gone away. */
-  send(page: ReadPage): Promise<void> {
+  send(page: ReadPage, isLone: boolean): Promise<void> {
     this.#ready.push(page)
-    this.#sending ??= this.#send()
+    this.#sending ??= this.#send(isLone)
     return this.#sending
   }
 
-  async #send(): Promise<void> {
+  async #send(isLone: boolean): Promise<void> {
     try {
-      // Several reads often end in the same turn.
-      await Promise.resolve()
+      // A message costs more than a short read, so the reads that end in this turn share one.
+      await (isLone ? Promise.resolve() : nextTurn())
+      this.#signal.throwIfAborted()
       while (this.#ready.length > 0) await write(this.#stream, this.#ready.splice(0), this.#signal)
     } catch {
       // The caller has gone away.

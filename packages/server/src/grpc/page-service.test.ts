@@ -1,0 +1,48 @@
+import { Duplex } from 'node:stream'
+import { type ReadPage, create, messages, selectorToMessage } from '@goethe/protocol'
+import { expect, it } from 'vitest'
+import type { StreamCall } from './grpc-stream.js'
+import { readPages } from './page-service.js'
+
+/** Sends one request, whose reads end in the same turn. Resolves with the pages of each answer. */
+async function answersTo(count: number): Promise<(readonly ReadPage[])[]> {
+  const answers: (readonly ReadPage[])[] = []
+  const stream = new Duplex({
+    objectMode: true,
+    read: nothing,
+    write(pages: readonly ReadPage[], _, done) {
+      answers.push(pages)
+      done()
+    },
+  })
+  const read = { topics: selectorToMessage('orders') }
+  const pages = Array.from({ length: count }, (_, number) => ({ number: BigInt(number), read }))
+  stream.push({ decode: () => create(messages.ReadPagesRequestSchema, { pages }) })
+  stream.push(null)
+  let reads = 0
+  // Each read takes more steps than the one before.
+  async function* blocks(): AsyncGenerator<never[]> {
+    for (let steps = ++reads * 3; steps > 0; steps--) yield await Promise.resolve([])
+  }
+  const call = {
+    signal: new AbortController().signal,
+    log: { read: () => ({ blocks }) },
+    context: {
+      config: { limits: { streamsPerConnection: 1 } },
+      admission: { request: nothing },
+      metrics: { read: nothing },
+    },
+  } as unknown as StreamCall
+  await readPages(call, Object.assign(stream, { sendMetadata: nothing }) as never)
+  return answers
+}
+
+function nothing(): void {}
+
+it('reads that end in the same turn share a message', async () => {
+  expect(await answersTo(3)).toMatchObject([[0, 1, 2].map((number) => ({ number, more: false }))])
+})
+
+it('a stream holds the pages of at most 64 reads', async () => {
+  expect((await answersTo(100)).map(({ length }) => length)).toEqual([64, 36])
+})
