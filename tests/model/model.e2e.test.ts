@@ -39,10 +39,10 @@ it.each([
 /*
  * With `--checkout` of release e8315a4, these seeds fail:
  *
- *     19, 32      an event stands behind the one that its condition forbids
- *     4, 11, 25   a delivery or a dead letter has redacted content
- *     6, 15, 24   copied metadata hides an event
- *     10, 33      a read model is ahead of its restored log; a replayed event is never handled
+ *     15, 19   an event stands behind the one that its condition forbids
+ *     4        a consumer gets redacted content
+ *     6, 24    copied metadata hides an event
+ *     10, 33   a consumer has no lag, and has never handled an event
  *
  * That release has no `waitForErasure`, and `scribble` would find its fault before these.
  */

@@ -28,7 +28,9 @@ export class BlockReading {
     let prefix: Uint8Array | undefined
     for (const wanted of all) {
       const { name } = wanted
-      wanted.block = name && cache.get(name)
+      const cached = name && cache.get(name)
+      // A merged block has the key of its last part. A read may learn of the merge before the cache does.
+      wanted.block = cached !== undefined && cached.firstId <= wanted.id ? cached : undefined
       if (name === undefined || wanted.block !== undefined) continue
       if (name.topic !== last?.topic) prefix = store.keyspaces.events.topicPrefix(name.topic)
       if (name.lastId === last?.lastId) this.#waiting.at(-1)!.push(wanted)

@@ -112,3 +112,23 @@ it('a consumer with many separate acknowledgements continues in merged blocks', 
   const { id } = (await log.seek('orders', 2))!
   expect(await log.cursor('orders', 'worker').position()).toMatchObject({ id, sequence: 2 })
 })
+
+it('lets a query find its events in a merge that the store has not reported yet', async () => {
+  const { database, clock, first } = await loneLog((at) => ({ tags: [`order:${at}`] }))
+  await first.close()
+  await using log = await EventLog.open(database, { clock })
+  await log.append('others', 'allows merges')
+  const find = (at: number) => log.read('*', { match: { tags: [`order:${at}`] } }).toArray()
+  // A second read keeps the block whose key the last merged one gets.
+  for (const at of [1024, 1024]) await find(at)
+  const store = database as unknown as { _batch(...parameters: unknown[]): Promise<void> }
+  const write = store._batch.bind(database)
+  const found = new Promise((resolve) => {
+    store._batch = async (...parameters) => {
+      await write(...parameters)
+      if ((await mergedBlockCount(database)) > 0) resolve(await find(1023))
+    }
+  })
+  clock.advance(leftoversDelayMs)
+  expect(await found).toMatchObject([{ sequence: 1023 }])
+})
