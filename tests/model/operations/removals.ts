@@ -138,7 +138,9 @@ export class Removals {
       const own = history.events.filter(
         ({ redacted, removed }) => overlap(redacted, span) && !isBefore(removed, span),
       )
-      if (own.some(({ origin, redacted }) => origin || redacted.begun < span.begun)) return
+      // Dead letters count too, and the history does not know exactly when they came.
+      if (history.events.some(({ origin }) => origin?.event.isOf({ topics, match }))) return
+      if (own.some(({ redacted }) => redacted.begun < span.begun)) return
       if (own.some(({ removed }) => mayBeBefore(removed, span))) return
       checkEqual(promise, { redact: span }, count, own.length)
     })

@@ -258,3 +258,14 @@ it('reports a log that closes before its verification begins', async () => {
   await log.close()
   await assertCode(steps.next(), 'GOETHE_CLOSED')
 })
+
+it('reports a store that closes while it checks its files', async () => {
+  const level = new MemoryLevel()
+  async function* verifyFiles() {
+    await level.close()
+    yield await level.get('key')
+  }
+  await using log = await EventLog.open(level)
+  Object.assign(level, { verifyFiles })
+  await assertCode(log.verify().next(), 'GOETHE_CLOSED')
+})

@@ -1,6 +1,7 @@
 import type { AbortSignalLike } from '../../api/abort-signal.js'
 import type { VerifyStep } from '../../api/upkeep-api.js'
-import { abortedError } from '../../errors.js'
+import { abortedError, isGoetheError } from '../../errors.js'
+import { throwReadError } from '../../store/store-errors.js'
 import type { Store } from '../../store/store.js'
 
 /** Has the database check its files, if it can. Returns false if it is not safe to read entries. */
@@ -12,10 +13,15 @@ export async function* checkFiles(
   if (signal?.aborted) throw abortedError(signal)
   if (database.verifyFiles === undefined) return true
   let isReadable = true
-  for await (const { file, message, isFatal } of database.verifyFiles()) {
-    if (signal?.aborted) throw abortedError(signal)
-    if (isFatal) isReadable = false
-    yield { type: 'problem', keyspace: 'meta', topic: undefined, key: '', file, message }
+  try {
+    for await (const { file, message, isFatal } of database.verifyFiles()) {
+      if (signal?.aborted) throw abortedError(signal)
+      if (isFatal) isReadable = false
+      yield { type: 'problem', keyspace: 'meta', topic: undefined, key: '', file, message }
+    }
+  } catch (error) {
+    if (isGoetheError(error)) throw error
+    throwReadError(error)
   }
   return isReadable
 }
