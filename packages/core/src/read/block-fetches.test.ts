@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it, vi } from 'vitest'
 import { EventLog, type LogEvent } from '../index.js'
@@ -21,6 +22,23 @@ describe('a long read of many topics', () => {
     expect(getMany.mock.calls.flatMap(([keys]) => keys)).toHaveLength(topics.length)
     const reverse = await log.read('*', { reverse: true }).toArray()
     expect(reverse.reverse().map(({ topic }) => topic)).toEqual(topics)
+  })
+
+  it('reads ahead, and leaves no read behind when the reader stops', async () => {
+    const level = new MemoryLevel()
+    await using log = await filled(level)
+    const getMany = level.getMany.bind(level)
+    let running = 0
+    let queue = Promise.resolve()
+    vi.spyOn(level, 'getMany').mockImplementation(async (keys, options) => {
+      running++
+      await (queue = queue.then(() => nextTurn()))
+      running--
+      return getMany(keys, options)
+    })
+    let ahead = 0
+    for await (const _ of log.read('*')) if ((ahead = running) > 0) break
+    expect({ ahead, running }).toEqual({ ahead: 2, running: 0 })
   })
 
   it('does not return an event that was erased after the store had found it', async () => {

@@ -60,6 +60,11 @@ export class BlockFetches {
     this.#size.note(blocks, bytes)
   }
 
+  /** Resolves when no fetch runs ahead any more. */
+  async settled(): Promise<void> {
+    await Promise.allSettled(this.#ahead.map(({ values }) => values))
+  }
+
   #fetch(count: number): Fetch {
     const names = this.#names.splice(0, count)
     const keys = this.#store.keyspaces.events.blockKeys(names)

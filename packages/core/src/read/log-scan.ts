@@ -93,6 +93,7 @@ export class LogScan implements BlockScan {
 
   async close(): Promise<void> {
     await this.#scan?.close()
+    await this.#fetches.settled()
   }
 
   /** Takes the events before the first block that was not read. */
@@ -124,7 +125,7 @@ export class LogScan implements BlockScan {
 
   /** Continues with the commits as they are now. */
   async #beginAgain(): Promise<void> {
-    await this.#scan?.close()
+    await this.close()
     this.#scan = undefined
     this.#fetches.begin([])
     this.#order = new RangeOrder(this.#reverse)
