@@ -1,5 +1,5 @@
 import { MemoryLevel } from 'memory-level'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { EventLog, type LogEvent } from './index.js'
 
 const writers = 1000
@@ -66,3 +66,24 @@ async function take(reader: AsyncIterable<LogEvent>, count: number): Promise<Log
 }
 
 const nameOf = ({ topic, id, sequence }: LogEvent): string => `${topic} ${id} ${sequence}`
+
+it('a tail from the end of a replica sees an event that arrives while it opens', async () => {
+  const views = { keyEncoding: 'view', valueEncoding: 'view' }
+  const [original, copy] = [new MemoryLevel(views), new MemoryLevel(views)]
+  const replicate = async () => {
+    const entries = await original.iterator().all()
+    await copy.batch(
+      entries.map(([key, value]) => ({ type: 'put', key, value }) as const).reverse(),
+    )
+  }
+  await using log = await EventLog.open(original)
+  await replicate()
+  await using replica = await EventLog.open(copy, { readOnly: true })
+  await log.append('orders', 'Faust')
+  vi.spyOn(copy, 'get').mockImplementationOnce(async (key) => {
+    await replicate()
+    return copy.get(key)
+  })
+  const [event] = await take(replica.read('orders', { from: 'end', follow: true }), 1)
+  expect(event!.text()).toBe('Faust')
+})

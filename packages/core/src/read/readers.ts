@@ -272,13 +272,14 @@ export class Readers {
     const { store, states, recent, erased, lastId, assertOpen } = this.#context
     const { reverse, follow, signal, match, onCaughtUp, asStored } = options
     const needed = neededBlocks(options)
+    // Events that arrive while the state loads are behind the end.
+    const endId = reverse ? beyondAllIds : lastId() + 1n
     // One read finds both the state and the blocks.
     if (from.type !== 'end' && states.peek(topic) === undefined)
       await loadShortTopic(this.#context, topic)
     const state = await states.load(topic)
     const isAhead = !reverse && from.type === 'sequence' && from.sequence > state.lastSequence
-    const firstId =
-      reverse && from.type === 'end' ? beyondAllIds : await this.#firstId(state, from, reverse)
+    const firstId = from.type === 'end' ? endId : await this.#firstId(state, from, reverse)
     return new BlockSource({
       firstId,
       firstSequence: isAhead ? from.sequence : undefined,
