@@ -42,6 +42,7 @@ export class FollowerWay implements Way {
   #coordinator = new CoordinatorMemory()
   #ports: number[] = []
   #leader = ''
+  #hasRestarted = false
 
   constructor(private readonly options: WayOptions) {}
 
@@ -57,6 +58,9 @@ export class FollowerWay implements Way {
     await this.#stop(this.#leader)
     if (this.options.random.chance(0.5))
       rmSync(join(this.directory, this.#leader), { recursive: true })
+    // At once, because an erasure waits for all members.
+    await this.#start(this.#leader)
+    this.#hasRestarted = true
   }
 
   async storedBytes(): Promise<[string, Buffer][]> {
@@ -68,7 +72,8 @@ export class FollowerWay implements Way {
       await this.close()
       this.#coordinator = new CoordinatorMemory()
       this.#ports = await freePorts(names.length)
-    } else if (this.#stores.size === names.length) await this.#stop(this.options.random.pick(names))
+    } else if (!this.#hasRestarted) await this.#stop(this.options.random.pick(names))
+    this.#hasRestarted = false
     for (const name of names) if (!this.#stores.has(name)) await this.#start(name)
     while (!this.#isSettled()) await setTimeout(5)
     this.#leader = this.#inState('open')[0]!
