@@ -18,8 +18,8 @@ export function remove(path: string): void {
 export function copyAtOnce(from: string, to: string): void {
   const look = (): string =>
     filesIn(from)
-      .map((name) => ({ name, ...statSync(join(from, name)) }))
-      .map(({ name, size, mtimeMs }) => `${name} ${size} ${mtimeMs}`)
+      .map((name) => ({ name, stats: statSync(join(from, name)) }))
+      .map(({ name, stats: { size, mtimeMs } }) => `${name} ${size} ${mtimeMs}`)
       .join()
   for (;;) {
     remove(to)

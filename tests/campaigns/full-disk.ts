@@ -50,13 +50,15 @@ export async function fullDiskRound(
     )
     let outcome = 'the call failed'
     try {
-      await work[moment]().finally(() => filled)
+      await work[moment]()
+      await filled
       outcome = 'a later call failed'
       await work.mix(12)
       outcome = 'no call failed'
     } catch (error) {
       checkIsOfDisk(error)
     }
+    await filled
     const isKilled = random.chance(0.5)
     if (isKilled) copyAtOnce(data, killed)
     await work.close().catch(checkIsOfDisk)

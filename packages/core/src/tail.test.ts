@@ -82,7 +82,7 @@ it('a tail from the end of a replica sees an event that arrives while it opens',
   await log.append('orders', 'Faust')
   vi.spyOn(copy, 'get').mockImplementationOnce(async (key) => {
     await replicate()
-    return copy.get(key)
+    return copy.get(key as string)
   })
   const [event] = await take(replica.read('orders', { from: 'end', follow: true }), 1)
   expect(event!.text()).toBe('Faust')
