@@ -1,5 +1,8 @@
 import { type Clock, elapsedMsOf } from '../clock.js'
 
+/** A step seems very long if the process was stopped or the disk hung. An erasure must not wait as long again. */
+const stepPauseMsMax = 10_000
+
 /** Background work pauses after each step for as long as it took, so that the store has time for its own work. */
 export class Pace {
   readonly #kind: 'background' | undefined
@@ -18,7 +21,7 @@ export class Pace {
   async run<Result>(step: () => Promise<Result>): Promise<Result> {
     const begunMs = this.#elapsedMs()
     const result = await step()
-    await this.pause(Math.floor(this.#elapsedMs() - begunMs))
+    await this.pause(Math.min(Math.floor(this.#elapsedMs() - begunMs), stepPauseMsMax))
     return result
   }
 
