@@ -105,8 +105,10 @@ export class RetentionSchedule {
     let isHeld = false
     for (const topic of this.#topics) {
       if (this.#closed) return
-      const state = await this.#context.states.load(topic)
-      const beyond = await beyondRetention(this.#context, state, this.#time)
+      // During a trim, the state may still count blocks that are gone. Later ones would go in their place.
+      const beyond = await this.#context.rewrites.run(async () =>
+        beyondRetention(this.#context, await this.#context.states.load(topic), this.#time),
+      )
       isHeld ||= beyond.isHeld
       if (beyond.throughId === undefined) continue
       const result = await trimTopic(this.#context, topic, beyond.throughId)

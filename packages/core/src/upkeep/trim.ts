@@ -42,8 +42,8 @@ export async function trimTopic(
   topic: string,
   throughId: bigint,
 ): Promise<TrimResult> {
-  const state = await existingTopic(context.states, topic)
-  const before = state.trimmed.sequence
+  await existingTopic(context.states, topic)
+  let count = 0
   let heldBy: string | undefined
   for (let isDone = false; !isDone;) {
     const holds = context.holds()
@@ -51,11 +51,15 @@ export async function trimTopic(
     heldBy = hold !== undefined && hold.id < throughId ? hold.consumer : undefined
     const through = heldBy === undefined ? throughId : hold!.id
     const mayTrim = (): boolean => context.holds() === holds
-    while (mayTrim() && !isDone) isDone = await trimStep(context, topic, through, mayTrim)
+    while (mayTrim() && !isDone) {
+      const step = await trimStep(context, topic, through, mayTrim)
+      count += step.count
+      isDone = step.isDone
+    }
   }
   await removeExpiredProducers(context, topic)
   const { sequence } = (await context.states.load(topic)).trimmed
-  return { count: Math.max(sequence - before, 0), throughSequence: sequence, heldBy }
+  return { count, throughSequence: sequence, heldBy }
 }
 
 /** Like `trimTopic`, but ignores cursors with `hold`. */
@@ -64,7 +68,7 @@ export async function trimThrough(
   topic: string,
   throughId: bigint,
 ): Promise<void> {
-  while (!(await trimStep(context, topic, throughId)));
+  while (!(await trimStep(context, topic, throughId)).isDone);
   await removeExpiredProducers(context, topic)
 }
 
@@ -133,7 +137,7 @@ async function trimUnlessReplayed(
         { details: { topic, consumer } },
       )
     }
-    isDone = await trimStep(context, topic, throughId, () => context.holds() === holds)
+    isDone = (await trimStep(context, topic, throughId, () => context.holds() === holds)).isDone
   }
 }
 
@@ -145,26 +149,33 @@ function hasNewEvents(topic: string, lastId: bigint): GoetheError {
   )
 }
 
-/** Removes some blocks, or none if it may not when its turn comes. Returns true if nothing is left to remove. */
+interface TrimStep {
+  /** Number of events that this step removed. */
+  count: number
+  /** Nothing is left to remove. */
+  isDone: boolean
+}
+
+/** Removes some blocks, or none if it may not when its turn comes. */
 function trimStep(
   context: TrimContext,
   topic: string,
   throughId: bigint,
   mayTrim = (): boolean => true,
-): Promise<boolean> {
+): Promise<TrimStep> {
   const { store, states, committer, rewrites } = context
   return rewrites.run(async () => {
     const plan = await planTrim(context, await states.load(topic), throughId)
-    if (plan === undefined) return true
-    let isDone = false
+    if (plan === undefined) return { count: 0, isDone: true }
+    let step: TrimStep = { count: 0, isDone: false }
     await committer.change(async () => {
       const { record } = await states.load(topic)
       if (record === undefined || !mayTrim()) return []
-      isDone = plan.isLast
+      step = { count: plan.trimmed.sequence - record.trimmed.sequence, isDone: plan.isLast }
       const value = encodeTopicRecord({ ...record, trimmed: plan.trimmed })
       return [...plan.operations, { type: 'put', key: store.keyspaces.topics.key(topic), value }]
     })
-    return isDone
+    return step
   })
 }
 
