@@ -14,6 +14,8 @@ export class SegmentsWay implements Way {
   readonly directory = mkdtempSync(join(tmpdir(), 'goethe-model-'))
   log!: EventLog
   #disk: ForgetfulDisk | undefined
+  /** The log that has lost power. If its `close` has failed, each further call fails too. */
+  #crashed: EventLog | undefined
 
   /** A program may also open a log on LevelDB alone. */
   #hasSegments = true
@@ -28,6 +30,7 @@ export class SegmentsWay implements Way {
     const { random } = this.options
     if (!this.#hasSegments || random.chance(0.3)) return this.log.close()
     this.#disk!.fail('end')
+    this.#crashed = this.log
     await this.log.close().catch(() => undefined)
     this.#disk!.losePower(random)
     this.#disk!.fail()
@@ -43,7 +46,7 @@ export class SegmentsWay implements Way {
       await this.close()
       this.#hasSegments = random.chance(0.75)
       this.#disk = new ForgetfulDisk(this.directory)
-    } else await this.log.close()
+    } else if (this.log !== this.#crashed) await this.log.close()
     const sizes = {
       ...smallSegments,
       largeBytes: random.pick([64, 200, 1024]),
