@@ -15,6 +15,8 @@ interface Known {
   dueMs: number | undefined
 }
 
+const eventAt = (id: bigint): LogEvent => new LogEvent(id, 1, 'a', new Uint8Array())
+
 const step = fc.record({
   what: fc.constantFrom('read', 'read', 'deliver', 'settle', 'settle', 'postpone', 'restart'),
   which: fc.nat(30),
@@ -104,14 +106,24 @@ it('takes few bytes for many events with the same state', () => {
 })
 
 it('settles what was not read again because it is gone', () => {
-  const event = (id: bigint): LogEvent => new LogEvent(id, 1, 'a', new Uint8Array())
   const before = new LogProgress()
-  const tasks = [1n, 2n, 3n, 4n].map((id) => before.read(event(id))!)
+  const tasks = [1n, 2n, 3n, 4n].map((id) => before.read(eventAt(id))!)
   before.settle(tasks[2]!)
   const record = before.record(newLogCursorRecord, 0n, 0)
   const after = new LogProgress(record)
-  expect(after.read(event(3n))).toBeUndefined()
+  expect(after.read(eventAt(3n))).toBeUndefined()
   expect(after.record(record, 0n, 0).id).toBe(3n)
   expect(after.pass({ id: 9n, sequence: 0 })).toBe(true)
   expect(after.record(record, 0n, 0)).toMatchObject({ id: 9n, ahead: { open: 0, spans: [] } })
+})
+
+it.each([3n, 4n])('keeps an acknowledgement when a narrower query skips to event %s', (id) => {
+  const wide = new LogProgress()
+  const tasks = [1n, 2n, 3n].map((one) => wide.read(eventAt(one))!)
+  wide.settle(tasks[1]!)
+  const record = wide.record(newLogCursorRecord, 0n, 0)
+  const narrow = new LogProgress(record)
+  for (const one of [1n, id]) narrow.delivered(narrow.read(eventAt(one))!, 1)
+  const wideAgain = new LogProgress(narrow.record(record, 0n, 0))
+  expect([1n, 2n, id].filter((one) => wideAgain.read(eventAt(one)))).toEqual([1n, id])
 })

@@ -40,16 +40,11 @@ export class LogProgress implements Progress {
   }
 
   read({ topic, id }: LogEvent): Task | undefined {
-    const after = this.#readId
+    const after = this.#readId < this.#storedId ? this.#skipToSpanOf(id) : this.#readId
     const state = this.#spans.at(id)
     this.#readId = id
     if (id >= this.#storedId) this.#unread = 0
-    if (state !== undefined && state.attempts === undefined) {
-      // The events in between were trimmed: no program will acknowledge them.
-      const start = this.#spans.startOf(id)
-      if (start > after) this.#spans.set(after, start, settled)
-      return undefined
-    }
+    if (state !== undefined && state.attempts === undefined) return undefined
     this.#spans.set(after, id, state ?? undelivered)
     if (this.#unread > 0) this.#unread--
     this.#open++
@@ -101,6 +96,17 @@ export class LogProgress implements Progress {
     const spans = this.#spans.toRecord(nowMs)
     const ahead = { storedAt: updatedAt, open: this.#open + this.#unread, spans }
     return { ...before, id, updatedAt, ahead }
+  }
+
+  /**
+   * Settles the unread spans before that of an event, and returns the id at which they end. Their events were
+   * trimmed or do not match. As a part of this event's task, the acknowledged ones would be open again.
+   */
+  #skipToSpanOf(id: bigint): bigint {
+    const start = this.#spans.startOf(id)
+    if (start <= this.#readId) return this.#readId
+    this.#spans.set(this.#readId, start, settled)
+    return start
   }
 
   #set(task: Task, state: SpanState): void {
