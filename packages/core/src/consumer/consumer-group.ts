@@ -98,8 +98,8 @@ export class ConsumerGroup {
       },
     })
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
-      if (news === 'moved') this.#restart()
-      else if (typeof news === 'object') this.#replay(news)
+      if (typeof news === 'object') this.#replay(news)
+      else if (news === 'moved') this.#restart()
       else {
         const what = news === 'taken' ? 'taken over by another reader' : 'deleted'
         this.fail(fencedError(topics.name, consumer, what))
@@ -278,10 +278,14 @@ export class ConsumerGroup {
     this.#requests.dropAll(reason)
     this.#unsettled.stop()
     this.#wanted.stop()
-    this.#stopListening()
     const stores = Promise.allSettled([stored, ...this.#burials])
-    await Promise.all([stores, this.#source.close()])
-    this.#cursor.end()
+    try {
+      await Promise.all([stores, this.#source.close()])
+    } finally {
+      this.#cursor.end()
+      // Only now, or the last writes would drop the dead letters that have gone back meanwhile.
+      this.#stopListening()
+    }
   }
 
   /** Delivers events as long as there are events and waiting instances. */
@@ -353,6 +357,7 @@ export class ConsumerGroup {
       this.#cursor.give(given)
       return
     }
+    if (this.#failure !== undefined) return
     this.#source.replay(this.#cursor, given)
     this.#serve()
   }
@@ -441,11 +446,12 @@ export class ConsumerGroup {
     } catch {
       // The error has ended the group, or the cursor was moved.
     }
-    if (this.#failure === undefined && cursor === this.#cursor) this.#restart()
+    if (cursor === this.#cursor) this.#restart()
   }
 
   /** Restarts at the new position of a moved cursor; current deliveries have ended. */
   #restart(): void {
+    if (this.#failure !== undefined) return
     this.#cursor.end()
     this.#cursor = this.#newCursor()
     for (const held of this.#unsettled.held) lose(held, this.#lost(held))
