@@ -84,7 +84,10 @@ export class RetentionTime {
   /** Records that the last event of the log has arrived by now. Call it periodically. */
   arrived(lastId: bigint): void {
     const now = this.now()
-    if (lastId - now > stepNsMax && this.#arrivals.note(lastId, now)) this.#changed = true
+    if (lastId - now <= stepNsMax) return
+    // A small step back must not put an arrival before the jump, where `#believe` would not correct it.
+    const earliest = this.#aheadNs > 0n ? this.#since - this.#aheadNs : now
+    if (this.#arrivals.note(lastId, now > earliest ? now : earliest)) this.#changed = true
   }
 
   /** Returns the highest id whose event is at least this old. */

@@ -122,3 +122,18 @@ it('writes nothing while no event is beyond its bounds', async () => {
   await log.enforceRetention()
   expect(writes).toBe(0)
 })
+
+it('keeps an event that came after a small step back of a clock that is confirmed later', async () => {
+  const clock = manualClock()
+  const database = new MemoryLevel<string, string>()
+  const first = await open(clock, database)
+  await first.append('a', one)
+  await first.setRetention('a', { ageMs: day })
+  await first.close()
+  clock.advance(2 * day)
+  await using log = await open(clock, database)
+  jump(clock, -1000)
+  await log.append('a', one)
+  await log.enforceRetention()
+  expect(await log.describe('a')).toMatchObject({ count: 1, first: { sequence: 2 } })
+})
