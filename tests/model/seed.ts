@@ -24,7 +24,9 @@ const turnsMax = 60_000
 export async function runSeed(options: SeedOptions): Promise<string | undefined> {
   const random = new Random(options.seed)
   const clock = manualClock(options.way === 'memory' ? undefined : new Date())
+  let lastTraced: unknown[] = []
   const trace = (...facts: unknown[]): void => {
+    lastTraced = facts
     if (options.trace) console.log(show(facts))
   }
   const logOptions = (): EventLogOptions => {
@@ -43,7 +45,7 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
   const world = new World(random, clock, way, trace, over.signal)
   const running = run(world, options.without).then(() => way.close())
   try {
-    await Promise.race([running, keepTime(world), uncaught(over.signal)])
+    await Promise.race([running, keepTime(world, () => lastTraced), uncaught(over.signal)])
     return undefined
   } catch (error) {
     return error instanceof BrokenPromise ? error.message : show([error])
@@ -52,12 +54,13 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
   }
 }
 
-async function keepTime(world: World): Promise<never> {
+async function keepTime(world: World, lastTraced: () => unknown[]): Promise<never> {
   for (let turn = 0; turn < turnsMax; turn++) {
     await world.turn()
     world.clock.advance(1)
   }
-  throw new BrokenPromise(`The seed hangs in ${show([...world.running].flat())}`)
+  const facts = [...[...world.running].flat(), 'after', ...lastTraced(), world.way.state ?? '']
+  throw new BrokenPromise(`The seed hangs in ${show(facts)}`)
 }
 
 async function uncaught(signal: AbortSignal): Promise<never> {

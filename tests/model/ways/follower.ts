@@ -43,11 +43,16 @@ export class FollowerWay implements Way {
   #ports: number[] = []
   #leader = ''
   #hasRestarted = false
+  #recovery: NodeJS.Timeout | undefined
 
   constructor(private readonly options: WayOptions) {}
 
   get members(): ServedLog[] {
     return [...this.#stores.values()].map(({ log }) => log)
+  }
+
+  get state(): unknown {
+    return Array.from(this.#stores, ([name, { state }]) => ({ name, ...state }))
   }
 
   catchUp(): Promise<void> {
@@ -72,6 +77,10 @@ export class FollowerWay implements Way {
       await this.close()
       this.#coordinator = new CoordinatorMemory()
       this.#ports = await freePorts(names.length)
+      // A server does this with each check of its disk.
+      this.#recovery = setInterval(() => {
+        for (const store of this.#stores.values()) void store.recover()
+      }, 1000)
     } else if (!this.#hasRestarted) await this.#stop(this.options.random.pick(names))
     this.#hasRestarted = false
     for (const name of names) if (!this.#stores.has(name)) await this.#start(name)
@@ -84,6 +93,7 @@ export class FollowerWay implements Way {
   }
 
   async close(): Promise<void> {
+    clearInterval(this.#recovery)
     await Promise.all(names.map((name) => this.#stop(name)))
     rmSync(this.directory, { recursive: true, force: true })
   }

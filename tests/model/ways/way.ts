@@ -16,6 +16,8 @@ export interface Way {
   readonly isRepeatable?: boolean
   /** True if events travel to a consumer before it asks for them. */
   readonly isRemote?: boolean
+  /** For the report of a seed that hangs. */
+  readonly state?: unknown
   /** Strikes in the middle of calls, which may fail until `reopen`. */
   interrupt(): Promise<void>
   /** Cuts connections. Reads and consumers must go on. */
