@@ -1,6 +1,7 @@
 /** Each test has 40 rounds; GOETHE_TEST_RUNS=25 makes 1,000. */
 import { readFile, readdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { EventLog } from '@goethe/core'
 import { expect, it } from 'vitest'
 import type { Random } from '../../core/tests-support/random.js'
 import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'
@@ -63,6 +64,21 @@ it('keeps what was durable after a full disk, a failed sync and a loss of power'
     }
   }),
 )
+
+it('opens a log again whose close has failed', async () => {
+  await using folder = await tempFolder()
+  using disk = new ForgetfulDisk(folder.path)
+  const level = new SegmentLevel(folder.path, options)
+  const log = await EventLog.open(level)
+  await log.append('plays', 'Faust')
+  // The close has to sync this.
+  await level.del('unused')
+  disk.fail('end')
+  await expect(log.close()).rejects.toMatchObject({ cause: { code: 'GOETHE_WRITE_FAILED' } })
+  disk.fail()
+  await using again = await EventLog.open(new SegmentLevel(folder.path, options))
+  expect(await again.describe('plays')).toMatchObject({ count: 1 })
+})
 
 it('names the place of a flipped bit, or does not need it', timeout, () =>
   assertForSeeds(40, async (random) => {

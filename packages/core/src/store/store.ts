@@ -260,7 +260,14 @@ export class Store {
   /** Closes the database that `EventLog.open` opened; the root of a sublevel stays open. */
   async close(): Promise<void> {
     this.release()
-    if (this.#prefix === '') await this.root.close()
+    if (this.#prefix !== '') return
+    try {
+      await this.root.close()
+    } catch (error) {
+      // After a failed last write the database still counts as open, and its directory would stay locked.
+      await this.root.close().catch(() => undefined)
+      throw error
+    }
   }
 
   /** Releases the claim without closing the database. */
