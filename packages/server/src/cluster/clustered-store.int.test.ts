@@ -9,6 +9,7 @@ import {
 } from '@goethe/cluster'
 import { EventLog, GoetheError, systemClock } from '@goethe/core'
 import { expect, test, vi } from 'vitest'
+import { ClusteredStores } from '../../tests-support/clustered-stores.js'
 import { tempFolder } from '../../tests-support/temp-folder.js'
 import { createLogger } from '../observe/log-writer.js'
 import { ClusteredStore } from './clustered-store.js'
@@ -193,3 +194,14 @@ test.for(['GOETHE_READ_FAILED', 'GOETHE_INVALID_STORE'] as const)(
     }
   },
 )
+
+test('a leader closes although a write waits for followers that are gone', async () => {
+  await using cluster = await ClusteredStores.start()
+  const { leader, followers } = cluster
+  const { log } = cluster.stores.get(leader)!
+  await Promise.all(followers.map((name) => cluster.close(name)))
+  const failure = log.append('orders', 'last').catch(({ code }: GoetheError) => code)
+  await cluster.close(leader)
+  // On a slow machine the leader misses its followers first, and refuses the append.
+  expect(['GOETHE_OUTCOME_UNKNOWN', 'GOETHE_UNAVAILABLE']).toContain(await failure)
+}, 60_000)

@@ -67,6 +67,9 @@ export interface ClusteredStoreOptions {
  */
 const handOverMsMax = 3000
 
+/** The writes of a stopping leader get this time, even if the deadline has passed. */
+const lastWritesMsMin = 2000
+
 export class ClusteredStore implements LogStore {
   readonly log: ServedLog
   readonly forwardingLog: ServedLog | undefined
@@ -251,10 +254,19 @@ export class ClusteredStore implements LogStore {
   }
 
   async #close(deadlineMs: number): Promise<void> {
-    await this.#changing
-    if (!this.#writes) await this.#closeLog()
-    // Running writes finish before the member gives up the leadership.
-    await this.#current?.close()
+    // Without enough followers a write waits for ever. The member's end rejects it with an unknown outcome.
+    const endWrites = (): void => {
+      if (this.#leads !== undefined) this.#member?.close(0).catch(() => undefined)
+    }
+    const cancel = this.#options.clock.setTimer(endWrites, Math.max(deadlineMs, lastWritesMsMin))
+    try {
+      await this.#changing
+      if (!this.#writes) await this.#closeLog()
+      // Running writes finish before the member gives up the leadership.
+      await this.#current?.close()
+    } finally {
+      cancel()
+    }
     await this.#member?.close(deadlineMs)
     await this.#closeLog()
   }
