@@ -316,16 +316,6 @@ export const mergedBlocksMin = 8
 /** Larger blocks are not merged: for them, a key of their own costs little. */
 export const smallBlockBytes = 4096
 
-/**
- * A merged block with tags ends at this size, once it has `mergedBlocksMin` blocks. A query reads all of it for
- * one event, and up to this size that costs less than finding it.
- */
-export const taggedRunBytesMax = 4096
-
-/** A block with tags that has both so many events and bytes is not merged: queries would lose more than scans gain. */
-export const taggedBlockEventsMin = 8
-export const taggedBlockBytesMin = 1024
-
 /** Blocks that a merged commit names: a trim of one topic rewrites the entry, and queries decode it. */
 export const mergedNamesMax = 256
 

@@ -62,15 +62,15 @@ async function shop(orders: number, eventsPerAppend: number) {
 }
 
 it.for([
-  { eventsPerAppend: 1, isMerged: true, kB: 22 },
-  { eventsPerAppend: 8, isMerged: false, kB: 18 },
+  { eventsPerAppend: 1, kB: 101 },
+  { eventsPerAppend: 8, kB: 104 },
 ])(
   'after appends of $eventsPerAppend, a load is one read of $kB kB, and its condition none',
   { timeout: 60_000 },
-  async ({ eventsPerAppend, isMerged, kB }) => {
+  async ({ eventsPerAppend, kB }) => {
     await using subject = await shop(210 * eventsPerAppend, eventsPerAppend)
     const { log, level, load, costOf } = subject
-    expect((await mergedBlockCount(level)) > 0).toBe(isMerged)
+    expect(await mergedBlockCount(level)).toBeGreaterThan(0)
     let seen: LogEvent[] = []
     expect(await costOf(async () => (seen = await load(100)))).toEqual({ reads: 1, keys: 10, kB })
     const match = matchOf(100)

@@ -99,10 +99,6 @@ export class BlockAttributes {
     return this.#metadata.length > 0
   }
 
-  get hasTags(): boolean {
-    return this.#tags.length > 0
-  }
-
   /** Each type of the block once, and each tag. */
   terms(): { types: string[]; tags: string[] } {
     return { types: this.#texts(this.#types), tags: this.#texts(this.#tags) }

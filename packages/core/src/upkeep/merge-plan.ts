@@ -10,7 +10,6 @@ import {
   mergedBlocksMin,
   mergedBytesMax,
   mergedNamesMax,
-  taggedRunBytesMax,
 } from '../limits.js'
 import { type Keyspaces, appendId } from '../store/keyspace.js'
 import type { StoreOperation } from '../store/store.js'
@@ -31,7 +30,6 @@ interface Run {
   readonly endId: bigint
   bytes: number
   hasAttributes: boolean
-  hasTags: boolean
 }
 
 /** Turns consecutive commits into one, whose blocks have the events of many. */
@@ -107,21 +105,18 @@ export class MergePlan {
     if (run === undefined || !fits(run, block, bytes)) {
       const intervalEnd = intervalStart(firstId, this.#intervalNs) + this.#intervalNs
       const endId = intervalEnd - firstId < spanMax ? intervalEnd : firstId + spanMax
-      run = { blocks: [], endId, bytes: 0, hasAttributes, hasTags: false }
+      run = { blocks: [], endId, bytes: 0, hasAttributes }
       this.#runs.push(run)
       this.#open.set(topic, run)
     }
     run.blocks.push(block)
     run.hasAttributes ||= hasAttributes
-    run.hasTags ||= hasAttributes && block.events().some(({ tags }) => tags.length > 0)
     run.bytes += bytes
     this.#bytes += bytes
   }
 }
 
 function fits(run: Run, block: Block, bytes: number): boolean {
-  if (run.hasTags && run.blocks.length >= mergedBlocksMin && run.bytes >= taggedRunBytesMax)
-    return false
   const bytesMax = run.hasAttributes || block.hasAttributes ? labelledBlockBytesMax : blockBytesMax
   return (
     run.bytes + bytes <= bytesMax &&

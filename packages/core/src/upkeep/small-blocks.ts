@@ -2,12 +2,7 @@
 import { isGoetheError } from '../errors.js'
 import type { Block } from '../format/block.js'
 import type { BlockName } from '../format/commit-record.js'
-import {
-  mergedBlocksMin,
-  smallBlockBytes,
-  taggedBlockBytesMin,
-  taggedBlockEventsMin,
-} from '../limits.js'
+import { mergedBlocksMin, smallBlockBytes } from '../limits.js'
 import { topicRecords } from '../read/topic-catalog.js'
 import { decodeBlock } from '../read/topic-scan.js'
 import { appendId } from '../store/keyspace.js'
@@ -54,9 +49,7 @@ function smallBlock(
 ): Block | undefined {
   if (value === undefined || value.length > smallBlockBytes) return undefined
   try {
-    const block = decodeBlock(topic, key, value)
-    const suitsQueries = block.count >= taggedBlockEventsMin && value.length >= taggedBlockBytesMin
-    return suitsQueries && block.attributes?.hasTags === true ? undefined : block
+    return decodeBlock(topic, key, value)
   } catch (error) {
     return unlessDamaged(error)
   }
