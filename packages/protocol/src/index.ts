@@ -103,4 +103,4 @@ export {
   reflectionMethods,
 } from './standard-services.js'
 export * as messages from './messages.js'
-export { costMaxOf, costOfMessage, itemCosts, tooManyItems } from './request-cost.js'
+export { costMaxOf, itemCosts, tooManyItems } from './request-cost.js'

@@ -34,6 +34,7 @@ import {
 } from './outcome-codec.js'
 import { type ReadPage, decodePages, encodePages } from './page-codec.js'
 import { type ReadMessage, decodeRead, encodeRead } from './read-codec.js'
+import { costOfMessage } from './request-cost.js'
 
 /** Converts messages to bytes and back. */
 export interface Codec<T> {
@@ -50,8 +51,8 @@ export interface Method<Request, Response> {
   responseStream: boolean
   request: Codec<Request>
   response: Codec<Response>
-  /** Describes the request, for `costOfMessage`. */
-  input?: DescMessage
+  /** The cost of a request's bytes; see `costOfMessage`. */
+  costOf?: (bytes: Uint8Array, costMax: number) => number
 }
 
 /** Creates the codec of a message with protobuf-es. */
@@ -80,7 +81,7 @@ export function methodOf<Desc extends DescribedMethod>(desc: Desc): MethodOf<Des
     path: `/${desc.parent.typeName}/${desc.name}`,
     requestStream: desc.methodKind === 'client_streaming' || desc.methodKind === 'bidi_streaming',
     responseStream: desc.methodKind === 'server_streaming' || desc.methodKind === 'bidi_streaming',
-    input: desc.input,
+    costOf: (bytes, costMax) => costOfMessage(desc.input, bytes, costMax),
     request: messageCodec(desc.input) as Codec<MessageShape<Desc['input']>>,
     response: messageCodec(desc.output) as Codec<MessageShape<Desc['output']>>,
   }

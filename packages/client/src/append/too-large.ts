@@ -3,7 +3,6 @@ import {
   type StreamedAppend,
   appendRequestSize,
   costMaxOf,
-  costOfMessage,
   eventLogMethods,
   tooManyItems,
 } from '@goethe/protocol'
@@ -22,8 +21,8 @@ export function whyTooLarge({ bytes, part }: Group, max: number): GoetheError | 
   if (bytes * costPerByteMax <= costMax) return undefined
   if (part.payloads.length <= fewEvents && (part.also ?? part.unless) === undefined)
     return undefined
-  const { input, request } = eventLogMethods.appendStream
-  const cost = costOfMessage(input!, request.encode([part]), costMax)
+  const { costOf, request } = eventLogMethods.appendStream
+  const cost = costOf!(request.encode([part]), costMax)
   return cost > costMax ? tooManyItems(costMax) : undefined
 }
 

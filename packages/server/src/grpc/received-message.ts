@@ -1,7 +1,7 @@
 /** Requests stay bytes until the server knows their caller, has counted their items, and works on them. */
 import type { Readable } from 'node:stream'
 import { GoetheError } from '@goethe/core'
-import { type Method, costMaxOf, costOfMessage, tooManyItems } from '@goethe/protocol'
+import { type Method, costMaxOf, tooManyItems } from '@goethe/protocol'
 import type { Call } from './grpc-call.js'
 
 export class ReceivedMessage<Request> {
@@ -16,10 +16,10 @@ export class ReceivedMessage<Request> {
    * GOETHE_INVALID_ARGUMENT, and what `admit` throws.
    */
   decode(admit?: (cost: number) => void): Request {
-    const { input, request } = this.method
+    const { costOf, request } = this.method
     const costMax = costMaxOf(this.messageBytesMax)
     try {
-      const cost = input === undefined ? 0 : costOfMessage(input, this.bytes, costMax)
+      const cost = costOf?.(this.bytes, costMax) ?? 0
       if (cost > costMax) throw tooManyItems(costMax)
       admit?.(cost)
       return request.decode(this.bytes)
