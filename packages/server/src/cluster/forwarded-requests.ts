@@ -113,7 +113,7 @@ const works = new Map<string, Work>([
 ])
 
 function carried<Request, Response>(
-  method: Pick<Method<Request, Response>, 'path' | 'request' | 'response' | 'input'>,
+  method: Pick<Method<Request, Response>, 'path' | 'request' | 'response' | 'costOf'>,
   work: (call: Call, request: Request) => Promise<Response>,
 ): [path: string, work: Work] {
   return [

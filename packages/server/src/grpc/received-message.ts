@@ -6,7 +6,7 @@ import type { Call } from './grpc-call.js'
 
 export class ReceivedMessage<Request> {
   constructor(
-    private readonly method: Pick<Method<Request, never>, 'request' | 'input'>,
+    private readonly method: Pick<Method<Request, never>, 'request' | 'costOf'>,
     private readonly bytes: Uint8Array,
     private readonly messageBytesMax: number,
   ) {}
