@@ -168,7 +168,7 @@ export class WriteFeed {
     if (store.root.localCopy === undefined) return
     const block = new Block(topic, bytes)
     if (mayHaveRedactions(block))
-      this.#unobliged.push({ topic, firstId: block.firstId, lastId: block.lastId })
+      this.#unobliged.push({ topic, firstId: block.firstId, lastId: trailingId(key) })
   }
 
   #forget(key: Uint8Array): void {
