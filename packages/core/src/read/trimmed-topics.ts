@@ -28,6 +28,8 @@ export class TrimmedTopics {
     after: string | undefined,
     limit: number,
   ): Promise<string[]> {
+    // A reader may have met a trim that the store has not reported yet.
+    await this.#store.written()
     const scannedId = this.#scanned.get(prefix)
     if (scannedId !== undefined && scannedId <= id && this.#recentId() <= id) return []
     const names: string[] = []
