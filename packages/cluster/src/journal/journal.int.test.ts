@@ -177,11 +177,12 @@ const lastOf = ({ base, entries }: Model): Position => {
 }
 
 describe('a journal after random operations', () => {
-  it(
-    'keeps all acknowledged entries when the disk fails at any call',
+  // In parts, so that only a hang meets the timeout.
+  it.for([1, 2, 3, 4])(
+    'keeps all acknowledged entries when the disk fails at any call, part %d',
     { timeout: randomTimeout },
     () =>
-      assertForSeeds(40, async (random) => {
+      assertForSeeds(10, async (random) => {
         await using folder = await tempFolder()
         using files = new ForgetfulDisk(folder.path)
         const disk = new MemoryDisk()
