@@ -1,7 +1,9 @@
 /** A server under attack, and a well-behaved client that uses it at the same time. */
 import { readFile } from 'node:fs/promises'
+import { type IncomingMessage, get } from 'node:http'
 import { type Socket, connect as connectSocket } from 'node:net'
 import { once } from 'node:events'
+import { text as readText } from 'node:stream/consumers'
 import { type Client, connect } from '@goethe/client'
 import { expect } from 'vitest'
 import {
@@ -64,9 +66,7 @@ export class HostileTarget implements AsyncDisposable {
     expect(lastSequence).toBe(this.#appended)
     const [last] = await this.client.read('witness', { reverse: true, limit: 1 }).toArray()
     expect(last?.text()).toBe(text)
-    const live = await fetch(`${this.server.url}/livez`)
-    expect(live.status).toBe(200)
-    await live.arrayBuffer()
+    await this.#probe('/livez')
     expect(await this.residentBytesPeak()).toBeLessThan(this.#residentBytesMax)
     expect(this.server.stderr).toBe('')
     expect(this.server.lines.filter(({ level }) => level === 'error')).toEqual([])
@@ -84,10 +84,21 @@ export class HostileTarget implements AsyncDisposable {
   }
 
   async metric(name: string): Promise<number> {
-    const text = await (await fetch(`${this.server.url}/metrics`)).text()
+    const text = await this.#probe('/metrics')
     const line = text.split('\n').find((candidate) => candidate.startsWith(`${name} `))
     if (line === undefined) throw new Error(`There is no metric ${name}`)
     return Number(line.slice(name.length + 1))
+  }
+
+  /**
+   * Gets a path through a new connection, as the probes of Kubernetes do. Probes identify no caller,
+   * so a server at its limit may close an idle connection of theirs just when it is used again.
+   */
+  async #probe(path: string): Promise<string> {
+    const request = get(`${this.server.url}${path}`, { agent: false })
+    const [response] = (await once(request, 'response')) as [IncomingMessage]
+    expect(response.statusCode).toBe(200)
+    return readText(response)
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
