@@ -47,44 +47,28 @@ import {
   Reader,
   checkAppend,
   checkAppendAll,
-  checkConsistencyOptions,
-  checkCursors,
-  checkIdOrTime,
   checkOptions,
   checkRead,
-  checkSeek,
-  checkSelector,
   checkSignal,
-  checkTopics,
-  intervalMs,
   nameBytes,
   withJson,
   checkErasureOptions,
 } from '@goethe/core/contract'
 import {
+  type ArgumentsOf,
   type Method,
+  type OperationName,
+  type ResultOf,
+  type Send,
   appendToSend,
-  bucketFromMessage,
-  consistencyToMessage,
   create,
-  cursorFromMessage,
-  eventFromMessage,
   eventLogMethods as methods,
   messages,
-  nearestToMessage,
-  positionToMessage,
-  selectorToMessage,
-  topicFromMessage,
-  trimFromMessage,
-  deleteTopicRequest,
-  setRetentionRequest,
-  redactEventsRequest,
-  replayDeadLettersRequest,
-  replayFromMessage,
-  throwRedactError,
-  trimTopicRequest,
+  operations,
+  sendOperation,
   unknownToServer,
 } from '@goethe/protocol'
+import { CallsInFlight } from './calls-in-flight.js'
 import type { Address } from './connection/address.js'
 import { AppendSender } from './append/append-sender.js'
 import { callUnary } from './connection/calls.js'
@@ -119,7 +103,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   readonly #connection: Connection
   readonly #sender: AppendSender
   readonly #consumers = new Set<RemoteConsumer>()
-  readonly #calls = new Set<Promise<void>>()
+  readonly #calls = new CallsInFlight()
   #closing: Promise<void> | undefined
 
   /** @internal Use `connect`. */
@@ -132,9 +116,9 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     })
     const producer = options.idempotent ? globalThis.crypto.randomUUID() : undefined
     this.#sender = new AppendSender(this.#connection, producer)
-    this.cluster = new ClusterCalls(async (method, request, signal) => {
+    this.cluster = new ClusterCalls(async (method, request) => {
       this.#assertOpen()
-      return this.#call(method, request, signal)
+      return this.#call(method, request)
     })
   }
 
@@ -192,23 +176,8 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     return new Reader<EventOf<Shape>>(open, bounds)
   }
 
-  async seek(
-    topic: string,
-    position: Position,
-    options: SeekOptions = {},
-  ): Promise<LogEvent | undefined> {
-    this.#assertOpen()
-    const { nearest, consistency } = checkSeek(topic, position, options)
-    const { event } = await this.#call(
-      methods.seek,
-      create(messages.SeekRequestSchema, {
-        topic,
-        position: positionToMessage(position),
-        nearest: nearestToMessage(nearest),
-        consistency: consistencyToMessage(consistency),
-      }),
-    )
-    return event && eventFromMessage(event)
+  seek(topic: string, position: Position, options?: SeekOptions): Promise<LogEvent | undefined> {
+    return this.#operate('seek', [topic, position, options])
   }
 
   cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): RemoteCursor {
@@ -225,79 +194,35 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     return remote
   }
 
-  async topics(options: TopicsOptions = {}): Promise<string[]> {
-    this.#assertOpen()
-    const { prefix, after = '', limit, trimmedAfter } = checkTopics(options)
-    const request = create(messages.ListTopicsRequestSchema, {
-      prefix,
-      after,
-      limit,
-      ...(trimmedAfter !== undefined && { trimmedAfter }),
-    })
-    const { topics, onlyTrimmed } = await this.#call(methods.listTopics, request)
-    if (trimmedAfter !== undefined && !onlyTrimmed)
-      throw unknownToServer("the option 'trimmedAfter'")
-    return topics
+  topics(options?: TopicsOptions): Promise<string[]> {
+    return this.#operate('topics', [options])
   }
 
-  async describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {
-    this.#assertOpen()
-    nameBytes('topic', topic)
-    const consistency = consistencyToMessage(checkConsistencyOptions(options))
-    const request = create(messages.DescribeTopicRequestSchema, { topic, consistency })
-    return withJson(topicFromMessage(await this.#call(methods.describeTopic, request)))
+  describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {
+    return this.#operate('describe', [topic, options])
   }
 
-  async histogram(
-    topics: TopicSelector,
-    options: HistogramOptions = {},
-  ): Promise<HistogramBucket[]> {
-    this.#assertOpen()
-    checkOptions(options, ['from', 'to', 'interval'])
-    checkSelector(topics)
-    const { from, to, interval } = options
-    if (interval !== undefined && interval !== 'month' && interval !== 'year') intervalMs(interval)
-    const { buckets } = await this.#call(
-      methods.histogram,
-      create(messages.HistogramRequestSchema, {
-        topics: selectorToMessage(topics),
-        ...(from !== undefined && { from: checkIdOrTime('from', from) }),
-        ...(to !== undefined && { to: checkIdOrTime('to', to) }),
-        ...(interval !== undefined && { interval }),
-      }),
+  histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]> {
+    return this.#operate('histogram', [topics, options])
+  }
+
+  cursors(options?: CursorsOptions): Promise<CursorDescription[]> {
+    return this.#operate('cursors', [options])
+  }
+
+  trim(topic: string, options: TrimOptions): Promise<TrimResult> {
+    return this.#operate('trim', [topic, options])
+  }
+
+  replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult> {
+    // A replay may take long, so `close` cancels it.
+    return this.#operate('replayDeadLetters', [topic, options], (method, request) =>
+      callUnary(this.#connection, method, request, options?.signal),
     )
-    return buckets.map(bucketFromMessage)
   }
 
-  async cursors(options: CursorsOptions = {}): Promise<CursorDescription[]> {
-    this.#assertOpen()
-    const { topic = '', after, limit } = checkCursors(options)
-    const { cursors } = await this.#call(
-      methods.listCursors,
-      create(messages.ListCursorsRequestSchema, { topic, limit, ...(after && { after }) }),
-    )
-    return cursors.map((cursor) => withJson(cursorFromMessage(cursor)))
-  }
-
-  async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
-    this.#assertOpen()
-    return trimFromMessage(await this.#call(methods.trimTopic, trimTopicRequest(topic, options)))
-  }
-
-  async replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult> {
-    this.#assertOpen()
-    const request = replayDeadLettersRequest(topic, options)
-    const replay = callUnary(this.#connection, methods.replayDeadLetters, request, options?.signal)
-    return replayFromMessage(await replay)
-  }
-
-  async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
-    this.#assertOpen()
-    const { count } = await this.#call(
-      methods.redactEvents,
-      redactEventsRequest(topics, options),
-    ).catch(throwRedactError)
-    return { count: Number(count) }
+  redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
+    return this.#operate('redact', [topics, options])
   }
 
   async waitForErasure(options?: ErasureOptions): Promise<void> {
@@ -313,14 +238,12 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     }
   }
 
-  async setRetention(topic: string, retention: Retention | null): Promise<void> {
-    this.#assertOpen()
-    await this.#call(methods.setRetention, setRetentionRequest(topic, retention))
+  setRetention(topic: string, retention: Retention | null): Promise<void> {
+    return this.#operate('setRetention', [topic, retention])
   }
 
-  async deleteTopic(topic: string): Promise<void> {
-    this.#assertOpen()
-    await this.#call(methods.deleteTopic, deleteTopicRequest(topic))
+  deleteTopic(topic: string): Promise<void> {
+    return this.#operate('deleteTopic', [topic])
   }
 
   verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {
@@ -366,7 +289,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   async #close(): Promise<void> {
     await Promise.all([
       this.#sender.close(),
-      ...this.#calls,
+      this.#calls.ended(),
       ...[...this.#consumers].map((consumer) => consumer.end(closedError())),
     ])
     this.#connection.close()
@@ -389,25 +312,23 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     })
   }
 
+  async #operate<Name extends OperationName>(
+    name: Name,
+    args: ArgumentsOf<Name>,
+    send: Send = (method, request) => this.#call(method, request),
+  ): Promise<ResultOf<Name>> {
+    this.#assertOpen()
+    const operation = operations[name]
+    return sendOperation(operation, operation.request(...args), send)
+  }
+
   /** Makes a call that `close` waits for. */
-  async #call<Request, Response>(
+  #call<Request, Response>(
     method: Method<Request, Response>,
     request: Request,
     signal?: AppendOptions['signal'],
   ): Promise<Response> {
-    let end: () => void = () => undefined
-    // `close` does not wait for the promise of the call itself: a rejection's stack names the
-    // caller only while nobody else awaits the promise.
-    const ended = new Promise<void>((resolve) => {
-      end = resolve
-    })
-    this.#calls.add(ended)
-    try {
-      return await callUnary(this.#connection, method, request, signal)
-    } finally {
-      this.#calls.delete(ended)
-      end()
-    }
+    return this.#calls.add(callUnary(this.#connection, method, request, signal))
   }
 
   #assertOpen(): void {

@@ -1,20 +1,12 @@
 /** Operations on a cluster, for operators who use a client. */
-import type { AbortSignalLike } from '@goethe/core'
 import {
   type ClusterStatus,
-  type Method,
+  type Send,
   clusterFromMessage,
   clusterMethods as methods,
   create,
   messages,
 } from '@goethe/protocol'
-
-/** Makes one call through the client. */
-type CallOnce = <Request, Response>(
-  method: Method<Request, Response>,
-  request: Request,
-  signal?: AbortSignalLike,
-) => Promise<Response>
 
 /**
  * The cluster that the server belongs to. If it belongs to none, all methods reject with
@@ -22,9 +14,9 @@ type CallOnce = <Request, Response>(
  * `admin` on `*`.
  */
 export class ClusterCalls {
-  readonly #call: CallOnce
+  readonly #call: Send
 
-  constructor(call: CallOnce) {
+  constructor(call: Send) {
     this.#call = call
   }
 

@@ -10,6 +10,7 @@ import type {
   HistogramBucket,
   Position,
   Receipt,
+  ReplayResult,
   Retention,
   SeekOptions,
   TopicDescription,
@@ -42,6 +43,7 @@ import {
   type Receipt as ReceiptMessage,
   ReceiptSchema,
 } from './gen/goethe/v1/append_pb.js'
+import type { ReplayDeadLettersResponse } from './gen/goethe/v1/consume_pb.js'
 import {
   type CursorDescription as CursorDescriptionMessage,
   CursorDescriptionSchema,
@@ -370,6 +372,10 @@ export function trimFromMessage(message: TrimTopicResponse): TrimResult {
     throughSequence: Number(message.throughSequence),
     heldBy: message.heldBy === '' ? undefined : message.heldBy,
   }
+}
+
+export function replayFromMessage({ count, unknown }: ReplayDeadLettersResponse): ReplayResult {
+  return { count: Number(count), unknown: Number(unknown) }
 }
 
 export function verifyToMessage(step: VerifyStep): VerifyResponse {

@@ -37,6 +37,7 @@ export {
   progressToMessage,
   receiptFromMessage,
   receiptToMessage,
+  replayFromMessage,
   retentionFromMessage,
   retentionToMessage,
   selectorFromMessage,
@@ -70,20 +71,25 @@ export { endingReadsHeader, messageBytesHeader, streamsHeader } from './headers.
 export type { AppendOutcome, StreamedReceipt } from './outcome-codec.js'
 export type { ReadPage } from './page-codec.js'
 export type { ReadMessage } from './read-codec.js'
-export { explainRefusal, throwRedactError, unknownToServer } from './older-server.js'
+export { explainRefusal, unknownToServer } from './older-server.js'
 export { Reflection } from './reflection.js'
 export {
   type CursorName,
   commitCursorRequest,
-  deleteTopicRequest,
   openCursorRequest,
   seekCursorRequest,
-  setRetentionRequest,
-  trimTopicRequest,
+} from './cursor-requests.js'
+export { notEmpty } from './not-empty.js'
+export type { ArgumentsOf, Operation, OperationName, ResultOf, Send } from './operation.js'
+export { callOperation, sendOperation } from './operation.js'
+export {
+  deleteTopicRequest,
+  operations,
   redactEventsRequest,
   replayDeadLettersRequest,
-  replayFromMessage,
-} from './requests.js'
+  setRetentionRequest,
+  trimTopicRequest,
+} from './operations.js'
 export type { Codec, Method } from './service.js'
 export {
   appendAllMethod,

@@ -87,6 +87,15 @@ export function methodOf<Desc extends DescribedMethod>(desc: Desc): MethodOf<Des
   }
 }
 
+type MethodsOf<Descs extends Record<string, DescribedMethod>> = {
+  readonly [Name in keyof Descs]: MethodOf<Descs[Name]>
+}
+
+function methodsOf<Descs extends Record<string, DescribedMethod>>(descs: Descs): MethodsOf<Descs> {
+  const entries = Object.entries(descs).map(([name, desc]) => [name, methodOf(desc)])
+  return Object.fromEntries(entries) as MethodsOf<Descs>
+}
+
 const appendCodec: Codec<SentAppend> = { encode: encodeAppend, decode: decodeAppend }
 const receiptCodec: Codec<Receipt> = { encode: encodeReceipt, decode: decodeReceipt }
 const appendsCodec: Codec<readonly StreamedAppend[]> = {
@@ -108,36 +117,16 @@ const reportCodec: Codec<ConsumeReport> = {
 const pagesCodec: Codec<readonly ReadPage[]> = { encode: encodePages, decode: decodePages }
 const readCodec: Codec<ReadMessage> = { encode: encodeRead, decode: decodeRead }
 
-const log = EventLog.method
+const log = methodsOf(EventLog.method)
 
 /** The methods of goethe.v1.EventLog. */
 export const eventLogMethods = {
-  append: { ...methodOf(log.append), request: appendCodec, response: receiptCodec },
-  appendStream: { ...methodOf(log.appendStream), request: appendsCodec, response: outcomesCodec },
-  appendAll: methodOf(log.appendAll),
-  read: { ...methodOf(log.read), response: readCodec },
-  readPages: { ...methodOf(log.readPages), response: pagesCodec },
-  seek: methodOf(log.seek),
-  consume: { ...methodOf(log.consume), request: commandCodec, response: reportCodec },
-  replayDeadLetters: methodOf(log.replayDeadLetters),
-  openCursor: methodOf(log.openCursor),
-  getCursor: methodOf(log.getCursor),
-  commitCursor: methodOf(log.commitCursor),
-  seekCursor: methodOf(log.seekCursor),
-  deleteCursor: methodOf(log.deleteCursor),
-  listCursors: methodOf(log.listCursors),
-  listTopics: methodOf(log.listTopics),
-  describeTopic: methodOf(log.describeTopic),
-  histogram: methodOf(log.histogram),
-  setRetention: methodOf(log.setRetention),
-  trimTopic: methodOf(log.trimTopic),
-  redactEvents: methodOf(log.redactEvents),
-  deleteTopic: methodOf(log.deleteTopic),
-  waitForErasure: methodOf(log.waitForErasure),
-  verify: methodOf(log.verify),
-  export: methodOf(log.export),
-  import: methodOf(log.import),
-  status: methodOf(log.status),
+  ...log,
+  append: { ...log.append, request: appendCodec, response: receiptCodec },
+  appendStream: { ...log.appendStream, request: appendsCodec, response: outcomesCodec },
+  read: { ...log.read, response: readCodec },
+  readPages: { ...log.readPages, response: pagesCodec },
+  consume: { ...log.consume, request: commandCodec, response: reportCodec },
 } as const
 
 /** AppendAll with the codec of appends: its request has the same fields as an AppendStreamRequest. */
@@ -147,17 +136,7 @@ export const appendAllMethod: Method<readonly SentAppend[], AppendAllResponse> =
 }
 
 /** The methods of goethe.v1.Cluster. */
-export const clusterMethods = {
-  describeCluster: methodOf(Cluster.method.describeCluster),
-  handOver: methodOf(Cluster.method.handOver),
-  removeMember: methodOf(Cluster.method.removeMember),
-  addMember: methodOf(Cluster.method.addMember),
-  setMinInSync: methodOf(Cluster.method.setMinInSync),
-  recover: methodOf(Cluster.method.recover),
-} as const
+export const clusterMethods = methodsOf(Cluster.method)
 
 /** The methods of the original Goethe's service, io.typusomega.goethe.Goethe. */
-export const legacyMethods = {
-  produce: methodOf(Goethe.method.produce),
-  consume: methodOf(Goethe.method.consume),
-} as const
+export const legacyMethods = methodsOf(Goethe.method)

@@ -53,6 +53,7 @@ import {
   nameBytes,
   checkErasureOptions,
 } from '@goethe/core/contract'
+import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError } from '../connection/error-kinds.js'
 import { AppendSender } from './append/append-sender.js'
 import { WebConsumer } from './consume/web-consumer.js'
@@ -89,7 +90,7 @@ export class WebClient implements WebLogApi {
   readonly #requests: Requests
   readonly #sender: AppendSender
   readonly #consumers = new Set<WebConsumer>()
-  readonly #calls = new Set<Promise<void>>()
+  readonly #calls = new CallsInFlight()
   #closing: Promise<void> | undefined
 
   /** @internal Use `connect`. */
@@ -286,7 +287,7 @@ export class WebClient implements WebLogApi {
   async #close(): Promise<void> {
     await Promise.all([
       this.#sender.idle(),
-      ...this.#calls,
+      this.#calls.ended(),
       ...[...this.#consumers].map((consumer) => consumer.end(closedError())),
     ])
     this.#requests.close()
@@ -297,20 +298,8 @@ export class WebClient implements WebLogApi {
   }
 
   /** Makes a call that `close` waits for. */
-  async #call<Answer>(request: WebRequest, signal?: AppendOptions['signal']): Promise<Answer> {
-    let end: () => void = () => undefined
-    // `close` does not wait for the promise of the call itself: a rejection's stack names the
-    // caller only while nobody else awaits the promise.
-    const ended = new Promise<void>((resolve) => {
-      end = resolve
-    })
-    this.#calls.add(ended)
-    try {
-      return await this.#requests.call<Answer>(request, signal)
-    } finally {
-      this.#calls.delete(ended)
-      end()
-    }
+  #call<Answer>(request: WebRequest, signal?: AppendOptions['signal']): Promise<Answer> {
+    return this.#calls.add(this.#requests.call<Answer>(request, signal))
   }
 
   #assertOpen(): void {

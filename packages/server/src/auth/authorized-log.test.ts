@@ -203,7 +203,7 @@ const grantsArbitrary = fc.array(fc.record({ topics: patterns, rights }), { maxL
 describe('a log restricted to the rights of an identity', () => {
   test('the test cases cover every method of a served log', () => {
     const methods = Reflect.ownKeys(ReopenableLog.prototype)
-      .filter((name) => name !== 'constructor' && name !== 'id')
+      .filter((name) => name !== 'constructor' && name !== 'id' && name !== 'operate')
       .map(String)
     expect([...Object.keys(cases), ...listing].sort()).toEqual(methods.sort())
     const own = Reflect.ownKeys(

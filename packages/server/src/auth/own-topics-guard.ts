@@ -1,6 +1,7 @@
 /** Keeps callers from changing the topics in which the server has its own records. */
 import { GoetheError } from '@goethe/core'
 import { isOwnTopic, ownTopicPrefix } from '@goethe/core/contract'
+import { type ArgumentsOf, callOperation, operations } from '@goethe/protocol'
 import type { ServedLog } from '../store/served-log.js'
 import { isStreamRecord } from '../streams/stream-record.js'
 
@@ -10,6 +11,7 @@ import { isStreamRecord } from '../streams/stream-record.js'
  */
 export function guardOwnTopics(log: ServedLog): ServedLog {
   const guarded: Partial<ServedLog> = {
+    ...guardedWrites(log),
     append(topic, events, options) {
       if (isOwn(topic) && !options?.keepRecords) return Promise.reject(readOnly(topic))
       return log.append(topic, events, options)
@@ -24,9 +26,6 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
       notOwn(options?.deadLetter)
       return log.consumer(notOwn(topics), consumer, options)
     },
-    trim: async (topic, options) => log.trim(notOwn(topic), options),
-    redact: async (topics, options) => log.redact(notOwn(topics), options),
-    replayDeadLetters: async (topic, options) => log.replayDeadLetters(notOwn(topic), options),
     async setRetention(topic, retention) {
       return log.setRetention(retention === null ? topic : notOwn(topic), retention)
     },
@@ -44,6 +43,20 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
     },
   })
   return Object.setPrototypeOf(guarded, others) as ServedLog
+}
+
+/** Guards all operations that write, so that a new one needs no code here. */
+function guardedWrites(log: ServedLog): Partial<ServedLog> {
+  const writes = Object.values(operations).filter(({ kind }) => kind !== 'read')
+  return Object.fromEntries(
+    writes.map(({ name }) => [
+      name,
+      async (...args: ArgumentsOf<typeof name>) => {
+        notOwn(args[0])
+        return callOperation(log, name, args)
+      },
+    ]),
+  )
 }
 
 const linearizable = { consistency: 'linearizable' } as const

@@ -10,11 +10,9 @@ import {
   eventLogMethods as methods,
   goetheError,
 } from '@goethe/protocol'
+import { unaryServices } from '../grpc/unary-services.js'
 import type { Admission } from '../limits/admission.js'
 import { append, appendAll } from '../grpc/append-service.js'
-import { replayDeadLetters } from '../grpc/consume-service.js'
-import { commitCursor, deleteCursor, openCursor, seekCursor } from '../grpc/cursor-service.js'
-import { deleteTopic, redactEvents, setRetention, trimTopic } from '../grpc/topic-service.js'
 import { ReceivedMessage } from '../grpc/received-message.js'
 import type { Logger } from '../observe/log-writer.js'
 import type { ServedLog } from '../store/served-log.js'
@@ -100,15 +98,9 @@ export class ForwardedRequests {
 const works = new Map<string, Work>([
   carried(methods.append, (call, part) => append(call, asChecked(part))),
   carried(appendAllMethod, (call, parts) => appendAll(call, parts.map(asChecked))),
-  carried(methods.openCursor, openCursor),
-  carried(methods.commitCursor, commitCursor),
-  carried(methods.seekCursor, seekCursor),
-  carried(methods.deleteCursor, deleteCursor),
-  carried(methods.setRetention, setRetention),
-  carried(methods.trimTopic, trimTopic),
-  carried(methods.redactEvents, redactEvents),
-  carried(methods.replayDeadLetters, replayDeadLetters),
-  carried(methods.deleteTopic, deleteTopic),
+  ...unaryServices
+    .filter(({ kind }) => kind !== 'read')
+    .map(({ method, serve }) => carried(method, ({ log }, request) => serve(log, request))),
   carried(memberErasureMethod, ({ erasure }, question) => erasure.answer(question)),
 ])
 

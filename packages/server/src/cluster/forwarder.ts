@@ -10,7 +10,7 @@ import {
   type GoetheErrorCode,
   isGoetheError,
 } from '@goethe/core'
-import type { Method } from '@goethe/protocol'
+import type { Method, Send } from '@goethe/protocol'
 import { activeSpanHeaders } from '../observe/tracing.js'
 import { decodeAnswer, encodeRequest } from './forward-codec.js'
 
@@ -105,6 +105,11 @@ export class Forwarder {
     } finally {
       this.results.set(code, (this.results.get(code) ?? 0) + 1)
     }
+  }
+
+  /** Returns a function that carries calls to this target. */
+  to(target: ForwardTarget): Send {
+    return (method, request) => this.carry(target, method, request)
   }
 
   /** True if nothing was executed, and there will probably be a leader a moment later. */

@@ -6,16 +6,9 @@ import {
   type NewEvent,
   type Payload,
   type Receipt,
-  type Retention,
   type TopicSelector,
-  type TrimOptions,
-  type TrimResult,
   isGoetheError,
-  type RedactOptions,
-  type RedactResult,
   type OwnDeleteOptions,
-  type OwnReplayOptions,
-  type ReplayResult,
 } from '@goethe/core'
 import {
   checkAppend,
@@ -25,21 +18,18 @@ import {
   nameBytes,
 } from '@goethe/core/contract'
 import {
+  type ArgumentsOf,
   type Method,
+  type OperationName,
+  type ResultOf,
   type SentAppend,
   appendAllMethod,
   appendToSend,
   eventLogMethods as methods,
   explainRefusal,
+  operations,
   receiptFromMessage,
-  trimFromMessage,
-  deleteTopicRequest,
-  setRetentionRequest,
-  redactEventsRequest,
-  replayDeadLettersRequest,
-  replayFromMessage,
-  throwRedactError,
-  trimTopicRequest,
+  sendOperation,
 } from '@goethe/protocol'
 import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-log.js'
 import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
@@ -48,7 +38,7 @@ import { ForwardingCursor } from './forwarding-cursor.js'
 
 /**
  * The log of a member that forwards writes to the leader: appends, changes of cursors, and
- * setRetention, trim and deleteTopic. Other calls work as in `ReopenableLog`. Clients must send
+ * the operations that write. Other calls work as in `ReopenableLog`. Clients must send
  * consumers and imports to the leader themselves.
  */
 export class ForwardingLog extends ReopenableLog {
@@ -102,54 +92,17 @@ export class ForwardingLog extends ReopenableLog {
     })
   }
 
-  override async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
-    const request = trimTopicRequest(topic, options)
-    return this.#forwarder.whenLed(async (target) =>
-      target === undefined
-        ? super.trim(topic, options)
-        : trimFromMessage(await this.#forwarder.carry(target, methods.trimTopic, request)),
-    )
-  }
-
-  override async replayDeadLetters(
-    topic: string,
-    options?: OwnReplayOptions,
-  ): Promise<ReplayResult> {
-    const request = replayDeadLettersRequest(topic, options)
-    return this.#forwarder.whenLed(async (target) => {
-      if (target === undefined) return super.replayDeadLetters(topic, options)
-      return replayFromMessage(
-        await this.#forwarder.carry(target, methods.replayDeadLetters, request),
-      )
-    })
-  }
-
-  override async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
-    const request = redactEventsRequest(topics, options)
-    return this.#forwarder.whenLed(async (target) => {
-      if (target === undefined) return super.redact(topics, options)
-      const { count } = await this.#forwarder
-        .carry(target, methods.redactEvents, request)
-        .catch((error: unknown) => throwRedactError(error, `The leader, ${target.leader},`))
-      return { count: Number(count) }
-    })
-  }
-
-  override async setRetention(topic: string, retention: Retention | null): Promise<void> {
-    const request = setRetentionRequest(topic, retention)
-    await this.#forwarder.whenLed(async (target) => {
-      if (target === undefined) return super.setRetention(topic, retention)
-      await this.#forwarder.carry(target, methods.setRetention, request)
-    })
-  }
-
-  override async deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void> {
-    // Requests cannot carry the condition, so this refuses it and names the leader.
-    if (options?.lastId !== undefined) return super.deleteTopic(topic, options)
-    const request = deleteTopicRequest(topic)
-    await this.#forwarder.whenLed(async (target) => {
-      if (target === undefined) return super.deleteTopic(topic)
-      await this.#forwarder.carry(target, methods.deleteTopic, request)
+  protected override async operate<Name extends OperationName>(
+    name: Name,
+    args: ArgumentsOf<Name>,
+  ): Promise<ResultOf<Name>> {
+    const operation = operations[name]
+    if (operation.kind === 'read' || isConditionalDelete(name, args))
+      return super.operate(name, args)
+    const request = operation.request(...args)
+    return this.#forwarder.whenLed((target) => {
+      if (target === undefined) return super.operate(name, args)
+      return sendOperation(operation, request, this.#forwarder.to(target), leaderOf(target))
     })
   }
 
@@ -165,7 +118,17 @@ export class ForwardingLog extends ReopenableLog {
       return await this.#forwarder.carry(target, method, request, signal)
     } catch (error) {
       if (!isGoetheError(error)) throw error
-      throw explainRefusal(error, appends, `The leader, ${target.leader},`)
+      throw explainRefusal(error, appends, leaderOf(target))
     }
   }
+}
+
+/** Requests cannot carry the condition, so a follower refuses such a call and names the leader. */
+function isConditionalDelete(name: OperationName, [, options]: readonly unknown[]): boolean {
+  return name === 'deleteTopic' && (options as OwnDeleteOptions | undefined)?.lastId !== undefined
+}
+
+/** Names the leader at the start of a sentence. */
+function leaderOf({ leader }: ForwardTarget): string {
+  return `The leader, ${leader},`
 }

@@ -266,9 +266,3 @@ function bytesOf({ payloads, attributes, also }: StreamedAppend): number {
 
 /** Counted for each payload, so that the limit bounds empty payloads too. */
 const payloadOverheadBytes = 64
-
-/** Returns the value, or throws GOETHE_INVALID_ARGUMENT if the message lacks it. */
-export function notEmpty<Value>(value: Value | undefined, what: string): Value {
-  if (value !== undefined) return value
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', `${what} is missing`)
-}

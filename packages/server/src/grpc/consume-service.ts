@@ -3,15 +3,12 @@ import type { ServerDuplexStream } from '@grpc/grpc-js'
 import {
   type ConsumeCommand,
   type ConsumeReport,
-  create,
   messages,
+  notEmpty,
   positionFromMessage,
   queryFromMessage,
-  selectorFromMessage,
 } from '@goethe/protocol'
 import type { ConsumerOptions } from '@goethe/core'
-import { notEmpty } from './append-service.js'
-import type { Call } from './grpc-call.js'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
@@ -96,20 +93,4 @@ function optionsOf(open: messages.ConsumeOpen): ConsumerOptions {
     ...(maxAttempts > 0n && { maxAttempts: Number(maxAttempts) }),
     ...(deadLetter !== '' && { deadLetter }),
   }
-}
-
-export async function replayDeadLetters(
-  { log }: Pick<Call, 'log'>,
-  { topic, match, consumer, limit, within }: messages.ReplayDeadLettersRequest,
-): Promise<messages.ReplayDeadLettersResponse> {
-  const { count, unknown } = await log.replayDeadLetters(topic, {
-    match: queryFromMessage(match),
-    ...(consumer !== '' && { consumer }),
-    ...(limit !== undefined && { limit: Number(limit) }),
-    ...(within.length > 0 && { within: within.map((topics) => selectorFromMessage(topics)!) }),
-  })
-  return create(messages.ReplayDeadLettersResponseSchema, {
-    count: BigInt(count),
-    unknown: BigInt(unknown),
-  })
 }

@@ -3,17 +3,16 @@ import {
   consistencyFromMessage,
   create,
   cursorPositionToMessage,
-  cursorToMessage,
   messages,
+  notEmpty,
   positionFromMessage,
   queryFromMessage,
 } from '@goethe/protocol'
 import type { Position } from '@goethe/core'
-import { notEmpty } from './append-service.js'
-import type { Call } from './grpc-call.js'
+import type { ServedLog } from '../store/served-log.js'
 
 export async function openCursor(
-  { log }: Pick<Call, 'log'>,
+  log: ServedLog,
   { topic, consumer, from, hold, match }: messages.OpenCursorRequest,
 ): Promise<messages.OpenCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
@@ -29,7 +28,7 @@ export async function openCursor(
 }
 
 export async function getCursor(
-  { log }: Pick<Call, 'log'>,
+  log: ServedLog,
   { topic, consumer, consistency, match }: messages.GetCursorRequest,
 ): Promise<messages.GetCursorResponse> {
   const cursor = log.cursor(topic, consumer)
@@ -45,7 +44,7 @@ export async function getCursor(
 }
 
 export async function commitCursor(
-  { log }: Pick<Call, 'log'>,
+  log: ServedLog,
   { topic, consumer, id, sequence, session, hold }: messages.CommitCursorRequest,
 ): Promise<messages.CommitCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
@@ -57,7 +56,7 @@ export async function commitCursor(
 }
 
 export async function seekCursor(
-  { log }: Pick<Call, 'log'>,
+  log: ServedLog,
   { topic, consumer, position, hold }: messages.SeekCursorRequest,
 ): Promise<messages.SeekCursorResponse> {
   const cursor = log.cursor(topic, consumer, { hold })
@@ -67,21 +66,9 @@ export async function seekCursor(
 }
 
 export async function deleteCursor(
-  { log }: Pick<Call, 'log'>,
+  log: ServedLog,
   { topic, consumer }: messages.DeleteCursorRequest,
 ): Promise<messages.DeleteCursorResponse> {
   await log.cursor(topic, consumer).delete()
   return create(messages.DeleteCursorResponseSchema)
-}
-
-export async function listCursors(
-  { log }: Pick<Call, 'log'>,
-  { topic, limit, after }: messages.ListCursorsRequest,
-): Promise<messages.ListCursorsResponse> {
-  const cursors = await log.cursors({
-    ...(topic !== '' && { topic }),
-    ...(limit > 0 && { limit }),
-    ...(after !== undefined && { after: { topic: after.topic, consumer: after.consumer } }),
-  })
-  return create(messages.ListCursorsResponseSchema, { cursors: cursors.map(cursorToMessage) })
 }

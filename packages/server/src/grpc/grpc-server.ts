@@ -20,15 +20,7 @@ import {
   removeMember,
   setMinInSync,
 } from './cluster-service.js'
-import { consume, replayDeadLetters } from './consume-service.js'
-import {
-  commitCursor,
-  deleteCursor,
-  getCursor,
-  listCursors,
-  openCursor,
-  seekCursor,
-} from './cursor-service.js'
+import { consume } from './consume-service.js'
 import { flowControl } from './flow-control.js'
 import { type Call, CallRecord, answer, beginUnaryCall } from './grpc-call.js'
 import { type OutgoingStream, type StreamCall, serveStream } from './grpc-stream.js'
@@ -38,21 +30,12 @@ import { legacyService } from './legacy-service.js'
 import { messageAdmission } from './message-admission.js'
 import { lazyDefinition, methodDefinition } from './method-definition.js'
 import type { ReceivedMessage } from './received-message.js'
-import { read, seek } from './read-service.js'
+import { read } from './read-service.js'
 import { readPages } from './page-service.js'
 import { addReflectionService } from './reflection-service.js'
 import { RemoteConsumers } from './remote-consumers.js'
-import {
-  deleteTopic,
-  describeTopic,
-  histogram,
-  listTopics,
-  setRetention,
-  redactEvents,
-  trimTopic,
-  waitForErasure,
-} from './topic-service.js'
 import { exportLog, importLog, status, verify } from './transfer-service.js'
+import { unaryServices } from './unary-services.js'
 
 /** Options that only gRPC needs. */
 interface GrpcOptions {
@@ -131,7 +114,6 @@ function serviceBuilder(context: ServerContext) {
     implementation[name] = handler as UntypedServiceImplementation[string]
   }
   const unary = <Request, Response>(
-    name: string,
     method: Method<Request, Response>,
     work: (call: Call, request: Request) => Promise<Response>,
   ): void => {
@@ -147,10 +129,9 @@ function serviceBuilder(context: ServerContext) {
       }
       answer(record, run, callback)
     }
-    add(name, method as Method<never, never>, handler)
+    add(title, method as Method<never, never>, handler)
   }
   const stream = <Request, Response, Stream extends OutgoingStream>(
-    name: string,
     method: Method<Request, Response>,
     work: (call: StreamCall, stream: Stream) => Promise<void>,
     options?: Parameters<typeof serveStream>[4],
@@ -159,7 +140,7 @@ function serviceBuilder(context: ServerContext) {
     const handler = (call: Stream): void => {
       serveStream(context, title, call, (streamCall) => work(streamCall, call), options)
     }
-    add(name, method as Method<never, never>, handler)
+    add(title, method as Method<never, never>, handler)
   }
   const service: Service = { definition: definition as ServiceDefinition, implementation }
   return { unary, stream, service }
@@ -168,48 +149,35 @@ function serviceBuilder(context: ServerContext) {
 function clusterService(context: ServerContext): Service {
   const { unary, service } = serviceBuilder(context)
   const methods = clusterMethods
-  unary('describeCluster', methods.describeCluster, describeCluster)
-  unary('handOver', methods.handOver, handOver)
-  unary('removeMember', methods.removeMember, removeMember)
-  unary('addMember', methods.addMember, addMember)
-  unary('setMinInSync', methods.setMinInSync, setMinInSync)
-  unary('recover', methods.recover, recover)
+  unary(methods.describeCluster, describeCluster)
+  unary(methods.handOver, handOver)
+  unary(methods.removeMember, removeMember)
+  unary(methods.addMember, addMember)
+  unary(methods.setMinInSync, setMinInSync)
+  unary(methods.recover, recover)
   return service
 }
 
 function eventLogService(context: ServerContext, consumers: RemoteConsumers): Service {
   const { unary, stream, service } = serviceBuilder(context)
   const methods = eventLogMethods
-  unary('append', methods.append, append)
-  unary('appendAll', appendAllMethod, appendAll)
-  unary('seek', methods.seek, seek)
-  unary('openCursor', methods.openCursor, openCursor)
-  unary('getCursor', methods.getCursor, getCursor)
-  unary('commitCursor', methods.commitCursor, commitCursor)
-  unary('seekCursor', methods.seekCursor, seekCursor)
-  unary('deleteCursor', methods.deleteCursor, deleteCursor)
-  unary('listCursors', methods.listCursors, listCursors)
-  unary('listTopics', methods.listTopics, listTopics)
-  unary('describeTopic', methods.describeTopic, describeTopic)
-  unary('histogram', methods.histogram, histogram)
-  unary('setRetention', methods.setRetention, setRetention)
-  unary('trimTopic', methods.trimTopic, trimTopic)
-  unary('replayDeadLetters', methods.replayDeadLetters, replayDeadLetters)
-  unary('redactEvents', methods.redactEvents, redactEvents)
-  unary('deleteTopic', methods.deleteTopic, deleteTopic)
-  unary('waitForErasure', methods.waitForErasure, waitForErasure)
-  unary('status', methods.status, status)
-  stream('appendStream', methods.appendStream, appendStream)
+  unary(methods.append, append)
+  unary(appendAllMethod, appendAll)
+  for (const { method, serve } of unaryServices) {
+    unary(method, ({ log }, request) => serve(log, request))
+  }
+  unary(methods.status, status)
+  stream(methods.appendStream, appendStream)
   // Read takes one message, but the caller can end the request later to stop reading; see `read`.
-  stream('read', { ...methods.read, requestStream: true }, read)
-  stream('readPages', methods.readPages, readPages)
+  stream({ ...methods.read, requestStream: true }, read)
+  stream(methods.readPages, readPages)
   // These calls do one task and end by themselves. If they ended when the caller's credentials
   // expire, the caller would have to start again.
   const asAWhole = { outlivesExpiry: true }
-  stream('verify', methods.verify, verify, asAWhole)
-  stream('export', methods.export, exportLog, asAWhole)
-  stream('import', methods.import, importLog, asAWhole)
-  stream('consume', methods.consume, (call, duplex: Parameters<typeof consume>[2]) =>
+  stream(methods.verify, verify, asAWhole)
+  stream(methods.export, exportLog, asAWhole)
+  stream(methods.import, importLog, asAWhole)
+  stream(methods.consume, (call, duplex: Parameters<typeof consume>[2]) =>
     consume(consumers, call, duplex),
   )
   return service

@@ -5,10 +5,10 @@ import type { BlockRange } from '@goethe/core/contract'
 import {
   type ReadPage,
   type messages,
+  notEmpty,
   positionFromMessage,
   selectorFromMessage,
 } from '@goethe/protocol'
-import { notEmpty } from './append-service.js'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'

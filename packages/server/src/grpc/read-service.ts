@@ -1,21 +1,17 @@
-/** Read and Seek. */
+/** Read: streams the stored blocks of a range. */
 import type { ServerDuplexStream } from '@grpc/grpc-js'
 import { GoetheError, type Position, type ReadOptions } from '@goethe/core'
 import type { BlockRange } from '@goethe/core/contract'
 import {
-  create,
   type ReadMessage,
   consistencyFromMessage,
   endingReadsHeader,
-  eventToMessage,
   messages,
-  nearestFromMessage,
+  notEmpty,
   positionFromMessage,
   queryFromMessage,
   selectorFromMessage,
 } from '@goethe/protocol'
-import { notEmpty } from './append-service.js'
-import type { Call } from './grpc-call.js'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
@@ -97,18 +93,6 @@ async function answerRead(
   } finally {
     endTail?.()
   }
-}
-
-export async function seek(
-  { log }: Call,
-  { topic, position, nearest, consistency }: messages.SeekRequest,
-): Promise<messages.SeekResponse> {
-  const at = notEmpty(positionFromMessage(position), 'The position')
-  const event = await log.seek(topic, at, {
-    nearest: nearestFromMessage(nearest),
-    consistency: consistencyFromMessage(consistency),
-  })
-  return create(messages.SeekResponseSchema, event && { event: eventToMessage(event) })
 }
 
 function tailOf(

@@ -3,41 +3,30 @@ import type {
   AppendEntry,
   AppendOptions,
   ByteSink,
-  ConsistencyOptions,
   ConsumerOptions,
-  CursorDescription,
   EventOf,
   EventShape,
   ExportOptions,
   GoetheError,
-  HistogramBucket,
-  HistogramOptions,
   ImportOptions,
-  LogEvent,
   LogStatus,
-  OwnCursorsOptions,
-  OwnDeleteOptions,
   OwnErasureOptions,
   NewEvent,
   Payload,
-  Position,
   ReadOptions,
   Receipt,
-  RedactOptions,
-  RedactResult,
-  OwnReplayOptions,
-  ReplayResult,
-  Retention,
-  SeekOptions,
-  TopicDescription,
   TopicSelector,
-  TopicsOptions,
   TransferResult,
-  TrimOptions,
-  TrimResult,
   VerifyOptions,
   VerifyStep,
 } from '@goethe/core'
+import {
+  type ArgumentsOf,
+  type OperationName,
+  type ResultOf,
+  callOperation,
+  operations,
+} from '@goethe/protocol'
 import type {
   BlockReader,
   ServedConsumer,
@@ -62,11 +51,23 @@ export interface ReopenableLogOptions {
   close(): Promise<void>
 }
 
+// oxlint-disable-next-line typescript/no-unsafe-declaration-merging -- the static block defines them
+export interface ReopenableLog extends Pick<ServedLog, OperationName> {}
+
 /**
  * Passes every call to the current log, and refuses writes at once if that log cannot execute them.
  */
 export class ReopenableLog implements ServedLog {
   readonly #options: ReopenableLogOptions
+
+  static {
+    for (const { name } of Object.values(operations)) {
+      const value = function (this: ReopenableLog, ...args: ArgumentsOf<typeof name>) {
+        return this.operate(name, args)
+      }
+      Object.defineProperty(this.prototype, name, { value, writable: true, configurable: true })
+    }
+  }
 
   constructor(options: ReopenableLogOptions) {
     this.#options = options
@@ -108,14 +109,6 @@ export class ReopenableLog implements ServedLog {
     return this.#options.current().read<Shape>(topics, options)
   }
 
-  async seek(
-    topic: string,
-    position: Position,
-    options?: SeekOptions,
-  ): Promise<LogEvent | undefined> {
-    return this.#options.current().seek(topic, position, options)
-  }
-
   cursor(topics: TopicSelector, consumer: string, options?: ServedCursorOptions): ServedCursor {
     return this.#options.current().cursor(topics, consumer, options)
   }
@@ -124,51 +117,10 @@ export class ReopenableLog implements ServedLog {
     return this.#options.current().consumer(topics, consumer, options)
   }
 
-  async topics(options?: TopicsOptions): Promise<string[]> {
-    return this.#options.current().topics(options)
-  }
-
-  async describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {
-    return this.#options.current().describe(topic, options)
-  }
-
-  async histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]> {
-    return this.#options.current().histogram(topics, options)
-  }
-
-  async cursors(options?: OwnCursorsOptions): Promise<CursorDescription[]> {
-    return this.#options.current().cursors(options)
-  }
-
-  async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
-    this.#assertWritable()
-    return this.#options.current().trim(topic, options)
-  }
-
-  async replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult> {
-    this.#assertWritable()
-    return this.#options.current().replayDeadLetters(topic, options)
-  }
-
-  async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
-    this.#assertWritable()
-    return this.#options.current().redact(topics, options)
-  }
-
   async waitForErasure(options?: OwnErasureOptions): Promise<void> {
     return (
       this.#options.waitForErasure?.(options) ?? this.#options.current().waitForErasure(options)
     )
-  }
-
-  async setRetention(topic: string, retention: Retention | null): Promise<void> {
-    this.#assertWritable()
-    return this.#options.current().setRetention(topic, retention)
-  }
-
-  async deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void> {
-    this.#assertWritable()
-    return this.#options.current().deleteTopic(topic, options)
   }
 
   verify(options?: VerifyOptions): AsyncIterableIterator<VerifyStep> {
@@ -196,8 +148,19 @@ export class ReopenableLog implements ServedLog {
     return this.close()
   }
 
-  #assertWritable(): void {
-    const refusal = this.#options.refusal()
+  /** Executes each method of the table `operations`. */
+  protected async operate<Name extends OperationName>(
+    name: Name,
+    args: ArgumentsOf<Name>,
+  ): Promise<ResultOf<Name>> {
+    const refusal = this.#refusal(name)
     if (refusal !== undefined) throw refusal
+    return callOperation(this.#options.current(), name, args)
+  }
+
+  #refusal(name: OperationName): GoetheError | undefined {
+    const { kind } = operations[name]
+    if (kind === 'read') return undefined
+    return kind === 'write' ? this.#options.refusal() : this.#options.appendRefusal()
   }
 }

@@ -1,0 +1,62 @@
+/** The requests that change a cursor. A client and a forwarding member send the same ones. */
+import { create } from '@bufbuild/protobuf'
+import type { EventReference, Position } from '@goethe/core'
+import {
+  type CheckedQuery,
+  checkPosition,
+  checkReference,
+  isOverSeveral,
+} from '@goethe/core/contract'
+import { positionToMessage } from './convert.js'
+import { queryToMessage } from './event-query.js'
+import * as messages from './messages.js'
+
+/** Identifies a cursor in a request. */
+export interface CursorName {
+  /** The name of its topics, as the log stores it. */
+  readonly topic: string
+  readonly consumer: string
+  readonly hold?: boolean | undefined
+}
+
+export function openCursorRequest(
+  cursor: CursorName,
+  from: Position | undefined,
+  match?: CheckedQuery,
+): messages.OpenCursorRequest {
+  return create(messages.OpenCursorRequestSchema, {
+    ...named(cursor),
+    match: queryToMessage(match),
+    ...(from !== undefined && { from: positionToMessage(from) }),
+  })
+}
+
+/** `session`: the session under which the caller owns the cursor; undefined takes it over. */
+export function commitCursorRequest(
+  cursor: CursorName,
+  event: EventReference,
+  session: bigint | undefined,
+): messages.CommitCursorRequest {
+  const { id, sequence } = checkReference(event, cursor.topic)
+  return create(messages.CommitCursorRequestSchema, {
+    ...named(cursor),
+    id,
+    sequence: BigInt(sequence),
+    ...(session !== undefined && { session }),
+  })
+}
+
+export function seekCursorRequest(
+  cursor: CursorName,
+  position: Position,
+): messages.SeekCursorRequest {
+  checkPosition(position, !isOverSeveral(cursor.topic))
+  return create(messages.SeekCursorRequestSchema, {
+    ...named(cursor),
+    position: positionToMessage(position),
+  })
+}
+
+function named({ topic, consumer, hold }: CursorName): CursorName {
+  return { topic, consumer, ...(hold !== undefined && { hold }) }
+}

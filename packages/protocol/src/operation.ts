@@ -1,0 +1,85 @@
+/** An operation is a method of the log that takes one request and one response. */
+import type { EventLogApi, OwnReplayOptions, ReplayResult } from '@goethe/core'
+import type { Method } from './service.js'
+
+/** These methods batch, stream, poll or keep state, so each has its own code. */
+type OtherMethod =
+  | 'append'
+  | 'appendAll'
+  | 'read'
+  | 'cursor'
+  | 'consumer'
+  | 'waitForErasure'
+  | 'verify'
+  | 'exportTo'
+  | 'importFrom'
+  | 'close'
+  | typeof Symbol.asyncDispose
+
+/** The operations of a log, with the options that only a server passes. */
+interface OperatedLog extends Omit<EventLogApi, OtherMethod> {
+  replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
+}
+
+export type OperationName = keyof OperatedLog
+export type ArgumentsOf<Name extends OperationName> = Parameters<OperatedLog[Name]>
+export type ResultOf<Name extends OperationName> = Awaited<ReturnType<OperatedLog[Name]>>
+
+/** How an operation goes over gRPC. Clients retry it, so it must be safe to repeat. */
+export interface Operation<Name extends OperationName, Request = unknown, Response = unknown> {
+  readonly name: Name
+  readonly method: Method<Request, Response>
+  /**
+   * - `read`: each member of a cluster answers it.
+   * - `write`: changes the topics in its first argument. A follower forwards it to the leader.
+   * - `append`: a write that adds data, so a server refuses it while its disk is almost full.
+   */
+  readonly kind: 'read' | 'write' | 'append'
+  /** At the caller: checks the arguments, and converts them. */
+  request(...args: ArgumentsOf<Name>): Request
+  /** At the server: calls the log. */
+  serve(log: Pick<OperatedLog, Name>, request: Request): Promise<Response>
+  /** At the caller: converts the response. */
+  result(response: Response, request: Request): ResultOf<Name>
+  /** At the caller: throws a clearer error if the server runs an earlier version. */
+  explain?(error: unknown, who?: string): void
+}
+
+/** Sends one request, and resolves with its response. */
+export type Send = <Request, Response>(
+  method: Method<Request, Response>,
+  request: Request,
+) => Promise<Response>
+
+/** Describes an operation. The name and the method decide the types of its functions. */
+export function operation<Name extends OperationName, Request, Response>(
+  name: Name,
+  method: Method<Request, Response>,
+  parts: NoInfer<Omit<Operation<Name, Request, Response>, 'name' | 'method'>>,
+): Operation<Name, Request, Response> {
+  return { name, method, ...parts }
+}
+
+/** Has a server execute an operation. `who` names that server in errors. */
+export async function sendOperation<Name extends OperationName, Request, Response>(
+  { method, result, explain }: Operation<Name, Request, Response>,
+  request: Request,
+  send: Send,
+  who?: string,
+): Promise<ResultOf<Name>> {
+  try {
+    return result(await send(method, request), request)
+  } catch (error) {
+    explain?.(error, who)
+    throw error
+  }
+}
+
+/** Calls an operation of a log by its name. */
+export function callOperation<Name extends OperationName>(
+  log: OperatedLog,
+  name: Name,
+  args: ArgumentsOf<Name>,
+): Promise<ResultOf<Name>> {
+  return Reflect.apply(log[name], log, args) as Promise<ResultOf<Name>>
+}

@@ -1,0 +1,280 @@
+/**
+ * The table of operations. The gRPC client, the gRPC server and the forwarding in a cluster all work
+ * from it. CONTRIBUTING.md says how to add one.
+ */
+import { create } from '@bufbuild/protobuf'
+import type { HistogramOptions, TrimOptions } from '@goethe/core'
+import {
+  checkConsistencyOptions,
+  checkCursors,
+  checkIdOrTime,
+  checkOptions,
+  checkPosition,
+  checkRedact,
+  checkReplay,
+  checkRetention,
+  checkSeek,
+  checkSelector,
+  checkTopics,
+  intervalMs,
+  nameBytes,
+  withJson,
+} from '@goethe/core/contract'
+import {
+  bucketFromMessage,
+  bucketToMessage,
+  consistencyFromMessage,
+  consistencyToMessage,
+  cursorFromMessage,
+  cursorToMessage,
+  eventFromMessage,
+  eventToMessage,
+  nearestFromMessage,
+  nearestToMessage,
+  positionFromMessage,
+  positionToMessage,
+  replayFromMessage,
+  retentionFromMessage,
+  retentionToMessage,
+  selectorFromMessage,
+  selectorToMessage,
+  topicFromMessage,
+  topicToMessage,
+  trimFromMessage,
+  trimToMessage,
+} from './convert.js'
+import { queryFromMessage, queryToMessage } from './event-query.js'
+import * as messages from './messages.js'
+import { notEmpty } from './not-empty.js'
+import { throwRedactError, unknownToServer } from './older-server.js'
+import { type Operation, type OperationName, operation } from './operation.js'
+import { eventLogMethods as methods } from './service.js'
+
+const table = {
+  seek: operation('seek', methods.seek, {
+    kind: 'read',
+    request(topic, position, options = {}) {
+      const { nearest, consistency } = checkSeek(topic, position, options)
+      return create(messages.SeekRequestSchema, {
+        topic,
+        position: positionToMessage(position),
+        nearest: nearestToMessage(nearest),
+        consistency: consistencyToMessage(consistency),
+      })
+    },
+    async serve(log, { topic, position, nearest, consistency }) {
+      const at = notEmpty(positionFromMessage(position), 'The position')
+      const event = await log.seek(topic, at, {
+        nearest: nearestFromMessage(nearest),
+        consistency: consistencyFromMessage(consistency),
+      })
+      return create(messages.SeekResponseSchema, event && { event: eventToMessage(event) })
+    },
+    result: ({ event }) => event && eventFromMessage(event),
+  }),
+
+  topics: operation('topics', methods.listTopics, {
+    kind: 'read',
+    request(options = {}) {
+      const { prefix, after = '', limit, trimmedAfter } = checkTopics(options)
+      return create(messages.ListTopicsRequestSchema, {
+        prefix,
+        after,
+        limit,
+        ...(trimmedAfter !== undefined && { trimmedAfter }),
+      })
+    },
+    async serve(log, { prefix, after, limit, trimmedAfter }) {
+      const topics = await log.topics({
+        prefix,
+        trimmedAfter,
+        ...(after !== '' && { after }),
+        ...(limit > 0 && { limit }),
+      })
+      return create(messages.ListTopicsResponseSchema, {
+        topics,
+        onlyTrimmed: trimmedAfter !== undefined,
+      })
+    },
+    result({ topics, onlyTrimmed }, { trimmedAfter }) {
+      if (trimmedAfter === undefined || onlyTrimmed) return topics
+      throw unknownToServer("the option 'trimmedAfter'")
+    },
+  }),
+
+  describe: operation('describe', methods.describeTopic, {
+    kind: 'read',
+    request(topic, options) {
+      nameBytes('topic', topic)
+      const consistency = consistencyToMessage(checkConsistencyOptions(options))
+      return create(messages.DescribeTopicRequestSchema, { topic, consistency })
+    },
+    async serve(log, { topic, consistency }) {
+      const options = { consistency: consistencyFromMessage(consistency) }
+      return topicToMessage(await log.describe(topic, options))
+    },
+    result: (response) => withJson(topicFromMessage(response)),
+  }),
+
+  histogram: operation('histogram', methods.histogram, {
+    kind: 'read',
+    request(topics, options = {}) {
+      checkOptions(options, ['from', 'to', 'interval'])
+      checkSelector(topics)
+      const { from, to, interval } = options
+      if (interval !== undefined && interval !== 'month' && interval !== 'year') {
+        intervalMs(interval)
+      }
+      return create(messages.HistogramRequestSchema, {
+        topics: selectorToMessage(topics),
+        ...(from !== undefined && { from: checkIdOrTime('from', from) }),
+        ...(to !== undefined && { to: checkIdOrTime('to', to) }),
+        ...(interval !== undefined && { interval }),
+      })
+    },
+    async serve(log, { topics, from, to, interval }) {
+      const buckets = await log.histogram(
+        notEmpty(selectorFromMessage(topics), 'Which topics to count'),
+        {
+          from,
+          to,
+          ...(interval !== '' && {
+            interval: interval as NonNullable<HistogramOptions['interval']>,
+          }),
+        },
+      )
+      return create(messages.HistogramResponseSchema, { buckets: buckets.map(bucketToMessage) })
+    },
+    result: ({ buckets }) => buckets.map(bucketFromMessage),
+  }),
+
+  cursors: operation('cursors', methods.listCursors, {
+    kind: 'read',
+    request(options = {}) {
+      const { topic = '', after, limit } = checkCursors(options)
+      return create(messages.ListCursorsRequestSchema, { topic, limit, ...(after && { after }) })
+    },
+    async serve(log, { topic, limit, after }) {
+      const cursors = await log.cursors({
+        ...(topic !== '' && { topic }),
+        ...(limit > 0 && { limit }),
+        ...(after !== undefined && { after: { topic: after.topic, consumer: after.consumer } }),
+      })
+      return create(messages.ListCursorsResponseSchema, { cursors: cursors.map(cursorToMessage) })
+    },
+    result: ({ cursors }) => cursors.map((cursor) => withJson(cursorFromMessage(cursor))),
+  }),
+
+  trim: operation('trim', methods.trimTopic, {
+    kind: 'write',
+    request(topic, options) {
+      checkOptions(options, ['before'])
+      nameBytes('topic', topic)
+      checkPosition(options?.before, true)
+      return create(messages.TrimTopicRequestSchema, {
+        topic,
+        before: positionToMessage(options.before),
+      })
+    },
+    async serve(log, { topic, before }) {
+      const at = notEmpty(positionFromMessage(before), 'Before what to trim')
+      return trimToMessage(await log.trim(topic, { before: at as TrimOptions['before'] }))
+    },
+    result: trimFromMessage,
+  }),
+
+  replayDeadLetters: operation('replayDeadLetters', methods.replayDeadLetters, {
+    kind: 'write',
+    request(topic, options = {}) {
+      const { match, limit } = checkReplay(topic, options)
+      return create(messages.ReplayDeadLettersRequestSchema, {
+        topic,
+        match: queryToMessage(match),
+        consumer: options.consumer ?? '',
+        within: (options.within ?? []).map(selectorToMessage),
+        ...(limit !== Infinity && { limit: BigInt(limit) }),
+      })
+    },
+    async serve(log, { topic, match, consumer, limit, within }) {
+      const { count, unknown } = await log.replayDeadLetters(topic, {
+        match: queryFromMessage(match),
+        ...(consumer !== '' && { consumer }),
+        ...(limit !== undefined && { limit: Number(limit) }),
+        ...(within.length > 0 && { within: within.map((topics) => selectorFromMessage(topics)!) }),
+      })
+      return create(messages.ReplayDeadLettersResponseSchema, {
+        count: BigInt(count),
+        unknown: BigInt(unknown),
+      })
+    },
+    result: replayFromMessage,
+  }),
+
+  redact: operation('redact', methods.redactEvents, {
+    kind: 'write',
+    request(topics, options) {
+      const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
+      return create(messages.RedactEventsRequestSchema, {
+        topics: selectorToMessage(topics),
+        match: queryToMessage(query),
+        ...(keepTags.length > 0 || dryRun
+          ? { settings: { reason, keepTags, dryRun } }
+          : { reason }),
+      })
+    },
+    async serve(log, { topics, match, reason, settings }) {
+      const { count } = await log.redact(
+        notEmpty(selectorFromMessage(topics), 'The topics of the events to redact'),
+        {
+          match: notEmpty(queryFromMessage(match), 'The events to redact'),
+          reason: settings?.reason || reason,
+          keepTags: settings?.keepTags,
+          dryRun: settings?.dryRun,
+        },
+      )
+      return create(messages.RedactEventsResponseSchema, { count: BigInt(count) })
+    },
+    result: ({ count }) => ({ count: Number(count) }),
+    explain: throwRedactError,
+  }),
+
+  setRetention: operation('setRetention', methods.setRetention, {
+    kind: 'write',
+    request(topic, retention) {
+      const kept = retentionToMessage(checkRetention(retention))
+      nameBytes('topic', topic)
+      return create(messages.SetRetentionRequestSchema, {
+        topic,
+        ...(kept !== undefined && { retention: kept }),
+      })
+    },
+    async serve(log, { topic, retention }) {
+      await log.setRetention(topic, retentionFromMessage(retention))
+      return create(messages.SetRetentionResponseSchema)
+    },
+    result: () => undefined,
+  }),
+
+  deleteTopic: operation('deleteTopic', methods.deleteTopic, {
+    kind: 'write',
+    request(topic) {
+      nameBytes('topic', topic)
+      return create(messages.DeleteTopicRequestSchema, { topic })
+    },
+    async serve(log, { topic }) {
+      await log.deleteTopic(topic)
+      return create(messages.DeleteTopicResponseSchema)
+    },
+    result: () => undefined,
+  }),
+}
+
+/** Each operation of `EventLogApi`, by the name of its method there. */
+export const operations: { readonly [Name in OperationName]: Operation<Name> } = table
+
+// Released programs import these by name. New operations need no such export.
+export const trimTopicRequest = table.trim.request
+export const replayDeadLettersRequest = table.replayDeadLetters.request
+export const redactEventsRequest = table.redact.request
+export const setRetentionRequest = table.setRetention.request
+export const deleteTopicRequest = table.deleteTopic.request
