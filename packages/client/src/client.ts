@@ -76,10 +76,11 @@ import type { ClientEventMap } from './client-events.js'
 import { ClusterCalls } from './cluster-calls.js'
 import { Connection } from './connection/connection.js'
 import { closedError, isUnknownMethod } from './connection/failures.js'
+import { grpcCursor } from './grpc-cursor.js'
 import type { CheckedConnectOptions } from './options.js'
 import { ReadSource } from './read-source.js'
 import { RemoteConsumer } from './consume/remote-consumer.js'
-import { RemoteCursor } from './remote-cursor.js'
+import { type RemoteCursor, remoteCursor } from './remote-cursor.js'
 import { type ServerStatus, statusFromMessage } from './server-status.js'
 import { exportRemote, importRemote, verifyRemote } from './transfer.js'
 
@@ -182,7 +183,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
 
   cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): RemoteCursor {
     if (this.#closing !== undefined) throw closedError()
-    return new RemoteCursor(this.#connection, topics, consumer, options)
+    return remoteCursor(topics, consumer, options, (cursor) => grpcCursor(this.#connection, cursor))
   }
 
   consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): RemoteConsumer {

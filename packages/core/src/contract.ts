@@ -34,6 +34,12 @@ export { hasRecords, isOwnTopic, ownTopicPrefix, streamTags } from './format/own
 export { textOfError } from './consumer/dead-letter.js'
 export { checkCursors } from './cursor/cursor-list.js'
 export { checkCursor, checkReference } from './cursor/cursor-options.js'
+export {
+  type CheckedCursor,
+  CursorShell,
+  type CursorTransport,
+  type CursorWrites,
+} from './cursor-shell.js'
 export { calendarDatesOfDigits } from './text/date-readings.js'
 export { dateOfText, timeOfText } from './text/date-text.js'
 export {

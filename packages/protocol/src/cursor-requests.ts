@@ -2,7 +2,9 @@
 import { create } from '@bufbuild/protobuf'
 import type { EventReference, Position } from '@goethe/core'
 import {
+  type CheckedCursor,
   type CheckedQuery,
+  type CursorWrites,
   checkPosition,
   checkReference,
   isOverSeveral,
@@ -10,6 +12,8 @@ import {
 import { positionToMessage } from './convert.js'
 import { queryToMessage } from './event-query.js'
 import * as messages from './messages.js'
+import type { Send } from './operation.js'
+import { eventLogMethods as methods } from './service.js'
 
 /** Identifies a cursor in a request. */
 export interface CursorName {
@@ -17,6 +21,31 @@ export interface CursorName {
   readonly topic: string
   readonly consumer: string
   readonly hold?: boolean | undefined
+}
+
+/** Changes a cursor with the methods of the gRPC service. */
+export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
+  return {
+    async begin(from, signal) {
+      const request = openCursorRequest(cursor, from, cursor.match)
+      const { id, sequence, session } = await send(methods.openCursor, request, signal)
+      return { id, sequence: Number(sequence), session: Number(session) }
+    },
+    async commit(event, held) {
+      const request = commitCursorRequest(cursor, event, held === undefined ? held : BigInt(held))
+      const { session } = await send(methods.commitCursor, request)
+      return Number(session)
+    },
+    async seek(position) {
+      const { session } = await send(methods.seekCursor, seekCursorRequest(cursor, position))
+      return Number(session)
+    },
+    async delete() {
+      const { topic, consumer } = cursor
+      const request = create(messages.DeleteCursorRequestSchema, { topic, consumer })
+      await send(methods.deleteCursor, request)
+    },
+  }
 }
 
 export function openCursorRequest(

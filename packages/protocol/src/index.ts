@@ -76,6 +76,7 @@ export { Reflection } from './reflection.js'
 export {
   type CursorName,
   commitCursorRequest,
+  cursorWrites,
   openCursorRequest,
   seekCursorRequest,
 } from './cursor-requests.js'

@@ -1,5 +1,5 @@
 /** An operation is a method of the log that takes one request and one response. */
-import type { EventLogApi, OwnReplayOptions, ReplayResult } from '@goethe/core'
+import type { AbortSignalLike, EventLogApi, OwnReplayOptions, ReplayResult } from '@goethe/core'
 import type { Method } from './service.js'
 
 /** These methods batch, stream, poll or keep state, so each has its own code. */
@@ -49,6 +49,7 @@ export interface Operation<Name extends OperationName, Request = unknown, Respon
 export type Send = <Request, Response>(
   method: Method<Request, Response>,
   request: Request,
+  signal?: AbortSignalLike,
 ) => Promise<Response>
 
 /** Describes an operation. The name and the method decide the types of its functions. */

@@ -55,8 +55,10 @@ import {
 } from '@goethe/core/contract'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError } from '../connection/error-kinds.js'
+import { type RemoteCursor, remoteCursor } from '../remote-cursor.js'
 import { AppendSender } from './append/append-sender.js'
 import { WebConsumer } from './consume/web-consumer.js'
+import { httpCursor } from './http-cursor.js'
 import type { CheckedWebOptions } from './options.js'
 import { idText, itemsOf, positionText, topicsQuery } from './query.js'
 import { type EventJson, eventOfJson } from './read/event-json.js'
@@ -72,7 +74,6 @@ import {
   cursorOfJson,
   topicOfJson,
 } from './results.js'
-import { WebCursor } from './web-cursor.js'
 
 /** The part of `EventLogApi` that a client over HTTP has: all but whole copies and checks of the log. */
 export type WebLogApi = Omit<EventLogApi, 'verify' | 'exportTo' | 'importFrom'>
@@ -162,9 +163,9 @@ export class WebClient implements WebLogApi {
     return event === null ? undefined : eventOfJson(event)
   }
 
-  cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): WebCursor {
+  cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): RemoteCursor {
     this.#assertOpen()
-    return new WebCursor(this.#requests, topics, consumer, options)
+    return remoteCursor(topics, consumer, options, (cursor) => httpCursor(this.#requests, cursor))
   }
 
   consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): WebConsumer {

@@ -109,7 +109,7 @@ export class Forwarder {
 
   /** Returns a function that carries calls to this target. */
   to(target: ForwardTarget): Send {
-    return (method, request) => this.carry(target, method, request)
+    return (method, request, signal) => this.carry(target, method, request, signal)
   }
 
   /** True if nothing was executed, and there will probably be a leader a moment later. */

@@ -11,6 +11,7 @@ import {
   type OwnDeleteOptions,
 } from '@goethe/core'
 import {
+  CursorShell,
   checkAppend,
   checkAppendAll,
   checkOptions,
@@ -34,7 +35,7 @@ import {
 import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-log.js'
 import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
 import type { ForwardTarget, Forwarder } from './forwarder.js'
-import { ForwardingCursor } from './forwarding-cursor.js'
+import { forwardingCursor } from './forwarding-cursor.js'
 
 /**
  * The log of a member that forwards writes to the leader: appends, changes of cursors, and
@@ -85,11 +86,13 @@ export class ForwardingLog extends ReopenableLog {
     consumer: string,
     options?: ServedCursorOptions,
   ): ServedCursor {
-    return new ForwardingCursor(topics, consumer, options, {
+    checkOptions(options, ['match', 'hold', 'session'])
+    const context = {
       forwarder: this.#forwarder,
-      own: (session) => super.cursor(topics, consumer, { ...options, session }),
-      read: (selected, readOptions) => super.read(selected, readOptions),
-    })
+      own: (session?: number) => super.cursor(topics, consumer, { ...options, session }),
+      read: this.read.bind(this),
+    }
+    return new CursorShell(topics, consumer, options, (cursor) => forwardingCursor(context, cursor))
   }
 
   protected override async operate<Name extends OperationName>(

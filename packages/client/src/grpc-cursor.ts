@@ -1,0 +1,64 @@
+import type { Consistency } from '@goethe/core'
+import {
+  type CheckedCursor,
+  type CheckedQuery,
+  type CursorTransport,
+  Reader,
+  topicsOfCursor,
+  withJson,
+} from '@goethe/core/contract'
+import {
+  type Send,
+  consistencyToMessage,
+  create,
+  cursorPositionFromMessage,
+  cursorWrites,
+  eventLogMethods,
+  messages,
+  queryToMessage,
+  unknownToServer,
+} from '@goethe/protocol'
+import { callUnary } from './connection/calls.js'
+import type { Connection } from './connection/connection.js'
+import { asThrown } from './connection/failures.js'
+import { assertGoingOn } from './connection/waiting.js'
+import { ReadSource } from './read-source.js'
+
+/** Carries the calls of a cursor over gRPC. */
+export function grpcCursor(connection: Connection, cursor: CheckedCursor): CursorTransport {
+  const { topic, consumer, match } = cursor
+  const send: Send = (method, request, signal) => callUnary(connection, method, request, signal)
+  /** With a query, the server also counts the events that match. */
+  const get = (consistency: Consistency, query?: CheckedQuery) => {
+    const request = create(messages.GetCursorRequestSchema, {
+      topic,
+      consumer,
+      consistency: consistencyToMessage(consistency),
+      match: queryToMessage(query),
+    })
+    return send(eventLogMethods.getCursor, request)
+  }
+  return {
+    ...cursorWrites(cursor, send),
+    keepsOrder: true,
+    assertOpen: () => assertGoingOn(connection),
+    read(begin, { limit, follow, signal }) {
+      const bounds = { reverse: false, limit, match, to: undefined }
+      const request = { ...bounds, topics: topicsOfCursor(topic), follow, signal }
+      return new Reader(async () => {
+        const { id } = await begin()
+        return new ReadSource(connection, { ...request, from: { after: id }, consistency: 'local' })
+      }, bounds)
+    },
+    async lag(consistency) {
+      const { lag, matchingLag } = await get(consistency, match)
+      if (match === undefined) return Number(lag)
+      if (matchingLag !== undefined) return Number(matchingLag)
+      throw asThrown(unknownToServer("the option 'match' of cursors"))
+    },
+    async position(consistency) {
+      const { position } = await get(consistency)
+      return position && withJson(cursorPositionFromMessage(position))
+    },
+  }
+}

@@ -1,0 +1,76 @@
+import type { AbortSignalLike, Position } from '@goethe/core'
+import {
+  type CheckedCursor,
+  type CursorTransport,
+  checkPosition,
+  withJson,
+} from '@goethe/core/contract'
+import { matchText, positionText } from './query.js'
+import { EventPages } from './read/event-pages.js'
+import { WebReader } from './read/event-reader.js'
+import { LiveEvents } from './read/live-events.js'
+import { type Requests, segment } from './requests.js'
+
+interface CursorJson {
+  id: string
+  sequence: number
+  session: number
+  /** Missing before the first commit. */
+  updatedAt?: string
+}
+
+/** Carries the calls of a cursor over HTTP. */
+export function httpCursor(requests: Requests, cursor: CheckedCursor): CursorTransport {
+  const { topic, selector, consumer, match, hold } = cursor
+  const path = (end = ''): string => `/topics/${segment(topic)}/cursors/${segment(consumer)}${end}`
+  const post = (end: string, fields: object, signal?: AbortSignalLike): Promise<CursorJson> => {
+    const body = JSON.stringify({ hold, ...fields })
+    return requests.call({ method: 'POST', path: path(end), body }, signal)
+  }
+  return {
+    keepsOrder: false,
+    assertOpen: () => requests.assertGoingOn(),
+    async begin(position, signal) {
+      const from = position === undefined ? undefined : textOf(position)
+      const begun = post('/begin', { from, match: matchText(match) }, signal)
+      const { id, sequence, session } = await begun.catch((error: unknown) => {
+        // An earlier server refuses the query. Without it, `hold` only keeps more.
+        if (!String(error).includes("unknown field 'match'")) throw error
+        return post('/begin', { from }, signal)
+      })
+      return { id: BigInt(id), sequence, session }
+    },
+    async commit({ id, sequence }, session) {
+      return (await post('/commit', { session, id: String(id), sequence })).session
+    },
+    async seek(position) {
+      return (await post('/seek', { to: textOf(position) })).session
+    },
+    async delete() {
+      await requests.call({ method: 'DELETE', path: path() })
+    },
+    read(begin, { limit, follow, signal }) {
+      const range = { selector, match, to: undefined, reverse: false, limit, signal }
+      return new WebReader(async () => {
+        const { id } = await begin()
+        const from = { type: 'id', id: id + 1n } as const
+        const request = { ...range, from, consistency: 'local' } as const
+        return follow ? new LiveEvents(requests, request) : new EventPages(requests, request)
+      })
+    },
+    async lag(consistency) {
+      const query = { match: matchText(match), consistency }
+      return (await requests.call<{ lag: number }>({ path: path('/lag'), query })).lag
+    },
+    async position(consistency) {
+      const request = { path: path(), query: { consistency } }
+      const { id, sequence, updatedAt } = await requests.call<CursorJson>(request)
+      if (updatedAt === undefined) return undefined
+      return withJson({ id: BigInt(id), sequence, updatedAt: new Date(updatedAt) })
+    },
+  }
+}
+
+function textOf(position: Position): string {
+  return positionText(checkPosition(position, true))
+}
