@@ -84,8 +84,8 @@ export class OpenDeliveries {
   }
 
   /** Repeats the commands that the server may not have received. */
-  sayAgain(command: ConsumeCommand): void {
-    for (const delivery of this.#byNumber.values()) delivery.say(command)
+  repeat(command: ConsumeCommand): void {
+    for (const delivery of this.#byNumber.values()) delivery.addTo(command)
     for (const number of this.#released) command.releases.push(number)
   }
 

@@ -4,17 +4,9 @@
  * a slow instance does not withhold events from others. After a broken connection, the instance
  * keeps its events if it returns in time; a restarted server delivers them again.
  */
+import { type ConsumerOptions, type Delivery, GoetheError, type TopicSelector } from '@goethe/core'
 import {
-  type ConsumerApi,
-  type ConsumerOptions,
-  type Delivery,
-  type EventHandler,
-  GoetheError,
-  type RunOptions,
-  type TopicSelector,
-} from '@goethe/core'
-import {
-  HandlerLoop,
+  ConsumerShell,
   abortedError,
   checkConsumerOptions,
   nameBytes,
@@ -29,8 +21,9 @@ import {
 import type { Connection } from '../connection/connection.js'
 import { consumeOpen, emptyCommand } from './consume-command.js'
 import { ConsumeStream } from './consume-stream.js'
+import { settlementError } from './delivery-shell.js'
 import { DeliveryWindow } from './delivery-window.js'
-import { asThrown, closedError, isPassing } from '../connection/failures.js'
+import { asThrown, closedError } from '../connection/failures.js'
 import { Fifo } from '../append/fifo.js'
 import { OpenDeliveries } from './open-deliveries.js'
 import { type DeliveryContext, RemoteDelivery } from './remote-delivery.js'
@@ -53,13 +46,10 @@ const aheadMsMax = 5000
 /** Time between two checks for acks and nacks that have timed out. */
 const expiryMs = 250
 
-export class RemoteConsumer implements ConsumerApi {
-  readonly topic: string
-  readonly consumer: string
+export class RemoteConsumer extends ConsumerShell {
   readonly #connection: Connection
   readonly #options: ConsumerOptions
   readonly #maxInFlight: number
-  readonly #ackTimeoutMs: number
   /** True if the program wants events that match a query, or in an order. */
   readonly #selects: boolean
   readonly #waiters = new Fifo<Waiter>()
@@ -79,7 +69,6 @@ export class RemoteConsumer implements ConsumerApi {
   readonly #arriving = new Set<RemoteDelivery>()
   #failure: Error | undefined
   #closed = false
-  #loop: HandlerLoop | undefined
   #leaving: Promise<void> | undefined
   #stopReturn: (() => void) | undefined
   #stopExpiry: (() => void) | undefined
@@ -98,14 +87,12 @@ export class RemoteConsumer implements ConsumerApi {
     options: ConsumerOptions = {},
     onEnd: () => void = () => undefined,
   ) {
-    this.#onEnd = onEnd
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
+    super(checked.topics.name, consumer, connection.options.clock, checked.ackTimeoutMs)
+    this.#onEnd = onEnd
     this.#maxInFlight = checked.maxInFlight
-    this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#selects = checked.match !== undefined || checked.orderBy !== undefined
-    this.topic = checked.topics.name
-    this.consumer = consumer
     this.#connection = connection
     this.#options = options
     this.#deliveries = new OpenDeliveries(this.#maxInFlight)
@@ -123,39 +110,11 @@ export class RemoteConsumer implements ConsumerApi {
     this.#stopListening = connection.onClose(this.#onClose)
   }
 
-  [Symbol.asyncIterator](): AsyncIterableIterator<Delivery> {
-    const iterator: AsyncIterableIterator<Delivery> = {
-      next: () => (this.#options.deadLetter === undefined ? this.#next() : this.#nextCounted()),
-      return: async () => {
-        await this.close()
-        return { done: true, value: undefined }
-      },
-      [Symbol.asyncIterator]: () => iterator,
-    }
-    return iterator
+  protected nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {
+    return this.#options.deadLetter === undefined ? this.#next() : this.#nextCounted()
   }
 
-  async run(handler: EventHandler, options?: RunOptions): Promise<void> {
-    const deliveries = this[Symbol.asyncIterator]()
-    const source = {
-      clock: this.#connection.options.clock,
-      ackTimeoutMs: this.#ackTimeoutMs,
-      next: () => deliveries.next(),
-      end: () => this.#close(),
-    }
-    this.#loop = new HandlerLoop(source, handler, options)
-    await this.#loop.run()
-  }
-
-  /**
-   * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
-   * finishes the events that it is handling.
-   */
-  async close(): Promise<void> {
-    if (this.#loop?.stop() !== true) await this.#close()
-  }
-
-  async #close(): Promise<void> {
+  protected async closeNow(): Promise<void> {
     this.#closed = true
     for (let waiter = this.#waiters.shift(); waiter !== undefined; waiter = this.#waiters.shift()) {
       waiter.resolve({ done: true, value: undefined })
@@ -163,10 +122,6 @@ export class RemoteConsumer implements ConsumerApi {
     this.#leaving ??= this.#leave()
     await this.#leaving
     this.#deliveries.end(new GoetheError('GOETHE_DELIVERY_EXPIRED', 'The consumer was closed'))
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close()
   }
 
   /** Like `close`, but rejects waiting callers with an error. */
@@ -260,7 +215,7 @@ export class RemoteConsumer implements ConsumerApi {
   #openingCommand(): ConsumeCommand {
     const command = emptyCommand()
     command.open = this.#opening()
-    this.#deliveries.sayAgain(command)
+    this.#deliveries.repeat(command)
     if (this.#begun > 0) command.begun = this.#begun
     if (this.#waiters.length > 0) command.awaited = this.#received + this.#waiters.length
     if (this.#ended) this.#window.close()
@@ -399,18 +354,4 @@ export class RemoteConsumer implements ConsumerApi {
     this.#deliveries.release(this.#stream.message(), this.#arriving)
     await this.#stream.end(this.#opening(), this.#onClose)
   }
-}
-
-/**
- * Converts the error of a settlement for the program. After a passing error, such as a change of the
- * leader, the consumer continues on its own, but the delivery has ended.
- */
-function settlementError(error: GoetheError): GoetheError {
-  if (!isPassing(error)) return error
-  return new GoetheError(
-    'GOETHE_DELIVERY_EXPIRED',
-    `The server could not store the ack or nack (${error.message}): the event is redelivered, unless ` +
-      'its ack was stored after all',
-    { cause: error },
-  )
 }

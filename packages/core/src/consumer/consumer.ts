@@ -1,18 +1,12 @@
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
-import type {
-  ConsumerApi,
-  Delivery,
-  EventHandler,
-  NackOptions,
-  RunOptions,
-} from '../api/consumer-api.js'
+import type { Delivery, NackOptions } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
 import { checkNack } from './consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { GoetheError, abortedError } from '../errors.js'
+import { ConsumerShell } from './consumer-shell.js'
 import type { GroupInstance, Held, InstanceOptions } from './group-instance.js'
 import { ownEvents } from '../format/own-events.js'
-import { HandlerLoop } from './handler-loop.js'
 import type { LogEvent } from '../api/log-event.js'
 
 export interface ConsumerSettings extends InstanceOptions {
@@ -20,15 +14,11 @@ export interface ConsumerSettings extends InstanceOptions {
 }
 
 /** One instance of a consumer; see `ConsumerApi`. */
-export class Consumer implements ConsumerApi {
-  readonly topic: string
-  readonly consumer: string
+export class Consumer extends ConsumerShell<OwnDelivery> {
   readonly #settings: ConsumerSettings
-  readonly #clock: Clock
   readonly #group: () => ConsumerGroup
   #joined: { group: ConsumerGroup; instance: GroupInstance } | undefined
   #closed = false
-  #loop: HandlerLoop | undefined
   readonly #stopListening: (() => void) | undefined
 
   /** @internal `group` returns the group to join; the first delivery calls it. */
@@ -39,54 +29,17 @@ export class Consumer implements ConsumerApi {
     clock: Clock,
     group: () => ConsumerGroup,
   ) {
-    this.topic = topic
-    this.consumer = consumer
+    super(topic, consumer, clock, settings.ackTimeoutMs)
     this.#settings = settings
-    this.#clock = clock
     this.#group = group
     const { signal } = settings
     this.#stopListening = signal && onAbort(signal, () => void this.#leave(abortedError(signal)))
   }
 
-  [Symbol.asyncIterator](): AsyncIterableIterator<OwnDelivery> {
-    const iterator: AsyncIterableIterator<OwnDelivery> = {
-      next: () => this.#next(),
-      return: async () => {
-        await this.close()
-        return { done: true, value: undefined }
-      },
-      [Symbol.asyncIterator]: () => iterator,
-    }
-    return iterator
-  }
-
-  async run(handler: EventHandler, options?: RunOptions): Promise<void> {
-    const source = {
-      clock: this.#clock,
-      ackTimeoutMs: this.#settings.ackTimeoutMs,
-      next: () => this.#next(),
-      end: () => this.#end(),
-    }
-    this.#loop = new HandlerLoop(source, handler, options)
-    await this.#loop.run()
-  }
-
-  /**
-   * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
-   * finishes the events that it is handling.
-   */
-  async close(): Promise<void> {
-    if (this.#loop?.stop() !== true) await this.#end()
-  }
-
-  async #end(): Promise<void> {
+  protected async closeNow(): Promise<void> {
     this.#closed = true
     this.#stopListening?.()
     await this.#leave(new GoetheError('GOETHE_CLOSED', 'The consumer was closed'))
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close()
   }
 
   /**
@@ -118,7 +71,7 @@ export class Consumer implements ConsumerApi {
     return [held, ...others].map((one) => new GroupDelivery(group, one))
   }
 
-  async #next(): Promise<IteratorResult<OwnDelivery, undefined>> {
+  protected async nextDelivery(): Promise<IteratorResult<OwnDelivery, undefined>> {
     for (;;) {
       const joined = this.#join()
       if (joined === undefined) return { done: true, value: undefined }

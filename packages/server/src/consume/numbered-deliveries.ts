@@ -1,14 +1,29 @@
+import type { OwnDelivery } from '@goethe/core'
 import { NumberMap } from '@goethe/core/contract'
 
 /** How many lost deliveries an instance remembers. */
 const lostMax = 10_000
+
+/** A delivery that has not ended, and its ack or nack while that is being stored. */
+interface Entry {
+  readonly delivery: OwnDelivery
+  stored: Promise<void> | undefined
+}
+
+/** Deliveries whose acks or nacks are stored together. */
+export interface Round {
+  readonly numbers: number[]
+  readonly stored: Promise<void>
+  /** True if an earlier call has begun to settle them. */
+  readonly isRepeated: boolean
+}
 
 /**
  * The deliveries of one instance by their numbers. Programs repeat requests whose answer they did
  * not get, so this also knows which deliveries were settled. For that it remembers those that were
  * lost: they ended without a stored ack or nack.
  */
-export class NumberedDeliveries<Entry extends object> {
+export class NumberedDeliveries {
   readonly #open = new NumberMap<Entry>()
   readonly #lost = new Set<number>()
   #last = 0
@@ -23,24 +38,67 @@ export class NumberedDeliveries<Entry extends object> {
     return this.#open.size
   }
 
-  /** Returns the number of the new entry. */
-  add(entry: Entry): number {
-    this.#open.set(++this.#last, entry)
+  /** Returns the number of the delivery. */
+  add(delivery: OwnDelivery): number {
+    this.#open.set(++this.#last, { delivery, stored: undefined })
     return this.#last
   }
 
   /** Returns undefined if the delivery has ended. */
-  get(number: number): Entry | undefined {
-    return this.#open.get(number)
+  get(number: number): OwnDelivery | undefined {
+    return this.#open.get(number)?.delivery
   }
 
-  /** Those that have not ended, in ascending order. */
-  entries(): Generator<[number: number, entry: Entry], void, undefined> {
-    return this.#open.entries()
+  /** The higher numbers of deliveries that have not ended, in ascending order. */
+  after(received: number): number[] {
+    return Array.from(this.#open.entries(), ([number]) => number).filter((one) => one > received)
   }
 
-  end(number: number): void {
-    this.#open.delete(number)
+  /** Acknowledges or rejects deliveries, each at most once. `ended` are those that had ended before. */
+  settle(
+    numbers: readonly number[],
+    settle: (delivery: OwnDelivery) => Promise<void>,
+  ): { rounds: Round[]; ended: number[] } {
+    const rounds: Round[] = []
+    const ended: number[] = []
+    let last: { outcome: Promise<void>; round: Round } | undefined
+    for (const number of numbers) {
+      const entry = this.#open.get(number)
+      if (entry === undefined) ended.push(number)
+      else if (entry.stored !== undefined) {
+        rounds.push({ numbers: [number], stored: entry.stored, isRepeated: true })
+      } else {
+        // Settlements that are stored together share one promise.
+        const outcome = settle(entry.delivery)
+        if (last?.outcome !== outcome) {
+          last = { outcome, round: this.#round(outcome) }
+          rounds.push(last.round)
+        }
+        last.round.numbers.push(number)
+        entry.stored = last.round.stored
+      }
+    }
+    return { rounds, ended }
+  }
+
+  /** Restarts the timeout of a delivery, unless it is settled. Returns false if it is lost or unknown. */
+  extend(number: number): boolean {
+    const entry = this.#open.get(number)
+    if (entry === undefined) return this.wasSettled(number)
+    if (entry.stored === undefined) entry.delivery.extend()
+    return true
+  }
+
+  /** Gives events back, unless they are settled. Their attempts do not count. */
+  release(numbers: readonly number[]): void {
+    const released: OwnDelivery[] = []
+    for (const number of numbers) {
+      const entry = this.#open.get(number)
+      if (entry === undefined || entry.stored !== undefined) continue
+      this.lose(number)
+      released.push(entry.delivery)
+    }
+    releaseAll(released)
   }
 
   /** Ends a delivery without an ack or nack. Returns false if it had ended before. */
@@ -58,5 +116,31 @@ export class NumberedDeliveries<Entry extends object> {
 
   clear(): void {
     this.#open.clear()
+  }
+
+  #round(outcome: Promise<void>): Round {
+    const numbers: number[] = []
+    const stored = outcome.then(
+      () => {
+        for (const number of numbers) this.#open.delete(number)
+      },
+      (error: unknown) => {
+        for (const number of numbers) this.lose(number)
+        throw error
+      },
+    )
+    return { numbers, stored, isRepeated: false }
+  }
+}
+
+/** Gives events back, so that they are delivered again in this order. */
+export function releaseAll(deliveries: readonly OwnDelivery[]): void {
+  // In reverse, because each released event goes before those that already wait for redelivery.
+  for (const delivery of deliveries.toReversed()) {
+    try {
+      delivery.release()
+    } catch {
+      // The delivery has ended meanwhile, so its event is back already.
+    }
   }
 }

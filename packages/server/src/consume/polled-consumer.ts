@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto'
 import { type Clock, GoetheError, type OwnDelivery, isGoetheError } from '@goethe/core'
 import { abortedError } from '@goethe/core/contract'
 import type { ServedConsumer } from '../store/served-log.js'
-import { NumberedDeliveries } from './numbered-deliveries.js'
+import { NumberedDeliveries, releaseAll } from './numbered-deliveries.js'
 
 /** How long an instance without deliveries waits for the next request. */
 const idleMs = 10_000
@@ -21,12 +21,6 @@ export interface Taken {
   readonly delivery: OwnDelivery
 }
 
-/** A delivery that has not ended, and its ack or nack while that is being stored. */
-interface Open {
-  readonly delivery: OwnDelivery
-  settling?: Promise<void>
-}
-
 interface Request {
   readonly countMax: number
   resolve(taken: Taken[]): void
@@ -38,7 +32,7 @@ export class PolledConsumer {
   readonly #consumer: ServedConsumer
   readonly #clock: Clock
   readonly #expire: () => void
-  readonly #deliveries = new NumberedDeliveries<Open>()
+  readonly #deliveries = new NumberedDeliveries()
   /** The programs that wait for events, in the order in which they asked. */
   readonly #requests = new Set<Request>()
   /** True for an instance of one program, which says itself when it begins an event. */
@@ -105,23 +99,14 @@ export class PolledConsumer {
     numbers: readonly number[],
     settle: (delivery: OwnDelivery) => Promise<void>,
   ): Promise<number[]> {
-    const expired: number[] = []
-    const settled = numbers.map(async (number) => {
-      const open = this.#deliveries.get(number)
-      if (open === undefined) {
-        if (!this.#deliveries.wasSettled(number)) expired.push(number)
-        return
-      }
-      try {
-        open.settling ??= settle(open.delivery)
-        await open.settling
-        this.#deliveries.end(number)
-      } catch (error) {
-        this.#deliveries.lose(number)
+    const { rounds, ended } = this.#deliveries.settle(numbers, settle)
+    const expired = ended.filter((number) => !this.#deliveries.wasSettled(number))
+    const settled = rounds.map((round) =>
+      round.stored.catch((error: unknown) => {
         if (!isGoetheError(error, 'GOETHE_DELIVERY_EXPIRED')) throw error
-        expired.push(number)
-      }
-    })
+        expired.push(...round.numbers)
+      }),
+    )
     // Waits for all, so that an error does not hide what becomes of the others.
     const outcomes = await Promise.allSettled(settled)
     this.#rest()
@@ -131,20 +116,12 @@ export class PolledConsumer {
 
   /** Restarts the timeouts of deliveries. Returns the numbers of those that had ended. */
   extend(numbers: readonly number[]): number[] {
-    return numbers.filter((number) => {
-      const open = this.#deliveries.get(number)
-      if (open === undefined) return !this.#deliveries.wasSettled(number)
-      if (open.settling === undefined) open.delivery.extend()
-      return false
-    })
+    return numbers.filter((number) => !this.#deliveries.extend(number))
   }
 
   /** Gives back events that the program did not receive. Their attempts do not count. */
   release(taken: readonly Taken[]): void {
-    const open = taken.filter(({ number }) => this.#deliveries.get(number) !== undefined)
-    for (const { number } of open) this.#deliveries.lose(number)
-    releaseAll(open.map(({ delivery }) => delivery))
-    this.#rest()
+    this.giveBack(taken.map(({ number }) => number))
   }
 
   /**
@@ -154,19 +131,14 @@ export class PolledConsumer {
   resume(received: number): void {
     for (const request of this.#requests) request.resolve([])
     this.#requests.clear()
-    const lost = [...this.#deliveries.entries()].filter(([number]) => number > received)
-    this.release(lost.map(([number, { delivery }]) => ({ number, delivery })))
+    this.giveBack(this.#deliveries.after(received))
   }
 
   /** Gives back the events with these numbers, which the program did not begin. */
   giveBack(numbers: readonly number[]): number[] {
-    const expired: number[] = []
-    const taken = numbers.flatMap((number) => {
-      const delivery = this.#deliveries.get(number)?.delivery
-      if (delivery === undefined) expired.push(number)
-      return delivery === undefined ? [] : [{ number, delivery }]
-    })
-    this.release(taken)
+    const expired = numbers.filter((number) => this.#deliveries.get(number) === undefined)
+    this.#deliveries.release(numbers)
+    this.#rest()
     return expired
   }
 
@@ -211,7 +183,7 @@ export class PolledConsumer {
   }
 
   #add(delivery: OwnDelivery, index: number): Taken {
-    const number = this.#deliveries.add({ delivery })
+    const number = this.#deliveries.add(delivery)
     delivery.onLost((why) => {
       if (isGoetheError(why, 'GOETHE_FENCED')) this.#fenced = why
       this.#deliveries.lose(number)
@@ -240,16 +212,4 @@ function countWithin(deliveries: readonly OwnDelivery[], countMax: number): numb
     return index === countMax || (index > 0 && bytes > answerBytesMax)
   })
   return beyond === -1 ? deliveries.length : beyond
-}
-
-/** In reverse, because each released event goes before those that already wait for redelivery. */
-function releaseAll(deliveries: readonly OwnDelivery[]): void {
-  for (const delivery of [...deliveries].reverse()) {
-    try {
-      delivery.release()
-    } catch (error) {
-      // It timed out meanwhile, and its event goes to others already.
-      if (!isGoetheError(error, 'GOETHE_DELIVERY_EXPIRED')) throw error
-    }
-  }
 }

@@ -12,10 +12,10 @@ import type { ConsumerOptions } from '@goethe/core'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
-import type { RemoteConsumers } from './remote-consumers.js'
+import type { StreamedConsumers } from './streamed-consumers.js'
 
 export async function consume(
-  consumers: RemoteConsumers,
+  consumers: StreamedConsumers,
   call: StreamCall,
   stream: ServerDuplexStream<ConsumeCommand, ConsumeReport>,
 ): Promise<void> {

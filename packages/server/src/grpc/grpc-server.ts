@@ -33,7 +33,7 @@ import type { ReceivedMessage } from './received-message.js'
 import { read } from './read-service.js'
 import { readPages } from './page-service.js'
 import { addReflectionService } from './reflection-service.js'
-import { RemoteConsumers } from './remote-consumers.js'
+import { StreamedConsumers } from './streamed-consumers.js'
 import { exportLog, importLog, status, verify } from './transfer-service.js'
 import { unaryServices } from './unary-services.js'
 
@@ -53,7 +53,7 @@ export async function startGrpc(
     ...serverOptions(config),
     interceptors: [flowControl(windowBytes), messageAdmission(context)],
   })
-  const consumers = new RemoteConsumers(clock)
+  const consumers = new StreamedConsumers(clock)
   for (const service of [eventLogService(context, consumers), clusterService(context)]) {
     server.addService(service.definition, service.implementation)
   }
@@ -158,7 +158,7 @@ function clusterService(context: ServerContext): Service {
   return service
 }
 
-function eventLogService(context: ServerContext, consumers: RemoteConsumers): Service {
+function eventLogService(context: ServerContext, consumers: StreamedConsumers): Service {
   const { unary, stream, service } = serviceBuilder(context)
   const methods = eventLogMethods
   unary(methods.append, append)

@@ -2,17 +2,9 @@
  * One instance of a consumer on a server. It takes events with requests that wait for them. While
  * the program handles events faster than they arrive, each request takes more of them ahead.
  */
+import { type ConsumerOptions, type Delivery, GoetheError, type TopicSelector } from '@goethe/core'
 import {
-  type ConsumerApi,
-  type ConsumerOptions,
-  type Delivery,
-  type EventHandler,
-  GoetheError,
-  type RunOptions,
-  type TopicSelector,
-} from '@goethe/core'
-import {
-  HandlerLoop,
+  ConsumerShell,
   abortedError,
   checkConsumerOptions,
   nameBytes,
@@ -24,8 +16,8 @@ import { matchText, positionText, topicsQuery } from '../query.js'
 import { type EventJson, eventOfJson } from '../read/event-json.js'
 import { type Query, type Requests, type WebRequest, segment } from '../requests.js'
 import { uniqueName } from '../unique-name.js'
-import { Sayings, tokensMax } from './sayings.js'
-import { type Say, WebDelivery } from './web-delivery.js'
+import { ActionSender, tokensMax } from './action-sender.js'
+import { type SendAction, WebDelivery } from './web-delivery.js'
 
 /** The server waits for this long before it answers that there is no event. */
 const waitMs = 30_000
@@ -36,7 +28,7 @@ const aheadMax = 256
 /** The longest time for which the program may leave events that were taken ahead. */
 const aheadMsMax = 2000
 
-/** Time for telling the server that the instance ends. Without that, its events time out. */
+/** Time for sending the server that the instance ends. Without that, its events time out. */
 const leaveMs = 5000
 
 interface DeliveryJson {
@@ -45,15 +37,13 @@ interface DeliveryJson {
   event: EventJson
 }
 
-export class WebConsumer implements ConsumerApi {
-  readonly topic: string
-  readonly consumer: string
+export class WebConsumer extends ConsumerShell {
   readonly #requests: Requests
   readonly #options: ConsumerOptions
   readonly #ackTimeoutMs: number
   readonly #request: WebRequest & { readonly query: Query }
   readonly #instance = uniqueName()
-  readonly #sayings: Sayings
+  readonly #actions: ActionSender
   readonly #onEnd: () => void
   readonly #stopAbort: (() => void) | undefined
   /** Ends the request that waits for events. */
@@ -76,7 +66,6 @@ export class WebConsumer implements ConsumerApi {
   #isClosed = false
   #failure: Error | undefined
   #left: Promise<void> | undefined
-  #loop: HandlerLoop | undefined
 
   /** @internal Use `WebClient.consumer`. */
   constructor(
@@ -88,13 +77,12 @@ export class WebConsumer implements ConsumerApi {
   ) {
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
-    this.topic = checked.topics.name
-    this.consumer = consumer
+    super(checked.topics.name, consumer, requests.options.clock, checked.ackTimeoutMs)
     this.#requests = requests
     this.#options = options
     this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#onEnd = onEnd
-    this.#sayings = new Sayings(requests)
+    this.#actions = new ActionSender(requests)
     const { signal, orderBy, ackTimeoutMs, retryDelayMs, retryDelayMsMax } = options
     const { maxAttempts, deadLetter } = options
     this.#request = {
@@ -113,41 +101,6 @@ export class WebConsumer implements ConsumerApi {
     this.#stopAbort = signal && onAbort(signal, () => void this.end(abortedError(signal)))
   }
 
-  [Symbol.asyncIterator](): AsyncIterableIterator<Delivery> {
-    const iterator: AsyncIterableIterator<Delivery> = {
-      next: () => this.#next(),
-      return: async () => {
-        await this.close()
-        return { done: true, value: undefined }
-      },
-      [Symbol.asyncIterator]: () => iterator,
-    }
-    return iterator
-  }
-
-  async run(handler: EventHandler, options?: RunOptions): Promise<void> {
-    const source = {
-      clock: this.#requests.options.clock,
-      ackTimeoutMs: this.#ackTimeoutMs,
-      next: () => this.#next(),
-      end: () => this.#close(),
-    }
-    this.#loop = new HandlerLoop(source, handler, options)
-    await this.#loop.run()
-  }
-
-  /**
-   * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
-   * finishes the events that it is handling.
-   */
-  async close(): Promise<void> {
-    if (this.#loop?.stop() !== true) await this.#close()
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close()
-  }
-
   /** Like `close`, but the program gets an error. */
   async end(error: Error): Promise<void> {
     if (this.#isClosed) return
@@ -155,13 +108,13 @@ export class WebConsumer implements ConsumerApi {
     await this.#leave()
   }
 
-  async #close(): Promise<void> {
+  protected async closeNow(): Promise<void> {
     this.#isClosed = true
     await this.#leave()
   }
 
   /** Overlapping calls are answered one after the other. */
-  #next(): Promise<IteratorResult<Delivery, undefined>> {
+  protected nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {
     const taken = this.#turn.then(() => this.#take())
     this.#turn = taken.catch(() => undefined)
     return taken
@@ -243,7 +196,7 @@ export class WebConsumer implements ConsumerApi {
     this.#aheadSinceMs = nowMs()
     this.#received = deliveries.at(-1)!.token
     this.#ahead = deliveries.map(({ token, attempt, event }) => {
-      return new WebDelivery(token, eventOfJson(event), attempt, this.#say)
+      return new WebDelivery(token, eventOfJson(event), attempt, this.#send)
     })
     // An event that ends the program must not use up the attempts of others.
     if (this.#options.deadLetter !== undefined) return
@@ -253,14 +206,14 @@ export class WebConsumer implements ConsumerApi {
     this.#stopReturn = clock.setTimer(() => this.#returnAhead(), aheadMs, 'background')
   }
 
-  readonly #say: Say = async (delivery, saying) => {
+  readonly #send: SendAction = async (delivery, sent) => {
     try {
-      const told = this.#sayings.add(delivery, saying)
-      if (saying.action === 'nack') {
-        this.#returning = Promise.allSettled([this.#returning, told])
+      const stored = this.#actions.add(delivery, sent)
+      if (sent.action === 'nack') {
+        this.#returning = Promise.allSettled([this.#returning, stored])
       }
-      await told
-      if (saying.action !== 'extend') this.#begun.delete(delivery)
+      await stored
+      if (sent.action !== 'extend') this.#begun.delete(delivery)
     } catch (error) {
       this.#begun.delete(delivery)
       // The cursor may have moved, and then the others have ended too.
@@ -276,7 +229,7 @@ export class WebConsumer implements ConsumerApi {
     if (ahead.length === 0) return
     this.#window = 1
     for (const delivery of ahead) {
-      this.#sayings.add(delivery, { action: 'release' }).catch(() => undefined)
+      this.#actions.add(delivery, { action: 'release' }).catch(() => undefined)
     }
   }
 
@@ -305,12 +258,12 @@ export class WebConsumer implements ConsumerApi {
     const held = [...this.#begun].filter(({ isOpen }) => isOpen)
     const closed = new GoetheError('GOETHE_DELIVERY_EXPIRED', 'The consumer was closed')
     const reason = this.#failure instanceof GoetheError ? this.#failure : closed
-    for (const delivery of held) delivery.end(reason)
+    for (const delivery of held) delivery.fail(reason)
     if (this.#hasAsked) {
       for (const delivery of held.slice(tokensMax)) {
-        this.#sayings.add(delivery, { action: 'extend' }).catch(() => undefined)
+        this.#actions.add(delivery, { action: 'extend' }).catch(() => undefined)
       }
-      await this.#sayings.told()
+      await this.#actions.idle()
       const begun = held.slice(0, tokensMax).map(({ token }) => token)
       const body = JSON.stringify({ instance: this.#instance, begun })
       const patience = { deadline: this.#requests.options.nowMs() + leaveMs, signal: undefined }

@@ -1,68 +1,29 @@
-import { type Delivery, GoetheError, type LogEvent, type NackOptions } from '@goethe/core'
-import { checkNack, textOfError } from '@goethe/core/contract'
+import type { LogEvent } from '@goethe/core'
+import { DeliveryShell, type SettlingAction } from '../../consume/delivery-shell.js'
 
-/** What a program says about a delivery. */
-export type Saying =
-  | { readonly action: 'ack' | 'extend' | 'release' }
-  | {
-      readonly action: 'nack'
-      readonly delayMs: number | undefined
-      readonly error: string | undefined
-    }
+/** An ack, nack, extension or release. */
+export type DeliveryAction = SettlingAction | { readonly action: 'extend' | 'release' }
 
-/** Tells the server; resolves once it has stored that. */
-export type Say = (delivery: WebDelivery, saying: Saying) => Promise<void>
+/** Resolves once the server has stored the action. */
+export type SendAction = (delivery: WebDelivery, action: DeliveryAction) => Promise<void>
 
-/** A delivery from a server. */
-export class WebDelivery implements Delivery {
+/** A delivery over HTTP. */
+export class WebDelivery extends DeliveryShell {
   readonly token: string
-  readonly event: LogEvent
-  readonly attempt: number
-  readonly #say: Say
-  #outcome: Promise<void> | undefined
-  #end: GoetheError | 'stored' | undefined
-  // Properties instead of methods, so that `const { event, ack } = delivery` works as with the
-  // embedded log.
-  readonly ack = (): Promise<void> => this.#settle({ action: 'ack' })
-  readonly nack = async (options: NackOptions = {}): Promise<void> => {
-    checkNack(options)
-    const { delayMs } = options
-    await this.#settle({ action: 'nack', delayMs, error: textOfError(options.error) })
-  }
-  readonly extend = (): void => {
-    if (this.#end instanceof GoetheError) throw this.#end
-    if (this.#outcome !== undefined) {
-      throw new GoetheError(
-        'GOETHE_DELIVERY_EXPIRED',
-        'The delivery was already acknowledged or returned',
-      )
-    }
-    // An error ends the delivery, and its ack says so.
-    this.#say(this, { action: 'extend' }).catch(() => undefined)
-  }
+  readonly #send: SendAction
 
-  constructor(token: string, event: LogEvent, attempt: number, say: Say) {
+  constructor(token: string, event: LogEvent, attempt: number, send: SendAction) {
+    super(event, attempt)
     this.token = token
-    this.event = event
-    this.attempt = attempt
-    this.#say = say
+    this.#send = send
   }
 
-  /** True until the program or the server has ended it. */
-  get isOpen(): boolean {
-    return this.#end === undefined && this.#outcome === undefined
+  protected sendSettlement(action: SettlingAction): Promise<void> {
+    return this.#send(this, action)
   }
 
-  /** Ends the delivery without the program, unless it has ended. */
-  end(error: GoetheError): void {
-    this.#end ??= error
-  }
-
-  #settle(saying: Saying): Promise<void> {
-    if (this.#end instanceof GoetheError) return Promise.reject(this.#end)
-    this.#outcome ??= this.#say(this, saying).then(() => {
-      this.#end = 'stored'
-    })
-    return this.#outcome
+  protected sendExtension(): void {
+    // An error ends the delivery, and its ack reports that error.
+    this.#send(this, { action: 'extend' }).catch(() => undefined)
   }
 }

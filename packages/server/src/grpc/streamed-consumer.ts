@@ -17,7 +17,7 @@ import {
   type SentDelivery,
   goetheError,
 } from '@goethe/protocol'
-import { NumberedDeliveries } from '../consume/numbered-deliveries.js'
+import { NumberedDeliveries, type Round, releaseAll } from '../consume/numbered-deliveries.js'
 import type { ServedConsumer } from '../store/served-log.js'
 
 /** How long an instance waits for its program to come back. */
@@ -38,18 +38,11 @@ const commandNumbersMax = 4 * 10_000
 /** With so many unsent settlements, the server reads no more commands of this program. */
 const settlementsMax = 1000
 
-/** A delivery that was sent or will be sent next. */
-interface Sent {
-  readonly delivery: OwnDelivery
-  /** True once the program has acknowledged or rejected it. */
-  isSettling: boolean
-}
-
-export class RemoteConsumer {
+export class StreamedConsumer {
   readonly instance: string
   readonly #consumer: ServedConsumer
   readonly #clock: Clock
-  readonly #deliveries = new NumberedDeliveries<Sent>()
+  readonly #deliveries = new NumberedDeliveries()
   /**
    * False for a program that does not report what it has received. All deliveries sent to it count
    * as received.
@@ -101,8 +94,8 @@ export class RemoteConsumer {
     this.#tellsBegun = tellsBegun
     this.#report.countsBegun = tellsBegun
     this.#report.selects = selects
-    for (const [number, { delivery }] of this.#deliveries.entries()) {
-      if (number > Number(received)) this.#report.deliveries.push(this.#message(number, delivery))
+    for (const number of this.#deliveries.after(Number(received))) {
+      this.#report.deliveries.push(this.#message(number, this.#deliveries.get(number)!))
     }
     this.#flush()
     return new Promise((_, reject) => {
@@ -148,8 +141,7 @@ export class RemoteConsumer {
     for (const { number, delayMs, error } of nacks) {
       this.#settle([number], (delivery) => delivery.nack({ delayMs, error }))
     }
-    // In reverse, because each released event goes before those that already wait for redelivery.
-    for (const number of releases.reverse()) this.#release(number)
+    this.#deliveries.release(releases)
     this.#credit += credit
     this.#take()
   }
@@ -167,11 +159,7 @@ export class RemoteConsumer {
     this.#leaving = true
     this.#credit = 0
     this.#report.deliveries = []
-    // In reverse, because each released event goes before those that already wait for redelivery.
-    for (const [number] of [...this.#deliveries.entries()].reverse()) {
-      if (number <= Number(received)) return
-      this.#release(number)
-    }
+    this.#deliveries.release(this.#deliveries.after(Number(received)))
   }
 
   /** Resolves when all settlements of the program are stored and reported to it. */
@@ -215,7 +203,7 @@ export class RemoteConsumer {
         return
       }
       if (this.#leaving) {
-        for (const delivery of taken.reverse()) delivery.release()
+        releaseAll(taken)
         return
       }
       for (const delivery of taken) this.#add(delivery)
@@ -232,7 +220,7 @@ export class RemoteConsumer {
   }
 
   #add(delivery: OwnDelivery): void {
-    const number = this.#deliveries.add({ delivery, isSettling: false })
+    const number = this.#deliveries.add(delivery)
     delivery.onLost((why) => {
       if (this.#deliveries.lose(number)) this.#settled([number], goetheError(why))
     })
@@ -252,7 +240,7 @@ export class RemoteConsumer {
   /** Notes that the program has received all deliveries up to this number. */
   #begin(number: number): void {
     const last = Math.min(number, this.#deliveries.last)
-    while (this.#begunTo < last) this.#deliveries.get(++this.#begunTo)?.delivery.begin()
+    while (this.#begunTo < last) this.#deliveries.get(++this.#begunTo)?.begin()
   }
 
   /**
@@ -261,70 +249,35 @@ export class RemoteConsumer {
   #await(number: number): void {
     const from = Math.max(this.#awaitedTo, this.#begunTo) + 1
     const last = Math.min(number, this.#deliveries.last)
-    for (let sent = from; sent <= last; sent++) this.#deliveries.get(sent)?.delivery.send()
+    for (let sent = from; sent <= last; sent++) this.#deliveries.get(sent)?.send()
     this.#awaitedTo = Math.max(this.#awaitedTo, number)
   }
 
   #settle(numbers: readonly number[], settle: (delivery: OwnDelivery) => Promise<void>): void {
-    let round: { outcome: Promise<void>; numbers: number[] } | undefined
-    for (const number of numbers) {
-      const sent = this.#deliveries.get(number)
-      if (sent === undefined) {
-        // The program repeats this after a broken connection. The first time has settled it.
-        this.#settled(
-          [number],
-          this.#deliveries.wasSettled(number) ? undefined : unknownDelivery(number),
-        )
-        continue
-      }
-      // The program repeats this while the first settlement is still being stored.
-      if (sent.isSettling) continue
-      sent.isSettling = true
-      const outcome = settle(sent.delivery)
-      // Settlements that are stored together share one promise.
-      if (outcome === round?.outcome) round.numbers.push(number)
-      else {
-        round = { outcome, numbers: [number] }
-        this.#follow(outcome, round.numbers)
-      }
+    const { rounds, ended } = this.#deliveries.settle(numbers, settle)
+    // The program repeats its settlements after a broken connection.
+    for (const number of ended) {
+      const error = this.#deliveries.wasSettled(number) ? undefined : unknownDelivery(number)
+      this.#settled([number], error)
     }
+    for (const round of rounds) if (!round.isRepeated) this.#follow(round)
   }
 
   /** Tells the program the result of its settlements. */
-  #follow(outcome: Promise<void>, numbers: readonly number[]): void {
-    const told = outcome.then(
-      () => {
-        for (const number of numbers) this.#deliveries.end(number)
-        this.#settled(numbers, undefined)
-      },
-      (error: unknown) => {
-        for (const number of numbers) this.#deliveries.lose(number)
-        this.#settled(numbers, goetheError(error))
-      },
+  #follow({ numbers, stored }: Round): void {
+    const told = stored.then(
+      () => this.#settled(numbers, undefined),
+      (error: unknown) => this.#settled(numbers, goetheError(error)),
     )
     this.#settling.add(told)
     void told.then(() => this.#settling.delete(told))
   }
 
   #extend(number: number): void {
-    const sent = this.#deliveries.get(number)
-    // The program repeats this after a broken connection, and the delivery was settled meanwhile.
-    if (sent?.isSettling === true || this.#deliveries.wasSettled(number)) return
     try {
-      if (sent === undefined) throw unknownDelivery(number)
-      sent.delivery.extend()
+      if (!this.#deliveries.extend(number)) throw unknownDelivery(number)
     } catch (error) {
       this.#settled([number], goetheError(error))
-    }
-  }
-
-  #release(number: number): void {
-    const sent = this.#deliveries.get(number)
-    this.#deliveries.end(number)
-    try {
-      sent?.delivery.release()
-    } catch {
-      // The delivery has timed out, and the event was delivered again already.
     }
   }
 

@@ -4,13 +4,13 @@ import type { Clock } from '@goethe/core'
 import { type Opening, mayContinue } from '../consume/opening.js'
 import type { Identity } from '../identity.js'
 import type { ServedConsumer } from '../store/served-log.js'
-import { RemoteConsumer } from './remote-consumer.js'
+import { StreamedConsumer } from './streamed-consumer.js'
 
-export class RemoteConsumers {
+export class StreamedConsumers {
   readonly #clock: Clock
   readonly #consumers = new Map<
     string,
-    { consumer: RemoteConsumer; owner: string; opening: Opening }
+    { consumer: StreamedConsumer; owner: string; opening: Opening }
   >()
 
   constructor(clock: Clock) {
@@ -22,7 +22,7 @@ export class RemoteConsumers {
    * caller, and was opened for the same topics. The caller must also still have the rights for
    * them.
    */
-  find(instance: string, opening: Opening, caller: Identity): RemoteConsumer | undefined {
+  find(instance: string, opening: Opening, caller: Identity): StreamedConsumer | undefined {
     const known = this.#consumers.get(instance)
     if (known?.owner !== caller.name || !isSame(known.opening, opening)) return undefined
     return mayContinue(opening, caller) ? known.consumer : undefined
@@ -32,15 +32,15 @@ export class RemoteConsumers {
     consumer: ServedConsumer,
     { topic, consumer: name, deadLetter }: Opening,
     owner: Identity,
-  ): RemoteConsumer {
-    const remote = new RemoteConsumer(randomUUID(), consumer, this.#clock)
+  ): StreamedConsumer {
+    const streamed = new StreamedConsumer(randomUUID(), consumer, this.#clock)
     const opening = { topic, consumer: name, deadLetter }
-    this.#consumers.set(remote.instance, { consumer: remote, owner: owner.name, opening })
-    return remote
+    this.#consumers.set(streamed.instance, { consumer: streamed, owner: owner.name, opening })
+    return streamed
   }
 
   /** Ends an instance. Other instances get its deliveries. */
-  async remove(consumer: RemoteConsumer): Promise<void> {
+  async remove(consumer: StreamedConsumer): Promise<void> {
     this.#consumers.delete(consumer.instance)
     await consumer.close()
   }

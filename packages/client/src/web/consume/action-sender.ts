@@ -1,57 +1,57 @@
 /**
- * Tells the server what a program says about its deliveries: everything of one turn, and what is
- * said while a request is in flight, goes in one request for each kind.
+ * Sends the actions on deliveries in batches, with one request for each kind. A batch has the actions
+ * of one turn, or those that came while a request was in flight.
  */
 import { GoetheError } from '@goethe/core'
-import { isPassing } from '../../connection/error-kinds.js'
+import { settlementError } from '../../consume/delivery-shell.js'
 import type { Requests } from '../requests.js'
-import type { Saying, WebDelivery } from './web-delivery.js'
+import type { DeliveryAction, WebDelivery } from './web-delivery.js'
 
 /** The server reads at most 64 KiB, and a token has some 50 bytes. */
 export const tokensMax = 1000
 
-interface Said {
+interface QueuedAction {
   readonly delivery: WebDelivery
-  readonly saying: Saying
+  readonly action: DeliveryAction
   resolve(): void
   reject(error: unknown): void
 }
 
-export class Sayings {
+export class ActionSender {
   readonly #requests: Requests
-  #waiting: Said[] = []
-  #telling: Promise<void> | undefined
+  #waiting: QueuedAction[] = []
+  #sending: Promise<void> | undefined
 
   constructor(requests: Requests) {
     this.#requests = requests
   }
 
   /** Resolves once the server has stored it. */
-  add(delivery: WebDelivery, saying: Saying): Promise<void> {
+  add(delivery: WebDelivery, action: DeliveryAction): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ delivery, saying, resolve, reject })
-      this.#telling ??= this.#tellAll()
+      this.#waiting.push({ delivery, action, resolve, reject })
+      this.#sending ??= this.#sendAll()
     })
   }
 
-  /** Resolves when the server knows everything. */
-  async told(): Promise<void> {
-    await this.#telling
+  /** Resolves when the server has answered all actions. */
+  async idle(): Promise<void> {
+    await this.#sending
   }
 
-  async #tellAll(): Promise<void> {
-    // The program may say more in this turn.
+  async #sendAll(): Promise<void> {
+    // The program may add more in this turn.
     await Promise.resolve()
     while (this.#waiting.length > 0) {
       const groups = groupsOf(this.#waiting)
       this.#waiting = []
-      await Promise.all(groups.map((group) => this.#tell(group)))
+      await Promise.all(groups.map((group) => this.#send(group)))
     }
-    this.#telling = undefined
+    this.#sending = undefined
   }
 
-  async #tell(group: readonly Said[]): Promise<void> {
-    const { action, ...more } = group[0]!.saying
+  async #send(group: readonly QueuedAction[]): Promise<void> {
+    const { action, ...more } = group[0]!.action
     const body = JSON.stringify({ tokens: group.map(({ delivery }) => delivery.token), ...more })
     try {
       const request = { method: 'POST', path: `/deliveries/${action}`, body } as const
@@ -71,13 +71,13 @@ export class Sayings {
 }
 
 /** What may go in one request. */
-function groupsOf(all: readonly Said[]): Said[][] {
-  const groups = new Map<string, Said[]>()
-  const full: Said[][] = []
-  for (const said of all) {
-    const kind = JSON.stringify(said.saying)
+function groupsOf(all: readonly QueuedAction[]): QueuedAction[][] {
+  const groups = new Map<string, QueuedAction[]>()
+  const full: QueuedAction[][] = []
+  for (const queued of all) {
+    const kind = JSON.stringify(queued.action)
     const group = groups.get(kind) ?? []
-    group.push(said)
+    group.push(queued)
     groups.set(kind, group)
     if (group.length < tokensMax) continue
     full.push(group)
@@ -87,7 +87,7 @@ function groupsOf(all: readonly Said[]): Said[][] {
 }
 
 function endOf(delivery: WebDelivery, error: GoetheError): GoetheError {
-  delivery.end(error)
+  delivery.fail(error)
   return error
 }
 
@@ -95,16 +95,5 @@ function expiredError(): GoetheError {
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
     'The delivery has ended: it was returned, it timed out, or its consumer was closed',
-  )
-}
-
-/** After a passing error the consumer goes on, but nobody knows what became of the ack or nack. */
-function settlementError(error: GoetheError): GoetheError {
-  if (!isPassing(error)) return error
-  return new GoetheError(
-    'GOETHE_DELIVERY_EXPIRED',
-    `The server could not store the ack or nack (${error.message}): the event is redelivered, unless ` +
-      'its ack was stored after all',
-    { cause: error },
   )
 }

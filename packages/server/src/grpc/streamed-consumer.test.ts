@@ -2,14 +2,14 @@ import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
 import type { ConsumeCommand } from '@goethe/protocol'
 import type { ServedConsumer } from '../store/served-log.js'
-import { RemoteConsumer } from './remote-consumer.js'
+import { StreamedConsumer } from './streamed-consumer.js'
 
 const nothing: ConsumeCommand = { credit: 0, acks: [], nacks: [], extends: [], releases: [] }
 
 /** An instance to which nothing is delivered. */
-function idleInstance(): RemoteConsumer {
+function idleInstance(): StreamedConsumer {
   const consumer: Partial<ServedConsumer> = { close: () => Promise.resolve() }
-  return new RemoteConsumer('one', consumer as ServedConsumer, manualClock())
+  return new StreamedConsumer('one', consumer as ServedConsumer, manualClock())
 }
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))

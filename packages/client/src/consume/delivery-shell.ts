@@ -1,0 +1,78 @@
+import { type Delivery, GoetheError, type LogEvent, type NackOptions } from '@goethe/core'
+import { checkNack, textOfError } from '@goethe/core/contract'
+import { isPassing } from '../connection/error-kinds.js'
+
+/** An ack or a nack. */
+export type SettlingAction =
+  | { readonly action: 'ack' }
+  | {
+      readonly action: 'nack'
+      readonly delayMs: number | undefined
+      readonly error: string | undefined
+    }
+
+/** The state of a delivery from a server, for both clients. A subclass sends its actions. */
+export abstract class DeliveryShell implements Delivery {
+  readonly event: LogEvent
+  readonly attempt: number
+  #outcome: Promise<void> | undefined
+  #failure: GoetheError | undefined
+  // Properties instead of methods, so that `const { event, ack } = delivery` works as with the
+  // embedded log.
+  readonly ack = (): Promise<void> => this.#settle({ action: 'ack' })
+  readonly nack = async (options: NackOptions = {}): Promise<void> => {
+    checkNack(options)
+    const { delayMs } = options
+    await this.#settle({ action: 'nack', delayMs, error: textOfError(options.error) })
+  }
+  readonly extend = (): void => {
+    if (this.#failure !== undefined) throw this.#failure
+    if (this.#outcome !== undefined) {
+      throw new GoetheError(
+        'GOETHE_DELIVERY_EXPIRED',
+        'The delivery was already acknowledged or returned',
+      )
+    }
+    this.sendExtension()
+  }
+
+  constructor(event: LogEvent, attempt: number) {
+    this.event = event
+    this.attempt = attempt
+  }
+
+  /** True until the program or the server has ended it. */
+  get isOpen(): boolean {
+    return this.#failure === undefined && this.#outcome === undefined
+  }
+
+  /** Ends the delivery without the program, whose later calls get this error. */
+  fail(error: GoetheError): void {
+    this.#failure ??= error
+  }
+
+  /** Called at most once. Resolves when the server has stored the action. */
+  protected abstract sendSettlement(action: SettlingAction): Promise<void>
+
+  protected abstract sendExtension(): void
+
+  #settle(action: SettlingAction): Promise<void> {
+    this.#outcome ??=
+      this.#failure === undefined ? this.sendSettlement(action) : Promise.reject(this.#failure)
+    return this.#outcome
+  }
+}
+
+/**
+ * Converts the error of a settlement for the program. After a passing error, such as a change of the
+ * leader, the consumer continues on its own, but the delivery has ended.
+ */
+export function settlementError(error: GoetheError): GoetheError {
+  if (!isPassing(error)) return error
+  return new GoetheError(
+    'GOETHE_DELIVERY_EXPIRED',
+    `The server could not store the ack or nack (${error.message}): the event is redelivered, unless ` +
+      'its ack was stored after all',
+    { cause: error },
+  )
+}

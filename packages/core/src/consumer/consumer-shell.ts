@@ -1,0 +1,60 @@
+import type { ConsumerApi, Delivery, EventHandler, RunOptions } from '../api/consumer-api.js'
+import type { Clock } from '../clock.js'
+import { HandlerLoop } from './handler-loop.js'
+
+/** The methods of `ConsumerApi`, for every log. A subclass supplies the deliveries. */
+export abstract class ConsumerShell<Delivered extends Delivery = Delivery> implements ConsumerApi {
+  readonly topic: string
+  readonly consumer: string
+  readonly #clock: Clock
+  readonly #ackTimeoutMs: number
+  #loop: HandlerLoop | undefined
+
+  constructor(topic: string, consumer: string, clock: Clock, ackTimeoutMs: number) {
+    this.topic = topic
+    this.consumer = consumer
+    this.#clock = clock
+    this.#ackTimeoutMs = ackTimeoutMs
+  }
+
+  [Symbol.asyncIterator](): AsyncIterableIterator<Delivered> {
+    const iterator: AsyncIterableIterator<Delivered> = {
+      next: () => this.nextDelivery(),
+      return: async () => {
+        await this.close()
+        return { done: true, value: undefined }
+      },
+      [Symbol.asyncIterator]: () => iterator,
+    }
+    return iterator
+  }
+
+  async run(handler: EventHandler, options?: RunOptions): Promise<void> {
+    const source = {
+      clock: this.#clock,
+      ackTimeoutMs: this.#ackTimeoutMs,
+      next: () => this.nextDelivery(),
+      end: () => this.closeNow(),
+    }
+    this.#loop = new HandlerLoop(source, handler, options)
+    await this.#loop.run()
+  }
+
+  /**
+   * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
+   * finishes the events that it is handling.
+   */
+  async close(): Promise<void> {
+    if (this.#loop?.stop() !== true) await this.closeNow()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
+  /** Waits for the next delivery. Calls may overlap. */
+  protected abstract nextDelivery(): Promise<IteratorResult<Delivered, undefined>>
+
+  /** Ends the instance without waiting for handlers. It may be called again. */
+  protected abstract closeNow(): Promise<void>
+}
