@@ -2,7 +2,6 @@
 import { GoetheError } from '@goethe/core'
 import { AppendReceipt, type EventAttributes } from '@goethe/core/contract'
 import type { SentAppend, StreamedAppend, StreamedReceipt } from '@goethe/protocol'
-import type { AppendLane } from './append-lane.js'
 import { asThrown } from '../connection/failures.js'
 
 /** One caller's append. */
@@ -53,8 +52,17 @@ export function bytesOf({ payloads, attributes, unless, also }: Events & Streame
   return bytes
 }
 
+/** The lane of a group, as the queue uses it. `AppendLane` documents each member. */
+export interface Lane {
+  listed: boolean
+  readonly ready: boolean
+  take(): Group
+  settle(group: Group, outcome: GroupOutcome): void
+  split(group: Group): void
+}
+
 export class Group {
-  readonly lane: AppendLane
+  readonly lane: Lane
   part: StreamedAppend & {
     payloads: Uint8Array[]
     attributes: (EventAttributes | undefined)[] | undefined
@@ -80,7 +88,7 @@ export class Group {
   #waiting = 0
 
   constructor(
-    lane: AppendLane,
+    lane: Lane,
     part: StreamedAppend,
     gathers: boolean,
     deadline: number,

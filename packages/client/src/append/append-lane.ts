@@ -8,7 +8,13 @@
  * server refuse all later ones.
  */
 import type { StreamedAppend } from '@goethe/protocol'
-import { type CallerCount, Group, type GroupOutcome, type Member } from './append-group.js'
+import {
+  type CallerCount,
+  Group,
+  type GroupOutcome,
+  type Lane,
+  type Member,
+} from './append-group.js'
 import { Fifo } from './fifo.js'
 import { ProducerPool } from './producer-pool.js'
 
@@ -31,7 +37,7 @@ const gatheredMax = 3
 /** Appends with conditions in flight at a time; the server remembers the results of this many. */
 const conditionalMax = 64
 
-export class AppendLane {
+export class AppendLane implements Lane {
   /** Groups that were not taken yet, in order. */
   readonly #queue = new Fifo<Group>()
   #last: Group | undefined

@@ -4,7 +4,7 @@
  */
 import type { GoetheError } from '@goethe/core'
 import type { StreamedAppend } from '@goethe/protocol'
-import type { CallerCount, Group, GroupOutcome, Member } from './append-group.js'
+import type { CallerCount, Group, GroupOutcome, Lane, Member } from './append-group.js'
 import { AppendLane, groupBytesMax } from './append-lane.js'
 import { Fifo } from './fifo.js'
 
@@ -26,7 +26,7 @@ export class AppendQueue implements CallerCount {
   #lanesMade = 0
   #lanesMax = idleLanesMax
   /** Lanes with a group that may be sent. */
-  #ready = new Fifo<AppendLane>()
+  #ready = new Fifo<Lane>()
 
   /**
    * `producer` is the prefix for the names of producers; without it, the client does not retry
@@ -134,7 +134,7 @@ export class AppendQueue implements CallerCount {
     }
   }
 
-  #list(lane: AppendLane): void {
+  #list(lane: Lane): void {
     if (lane.listed || !lane.ready) return
     lane.listed = true
     this.#ready.push(lane)

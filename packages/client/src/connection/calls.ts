@@ -13,13 +13,13 @@ import { type AbortSignalLike, GoetheError } from '@goethe/core'
 import { abortedError } from '@goethe/core/contract'
 import type { Method } from '@goethe/protocol'
 import { retryDelayMs } from './backoff.js'
-import type { Connection } from './connection.js'
+import type { CallContext } from './call-context.js'
 import { asThrown, closedError, errorOf, isDisconnect, isPassing } from './failures.js'
 import { deadlineOf, pause } from './waiting.js'
 
 /** Makes a unary call; retries until the deadline while the server is not available. */
 export async function callUnary<Request, Response>(
-  connection: Connection,
+  connection: CallContext,
   method: Method<Request, Response>,
   request: Request,
   signal?: AbortSignalLike,
@@ -38,7 +38,7 @@ export async function callUnary<Request, Response>(
 
 /** Retries the work after temporary errors, until the deadline. */
 async function withRetries<Result>(
-  connection: Connection,
+  connection: CallContext,
   deadline: number,
   signal: AbortSignalLike | undefined,
   work: (client: GrpcClient) => Promise<Result>,
@@ -96,7 +96,7 @@ export function openDuplex<Request, Response>(
 
 /** Makes one attempt of a call, on this connection. */
 export function unaryOnce<Request, Response>(
-  connection: Connection,
+  connection: CallContext,
   client: GrpcClient,
   { path, request, response }: Method<Request, Response>,
   value: Request,

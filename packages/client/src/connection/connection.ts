@@ -8,6 +8,7 @@ import { onAbort } from '@goethe/core/contract'
 import { type Address, formatAddress, parseAddresses } from './address.js'
 import { AppendGate } from './append-gate.js'
 import { backoffMs } from './backoff.js'
+import type { CallContext, Cancellable } from './call-context.js'
 import { connected, grpcClient, isReady, onLost } from './channel.js'
 import { ConnectFailure } from './connect-failure.js'
 import { closedError } from './failures.js'
@@ -32,12 +33,7 @@ const hintRestMs = 2000
 /** Maximum number of addresses, including those that servers have named as the leader's. */
 const addressesMax = 100
 
-/** The part of a call in flight that the connection uses. */
-interface Cancellable {
-  cancel(): void
-}
-
-export class Connection {
+export class Connection implements CallContext {
   readonly options: CheckedConnectOptions
   readonly gate = new AppendGate()
   /** Opens the streams of readers and consumers. */

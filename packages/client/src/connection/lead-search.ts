@@ -6,9 +6,9 @@
  */
 import type { Client as GrpcClient } from '@grpc/grpc-js'
 import { clusterMethods, create, messages } from '@goethe/protocol'
+import type { CallContext } from './call-context.js'
 import { unaryOnce } from './calls.js'
 import { connected, grpcClient } from './channel.js'
-import type { Connection } from './connection.js'
 import { errorOf } from './failures.js'
 
 /** How long a server may owe an answer before the client asks the other members who leads. */
@@ -26,7 +26,7 @@ const patientPauseMs = 5000
 const hastyRounds = 15
 
 export class LeadSearch {
-  readonly #connection: Connection
+  readonly #connection: CallContext
   /** The connection with the late server, the number of rounds, and the time of the next one. */
   #client: GrpcClient | undefined
   #rounds = 0
@@ -35,7 +35,7 @@ export class LeadSearch {
   /** False once a server has answered that it belongs to no cluster. */
   #isClustered = true
 
-  constructor(connection: Connection) {
+  constructor(connection: CallContext) {
     this.#connection = connection
   }
 

@@ -6,8 +6,8 @@
 import type { ClientDuplexStream, Client as GrpcClient } from '@grpc/grpc-js'
 import type { AbortSignalLike, GoetheError } from '@goethe/core'
 import { type ReadPage, create, eventLogMethods, messages } from '@goethe/protocol'
+import type { CallContext } from './call-context.js'
 import { openDuplex } from './calls.js'
-import type { Connection } from './connection.js'
 import { errorOf, isPassing, isUnknownMethod } from './failures.js'
 import { before } from './waiting.js'
 
@@ -20,13 +20,13 @@ type PagesCall = ClientDuplexStream<messages.ReadPagesRequest, readonly ReadPage
 const idleMs = 10_000
 
 export class ReadPages {
-  readonly #connection: Connection
+  readonly #connection: CallContext
   /** Connections to servers that do not know the method. */
   readonly #without = new WeakSet<GrpcClient>()
   #stream: PageStream | undefined
   #opening: Promise<PageStream | undefined> | undefined
 
-  constructor(connection: Connection) {
+  constructor(connection: CallContext) {
     this.#connection = connection
   }
 
@@ -73,7 +73,7 @@ interface Waiter {
 }
 
 class PageStream {
-  readonly #connection: Connection
+  readonly #connection: CallContext
   readonly #client: GrpcClient
   readonly #call: PagesCall
   readonly #waiting = new Map<number, Waiter>()
@@ -86,7 +86,7 @@ class PageStream {
   #stopIdling: () => void = () => undefined
 
   constructor(
-    connection: Connection,
+    connection: CallContext,
     client: GrpcClient,
     call: PagesCall,
     onEnd: (failure: Error | undefined) => void,

@@ -7,9 +7,9 @@
 import type { Client as GrpcClient, Metadata } from '@grpc/grpc-js'
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
 import { endingReadsHeader, streamsHeader } from '@goethe/protocol'
+import type { CallContext } from './call-context.js'
 import { isReady } from './channel.js'
 import { assertGoingOn, before } from './waiting.js'
-import type { Connection } from './connection.js'
 
 /** The part of a grpc-js call that this class uses. The call emits each event at most once. */
 interface StreamEvents {
@@ -37,14 +37,14 @@ const connectionsMax = 100
 const idleMs = 10_000
 
 export class StreamPlaces {
-  readonly #connection: Connection
+  readonly #connection: CallContext
   readonly #open: () => Promise<GrpcClient | Error>
   readonly #loads = new WeakMap<GrpcClient, Load>()
   #others: GrpcClient[] = []
   #opening: Promise<GrpcClient | Error> | undefined
 
   /** `open` opens another connection to the client's current server. */
-  constructor(connection: Connection, open: () => Promise<GrpcClient | Error>) {
+  constructor(connection: CallContext, open: () => Promise<GrpcClient | Error>) {
     this.#connection = connection
     this.#open = open
   }

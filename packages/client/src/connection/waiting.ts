@@ -2,11 +2,11 @@
 import type { AbortSignalLike } from '@goethe/core'
 import { GoetheError } from '@goethe/core'
 import { abortedError } from '@goethe/core/contract'
-import type { Connection } from './connection.js'
+import type { CallContext } from './call-context.js'
 import { closedError } from './failures.js'
 
 /** The deadline of a call that starts now, on the connection's clock in milliseconds. */
-export function deadlineOf({ options }: Connection): number {
+export function deadlineOf({ options }: CallContext): number {
   return options.nowMs() + options.deadlineMs
 }
 
@@ -15,7 +15,7 @@ export function deadlineOf({ options }: Connection): number {
  * client's end comes first.
  */
 export async function before<Value>(
-  connection: Connection,
+  connection: CallContext,
   promise: Promise<Value>,
   end: number,
   signal?: AbortSignalLike,
@@ -41,7 +41,7 @@ export async function before<Value>(
 
 /** Waits; rejects with GOETHE_ABORTED or GOETHE_CLOSED if the signal fires or the client closes. */
 export async function pause(
-  connection: Connection,
+  connection: CallContext,
   delayMs: number,
   signal?: AbortSignalLike,
 ): Promise<void> {
@@ -51,13 +51,13 @@ export async function pause(
 }
 
 /** Throws GOETHE_CLOSED or GOETHE_ABORTED if the client is closed or the signal has fired. */
-export function assertGoingOn(connection: Connection, signal?: AbortSignalLike): void {
+export function assertGoingOn(connection: CallContext, signal?: AbortSignalLike): void {
   if (connection.closed) throw closedError()
   if (signal?.aborted === true) throw abortedError(signal)
 }
 
 /** Creates the error for a call that the server received but did not answer. */
-export function noAnswerError({ options, address }: Connection): GoetheError {
+export function noAnswerError({ options, address }: CallContext): GoetheError {
   return new GoetheError(
     'GOETHE_DEADLINE',
     `The server at goethe://${address} did not answer within ${options.deadlineMs} ms (deadlineMs)`,

@@ -1,0 +1,22 @@
+import type { Client as GrpcClient, Metadata } from '@grpc/grpc-js'
+import type { AbortSignalLike, GoetheError } from '@goethe/core'
+import type { CheckedConnectOptions } from '../options.js'
+
+/** The part of a call in flight that the connection uses. */
+export interface Cancellable {
+  cancel(): void
+}
+
+/** What calls and streams need of their connection. `Connection` documents each member. */
+export interface CallContext {
+  readonly options: CheckedConnectOptions
+  readonly closed: boolean
+  readonly address: string
+  onClose(callback: () => void): () => void
+  onEnd(signal: AbortSignalLike | undefined, callback: () => void): () => void
+  acquire(deadline: number, signal?: AbortSignalLike): Promise<GrpcClient>
+  failed(client: GrpcClient, error: GoetheError): void
+  note(client: GrpcClient, call: Cancellable): () => void
+  watchAnswer(client: GrpcClient): () => void
+  metadata(deadline?: number, signal?: AbortSignalLike): Promise<Metadata>
+}
