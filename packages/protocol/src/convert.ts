@@ -179,6 +179,7 @@ export function durabilityFromMessage(message: DurabilityMessage): Durability {
   return message === DurabilityMessage.OS ? 'os' : 'memory'
 }
 
+/** @deprecated Use the codec of `eventLogMethods.append`, which converts whole requests. */
 export function expectationToMessage(expect: Expectation): ExpectationMessage {
   return create(ExpectationSchema, {
     topic:
@@ -190,7 +191,10 @@ export function expectationToMessage(expect: Expectation): ExpectationMessage {
   })
 }
 
-/** Returns undefined for an empty message. */
+/**
+ * Returns undefined for an empty message.
+ * @deprecated Use the codec of `eventLogMethods.append`, which converts whole requests.
+ */
 export function expectationFromMessage(
   message: ExpectationMessage | undefined,
 ): Expectation | undefined {

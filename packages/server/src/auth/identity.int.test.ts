@@ -95,11 +95,11 @@ describe('a JSON Web Token, on both ports', () => {
     const jwt = await sign({ sub: 'me' }, '1m')
     expect([await asking(token), await asking(token)]).toEqual([
       undefined,
-      "'token:me' can send 1 requests per second (limits.requestsPerSecond)",
+      "'token:me' exceeded its limit of 1 requests per second (limits.requestsPerSecond)",
     ])
     expect([await asking(jwt), await asking(jwt)]).toEqual([
       undefined,
-      "'jwt:me' can send 1 requests per second (limits.requestsPerSecond)",
+      "'jwt:me' exceeded its limit of 1 requests per second (limits.requestsPerSecond)",
     ])
   })
 })

@@ -61,7 +61,7 @@ describe('the bytes of a forwarded request', () => {
       }
       for (const length of [3, 4, 50]) {
         const cut = bytes.subarray(0, pathBytes + length)
-        expect(() => decodeRequest(cut)).toThrow('no request')
+        expect(() => decodeRequest(cut)).toThrow('request is truncated')
       }
     })
   })
@@ -79,10 +79,10 @@ describe('the bytes of a forwarded request', () => {
   it('are refused if they end too early', () => {
     const bytes = encodeRequest(eventLogMethods.append, part)
     for (const length of [0, 1, 26]) {
-      expect(() => decodeRequest(bytes.subarray(0, length))).toThrow('no request')
+      expect(() => decodeRequest(bytes.subarray(0, length))).toThrow('request is truncated')
     }
     for (const length of [0, 8]) {
-      expect(() => decodeAnswer(new Uint8Array(length))).toThrow('no answer')
+      expect(() => decodeAnswer(new Uint8Array(length))).toThrow('answer is truncated')
     }
   })
 })

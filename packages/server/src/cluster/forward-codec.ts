@@ -54,7 +54,7 @@ export function encodeRequest<Request>(
 /** Throws GOETHE_INVALID_ARGUMENT if the bytes end too early. */
 export function decodeRequest(bytes: Uint8Array): ForwardedRequest {
   const end = 1 + (bytes[0] ?? 0)
-  if (end === 1 || bytes.length < end) throw tooShort('request of another member')
+  if (end === 1 || bytes.length < end) throw truncated('request')
   const path = Buffer.from(bytes.buffer, bytes.byteOffset + 1, end - 1).toString()
   return { path, ...decodeHeaders(bytes.subarray(end)) }
 }
@@ -72,7 +72,7 @@ export function encodeAnswer({ appliedLsn, outcome }: ForwardedAnswer): Uint8Arr
  * contain an invalid goethe.v1.Error.
  */
 export function decodeAnswer(bytes: Uint8Array): ForwardedAnswer {
-  if (bytes.length < answerHeadBytes) throw tooShort('answer of another member')
+  if (bytes.length < answerHeadBytes) throw truncated('answer')
   const head = Buffer.from(bytes.buffer, bytes.byteOffset, answerHeadBytes)
   const appliedLsn = Number(head.readBigUInt64LE(1))
   const rest = bytes.subarray(answerHeadBytes)
@@ -100,7 +100,7 @@ function decodeHeaders(bytes: Uint8Array): Omit<ForwardedRequest, 'path'> {
   if (headersTag.some((byte, at) => bytes[at] !== byte)) return { headers: {}, request: bytes }
   const length = ((bytes[2] ?? 0) & 0x7f) | ((bytes[3] ?? 0) << 7)
   const end = headersStart + length
-  if (bytes.length < end) throw tooShort('request of another member')
+  if (bytes.length < end) throw truncated('request')
   const json = Buffer.from(bytes.buffer, bytes.byteOffset + headersStart, length).toString()
   return { headers: headersOf(json), request: bytes.subarray(end) }
 }
@@ -117,9 +117,6 @@ function headersOf(json: string): SpanHeaders {
   return Object.fromEntries(entries.filter(([, text]) => typeof text === 'string')) as SpanHeaders
 }
 
-function tooShort(what: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_INVALID_ARGUMENT',
-    `These bytes are no ${what}: they end too early`,
-  )
+function truncated(what: string): GoetheError {
+  return new GoetheError('GOETHE_INVALID_ARGUMENT', `The forwarded ${what} is truncated`)
 }

@@ -149,7 +149,7 @@ describe('a request that is forwarded to the leader', () => {
     const { member, target, forwarder } = forwarding()
     member.answer = () => Promise.resolve(Buffer.from('no'))
     const cursor = create(messages.OpenCursorRequestSchema, { topic: 'plays' })
-    await expect(forwarder.carry(target, openCursor, cursor)).rejects.toThrow('they end too early')
+    await expect(forwarder.carry(target, openCursor, cursor)).rejects.toThrow('answer is truncated')
     member.answer = () => Promise.resolve(Buffer.from('000000000 but no message'))
     await expect(forwarder.carry(target, openCursor, cursor)).rejects.toThrow('premature EOF')
   })

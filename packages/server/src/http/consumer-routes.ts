@@ -140,12 +140,12 @@ function deliveryRoutes(
       },
     )
   }
-  route('ack', 'Say that events are handled', tokensBody, () => (consumer, numbers) => {
+  route('ack', 'Acknowledge events', tokensBody, () => (consumer, numbers) => {
     return consumer.settle(numbers, (delivery) => delivery.ack())
   })
   route(
     'nack',
-    'Say that events are not handled: they are delivered again, or become dead letters',
+    'Reject events: they are delivered again, or become dead letters',
     nackBody,
     ({ delayMs, error }) =>
       (consumer, numbers) =>

@@ -50,7 +50,7 @@ export class Admission {
     const { requestsPerSecond } = this.#limits
     throw new GoetheError(
       'GOETHE_LIMIT',
-      `'${name}' can send ${requestsPerSecond} requests per second (limits.requestsPerSecond)`,
+      `'${name}' exceeded its limit of ${requestsPerSecond} requests per second (limits.requestsPerSecond)`,
       { details: { retryDelayMs } },
     )
   }
