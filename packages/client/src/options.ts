@@ -54,20 +54,24 @@ export interface ConnectOptions {
   random?: (() => number) | undefined
 }
 
-export interface CheckedConnectOptions {
+/** The checked options that both clients have. */
+export interface CommonOptions {
   token: ConnectOptions['token']
-  tls: TlsOptions | undefined
   deadlineMs: number
   connectTimeoutMs: number
   /** Whether the first connection waits for a server that does not listen yet. */
   awaitsServer: boolean
   idempotent: boolean
-  inFlightBytesMax: number
-  messageBytesMax: number
   clock: Clock
   /** Monotonic time in milliseconds, for deadlines. */
   nowMs: () => number
   random: () => number
+}
+
+export interface CheckedConnectOptions extends CommonOptions {
+  tls: TlsOptions | undefined
+  inFlightBytesMax: number
+  messageBytesMax: number
 }
 
 /** Throws ArgumentError for an unknown option or an invalid value. */
@@ -83,7 +87,17 @@ export function checkConnectOptions(options: ConnectOptions = {}): CheckedConnec
     'clock',
     'random',
   ])
-  const { token, tls, idempotent = true, clock, random = Math.random } = options
+  return {
+    ...checkCommonOptions(options),
+    tls: checkTls(options.tls),
+    inFlightBytesMax: checkAmount(options, 'inFlightBytesMax', 16 * 1024 * 1024),
+    messageBytesMax: checkAmount(options, 'messageBytesMax', 1024 * 1024 * 1024),
+  }
+}
+
+/** Throws ArgumentError for an invalid value. */
+export function checkCommonOptions(options: ConnectOptions): CommonOptions {
+  const { token, idempotent = true, clock, random = Math.random } = options
   if (token !== undefined && typeof token !== 'string' && typeof token !== 'function') {
     throw new ArgumentError(
       `'token' is a string or a function that returns one; got ${typeof token}`,
@@ -95,23 +109,24 @@ export function checkConnectOptions(options: ConnectOptions = {}): CheckedConnec
   if (typeof idempotent !== 'boolean') {
     throw new ArgumentError(`'idempotent' is true or false; got ${describeValue(idempotent)}`)
   }
-  const number = (
-    name: 'deadlineMs' | 'connectTimeoutMs' | 'inFlightBytesMax' | 'messageBytesMax',
-    fallback: number,
-  ): number => checkNumber(name, options[name], { default: fallback, min: 1, max: 2 ** 31 - 1 })
   return {
     token,
-    tls: checkTls(tls),
-    deadlineMs: number('deadlineMs', 30_000),
-    connectTimeoutMs: number('connectTimeoutMs', 5000),
+    deadlineMs: checkAmount(options, 'deadlineMs', 30_000),
+    connectTimeoutMs: checkAmount(options, 'connectTimeoutMs', 5000),
     awaitsServer: options.connectTimeoutMs !== undefined,
     idempotent,
-    inFlightBytesMax: number('inFlightBytesMax', 16 * 1024 * 1024),
-    messageBytesMax: number('messageBytesMax', 1024 * 1024 * 1024),
     clock: clock ?? systemClock(),
     nowMs: clock === undefined ? () => performance.now() : elapsedMsOf(clock),
     random,
   }
+}
+
+function checkAmount(
+  options: ConnectOptions,
+  name: 'deadlineMs' | 'connectTimeoutMs' | 'inFlightBytesMax' | 'messageBytesMax',
+  fallback: number,
+): number {
+  return checkNumber(name, options[name], { default: fallback, min: 1, max: 2 ** 31 - 1 })
 }
 
 function checkTls(tls: ConnectOptions['tls']): TlsOptions | undefined {

@@ -1,6 +1,6 @@
 import { ArgumentError } from '@goethe/core'
 import { checkNumber, checkOptions, describeValue } from '@goethe/core/contract'
-import { type CheckedConnectOptions, type ConnectOptions, checkConnectOptions } from '../options.js'
+import { type CommonOptions, type ConnectOptions, checkCommonOptions } from '../options.js'
 
 /** Options for connecting to the HTTP API of a server. */
 export interface WebConnectOptions extends Pick<
@@ -20,7 +20,7 @@ export interface WebConnectOptions extends Pick<
   liveRequestsMax?: number | undefined
 }
 
-export interface CheckedWebOptions extends CheckedConnectOptions {
+export interface CheckedWebOptions extends CommonOptions {
   fetch: typeof fetch
   liveRequestsMax: number
 }
@@ -47,7 +47,7 @@ export function checkWebOptions(options: WebConnectOptions = {}): CheckedWebOpti
   // Browsers refuse a `fetch` that is called as a method of another object.
   const send: typeof fetch = (...request) => (own ?? globalThis.fetch)(...request)
   return {
-    ...checkConnectOptions(others),
+    ...checkCommonOptions(others),
     fetch: send,
     liveRequestsMax: checkNumber('liveRequestsMax', liveRequestsMax, {
       default: opensFewConnections() ? liveRequestsOfBrowsers : Infinity,
