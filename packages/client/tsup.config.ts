@@ -15,7 +15,9 @@ export default (options: Options): Options[] => [
     ...browser(options),
     clean: false,
     noExternal: [/^@goethe\/core/],
-    // Names stay, for stack traces and consoles.
+    minify: 'terser',
+    // The names of functions and classes stay, for stack traces and consoles.
+    terserOptions: { module: false, compress: false, keep_classnames: true, keep_fnames: true },
     esbuildOptions: (build) => {
       // The sources, so that this build needs no other one before it.
       const noDirectories = new URL('../directory-lock/src/no-directories.ts', import.meta.url)
