@@ -78,6 +78,17 @@ export function expectationTests({ group, test }: Suite): void {
       assertEqual(texts(await eventsOf(log, 'orders')), ['1'])
     })
 
+    test("'exists' holds from a topic's first event until its deletion", async ({ log }) => {
+      const append = () => log.append('orders', one, { expect: 'exists' })
+      const early = assertRejects('GOETHE_CONFLICT', append())
+      await Promise.all([log.append('orders', one), append(), append()])
+      assertEqual((await early).details.lastSequence, 0)
+      await log.trim('orders', { before: 4 })
+      assertEqual((await append()).firstSequence, 4)
+      await log.deleteTopic('orders')
+      await assertRejects('GOETHE_CONFLICT', append())
+    })
+
     test('appends in flight may each expect the one before', async ({ log }) => {
       const calls = range(0, 9).map((expect) => log.append('orders', one, { expect }))
       assertEqual(

@@ -3,15 +3,13 @@ import {
   type ExpectedStreamVersion,
   NO_CONCURRENCY_CHECK,
   STREAM_DOES_NOT_EXIST,
+  STREAM_EXISTS,
   assertExpectedVersionMatchesCurrent,
 } from '@event-driven-io/emmett'
 import { type Expectation, type Receipt, isGoetheError } from '@goethe/core'
 
 /** The version of a stream that does not exist, as in Emmett's own stores. */
 export const versionOfNoStream = 0n
-
-/** How often an append with STREAM_EXISTS may lose against other writers before it drops its condition. */
-const lostRacesMax = 4
 
 /** Appends if the stream has the expected version. Otherwise rejects with ExpectedVersionConflictError. */
 export async function appendExpecting(
@@ -20,20 +18,18 @@ export async function appendExpecting(
   append: (expect: Expectation | undefined) => Promise<Receipt>,
 ): Promise<Receipt> {
   if (expected === undefined || expected === NO_CONCURRENCY_CHECK) return append(undefined)
-  if (expected === STREAM_DOES_NOT_EXIST || isSequence(expected)) {
-    return append(expected === STREAM_DOES_NOT_EXIST ? 'empty' : Number(expected)).catch(
-      (cause: unknown) => {
-        throw Object.assign(new ExpectedVersionConflictError(versionIn(cause), expected), { cause })
-      },
-    )
+  const expect = expectationOf(expected)
+  try {
+    if (expect !== undefined) return await append(expect)
+  } catch (cause) {
+    if (expect !== 'exists' || !isGoetheError(cause, 'GOETHE_INVALID_ARGUMENT')) {
+      throw Object.assign(new ExpectedVersionConflictError(versionIn(cause), expected), { cause })
+    }
   }
-  // STREAM_EXISTS, for which the log has no condition, so the append expects the version that it has
-  // seen last. Any other value is a version that no stream reaches.
-  let version = await currentVersion()
-  for (let lost = 0; ; lost++) {
+  // The log cannot decide: an earlier server refuses 'exists'. So the append expects the version
+  // that it has seen last, until no other writer is faster.
+  for (let version = await currentVersion(); ;) {
     checkVersion(version, expected)
-    // A busy stream must not starve the append.
-    if (lost === lostRacesMax) return append(undefined)
     try {
       return await append(Number(version))
     } catch (error) {
@@ -53,6 +49,11 @@ function versionIn(error: unknown): bigint {
   return BigInt(error.details.lastSequence ?? 0)
 }
 
-function isSequence(expected: unknown): boolean {
-  return typeof expected === 'bigint' && expected >= 0n && expected <= Number.MAX_SAFE_INTEGER
+/** Returns undefined for a version that no stream reaches. */
+function expectationOf(expected: unknown): Expectation | undefined {
+  if (expected === STREAM_DOES_NOT_EXIST) return 'empty'
+  if (expected === STREAM_EXISTS) return 'exists'
+  const isSequence =
+    typeof expected === 'bigint' && expected >= 0n && expected <= Number.MAX_SAFE_INTEGER
+  return isSequence ? Number(expected) : undefined
 }

@@ -147,7 +147,9 @@ function messageOf(given: StreamedAppend): AppendRequest {
     topic,
     ...(isPlain ? { payloads: [...payloads] } : { events }),
     ...(unless !== undefined && { unless: conflictOf(unless) }),
-    ...(state !== undefined && { expect: { topic: expectationOf(state) } }),
+    ...(state !== undefined && {
+      expect: { topic: expectationOf(state), exists: state === 'exists' },
+    }),
     ...(producer && { producer: { id: producer.id, sequence: BigInt(producer.sequence) } }),
     ...(time !== undefined && { time }),
     also: also.map(messageOf),
@@ -164,6 +166,7 @@ function conflictOf({ match = [], in: topics, after = 0n }: SentConflict) {
 
 function expectationOf(state: NonNullable<SentAppend['expect']>) {
   if (state === 'empty') return { case: 'empty', value: true } as const
+  if (state === 'exists') return { case: 'lastId', value: 0n } as const
   if (typeof state === 'bigint') return { case: 'lastId', value: state } as const
   return { case: 'lastSequence', value: BigInt(state) } as const
 }

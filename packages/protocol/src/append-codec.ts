@@ -34,7 +34,7 @@ const fields = {
     unless: 0x42,
     keepRecords: 0x48,
   },
-  expect: { empty: 0x08, lastId: 0x11, lastSequence: 0x18 },
+  expect: { empty: 0x08, lastId: 0x11, lastSequence: 0x18, exists: 0x20 },
   producer: { id: 0x0a, sequence: 0x10 },
 } as const
 
@@ -130,6 +130,7 @@ function requestSize(part: StreamedAppend): number {
 
 function expectationSize(expect: Expectation): number {
   if (expect === 'empty') return 2
+  if (expect === 'exists') return 11
   return typeof expect === 'bigint' ? 9 : 1 + varintSize(expect)
 }
 
@@ -154,9 +155,7 @@ function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
   }
   if (expect !== undefined) {
     writer.varint(fields.request.expect).varint(expectationSize(expect))
-    if (expect === 'empty') writer.varint(fields.expect.empty).varint(1)
-    else if (typeof expect === 'bigint') writer.fixed64Field(fields.expect.lastId, expect)
-    else writer.varint(fields.expect.lastSequence).varint(expect)
+    writeExpectation(writer, expect)
   }
   if (producer !== undefined) {
     writer.varint(fields.request.producer).varint(producerSize(producer))
@@ -168,6 +167,17 @@ function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
   for (const other of also ?? []) {
     writer.varint(fields.request.also).varint(requestSize(other))
     writeRequest(writer, other)
+  }
+}
+
+function writeExpectation(writer: MessageWriter, expect: Expectation): void {
+  if (typeof expect === 'number') writer.varint(fields.expect.lastSequence).varint(expect)
+  else if (typeof expect === 'bigint') writer.fixed64Field(fields.expect.lastId, expect)
+  else if (expect === 'empty') writer.varint(fields.expect.empty).varint(1)
+  else {
+    // No topic ends at the id 0, so a server that skips `exists` refuses the append.
+    writer.fixed64Field(fields.expect.lastId, 0n)
+    writer.varint(fields.expect.exists).varint(1)
   }
 }
 
@@ -244,15 +254,17 @@ function readExpectation(
   before: Expectation | undefined,
 ): Expectation | undefined {
   const outer = reader.enter()
-  let expect = before
+  let exists = before === 'exists'
+  let expect = exists ? 0n : before
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.expect.empty) expect = reader.bool() ? 'empty' : undefined
     else if (tag === fields.expect.lastId) expect = reader.fixed64()
     else if (tag === fields.expect.lastSequence) expect = reader.varint()
+    else if (tag === fields.expect.exists) exists = reader.bool()
     else reader.skip(tag)
   }
   reader.leave(outer)
-  return expect
+  return exists ? 'exists' : expect
 }
 
 function readProducer(

@@ -181,6 +181,7 @@ export function durabilityFromMessage(message: DurabilityMessage): Durability {
 
 /** @deprecated Use the codec of `eventLogMethods.append`, which converts whole requests. */
 export function expectationToMessage(expect: Expectation): ExpectationMessage {
+  if (expect === 'exists') return { ...expectationToMessage(0n), exists: true }
   return create(ExpectationSchema, {
     topic:
       expect === 'empty'
@@ -198,6 +199,7 @@ export function expectationToMessage(expect: Expectation): ExpectationMessage {
 export function expectationFromMessage(
   message: ExpectationMessage | undefined,
 ): Expectation | undefined {
+  if (message?.exists === true) return 'exists'
   const topic = message?.topic
   if (topic?.case === 'empty') return topic.value ? 'empty' : undefined
   if (topic?.case === 'lastId') return topic.value

@@ -5,6 +5,9 @@ import { type SentAppend, hasNewEvents } from './append-codec.js'
 /** The end of the refusal of each version that does not know the field `events`. */
 const foundNoPayloads = 'got an empty array'
 
+/** Part of the conflict of each version that skips the field `exists`, and sees only its `last_id`. */
+const expectedNoEvent = 'was expected at event 0,'
+
 /**
  * Returns the error to report for a refused append. A server that does not know types, tags,
  * metadata and `unless` complains about missing payloads, which the caller cannot understand. `who`
@@ -15,7 +18,13 @@ export function explainRefusal(
   appends: readonly SentAppend[],
   who = 'The server',
 ): GoetheError {
-  const { code, message } = error
+  const { code, message, details } = error
+  if (code === 'GOETHE_CONFLICT' && message.includes(expectedNoEvent)) {
+    const isSkipped = appends.some(
+      ({ topic, expect }) => topic === details.topic && expect === 'exists',
+    )
+    return isSkipped ? unknownToServer("the expectation 'exists'", who, error) : error
+  }
   if (code !== 'GOETHE_INVALID_ARGUMENT' || !message.endsWith(foundNoPayloads)) return error
   if (!appends.some(hasNewEvents)) return error
   return unknownToServer(

@@ -101,7 +101,7 @@ const conflict: fc.Arbitrary<SentConflict> = fc.record({
 const plainPart: fc.Arbitrary<SentAppend> = fc.record({
   topic: text,
   payloads: fc.array(payload, { maxLength: 6 }),
-  expect: fc.oneof(fc.constantFrom(undefined, 'empty' as const), id, number),
+  expect: fc.oneof(fc.constantFrom(undefined, 'empty' as const, 'exists' as const), id, number),
   producer: fc.option(fc.record({ id: text, sequence: number }), { nil: undefined }),
   time: fc.option(id, { nil: undefined }),
 })

@@ -82,6 +82,7 @@ export function judgeNotStored(
 
 function isMet(expect: Expectation | undefined, last: StoredEvent | undefined): boolean {
   if (expect === 'empty' || expect === 0) return last === undefined
+  if (expect === 'exists') return last !== undefined
   return expect === undefined || expect === last?.sequence || expect === last?.id
 }
 

@@ -55,7 +55,14 @@ function entryFor(world: World, topic: string, hasProducer: boolean): Entry {
       calls
         .flatMap(({ outcome }) => (typeof outcome === 'string' ? [] : outcome))
         .findLast((receipt) => receipt.topic === topic) ?? {}
-    entry.expect = random.pick(['empty', lastId, lastSequence, lastSequence, lastSequence + 1])
+    entry.expect = random.pick([
+      'empty',
+      'exists',
+      lastId,
+      lastSequence,
+      lastSequence,
+      lastSequence + 1,
+    ])
   }
   if (random.chance(0.15)) {
     const after = random.pick([undefined, random.pick(history.events)?.id, history.lastId])

@@ -53,7 +53,7 @@ export function appendCommand(shell: Shell): Command {
     .addOption(
       new Option(
         '--expect <state>',
-        'append only if the topic is empty, or if its last event has this sequence or id',
+        "append only if the topic is 'empty', if it 'exists', or if its last event has this sequence or id",
       )
         .argParser(parseExpectation)
         .helpGroup(conditionsHeading),

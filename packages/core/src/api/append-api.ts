@@ -11,6 +11,8 @@ export type Durability = 'memory' | 'os' | 'fsync'
 export type Expectation =
   /** Nothing was ever appended to the topic. */
   | 'empty'
+  /** The opposite of 'empty'. A trimmed topic exists, a deleted one does not. */
+  | 'exists'
   /** The id of the topic's last event. */
   | bigint
   /** The sequence of the topic's last event; 0 means 'empty'. */

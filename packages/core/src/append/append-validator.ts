@@ -133,11 +133,11 @@ export function checkAppendAll(entries: readonly AppendEntry[]): AppendPart[] {
 }
 
 function checkExpectation(expect: Expectation | undefined): Expectation | undefined {
-  if (expect === undefined || expect === 'empty') return expect
+  if (expect === undefined || expect === 'empty' || expect === 'exists') return expect
   if (typeof expect === 'bigint' && expect >= 0n) return atMostBeyond(expect)
   if (typeof expect === 'number' && Number.isSafeInteger(expect) && expect >= 0) return expect
   throw new ArgumentError(
-    `'expect' is 'empty', the last event's id (bigint) or its sequence (number); got ` +
+    `'expect' is 'empty', 'exists', the last event's id (bigint) or its sequence (number); got ` +
       describeValue(expect),
   )
 }

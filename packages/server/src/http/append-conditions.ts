@@ -116,11 +116,13 @@ function commonConditions(
 }
 
 function expectationOf(text: string): Expectation {
-  if (text === 'empty') return 'empty'
+  if (text === 'empty' || text === 'exists') return text
   const [, sequence] = /^seq:(\d{1,16})$/.exec(text) ?? []
   if (sequence !== undefined) return Number(sequence)
   if (/^\d{1,20}$/.test(text)) return BigInt(text)
-  throw invalid(`'expect' is '${text.slice(0, 60)}', but should be empty, an id, or seq:<sequence>`)
+  throw invalid(
+    `'expect' is '${text.slice(0, 60)}', but should be exists, empty, an id, or seq:<sequence>`,
+  )
 }
 
 function invalid(message: string): GoetheError {

@@ -110,8 +110,9 @@ export const seekQuery = object(
 const conditionProperties = {
   expect: {
     type: 'string',
-    pattern: '^(empty|seq:[0-9]{1,16}|[0-9]{1,20})$',
-    description: "The last event of the topic must be this: 'empty', an id, or seq:<sequence>",
+    pattern: '^(exists|empty|seq:[0-9]{1,16}|[0-9]{1,20})$',
+    description:
+      "The topic or its last event must be this: 'exists', 'empty', an id, or seq:<sequence>",
   },
   producerId: { type: 'string', description: 'Makes a retry safe, with producerSequence' },
   producerSequence: { type: 'integer', minimum: 0, maximum: Number.MAX_SAFE_INTEGER },
