@@ -49,6 +49,12 @@ export const orderedWritesMax = 2
 /** Bytes that must be queued before a commit starts while another one is still in flight. */
 export const commitAheadBytesMin = 256 * 1024
 
+/** After so many commits that met no other work, the next ones are probably alone too. */
+export const calmCommits = 16
+
+/** One of so many lone commits uses the thread pool, so that the log notices further callers. */
+export const commitsPerProbe = 64
+
 /**
  * Bytes that a read fetches from the store at a time. The default of 16 KiB makes reading blocks
  * three times slower.

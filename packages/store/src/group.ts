@@ -22,7 +22,13 @@
  * The bytes at both ends are not zero, because fresh parts of a file are zeros: see `tail.ts`.
  */
 import { crc32 } from 'node:zlib'
-import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
+import {
+  crc32Of,
+  putNumber,
+  putUint32LittleEndian,
+  takeNumber,
+  viewOf,
+} from '@goethe/core/contract'
 
 export type Operation =
   | {
@@ -118,7 +124,8 @@ export function encodeGroup(
   const view = viewOf(head)
   let at = groupHeaderBytes
   let offset = head.length
-  for (const [index, operation] of operations.entries()) {
+  for (let index = 0; index < operations.length; index++) {
+    const operation = operations[index]!
     const distance = distances[index]
     if (distance === undefined) head[at++] = types[operation.type]
     else head[at++] = distance > 0 ? types.earlier : types.large
@@ -154,9 +161,8 @@ export function encodeGroup(
 
 /** Writes the checksums of a group whose operations were changed. `bytes` are its header and operations. */
 export function sealGroup(bytes: Uint8Array, salt: number): void {
-  const view = viewOf(bytes)
-  view.setUint32(32, crc32(bytes.subarray(groupHeaderBytes)), true)
-  view.setUint32(checksumAt, crc32(bytes.subarray(0, checksumAt), salt), true)
+  putUint32LittleEndian(bytes, 32, crc32Of(bytes, groupHeaderBytes, bytes.length))
+  putUint32LittleEndian(bytes, checksumAt, crc32Of(bytes, 0, checksumAt, salt))
 }
 
 /** Returns undefined if no intact header begins there. */

@@ -1,5 +1,6 @@
 /** Writes to LevelDB what the segments have: small values, and pointers to large ones. */
 import type { ClassicLevel } from 'classic-level'
+import { OutsideHeap } from './outside-heap.js'
 import { type IndexEntry, PendingEntries } from './pending-entries.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
@@ -47,6 +48,8 @@ const gatheredMax = 32
 export class IndexWriter {
   readonly #options: IndexWriterOptions
   readonly #pending = new PendingEntries()
+  readonly #keyCopy = new OutsideHeap()
+  readonly #valueCopy = new OutsideHeap()
   #queue: (Entries | (() => void))[] = []
   #working: Promise<void> | undefined
   #applied: Position
@@ -175,7 +178,8 @@ export class IndexWriter {
     // After a failure, nobody knows what LevelDB has.
     if (this.#hasFailed) return
     try {
-      const entries = some.flatMap((one) => one.entries)
+      const entries: IndexEntry[] = []
+      for (const one of some) for (const entry of one.entries) entries.push(entry)
       await this.#forget(entries)
       const { segments, flushBytes, onFull } = this.#options
       const isFull = this.#bufferBytes >= flushBytes
@@ -212,8 +216,9 @@ export class IndexWriter {
     for (const { key, value } of entries) {
       this.#bufferBytes += key.length + (value?.length ?? 0) + bytesPerEntry
       this.#unchanged?.delete(nameOf(key))
-      if (value === undefined) batch.del(key)
-      else batch.put(key, value)
+      // LevelDB's batch copies the bytes at once.
+      if (value === undefined) batch.del(this.#keyCopy.of(key))
+      else batch.put(this.#keyCopy.of(key), this.#valueCopy.of(value))
     }
     await batch.write()
   }

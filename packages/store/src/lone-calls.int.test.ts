@@ -3,6 +3,8 @@ import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
+import { Random } from '../../core/tests-support/random.js'
+import { ForgetfulDisk, faults } from '../tests-support/forgetful-disk.js'
 import { SegmentLevel, openLog } from './index.js'
 
 let stepMs = 0
@@ -18,25 +20,70 @@ afterEach(() => {
 })
 
 it.runIf(process.platform === 'linux').for([
-  { callers: 1, diskMs: 0, pooled: 2 },
-  { callers: 2, diskMs: 0, pooled: 32 },
-  { callers: 1, diskMs: 2, pooled: 32 },
+  { callers: 1, diskMs: 0, pooled: 1 },
+  { callers: 2, diskMs: 0, pooled: 64 },
+  { callers: 1, diskMs: 2, pooled: 64 },
 ])(
-  '$callers callers on a disk of $diskMs ms: $pooled of 32 commits use the pool',
+  '$callers callers on a disk of $diskMs ms: $pooled of 64 commits use the pool',
   async ({ callers, diskMs, pooled }) => {
     await using folder = await tempFolder()
     await using log = await openLog(folder.path)
     stepMs = diskMs
     const commit = async () => {
-      for (let count = 0; count < 32; count++) {
+      for (let count = 0; count < 64; count++) {
         await Promise.all(Array.from({ length: callers }, () => log.append('orders', 'Faust')))
       }
     }
-    await commit()
+    for (let round = 0; round < 3; round++) await commit()
     const writev = vi.spyOn(fs, 'writev')
     syncBuiltinESMExports()
     await commit()
     expect(writev).toHaveBeenCalledTimes(pooled)
+  },
+)
+
+async function withLoneAppends(path: string) {
+  const log = await openLog(path)
+  for (let count = 0; count < 20; count++) await log.append('orders', 'Faust')
+  return log
+}
+
+it
+  .runIf(process.platform === 'linux')
+  .for(faults.flatMap((fault) => [0, 1, 2].map((calls) => ({ fault, calls }))))(
+  'keeps each acknowledged lone append after the fault $fault in call $calls',
+  async ({ fault, calls }) => {
+    await using folder = await tempFolder()
+    using disk = new ForgetfulDisk(folder.path)
+    const log = await withLoneAppends(folder.path)
+    disk.fail(fault, calls)
+    let count = 20
+    const appendOn = async () => {
+      for (; count < 30; count++) await log.append('orders', 'Egmont')
+    }
+    await expect(appendOn()).rejects.toMatchObject({ code: 'GOETHE_WRITE_FAILED' })
+    disk.fail('end')
+    await log.close().catch(() => undefined)
+    disk.fail()
+    disk.losePower(new Random(calls))
+    await using again = await openLog(folder.path)
+    expect((await again.read('orders').toArray()).length - count).toBeOneOf(
+      fault === 'end' ? [0, 1] : [0],
+    )
+  },
+)
+
+it.runIf(process.platform === 'linux')(
+  'makes two system calls for a lone append: its group, and the watermark',
+  async () => {
+    await using folder = await tempFolder()
+    await using log = await withLoneAppends(folder.path)
+    const names = ['writevSync', 'writeSync', 'writev', 'fdatasync', 'readSync'] as const
+    const spies = names.map((name) => vi.spyOn(fs, name))
+    syncBuiltinESMExports()
+    await log.append('orders', 'Faust')
+    expect(spies.map(({ mock }) => mock.calls.length)).toEqual([1, 1, 0, 0, 0])
+    expect(spies[0]).toHaveLastReturnedWith(188)
   },
 )
 

@@ -6,6 +6,8 @@
 export class Pace {
   readonly #slowMs: number
   #left = 0
+  /** Operations that use the thread pool next time. They become more while the disk stays slow. */
+  #pause = pauseMin
   /** Operations since the last slow one. */
   #fast = Infinity
 
@@ -25,7 +27,11 @@ export class Pace {
     if (performance.now() - start <= this.#slowMs) this.#fast++
     else {
       // A single one may have met a garbage collection, or another process.
-      if (this.#fast < closeTogether) this.#left = operationsAfterSlow
+      if (this.#fast >= closeTogether) this.#pause = pauseMin
+      else {
+        this.#left = this.#pause
+        this.#pause = Math.min(4 * this.#pause, pauseMax)
+      }
       this.#fast = 0
     }
     return result
@@ -33,4 +39,5 @@ export class Pace {
 }
 
 const closeTogether = 16
-const operationsAfterSlow = 256
+const pauseMin = 16
+const pauseMax = 256

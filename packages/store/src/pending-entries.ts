@@ -11,10 +11,14 @@ export interface IndexEntry {
 /** Searching more entries takes longer than waiting for LevelDB. */
 const searchedMax = 2000
 
+const hashBits = 14
+
 export class PendingEntries {
   readonly #entries: IndexEntry[] = []
   /** Those of the first keys. Only reads compute them, so that a program that only writes pays nothing. */
   readonly #hashes: number[] = []
+  /** How often `#hashes` has each hash. So most keys need no search. */
+  readonly #counts = new Uint32Array(2 ** hashBits)
 
   get areFew(): boolean {
     return this.#entries.length <= searchedMax
@@ -27,7 +31,7 @@ export class PendingEntries {
   /** Forgets the oldest entries. */
   drop(count: number): void {
     this.#entries.splice(0, count)
-    this.#hashes.splice(0, count)
+    for (const hash of this.#hashes.splice(0, count)) this.#counts[hash]!--
   }
 
   /** The last entry of a key. */
@@ -35,8 +39,13 @@ export class PendingEntries {
     const entries = this.#entries
     const hashes = this.#hashes
     if (entries.length === 0) return undefined
-    while (hashes.length < entries.length) hashes.push(hashOf(entries[hashes.length]!.key))
+    while (hashes.length < entries.length) {
+      const next = hashOf(entries[hashes.length]!.key)
+      hashes.push(next)
+      this.#counts[next]!++
+    }
     const hash = hashOf(key)
+    if (this.#counts[hash] === 0) return undefined
     for (let at = entries.length - 1; at >= 0; at--) {
       if (hashes[at] === hash && compare(entries[at]!.key, key) === 0) return entries[at]
     }
@@ -52,7 +61,7 @@ export class PendingEntries {
 function hashOf(key: Uint8Array): number {
   let hash = 0
   for (let at = 0; at < key.length; at++) hash = (Math.imul(hash, 31) + key[at]!) | 0
-  return hash
+  return Math.imul(hash, 0x9e3779b1) >>> (32 - hashBits)
 }
 
 /** For short keys, a call of `Buffer.compare` takes several times as long. */

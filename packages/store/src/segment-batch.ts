@@ -3,7 +3,7 @@ import type { SegmentLevel } from './segment-level.js'
 import type { WriteOperation, WriteOptions } from './writer.js'
 import type { Database } from '@goethe/core'
 
-type ByteOperations = Parameters<NonNullable<ReturnType<Database['batch']>['setBytes']>>[0]
+export type ByteOperations = Parameters<NonNullable<ReturnType<Database['batch']>['setBytes']>>[0]
 
 export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>, K, V> {
   readonly #write: (operations: readonly WriteOperation[], options: WriteOptions) => Promise<void>
@@ -23,26 +23,10 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
    * than writing it. The caller must never change these bytes. Returns false if a hook has to see them.
    */
   setBytes(operations: ByteOperations): boolean {
-    if ((this.db.hooks.prewrite as { noop?: boolean }).noop !== true) return false
-    const encoding = this.db.keyEncoding('view')
-    this.#hasBytes = operations.length > 0
-    this.#operations = operations.map((operation) => {
-      const { type, key, options } = operation
-      const value = type === 'put' ? operation.value : undefined
-      // With what listeners of `write` expect.
-      return {
-        type,
-        key,
-        value,
-        replaces: options?.replaces,
-        checksum: options?.checksum,
-        within: options?.within,
-        keyEncoding: encoding,
-        valueEncoding: encoding,
-        encodedKey: key,
-        encodedValue: value,
-      } as WriteOperation
-    })
+    const written = writeOperations(this.db, operations)
+    if (written === undefined) return false
+    this.#hasBytes = written.length > 0
+    this.#operations = written
     return true
   }
 
@@ -81,4 +65,30 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
   _write(options: WriteOptions): Promise<void> {
     return this.#write(this.#operations, options)
   }
+}
+
+/** Returns undefined if a hook has to see the operations. */
+export function writeOperations(
+  level: { hooks: { prewrite: object }; keyEncoding(name: 'view'): object },
+  operations: ByteOperations,
+): WriteOperation[] | undefined {
+  if ((level.hooks.prewrite as { noop?: boolean }).noop !== true) return undefined
+  const encoding = level.keyEncoding('view')
+  return operations.map((operation) => {
+    const { type, key, options } = operation
+    const value = type === 'put' ? operation.value : undefined
+    // With what listeners of `write` expect.
+    return {
+      type,
+      key,
+      value,
+      replaces: options?.replaces,
+      checksum: options?.checksum,
+      within: options?.within,
+      keyEncoding: encoding,
+      valueEncoding: encoding,
+      encodedKey: key,
+      encodedValue: value,
+    } as WriteOperation
+  })
 }

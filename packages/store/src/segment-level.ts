@@ -21,7 +21,8 @@ import {
   views,
 } from './open-store.js'
 import { Pace } from './pace.js'
-import { SegmentBatch } from './segment-batch.js'
+import { OutsideHeap } from './outside-heap.js'
+import { type ByteOperations, SegmentBatch, writeOperations } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
 import { checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
@@ -67,9 +68,6 @@ interface ReadOptions {
 
 const keysNowMax = 32
 
-/** V8 keeps arrays of up to this many bytes in its heap. */
-const heapBytesMax = 64
-
 /** Number of keys that `clear` deletes at a time. */
 const clearKeysMax = 1000
 
@@ -82,8 +80,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly #isLocked: boolean
   readonly #getPace = new Pace(2)
   readonly #loop = new BusyLoop()
-  /** One for each length. */
-  readonly #keyCopies: Bytes[] = []
+  readonly #keyCopy = new OutsideHeap()
   #parts: OpenStore | undefined
   #damage: GoetheError | undefined
   #unlock: () => void = () => undefined
@@ -218,18 +215,10 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       keys.map((key) => {
         const entry = pending.find(key)
         return entry === undefined
-          ? index.getSync(this.#outsideHeap(key))
+          ? index.getSync(this.#keyCopy.of(key))
           : entry.value && Buffer.from(entry.value)
       }),
     )
-  }
-
-  /** Native code would first give a short array memory of its own, which takes longer than this copy. */
-  #outsideHeap(key: Bytes): Bytes {
-    if (key.length > heapBytesMax) return key
-    const copy = (this.#keyCopies[key.length] ??= Buffer.allocUnsafeSlow(key.length))
-    copy.set(key)
-    return copy
   }
 
   async _has(key: Bytes, { snapshot }: ReadOptions): Promise<boolean> {
@@ -288,6 +277,17 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         : { type: 'del', key }
     })
     return this.#write(copies, { sync })
+  }
+
+  /**
+   * Writes a batch at once. The caller must never change its bytes. Returns false if that might keep the event loop
+   * waiting, or has failed: the caller must then write the same operations with `batch`, in the same turn.
+   */
+  writeNow(operations: ByteOperations, sync: boolean): boolean {
+    const written = this.status === 'open' ? writeOperations(this, operations) : undefined
+    if (written === undefined || !this.#opened.writer.writeInline(written, sync)) return false
+    this.emit('write', written)
+    return true
   }
 
   _chainedBatch(): SegmentBatch<K, V> {

@@ -34,7 +34,7 @@ export const readNowMax = 256 * 1024
  * write needs no entry in the journal of the file system, which would also write out other files.
  */
 const filledBytes = 1024 * 1024
-const smallBytes = 32 * 1024
+export const smallBytes = 32 * 1024
 
 const suffix = '.segment'
 
@@ -111,12 +111,7 @@ export class Segment {
   /** Adds bytes at the end. With `sync`, resolves when all of the segment would survive a loss of power. */
   async append(
     parts: readonly Uint8Array[],
-    {
-      bytes,
-      sync,
-      isLone,
-      segmentBytes,
-    }: { bytes: number; sync: boolean; isLone: boolean; segmentBytes: number },
+    { bytes, sync, segmentBytes }: { bytes: number; sync: boolean; segmentBytes: number },
   ): Promise<void> {
     const at = this.end
     if (sync && this.durable === at && durableFlags !== undefined) {
@@ -126,12 +121,7 @@ export class Segment {
       const isFilling = bytes < smallBytes && at + bytes > this.#filled
       const ahead = isFilling ? zeros.subarray(0, Math.max(segmentBytes - at - bytes, 0)) : noBytes
       const written = ahead.length > 0 ? [...parts, ahead] : parts
-      const isQuick = isLone && bytes < smallBytes && !isFilling
-      const done = isQuick ? writeNow(this.#durableDescriptor, this.#syncedWrites, parts, at) : 0
-      if (done < bytes)
-        await this.#using(this.#durableFile, (file) =>
-          writeParts(file, behind(written, done), at + done),
-        )
+      await this.#using(this.#durableFile, (file) => writeParts(file, written, at))
       if (isFilling) this.#filled = at + bytes + ahead.length
       this.durable = at + bytes
     } else {
@@ -142,6 +132,19 @@ export class Segment {
       if (sync) await this.sync(at + bytes)
     }
     this.end = at + bytes
+  }
+
+  /** Like `append`. Returns false if that might keep the event loop waiting, or the disk took only a part. */
+  appendNow(parts: readonly Uint8Array[], bytes: number, sync: boolean): boolean {
+    const at = this.end
+    if (sync && (this.durable !== at || at + bytes > this.#filled)) return false
+    const written = sync
+      ? writeNow(this.#durableDescriptor, this.#syncedWrites, parts, at)
+      : writeNow(this.#descriptor, this.#writes, parts, at)
+    if (written < bytes) return false
+    this.end = at + bytes
+    if (sync) this.durable = this.end
+    return true
   }
 
   /** Makes everything durable that was written. */

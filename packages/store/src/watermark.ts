@@ -12,8 +12,7 @@
  */
 import { closeSync, constants, openSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
-import { crc32 } from 'node:zlib'
-import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
+import { crc32Of, putNumber, takeNumber, viewOf } from '@goethe/core/contract'
 import { readIfThere } from './files.js'
 import { markBytes } from './pointer.js'
 
@@ -34,7 +33,7 @@ export interface Reached {
 export async function readWatermark(directory: string): Promise<Reached | undefined> {
   const bytes = await readIfThere(join(directory, watermarkName))
   if (bytes?.length !== fileBytes) return undefined
-  if (bytes.readUInt32LE(checksumAt) !== crc32(bytes.subarray(0, checksumAt))) return undefined
+  if (bytes.readUInt32LE(checksumAt) !== crc32Of(bytes, 0, checksumAt)) return undefined
   return {
     mark: bytes.subarray(0, markBytes),
     durable: takeNumber(viewOf(bytes), durableAt),
@@ -46,7 +45,6 @@ export class Watermark {
   readonly #path: string
   readonly #bytes = Buffer.alloc(fileBytes)
   readonly #view = viewOf(this.#bytes)
-  readonly #checked = this.#bytes.subarray(0, checksumAt)
   #file: number | undefined
 
   constructor(directory: string, { mark, durable, checkpoint }: Reached) {
@@ -71,7 +69,7 @@ export class Watermark {
 
   #write(at: number, group: number): void {
     putNumber(this.#view, at, group)
-    this.#view.setUint32(checksumAt, crc32(this.#checked), true)
+    this.#view.setUint32(checksumAt, crc32Of(this.#bytes, 0, checksumAt), true)
     try {
       this.#file ??= openSync(this.#path, constants.O_WRONLY | constants.O_CREAT)
       writeSync(this.#file, this.#bytes, 0, fileBytes, 0)

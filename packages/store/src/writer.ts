@@ -13,7 +13,7 @@ import { type EncodedGroup, type Operation, type StoredOperation, encodeGroup } 
 import { type Index, IndexWriter } from './index-writer.js'
 import type { IndexEntry, PendingEntries } from './pending-entries.js'
 import type { Place, Pointers } from './pointer.js'
-import type { Segment } from './segment.js'
+import { type Segment, smallBytes } from './segment.js'
 import type { Segments } from './segments.js'
 import type { Position, StoreState } from './store-state.js'
 import type { WrittenOnce } from './written-once.js'
@@ -56,12 +56,13 @@ export interface WriterOptions {
 
 export interface WriteOptions {
   readonly sync?: boolean | undefined
-  /** True if the caller expects no other write meanwhile, so that a fast disk may keep the event loop waiting. */
-  readonly isLone?: boolean | undefined
 }
 
-interface Write extends WriteOptions {
+interface Batch {
   readonly operations: readonly WriteOperation[]
+}
+
+interface Write extends Batch, WriteOptions {
   resolve(): void
   reject(error: unknown): void
 }
@@ -135,11 +136,33 @@ export class Writer {
    * Writes all operations or none, after those of earlier calls. With `sync`, resolves when they would
    * survive a loss of power. After a failure all further writes reject.
    */
-  write(operations: readonly WriteOperation[], { sync, isLone }: WriteOptions): Promise<void> {
+  write(operations: readonly WriteOperation[], { sync }: WriteOptions): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ operations, sync, isLone, resolve, reject })
+      this.#waiting.push({ operations, sync, resolve, reject })
       if (!this.#isWriting) void this.#work()
     })
+  }
+
+  /** Like `write`, for a small batch that meets no other. Returns false if the caller must use `write`. */
+  writeInline(operations: readonly WriteOperation[], sync: boolean): boolean {
+    const { segments, segmentBytes } = this.#options
+    const segment = segments.current
+    if (this.#isWriting || !this.#hasWritten || this.#failure !== undefined) return false
+    if (segment === undefined || segment.end >= segmentBytes || this.#index.isFull) return false
+    if (bytesOf(operations) >= smallBytes || (sync && !segments.isSyncedBefore)) return false
+    if (this.#loop.needsTurn()) return false
+    const batches = [{ operations }]
+    const groups = this.#encode(batches, segment)
+    const begin = segment.end
+    try {
+      if (!segment.appendNow(groups[0]!.parts, groups[0]!.bytes, sync)) return false
+    } catch (cause) {
+      this.#fail(cause)
+      this.exclusively(() => segment.cut(begin)).catch(nothing)
+      return false
+    }
+    this.#noteWritten(batches, groups, segment, begin, sync)
+    return true
   }
 
   /** Makes all writes durable that have resolved. Later ones go on meanwhile. */
@@ -299,27 +322,37 @@ export class Writer {
       const sync = this.#group === 0 || writes.some((write) => write.sync === true)
       const { segments, segmentBytes } = this.#options
       if (sync && !segments.isSyncedBefore) await segments.sync()
-      const isLone = writes.length === 1 && writes[0]!.isLone === true
       const begin = segment.end
       const parts = groups.flatMap((group) => group.parts)
       try {
-        await segment.append(parts, { bytes, sync, isLone, segmentBytes })
+        await segment.append(parts, { bytes, sync, segmentBytes })
       } catch (error) {
         // Frees what a full disk has taken, which LevelDB may need.
         await segment.cut(begin).catch(nothing)
         throw error
       }
-      this.#group += groups.length
-      if (sync) {
-        this.#noteDurable(this.#group)
-        if (segment.end > segmentBytes / 2) segments.prepare()
-      }
-      this.#index.add(this.#entriesOf(writes, groups, segment, begin))
+      this.#noteWritten(writes, groups, segment, begin, sync)
       for (const { resolve } of writes) resolve()
     } catch (cause) {
       this.#fail(cause)
       for (const { reject } of writes) reject(this.#failure)
     }
+  }
+
+  #noteWritten(
+    writes: readonly Batch[],
+    groups: readonly EncodedGroup[],
+    segment: Segment,
+    begin: number,
+    sync: boolean,
+  ): void {
+    const { segments, segmentBytes } = this.#options
+    this.#group += groups.length
+    if (sync) {
+      this.#noteDurable(this.#group)
+      if (segment.end > segmentBytes / 2) segments.prepare()
+    }
+    this.#index.add(this.#entriesOf(writes, groups, segment, begin))
   }
 
   #noteDurable(group: number): void {
@@ -338,7 +371,7 @@ export class Writer {
     return next
   }
 
-  #encode(writes: readonly Write[], { salt, number, end }: Segment): EncodedGroup[] {
+  #encode(writes: readonly Batch[], { salt, number, end }: Segment): EncodedGroup[] {
     const { largeBytes, pointers, writtenOnce } = this.#options
     const isLarge = (key: Uint8Array, value: Uint8Array): boolean => {
       if (this.#journal.has(key)) return true
@@ -359,7 +392,7 @@ export class Writer {
 
   /** `begin` is where the first group begins. */
   #entriesOf(
-    writes: readonly Write[],
+    writes: readonly Batch[],
     groups: readonly EncodedGroup[],
     segment: Segment,
     begin: number,
@@ -367,9 +400,11 @@ export class Writer {
     const { writtenOnce, onTrimmed } = this.#options
     const entries: IndexEntry[] = []
     let offset = begin
-    for (const [index, { operations }] of writes.entries()) {
+    for (let index = 0; index < writes.length; index++) {
+      const { operations } = writes[index]!
       const { large, bytes } = groups[index]!
-      for (const [at, operation] of operations.entries()) {
+      for (let at = 0; at < operations.length; at++) {
+        const operation = operations[at]!
         const { type, key } = operation
         const value = large[at]
         const isEntry = this.#journal.has(key)

@@ -46,7 +46,7 @@ export class CommitsUnderWay {
    * producers.
    */
   remove(plan: CommitPlan): void {
-    this.#plans.delete(plan)
+    if (!this.#plans.delete(plan)) return
     if (this.#lastId === plan.lastId) this.#lastId = undefined
     for (const { state } of plan.topics) {
       if (this.#heads.get(state.topic)?.plan === plan) this.#heads.delete(state.topic)

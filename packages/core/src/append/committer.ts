@@ -134,14 +134,17 @@ export class Committer {
   /** Rejects new work with that reason; resolves when all earlier work is finished. */
   close(reason: () => GoetheError): Promise<void> {
     this.#closed = reason
-    return this.#idle?.promise ?? Promise.resolve()
+    return this.#isIdle ? done : (this.#idle ??= new Idle()).promise
+  }
+
+  get #isIdle(): boolean {
+    return !this.#beginning && this.#queue.isEmpty && this.#underWay.count === 0
   }
 
   #schedule(): void {
     if (this.#beginning) return
     this.#beginning = true
-    this.#idle ??= new Idle()
-    void Promise.resolve().then(() => this.#begin())
+    void done.then(() => void this.#begin())
   }
 
   /** Starts commits as long as there is work and another commit may be in flight. */
@@ -159,13 +162,13 @@ export class Committer {
       const alone = taken.some((work) => changesMore(work) || this.#mustRead(work))
       if (alone) await this.#written
       // After a failed commit nothing more is prepared, because its changes would never be written.
-      const isReady = this.#failure !== undefined || this.#preparation.isDone(taken)
+      const isReady = this.#failure !== undefined || this.#preparation.runNow(taken)
       const ready = isReady ? taken : await this.#preparation.run(taken)
       this.#written = this.#commit(taken, ready)
       if (alone) await this.#written
     }
     this.#beginning = false
-    if (!this.#queue.isEmpty || this.#underWay.count > 0) return
+    if (!this.#isIdle) return
     this.#idle?.end()
     this.#idle = undefined
   }
@@ -181,6 +184,7 @@ export class Committer {
    * failed too.
    */
   async #commit(taken: readonly Work[], ready: readonly Work[]): Promise<boolean> {
+    const { store } = this.#options
     const before = this.#underWay.count === 0 ? undefined : this.#written
     let plan: CommitPlan | undefined
     try {
@@ -189,19 +193,18 @@ export class Committer {
       plan = this.#plan(ready, this.#options.clock.now())
       const isLazy = ready.every(({ options }) => options?.isLazy?.() === true)
       if (taken.length > 1 || before !== undefined) this.#contention.note()
-      const isLone = this.#contention.isLone()
-      const writing =
-        plan.operations.length > 0
-          ? this.#options.store.write(plan.operations, isLazy, isLone)
-          : done
-      this.#underWay.add(plan)
-      // No commit after a failed one is acknowledged, but the store may report how each of them
-      // ended.
-      if (before !== undefined) {
-        writing.catch(() => undefined)
-        if (!(await before)) throw await writing.then(outOfOrder, rejectionOf)
+      const isLone = this.#contention.isLone() && plan.operations.length > 0
+      if (!isLone || !store.writeNow(plan.operations, isLazy)) {
+        const writing = plan.operations.length > 0 ? store.write(plan.operations, isLazy) : done
+        this.#underWay.add(plan)
+        // No commit after a failed one is acknowledged, but the store may report how each of them
+        // ended.
+        if (before !== undefined) {
+          writing.catch(() => undefined)
+          if (!(await before)) throw await writing.then(outOfOrder, rejectionOf)
+        }
+        await writing
       }
-      await writing
       if (!this.#queue.isEmpty) this.#contention.note()
       this.#settle(ready, plan, begunMs)
       return true
@@ -239,7 +242,8 @@ export class Committer {
     })
     this.#conflicts.clear()
     if (plan.events > 0) ages.noteCommit(plan.lastId, plan.blocks)
-    for (const [index, work] of works.entries()) {
+    for (let index = 0; index < works.length; index++) {
+      const work = works[index]!
       if (work.options?.operations === undefined || plan.outcomes[index] instanceof Error) continue
       for (const operation of work.options.operations()) plan.operations.push(operation)
     }
@@ -248,7 +252,8 @@ export class Committer {
 
   #settle(works: readonly Work[], plan: CommitPlan, begunMs: number): void {
     let confirmed: Promise<void> | undefined
-    for (const [index, work] of works.entries()) {
+    for (let index = 0; index < works.length; index++) {
+      const work = works[index]!
       const outcome = plan.outcomes[index]!
       work.settle()
       if (!Array.isArray(outcome)) work.reject(outcome)

@@ -3,7 +3,7 @@
  * saves a third of the time. But other callers could not gather for the next commit meanwhile, and would not even
  * be noticed. So some commits never count as alone.
  */
-const calmCommits = 16
+import { calmCommits, commitsPerProbe } from '../limits.js'
 
 export class Contention {
   /** Commits since one has met other work. */
@@ -16,6 +16,6 @@ export class Contention {
 
   /** Call it once for each commit. */
   isLone(): boolean {
-    return ++this.#calm > calmCommits && this.#calm % calmCommits !== 0
+    return ++this.#calm > calmCommits && this.#calm % commitsPerProbe !== 0
   }
 }

@@ -31,16 +31,16 @@ export class WorkPreparation {
     this.#producers.unpin()
   }
 
-  /** True if nothing needs to be read, which is the hot path. */
-  isDone(works: readonly Work[]): boolean {
+  /** Loads what it can at once. True if that was everything, which is the hot path. */
+  runNow(works: readonly Work[]): boolean {
     for (const work of works) {
       if (work.options?.prepare !== undefined) return false
       for (const part of work.parts) {
         const { topic, producer } = part
-        if (this.#states.peek(topic) === undefined) return false
+        if (this.#states.loadNow(topic) === undefined) return false
         if (part.unless !== undefined && !this.#conflicts.isFree(part)) return false
         if (producer === undefined) continue
-        if (this.#producers.peek(producerName(topic, producer.id)) === undefined) return false
+        if (this.#producers.loadNow(producerName(topic, producer.id)) === undefined) return false
       }
     }
     return true

@@ -48,6 +48,23 @@ export class LoadedStates<State> {
     return entry.state
   }
 
+  /** The state, if it is loaded or can be loaded at once. Otherwise use `load`, which also reports errors. */
+  loadNow(name: string): State | undefined {
+    const known = this.peek(name)
+    if (known !== undefined || this.#loading.has(name)) return known
+    try {
+      const state = this.readNow(name)
+      return state && this.#keep(name, state)
+    } catch {
+      return undefined
+    }
+  }
+
+  /** Returns undefined if the state needs `read`. */
+  protected readNow(_name: string): State | undefined {
+    return undefined
+  }
+
   /** Rejects as `read` does. That is called only if the state is neither loaded nor being loaded. */
   async load(name: string, read = this.#read): Promise<State> {
     const known = this.peek(name)
@@ -88,14 +105,18 @@ export class LoadedStates<State> {
         this.#stale.delete(name)
         const state = await read(name)
         if (this.#stale.delete(name)) continue
-        this.#new.set(name, { state, loaded: this.#loads++, isUsed: false })
-        this.#evict()
-        return state
+        return this.#keep(name, state)
       }
     } finally {
       // At once, because the state may be evicted already: a later call must load it again.
       this.#loading.delete(name)
     }
+  }
+
+  #keep(name: string, state: State): State {
+    this.#new.set(name, { state, loaded: this.#loads++, isUsed: false })
+    this.#evict()
+    return state
   }
 
   #find(name: string): Entry<State> | undefined {

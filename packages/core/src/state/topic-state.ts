@@ -103,6 +103,15 @@ export class TopicStates extends LoadedStates<TopicState> {
     return { state, entries: state.record === undefined ? [] : await this.#entries(state) }
   }
 
+  /** A new topic needs no more than one look at its record. */
+  protected override readNow(topic: string): TopicState | undefined {
+    const store = this.#store
+    const found = this.census.excludes(topic)
+      ? store.getNow([store.keyspaces.topics.key(topic)])
+      : undefined
+    return found && found[0] === undefined ? new TopicState(topic, store) : undefined
+  }
+
   async #read(
     topic: string,
     lastBlock: (state: TopicState) => Promise<StoreEntry | undefined>,

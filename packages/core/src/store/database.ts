@@ -51,6 +51,8 @@ export interface Database {
   snapshot(): DatabaseSnapshot
   /** Creates an atomic batch. */
   batch(): DatabaseBatch
+  /** Added by Goethe: writes a batch at once. After false, the caller writes the same operations with `batch`. */
+  writeNow?(operations: readonly ByteOperation[], sync: boolean): boolean
   keyEncoding(): { readonly name: string }
   valueEncoding(): { readonly name: string }
   /** The database emits `write` after each write. */
@@ -168,7 +170,7 @@ export interface DatabaseBatch {
   /** Added by Goethe: takes all operations at once, without encodings. Returns false if it cannot. */
   setBytes?(operations: readonly ByteOperation[]): boolean
   /** With `sync`, resolves once the batch is on the disk, if the database supports that. */
-  write(options: { sync: boolean; isLone?: boolean }): Promise<void>
+  write(options: { sync: boolean }): Promise<void>
   /** Drops a batch that was not written. */
   close(): Promise<void>
 }

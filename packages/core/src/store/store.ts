@@ -39,7 +39,6 @@ export type StoreOperation =
   | { type: 'del'; key: unknown; options?: OperationOptions }
 
 const lazyWrite = { sync: false }
-const loneWrite = { sync: true, isLone: true }
 
 export class Store {
   readonly root: Database
@@ -204,9 +203,9 @@ export class Store {
 
   /**
    * Writes all operations or none, with the log's durability. A `lazy` write does not wait for the
-   * disk. For `isLone`, see `Contention`.
+   * disk.
    */
-  async write(operations: readonly StoreOperation[], lazy = false, isLone = false): Promise<void> {
+  async write(operations: readonly StoreOperation[], lazy = false): Promise<void> {
     if (this.#withNextWrite !== undefined) operations = [this.#withNextWrite, ...operations]
     const batch = this.root.batch()
     try {
@@ -217,8 +216,13 @@ export class Store {
       throw error
     }
     this.#withNextWrite = undefined
-    const usual = isLone && this.#writeOptions.sync ? loneWrite : this.#writeOptions
-    await (this.#lastWrite = batch.write(lazy ? lazyWrite : usual))
+    await (this.#lastWrite = batch.write(lazy ? lazyWrite : this.#writeOptions))
+  }
+
+  /** Like `write`, at once. Returns false if the caller must use `write`. */
+  writeNow(operations: readonly StoreOperation[], lazy: boolean): boolean {
+    if (this.#withNextWrite !== undefined || !operations.every(isBytes)) return false
+    return this.root.writeNow?.(operations, this.#writeOptions.sync && !lazy) === true
   }
 
   /** Resolves when the writes under way have ended. A read may find their entries before that. */
