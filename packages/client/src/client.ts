@@ -44,7 +44,6 @@ import type {
 import {
   type AppendPart,
   AppendReceipt,
-  Reader,
   checkAppend,
   checkAppendAll,
   checkOptions,
@@ -79,6 +78,7 @@ import { closedError, isUnknownMethod } from './connection/failures.js'
 import { grpcCursor } from './grpc-cursor.js'
 import type { CheckedConnectOptions } from './options.js'
 import { ReadSource } from './read-source.js'
+import { RemoteReader } from './remote-reader.js'
 import { RemoteConsumer } from './consume/remote-consumer.js'
 import { type RemoteCursor, remoteCursor } from './remote-cursor.js'
 import { type ServerStatus, statusFromMessage } from './server-status.js'
@@ -168,13 +168,13 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     if (this.#closing !== undefined) throw closedError()
     const { bounds, reverse, follow, consistency } = checkRead(topics, options)
     const { from, signal } = options
-    const open = (): Promise<ReadSource> => {
+    const open = (): ReadSource => {
       this.#assertOpen()
       const { limit, to, match } = bounds
       const request = { topics, match, from, to, reverse, limit, follow, consistency, signal }
-      return Promise.resolve(new ReadSource(this.#connection, request))
+      return new ReadSource(this.#connection, request)
     }
-    return new Reader<EventOf<Shape>>(open, bounds)
+    return new RemoteReader<EventOf<Shape>>(open, bounds)
   }
 
   seek(topic: string, position: Position, options?: SeekOptions): Promise<LogEvent | undefined> {

@@ -7,12 +7,14 @@ import type {
   AbortSignalLike,
   Consistency,
   GoetheError,
+  LogEvent,
   Position,
   TopicSelector,
 } from '@goethe/core'
 import type { BlockRange, CheckedQuery, RangeSource } from '@goethe/core/contract'
 import {
   type ReadMessage,
+  type ReadPage,
   consistencyToMessage,
   create,
   eventLogMethods,
@@ -64,6 +66,8 @@ export class ReadSource implements RangeSource {
   #mayUsePage: boolean
   /** True once a page had all events that were left. */
   #isComplete = false
+  /** The answer to `load`, which `next` takes first. */
+  #firstPage: Promise<ReadPage | undefined> | undefined
   #leavePage: () => void = () => undefined
   readonly #stopListening: () => void
   /** Releases the waiting appends; called once the end of the log is known. */
@@ -82,9 +86,22 @@ export class ReadSource implements RangeSource {
     if (request.follow && request.from === 'end') this.#letAppendsGo = connection.gate.hold()
   }
 
+  /** Resolves with all events if the server sends them at once. Otherwise `next` goes on, and reports errors. */
+  async load(): Promise<LogEvent[] | undefined> {
+    if (!this.#mayUsePage) return undefined
+    this.#deadline = deadlineOf(this.#connection)
+    try {
+      const page = await (this.#firstPage = this.#askForPage(true))
+      assertGoingOn(this.#connection, this.#request.signal)
+      return page?.loaded
+    } catch {
+      return undefined
+    }
+  }
+
   async next(): Promise<BlockRange[] | undefined> {
     // The deadline measures only the time of the server, not that of the caller between two calls.
-    this.#deadline = deadlineOf(this.#connection)
+    if (this.#firstPage === undefined) this.#deadline = deadlineOf(this.#connection)
     if (this.#left === 0) this.#continue()
     while (!this.#ended && this.#left > 0) {
       assertGoingOn(this.#connection, this.#request.signal)
@@ -92,7 +109,7 @@ export class ReadSource implements RangeSource {
         const next = await this.#receive()
         if (this.#ended) return undefined
         assertGoingOn(this.#connection, this.#request.signal)
-        if (next === undefined) return await this.#end()
+        if (next === undefined) return this.#end()
         this.#failures = 0
         this.#deadline = deadlineOf(this.#connection)
         const { ranges, beganAfter } = next
@@ -108,8 +125,8 @@ export class ReadSource implements RangeSource {
     return undefined
   }
 
-  async close(): Promise<void> {
-    await this.#end()
+  close(): Promise<void> {
+    return Promise.resolve(this.#end())
   }
 
   /**
@@ -123,14 +140,13 @@ export class ReadSource implements RangeSource {
     this.#left = this.#request.limit
   }
 
-  async #end(): Promise<undefined> {
+  #end(): undefined {
     this.#ended = true
     this.#letAppendsGo()
     this.#stopListening()
     this.#leavePage()
     this.#stream?.leave()
     this.#stream = undefined
-    return Promise.resolve(undefined)
   }
 
   /** Receives the next message, within the deadline if there is one. */
@@ -158,17 +174,20 @@ export class ReadSource implements RangeSource {
 
   async #receivePage(): Promise<ReadMessage | undefined> {
     this.#mayUsePage = false
-    const left = new Promise<undefined>((resolve) => {
-      this.#leavePage = () => {
-        resolve(undefined)
-      }
-    })
-    const { pages } = this.#connection
-    const read = pages.read(this.#message(), this.#deadline, this.#request.signal)
-    const page = await Promise.race([read, left])
+    const asked = this.#firstPage ?? this.#askForPage(false)
+    this.#firstPage = undefined
+    const page = await asked
     if (page === undefined) return undefined
     this.#isComplete = !page.more
     return page.read
+  }
+
+  #askForPage(load: boolean): Promise<ReadPage | undefined> {
+    return new Promise((resolve, reject) => {
+      this.#leavePage = () => resolve(undefined)
+      const request = { read: this.#message(), load }
+      this.#connection.pages.read(request, this.#deadline, this.#request.signal).then(resolve, reject)
+    })
   }
 
   async #open(): Promise<ReadStream> {

@@ -14,7 +14,7 @@ export { Block, blockHeaderBytes, encodeBlock, payloadBytesInBlock } from './for
 export { encodeAttributes } from './format/encode-attributes.js'
 export { BlockError } from './format/block-error.js'
 export { EventAttributes } from './api/event-attributes.js'
-export { partsOf } from './format/block-parts.js'
+export { encodeEvents, partsOf } from './format/block-parts.js'
 export { BlockRange } from './format/block-range.js'
 export { crc32Of } from './format/crc32.js'
 export { putUint32LittleEndian } from './format/fixed-integers.js'

@@ -1,9 +1,11 @@
 /** Hand-written codec for the answers of ReadPages, which carry answers of Read. */
+import type { LogEvent } from '@goethe/core'
+import { decodeLoadedEvents, loadedEventsOf } from './loaded-events-codec.js'
 import { MessageReader } from './message-reader.js'
 import { MessageWriter, bytesFieldSize, varintFieldSize } from './message-writer.js'
 import { type ReadMessage, decodeRead, encodeRead } from './read-codec.js'
 
-const fields = { pages: 0x0a, page: { number: 0x08, read: 0x12, more: 0x18 } } as const
+const fields = { pages: 0x0a, page: { number: 0x08, read: 0x12, more: 0x18, loaded: 0x22 } } as const
 
 /** The beginning of a read. */
 export interface ReadPage {
@@ -12,24 +14,29 @@ export interface ReadPage {
   readonly read: ReadMessage
   /** True if the read may have more events. */
   readonly more: boolean
+  /** In place of `read`: all events of the read, at least one. */
+  readonly loaded?: LogEvent[] | undefined
 }
 
 export function encodePages(pages: readonly ReadPage[]): Uint8Array {
-  const encoded = pages.map(({ number, read, more }) => {
-    const bytes = encodeRead(read)
-    const size = varintFieldSize(number) + bytesFieldSize(bytes.length) + (more ? 2 : 0)
-    return { number, bytes, more, size }
+  const encoded = pages.map(({ number, read, more, loaded }) => {
+    const content = loaded === undefined ? contentOf(read) : loadedEventsOf(loaded)
+    const tag = loaded === undefined ? fields.page.read : fields.page.loaded
+    const size = varintFieldSize(number) + bytesFieldSize(content.size) + (more ? 2 : 0)
+    return { number, tag, content, more, size }
   })
   const writer = new MessageWriter(encoded.reduce((sum, { size }) => sum + bytesFieldSize(size), 0))
-  for (const { number, bytes, more, size } of encoded) {
-    writer
-      .varint(fields.pages)
-      .varint(size)
-      .varintField(fields.page.number, number)
-      .bytesField(fields.page.read, bytes)
-      .varintField(fields.page.more, more ? 1 : 0)
+  for (const { number, tag, content, more, size } of encoded) {
+    writer.varint(fields.pages).varint(size).varintField(fields.page.number, number)
+    content.write(writer.varint(tag).varint(content.size))
+    writer.varintField(fields.page.more, more ? 1 : 0)
   }
   return writer.bytes
+}
+
+function contentOf(read: ReadMessage): ReturnType<typeof loadedEventsOf> {
+  const bytes = encodeRead(read)
+  return { size: bytes.length, write: (writer) => void writer.raw(bytes) }
 }
 
 /** Blocks are views of the message. Throws MessageError or BlockError. */
@@ -50,11 +57,13 @@ function readPage(reader: MessageReader): ReadPage {
   let number = 0
   let read: ReadMessage = { ranges: [], beganAfter: undefined }
   let more = false
+  let loaded: LogEvent[] | undefined
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.page.number) number = reader.varint()
     else if (tag === fields.page.read) read = decodeRead(reader.view())
     else if (tag === fields.page.more) more = reader.varint() !== 0
+    else if (tag === fields.page.loaded) loaded = decodeLoadedEvents(reader.view())
     else reader.skip(tag)
   }
-  return { number, read, more }
+  return { number, read, more, loaded }
 }

@@ -14,6 +14,11 @@ import { before } from './waiting.js'
 /** The server limits the items of a message. */
 const pagesPerMessage = 500
 
+interface PageRequest {
+ readonly read: messages.ReadRequest
+ readonly load: boolean
+}
+
 type PagesCall = ClientDuplexStream<messages.ReadPagesRequest, readonly ReadPage[]>
 
 /** An idle stream ends after this time, because it would keep the process alive. */
@@ -35,7 +40,7 @@ export class ReadPages {
    * if the server refuses this client.
    */
   async read(
-    request: messages.ReadRequest,
+    request: PageRequest,
     deadline: number,
     signal: AbortSignalLike | undefined,
   ): Promise<ReadPage | undefined> {
@@ -132,7 +137,7 @@ class PageStream {
   }
 
   /** Resolves with undefined if the stream ends without an answer. */
-  ask(read: messages.ReadRequest): Promise<ReadPage | undefined> {
+  ask({ read, load }: PageRequest): Promise<ReadPage | undefined> {
     if (this.#isOver) return Promise.resolve(undefined)
     const number = ++this.#asked
     if (this.#unsent.length === 0) {
@@ -142,7 +147,7 @@ class PageStream {
         this.#send()
       })
     }
-    this.#unsent.push(create(messages.PageRequestSchema, { number: BigInt(number), read }))
+    this.#unsent.push(create(messages.PageRequestSchema, { number: BigInt(number), read, load }))
     return new Promise((resolve, reject) => {
       this.#waiting.set(number, { resolve, reject })
     })

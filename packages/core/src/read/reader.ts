@@ -36,7 +36,7 @@ export interface RangeSource {
 export type OpenSource = () => Promise<RangeSource>
 
 /** Returns all events of a read if the log has a faster way to them than an iteration. */
-export type Shortcut = () => LogEvent[] | undefined | Promise<LogEvent[] | undefined>
+export type Shortcut = (bytesMax?: number) => LogEvent[] | undefined | Promise<LogEvent[] | undefined>
 
 /** Small blocks are joined into arrays of up to this many events. */
 const batchEvents = 256
@@ -79,6 +79,11 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
     } finally {
       await ranges.close()
     }
+  }
+
+  /** Like `toArray`, for a server. Returns undefined if the read needs an iteration, or has too many bytes. */
+  load(bytesMax: number): ReturnType<Shortcut> {
+    return this.#shortcut?.(bytesMax)
   }
 
   async toArray(): Promise<Event[]> {

@@ -1,6 +1,7 @@
 /** ReadPages: answers many short reads through one stream. */
 import type { ServerDuplexStream } from '@grpc/grpc-js'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { LogEvent } from '@goethe/core'
 import type { BlockRange } from '@goethe/core/contract'
 import {
   type ReadPage,
@@ -22,6 +23,11 @@ const pageBytes = 64 * 1024
 
 /** Reads of one stream that run at the same time; it limits the memory for their pages. */
 const pagesAtATime = 64
+
+/** About what the id and the sequence of a loaded event take. */
+const bytesPerEvent = 12
+
+const nothingRead: ReadPage['read'] = { ranges: [], beganAfter: undefined }
 
 export async function readPages(call: StreamCall, stream: PageStream): Promise<void> {
   const { signal, context } = call
@@ -58,34 +64,47 @@ export async function readPages(call: StreamCall, stream: PageStream): Promise<v
 }
 
 async function pageOf(call: StreamCall, request: messages.PageRequest): Promise<ReadPage> {
-  const number = Number(request.number)
   try {
-    return { number, ...(await readPage(call, request.read)) }
+    return await readPage(call, request)
   } catch {
     // The caller asks again with Read, which reports errors.
-    return { number, read: { ranges: [], beganAfter: undefined }, more: true }
+    return { number: Number(request.number), read: nothingRead, more: true }
   }
 }
 
 async function readPage(
   { log, context, identity, signal }: StreamCall,
-  request: messages.ReadRequest | undefined,
-): Promise<Pick<ReadPage, 'read' | 'more'>> {
-  const read = notEmpty(request, 'The read')
+  request: messages.PageRequest,
+): Promise<ReadPage> {
+  const number = Number(request.number)
+  const read = notEmpty(request.read, 'The read')
   context.admission.request(identity)
   const topics = notEmpty(selectorFromMessage(read.topics), 'Which topics to read')
   const options = readOptions(read, positionFromMessage(read.from), signal)
+  const reader = log.read(topics, { ...options, follow: false })
+  const loaded = request.load ? await reader.load?.(pageBytes) : undefined
+  const loadedBytes = loaded === undefined ? Infinity : bytesOfEvents(loaded)
+  if (loaded !== undefined && loadedBytes <= pageBytes) {
+    context.metrics.read('grpc', loaded.length, loadedBytes)
+    return { number, read: nothingRead, more: false, loaded: loaded.length > 0 ? loaded : undefined }
+  }
   const ranges: BlockRange[] = []
   let bytes = 0
   let more = false
-  for await (const some of log.read(topics, { ...options, follow: false }).blocks()) {
+  for await (const some of reader.blocks()) {
     for (const range of some) ranges.push(...sentRanges(range, read))
     bytes = bytesIn(ranges)
     more = bytes >= pageBytes
     if (more) break
   }
   context.metrics.read('grpc', eventsIn(ranges), bytes)
-  return { read: { ranges, beganAfter: undefined }, more }
+  return { number, read: { ranges, beganAfter: undefined }, more }
+}
+
+function bytesOfEvents(events: readonly LogEvent[]): number {
+  let bytes = events.length * bytesPerEvent
+  for (const { payload, attributes } of events) bytes += payload.length + (attributes?.size ?? 0)
+  return bytes
 }
 
 /** Sends pages as they get ready. One message holds all that are. */

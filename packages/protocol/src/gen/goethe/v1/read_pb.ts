@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/read.proto.
  */
 export const file_goethe_v1_read: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb2V0aGUvdjEvcmVhZC5wcm90bxIJZ29ldGhlLnYxIjcKCFNlbGVjdG9yEg8KBXRvcGljGAEgASgJSAASEAoGcHJlZml4GAIgASgJSABCCAoGdG9waWNzIigKCVF1ZXJ5SXRlbRINCgV0eXBlcxgBIAMoCRIMCgR0YWdzGAIgAygJInYKCFBvc2l0aW9uEh8KBGVkZ2UYASABKA4yDy5nb2V0aGUudjEuRWRnZUgAEgwKAmlkGAIgASgGSAASEgoIc2VxdWVuY2UYAyABKARIABIPCgVhZnRlchgEIAEoBkgAEhAKBmN1cnNvchgFIAEoCUgAQgQKAmF0IqkCCgtSZWFkUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISIQoEZnJvbRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIPCgJ0bxgDIAEoBkgAiAEBEg8KB3JldmVyc2UYBCABKAgSEgoFbGltaXQYBSABKARIAYgBARIOCgZmb2xsb3cYBiABKAgSKwoLY29uc2lzdGVuY3kYByABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSIwoFbWF0Y2gYCCADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEhIKCmF0dHJpYnV0ZXMYCSABKAgSFQoNbWVyZ2VkX2Jsb2NrcxgKIAEoCEIFCgNfdG9CCAoGX2xpbWl0Il8KDFJlYWRSZXNwb25zZRIlCgZibG9ja3MYASADKAsyFS5nb2V0aGUudjEuQmxvY2tSYW5nZRIYCgtiZWdhbl9hZnRlchgCIAEoBkgAiAEBQg4KDF9iZWdhbl9hZnRlciI5ChBSZWFkUGFnZXNSZXF1ZXN0EiUKBXBhZ2VzGAEgAygLMhYuZ29ldGhlLnYxLlBhZ2VSZXF1ZXN0IkMKC1BhZ2VSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIkCgRyZWFkGAIgASgLMhYuZ29ldGhlLnYxLlJlYWRSZXF1ZXN0IjMKEVJlYWRQYWdlc1Jlc3BvbnNlEh4KBXBhZ2VzGAEgAygLMg8uZ29ldGhlLnYxLlBhZ2UiSwoEUGFnZRIOCgZudW1iZXIYASABKAQSJQoEcmVhZBgCIAEoCzIXLmdvZXRoZS52MS5SZWFkUmVzcG9uc2USDAoEbW9yZRgDIAEoCCJnCgpCbG9ja1JhbmdlEg0KBXRvcGljGAEgASgJEiQKBWJsb2NrGAIgASgLMhUuZ29ldGhlLnYxLkV2ZW50QmxvY2sSDAoEZnJvbRgDIAEoDRIPCgJ0bxgEIAEoDUgAiAEBQgUKA190byKqAQoKRXZlbnRCbG9jaxIQCghmaXJzdF9pZBgBIAEoBhIWCg5maXJzdF9zZXF1ZW5jZRgCIAEoBhINCgVjb3VudBgDIAEoBxIQCghjaGVja3N1bRgEIAEoBxIQCghwYXlsb2FkcxgFIAMoDBIuCgphdHRyaWJ1dGVzGAYgASgLMhouZ29ldGhlLnYxLkJsb2NrQXR0cmlidXRlcxIPCgdpZF9nYXBzGAcgAygEImIKD0Jsb2NrQXR0cmlidXRlcxINCgV0eXBlcxgBIAMoCRIMCgR0YWdzGAIgAygJEg8KB3R5cGVfb2YYAyADKA0SDwoHdGFnc19vZhgEIAMoDRIQCghtZXRhZGF0YRgFIAMoCSJzCgVFdmVudBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIQCghzZXF1ZW5jZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMEgwKBHR5cGUYBSABKAkSDAoEdGFncxgGIAMoCRIQCghtZXRhZGF0YRgHIAEoCSKVAQoLU2Vla1JlcXVlc3QSDQoFdG9waWMYASABKAkSJQoIcG9zaXRpb24YAiABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SIwoHbmVhcmVzdBgDIAEoDjISLmdvZXRoZS52MS5OZWFyZXN0EisKC2NvbnNpc3RlbmN5GAQgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5Ii8KDFNlZWtSZXNwb25zZRIfCgVldmVudBgBIAEoCzIQLmdvZXRoZS52MS5FdmVudCo6CgRFZGdlEhQKEEVER0VfVU5TUEVDSUZJRUQQABIOCgpFREdFX1NUQVJUEAESDAoIRURHRV9FTkQQAipfCgtDb25zaXN0ZW5jeRIbChdDT05TSVNURU5DWV9VTlNQRUNJRklFRBAAEhUKEUNPTlNJU1RFTkNZX0xPQ0FMEAESHAoYQ09OU0lTVEVOQ1lfTElORUFSSVpBQkxFEAIqXwoHTmVhcmVzdBIXChNORUFSRVNUX1VOU1BFQ0lGSUVEEAASEAoMTkVBUkVTVF9ORVhUEAESFAoQTkVBUkVTVF9QUkVWSU9VUxACEhMKD05FQVJFU1RfQ0xPU0VTVBADYgZwcm90bzM");
+  fileDesc("ChRnb2V0aGUvdjEvcmVhZC5wcm90bxIJZ29ldGhlLnYxIjcKCFNlbGVjdG9yEg8KBXRvcGljGAEgASgJSAASEAoGcHJlZml4GAIgASgJSABCCAoGdG9waWNzIigKCVF1ZXJ5SXRlbRINCgV0eXBlcxgBIAMoCRIMCgR0YWdzGAIgAygJInYKCFBvc2l0aW9uEh8KBGVkZ2UYASABKA4yDy5nb2V0aGUudjEuRWRnZUgAEgwKAmlkGAIgASgGSAASEgoIc2VxdWVuY2UYAyABKARIABIPCgVhZnRlchgEIAEoBkgAEhAKBmN1cnNvchgFIAEoCUgAQgQKAmF0IqkCCgtSZWFkUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISIQoEZnJvbRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIPCgJ0bxgDIAEoBkgAiAEBEg8KB3JldmVyc2UYBCABKAgSEgoFbGltaXQYBSABKARIAYgBARIOCgZmb2xsb3cYBiABKAgSKwoLY29uc2lzdGVuY3kYByABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSIwoFbWF0Y2gYCCADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEhIKCmF0dHJpYnV0ZXMYCSABKAgSFQoNbWVyZ2VkX2Jsb2NrcxgKIAEoCEIFCgNfdG9CCAoGX2xpbWl0Il8KDFJlYWRSZXNwb25zZRIlCgZibG9ja3MYASADKAsyFS5nb2V0aGUudjEuQmxvY2tSYW5nZRIYCgtiZWdhbl9hZnRlchgCIAEoBkgAiAEBQg4KDF9iZWdhbl9hZnRlciI5ChBSZWFkUGFnZXNSZXF1ZXN0EiUKBXBhZ2VzGAEgAygLMhYuZ29ldGhlLnYxLlBhZ2VSZXF1ZXN0IlEKC1BhZ2VSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIkCgRyZWFkGAIgASgLMhYuZ29ldGhlLnYxLlJlYWRSZXF1ZXN0EgwKBGxvYWQYAyABKAgiMwoRUmVhZFBhZ2VzUmVzcG9uc2USHgoFcGFnZXMYASADKAsyDy5nb2V0aGUudjEuUGFnZSJ0CgRQYWdlEg4KBm51bWJlchgBIAEoBBIlCgRyZWFkGAIgASgLMhcuZ29ldGhlLnYxLlJlYWRSZXNwb25zZRIMCgRtb3JlGAMgASgIEicKBmxvYWRlZBgEIAEoCzIXLmdvZXRoZS52MS5Mb2FkZWRFdmVudHMiYwoMTG9hZGVkRXZlbnRzEg0KBXRvcGljGAEgASgJEiQKBWJsb2NrGAIgASgLMhUuZ29ldGhlLnYxLkV2ZW50QmxvY2sSCwoDaWRzGAMgAygGEhEKCXNlcXVlbmNlcxgEIAMoBCJnCgpCbG9ja1JhbmdlEg0KBXRvcGljGAEgASgJEiQKBWJsb2NrGAIgASgLMhUuZ29ldGhlLnYxLkV2ZW50QmxvY2sSDAoEZnJvbRgDIAEoDRIPCgJ0bxgEIAEoDUgAiAEBQgUKA190byKqAQoKRXZlbnRCbG9jaxIQCghmaXJzdF9pZBgBIAEoBhIWCg5maXJzdF9zZXF1ZW5jZRgCIAEoBhINCgVjb3VudBgDIAEoBxIQCghjaGVja3N1bRgEIAEoBxIQCghwYXlsb2FkcxgFIAMoDBIuCgphdHRyaWJ1dGVzGAYgASgLMhouZ29ldGhlLnYxLkJsb2NrQXR0cmlidXRlcxIPCgdpZF9nYXBzGAcgAygEImIKD0Jsb2NrQXR0cmlidXRlcxINCgV0eXBlcxgBIAMoCRIMCgR0YWdzGAIgAygJEg8KB3R5cGVfb2YYAyADKA0SDwoHdGFnc19vZhgEIAMoDRIQCghtZXRhZGF0YRgFIAMoCSJzCgVFdmVudBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIQCghzZXF1ZW5jZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMEgwKBHR5cGUYBSABKAkSDAoEdGFncxgGIAMoCRIQCghtZXRhZGF0YRgHIAEoCSKVAQoLU2Vla1JlcXVlc3QSDQoFdG9waWMYASABKAkSJQoIcG9zaXRpb24YAiABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SIwoHbmVhcmVzdBgDIAEoDjISLmdvZXRoZS52MS5OZWFyZXN0EisKC2NvbnNpc3RlbmN5GAQgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5Ii8KDFNlZWtSZXNwb25zZRIfCgVldmVudBgBIAEoCzIQLmdvZXRoZS52MS5FdmVudCo6CgRFZGdlEhQKEEVER0VfVU5TUEVDSUZJRUQQABIOCgpFREdFX1NUQVJUEAESDAoIRURHRV9FTkQQAipfCgtDb25zaXN0ZW5jeRIbChdDT05TSVNURU5DWV9VTlNQRUNJRklFRBAAEhUKEUNPTlNJU1RFTkNZX0xPQ0FMEAESHAoYQ09OU0lTVEVOQ1lfTElORUFSSVpBQkxFEAIqXwoHTmVhcmVzdBIXChNORUFSRVNUX1VOU1BFQ0lGSUVEEAASEAoMTkVBUkVTVF9ORVhUEAESFAoQTkVBUkVTVF9QUkVWSU9VUxACEhMKD05FQVJFU1RfQ0xPU0VTVBADYgZwcm90bzM");
 
 /**
  * One topic, or all topics whose name starts with a prefix. The empty prefix selects all topics.
@@ -271,6 +271,13 @@ export type PageRequest = Message<"goethe.v1.PageRequest"> & {
    * @generated from field: goethe.v1.ReadRequest read = 2;
    */
   read?: ReadRequest | undefined;
+
+  /**
+   * True if the server may answer with `loaded`.
+   *
+   * @generated from field: bool load = 3;
+   */
+  load: boolean;
 };
 
 /**
@@ -322,6 +329,13 @@ export type Page = Message<"goethe.v1.Page"> & {
    * @generated from field: bool more = 3;
    */
   more: boolean;
+
+  /**
+   * In place of `read`: all events of the read.
+   *
+   * @generated from field: goethe.v1.LoadedEvents loaded = 4;
+   */
+  loaded?: LoadedEvents | undefined;
 };
 
 /**
@@ -330,6 +344,46 @@ export type Page = Message<"goethe.v1.Page"> & {
  */
 export const PageSchema: GenMessage<Page> = /*@__PURE__*/
   messageDesc(file_goethe_v1_read, 8);
+
+/**
+ * Events of one topic that need not be consecutive.
+ *
+ * @generated from message goethe.v1.LoadedEvents
+ */
+export type LoadedEvents = Message<"goethe.v1.LoadedEvents"> & {
+  /**
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * Their payloads and attributes.
+   *
+   * @generated from field: goethe.v1.EventBlock block = 2;
+   */
+  block?: EventBlock | undefined;
+
+  /**
+   * The id of each event, in place of those of the block. UNIX nanoseconds.
+   *
+   * @generated from field: repeated fixed64 ids = 3;
+   */
+  ids: bigint[];
+
+  /**
+   * The sequence of each event, in place of those of the block.
+   *
+   * @generated from field: repeated uint64 sequences = 4;
+   */
+  sequences: bigint[];
+};
+
+/**
+ * Describes the message goethe.v1.LoadedEvents.
+ * Use `create(LoadedEventsSchema)` to create a new message.
+ */
+export const LoadedEventsSchema: GenMessage<LoadedEvents> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_read, 9);
 
 /**
  * Some of the events of a block.
@@ -370,7 +424,7 @@ export type BlockRange = Message<"goethe.v1.BlockRange"> & {
  * Use `create(BlockRangeSchema)` to create a new message.
  */
 export const BlockRangeSchema: GenMessage<BlockRange> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 9);
+  messageDesc(file_goethe_v1_read, 10);
 
 /**
  * Consecutive events of one topic, as one append or group commit stored them.
@@ -430,7 +484,7 @@ export type EventBlock = Message<"goethe.v1.EventBlock"> & {
  * Use `create(EventBlockSchema)` to create a new message.
  */
 export const EventBlockSchema: GenMessage<EventBlock> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 10);
+  messageDesc(file_goethe_v1_read, 11);
 
 /**
  * The types, tags and metadata of the events of a block. A field is empty if no event has a value for
@@ -480,7 +534,7 @@ export type BlockAttributes = Message<"goethe.v1.BlockAttributes"> & {
  * Use `create(BlockAttributesSchema)` to create a new message.
  */
 export const BlockAttributesSchema: GenMessage<BlockAttributes> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 11);
+  messageDesc(file_goethe_v1_read, 12);
 
 /**
  * @generated from message goethe.v1.Event
@@ -533,7 +587,7 @@ export type Event = Message<"goethe.v1.Event"> & {
  * Use `create(EventSchema)` to create a new message.
  */
 export const EventSchema: GenMessage<Event> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 12);
+  messageDesc(file_goethe_v1_read, 13);
 
 /**
  * @generated from message goethe.v1.SeekRequest
@@ -567,7 +621,7 @@ export type SeekRequest = Message<"goethe.v1.SeekRequest"> & {
  * Use `create(SeekRequestSchema)` to create a new message.
  */
 export const SeekRequestSchema: GenMessage<SeekRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 13);
+  messageDesc(file_goethe_v1_read, 14);
 
 /**
  * @generated from message goethe.v1.SeekResponse
@@ -586,7 +640,7 @@ export type SeekResponse = Message<"goethe.v1.SeekResponse"> & {
  * Use `create(SeekResponseSchema)` to create a new message.
  */
 export const SeekResponseSchema: GenMessage<SeekResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 14);
+  messageDesc(file_goethe_v1_read, 15);
 
 /**
  * @generated from enum goethe.v1.Edge

@@ -1,0 +1,33 @@
+import type { LogEvent } from '@goethe/core'
+import { Reader, type ReaderBounds } from '@goethe/core/contract'
+import type { ReadSource } from './read-source.js'
+
+/** A reader whose `toArray` asks the server for all events at once, as an application does before each decision. */
+export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
+  readonly #open: () => ReadSource
+  readonly #bounds: ReaderBounds
+  readonly #loading = new Set<ReadSource>()
+
+  constructor(open: () => ReadSource, bounds: ReaderBounds) {
+    super(() => Promise.resolve(open()), bounds)
+    this.#open = open
+    this.#bounds = bounds
+  }
+
+  override async toArray(): Promise<Event[]> {
+    if (this.#bounds.limit !== Infinity) return super.toArray()
+    const source = this.#open()
+    this.#loading.add(source)
+    try {
+      const events = (await source.load()) as Event[] | undefined
+      return events ?? (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray())
+    } finally {
+      this.#loading.delete(source)
+      void source.close()
+    }
+  }
+
+  override async close(): Promise<void> {
+    await Promise.all([super.close(), ...Array.from(this.#loading, (source) => source.close())])
+  }
+}
