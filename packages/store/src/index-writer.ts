@@ -43,7 +43,8 @@ const waitingMax = 1000
 
 /** While no read waits, small writes wait for others: a batch costs much more than an entry. */
 const gatherMs = 20
-const gatheredMax = 32
+const gatheredWritesMax = 64
+const smallWriteEntries = 32
 
 export class IndexWriter {
   readonly #options: IndexWriterOptions
@@ -97,7 +98,7 @@ export class IndexWriter {
     this.#pending.add(entries.entries)
     if (this.#working !== undefined) return
     if (this.#isAwaited) this.#begin()
-    else if (entries.entries.length >= gatheredMax || this.#queue.length >= gatheredMax) {
+    else if (entries.entries.length >= smallWriteEntries || this.#queue.length >= gatheredWritesMax) {
       // The caller's next write comes first, so that this work overlaps with that of the disk.
       this.#soon ??= setImmediate(() => this.#begin())
     } else this.#timer ??= setTimeout(() => this.#begin(), gatherMs)

@@ -14,7 +14,8 @@ declare class TextEncoder {
 
 const encoder = new TextEncoder()
 
-const pooledEventsMin = 32
+/** Appends share it, because blocks and messages get copies of the payloads. */
+const texts = new PooledEncoder()
 
 /** The events of an append, as a part of a commit stores them. */
 interface AppendedEvents {
@@ -37,7 +38,6 @@ export function checkEvents(events: unknown, keepRecords = false): AppendedEvent
   // A new array, because the caller may change its own at once.
   const payloads = new Array<Uint8Array>(list.length)
   let attributes: (EventAttributes | undefined)[] | undefined
-  const texts = list.length < pooledEventsMin ? encoder : new PooledEncoder()
   let checkedType: string | undefined
   for (let index = 0; index < list.length; index++) {
     const event = list[index]

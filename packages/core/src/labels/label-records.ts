@@ -88,10 +88,9 @@ export function encodeCommitLabels(blocks: readonly BlockLabels[]): Uint8Array {
 /** Throws RecordError if the bytes are damaged. */
 export function decodeCommitLabels(bytes: Uint8Array): BlockLabels[] {
   const reader = new RecordReader(bytes)
-  return Array.from({ length: reader.number() }, () => {
-    const id = reader.id()
-    return { id, hashes: reader.words() }
-  })
+  const blocks: BlockLabels[] = []
+  for (let left = reader.number(); left > 0; left--) blocks.push({ id: reader.id(), hashes: reader.words() })
+  return blocks
 }
 
 export function encodeSegment({ blocks, partBits }: Segment): Uint8Array {

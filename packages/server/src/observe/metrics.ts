@@ -18,6 +18,9 @@ const durationBuckets = [
   0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10,
 ]
 
+/** Commits are counted together, because their answers would wait for that. */
+const uncountedMax = 256
+
 export class Metrics {
   readonly registry = new Registry()
   readonly #requests: Counter<'protocol' | 'method' | 'code'>
@@ -31,6 +34,7 @@ export class Metrics {
   readonly #commits: Histogram
   readonly #appendedEvents: Counter
   readonly #appendedBytes: Counter
+  readonly #uncounted: Commit[] = []
 
   constructor() {
     const registers = [this.registry]
@@ -59,15 +63,17 @@ export class Metrics {
     )
     this.#readEvents = new Counter(named('read_events_total', 'Events sent.', ['protocol']))
     this.#readBytes = new Counter(named('read_bytes_total', 'Bytes of payload sent.', ['protocol']))
+    const collect = (): void => this.#countCommits()
     this.#commits = new Histogram({
+collect,
       ...named(
         'commit_duration_seconds',
         'Time of a commit, up to the acknowledgement of the disk.',
       ),
       buckets: durationBuckets,
     })
-    this.#appendedEvents = new Counter(named('appended_events_total', 'Events appended.'))
-    this.#appendedBytes = new Counter(named('appended_bytes_total', 'Bytes of payload appended.'))
+    this.#appendedEvents = new Counter({ ...named('appended_events_total', 'Events appended.'), collect })
+    this.#appendedBytes = new Counter({ ...named('appended_bytes_total', 'Bytes of payload appended.'), collect })
     collectDefaultMetrics({ register: this.registry })
   }
 
@@ -119,10 +125,16 @@ export class Metrics {
     this.#readBytes.inc({ protocol }, bytes)
   }
 
-  commit({ events, bytes, durationMs }: Commit): void {
+  commit(commit: Commit): void {
+    if (this.#uncounted.push(commit) >= uncountedMax) this.#countCommits()
+  }
+
+  #countCommits(): void {
+    for (const { events, bytes, durationMs } of this.#uncounted.splice(0)) {
     this.#commits.observe(durationMs / 1000)
     this.#appendedEvents.inc(events)
     this.#appendedBytes.inc(bytes)
+    }
   }
 
   /** Adds the metrics whose values are read when they are requested. */
