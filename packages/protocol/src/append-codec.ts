@@ -14,8 +14,8 @@ import {
 import { MessageError, MessageReader } from './message-reader.js'
 import {
   MessageWriter,
-  NameCache,
   bytesFieldSize,
+  textFieldSize,
   varintFieldSize,
   varintSize,
 } from './message-writer.js'
@@ -35,7 +35,7 @@ const fields = {
     keepRecords: 0x48,
   },
   expect: { empty: 0x08, lastId: 0x11, lastSequence: 0x18, exists: 0x20 },
-  producer: { id: 0x0a, sequence: 0x10 },
+  producer: { id: 0x0a, sequence: 0x10, forgetEarlier: 0x18 },
 } as const
 
 /** An append to one topic, as a message carries it. */
@@ -61,8 +61,6 @@ export function appendToSend(part: AppendPart): SentAppend {
 export function hasNewEvents({ attributes, unless }: SentAppend): boolean {
   return attributes !== undefined || unless !== undefined
 }
-
-const names = new NameCache()
 
 /** Size in bytes of an AppendRequest as a field of an AppendStreamRequest. */
 export function appendRequestSize(part: StreamedAppend): number {
@@ -113,7 +111,7 @@ export function decodeAppend(bytes: Uint8Array): SentAppend {
 
 function requestSize(part: StreamedAppend): number {
   const { topic, payloads, attributes, expect, unless, producer, time, also } = part
-  let size = bytesFieldSize(names.bytes(topic).length)
+  let size = textFieldSize(topic)
   if (hasNewEvents(part)) {
     for (let index = 0; index < payloads.length; index++) {
       size += bytesFieldSize(newEventSize(payloads[index]!, attributes?.[index]))
@@ -134,13 +132,13 @@ function expectationSize(expect: Expectation): number {
   return typeof expect === 'bigint' ? 9 : 1 + varintSize(expect)
 }
 
-function producerSize({ id, sequence }: ProducerSequence): number {
-  return bytesFieldSize(names.bytes(id).length) + varintFieldSize(sequence)
+function producerSize({ id, sequence, forgetEarlier }: ProducerSequence): number {
+  return textFieldSize(id) + varintFieldSize(sequence) + (forgetEarlier ? 2 : 0)
 }
 
 function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
   const { topic, payloads, attributes, expect, unless, producer, time, also } = part
-  writer.bytesField(fields.request.topic, names.bytes(topic))
+  writer.textField(fields.request.topic, topic)
   if (hasNewEvents(part)) {
     for (let index = 0; index < payloads.length; index++) {
       const payload = payloads[index]!
@@ -159,8 +157,9 @@ function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
   }
   if (producer !== undefined) {
     writer.varint(fields.request.producer).varint(producerSize(producer))
-    writer.bytesField(fields.producer.id, names.bytes(producer.id))
+    writer.textField(fields.producer.id, producer.id)
     writer.varintField(fields.producer.sequence, producer.sequence)
+    if (producer.forgetEarlier) writer.varintField(fields.producer.forgetEarlier, 1)
   }
   if (time !== undefined) writer.fixed64Field(fields.request.time, time)
   if (part.keepRecords) writer.varintField(fields.request.keepRecords, 1)
@@ -276,6 +275,7 @@ function readProducer(
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.producer.id) producer.id = reader.string()
     else if (tag === fields.producer.sequence) producer.sequence = reader.varint()
+    else if (tag === fields.producer.forgetEarlier) producer.forgetEarlier = reader.bool() || undefined
     else reader.skip(tag)
   }
   reader.leave(outer)

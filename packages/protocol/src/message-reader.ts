@@ -3,6 +3,7 @@
  * would be too slow. Numbers are JavaScript numbers: the reader rejects a varint above 2^53,
  * because no field of Goethe has such a value.
  */
+import { uint64LittleEndian } from '@goethe/core/contract'
 
 /** Reports bytes that are not a message, or a truncated one. */
 export class MessageError extends Error {}
@@ -19,13 +20,11 @@ const tagMax = 2 ** 32 - 1
 
 export class MessageReader {
   readonly bytes: Uint8Array
-  readonly #view: DataView
   #at: number
   #end: number
 
   constructor(bytes: Uint8Array) {
     this.bytes = bytes
-    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
     this.#at = 0
     this.#end = bytes.length
   }
@@ -59,7 +58,7 @@ export class MessageReader {
 
   fixed64(): bigint {
     const at = this.#advance(8)
-    return this.#view.getBigUint64(at, true)
+    return uint64LittleEndian(this.bytes, at)
   }
 
   /** Returns a view of the message's bytes, not a copy. */
@@ -75,14 +74,14 @@ export class MessageReader {
     const at = this.#advance(length)
     const { bytes } = this
     // Names are short and mostly ASCII, so reading them without a decoder is faster.
-    if (length <= 24) {
-      let text = ''
+    if (length <= 64) {
+      const codes = new Array<number>(length)
       for (let index = at; index < at + length; index++) {
         const byte = bytes[index]!
         if (byte >= 0x80) return decode(bytes.subarray(at, at + length))
-        text += String.fromCharCode(byte)
+        codes[index - at] = byte
       }
-      return text
+      return String.fromCharCode(...codes)
     }
     return decode(bytes.subarray(at, at + length))
   }

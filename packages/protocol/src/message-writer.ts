@@ -1,15 +1,14 @@
 /** Writes protobuf messages into one array, whose size was computed before. */
+import { putUint64LittleEndian } from '@goethe/core/contract'
 
 const encoder = new TextEncoder()
 
 export class MessageWriter {
   readonly bytes: Uint8Array
-  readonly #view: DataView
   #at = 0
 
   constructor(size: number) {
     this.bytes = new Uint8Array(size)
-    this.#view = new DataView(this.bytes.buffer)
   }
 
   varint(value: number): this {
@@ -24,7 +23,7 @@ export class MessageWriter {
   }
 
   fixed64(value: bigint): this {
-    this.#view.setBigUint64(this.#at, value, true)
+    putUint64LittleEndian(this.bytes, this.#at, value)
     this.#at += 8
     return this
   }

@@ -154,7 +154,7 @@ export class AppendSender {
   #schedule(): void {
     if (this.#scheduled) return
     this.#scheduled = true
-    if (this.#underWay.length === 0) queueMicrotask(this.#run)
+    if (this.#underWay.length === 0) void Promise.resolve().then(this.#run)
     else setImmediate(this.#run)
   }
 

@@ -45,7 +45,7 @@ export class ProducerPool {
       // The common case, which needs no maps or copies.
       const { topic } = part
       const sequence = (sequences.get(topic) ?? 0) + 1
-      part.producer = { id, sequence }
+      part.producer = { id, sequence, forgetEarlier: true }
       return (outcome) => {
         if (outcome === 'appended') sequences.set(topic, sequence)
         if (outcome !== 'unknown') this.#giveBack(producer)

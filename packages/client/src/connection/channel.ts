@@ -25,6 +25,7 @@ export function grpcClient(address: string, options: CheckedConnectOptions): Grp
     'grpc.keepalive_time_ms': 5_000,
     'grpc.keepalive_timeout_ms': 5_000,
     'grpc.enable_retries': 0,
+    'grpc.enable_channelz': 0,
     // grpc-js uses `http_proxy` and similar variables even for calls to this machine.
     'grpc.enable_http_proxy': isThisMachine(hostOf(address)) ? 0 : 1,
     // Each client gets its own connection, so that a slow reader of one client does not block

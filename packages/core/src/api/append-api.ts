@@ -31,6 +31,11 @@ export interface ProducerSequence {
    * with GOETHE_PRODUCER_SEQUENCE.
    */
   sequence: number
+  /**
+   * True if the producer will not repeat any earlier sequence. The log may then forget their receipts, and so
+   * write less. Default: false.
+   */
+  forgetEarlier?: boolean | undefined
 }
 
 /** The content of an event: bytes, or text, which the log stores as UTF-8. */

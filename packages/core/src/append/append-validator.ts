@@ -153,7 +153,7 @@ function checkConflict(topic: string, conflict: ConflictingEvents): CheckedConfl
 
 function checkProducer(producer: ProducerSequence | undefined): ProducerSequence | undefined {
   if (producer === undefined) return undefined
-  checkOptions(producer, ['id', 'sequence'])
+  checkOptions(producer, ['id', 'sequence', 'forgetEarlier'])
   const { id, sequence } = producer
   nameBytes('producer id', id)
   if (!Number.isSafeInteger(sequence) || sequence < 0) {
@@ -161,7 +161,8 @@ function checkProducer(producer: ProducerSequence | undefined): ProducerSequence
       `A producer's sequence is a whole number from 0; got ${describeValue(sequence)}`,
     )
   }
-  return { id, sequence }
+  const forgetEarlier = checkBoolean('forgetEarlier', producer.forgetEarlier)
+  return forgetEarlier ? { id, sequence, forgetEarlier } : { id, sequence }
 }
 
 function checkTime(time: Date | bigint | undefined): bigint | undefined {

@@ -2,7 +2,7 @@ import type { GoetheError } from '../errors.js'
 import { producerResultsMax } from '../limits.js'
 import {
   type ProducerResult,
-  type ProducerResults,
+  ProducerResults,
   sequenceError,
   sequenceRefusal,
 } from '../format/producers.js'
@@ -54,7 +54,8 @@ export class ProducerDraft {
   /** The record to write if there are new results. Call it after all parts have their ids. */
   record(): Uint8Array | undefined {
     if (this.#taken.length === 0) return undefined
-    return this.#stored.with(
+    const forgets = this.#taken[0]!.placed.part.producer?.forgetEarlier === true
+    return (forgets ? ProducerResults.none : this.#stored).with(
       this.#taken.map(({ producerSequence, placed }) => {
         const { firstId, firstSequence, count } = placed
         return { producerSequence, firstId, firstSequence, count }

@@ -99,17 +99,20 @@ export async function appendStream(call: StreamCall, stream: AppendStream): Prom
       try {
         release = context.admission.bytes(size, call.identity)
       } catch (error) {
-        for (const _ of parts) void answers.add(Promise.reject(error as Error))
+        for (const _ of parts) answers.add(() => Promise.reject(error as Error))
         refusing.abort(error)
         continue
       }
       bytes += size
-      const settled = parts.map((part) => answers.add(appendPart(log, part)))
-      void Promise.all(settled).then(() => {
+      let left = parts.length + 1
+      const onSettled = (): void => {
+        if (--left > 0) return
         release()
         bytes -= size
         wake()
-      })
+      }
+      for (const part of parts) answers.add(() => appendPart(log, part), onSettled)
+      onSettled()
       while (bytes > max && !ending.aborted) {
         await new Promise<void>((resolve) => {
           wake = resolve
@@ -138,19 +141,25 @@ class Answers {
     this.#onPassing = onPassing
   }
 
-  /** Resolves when the append has succeeded or failed. */
-  add(receipt: Promise<AppendOutcome>): Promise<void> {
+  /** Begins an append, and calls `onSettled` when it has succeeded or failed. */
+  add(begin: () => Promise<AppendOutcome>, onSettled?: () => void): void {
     const slot: { outcome: AppendOutcome | undefined } = { outcome: undefined }
     this.#waiting.push(slot)
     const settle = (outcome: AppendOutcome): void => {
       slot.outcome = outcome
+      onSettled?.()
       if (this.#waiting[0] === slot && !this.#sending) void this.#send()
     }
-    return receipt.then(settle, (error: unknown) => {
+    const fail = (error: unknown): void => {
       const known = goetheError(error)
       if (passing.has(known.code)) this.#onPassing(known)
       settle(known)
-    })
+    }
+    try {
+      begin().then(settle, fail)
+    } catch (error) {
+      fail(error)
+    }
   }
 
   /** Resolves when all appends are answered, or the caller has gone away. */
@@ -166,7 +175,7 @@ class Answers {
     try {
       // A commit settles several appends in one turn. Waiting for its end puts them into one
       // message.
-      await Promise.resolve()
+      if (this.#waiting.length > 1) await Promise.resolve()
       for (;;) {
         let count = 0
         while (count < this.#waiting.length && this.#waiting[count]!.outcome !== undefined) count++
@@ -195,16 +204,15 @@ const passing: ReadonlySet<GoetheErrorCode> = new Set([
   'GOETHE_WRITE_FAILED',
 ])
 
-/** Appends the events of a message. Invalid arguments reject the promise, like all other errors. */
-async function appendPart(
+/** Appends the events of a message. Throws or rejects. */
+function appendPart(
   log: ServedLog,
   part: StreamedAppend,
   signal?: Call['signal'],
 ): Promise<StreamedReceipt> {
   const { topic, expect, unless, producer, time, keepRecords, also } = part
   if (also !== undefined) {
-    const [receipt, ...others] = await log.appendAll([part, ...also].map(entryOf))
-    return { ...receipt!, also: others }
+    return log.appendAll([part, ...also].map(entryOf)).then(([receipt, ...others]) => ({ ...receipt!, also: others }))
   }
   const events = eventsOf(part)
   if (signal !== undefined) {

@@ -24,6 +24,10 @@ export function lazyDefinition<Request, Response>(
   return { ...methodDefinition(method), requestDeserialize }
 }
 
-function bufferOf({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
-  return Buffer.from(buffer, byteOffset, byteLength)
+/** V8 keeps arrays of up to this many bytes in its heap. A view of one takes longer than a copy. */
+const heapBytesMax = 64
+
+function bufferOf(bytes: Uint8Array): Buffer {
+  if (bytes.length <= heapBytesMax) return Buffer.from(bytes)
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 }
