@@ -13,6 +13,7 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
   { commitBytesMax: [200, 4000] },
   { commitAheadBytesMin: [1, 200] },
   { calmCommits: [1, 2] },
+  { reusedBlockBytesMin: [1, 100] },
   { blocksPerEntryMax: [2, 6] },
   { readAheadBlocks: [1, 4], matchedBlocksAtATime: [1, 4] },
   { recentCommitsMax: [1, 8] },

@@ -55,6 +55,10 @@ export const calmCommits = 16
 /** One of so many lone commits uses the thread pool, so that the log notices further callers. */
 export const commitsPerProbe = 64
 
+/** The log uses the memory of written blocks again if they are this large, and keeps so much of it. */
+export const reusedBlockBytesMin = 16 * 1024
+export const reusedBytesMax = 2 * 1024 * 1024
+
 /**
  * Bytes that a read fetches from the store at a time. The default of 16 KiB makes reading blocks
  * three times slower.

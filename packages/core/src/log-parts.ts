@@ -227,6 +227,7 @@ export class LogParts {
       format: this.format,
       ages: this.ages,
       answers: this.answerCache,
+      memory: this.feed.memory,
       findConflict: (conflict) => this.readers.firstConflict(conflict),
       states: this.states,
       producers,

@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events'
 import { AbstractChainedBatch } from 'abstract-level'
 import type { SegmentLevel } from './segment-level.js'
 import type { WriteOperation, WriteOptions } from './writer.js'
@@ -20,7 +21,8 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
 
   /**
    * Takes all operations of the batch as bytes. `put` would copy each of them three times, which takes longer
-   * than writing it. The caller must never change these bytes. Returns false if a hook has to see them.
+   * than writing it. The caller must not change these bytes, unless `write` reports them with `isReleased`.
+   * Returns false if a hook has to see them.
    */
   setBytes(operations: ByteOperations): boolean {
     const written = writeOperations(this.db, operations)
@@ -34,7 +36,7 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
     if (!this.#hasBytes) return super.write(options)
     try {
       await this._write(options)
-      this.db.emit('write', this.#operations)
+      reportWrite(this.db, this.#operations)
     } finally {
       await this.close()
     }
@@ -85,10 +87,16 @@ export function writeOperations(
       replaces: options?.replaces,
       checksum: options?.checksum,
       within: options?.within,
+isReleased: false,
       keyEncoding: encoding,
       valueEncoding: encoding,
       encodedKey: key,
       encodedValue: value,
     } as WriteOperation
   })
+}
+
+export function reportWrite(level: Pick<EventEmitter, 'emit' | 'listenerCount'>, operations: readonly WriteOperation[]): void {
+  if (level.listenerCount('write') > 1) for (const one of operations) one.isReleased = false
+  level.emit('write', operations)
 }

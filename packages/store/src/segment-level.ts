@@ -22,7 +22,7 @@ import {
 } from './open-store.js'
 import { Pace } from './pace.js'
 import { OutsideHeap } from './outside-heap.js'
-import { type ByteOperations, SegmentBatch, writeOperations } from './segment-batch.js'
+import { type ByteOperations, SegmentBatch, reportWrite, writeOperations } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
 import { checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
@@ -280,13 +280,13 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   /**
-   * Writes a batch at once. The caller must never change its bytes. Returns false if that might keep the event loop
+   * Writes a batch at once, and takes its bytes as `setBytes` does. Returns false if that might keep the event loop
    * waiting, or has failed: the caller must then write the same operations with `batch`, in the same turn.
    */
   writeNow(operations: ByteOperations, sync: boolean): boolean {
     const written = this.status === 'open' ? writeOperations(this, operations) : undefined
     if (written === undefined || !this.#opened.writer.writeInline(written, sync)) return false
-    this.emit('write', written)
+    reportWrite(this, written)
     return true
   }
 

@@ -29,6 +29,8 @@ type Flushed = Pick<StoreState, 'flushed' | 'segments'>
 export type WriteOperation = Operation & {
   /** True if the key may have a large value already. */
   readonly replaces?: boolean | undefined
+  /** The writer sets this if it keeps only a pointer to the value. */
+  isReleased?: boolean
 }
 
 export interface WriterOptions {
@@ -409,8 +411,10 @@ export class Writer {
         const value = large[at]
         const isEntry = this.#journal.has(key)
         const replaces = !isEntry && writtenOnce.isReplaced(key, type, operation.replaces)
-        if (value !== undefined && !isEntry) segment.live += value.length
-        else if (type === 'put') segment.noteUnused(0)
+        if (value !== undefined && !isEntry) {
+segment.live += value.length
+operation.isReleased = true
+} else if (type === 'put') segment.noteUnused(0)
         if (isEntry && type === 'put') {
           const place = { segment: segment.number, offset: offset + value!.offset }
           this.#journal.add(key, operation.value, place)

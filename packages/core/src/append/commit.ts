@@ -34,6 +34,7 @@ import type { Keyspaces } from '../store/keyspace.js'
 import { blockBytesMax, blocksPerEntryMax, labelledBlockBytesMax } from '../limits.js'
 import { OpenConditions } from './open-conditions.js'
 import { ProducerDraft } from './producer-draft.js'
+import type { BlockMemory } from '../state/block-memory.js'
 import { producerName } from '../state/producer-states.js'
 import type { ProducerResults } from '../format/producers.js'
 import type { StoreOperation } from '../store/store.js'
@@ -48,6 +49,7 @@ const largeBytes = 8192
 
 interface CommitContext {
   keyspaces: Keyspaces
+  memory?: BlockMemory
   /** What to write with events that have attributes. */
   forAttributes(): StoreOperation[]
   durability: Receipt['durability']
@@ -298,7 +300,7 @@ class Planner {
       const { state } = draft
       const lastId = firstId + BigInt(payloads.length - 1)
       const encoded = attributes && encodeAttributes(attributes)
-      const value = encodeBlock(firstId, firstSequence, payloads, sizeBytes, encoded?.bytes)
+      const value = encodeBlock(firstId, firstSequence, payloads, sizeBytes, encoded?.bytes, undefined, this.#context.memory)
       const put: StoreOperation = { type: 'put', key: state.eventKey(lastId), value }
       if (value.length >= largeBytes)
         put.options = { keyEncoding: 'view', valueEncoding: 'view', checksum: crc32OfBlock(value) }

@@ -15,6 +15,7 @@ import { Contention } from './contention.js'
 import { CommitsUnderWay } from './commits-under-way.js'
 import type { GoetheError } from '../errors.js'
 import type { CheckedConflict } from './append-part.js'
+import type { BlockMemory } from '../state/block-memory.js'
 import type { LabelAges } from '../state/label-ages.js'
 import type { LogEvent } from '../api/log-event.js'
 import { commitAheadBytesMin, queueBytesPerPayload } from '../limits.js'
@@ -43,6 +44,7 @@ interface CommitterOptions {
   format: StoreFormat
   states: TopicStates
   producers: ProducerStates
+  memory: BlockMemory
   ages: LabelAges
   answers: AnswerCache
   /** Finds the first stored event that prevents an append. */
@@ -224,9 +226,10 @@ export class Committer {
     const underWay = this.#underWay
     const lastId = underWay.lastId ?? this.#options.lastId()
     this.#checkClock(lastId - now)
-    const { ages } = this.#options
+    const { ages, memory } = this.#options
     const plan = planCommit(works, {
       keyspaces: store.keyspaces,
+memory,
       forAttributes: () => format.add('attributes'),
       durability: store.durability,
       intervalNs,

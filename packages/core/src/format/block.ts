@@ -74,10 +74,12 @@ export function encodeBlock(
   sizeBytes: number,
   attributes?: Uint8Array,
   ids?: Uint8Array,
+  memory?: { take(length: number): Uint8Array },
 ): Uint8Array {
   const idBytes = ids === undefined ? 0 : payloadBytesInBlock(ids.length)
   const attributeBytes = attributes === undefined ? 0 : payloadBytesInBlock(attributes.length)
-  const bytes = new Uint8Array(sizeBytes + idBytes + attributeBytes)
+  const length = sizeBytes + idBytes + attributeBytes
+  const bytes = memory?.take(length) ?? new Uint8Array(length)
   bytes[0] = firstIdTag
   putUint64LittleEndian(bytes, firstIdAt, firstId)
   bytes[firstSequenceAt - 1] = firstSequenceTag

@@ -9,6 +9,7 @@ import type { BlockCache } from './block-cache.js'
 import type { WrittenOperation } from '../store/database.js'
 import { decodeIndexEntry } from '../format/index-entry.js'
 import { trailingId } from '../store/keyspace.js'
+import { BlockMemory } from './block-memory.js'
 import type { ProducerStates } from './producer-states.js'
 import { ProducerResults } from '../format/producers.js'
 import type { LabelIndex } from '../labels/label-index.js'
@@ -49,6 +50,8 @@ export class WriteFeed {
   readonly #listener = (operations: WrittenOperation[]): void => {
     this.#onWrite(operations)
   }
+  /** Gets the bytes of new blocks back. Whoever keeps a block or a view of it must set `isShared`. */
+  readonly memory = new BlockMemory()
   /** The last id of the log that readers may see; 0n for an empty one. */
   lastId = 0n
   /** No event with a higher id was trimmed since the log was opened. */
@@ -83,8 +86,9 @@ export class WriteFeed {
     const { events, commits, index, topics, producers, labels, meta } =
       this.#context.store.keyspaces
     const blocks: Block[] = []
+    const released: Block[] = []
     let endId = this.lastId
-    for (const { type, encodedKey: key, encodedValue: value } of operations) {
+    for (const { type, encodedKey: key, encodedValue: value, isReleased } of operations) {
       if (!(key instanceof Uint8Array)) continue
       const put = type === 'put' && value instanceof Uint8Array ? value : undefined
       if (events.owns(key)) {
@@ -92,6 +96,7 @@ export class WriteFeed {
         else if (trailingId(key) > endId) {
           endId = trailingId(key)
           blocks.push(this.#block(events.topic(key), put))
+          if (isReleased === true) released.push(blocks.at(-1)!)
         } else this.#rewritten(key, put)
       } else if (index.owns(key)) {
         if (put !== undefined) this.#indexed(index.topic(key), put)
@@ -109,6 +114,7 @@ export class WriteFeed {
     if (this.#unobliged.length > 0) this.#obligeForLeader(operations)
     if (blocks.length === 0) return
     this.#context.recent.add(blocks)
+    for (const { isShared, bytes } of released) if (!isShared) this.memory.giveBack(bytes)
     this.onBlocks(blocks.length)
   }
 

@@ -203,6 +203,8 @@ export interface WrittenOperation {
   type: string
   encodedKey?: unknown
   encodedValue?: unknown
+  /** Added by Goethe: true if neither the database nor another listener keeps the memory of the value. */
+  isReleased?: boolean | undefined
 }
 
 /**

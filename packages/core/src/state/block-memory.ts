@@ -1,0 +1,35 @@
+/**
+ * Uses the memory of written blocks again. Fresh memory has to be cleared, is not in the processor's cache, and
+ * causes garbage collections. For large events, that is a third of the time of an append.
+ */
+import { reusedBlockBytesMin, reusedBytesMax } from '../limits.js'
+
+export class BlockMemory {
+  readonly #taken = new WeakSet<Uint8Array>()
+  /** The oldest first. */
+  readonly #free: ArrayBufferLike[] = []
+  #freeBytes = 0
+
+  /** The caller must overwrite every byte. */
+  take(length: number): Uint8Array {
+    if (length < reusedBlockBytesMin) return new Uint8Array(length)
+    const at = this.#free.findIndex(({ byteLength }) => byteLength >= length && byteLength <= 1.25 * length)
+    const bytes = at < 0 ? new Uint8Array(length) : new Uint8Array(this.#remove(at), 0, length)
+    this.#taken.add(bytes)
+    return bytes
+  }
+
+  /** Nobody may use the bytes any more. Ignores those that do not come from `take`. */
+  giveBack(bytes: Uint8Array): void {
+    if (!this.#taken.delete(bytes)) return
+    this.#free.push(bytes.buffer)
+    this.#freeBytes += bytes.buffer.byteLength
+    while (this.#freeBytes > reusedBytesMax) this.#remove(0)
+  }
+
+  #remove(at: number): ArrayBufferLike {
+    const buffer = this.#free.splice(at, 1)[0]!
+    this.#freeBytes -= buffer.byteLength
+    return buffer
+  }
+}
