@@ -70,6 +70,16 @@ export function producerTests({ group, test }: Suite): void {
       assertEqual((await eventsOf(log, 'orders')).length, remembered + 1)
     })
 
+    test('with forgetEarlier, no sequence is appended twice', async ({ log }) => {
+      const append = (sequence: number): ReturnType<typeof log.append> =>
+        log.append('orders', payload('a'), { producer: { id: 'p', sequence, forgetEarlier: true } })
+      await append(1)
+      const last = await append(2)
+      await append(1).catch(() => undefined)
+      assertEqual(await append(2), { ...last, repeated: true })
+      assertEqual((await eventsOf(log, 'orders')).length, 2)
+    })
+
     test('a producer has sequences of its own in each topic', async ({ log }) => {
       await log.append('orders', payload('a'), { producer: { id: 'p', sequence: 5 } })
       const receipt = await log.append('payments', payload('b'), {

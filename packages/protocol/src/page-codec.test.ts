@@ -1,7 +1,8 @@
 import { fromBinary } from '@bufbuild/protobuf'
+import { LogEvent } from '@goethe/core'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { readMessage } from '../tests-support/arbitraries.js'
+import { id, number as sequence, payload, readMessage } from '../tests-support/arbitraries.js'
 import { among, unknownFields } from '../tests-support/unknown-fields.js'
 import { ReadPagesResponseSchema } from './gen/goethe/v1/read_pb.js'
 import { decodePages, encodePages } from './page-codec.js'
@@ -35,6 +36,22 @@ it('protobuf-es finds the same fields', () => {
       const { number, more, read } = pages[0]!
       expect([Number(number), more]).toEqual([given.number, given.more])
       expect(read!.blocks).toHaveLength(given.read.ranges.length)
+    }),
+  )
+})
+
+it('loaded events keep their ids and sequences, also for protobuf-es', () => {
+  const event = fc.tuple(id, sequence, payload).map(([own, at, bytes]) => new LogEvent(own, at, 'orders', bytes))
+  fc.assert(
+    fc.property(fc.array(event, { minLength: 1 }), (loaded) => {
+      const bytes = encodePages([{ number: 1, read: { ranges: [], beganAfter: undefined }, more: false, loaded }])
+      expect(decodePages(bytes)[0]!.loaded).toEqual(loaded)
+      expect(fromBinary(ReadPagesResponseSchema, bytes).pages[0]!.loaded).toMatchObject({
+        topic: 'orders',
+        block: { count: loaded.length },
+        ids: loaded.map((one) => one.id),
+        sequences: loaded.map((one) => BigInt(one.sequence)),
+      })
     }),
   )
 })
