@@ -8,12 +8,25 @@ afterEach(() => void vi.restoreAllMocks())
 
 const match = { tags: ['order:7'] }
 const contentOf = (events: LogEvent[]) =>
-  events.map((event) => [event.id, event.sequence, event.topic, event.type, event.tags, event.metadata, event.text()])
+  events.map((event) => [
+    event.id,
+    event.sequence,
+    event.topic,
+    event.type,
+    event.tags,
+    event.metadata,
+    event.text(),
+  ])
 
 async function withOrders(steps: number, bytes: number): Promise<Served> {
   const served = await Served.start()
   for (let step = 0; step < steps; step++) {
-    const event = { type: `Step${step % 2}`, payload: `${step}`.padEnd(bytes), metadata: { step }, ...match }
+    const event = {
+      type: `Step${step % 2}`,
+      payload: `${step}`.padEnd(bytes),
+      metadata: { step },
+      ...match,
+    }
     await served.log.append('orders', [event, ...Array<string>(300).fill('other')])
     await served.log.append('order-7', event)
   }
@@ -25,22 +38,28 @@ const reads = [
   { topic: 'order-7', options: {} },
 ]
 
-it.for(reads)('loads a short answer from $topic without an iteration', async ({ topic, options }) => {
-  await using served = await withOrders(10, 10)
-  const iterations = [vi.spyOn(Reader.prototype, 'blocks'), vi.spyOn(Reader.prototype, 'batches')]
-  const events = await served.connect().read(topic, options).toArray()
-  for (const spy of iterations) expect(spy).not.toHaveBeenCalled()
-  expect(events).toHaveLength(10)
-  expect(contentOf(events)).toEqual(contentOf(await served.log.read(topic, options).toArray()))
-})
+it.for(reads)(
+  'loads a short answer from $topic without an iteration',
+  async ({ topic, options }) => {
+    await using served = await withOrders(10, 10)
+    const iterations = [vi.spyOn(Reader.prototype, 'blocks'), vi.spyOn(Reader.prototype, 'batches')]
+    const events = await served.connect().read(topic, options).toArray()
+    for (const spy of iterations) expect(spy).not.toHaveBeenCalled()
+    expect(events).toHaveLength(10)
+    expect(contentOf(events)).toEqual(contentOf(await served.log.read(topic, options).toArray()))
+  },
+)
 
-it.for(reads)('streams a long answer from $topic, which the server does not load', async ({ topic, options }) => {
-  await using served = await withOrders(100, 5000)
-  const load = vi.spyOn(Reader.prototype, 'load')
-  const events = await served.connect().read(topic, options).toArray()
-  expect(await load.mock.results[0]!.value).toBeUndefined()
-  expect(contentOf(events)).toEqual(contentOf(await served.log.read(topic, options).toArray()))
-})
+it.for(reads)(
+  'streams a long answer from $topic, which the server does not load',
+  async ({ topic, options }) => {
+    await using served = await withOrders(100, 5000)
+    const load = vi.spyOn(Reader.prototype, 'load')
+    const events = await served.connect().read(topic, options).toArray()
+    expect(await load.mock.results[0]!.value).toBeUndefined()
+    expect(contentOf(events)).toEqual(contentOf(await served.log.read(topic, options).toArray()))
+  },
+)
 
 it('ends a load when its reader closes or its signal fires', async () => {
   await using served = await withOrders(1, 10)

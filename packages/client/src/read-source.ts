@@ -186,7 +186,9 @@ export class ReadSource implements RangeSource {
     return new Promise((resolve, reject) => {
       this.#leavePage = () => resolve(undefined)
       const request = { read: this.#message(), load }
-      this.#connection.pages.read(request, this.#deadline, this.#request.signal).then(resolve, reject)
+      this.#connection.pages
+        .read(request, this.#deadline, this.#request.signal)
+        .then(resolve, reject)
     })
   }
 

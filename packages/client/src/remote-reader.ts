@@ -20,7 +20,9 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
     this.#loading.add(source)
     try {
       const events = (await source.load()) as Event[] | undefined
-      return events ?? (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray())
+      return (
+        events ?? (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray())
+      )
     } finally {
       this.#loading.delete(source)
       void source.close()

@@ -17,7 +17,11 @@ export { EventAttributes } from './api/event-attributes.js'
 export { encodeEvents, partsOf } from './format/block-parts.js'
 export { BlockRange } from './format/block-range.js'
 export { crc32Of } from './format/crc32.js'
-export { putUint32LittleEndian, putUint64LittleEndian, uint64LittleEndian } from './format/fixed-integers.js'
+export {
+  putUint32LittleEndian,
+  putUint64LittleEndian,
+  uint64LittleEndian,
+} from './format/fixed-integers.js'
 export { putNumber, takeNumber, viewOf } from './format/numbers.js'
 export { rejectionAtCaller } from './caller-stack.js'
 export { dateOf, elapsedMsOf, nanoseconds } from './clock.js'

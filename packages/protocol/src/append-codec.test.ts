@@ -150,7 +150,13 @@ function messageOf(given: StreamedAppend): AppendRequest {
     ...(state !== undefined && {
       expect: { topic: expectationOf(state), exists: state === 'exists' },
     }),
-    ...(producer && { producer: { id: producer.id, sequence: BigInt(producer.sequence), forgetEarlier: producer.forgetEarlier ?? false } }),
+    ...(producer && {
+      producer: {
+        id: producer.id,
+        sequence: BigInt(producer.sequence),
+        forgetEarlier: producer.forgetEarlier ?? false,
+      },
+    }),
     ...(time !== undefined && { time }),
     also: also.map(messageOf),
   })

@@ -275,7 +275,8 @@ function readProducer(
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.producer.id) producer.id = reader.string()
     else if (tag === fields.producer.sequence) producer.sequence = reader.varint()
-    else if (tag === fields.producer.forgetEarlier) producer.forgetEarlier = reader.bool() || undefined
+    else if (tag === fields.producer.forgetEarlier)
+      producer.forgetEarlier = reader.bool() || undefined
     else reader.skip(tag)
   }
   reader.leave(outer)

@@ -7,18 +7,32 @@ import { Block, BlockError, encodeEvents } from '@goethe/core/contract'
 import { MessageReader } from './message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize, varintSize } from './message-writer.js'
 
-const fields = { topic: 0x0a, block: 0x12, ids: 0x1a, id: 0x19, sequences: 0x22, sequence: 0x20 } as const
+const fields = {
+  topic: 0x0a,
+  block: 0x12,
+  ids: 0x1a,
+  id: 0x19,
+  sequences: 0x22,
+  sequence: 0x20,
+} as const
 
 const idBytes = 8
 
 /** Prepares the message for one or more events of a topic. */
-export function loadedEventsOf(events: readonly LogEvent[]): { size: number; write(writer: MessageWriter): void } {
+export function loadedEventsOf(events: readonly LogEvent[]): {
+  size: number
+  write(writer: MessageWriter): void
+} {
   const { topic } = events[0]!
   const block = encodeEvents(events, {})
   const idsSize = idBytes * events.length
   const sequencesSize = events.reduce((sum, { sequence }) => sum + varintSize(sequence), 0)
   return {
-    size: textFieldSize(topic) + bytesFieldSize(block.length) + bytesFieldSize(idsSize) + bytesFieldSize(sequencesSize),
+    size:
+      textFieldSize(topic) +
+      bytesFieldSize(block.length) +
+      bytesFieldSize(idsSize) +
+      bytesFieldSize(sequencesSize),
     write(writer) {
       writer.textField(fields.topic, topic).bytesField(fields.block, block)
       writer.varint(fields.ids).varint(idsSize)
@@ -50,5 +64,8 @@ export function decodeLoadedEvents(bytes: Uint8Array): LogEvent[] {
   if (ids.length !== events.length || sequences.length !== events.length) {
     throw new BlockError('it does not have an id and a sequence for each event')
   }
-  return events.map(({ payload, attributes }, at) => new LogEvent(ids[at]!, sequences[at]!, topic, payload, attributes))
+  return events.map(
+    ({ payload, attributes }, at) =>
+      new LogEvent(ids[at]!, sequences[at]!, topic, payload, attributes),
+  )
 }

@@ -41,10 +41,14 @@ it('protobuf-es finds the same fields', () => {
 })
 
 it('loaded events keep their ids and sequences, also for protobuf-es', () => {
-  const event = fc.tuple(id, sequence, payload).map(([own, at, bytes]) => new LogEvent(own, at, 'orders', bytes))
+  const event = fc
+    .tuple(id, sequence, payload)
+    .map(([own, at, bytes]) => new LogEvent(own, at, 'orders', bytes))
   fc.assert(
     fc.property(fc.array(event, { minLength: 1 }), (loaded) => {
-      const bytes = encodePages([{ number: 1, read: { ranges: [], beganAfter: undefined }, more: false, loaded }])
+      const bytes = encodePages([
+        { number: 1, read: { ranges: [], beganAfter: undefined }, more: false, loaded },
+      ])
       expect(decodePages(bytes)[0]!.loaded).toEqual(loaded)
       expect(fromBinary(ReadPagesResponseSchema, bytes).pages[0]!.loaded).toMatchObject({
         topic: 'orders',

@@ -5,7 +5,10 @@ import { MessageReader } from './message-reader.js'
 import { MessageWriter, bytesFieldSize, varintFieldSize } from './message-writer.js'
 import { type ReadMessage, decodeRead, encodeRead } from './read-codec.js'
 
-const fields = { pages: 0x0a, page: { number: 0x08, read: 0x12, more: 0x18, loaded: 0x22 } } as const
+const fields = {
+  pages: 0x0a,
+  page: { number: 0x08, read: 0x12, more: 0x18, loaded: 0x22 },
+} as const
 
 /** The beginning of a read. */
 export interface ReadPage {

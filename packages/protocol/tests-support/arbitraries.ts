@@ -102,7 +102,10 @@ const plainPart: fc.Arbitrary<SentAppend> = fc.record({
   topic: text,
   payloads: fc.array(payload, { maxLength: 6 }),
   expect: fc.oneof(fc.constantFrom(undefined, 'empty' as const, 'exists' as const), id, number),
-  producer: fc.option(fc.record({ id: text, sequence: number, forgetEarlier: fc.constantFrom(true, undefined) }), { nil: undefined }),
+  producer: fc.option(
+    fc.record({ id: text, sequence: number, forgetEarlier: fc.constantFrom(true, undefined) }),
+    { nil: undefined },
+  ),
   time: fc.option(id, { nil: undefined }),
 })
 

@@ -43,12 +43,15 @@ it('leaves their bytes to a live reader', async () => {
   for (const fill of fills) expect(fillOf((await events.next()).value.payload)).toBe(fill)
 })
 
-it.for([1024, 1e6])('leaves their bytes to caches and to LevelDB, with largeBytes %i', async (largeBytes) => {
-  await using folder = await tempFolder()
-  await using log = await EventLog.open(new SegmentLevel(folder.path, { largeBytes }))
-  await log.read('cached').toArray()
-  await log.append('cached', payloadOf(0))
-  await appendAll(log)
-  const events = [...(await log.read('cached').toArray()), ...(await log.read('scans').toArray())]
-  expect(events.map(({ payload }) => fillOf(payload))).toEqual([0, ...fills])
-})
+it.for([1024, 1e6])(
+  'leaves their bytes to caches and to LevelDB, with largeBytes %i',
+  async (largeBytes) => {
+    await using folder = await tempFolder()
+    await using log = await EventLog.open(new SegmentLevel(folder.path, { largeBytes }))
+    await log.read('cached').toArray()
+    await log.append('cached', payloadOf(0))
+    await appendAll(log)
+    const events = [...(await log.read('cached').toArray()), ...(await log.read('scans').toArray())]
+    expect(events.map(({ payload }) => fillOf(payload))).toEqual([0, ...fills])
+  },
+)

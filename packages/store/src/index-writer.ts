@@ -98,7 +98,10 @@ export class IndexWriter {
     this.#pending.add(entries.entries)
     if (this.#working !== undefined) return
     if (this.#isAwaited) this.#begin()
-    else if (entries.entries.length >= smallWriteEntries || this.#queue.length >= gatheredWritesMax) {
+    else if (
+      entries.entries.length >= smallWriteEntries ||
+      this.#queue.length >= gatheredWritesMax
+    ) {
       // The caller's next write comes first, so that this work overlaps with that of the disk.
       this.#soon ??= setImmediate(() => this.#begin())
     } else this.#timer ??= setTimeout(() => this.#begin(), gatherMs)

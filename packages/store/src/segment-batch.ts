@@ -87,7 +87,7 @@ export function writeOperations(
       replaces: options?.replaces,
       checksum: options?.checksum,
       within: options?.within,
-isReleased: false,
+      isReleased: false,
       keyEncoding: encoding,
       valueEncoding: encoding,
       encodedKey: key,
@@ -96,7 +96,10 @@ isReleased: false,
   })
 }
 
-export function reportWrite(level: Pick<EventEmitter, 'emit' | 'listenerCount'>, operations: readonly WriteOperation[]): void {
+export function reportWrite(
+  level: Pick<EventEmitter, 'emit' | 'listenerCount'>,
+  operations: readonly WriteOperation[],
+): void {
   if (level.listenerCount('write') > 1) for (const one of operations) one.isReleased = false
   level.emit('write', operations)
 }

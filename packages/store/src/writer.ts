@@ -412,9 +412,9 @@ export class Writer {
         const isEntry = this.#journal.has(key)
         const replaces = !isEntry && writtenOnce.isReplaced(key, type, operation.replaces)
         if (value !== undefined && !isEntry) {
-segment.live += value.length
-operation.isReleased = true
-} else if (type === 'put') segment.noteUnused(0)
+          segment.live += value.length
+          operation.isReleased = true
+        } else if (type === 'put') segment.noteUnused(0)
         if (isEntry && type === 'put') {
           const place = { segment: segment.number, offset: offset + value!.offset }
           this.#journal.add(key, operation.value, place)

@@ -15,8 +15,8 @@ import { before } from './waiting.js'
 const pagesPerMessage = 500
 
 interface PageRequest {
- readonly read: messages.ReadRequest
- readonly load: boolean
+  readonly read: messages.ReadRequest
+  readonly load: boolean
 }
 
 type PagesCall = ClientDuplexStream<messages.ReadPagesRequest, readonly ReadPage[]>

@@ -300,7 +300,15 @@ class Planner {
       const { state } = draft
       const lastId = firstId + BigInt(payloads.length - 1)
       const encoded = attributes && encodeAttributes(attributes)
-      const value = encodeBlock(firstId, firstSequence, payloads, sizeBytes, encoded?.bytes, undefined, this.#context.memory)
+      const value = encodeBlock(
+        firstId,
+        firstSequence,
+        payloads,
+        sizeBytes,
+        encoded?.bytes,
+        undefined,
+        this.#context.memory,
+      )
       const put: StoreOperation = { type: 'put', key: state.eventKey(lastId), value }
       if (value.length >= largeBytes)
         put.options = { keyEncoding: 'view', valueEncoding: 'view', checksum: crc32OfBlock(value) }

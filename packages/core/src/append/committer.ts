@@ -229,7 +229,7 @@ export class Committer {
     const { ages, memory } = this.#options
     const plan = planCommit(works, {
       keyspaces: store.keyspaces,
-memory,
+      memory,
       forAttributes: () => format.add('attributes'),
       durability: store.durability,
       intervalNs,

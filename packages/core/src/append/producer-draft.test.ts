@@ -8,6 +8,9 @@ it('forgetEarlier leaves one receipt, and a late copy of an earlier append is re
     log.append('orders', 'Faust', { producer: { id: 'till', sequence, forgetEarlier: true } })
   await append(1)
   await append(2)
-  await expect(append(1)).rejects.toMatchObject({ code: 'GOETHE_PRODUCER_SEQUENCE', details: { expectedSequence: 3 } })
+  await expect(append(1)).rejects.toMatchObject({
+    code: 'GOETHE_PRODUCER_SEQUENCE',
+    details: { expectedSequence: 3 },
+  })
   expect(await append(2)).toMatchObject({ firstSequence: 2, repeated: true })
 })

@@ -89,7 +89,8 @@ export function encodeCommitLabels(blocks: readonly BlockLabels[]): Uint8Array {
 export function decodeCommitLabels(bytes: Uint8Array): BlockLabels[] {
   const reader = new RecordReader(bytes)
   const blocks: BlockLabels[] = []
-  for (let left = reader.number(); left > 0; left--) blocks.push({ id: reader.id(), hashes: reader.words() })
+  for (let left = reader.number(); left > 0; left--)
+    blocks.push({ id: reader.id(), hashes: reader.words() })
   return blocks
 }
 

@@ -13,6 +13,7 @@ import { LabelSearch } from '../labels/label-search.js'
 import { loadedBlocksAtATime, loadedEventsPerBlockMax } from '../limits.js'
 import type { AnswerCache } from '../state/answer-cache.js'
 import type { BlockCache } from '../state/block-cache.js'
+import { contentBytesOf } from '../state/answer-events.js'
 import { isTooLong } from '../state/topic-cache.js'
 import type { TopicState } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
@@ -30,13 +31,14 @@ interface LoadContext {
 
 /**
  * Resolves with undefined if this needs a reader: because a large share of the events match, or some are
- * damaged, or were erased meanwhile.
+ * damaged, or were erased meanwhile, or they have more than `bytesMax`.
  */
 export async function loadAnswer(
   { store, labels, blockCache, answerCache, lastId, assertOpen }: LoadContext,
   state: TopicState,
   query: CheckedQuery,
   signal: AbortSignalLike | undefined,
+  bytesMax: number,
 ): Promise<LogEvent[] | undefined> {
   const answer = answerCache.copy(state.topic, query)
   const events = answer.upTo === 0n ? [] : answer.events.decoded(0n)
@@ -45,6 +47,7 @@ export async function loadAnswer(
   const ids = await new LabelSearch(store, labels, query).singleBlocks(answer.upTo)
   if (ids === undefined) return undefined
   const context = { store, cache: blockCache, filter: state.topic }
+  let bytes = 0
   for (let at = 0; at < ids.length; at += loadedBlocksAtATime) {
     assertOpen()
     if (signal?.aborted) throw abortedError(signal)
@@ -52,6 +55,8 @@ export async function loadAnswer(
     const blocks = borrowedBlocks(context, some) ?? (await labelledBlocks(context, some))
     const found = matchingEvents(blocks, query, answer.upTo)
     if (found === undefined) return undefined
+    bytes += contentBytesOf(found)
+    if (bytes > bytesMax) return undefined
     if (at === 0 && found.length > loadedBlocksAtATime * loadedEventsPerBlockMax) return undefined
     if (!isTooLong(answer.events)) answer.events.add(found)
     answer.upTo = some.at(-1)!

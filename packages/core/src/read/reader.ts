@@ -36,7 +36,9 @@ export interface RangeSource {
 export type OpenSource = () => Promise<RangeSource>
 
 /** Returns all events of a read if the log has a faster way to them than an iteration. */
-export type Shortcut = (bytesMax?: number) => LogEvent[] | undefined | Promise<LogEvent[] | undefined>
+export type Shortcut = (
+  bytesMax?: number,
+) => LogEvent[] | undefined | Promise<LogEvent[] | undefined>
 
 /** Small blocks are joined into arrays of up to this many events. */
 const batchEvents = 256

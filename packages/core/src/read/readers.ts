@@ -102,11 +102,11 @@ export class Readers {
     ) {
       return new Reader(open, bounds)
     }
-    return new Reader(open, bounds, () =>
+    return new Reader(open, bounds, (bytesMax = Infinity) =>
       signal?.aborted
         ? undefined
         : (this.#inMemory(selector.topic, bounds.match) ??
-          this.#load(selector.topic, bounds.match, signal)),
+          this.#load(selector.topic, bounds.match, signal, bytesMax)),
     )
   }
 
@@ -114,9 +114,11 @@ export class Readers {
     topic: string,
     match: CheckedQuery | undefined,
     signal: ReadOptions['signal'],
+    bytesMax: number,
   ): Promise<LogEvent[] | undefined> | undefined {
     const state = this.#context.states.peek(topic)
-    if (state && !isShort(state)) return match && loadAnswer(this.#context, state, match, signal)
+    if (state && !isShort(state))
+      return match && loadAnswer(this.#context, state, match, signal, bytesMax)
     return match === undefined ? loadEvents(this.#context, topic, signal) : undefined
   }
 

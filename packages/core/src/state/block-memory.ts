@@ -1,6 +1,6 @@
 /**
  * Uses the memory of written blocks again. Fresh memory has to be cleared, is not in the processor's cache, and
- * causes garbage collections. For large events, that is a third of the time of an append.
+ * causes garbage collections. For large events, that is a fifth of the time of an append.
  */
 import { reusedBlockBytesMin, reusedBytesMax } from '../limits.js'
 
@@ -13,7 +13,9 @@ export class BlockMemory {
   /** The caller must overwrite every byte. */
   take(length: number): Uint8Array {
     if (length < reusedBlockBytesMin) return new Uint8Array(length)
-    const at = this.#free.findIndex(({ byteLength }) => byteLength >= length && byteLength <= 1.25 * length)
+    const at = this.#free.findIndex(
+      ({ byteLength }) => byteLength >= length && byteLength <= 1.25 * length,
+    )
     const bytes = at < 0 ? new Uint8Array(length) : new Uint8Array(this.#remove(at), 0, length)
     this.#taken.add(bytes)
     return bytes

@@ -212,7 +212,9 @@ function appendPart(
 ): Promise<StreamedReceipt> {
   const { topic, expect, unless, producer, time, keepRecords, also } = part
   if (also !== undefined) {
-    return log.appendAll([part, ...also].map(entryOf)).then(([receipt, ...others]) => ({ ...receipt!, also: others }))
+    return log
+      .appendAll([part, ...also].map(entryOf))
+      .then(([receipt, ...others]) => ({ ...receipt!, also: others }))
   }
   const events = eventsOf(part)
   if (signal !== undefined) {

@@ -86,7 +86,12 @@ async function readPage(
   const loadedBytes = loaded === undefined ? Infinity : bytesOfEvents(loaded)
   if (loaded !== undefined && loadedBytes <= pageBytes) {
     context.metrics.read('grpc', loaded.length, loadedBytes)
-    return { number, read: nothingRead, more: false, loaded: loaded.length > 0 ? loaded : undefined }
+    return {
+      number,
+      read: nothingRead,
+      more: false,
+      loaded: loaded.length > 0 ? loaded : undefined,
+    }
   }
   const ranges: BlockRange[] = []
   let bytes = 0

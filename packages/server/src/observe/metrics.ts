@@ -65,15 +65,21 @@ export class Metrics {
     this.#readBytes = new Counter(named('read_bytes_total', 'Bytes of payload sent.', ['protocol']))
     const collect = (): void => this.#countCommits()
     this.#commits = new Histogram({
-collect,
+      collect,
       ...named(
         'commit_duration_seconds',
         'Time of a commit, up to the acknowledgement of the disk.',
       ),
       buckets: durationBuckets,
     })
-    this.#appendedEvents = new Counter({ ...named('appended_events_total', 'Events appended.'), collect })
-    this.#appendedBytes = new Counter({ ...named('appended_bytes_total', 'Bytes of payload appended.'), collect })
+    this.#appendedEvents = new Counter({
+      ...named('appended_events_total', 'Events appended.'),
+      collect,
+    })
+    this.#appendedBytes = new Counter({
+      ...named('appended_bytes_total', 'Bytes of payload appended.'),
+      collect,
+    })
     collectDefaultMetrics({ register: this.registry })
   }
 
@@ -131,9 +137,9 @@ collect,
 
   #countCommits(): void {
     for (const { events, bytes, durationMs } of this.#uncounted.splice(0)) {
-    this.#commits.observe(durationMs / 1000)
-    this.#appendedEvents.inc(events)
-    this.#appendedBytes.inc(bytes)
+      this.#commits.observe(durationMs / 1000)
+      this.#appendedEvents.inc(events)
+      this.#appendedBytes.inc(bytes)
     }
   }
 
