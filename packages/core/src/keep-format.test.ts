@@ -26,6 +26,20 @@ it('refuses what changes the format while the log has to keep it', async () => {
   expect((await log.read('a').toArray()).map(({ type }) => type)).toEqual([undefined, 'A', 'B'])
 })
 
+it('does not finish a deletion while a dead letter without an origin is left', async () => {
+  const database = new MemoryLevel<string, string>()
+  await using log = await EventLog.open(database, { keepFormat: holdFormat() })
+  await log.append('a', 'secret')
+  for await (const delivery of log.consumer('a', 'b', { maxAttempts: 1, deadLetter: 'dead' })) {
+    await delivery.nack()
+    break
+  }
+  await expect(log.deleteTopic('a')).rejects.toThrow("trim 'dead' before sequence 2")
+  await log.trim('dead', { before: 2 })
+  await log.deleteTopic('a')
+  expect((await database.iterator().all()).join()).not.toMatch(/secret|bare:/)
+})
+
 it('a held format gets only the allowed features', async () => {
   const open = (...allowed: 'attributes'[]) =>
     EventLog.open(new MemoryLevel<string, string>(), { keepFormat: holdFormat(allowed) })

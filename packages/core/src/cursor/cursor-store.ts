@@ -99,8 +99,9 @@ export class CursorStore {
     change: CursorChange,
     extras: CursorChangeExtras = {},
   ): Promise<CursorRecord> {
-    const { operations = [], isLazy } = extras
-    const parts = this.#writable(extras.parts ?? [])
+    const { parts: letters = [], operations = [], isLazy } = extras
+    const parts = this.#writable(letters)
+    const kind = parts === letters ? 'letters' : 'bare'
     let state!: CursorState
     let changed!: CursorRecord
     let holdsMore = false
@@ -120,7 +121,9 @@ export class CursorStore {
       },
       operations: () => [
         ...this.#put(state),
-        ...parts.flatMap((part) => letterNotes(this.#store, part.topic, part.attributes ?? [])),
+        ...letters.flatMap((part) =>
+          letterNotes(this.#store, part.topic, part.attributes ?? [], kind),
+        ),
         ...operations,
       ],
       ...(isLazy && { isLazy }),

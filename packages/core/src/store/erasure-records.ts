@@ -4,6 +4,7 @@
  *     'erasure:' id, random text      an obligation: old bytes of these events may be in the files
  *     'redacted:' topic ':' id        a block that was redacted, for incremental exports
  *     'letters:' topic ':' topic      the second topic has dead letters of the first one
+ *     'bare:' topic ':' topic         some of these lack their origin
  */
 import type { EventAttributes } from '../api/event-attributes.js'
 import { originsOf } from '../format/dead-letter-origin.js'
@@ -108,16 +109,22 @@ export function lettersPrefix({ keyspaces }: Store, topic: string): Uint8Array {
   return keyspaces.meta.key(`letters:${topic}:`)
 }
 
+/** The same for dead letters that were stored without their origins. */
+export function bareLettersPrefix({ keyspaces }: Store, topic: string): Uint8Array {
+  return keyspaces.meta.key(`bare:${topic}:`)
+}
+
 /** Notes the origins of the dead letters among these events of a topic. */
 export function letterNotes(
   { keyspaces }: Pick<Store, 'keyspaces'>,
   topic: string,
   events: readonly (EventAttributes | undefined)[],
+  kind: 'letters' | 'bare' = 'letters',
 ): StoreOperation[] {
   const origins = events.flatMap((attributes) => originsOf({ attributes }))
   return Array.from(new Set(origins.map((origin) => origin.topic)), (from) => ({
     type: 'put',
-    key: keyspaces.meta.key(`letters:${from}:${topic}`),
+    key: keyspaces.meta.key(`${kind}:${from}:${topic}`),
     value: new RecordWriter().seal(),
   }))
 }

@@ -18,7 +18,7 @@ import { encodeTopicRecord } from '../format/topic-record.js'
 import { decoded } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
 import type { TrimThrottle } from './trim-throttle.js'
-import { lettersPrefix, redactionsPrefix } from '../store/erasure-records.js'
+import { bareLettersPrefix, lettersPrefix, redactionsPrefix } from '../store/erasure-records.js'
 import type { Erasures } from './erasure/erasures.js'
 
 export interface TrimContext extends HoldContext {
@@ -225,6 +225,7 @@ async function remains(
     producers.topicPrefix(state.topic),
     redactionsPrefix(store, state.topic),
     lettersPrefix(store, state.topic),
+    bareLettersPrefix(store, state.topic),
   ]
   for (const prefix of prefixes) {
     for await (const [key] of store.scan(within(prefix), { keysOnly: true })) {

@@ -19,6 +19,7 @@ import { lettersPrefix } from '../../store/erasure-records.js'
 import { within } from '../../store/keyspace.js'
 import { textOfBytes } from '../../text/utf8.js'
 import type { TrimContext } from '../trim.js'
+import { checkBareLetters } from './bare-letters.js'
 import { noteEarlierLetters } from './earlier-letters.js'
 import { redactStored } from './redact-block.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
@@ -76,6 +77,7 @@ export async function redactLettersOf(
   const redact: Redactor = (event) =>
     stemsFrom(event, topic, throughId) ? redactedEvent(event, mark, []) : undefined
   await redactHeld(context, redact, [topic])
+  await checkBareLetters(context, topic)
   await noteEarlierLetters(context)
   const prefix = lettersPrefix(store, topic)
   const holders = new Set<string>()

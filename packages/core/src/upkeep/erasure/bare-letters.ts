@@ -1,0 +1,34 @@
+/**
+ * Without the feature `attributes`, a dead letter is only a payload. The log knows in which topic it is,
+ * but cannot tell it from the other events there.
+ */
+import { checkSelector } from '../../arguments/position.js'
+import { GoetheError } from '../../errors.js'
+import { bareLettersPrefix } from '../../store/erasure-records.js'
+import { within } from '../../store/keyspace.js'
+import { textOfBytes } from '../../text/utf8.js'
+import type { TrimContext } from '../trim.js'
+import { eraseTrimmedRemains } from './trimmed-remains.js'
+
+/** Rejects with GOETHE_CONFLICT while such dead letters of a topic may be left. Erases the trimmed ones. */
+export async function checkBareLetters(context: TrimContext, topic: string): Promise<void> {
+  const prefix = bareLettersPrefix(context.store, topic)
+  const holders = new Set<string>()
+  for await (const [key] of context.store.scan(within(prefix), { keysOnly: true })) {
+    holders.add(textOfBytes(key, prefix.length, key.length))
+  }
+  for (const holder of holders) {
+    let lastSequence = 0
+    for await (const event of context.read(checkSelector(holder), undefined, 0n)) {
+      if (event.attributes === undefined && event.payload.length > 0) lastSequence = event.sequence
+    }
+    if (lastSequence === 0) continue
+    throw new GoetheError(
+      'GOETHE_CONFLICT',
+      `The events of topic '${topic}' are removed but not erased, because '${holder}' may have dead letters ` +
+        `of them without an origin; trim '${holder}' before sequence ${lastSequence + 1}, and delete '${topic}' again`,
+      { details: { topic } },
+    )
+  }
+  if (holders.size > 0) await eraseTrimmedRemains(context, (name) => holders.has(name))
+}
