@@ -102,7 +102,8 @@ const advices: Partial<Record<GoetheErrorCode, string>> = {
     'Pass a valid token with --token, or as GOETHE_TOKEN; `goethe token` creates one',
   GOETHE_FORBIDDEN: 'The server configuration sets the rights of the token, under grants',
   GOETHE_TOPIC_NOT_FOUND: '`goethe topics` lists the existing topics',
-  GOETHE_CORRUPT: '`goethe verify` lists all damage; `goethe restore` restores a backup',
+  GOETHE_CORRUPT:
+    '`goethe repair --data DIRECTORY --to NEW-DIRECTORY` lists what is lost; `goethe restore` restores a backup',
   GOETHE_IMPORT_INCOMPLETE:
     'Run `goethe restore` with the same backup again: it continues where it stopped',
   GOETHE_NOT_EMPTY: 'Restore into a new directory: --data NEW-DIRECTORY',
