@@ -121,11 +121,19 @@ describe.skipIf(!hasPostgres)('a read model in PostgreSQL', () => {
       expect(await total()).toBe(1)
     })
 
-    test('an instance that waits in `apply` keeps its transaction', async () => {
+    test('an instance that waits in `apply` restarts the idle time of its transaction', async () => {
       await log.append('orders', 'Faust')
+      using timers = vi.spyOn(globalThis, 'setTimeout')
       await project({
-        store: postgresStore(pool, 'totals', { idleTimeoutMs: 3000 }),
-        apply: (_, client) => pool.query('SELECT pg_sleep(3.2)').then(() => count(1, client)),
+        store: postgresStore(pool, 'totals', { idleTimeoutMs: 900_000 }),
+        async apply(_, client) {
+          using query = vi.spyOn(client, 'query')
+          const at = timers.mock.calls.findLastIndex(([, delayMs]) => delayMs === 300_000)
+          clearTimeout(timers.mock.results[at]!.value as NodeJS.Timeout)
+          timers.mock.calls[at]![0]()
+          await expect(query.mock.results[0]!.value).resolves.toMatchObject({ rowCount: 1 })
+          await count(1, client)
+        },
       }).catchUp()
       expect(await total()).toBe(1)
     })
