@@ -9,5 +9,5 @@ const { pathToFileURL } = await import('node:url')
 const { setUpTools } = await import('./set-up.mjs')
 
 if ((await setUpTools()).result !== 'ok') process.exit(1)
-const { bundleCampaigns } = await import('../tests/campaigns/bundle.mjs')
-await import(pathToFileURL(await bundleCampaigns()).href)
+const { bundleSources } = await import('../tests/bundle-sources.mjs')
+await import(pathToFileURL(await bundleSources('campaigns')).href)

@@ -1,12 +1,14 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
-import { bundleCampaigns } from './bundle.mjs'
+import { bundleSources } from '../bundle-sources.mjs'
 
 const canMount = process.platform === 'linux' && process.getuid?.() === 0
 
 async function run(...options: string[]) {
-  return (await promisify(execFile)(process.execPath, [await bundleCampaigns(), ...options])).stdout
+  return (
+    await promisify(execFile)(process.execPath, [await bundleSources('campaigns'), ...options])
+  ).stdout
 }
 
 test.runIf(canMount)('a full disk loses nothing that was acknowledged', async () => {

@@ -2,36 +2,17 @@
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join, relative, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { build } from 'esbuild'
-
-const root = fileURLToPath(new URL('../..', import.meta.url))
+import { root } from '../../scripts/run.mjs'
+import { bundleSources } from '../bundle-sources.mjs'
 
 /**
  * Returns the path of the program.
  *
  * @param {string} [checkout] an installed clone whose packages take the place of these
  */
-export async function bundleModel(checkout) {
-  const outfile = join(root, 'node_modules/.model', checkout ? 'checkout.mjs' : 'model.mjs')
-  await build({
-    entryPoints: [join(root, 'tests/model/main.ts')],
-    outfile,
-    bundle: true,
-    format: 'esm',
-    platform: 'node',
-    target: 'node20.19',
-    external: ['classic-level', 'fs-native-extensions'],
-    tsconfig: join(checkout ?? root, 'tsconfig.base.json'),
-    alias: {
-      '@goethe/directory-lock': resolve(checkout ?? root, 'packages/directory-lock/src/index.ts'),
-    },
-    // Some dependencies are CommonJS.
-    banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url)" },
-    plugins: [changeableLimits, ...(checkout ? [packagesOf(resolve(checkout))] : [])],
-    logLevel: 'error',
-  })
-  return outfile
+export function bundleModel(checkout) {
+  const plugins = [changeableLimits, ...(checkout ? [packagesOf(resolve(checkout))] : [])]
+  return bundleSources('model', plugins, checkout)
 }
 
 /** @type {import('esbuild').Plugin} */

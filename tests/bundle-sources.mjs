@@ -1,0 +1,32 @@
+import { join, resolve } from 'node:path'
+import { build } from 'esbuild'
+import { root } from '../scripts/run.mjs'
+
+/**
+ * Bundles the `main.ts` of a folder of tests with the sources of the packages. Resolves with the path of the program.
+ *
+ * @param {string} folder
+ * @param {import('esbuild').Plugin[]} [plugins]
+ * @param {string} [checkout] an installed clone whose packages take the place of these
+ */
+export async function bundleSources(folder, plugins = [], checkout) {
+  const outfile = join(root, `node_modules/.${folder}`, `${checkout ? 'checkout' : folder}.mjs`)
+  await build({
+    entryPoints: [join(root, 'tests', folder, 'main.ts')],
+    outfile,
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20.19',
+    external: ['classic-level', 'fs-native-extensions'],
+    tsconfig: join(checkout ?? root, 'tsconfig.base.json'),
+    alias: {
+      '@goethe/directory-lock': resolve(checkout ?? root, 'packages/directory-lock/src/index.ts'),
+    },
+    // Some dependencies are CommonJS.
+    banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url)" },
+    plugins,
+    logLevel: 'error',
+  })
+  return outfile
+}
