@@ -39,6 +39,19 @@ export function trimTests({ group, test }: Suite): void {
       assertEqual(await log.topics({ trimmedAfter: lastId }), ['a'])
     })
 
+    test('a reader can ask which deleted topics it has missed', async ({ log }) => {
+      const { lastId: deletedAfter } = await log.append('read', 'one')
+      for (const name of ['c', 'a', 'b', 'a']) {
+        await log.append(name, 'unread')
+        await log.deleteTopic(name)
+      }
+      await log.deleteTopic('read')
+      assertEqual(await log.topics({ deletedAfter }), ['a', 'b', 'c'])
+      assertEqual(await log.topics({ deletedAfter, after: 'a', limit: 1 }), ['b'])
+      assertEqual(await log.topics({ deletedAfter, prefix: 'c' }), ['c'])
+      await assertSound(log)
+    })
+
     test('removes the events before a sequence, exactly', async ({ log }) => {
       for (const count of [3, 1, 4, 2]) await log.append(topic, numbered('o', count))
       for (const before of [1, 2, 4, 5, 7, 10, 11]) {

@@ -68,6 +68,7 @@ import type { Reader } from './read/reader.js'
 import { withJson } from './api/result-json.js'
 import { checkRetention, storeRetention } from './upkeep/retention.js'
 import { checkTopics, existingTopic, topicNames } from './read/topic-catalog.js'
+import { deletedTopics } from './store/deletion-notes.js'
 import { type OwnDeleteOptions, deleteTopic, trimTopic } from './upkeep/trim.js'
 import { verifyLog } from './upkeep/verify/verify.js'
 import { Work } from './append/work.js'
@@ -202,7 +203,10 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
     this.#assertOpen()
-    const { prefix, after, limit, trimmedAfter } = checkTopics(options)
+    const { prefix, after, limit, trimmedAfter, deletedAfter } = checkTopics(options)
+    if (deletedAfter !== undefined) {
+      return deletedTopics(this.#parts.store, deletedAfter, prefix, after, limit)
+    }
     if (trimmedAfter !== undefined) {
       return this.#parts.trimmedTopics.names(trimmedAfter, prefix, after, limit)
     }

@@ -212,6 +212,12 @@ export const absentQueryMs = 10 * 60_000
 /** Queries without an instance that a consumer remembers. Each change of its cursor stores them. */
 export const absentQueriesMax = 32
 
+/** How long the log remembers a deleted topic at least, for readers that lag behind. */
+export const deletionNoteMs = 30 * 24 * 60 * 60_000
+
+/** Old notes that a deletion drops: more than it adds, and so few that appends hardly wait. */
+export const expiredNotesPerDeletion = 16
+
 /** After this time, `run` takes a handler for hung. It is generous, because the work is then done twice. */
 export const handlerTimeoutMsDefault = 30 * 60_000
 

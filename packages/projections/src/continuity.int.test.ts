@@ -89,6 +89,15 @@ describe.each([
     expect(errors).toMatchObject(topics === '*' ? [] : [missing])
   })
 
+  test('reports a topic that was deleted before it saw any of its events', async () => {
+    await project().catchUp()
+    await log.append('orders', 'a')
+    await log.deleteTopic('orders')
+    await project().catchUp()
+    await project(journal.projection(2)).catchUp()
+    expect(errors).toMatchObject([{ ...missing, details: { topic: 'orders' } }])
+  })
+
   /** Applies two events of another log, and restores a backup that has `count` of them. */
   async function restore(count: number): Promise<void> {
     await using lost = await EventLog.open(new MemoryLevel())

@@ -72,7 +72,11 @@ export class Continuity {
     if (skipTrimmed) return undefined
     if (trimmed !== undefined) return { topic: trimmed, isCertain: match === undefined }
     if (isOfOneTopic && fate === 'deleted') return { topic: last!.topic, isCertain: false }
-    return isCounted ? { topic: last.topic, isCertain: true } : undefined
+    if (isCounted) return { topic: last.topic, isCertain: true }
+    // Only now: a deletion begins as a trim, and ends with the record that tells of it.
+    const beganId = BigInt(since ?? 0)
+    const deleted = await history.deletedAfter(lastId > beganId ? lastId : beganId)
+    return deleted === undefined ? undefined : { topic: deleted, isCertain: false }
   }
 }
 

@@ -4,6 +4,7 @@ import {
   type EventLogApi,
   type TopicDescription,
   type TopicSelector,
+  type TopicsOptions,
   isGoetheError,
 } from '@goethe/core'
 import { checkSelector, dateOf } from '@goethe/core/contract'
@@ -51,12 +52,21 @@ export class LogHistory {
   }
 
   /** One of the topics from which an event after this id was trimmed. */
-  async trimmedAfter(id: bigint): Promise<string | undefined> {
+  trimmedAfter(id: bigint): Promise<string | undefined> {
+    return this.#firstTopic({ trimmedAfter: id })
+  }
+
+  /** One of the topics that was deleted with an event after this id. */
+  deletedAfter(id: bigint): Promise<string | undefined> {
+    return this.#firstTopic({ deletedAfter: id })
+  }
+
+  async #firstTopic(filter: TopicsOptions): Promise<string | undefined> {
     const selector = checkSelector(this.#topics)
     const prefix = selector.type === 'topic' ? selector.topic : selector.prefix
     try {
       // A topic sorts before the longer names that start with its name.
-      const [topic] = await this.#log.topics({ prefix, trimmedAfter: id, limit: 1 })
+      const [topic] = await this.#log.topics({ ...filter, prefix, limit: 1 })
       return selector.type === 'prefix' || topic === prefix ? topic : undefined
     } catch (error) {
       // An earlier server does not know the option.

@@ -76,29 +76,31 @@ const table = {
   topics: operation('topics', methods.listTopics, {
     kind: 'read',
     request(options = {}) {
-      const { prefix, after = '', limit, trimmedAfter } = checkTopics(options)
+      const { prefix, after = '', limit, trimmedAfter, deletedAfter } = checkTopics(options)
       return create(messages.ListTopicsRequestSchema, {
         prefix,
         after,
         limit,
         ...(trimmedAfter !== undefined && { trimmedAfter }),
+        ...(deletedAfter !== undefined && { deletedAfter }),
       })
     },
-    async serve(log, { prefix, after, limit, trimmedAfter }) {
+    async serve(log, { prefix, after, limit, trimmedAfter, deletedAfter }) {
       const topics = await log.topics({
         prefix,
         trimmedAfter,
+        deletedAfter,
         ...(after !== '' && { after }),
         ...(limit > 0 && { limit }),
       })
       return create(messages.ListTopicsResponseSchema, {
         topics,
-        onlyTrimmed: trimmedAfter !== undefined,
+        onlyTrimmed: (trimmedAfter ?? deletedAfter) !== undefined,
       })
     },
-    result({ topics, onlyTrimmed }, { trimmedAfter }) {
-      if (trimmedAfter === undefined || onlyTrimmed) return topics
-      throw unknownToServer("the option 'trimmedAfter'")
+    result({ topics, onlyTrimmed }, { trimmedAfter, deletedAfter }) {
+      if ((trimmedAfter ?? deletedAfter) === undefined || onlyTrimmed) return topics
+      throw unknownToServer("the options 'trimmedAfter' and 'deletedAfter'")
     },
   }),
 

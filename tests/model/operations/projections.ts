@@ -97,8 +97,7 @@ export class Projections {
       const isMissed =
         isBefore(model.built!, event.stored) &&
         isBefore(event.stored, span) &&
-        event.isOf(selection, mayBeBefore(event.redacted, span)) &&
-        !history.mayBeDeleted(event.topic, life)
+        event.isOf(selection, mayBeBefore(event.redacted, span))
       check(
         'Unhandled work never counts as done',
         !isMissed || model.hasReportedGap,

@@ -1,6 +1,6 @@
 /** Trims, retention, redactions and deleted topics. The history checks their effects. */
 import type { Retention, TrimResult } from '@goethe/core'
-import { check, checkEqual } from '../check.js'
+import { check } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import { compare } from '../history/answers.js'
 import type { Change } from '../history/history.js'
@@ -138,11 +138,12 @@ export class Removals {
       const own = history.events.filter(
         ({ redacted, removed }) => overlap(redacted, span) && !isBefore(removed, span),
       )
-      // Dead letters count too, and the history does not know exactly when they came.
-      if (history.events.some(({ origin }) => origin?.event.isOf({ topics, match }))) return
-      if (own.some(({ redacted }) => redacted.begun < span.begun)) return
-      if (own.some(({ removed }) => mayBeBefore(removed, span))) return
-      checkEqual(promise, { redact: span }, count, own.length)
+      // A dead letter of this round may have come after the call, or without its content.
+      const certain = own.filter(
+        ({ stored, redacted, removed }) =>
+          isBefore(stored, span) && redacted.begun === span.begun && !mayBeBefore(removed, span),
+      )
+      check(promise, certain.length <= count && count <= own.length, span, count, { certain, own })
     })
   }
 

@@ -179,8 +179,14 @@ export class WebClient implements WebLogApi {
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
     this.#assertOpen()
-    const { prefix, after, limit, trimmedAfter } = checkTopics(options)
-    const query = { prefix, after, limit, trimmedAfter: trimmedAfter?.toString() }
+    const { prefix, after, limit, trimmedAfter, deletedAfter } = checkTopics(options)
+    const query = {
+      prefix,
+      after,
+      limit,
+      trimmedAfter: trimmedAfter?.toString(),
+      deletedAfter: deletedAfter?.toString(),
+    }
     return (await this.#call<{ topics: string[] }>({ path: '/topics', query })).topics
   }
 

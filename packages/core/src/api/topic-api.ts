@@ -8,6 +8,11 @@ export interface TopicsOptions {
    * so far has missed it. Default: all.
    */
   trimmedAfter?: bigint | undefined
+  /**
+   * Lists the topics that were deleted with an event after this id, instead of the existing ones. The
+   * log remembers a deletion for at least 30 days. Not together with `trimmedAfter`.
+   */
+  deletedAfter?: bigint | undefined
   /** The last name of the previous page. Default: none, for the first page. */
   after?: string | undefined
   /** Names in one page, 1 to 10,000. Default: 1,000. */

@@ -126,16 +126,18 @@ export function checkTopics(options: TopicsOptions): {
   after: string | undefined
   limit: number
   trimmedAfter?: bigint | undefined
+  deletedAfter?: bigint | undefined
 } {
-  checkOptions(options, ['prefix', 'after', 'limit', 'trimmedAfter'])
-  const { prefix = '', after, trimmedAfter } = options
+  checkOptions(options, ['prefix', 'after', 'limit', 'trimmedAfter', 'deletedAfter'])
+  const { prefix = '', after, trimmedAfter, deletedAfter } = options
   if (prefix !== '') nameBytes('topic', prefix)
   if (after !== undefined) nameBytes('topic', after)
-  const isId = typeof trimmedAfter === 'bigint' && BigInt.asUintN(64, trimmedAfter) === trimmedAfter
-  if (trimmedAfter !== undefined && !isId) {
-    throw new ArgumentError(
-      `'trimmedAfter' is the id of an event; got ${describeValue(trimmedAfter)}`,
-    )
+  for (const [name, id] of Object.entries({ trimmedAfter, deletedAfter })) {
+    if (id === undefined || (typeof id === 'bigint' && BigInt.asUintN(64, id) === id)) continue
+    throw new ArgumentError(`'${name}' is the id of an event; got ${describeValue(id)}`)
   }
-  return { prefix, after, trimmedAfter, limit: checkPageLimit(options.limit) }
+  if (trimmedAfter !== undefined && deletedAfter !== undefined) {
+    throw new ArgumentError("Set either 'trimmedAfter' or 'deletedAfter'")
+  }
+  return { prefix, after, trimmedAfter, deletedAfter, limit: checkPageLimit(options.limit) }
 }

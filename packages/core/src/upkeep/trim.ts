@@ -9,6 +9,7 @@ import { planTrim } from './trim-plan.js'
 import type { Committer } from '../append/committer.js'
 import { type HoldContext, firstHold, firstReplayHold } from './trim-holds.js'
 import { GoetheError } from '../errors.js'
+import { noteDeletion } from '../store/deletion-notes.js'
 import { within } from '../store/keyspace.js'
 import { deletesPerBatch, producerExpiryMs, queueBytesPerPayload } from '../limits.js'
 import { ProducerResults } from '../format/producers.js'
@@ -234,6 +235,7 @@ async function remains(
   }
   return [
     ...operations,
+    ...(await noteDeletion(store, state, lastId())),
     ...erasures.oblige([{ topic: state.topic, firstId: 0n, lastId: lastId() }]),
   ]
 }

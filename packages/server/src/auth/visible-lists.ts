@@ -17,7 +17,7 @@ export async function topicsWithin(
   patterns: readonly TopicPattern[],
   options: TopicsOptions = {},
 ): Promise<string[]> {
-  const { prefix, after, limit, trimmedAfter } = checkTopics(options)
+  const { prefix, after, limit, ...filters } = checkTopics(options)
   const ranges = patterns
     .map((pattern) => common(pattern, prefix))
     .filter((pattern) => pattern !== undefined)
@@ -27,12 +27,12 @@ export async function topicsWithin(
     const left = limit - found.length
     if (left === 0) break
     if ('prefix' in pattern) {
-      found.push(...(await log.topics({ prefix: start, after, trimmedAfter, limit: left })))
+      found.push(...(await log.topics({ prefix: start, after, ...filters, limit: left })))
       continue
     }
     // A topic sorts before all longer names that start with its name, so it is the first result.
     const isPassed = after !== undefined && compareText(start, after) <= 0
-    const [first] = isPassed ? [] : await log.topics({ prefix: start, trimmedAfter, limit: 1 })
+    const [first] = isPassed ? [] : await log.topics({ prefix: start, ...filters, limit: 1 })
     if (first === start) found.push(first)
   }
   return found

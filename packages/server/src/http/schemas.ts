@@ -211,6 +211,12 @@ export const topicsQuery = object({
     pattern: '^[0-9]{1,20}$',
     description: 'Only topics from which an event after this id was trimmed',
   },
+  deletedAfter: {
+    type: 'string',
+    pattern: '^[0-9]{1,20}$',
+    description:
+      'Instead of the existing topics, those that were deleted with an event after this id',
+  },
   prefix: { type: 'string' },
   after: { type: 'string', description: 'The last name of the previous page' },
   limit: { type: 'integer', minimum: 1, maximum: 10_000 },

@@ -56,7 +56,13 @@ export function topicRoutes(app: FastifyInstance, context: ServerContext): void 
 
 function listRoutes(app: FastifyInstance, context: ServerContext): void {
   app.get<{
-    Querystring: { prefix?: string; after?: string; trimmedAfter?: string; limit?: number }
+    Querystring: {
+      prefix?: string
+      after?: string
+      trimmedAfter?: string
+      deletedAfter?: string
+      limit?: number
+    }
   }>(
     '/topics',
     {
@@ -73,9 +79,10 @@ function listRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const { limit = 1000, trimmedAfter: id } = request.query
-      const trimmedAfter = id === undefined ? undefined : BigInt(id)
-      const topics = await logOf(request).topics({ ...request.query, trimmedAfter })
+      const { limit = 1000, trimmedAfter: trimmed, deletedAfter: deleted } = request.query
+      const trimmedAfter = trimmed === undefined ? undefined : BigInt(trimmed)
+      const deletedAfter = deleted === undefined ? undefined : BigInt(deleted)
+      const topics = await logOf(request).topics({ ...request.query, trimmedAfter, deletedAfter })
       const next = topics.length === limit ? { next: topics.at(-1) } : {}
       return sendJson(reply, toJson({ topics, ...next }))
     },
