@@ -16,26 +16,17 @@
  */
 import type { NackOptions } from '../api/consumer-api.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
-import { matchesEvent } from '../arguments/event-match.js'
-import { isRedacted } from '../format/redaction-mark.js'
 import { fencedError } from '../cursor/cursor-session.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
 import { deadLetterPart, textOfError } from './dead-letter.js'
-import { DeliveryRequests } from './delivery-requests.js'
+import { Dispatcher } from './dispatcher.js'
 import { DeliverySource, type DeliverySourceContext } from './delivery-source.js'
 import { GoetheError } from '../errors.js'
 import { GroupCursor, type GroupCursorContext } from './group-cursor.js'
-import {
-  type GroupInstance,
-  type Held,
-  type InstanceOptions,
-  lose,
-  mayHoldMore,
-} from './group-instance.js'
-import { deliveriesPerTurn, reservedMsMax } from '../limits.js'
+import { type GroupInstance, type Held, type InstanceOptions, lose } from './group-instance.js'
+import { deliveriesPerTurn } from '../limits.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
-import { ReplayProgress } from './replay-progress.js'
 import { retryDelayMs } from './retry-delay.js'
 import { type NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import { WantedEvents } from './wanted-events.js'
@@ -60,7 +51,7 @@ export class ConsumerGroup {
   readonly #consumer: string
   readonly #instances = new Set<GroupInstance>()
   readonly #wanted: WantedEvents
-  readonly #requests = new DeliveryRequests()
+  readonly #dispatcher: Dispatcher
   readonly #stopListening: () => void
   #cursor: GroupCursor
   readonly #unsettled: UnsettledEvents
@@ -90,12 +81,21 @@ export class ConsumerGroup {
     })
     this.#source = new DeliverySource(context, topics, consumer, from, this.#unsettled, {
       ready: () => {
-        this.#serve()
+        this.#dispatcher.serve()
       },
       full: context.onFull,
       failure: (error) => {
         this.fail(error)
       },
+    })
+    this.#dispatcher = new Dispatcher({
+      source: this.#source,
+      wanted: this.#wanted,
+      unsettled: this.#unsettled,
+      elapsedMs: context.elapsedMs,
+      cursor: () => this.#cursor,
+      hasEnded: () => this.#failure !== undefined,
+      bury: (...given) => this.#bury(...given),
     })
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
       if (typeof news === 'object') this.#replay(news)
@@ -125,7 +125,7 @@ export class ConsumerGroup {
   async leave(instance: GroupInstance, reason: GoetheError): Promise<void> {
     // The instances of a group that has ended hold nothing.
     if (!this.#instances.delete(instance) || this.#failure !== undefined) return
-    this.#requests.drop(instance, reason)
+    this.#dispatcher.drop(instance, reason)
     const all = this.#unsettled.held.filter((held) => held.instance === instance)
     for (const held of all) if (held.stage !== 'begun') this.release(held)
     // If storing fails, the group has failed and its instances hold nothing any more.
@@ -135,7 +135,7 @@ export class ConsumerGroup {
     if (this.#instances.size === 0) await this.end(reason)
     else {
       this.#wanted.update(this.#instances)
-      this.#serve()
+      this.#dispatcher.serve()
     }
   }
 
@@ -145,9 +145,7 @@ export class ConsumerGroup {
    */
   take(instance: GroupInstance): Promise<Held> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
-    const held = this.#requests.add(instance)
-    this.#serve()
-    return held
+    return this.#dispatcher.take(instance)
   }
 
   /**
@@ -156,15 +154,7 @@ export class ConsumerGroup {
    */
   takeReady(instance: GroupInstance, countMax: number): Held[] {
     const share = this.#instances.size > 1 ? Math.min(countMax, deliveriesPerTurn) : countMax
-    const taken: Held[] = []
-    if (this.#failure !== undefined || this.#requests.next() !== undefined) return taken
-    const deadlineMs = this.#context.elapsedMs() + reservedMsMax
-    while (taken.length < share && mayHoldMore(instance)) {
-      const held = this.#nextFor(instance, deadlineMs)
-      if (held === undefined) break
-      taken.push(held)
-    }
-    return taken
+    return this.#failure === undefined ? this.#dispatcher.takeReady(instance, share) : []
   }
 
   /**
@@ -207,7 +197,7 @@ export class ConsumerGroup {
     if (held.outcome !== undefined) return held.outcome
     this.begin(held)
     await this.#giveBack(held, delayMs ?? retryDelayOf(held), textOfError(error))
-    this.#serve()
+    this.#dispatcher.serve()
   }
 
   /** The program did not receive the event: delivers it again without counting this attempt. */
@@ -221,7 +211,7 @@ export class ConsumerGroup {
     // Instances release many events in one turn. Waits until all are released, so that the first
     // one is delivered first.
     void Promise.resolve().then(() => {
-      this.#serve()
+      this.#dispatcher.serve()
     })
   }
 
@@ -249,7 +239,7 @@ export class ConsumerGroup {
       held.onLost?.(this.#lost(held))
     }
     this.#source.forget(this.#cursor, (event) => redact(event) !== undefined)
-    this.#serve()
+    this.#dispatcher.serve()
   }
 
   /** Ends the group with an error, which its instances receive. */
@@ -275,7 +265,7 @@ export class ConsumerGroup {
       held.length > 0 || progress.countsTooMany || hasPassed || (isOwned && this.#wanted.differ)
     const stored = hasMore ? this.#cursor.store() : this.#cursor.storing
     for (const one of held) lose(one, reason)
-    this.#requests.dropAll(reason)
+    this.#dispatcher.stop(reason)
     this.#unsettled.stop()
     this.#wanted.stop()
     const stores = Promise.allSettled([stored, ...this.#burials])
@@ -288,69 +278,6 @@ export class ConsumerGroup {
     }
   }
 
-  /** Delivers events as long as there are events and waiting instances. */
-  #serve(): void {
-    for (;;) {
-      const request = this.#failure === undefined ? this.#requests.next() : undefined
-      if (request === undefined) return
-      const held = this.#nextFor(request.instance, this.#context.elapsedMs() + reservedMsMax)
-      if (held !== undefined) this.#requests.answer(request, held)
-      else if (!this.#wanted.differ || !this.#serveAnother(request.instance)) return
-    }
-  }
-
-  /** Delivers the next event to another instance, because this one does not want it. */
-  #serveAnother(refusing: GroupInstance): boolean {
-    for (const request of this.#requests.others(refusing)) {
-      const held = this.#nextFor(request.instance, this.#context.elapsedMs() + reservedMsMax)
-      if (held === undefined) continue
-      this.#requests.answer(request, held)
-      return true
-    }
-    return false
-  }
-
-  #nextFor(instance: GroupInstance, deadlineMs: number): Held | undefined {
-    const { match, maxAttempts, deadLetter } = instance.options
-    for (;;) {
-      const next = this.#source.next(this.#cursor)
-      if (next === undefined) return undefined
-      if (!matchesEvent(match, next.event)) {
-        if (this.#setAside(next, deadLetter)) continue
-        this.#source.putBack(next)
-        return undefined
-      }
-      if (deadLetter === undefined || next.attempt <= maxAttempts) {
-        return this.#unsettled.hold(instance, next, deadlineMs)
-      }
-      // The process ended during the last attempt. An error here ends the group.
-      const why = 'The program ended during the last attempt'
-      this.#bury(next, deadLetter, next.attempt - 1, why).catch(() => undefined)
-    }
-  }
-
-  /**
-   * Deals with an event that no present instance wants; returns false if one does. Work that the
-   * consumer has begun never counts as done: it waits, or becomes a dead letter.
-   */
-  #setAside(next: NextDelivery, deadLetter: string | undefined): boolean {
-    const { event, task, attempt } = next
-    const who = this.#wanted.whoWants(event)
-    if (who === 'present') return false
-    const isReplay = ReplayProgress.isReplay(task)
-    // A redacted event may have lost the tags by which any instance could want it.
-    const isOwed = (attempt > 1 || isReplay) && !isRedacted(event.attributes)
-    // An error while storing ends the group.
-    if (who === 'nobody' && !isOwed) {
-      this.#source.settle(this.#cursor, task)
-      this.#cursor.storeAttempts().catch(() => undefined)
-    } else if (who === 'nobody' && !isReplay && deadLetter !== undefined) {
-      const why = 'No instance of the consumer has a query that matches it any more'
-      this.#bury(next, deadLetter, attempt - 1, why).catch(() => undefined)
-    } else this.#unsettled.park(next)
-    return true
-  }
-
   /** Delivers dead letters that went back to the consumer, once that is stored. */
   #replay(given: GivenBack): void {
     if (!given.isStored) {
@@ -359,7 +286,7 @@ export class ConsumerGroup {
     }
     if (this.#failure !== undefined) return
     this.#source.replay(this.#cursor, given)
-    this.#serve()
+    this.#dispatcher.serve()
   }
 
   /** Has the source read what the instances want, and looks at the parked events again. */
@@ -370,7 +297,7 @@ export class ConsumerGroup {
     if (this.#wanted.differ && this.#cursor.isOwned) {
       this.#cursor.storeAttempts().catch(() => undefined)
     }
-    this.#serve()
+    this.#dispatcher.serve()
   }
 
   #newCursor(): GroupCursor {
@@ -391,7 +318,7 @@ export class ConsumerGroup {
     this.#source.settle(this.#cursor, held.task)
     held.instance.unstoredAcks++
     held.instance.nextAcks++
-    this.#serve()
+    this.#dispatcher.serve()
     return this.#cursor.store()
   }
 
@@ -432,7 +359,7 @@ export class ConsumerGroup {
       this.#burials.delete(buried)
     }
     if (!cursor.isOver) this.#source.continueAfter(cursor, task)
-    this.#serve()
+    this.#dispatcher.serve()
     this.#context.onDeadLetter(event, deadLetter, attempts, error)
   }
 
@@ -457,7 +384,7 @@ export class ConsumerGroup {
     for (const held of this.#unsettled.held) lose(held, this.#lost(held))
     this.#unsettled.clear()
     this.#source.restart()
-    this.#serve()
+    this.#dispatcher.serve()
   }
 
   /** Ends deliveries that timed out, and continues with events whose retry is due. */
@@ -471,7 +398,7 @@ export class ConsumerGroup {
       }
       held.onLost?.(this.#lost(held))
     }
-    this.#serve()
+    this.#dispatcher.serve()
   }
 
   #deadlineMs({ instance }: Held): number {

@@ -1,0 +1,126 @@
+/** Gives each event of a consumer to an instance that waits and wants it. */
+import { matchesEvent } from '../arguments/event-match.js'
+import { isRedacted } from '../format/redaction-mark.js'
+import { ReplayProgress } from './replay-progress.js'
+import type { GoetheError } from '../errors.js'
+import { reservedMsMax } from '../limits.js'
+import { DeliveryRequests } from './delivery-requests.js'
+import type { DeliverySource } from './delivery-source.js'
+import type { GroupCursor } from './group-cursor.js'
+import { type GroupInstance, type Held, mayHoldMore } from './group-instance.js'
+import type { NextDelivery, UnsettledEvents } from './unsettled-events.js'
+import type { WantedEvents } from './wanted-events.js'
+
+interface GroupParts {
+  readonly source: DeliverySource
+  readonly wanted: WantedEvents
+  readonly unsettled: UnsettledEvents
+  elapsedMs(): number
+  cursor(): GroupCursor
+  hasEnded(): boolean
+  /** Makes the event a dead letter. */
+  bury(next: NextDelivery, deadLetter: string, attempts: number, why: string): Promise<void>
+}
+
+export class Dispatcher {
+  readonly #group: GroupParts
+  readonly #requests = new DeliveryRequests()
+
+  constructor(group: GroupParts) {
+    this.#group = group
+  }
+
+  /** See `ConsumerGroup.take`. */
+  take(instance: GroupInstance): Promise<Held> {
+    const held = this.#requests.add(instance)
+    this.serve()
+    return held
+  }
+
+  /** See `ConsumerGroup.takeReady`. */
+  takeReady(instance: GroupInstance, countMax: number): Held[] {
+    const taken: Held[] = []
+    if (this.#requests.next() !== undefined) return taken
+    const deadlineMs = this.#group.elapsedMs() + reservedMsMax
+    while (taken.length < countMax && mayHoldMore(instance)) {
+      const held = this.#nextFor(instance, deadlineMs)
+      if (held === undefined) break
+      taken.push(held)
+    }
+    return taken
+  }
+
+  drop(instance: GroupInstance, reason: GoetheError): void {
+    this.#requests.drop(instance, reason)
+  }
+
+  stop(reason: unknown): void {
+    this.#requests.dropAll(reason)
+  }
+
+  /** Delivers events as long as there are events and waiting instances. */
+  serve(): void {
+    for (;;) {
+      const request = this.#group.hasEnded() ? undefined : this.#requests.next()
+      if (request === undefined) return
+      const held = this.#nextFor(request.instance, this.#group.elapsedMs() + reservedMsMax)
+      if (held !== undefined) this.#requests.answer(request, held)
+      else if (!this.#group.wanted.differ || !this.#serveAnother(request.instance)) return
+    }
+  }
+
+  /** Delivers the next event to another instance, because this one does not want it. */
+  #serveAnother(refusing: GroupInstance): boolean {
+    for (const request of this.#requests.others(refusing)) {
+      const held = this.#nextFor(request.instance, this.#group.elapsedMs() + reservedMsMax)
+      if (held === undefined) continue
+      this.#requests.answer(request, held)
+      return true
+    }
+    return false
+  }
+
+  #nextFor(instance: GroupInstance, deadlineMs: number): Held | undefined {
+    const { match, maxAttempts, deadLetter } = instance.options
+    for (;;) {
+      const next = this.#group.source.next(this.#group.cursor())
+      if (next === undefined) return undefined
+      if (!matchesEvent(match, next.event)) {
+        if (this.#setAside(next, deadLetter)) continue
+        this.#group.source.putBack(next)
+        return undefined
+      }
+      if (deadLetter === undefined || next.attempt <= maxAttempts) {
+        return this.#group.unsettled.hold(instance, next, deadlineMs)
+      }
+      // The process ended during the last attempt. An error here ends the group.
+      const why = 'The program ended during the last attempt'
+      this.#group.bury(next, deadLetter, next.attempt - 1, why).catch(() => undefined)
+    }
+  }
+
+  /**
+   * Deals with an event that no present instance wants; returns false if one does. Work that the
+   * consumer has begun never counts as done: it waits, or becomes a dead letter.
+   */
+  #setAside(next: NextDelivery, deadLetter: string | undefined): boolean {
+    const { event, task, attempt } = next
+    const who = this.#group.wanted.whoWants(event)
+    if (who === 'present') return false
+    const isReplay = ReplayProgress.isReplay(task)
+    // A redacted event may have lost the tags by which any instance could want it.
+    const isOwed = (attempt > 1 || isReplay) && !isRedacted(event.attributes)
+    // An error while storing ends the group.
+    if (who === 'nobody' && !isOwed) {
+      this.#group.source.settle(this.#group.cursor(), task)
+      this.#group
+        .cursor()
+        .storeAttempts()
+        .catch(() => undefined)
+    } else if (who === 'nobody' && !isReplay && deadLetter !== undefined) {
+      const why = 'No instance of the consumer has a query that matches it any more'
+      this.#group.bury(next, deadLetter, attempt - 1, why).catch(() => undefined)
+    } else this.#group.unsettled.park(next)
+    return true
+  }
+}
