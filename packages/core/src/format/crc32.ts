@@ -70,7 +70,7 @@ const portable = tableCrc32()
 export const crc32: Crc32 = zlibCrc32() ?? portable
 
 /** For fewer bytes, making a view and calling zlib takes longer than the portable code. */
-const nativeBytesMin = 512
+const nativeBytesMin = 256
 
 /** The CRC-32 of the bytes from `from` to `to`, which is excluded. */
 export function crc32Of(bytes: Uint8Array, from: number, to: number, seed = 0): number {

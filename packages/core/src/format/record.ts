@@ -116,11 +116,11 @@ export class RecordReader {
    * Verifies the checksum unless the caller has `verified` it, and throws RecordError if it is
    * wrong. Starts to read at the offset `at`.
    */
-  constructor(bytes: Uint8Array, { at = 0, verified = false } = {}) {
+  constructor(bytes: Uint8Array, options?: { at?: number; verified?: boolean }) {
     this.#bytes = bytes
-    this.#at = at
+    this.#at = options?.at ?? 0
     this.#end = bytes.length - 4
-    if (verified) return
+    if (options?.verified === true) return
     if (this.#end < 0) {
       throw new RecordError(
         damageOfValue(bytes) ?? `it has ${bytes.length} bytes, fewer than a checksum`,

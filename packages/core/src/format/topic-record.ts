@@ -41,11 +41,14 @@ export function decodeTopicRecord(bytes: Uint8Array): TopicRecord {
   const reader = new RecordReader(bytes)
   const createdId = reader.id()
   const trimmed = { id: reader.id(), sequence: reader.number(), bytes: reader.number() }
-  const [ageMs, maxBytes, count] = [reader.number(), reader.number(), reader.number()]
+  const ageMs = reader.number()
+  const maxBytes = reader.number()
+  const count = reader.number()
+  if (ageMs + maxBytes + count === 0) return { createdId, trimmed, retention: null }
   const retention: Retention = {
     ...(ageMs > 0 && { ageMs: ageMs - 1 }),
     ...(maxBytes > 0 && { bytes: maxBytes - 1 }),
     ...(count > 0 && { count: count - 1 }),
   }
-  return { createdId, trimmed, retention: Object.keys(retention).length > 0 ? retention : null }
+  return { createdId, trimmed, retention }
 }

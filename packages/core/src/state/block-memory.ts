@@ -4,15 +4,29 @@
  */
 import { reusedBlockBytesMin, reusedBytesMax } from '../limits.js'
 
+const sharedBytes = 16 * 1024
+const smallBytes = 1024
+
 export class BlockMemory {
+  readonly #mayShare: boolean
+  #shared = new ArrayBuffer(0)
+  #sharedAt = 0
   readonly #taken = new WeakSet<Uint8Array>()
   /** The oldest first. */
   readonly #free: ArrayBufferLike[] = []
   #freeBytes = 0
 
+  /**
+   * With `mayShare`, small blocks are views of one buffer. The database must copy them: IndexedDB, for example,
+   * would store the whole buffer with each.
+   */
+  constructor(mayShare: boolean) {
+    this.#mayShare = mayShare
+  }
+
   /** The caller must overwrite every byte. */
   take(length: number): Uint8Array {
-    if (length < reusedBlockBytesMin) return new Uint8Array(length)
+    if (length < reusedBlockBytesMin) return this.#small(length)
     const at = this.#free.findIndex(
       ({ byteLength }) => byteLength >= length && byteLength <= 1.25 * length,
     )
@@ -27,6 +41,16 @@ export class BlockMemory {
     this.#free.push(bytes.buffer)
     this.#freeBytes += bytes.buffer.byteLength
     while (this.#freeBytes > reusedBytesMax) this.#remove(0)
+  }
+
+  #small(length: number): Uint8Array {
+    if (!this.#mayShare || length >= smallBytes) return new Uint8Array(length)
+    if (this.#sharedAt + length > this.#shared.byteLength) {
+      this.#shared = new ArrayBuffer(sharedBytes)
+      this.#sharedAt = 0
+    }
+    this.#sharedAt += length
+    return new Uint8Array(this.#shared, this.#sharedAt - length, length)
   }
 
   #remove(at: number): ArrayBufferLike {

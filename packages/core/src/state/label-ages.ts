@@ -37,7 +37,9 @@ export class LabelAges {
   noteCommit(lastId: bigint, blocks: readonly NotedBlock[]): void {
     if (!this.#isOn) return
     for (const { firstId, attributes } of blocks) {
-      for (const [index, own] of (attributes ?? []).entries()) {
+      if (attributes === undefined) continue
+      for (let index = 0; index < attributes.length; index++) {
+        const own = attributes[index]
         if (own === undefined) continue
         const id = firstId + BigInt(index)
         if (own.type !== undefined) this.#put(this.#types, own.type, id)

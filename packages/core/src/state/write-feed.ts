@@ -51,7 +51,7 @@ export class WriteFeed {
     this.#onWrite(operations)
   }
   /** Gets the bytes of new blocks back. Whoever keeps a block or a view of it must set `isShared`. */
-  readonly memory = new BlockMemory()
+  readonly memory: BlockMemory
   /** The last id of the log that readers may see; 0n for an empty one. */
   lastId = 0n
   /** No event with a higher id was trimmed since the log was opened. */
@@ -64,6 +64,7 @@ export class WriteFeed {
 
   constructor(context: WriteFeedContext) {
     this.#context = context
+    this.memory = new BlockMemory(context.store.root.writeNow !== undefined)
     context.store.root.on('write', this.#listener)
   }
 
@@ -92,9 +93,10 @@ export class WriteFeed {
       if (!(key instanceof Uint8Array)) continue
       const put = type === 'put' && value instanceof Uint8Array ? value : undefined
       if (events.owns(key)) {
+        const id = put === undefined ? 0n : trailingId(key)
         if (put === undefined) this.#removed(key)
-        else if (trailingId(key) > endId) {
-          endId = trailingId(key)
+        else if (id > endId) {
+          endId = id
           blocks.push(this.#block(events.topic(key), put))
           if (isReleased === true) released.push(blocks.at(-1)!)
         } else this.#rewritten(key, put)

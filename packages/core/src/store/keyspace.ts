@@ -74,10 +74,9 @@ export class Keyspace {
 
   /** The common prefix of all keys of this topic, including the separator. */
   topicPrefix(topic: Uint8Array | string): Uint8Array {
-    const key = this.key(topic)
-    const prefix = new Uint8Array(key.length + 1)
-    prefix.set(key)
-    prefix[key.length] = separator
+    const name = typeof topic === 'string' ? bytesOfText(topic) : topic
+    const prefix = concatenate(this.prefix, name, 1)
+    prefix[prefix.length - 1] = separator
     return prefix
   }
 
@@ -191,8 +190,8 @@ export function compareBytes(first: Uint8Array, second: Uint8Array): number {
   return first.length - second.length
 }
 
-function concatenate(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const bytes = new Uint8Array(first.length + second.length)
+function concatenate(first: Uint8Array, second: Uint8Array, room = 0): Uint8Array {
+  const bytes = new Uint8Array(first.length + second.length + room)
   bytes.set(first)
   bytes.set(second, first.length)
   return bytes
