@@ -1,20 +1,13 @@
-// `npm run cluster`: installs and builds what is missing, and then runs three cluster members and
-// etcd on this machine. Arguments after `npm run cluster --` go to examples/cluster-local.
+// `npm run cluster`: installs and builds what is missing, and then runs three cluster members
+// on this machine. Arguments after `npm run cluster --` go to examples/cluster-local.
 import './check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { fileURLToPath } = await import('node:url')
-const { installDebian } = await import('./install-debian.mjs')
 const { setUp } = await import('./set-up.mjs')
-const { step } = await import('./step.mjs')
 
 const reports = await setUp()
 if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
-
-await step('etcd', 'Looking for etcd', async () => {
-  const installed = await installDebian(['etcd-server'])
-  return installed.length === 0 ? '' : 'installed now'
-})
 
 const example = new URL('../examples/cluster-local/main.mjs', import.meta.url)
 process.argv[1] = fileURLToPath(example)

@@ -26,6 +26,15 @@ describe('killing the leader under load', () => {
       expect(stdout).toMatch(/^Nothing was lost: /m)
     },
   )
+
+  test('loses none without etcd, where the same member leads again', { timeout }, async () => {
+    const { stdout } = await promisify(execFile)(process.execPath, [main, '--kill-leader'], {
+      env: { ...process.env, PATH: '' },
+    })
+    expect(stdout).toMatch(/^etcd is not in PATH/)
+    expect(stdout).toMatch(/^goethe-0 leads\. Appends went on/m)
+    expect(stdout).toMatch(/^Nothing was lost: /m)
+  })
 })
 
 describe('the search for losses', () => {

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { randomBytes } from 'node:crypto'
 import { tmpdir } from 'node:os'
@@ -9,10 +9,9 @@ import { freePorts } from './ports.mjs'
 import { startProgram } from './program.mjs'
 
 const goethe = fileURLToPath(new URL('../../packages/cli/dist/main.js', import.meta.url))
-const etcd = '/usr/bin/etcd'
 
-/** Whether Debian's package etcd-server is installed. */
-export const hasEtcd = existsSync(etcd)
+/** Whether etcd is in PATH. */
+export const hasEtcd = spawnSync('etcd', ['--version']).status === 0
 
 /**
  * @typedef {object} Member
@@ -24,7 +23,7 @@ export const hasEtcd = existsSync(etcd)
 
 /**
  * Three cluster members, and the etcd that they use to elect a leader, each a process on this
- * machine.
+ * machine. Without etcd, the configuration names the leader.
  */
 export class LocalCluster {
   /** @type {Map<string, Awaited<ReturnType<typeof startProgram>>>} */
@@ -55,7 +54,9 @@ export class LocalCluster {
       const args = [
         ['serve', '--data', join(folder, name), '--disk-reserve-bytes', '0'],
         ['--grpc-port', `${port}`, '--http-port', `${port + 1}`],
-        ['--cluster', 'etcd', '--cluster-etcd-endpoints', etcdUrl],
+        hasEtcd
+          ? ['--cluster', 'etcd', '--cluster-etcd-endpoints', etcdUrl]
+          : ['--cluster', 'static', '--cluster-leader', 'goethe-0'],
         ['--cluster-member', name, '--cluster-address', `127.0.0.1:${port}`],
         ['--cluster-peer-port', `${port + 2}`, '--cluster-peers', peers.join(',')],
         ['--cluster-secret-file', secretFile],
@@ -69,7 +70,7 @@ export class LocalCluster {
     })
     const cluster = new LocalCluster(folder, members)
     try {
-      await cluster.#startEtcd(etcdUrl, `http://127.0.0.1:${first + 10}`)
+      if (hasEtcd) await cluster.#startEtcd(etcdUrl, `http://127.0.0.1:${first + 10}`)
       await Promise.all(names.map((name) => cluster.run(name)))
       return cluster
     } catch (error) {
@@ -145,7 +146,7 @@ export class LocalCluster {
       ['--initial-cluster', `default=${peerUrl}`],
     ].flat()
     const ready = /serving (?:insecure )?client (?:requests|traffic)/
-    this.#running.set('etcd', await startProgram(etcd, args, ready))
+    this.#running.set('etcd', await startProgram('etcd', args, ready))
   }
 
   /** @param {string} name */

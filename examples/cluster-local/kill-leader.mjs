@@ -1,4 +1,5 @@
 import { connect } from '@goethe/client'
+import { hasEtcd } from './cluster.mjs'
 import { findLosses } from './find-losses.mjs'
 import { Producer, inFlight } from './producer.mjs'
 import { Workers } from './workers.mjs'
@@ -28,6 +29,8 @@ export async function killLeader(cluster, say) {
     const killed = performance.now()
     await cluster.kill(old)
     say(`${old} led. It was killed (SIGKILL) after ${before} acknowledged appends.`)
+    // No other member takes over from a fixed leader.
+    if (!hasEtcd) await restart(cluster, old, say)
     // The old leader may have acknowledged up to `inFlight` more appends whose answers were still
     // on their way. One append beyond them shows that the new leader works.
     await producer.acknowledges(before + inFlight + 1)
@@ -35,9 +38,7 @@ export async function killLeader(cluster, say) {
     say(`${await cluster.leader()} leads. Appends went on ${seconds} s later, and none has failed.`)
     await producer.acknowledges(before + 1000)
 
-    await cluster.run(old)
-    await cluster.allInSync()
-    say(`${old} was started again, and has caught up.`)
+    if (hasEtcd) await restart(cluster, old, say)
     await producer.acknowledges(producer.acknowledged.size + 1000)
     await producer.stop()
     const { acknowledged } = producer
@@ -59,4 +60,15 @@ export async function killLeader(cluster, say) {
   } finally {
     await Promise.all(logs.map((one) => one.close()))
   }
+}
+
+/**
+ * @param {import('./cluster.mjs').LocalCluster} cluster
+ * @param {string} name
+ * @param {(sentence: string) => void} say
+ */
+async function restart(cluster, name, say) {
+  await cluster.run(name)
+  await cluster.allInSync()
+  say(`${name} was started again, and has caught up.`)
 }

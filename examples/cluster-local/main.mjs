@@ -1,4 +1,4 @@
-// Runs three cluster members, and the etcd that they use to elect a leader, on this machine.
+// Runs three cluster members on this machine. They elect their leader through etcd if it is in PATH.
 //
 //     npm run cluster                       runs until Ctrl-C
 //     npm run cluster -- --kill-leader      kills the leader under load, and checks that nothing is lost
@@ -9,8 +9,9 @@ import { killLeader } from './kill-leader.mjs'
 const { values } = parseArgs({ options: { 'kill-leader': { type: 'boolean', default: false } } })
 
 if (!hasEtcd) {
-  console.error('etcd is missing: apt-get install etcd-server')
-  process.exit(1)
+  console.log(`etcd is not in PATH, so the leader is fixed: writes wait while it is away.
+To see a failover, install etcd (apt-get install etcd-server, or brew install etcd).
+`)
 }
 
 const interrupted = new Promise((resolve) => {

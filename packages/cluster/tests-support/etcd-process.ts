@@ -1,16 +1,15 @@
 /** Runs a real etcd on free ports, with its data in a temporary folder. */
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { type TempFolder, tempFolder } from '../../core/tests-support/temp-folder.js'
 import { freePorts } from './free-ports.js'
 
-const program = '/usr/bin/etcd'
+const program = 'etcd'
 
-/** False if Debian's package etcd-server is not installed. */
-export const hasEtcd = existsSync(program)
+/** Whether etcd is in PATH. */
+export const hasEtcd = spawnSync(program, ['--version']).status === 0
 
 /** The files of a server with TLS. */
 interface EtcdTlsFiles {
