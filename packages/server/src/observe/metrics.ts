@@ -21,8 +21,19 @@ const durationBuckets = [
 /** Commits are counted together, because their answers would wait for that. */
 const uncountedMax = 256
 
+let ofProcess: Registry | undefined
+
+/** All servers of a process share these metrics, because nothing can stop their timer and observer. */
+function processMetrics(): Registry {
+  if (ofProcess === undefined) {
+    ofProcess = new Registry()
+    collectDefaultMetrics({ register: ofProcess })
+  }
+  return ofProcess
+}
+
 export class Metrics {
-  readonly registry = new Registry()
+  readonly registry = Registry.merge([processMetrics()])
   readonly #requests: Counter<'protocol' | 'method' | 'code'>
   readonly #durations: Histogram<'protocol' | 'method'>
   readonly #streams: Gauge<'protocol' | 'method'>
@@ -80,7 +91,6 @@ export class Metrics {
       ...named('appended_bytes_total', 'Bytes of payload appended.'),
       collect,
     })
-    collectDefaultMetrics({ register: this.registry })
   }
 
   /** Counts a request. Call the returned function with its error code, or 'OK', when it ends. */
