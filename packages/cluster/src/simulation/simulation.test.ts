@@ -40,6 +40,9 @@ it('every rule is broken by a mutation, or listed as unbroken', () => {
   expect(new Set([...broken, ...unbroken])).toEqual(new Set(Object.keys(rules)))
 })
 
+/** Seeds that have noticed a mutation. They only shorten the search, so a stale one does no harm. */
+const knownSeeds = [32, 38, 43, 47, 49, 79, 136, 264, 421, 554, 556]
+
 describe('the checks of the simulation notice a member that', () => {
   it.each(Object.keys(mutations))('%s', { timeout }, (name) => {
     expect(firstFailure(name)).toBeDefined()
@@ -48,7 +51,8 @@ describe('the checks of the simulation notice a member that', () => {
 
 /** Returns the first seed that notices a broken rule. */
 function firstFailure(name: string): number | undefined {
-  for (let seed = 1; seed <= 3_000; seed++) {
+  const all = Array.from({ length: 3_000 }, (_, at) => at + 1)
+  for (const seed of [...knownSeeds, ...all]) {
     if (simulate(seed, { mutation: mutations[name]! }).failure !== undefined) return seed
   }
   return undefined
