@@ -1,4 +1,4 @@
-// Tests the built core in a real browser: Debian's Chromium, which `npm test` installs if it can.
+// Tests the built core in a real browser: Debian's Chromium, which CI installs if it can.
 import { chromium, type Browser, type Page } from 'playwright-core'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { PageServer, bundle, chromiumOptions, hasChromium } from './chromium'

@@ -7,7 +7,7 @@ import { build } from 'esbuild'
 
 const executablePath = '/usr/bin/chromium'
 
-/** `npm test` installs Chromium if it can. */
+/** CI installs Chromium if it can. */
 export const hasChromium = existsSync(executablePath)
 
 export const chromiumOptions = {

@@ -7,6 +7,7 @@ import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { type Server, defaultConfig, startServer } from '@goethe/server'
 import { type Browser, type Page, chromium } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { withoutHeavyCases } from '../../packages/core/tests-support/heavy-cases'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder'
 import { PageServer, bundle, chromiumOptions, hasChromium } from './chromium'
 import type {} from './test-runner'
@@ -15,6 +16,7 @@ import type {} from './test-runner'
 const collected = collectTests()
 eventLogConformance({
   ...collected,
+  it: withoutHeavyCases(collected.it),
   name: 'a log over HTTP',
   traits: ['reopen'],
   lacks: ['verify', 'transfer'],

@@ -4,10 +4,12 @@ import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { storeConformance } from '@goethe/core/conformance'
 import type { Database } from '@goethe/core'
+import { withoutHeavyCases } from '../../core/tests-support/heavy-cases.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { failuresOf } from '../../store/tests-support/abstract-level-suite.js'
 import { LoneLevel, LoneMember } from '../tests-support/lone-member.js'
 import { MemoryDisk } from '../tests-support/memory-disk.js'
+import { memberDatabase } from './member/member-database.js'
 
 const utf8 = { keyEncoding: 'utf8', valueEncoding: 'utf8' }
 
@@ -34,16 +36,21 @@ describe('ReplicatedLevel', () => {
 })
 
 storeConformance({
-  name: 'a replicated level over memory-level',
+  name: 'a replicated level over segments',
   describe,
   it,
-  store: () => ({ database: new LoneLevel(new LoneMember(new MemoryLevel(), new MemoryDisk())) }),
+  store: async () => {
+    const folder = await tempFolder()
+    const disk = new MemoryDisk()
+    const open = () => new LoneLevel(new LoneMember(memberDatabase(folder.path), disk))
+    return { database: open(), reopen: open, remove: async () => folder[Symbol.asyncDispose]() }
+  },
 })
 
 storeConformance({
   name: 'a replicated level over classic-level',
   describe,
-  it,
+  it: withoutHeavyCases(it),
   store: async () => {
     const folder = await tempFolder()
     const disk = new MemoryDisk()

@@ -1,0 +1,57 @@
+/** Runs the conformance cases about writes through a follower, which forwards them to the leader. */
+import type { EventLogApi } from '@goethe/core'
+import { collectTests, eventLogConformance } from '@goethe/core/conformance'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { withoutHeavyCases } from '../../../core/tests-support/heavy-cases.js'
+import { ClusteredStores } from '../../tests-support/clustered-stores.js'
+
+let cluster: ClusteredStores
+
+beforeAll(async () => {
+  cluster = await ClusteredStores.start({ namedLeader: 'goethe-0' })
+})
+afterAll(() => cluster[Symbol.asyncDispose]())
+
+const collected = collectTests()
+eventLogConformance({
+  ...collected,
+  it: withoutHeavyCases(collected.it),
+  name: 'a follower',
+  lacks: ['transfer'],
+  open: async () => ({ log: followerLog() }),
+})
+
+/** These cases close their log, or append at times before those of other cases. */
+const needsOwnLog = /a time of its own|a position between events|before a time|GOETHE_CLOSED/
+
+const cases = collected.tests.filter(
+  ({ title }) =>
+    /^a follower > (append|expect|producer|unless|condition|attrib|cursor|trim|delete|redact)/.test(
+      title,
+    ) && !needsOwnLog.test(title),
+)
+
+test.for(cases.map(({ title, run }) => [title, run] as const))('%s', async ([, run]) => {
+  await expect(run()).resolves.toBeUndefined()
+})
+
+/** A cluster for each case would take minutes, so `close` only empties the log. */
+function followerLog(): EventLogApi {
+  const log = cluster.stores.get('goethe-1')!.forwardingLog!
+  const leading = cluster.stores.get('goethe-0')!.log
+  const close = async (): Promise<void> => {
+    for (const topic of await leading.topics({ limit: 10_000 })) await leading.deleteTopic(topic)
+    for (const { topic, consumer } of await leading.cursors())
+      await leading.cursor(topic, consumer).delete()
+    await log.confirm()
+  }
+  return new Proxy(log, {
+    get(_, name) {
+      if (name === 'close') return close
+      // Clients send consumers to the leader themselves.
+      const target = name === 'consumer' ? leading : log
+      const value: unknown = Reflect.get(target, name)
+      return typeof value === 'function' ? value.bind(target) : value
+    },
+  })
+}
