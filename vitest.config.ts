@@ -92,6 +92,7 @@ export default defineConfig({
         },
       },
     ],
+    setupFiles: ['packages/core/tests-support/set-up.ts'],
     passWithNoTests: false,
     // Loading what is tested anew for each file took half as long as the tests themselves.
     isolate: false,

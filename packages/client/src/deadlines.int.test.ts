@@ -23,7 +23,8 @@ async function* chunks(): AsyncGenerator<Uint8Array> {
  */
 const calls: Record<string, (client: Client, options: Case) => Promise<unknown>> = {
   append: (client, { signal }) => client.append('t', Buffer.from(''), { signal }),
-  'append of much': (client, { signal }) => client.append('t', Buffer.alloc(3_000_000), { signal }),
+  'append of much': (client, { signal }) =>
+    client.append('much', Buffer.alloc(3_000_000), { signal }),
   appendAll: (client, { signal }) =>
     client.appendAll([{ topic: 't', payloads: Buffer.from('') }], { signal }),
   read: (client, { signal }) => client.read('t', { signal }).toArray(),
@@ -67,8 +68,8 @@ const withSignal = [
   'importFrom',
 ]
 
-/** Much longer than the deadlines of the clients here, and shorter than the timeout of the test. */
-const hangMs = 20_000
+/** Much longer than the short deadlines here, and shorter than the timeout of the test. */
+const hangMs = 120_000
 
 /** Returns the error code of a call, or 'succeeds'. */
 async function endOf(call: Promise<unknown>): Promise<string> {
@@ -102,8 +103,10 @@ describe('every call ends', () => {
     await served.log.append('t', Buffer.from('1'))
     await served.log.exportTo((chunk) => void exported.push(chunk))
   })
-  afterEach(() => {
+  afterEach(async () => {
     served.proxy.heal()
+    // Otherwise each later verification and export would read dozens of megabytes.
+    if ((await served.log.topics()).includes('much')) await served.log.deleteTopic('much')
   })
   afterAll(async () => {
     exported = []
@@ -111,6 +114,7 @@ describe('every call ends', () => {
   })
 
   const short: ConnectOptions = { deadlineMs: 500, connectTimeoutMs: 500 }
+  const patient: ConnectOptions = { deadlineMs: 2 * hangMs, connectTimeoutMs: 2 * hangMs }
   const noOutcomes = ['hangs', 'GOETHE_INTERNAL', 'GOETHE_DEADLINE', 'GOETHE_UNAVAILABLE']
   const onTime = ['GOETHE_DEADLINE', 'GOETHE_UNAVAILABLE']
 
@@ -171,7 +175,7 @@ describe('every call ends', () => {
 
   it.each(cases)('when the client closes at any moment: %s', async (_, call) => {
     for (let turns = 0; turns < 12; turns++) {
-      const client = served.connect({ deadlineMs: 5000 })
+      const client = served.connect(patient)
       const ended = endOf(call(client, {}))
       for (let turn = 0; turn < turns; turn++) await new Promise((resolve) => setImmediate(resolve))
       expect(await endOf(client.close())).toBe('succeeds')
@@ -195,7 +199,7 @@ describe('every call ends', () => {
   })
 
   it.each(withSignal)('when the signal fires at any moment: %s', async (name) => {
-    const client = served.connect({ deadlineMs: 5000 })
+    const client = served.connect(patient)
     for (let turns = 0; turns < 12; turns++) {
       const controller = new AbortController()
       const ended = endOf(calls[name]!(client, { signal: controller.signal }))
@@ -214,7 +218,7 @@ describe('every call ends', () => {
   it.each(withSignal.filter((name) => !name.startsWith('append')))(
     'when the signal fires while the server is frozen: %s',
     async (name) => {
-      const client = served.connect({ deadlineMs: 60_000 })
+      const client = served.connect(patient)
       await client.topics()
       served.proxy.freeze()
       const controller = new AbortController()

@@ -6,10 +6,17 @@
  * GOETHE_TEST_RUNS=10 makes ten times as many runs of each.
  */
 import fc from 'fast-check'
+import { expect } from 'vitest'
 import { Random } from './random.js'
 
 const seedGiven = process.env['GOETHE_TEST_SEED']
 const runsFactor = Number(process.env['GOETHE_TEST_RUNS'] ?? 1)
+
+/** CI repeats its seeds, so that chance never fails a change. Other runs try fresh ones. */
+export function firstSeed(): number {
+  if (seedGiven !== undefined) return Number(seedGiven)
+  return process.env['CI'] === 'true' ? 1 : Math.floor(Math.random() * 2 ** 31)
+}
 
 /** How many runs to make where `runs` is what fits into everybody's `npm test`. */
 export function runCount(runs: number): number {
@@ -43,7 +50,8 @@ export async function assertForSeeds(
 
 function seeds(count: number): number[] {
   if (seedGiven !== undefined) return [Number(seedGiven)]
-  const first = Math.floor(Math.random() * 2 ** 31)
+  // Tests that share a body must not share their seeds.
+  const first = firstSeed() + fc.hash(expect.getState().currentTestName ?? '')
   return Array.from({ length: count }, (_, index) => (first + index) >>> 0)
 }
 

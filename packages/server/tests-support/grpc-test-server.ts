@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { EventLog } from '@goethe/core'
+import type { EventLog, EventLogOptions } from '@goethe/core'
 import { startGrpc } from '../src/grpc/grpc-server.js'
 import { openLog as openStore } from '@goethe/store'
 import type { ServerContext } from '../src/server-context.js'
@@ -20,9 +20,10 @@ export interface GrpcTestServer extends AsyncDisposable {
 /** Starts a server on which every caller has all rights. */
 export async function startGrpcTestServer(
   options: TestContextOptions = {},
+  logOptions: EventLogOptions = {},
 ): Promise<GrpcTestServer> {
   const folder = await mkdtemp(join(tmpdir(), 'goethe-grpc-'))
-  const log = await openStore(folder, { durability: 'os' })
+  const log = await openStore(folder, { durability: 'os', ...logOptions })
   const stopping = new AbortController()
   const context = testContext(log, stopping.signal, options)
   const listener = await startGrpc(context)

@@ -18,7 +18,14 @@ export async function failuresOf(
     asserted++
     if (!row.ok) failures.push(`${title}: ${row.name} ${row.error?.message ?? ''}`)
   })
-  abstractLevelSuite({ test, factory })
-  await once(rows, 'end')
+  // Tape's deep equality tells types apart by catching errors, whose stacks are expensive.
+  const { stackTraceLimit } = Error
+  Error.stackTraceLimit = 0
+  try {
+    abstractLevelSuite({ test, factory })
+    await once(rows, 'end')
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit
+  }
   return [failures, asserted]
 }

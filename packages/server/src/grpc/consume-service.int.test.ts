@@ -47,7 +47,7 @@ describe('an instance of a consumer', () => {
 
   beforeEach(async () => {
     clock = manualClock()
-    server = await startGrpcTestServer({ clock })
+    server = await startGrpcTestServer({ clock }, { clock })
     client = new Client(server.address, credentials.createInsecure())
     return async () => {
       client.close()

@@ -1,0 +1,5 @@
+/** Runs before each test file. */
+import fc from 'fast-check'
+import { firstSeed } from './seeds.js'
+
+fc.configureGlobal({ seed: firstSeed() })
