@@ -4,7 +4,8 @@ import { delimiter, dirname, join, relative } from 'node:path'
 import { runTool } from './run.mjs'
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} TestCounts */
-/** @typedef {TestCounts & { failures: string[] }} TestResults failures: the file and name of each failed test */
+/** @typedef {{ path: string, timeMs: number }} FileTime */
+/** @typedef {TestCounts & { failures: string[], times: FileTime[] }} TestResults failures: the file and name of each failed test */
 
 /**
  * Runs vitest, and resolves with how many tests passed, failed and were skipped, and which failed.
@@ -64,7 +65,7 @@ export function describeCounts({ passed, failed, skipped }) {
 }
 
 /** @type {TestResults} */
-const none = { passed: 0, failed: 0, skipped: 0, failures: [] }
+const none = { passed: 0, failed: 0, skipped: 0, failures: [], times: [] }
 
 /**
  * @param {any} results what vitest's JSON reporter wrote
@@ -73,6 +74,7 @@ const none = { passed: 0, failed: 0, skipped: 0, failures: [] }
 function countIn(results) {
   return {
     failures: results.testResults.flatMap(failuresIn),
+    times: results.testResults.map(timeOf),
     passed: results.numPassedTests,
     failed: results.numFailedTests,
     skipped: results.numPendingTests + results.numTodoTests,
@@ -88,4 +90,9 @@ function failuresIn({ name, status, assertionResults }) {
     const [line = ''] = String(test.failureMessages[0] ?? '').split('\n')
     return `${path}: ${test.fullName}: ${line}`
   })
+}
+
+/** @param {any} file what the reporter wrote of one file */
+function timeOf({ name, startTime, endTime }) {
+  return { path: relative(process.cwd(), name), timeMs: endTime - startTime }
 }

@@ -28,19 +28,19 @@ const seeds = { GOETHE_TEST_SIMULATION_SEEDS: isCi ? '2000' : '200' }
 
 /**
  * Without CI, filters that leave out what takes minutes: tests that start processes or an etcd, and
- * the conformance suite on further stores.
+ * the conformance suite except on the default store and over gRPC.
  */
 const quickTests = [
   'tests/{browser,cluster,nemesis,server}/**',
   '*.e2e.test.ts',
-  'client/src/conformance.int.test.ts',
+  'client/src/web/conformance.int.test.ts',
   'client/src/deadlines.int.test.ts',
   'cluster-member.int.test.ts',
-  'conformance/memory-level.int.test.ts',
+  'conformance/*-level.int.test.ts',
   'damage.int.test.ts',
   'etcd-coordinator.int.test.ts',
+  'forwarding-conformance.int.test.ts',
   'replicated-level-conformance.int.test.ts',
-  'segment-level.int.test.ts',
 ].map((files) => `--exclude=**/${files}`)
 
 /**
@@ -108,8 +108,13 @@ const checks = {
   chromium: {
     title: 'Looking for Chromium and nginx, for the browser tests',
     work: () => findDebian('chromium', 'nginx'),
+    leftToCi: 'tests in a browser',
   },
-  etcd: { title: 'Looking for etcd, for the cluster tests', work: () => findDebian('etcd-server') },
+  etcd: {
+    title: 'Looking for etcd, for the cluster tests',
+    work: () => findDebian('etcd-server'),
+    leftToCi: 'tests with etcd',
+  },
   postgres: {
     title: 'Looking for PostgreSQL, for the tests of projections and imports',
     work: () => findDebian('postgresql'),
@@ -118,7 +123,7 @@ const checks = {
   nemesis: {
     title: 'Checking the tools that simulate several machines, for the nemesis',
     work: () => findDebian(...nemesisPackages),
-    leftToCi: 'tests with processes, an etcd or a browser, the nemesis',
+    leftToCi: 'tests with processes or mounts, the nemesis',
   },
   kubernetes: {
     title: 'Looking for kubectl and helm, for the tests of deploy',
@@ -126,6 +131,7 @@ const checks = {
       await fetchKubernetesTools()
       return ''
     },
+    leftToCi: 'the rendered manifests',
   },
   tests: {
     title: `Testing on Node ${process.versions.node}`,
@@ -146,6 +152,8 @@ const total = { passed: 0, failed: 0, skipped: 0 }
 // Printed again at the end, because the output of a failed test may be thousands of lines above.
 /** @type {string[]} */
 const failures = []
+/** @type {import('./run-tests.mjs').FileTime[]} */
+const times = []
 // A developer's machine may lack something that a test needs. In CI, every test must run.
 const skipsFail = isCi
 
@@ -208,6 +216,7 @@ async function test(node, unlessFiltered, defaults) {
   total.passed += counts.passed
   total.failed += counts.failed
   total.skipped += counts.skipped
+  times.push(...counts.times)
   failures.push(...counts.failures)
   if (counts.failed > 0) throw new Error(describeCounts(counts))
   if (skipsFail && counts.skipped > 0 && filters.length === 0) {
@@ -217,6 +226,10 @@ async function test(node, unlessFiltered, defaults) {
 }
 
 function summarize() {
+  if (times.length > 0) console.log('\nThe slowest files:')
+  for (const { path, timeMs } of times.toSorted((a, b) => b.timeMs - a.timeMs).slice(0, 10)) {
+    console.log(`  ${seconds(timeMs).padStart(8)}  ${path}`)
+  }
   console.log()
   for (const { name, result, timeMs, note } of reports) {
     console.log(`  ${name.padEnd(12)} ${result.padEnd(8)} ${seconds(timeMs).padStart(8)}  ${note}`)

@@ -28,5 +28,7 @@ function sectionAbout(name: string): string {
 }
 
 function filesIn(folder: URL): string[] {
-  return readdirSync(folder, { recursive: true }).map((path) => `/${String(path)}`)
+  return readdirSync(folder, { recursive: true }).map(
+    (path) => `/${String(path).replaceAll('\\', '/')}`,
+  )
 }

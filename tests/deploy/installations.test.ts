@@ -29,149 +29,146 @@ const ways: [string, () => Promise<string>][] = [
   ['the chart with all that is optional', () => charted('goethe', ...valuesOf('full'))],
 ]
 
-describe.skipIf(tools === undefined).each(ways)(
-  '%s (npm test fetches kubectl and helm)',
-  (_, render) => {
-    let installed: Installation
+describe.skipIf(tools === undefined).each(ways)('%s (CI fetches kubectl and helm)', (_, render) => {
+  let installed: Installation
 
-    beforeAll(async () => {
-      installed = new Installation(objectsIn(await render()))
+  beforeAll(async () => {
+    installed = new Installation(objectsIn(await render()))
+  })
+
+  test('all objects are valid for Kubernetes, and have no unknown fields', () => {
+    expect(problemsOf(installed.objects)).toEqual([])
+  })
+
+  test('the server is configured as a member of a cluster', () => {
+    const { config } = installed
+    const { replicas } = installed.the('StatefulSet').spec!
+    expect(config.cluster).toMatchObject({
+      mode: 'kubernetes',
+      member: 'goethe-0',
+      address: expect.stringMatching(
+        /^goethe-0\.goethe(-members\.weimar\.svc|\.example\.org):1337$/,
+      ) as string,
+      minInSync: Math.floor(replicas! / 2) + 1,
+      peerHost: '0.0.0.0',
     })
+    expect(installed.container.ports).toEqual([
+      { name: 'grpc', containerPort: config.grpc.port },
+      { name: 'http', containerPort: config.http.port },
+      { name: 'peer', containerPort: config.cluster.peerPort },
+    ])
+  })
 
-    test('all objects are valid for Kubernetes, and have no unknown fields', () => {
-      expect(problemsOf(installed.objects)).toEqual([])
+  test('the server finds all files in its settings, and its disk', () => {
+    const { cluster, tls, data } = installed.config
+    const { secretFile, tlsCa, tlsCert, tlsKey } = cluster
+    expect(installed.secretAt(secretFile!)).toEqual({ name: 'goethe-members', key: 'secret' })
+    const files = [tls.cert, tls.key, tlsCa, tlsCert, tlsKey].filter((path) => path !== undefined)
+    expect(files.map((path) => installed.secretAt(path)?.key)).toEqual(
+      files.length === 0 ? [] : ['tls.crt', 'tls.key', 'ca.crt', 'tls.crt', 'tls.key'],
+    )
+    expect(installed.claimAt(data)).toBe('data')
+  })
+
+  test('members find each other through a Service, even while they are not ready', () => {
+    const { service, peerPort } = installed.config.cluster
+    const set = installed.the('StatefulSet')
+    const members = installed.all('Service').find(({ metadata }) => metadata.name === service)
+    expect(set.spec!.serviceName).toBe(service)
+    expect(members?.spec).toMatchObject({ clusterIP: 'None', publishNotReadyAddresses: true })
+    expect(members?.spec?.ports).toContainEqual(
+      expect.objectContaining({ name: 'peer', port: peerPort, targetPort: 'peer' }),
+    )
+    // With `Parallel`, an update could restart a member while another one is not ready.
+    expect(set.spec!.podManagementPolicy).toBe('OrderedReady')
+  })
+
+  test('the pods have exactly the rights that members need', () => {
+    const { metadata, rules } = installed.the('Role')
+    expect(rules).toEqual(role.rules)
+    expect(rules![0]!.resourceNames).toEqual([installed.config.cluster.lease])
+    const account = installed.the('ServiceAccount')
+    const binding = installed.the('RoleBinding')
+    expect(binding.roleRef).toMatchObject({ kind: 'Role', name: metadata.name })
+    expect(binding.subjects).toHaveLength(1)
+    expect(binding.subjects![0]).toMatchObject({
+      kind: 'ServiceAccount',
+      name: account.metadata.name,
+      namespace: account.metadata.namespace,
     })
+    expect(account.automountServiceAccountToken).toBe(false)
+    expect(installed.pod).toMatchObject({
+      serviceAccountName: account.metadata.name,
+      automountServiceAccountToken: true,
+    })
+  })
 
-    test('the server is configured as a member of a cluster', () => {
-      const { config } = installed
-      const { replicas } = installed.the('StatefulSet').spec!
-      expect(config.cluster).toMatchObject({
-        mode: 'kubernetes',
-        member: 'goethe-0',
-        address: expect.stringMatching(
-          /^goethe-0\.goethe(-members\.weimar\.svc|\.example\.org):1337$/,
-        ) as string,
-        minInSync: Math.floor(replicas! / 2) + 1,
-        peerHost: '0.0.0.0',
+  test('all selectors match the pods of the members', () => {
+    const set = installed.the('StatefulSet').spec!
+    expect(installed.selects(set.selector.matchLabels)).toBe(true)
+    for (const { spec } of installed.all('Service')) {
+      // Kubernetes adds this label, with the name of the pod, to each pod of a StatefulSet.
+      const { 'statefulset.kubernetes.io/pod-name': _pod, ...selector } = spec!.selector as object &
+        Record<string, string>
+      expect(installed.selects(selector)).toBe(true)
+    }
+    for (const { spec } of installed.all('NetworkPolicy')) {
+      expect(installed.selects(spec!.podSelector!.matchLabels)).toBe(true)
+    }
+    const budget = installed.the('PodDisruptionBudget').spec!
+    expect(installed.selects(budget.selector!.matchLabels)).toBe(true)
+    expect(budget.maxUnavailable).toBe(1)
+    for (const { labelSelector } of installed.pod.topologySpreadConstraints ?? []) {
+      expect(installed.selects(labelSelector!.matchLabels)).toBe(true)
+    }
+  })
+
+  test('each ServiceMonitor matches a Service that has its ports', () => {
+    for (const { spec } of installed.all('ServiceMonitor')) {
+      const found = installed.all('Service').filter(({ metadata }) => {
+        const labels = (metadata as { labels?: Record<string, string> }).labels ?? {}
+        return Object.entries(spec.selector.matchLabels).every(
+          ([name, value]) => labels[name] === value,
+        )
       })
-      expect(installed.container.ports).toEqual([
-        { name: 'grpc', containerPort: config.grpc.port },
-        { name: 'http', containerPort: config.http.port },
-        { name: 'peer', containerPort: config.cluster.peerPort },
-      ])
+      expect(found).toHaveLength(1)
+      const ports = found[0]!.spec!.ports!.map(({ name }) => name)
+      for (const { port } of spec.endpoints) expect(ports).toContain(port)
+    }
+  })
+
+  test('the pods comply with the restricted Pod Security Standard', () => {
+    expect(installed.pod.securityContext).toMatchObject({
+      runAsNonRoot: true,
+      runAsUser: 1000,
+      seccompProfile: { type: 'RuntimeDefault' },
     })
-
-    test('the server finds all files in its settings, and its disk', () => {
-      const { cluster, tls, data } = installed.config
-      const { secretFile, tlsCa, tlsCert, tlsKey } = cluster
-      expect(installed.secretAt(secretFile!)).toEqual({ name: 'goethe-members', key: 'secret' })
-      const files = [tls.cert, tls.key, tlsCa, tlsCert, tlsKey].filter((path) => path !== undefined)
-      expect(files.map((path) => installed.secretAt(path)?.key)).toEqual(
-        files.length === 0 ? [] : ['tls.crt', 'tls.key', 'ca.crt', 'tls.crt', 'tls.key'],
-      )
-      expect(installed.claimAt(data)).toBe('data')
+    expect(installed.container.securityContext).toEqual({
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: true,
+      capabilities: { drop: ['ALL'] },
     })
+    const kinds = installed.pod.volumes!.flatMap(({ name: _name, ...kind }) => Object.keys(kind))
+    expect(new Set([...kinds, 'configMap', 'secret'])).toEqual(new Set(['configMap', 'secret']))
+  })
 
-    test('members find each other through a Service, even while they are not ready', () => {
-      const { service, peerPort } = installed.config.cluster
-      const set = installed.the('StatefulSet')
-      const members = installed.all('Service').find(({ metadata }) => metadata.name === service)
-      expect(set.spec!.serviceName).toBe(service)
-      expect(members?.spec).toMatchObject({ clusterIP: 'None', publishNotReadyAddresses: true })
-      expect(members?.spec?.ports).toContainEqual(
-        expect.objectContaining({ name: 'peer', port: peerPort, targetPort: 'peer' }),
-      )
-      // With `Parallel`, an update could restart a member while another one is not ready.
-      expect(set.spec!.podManagementPolicy).toBe('OrderedReady')
-    })
+  test('probes use the protocol of the server, and the pod has enough time to stop', () => {
+    const { startupProbe, livenessProbe, readinessProbe } = installed.container
+    const { tls, shutdown } = installed.config
+    for (const probe of [startupProbe, livenessProbe, readinessProbe]) {
+      expect(probe!.httpGet!.scheme).toBe(tls.cert === undefined ? 'HTTP' : 'HTTPS')
+    }
+    expect(readinessProbe!.httpGet!.path).toBe('/readyz')
+    const preStopMs = 2000
+    const graceMs = installed.pod.terminationGracePeriodSeconds! * 1000
+    // Closing the listeners and handing over the leadership can each take the whole deadline.
+    expect(graceMs).toBeGreaterThan(preStopMs + 2 * shutdown.deadlineMs)
+  })
 
-    test('the pods have exactly the rights that members need', () => {
-      const { metadata, rules } = installed.the('Role')
-      expect(rules).toEqual(role.rules)
-      expect(rules![0]!.resourceNames).toEqual([installed.config.cluster.lease])
-      const account = installed.the('ServiceAccount')
-      const binding = installed.the('RoleBinding')
-      expect(binding.roleRef).toMatchObject({ kind: 'Role', name: metadata.name })
-      expect(binding.subjects).toHaveLength(1)
-      expect(binding.subjects![0]).toMatchObject({
-        kind: 'ServiceAccount',
-        name: account.metadata.name,
-        namespace: account.metadata.namespace,
-      })
-      expect(account.automountServiceAccountToken).toBe(false)
-      expect(installed.pod).toMatchObject({
-        serviceAccountName: account.metadata.name,
-        automountServiceAccountToken: true,
-      })
-    })
+  declareOnRealCluster(() => installed)
+})
 
-    test('all selectors match the pods of the members', () => {
-      const set = installed.the('StatefulSet').spec!
-      expect(installed.selects(set.selector.matchLabels)).toBe(true)
-      for (const { spec } of installed.all('Service')) {
-        // Kubernetes adds this label, with the name of the pod, to each pod of a StatefulSet.
-        const { 'statefulset.kubernetes.io/pod-name': _pod, ...selector } = spec!
-          .selector as object & Record<string, string>
-        expect(installed.selects(selector)).toBe(true)
-      }
-      for (const { spec } of installed.all('NetworkPolicy')) {
-        expect(installed.selects(spec!.podSelector!.matchLabels)).toBe(true)
-      }
-      const budget = installed.the('PodDisruptionBudget').spec!
-      expect(installed.selects(budget.selector!.matchLabels)).toBe(true)
-      expect(budget.maxUnavailable).toBe(1)
-      for (const { labelSelector } of installed.pod.topologySpreadConstraints ?? []) {
-        expect(installed.selects(labelSelector!.matchLabels)).toBe(true)
-      }
-    })
-
-    test('each ServiceMonitor matches a Service that has its ports', () => {
-      for (const { spec } of installed.all('ServiceMonitor')) {
-        const found = installed.all('Service').filter(({ metadata }) => {
-          const labels = (metadata as { labels?: Record<string, string> }).labels ?? {}
-          return Object.entries(spec.selector.matchLabels).every(
-            ([name, value]) => labels[name] === value,
-          )
-        })
-        expect(found).toHaveLength(1)
-        const ports = found[0]!.spec!.ports!.map(({ name }) => name)
-        for (const { port } of spec.endpoints) expect(ports).toContain(port)
-      }
-    })
-
-    test('the pods comply with the restricted Pod Security Standard', () => {
-      expect(installed.pod.securityContext).toMatchObject({
-        runAsNonRoot: true,
-        runAsUser: 1000,
-        seccompProfile: { type: 'RuntimeDefault' },
-      })
-      expect(installed.container.securityContext).toEqual({
-        allowPrivilegeEscalation: false,
-        readOnlyRootFilesystem: true,
-        capabilities: { drop: ['ALL'] },
-      })
-      const kinds = installed.pod.volumes!.flatMap(({ name: _name, ...kind }) => Object.keys(kind))
-      expect(new Set([...kinds, 'configMap', 'secret'])).toEqual(new Set(['configMap', 'secret']))
-    })
-
-    test('probes use the protocol of the server, and the pod has enough time to stop', () => {
-      const { startupProbe, livenessProbe, readinessProbe } = installed.container
-      const { tls, shutdown } = installed.config
-      for (const probe of [startupProbe, livenessProbe, readinessProbe]) {
-        expect(probe!.httpGet!.scheme).toBe(tls.cert === undefined ? 'HTTP' : 'HTTPS')
-      }
-      expect(readinessProbe!.httpGet!.path).toBe('/readyz')
-      const preStopMs = 2000
-      const graceMs = installed.pod.terminationGracePeriodSeconds! * 1000
-      // Closing the listeners and handing over the leadership can each take the whole deadline.
-      expect(graceMs).toBeGreaterThan(preStopMs + 2 * shutdown.deadlineMs)
-    })
-
-    declareOnRealCluster(() => installed)
-  },
-)
-
-describe.skipIf(tools === undefined)('the chart (npm test fetches kubectl and helm)', () => {
+describe.skipIf(tools === undefined)('the chart (CI fetches kubectl and helm)', () => {
   test.each(['trial', 'production', 'full'])(
     'helm finds nothing wrong with it (%s)',
     async (name) => {

@@ -203,15 +203,18 @@ describe('read', () => {
     )
   })
 
-  test('commands of consumers get the attributes in their environment', async () => {
-    const out = join(folder, 'out')
-    const command = `echo "$GOETHE_EVENT_TYPE|$GOETHE_EVENT_TAGS|$GOETHE_EVENT_METADATA" >> ${out}`
-    const environment = { GOETHE_EVENT_TYPE: 'of another event' }
-    await goethe(['consume', 'a', '-c', 'x', '--drain', '--exec', command], { environment })
-    expect(await readFile(out, 'utf8')).toBe(
-      'OrderPlaced|order:17\ncustomer:4|{"user":"anna"}\nOrderPaid|order:17|\n||\n',
-    )
-  })
+  test.skipIf(process.platform === 'win32')(
+    'commands of consumers get the attributes in their environment',
+    async () => {
+      const out = join(folder, 'out')
+      const command = `echo "$GOETHE_EVENT_TYPE|$GOETHE_EVENT_TAGS|$GOETHE_EVENT_METADATA" >> ${out}`
+      const environment = { GOETHE_EVENT_TYPE: 'of another event' }
+      await goethe(['consume', 'a', '-c', 'x', '--drain', '--exec', command], { environment })
+      expect(await readFile(out, 'utf8')).toBe(
+        'OrderPlaced|order:17\ncustomer:4|{"user":"anna"}\nOrderPaid|order:17|\n||\n',
+      )
+    },
+  )
 })
 
 describe('--format events', () => {

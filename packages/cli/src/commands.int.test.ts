@@ -335,50 +335,59 @@ describe('consumers', () => {
     expect(run).toMatchObject({ code: 130, stderr: '' })
   })
 
-  test('a command gets the payload and the environment', async () => {
-    const file = join(folder, 'out')
-    const command = `cat >> ${file}; echo " $GOETHE_TOPIC $GOETHE_SEQUENCE $GOETHE_ATTEMPT" >> ${file}`
-    await goethe(['consume', 'a', '-c', 'x', '--drain', '--exec', command])
-    expect(await readFile(file, 'utf8')).toBe('a1 a 1 1\na2 a 2 1\na3 a 3 1\n')
-  })
+  test.skipIf(process.platform === 'win32')(
+    'a command gets the payload and the environment',
+    async () => {
+      const file = join(folder, 'out')
+      const command = `cat >> ${file}; echo " $GOETHE_TOPIC $GOETHE_SEQUENCE $GOETHE_ATTEMPT" >> ${file}`
+      await goethe(['consume', 'a', '-c', 'x', '--drain', '--exec', command])
+      expect(await readFile(file, 'utf8')).toBe('a1 a 1 1\na2 a 2 1\na3 a 3 1\n')
+    },
+  )
 
-  test('a failed command is tried again, and then the event is set aside', async () => {
-    const file = join(folder, 'out')
-    const command = `echo $GOETHE_SEQUENCE.$GOETHE_ATTEMPT >> ${file}; test $GOETHE_SEQUENCE != 2`
-    const { code, stderr } = await goethe([
-      ...['consume', 'a', '-c', 'x', '--drain', '--retry-delay', '1ms', '--exec', command],
-      ...['--max-attempts', '2', '--dead-letter', 'failed'],
-    ])
-    expect(code).toBe(0)
-    expect(stderr).toBe(
-      'goethe: Event #2, attempt 1: the command ended with exit code 1; it is redelivered after 1 ms\n' +
-        'goethe: Event #2, attempt 2: the command ended with exit code 1; no attempts are left, ' +
-        'so it moves to failed\n',
-    )
-    expect((await readFile(file, 'utf8')).split('\n').toSorted()).toEqual([
-      '',
-      '1.1',
-      '2.1',
-      '2.2',
-      '3.1',
-    ])
-    expect(await payloads('failed')).toBe('a2\n')
-  })
+  test.skipIf(process.platform === 'win32')(
+    'a failed command is tried again, and then the event is set aside',
+    async () => {
+      const file = join(folder, 'out')
+      const command = `echo $GOETHE_SEQUENCE.$GOETHE_ATTEMPT >> ${file}; test $GOETHE_SEQUENCE != 2`
+      const { code, stderr } = await goethe([
+        ...['consume', 'a', '-c', 'x', '--drain', '--retry-delay', '1ms', '--exec', command],
+        ...['--max-attempts', '2', '--dead-letter', 'failed'],
+      ])
+      expect(code).toBe(0)
+      expect(stderr).toBe(
+        'goethe: Event #2, attempt 1: the command ended with exit code 1; it is redelivered after 1 ms\n' +
+          'goethe: Event #2, attempt 2: the command ended with exit code 1; no attempts are left, ' +
+          'so it moves to failed\n',
+      )
+      expect((await readFile(file, 'utf8')).split('\n').toSorted()).toEqual([
+        '',
+        '1.1',
+        '2.1',
+        '2.2',
+        '3.1',
+      ])
+      expect(await payloads('failed')).toBe('a2\n')
+    },
+  )
 
-  test('without --retry-delay the first retry comes at once, and later ones wait', async () => {
-    const { stderr } = await goethe([
-      ...['consume', 'a', '-c', 'x', '--drain', '--exec', 'test $GOETHE_SEQUENCE != 2'],
-      ...['--max-attempts', '3', '--dead-letter', 'failed'],
-    ])
-    expect(stderr).toContain(
-      'Event #2, attempt 1: the command ended with exit code 1; it is redelivered at once',
-    )
-    expect(stderr).toContain(
-      'Event #2, attempt 2: the command ended with exit code 1; it is redelivered after a delay',
-    )
-  })
+  test.skipIf(process.platform === 'win32')(
+    'without --retry-delay the first retry comes at once, and later ones wait',
+    async () => {
+      const { stderr } = await goethe([
+        ...['consume', 'a', '-c', 'x', '--drain', '--exec', 'test $GOETHE_SEQUENCE != 2'],
+        ...['--max-attempts', '3', '--dead-letter', 'failed'],
+      ])
+      expect(stderr).toContain(
+        'Event #2, attempt 1: the command ended with exit code 1; it is redelivered at once',
+      )
+      expect(stderr).toContain(
+        'Event #2, attempt 2: the command ended with exit code 1; it is redelivered after a delay',
+      )
+    },
+  )
 
-  test('several commands run at a time', async () => {
+  test.skipIf(process.platform === 'win32')('several commands run at a time', async () => {
     // Each command waits until the other one has started.
     const command = `touch ${folder}/$GOETHE_SEQUENCE; until test -e ${folder}/1 -a -e ${folder}/2; do :; done`
     const args = ['consume', 'a', '-c', 'x', '--parallel', '2', '--limit', '2', '--exec', command]

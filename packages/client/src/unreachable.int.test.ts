@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createServer as createHttpServer } from 'node:http'
@@ -124,7 +124,7 @@ describe('the error says why there is no connection', () => {
   })
 })
 
-describe('with TLS', () => {
+describe.runIf(spawnSync('openssl', ['version']).status === 0)('with TLS', () => {
   let folder: string
   let server: TestServer
   let certificate: Buffer

@@ -55,6 +55,7 @@ function refuse(): Promise<never> {
 
 /** Also sees the files of LevelDB, which does not use Node.js. */
 function hasOpenFile(directory: fs.PathLike): boolean {
+  if (!fs.existsSync('/dev/fd')) return false
   return fs.readdirSync('/dev/fd').some((file) => {
     try {
       return fs.readlinkSync(`/dev/fd/${file}`).startsWith(`${String(directory)}/`)

@@ -31,7 +31,7 @@ describe('a locked directory', () => {
   test('is refused under every path that leads to it', () => {
     const directory = join(folder, 'log')
     const { lock } = lockDirectory(directory)
-    symlinkSync(directory, join(folder, 'link'))
+    symlinkSync(directory, join(folder, 'link'), 'junction')
     for (const name of [directory, relative(process.cwd(), directory), join(folder, 'link')]) {
       expect(lockDirectory(name).refusal).toMatchObject({ isOwn: true })
     }
@@ -50,17 +50,20 @@ describe('a locked directory', () => {
     next.lock!.release()
   })
 
-  test('stays locked when this process reads, copies and closes its files', () => {
-    const directory = join(folder, 'log')
-    const { lock } = lockDirectory(directory)
-    expect(lockDirectory(directory).lock).toBeUndefined()
-    cpSync(directory, join(folder, 'copy'), { recursive: true })
-    const file = openSync(join(directory, 'goethe.lock'), 'a+')
-    expect(systemLock().take(file)).toBe(false)
-    lock!.release()
-    expect(systemLock().take(file)).toBe(true)
-    closeSync(file)
-  })
+  test.skipIf(process.platform === 'win32')(
+    'stays locked when this process reads, copies and closes its files',
+    () => {
+      const directory = join(folder, 'log')
+      const { lock } = lockDirectory(directory)
+      expect(lockDirectory(directory).lock).toBeUndefined()
+      cpSync(directory, join(folder, 'copy'), { recursive: true })
+      const file = openSync(join(directory, 'goethe.lock'), 'a+')
+      expect(systemLock().take(file)).toBe(false)
+      lock!.release()
+      expect(systemLock().take(file)).toBe(true)
+      closeSync(file)
+    },
+  )
 })
 
 describe('the holder of a directory', () => {

@@ -125,25 +125,28 @@ describe('the certificate of a running server', () => {
     expect(await namesOf(server)).toEqual(['second', 'second'])
   })
 
-  test('changes when the link to its folder is replaced, as Kubernetes does', async () => {
-    const at = (name: string) => join(folder.path, name)
-    for (const [name, certificate] of [
-      ['one', first],
-      ['two', second],
-    ] as const) {
-      await mkdir(at(name))
-      await copyFile(certificate.certFile, join(at(name), 'tls.crt'))
-      await copyFile(certificate.keyFile, join(at(name), 'tls.key'))
-    }
-    await symlink('one', at('data'))
-    const flags = { tlsCert: join(at('data'), 'tls.crt'), tlsKey: join(at('data'), 'tls.key') }
-    await using server = await start(flags)
-    expect(await namesOf(server)).toEqual(['first', 'first'])
-    await symlink('two', at('data-next'))
-    await rename(at('data-next'), at('data'))
-    await look(renewed)
-    expect(await namesOf(server)).toEqual(['second', 'second'])
-  })
+  test.skipIf(process.platform === 'win32')(
+    'changes when the link to its folder is replaced, as Kubernetes does',
+    async () => {
+      const at = (name: string) => join(folder.path, name)
+      for (const [name, certificate] of [
+        ['one', first],
+        ['two', second],
+      ] as const) {
+        await mkdir(at(name))
+        await copyFile(certificate.certFile, join(at(name), 'tls.crt'))
+        await copyFile(certificate.keyFile, join(at(name), 'tls.key'))
+      }
+      await symlink('one', at('data'))
+      const flags = { tlsCert: join(at('data'), 'tls.crt'), tlsKey: join(at('data'), 'tls.key') }
+      await using server = await start(flags)
+      expect(await namesOf(server)).toEqual(['first', 'first'])
+      await symlink('two', at('data-next'))
+      await rename(at('data-next'), at('data'))
+      await look(renewed)
+      expect(await namesOf(server)).toEqual(['second', 'second'])
+    },
+  )
 
   test('a removed client authority is no longer trusted, on both ports', async () => {
     const flags = { ...files, tlsRequireClientCert: true }
