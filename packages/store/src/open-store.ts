@@ -74,7 +74,7 @@ export async function openStore(
     ...shared,
     flushBytes,
     position: end,
-    onFirstWrite: () => upkeep.checkpoints.beforeFirstWrite(),
+    onFirstWrite: () => upkeep.beforeFirstWrite(),
     onFull: () => upkeep.begin(),
     onUnused: (bytes) => upkeep.noteUnused(bytes),
     onTrimmed: () => upkeep.noteTrimmed(),

@@ -5,7 +5,7 @@ const retryMsMin = 1000
 const retryMsMax = 60_000
 
 export class BackgroundJob {
-  readonly #work: () => Promise<void>
+  readonly #work: () => Promise<unknown>
   readonly #signal: AbortSignal
   #running: Promise<void> | undefined
   #timer: NodeJS.Timeout | undefined
@@ -13,7 +13,7 @@ export class BackgroundJob {
   #retryMs = retryMsMin
 
   /** No run begins once the signal has aborted. */
-  constructor(signal: AbortSignal, work: () => Promise<void>) {
+  constructor(signal: AbortSignal, work: () => Promise<unknown>) {
     this.#signal = signal
     this.#work = work
   }

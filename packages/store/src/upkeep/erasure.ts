@@ -13,7 +13,7 @@ export interface ErasureOptions {
   /** Asks the owner of the journal to delete its entries. */
   readonly release?: (() => Promise<void>) | undefined
   /** Frees segments, which costs less than erasing them. */
-  reclaim(): Promise<void>
+  reclaim(): Promise<unknown>
 }
 
 /**

@@ -129,3 +129,15 @@ it('keeps a segment for a damaged value until that is deleted', async () => {
   expect(segmentsIn(folder.path)).not.toContain(first)
   expect(await level.get('key 1')).toHaveLength(1000)
 })
+
+it.for(['is quiet', 'closes'])('frees the copies of small values if the store %s', async (then) => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path, { largeBytes: 1_000_000 })
+  await level.put('large', 'x'.repeat(6_000_000))
+  for (let at = 0; at < 5; at++) await level.put(`small ${at}`, 'x'.repeat(900_000))
+  const bytes = () => level.space!.bytes
+  if (then === 'closes') await level.close().then(() => level.open())
+  await expect.poll(bytes, { timeout: 30_000 }).toBeLessThan(6_001_000)
+  const values = await level.getMany(['large', 'small 4'])
+  expect(values.map((value) => value?.length)).toEqual([6_000_000, 900_000])
+})

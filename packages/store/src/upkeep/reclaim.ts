@@ -1,8 +1,8 @@
 /**
  * Frees the space of values that are no longer in use. Most segments are free as a whole after some time,
  * because retention removes the oldest events. From others, the rest is copied to the current segment, but
- * only if the store would otherwise take more than twice the space of what is in use, or the disk is nearly
- * full. The emptiest go first, a few at a time, so that freeing space needs little of it.
+ * only while too much space is unused; see `unusedMax`. The emptiest go first, a few at a time, so that
+ * freeing space needs little of it.
  */
 import { statfs } from 'node:fs/promises'
 import { type PlacedValue, usedAmong, usedIn, valuesIn } from '../large-values.js'
@@ -11,6 +11,15 @@ import type { StoreParts } from '../store-parts.js'
 import { damageOf } from '../value-reader.js'
 import { walkReadable } from '../walk.js'
 import type { Checkpoints } from './checkpoints.js'
+
+/** Whether the store is being written, has time to spare, or is short of disk space. */
+export type Occasion = 'busy' | 'quiet' | 'short'
+
+/** Unused bytes that may stay for each byte in use. */
+const unusedMax: Record<Occasion, number> = { busy: 1, quiet: 1 / 8, short: 0 }
+
+/** Less unused space is not worth a new segment. A repair can also use the copies of small values in it. */
+const quietBytesMin = 4 * 1024 * 1024
 
 /** Segments with a smaller share in use are freed at once, and those with a larger one never. */
 const restMax = 0.01
@@ -34,19 +43,17 @@ export class Reclaim {
     this.#checkpoints = checkpoints
   }
 
-  /**
-   * Frees some segments. `isUrgent` treats the disk as nearly full. Resolves with 'later' if copies must wait
-   * for room, or for readers that keep freed files.
-   */
-  async step(isUrgent: boolean): Promise<'more' | 'done' | 'later'> {
+  /** Frees some segments. Resolves with 'later' if copies must wait for room, or for readers that keep freed files. */
+  async step(occasion: Occasion): Promise<'more' | 'done' | 'later'> {
     const { segments, writer, segmentBytes, reserveBytes } = this.#parts
     const forget = (): Promise<void> => this.#checkpoints.store()
     if (segments.hasLeftovers) await segments.remove([], forget)
     const freeBytes = await freeBytesIn(segments.directory)
     const isShort =
-      isUrgent || freeBytes < Math.max(roomSegmentsMin * segmentBytes, reservesMin * reserveBytes)
+      occasion === 'short' || freeBytes < Math.max(roomSegmentsMin * segmentBytes, reservesMin * reserveBytes)
     if (isShort && this.#isWasteful(segments.current)) await writer.rotate()
-    const chosen = this.#choose(await writer.firstNeeded(), isShort)
+    else if (occasion === 'quiet' && (await this.#isWorthEnding())) await writer.rotate()
+    const chosen = this.#choose(await writer.firstNeeded(), isShort ? 'short' : occasion)
     if (chosen.length === 0) return segments.detached.length > 0 ? 'later' : 'done'
     // The other half is for LevelDB.
     const room = isShort && segments.detached.length > 0 ? 0 : freeBytes / 2
@@ -80,17 +87,26 @@ export class Reclaim {
     )
   }
 
+  /** True if a quiet store would free its current segment, once that has ended. */
+  async #isWorthEnding(): Promise<boolean> {
+    const { segments, writer } = this.#parts
+    const { current } = segments
+    if (current === undefined || current.end - current.live < quietBytesMin) return false
+    if ((await writer.firstNeeded()) < current.number) return false
+    return this.#choose(Infinity, 'quiet').includes(current)
+  }
+
   /** Chooses among the segments before `needed`, the emptiest first. */
-  #choose(needed: number, isShort: boolean): Segment[] {
+  #choose(needed: number, occasion: Occasion): Segment[] {
     // The journal has a limit of its own.
     const counted = this.#parts.segments.all.filter(({ number }) => number <= needed)
-    let surplus = counted.reduce((sum, { end, live }) => sum + end - 2 * live, 0)
+    let surplus = counted.reduce((sum, { end, live }) => sum + end - live * (1 + unusedMax[occasion]), 0)
     const sealed = counted.filter(({ number }) => number < needed)
     return sealed
       .sort((one, other) => shareOf(one) - shareOf(other))
       .filter((segment) => {
         if (this.#kept.has(segment)) return segment.live < this.#kept.get(segment)!
-        const limit = isShort || surplus > 0 ? shareMax : restMax
+        const limit = surplus > 0 ? shareMax : restMax
         if (shareOf(segment) > limit && !segment.isDamaged) return false
         surplus -= segment.end - segment.live
         return true

@@ -9,13 +9,20 @@ import { type StoreState, provenLog } from '../store-state.js'
 import { BackgroundJob } from './background-job.js'
 import { Checkpoints } from './checkpoints.js'
 import { type ErasureOptions, erase } from './erasure.js'
-import { Reclaim } from './reclaim.js'
+import { type Occasion, Reclaim } from './reclaim.js'
 import { recount } from './recount.js'
 
 /** Space is freed once deletions pause this long. Earlier, the store would copy what is deleted next. */
 const unusedDelayMs = 1000
 
 const reserveCheckMs = 500
+
+/** A store is quiet if it gets fewer writes than these in that time. */
+const quietMs = 1000
+const quietWritesMax = 10
+
+/** Each step may read and copy a segment, and the caller waits. */
+const closingStepsMax = 2
 
 export class Upkeep {
   readonly checkpoints: Checkpoints
@@ -27,7 +34,8 @@ export class Upkeep {
   /** What callers wait for, and the work that holds a snapshot. */
   readonly #calls = new Set<Promise<unknown>>()
   readonly #checkpointJob = this.#job(() => this.#checkpoint())
-  readonly #spaceJob = this.#job(() => this.#free(false))
+  readonly #spaceJob = this.#job(() => this.#free('busy'))
+  readonly #quietJob = this.#job(() => this.#freeIfQuiet())
   readonly #reserveJob = this.#job(() => this.#watchReserve())
   readonly #erasureJob = this.#job(() => this.#eraseStored())
   readonly #journalJob = this.#job(() => this.#followJournal())
@@ -37,6 +45,9 @@ export class Upkeep {
   /** The first segment that the journal needed at the last look. */
   #needed = 0
   #erasureRequests = 0
+  /** The last group at the last look for a pause; undefined while this process has only read. */
+  #seenGroup: number | undefined
+  #tidiedGroup = 0
 
   constructor(parts: StoreParts, state: StoreState) {
     this.#parts = parts
@@ -72,6 +83,12 @@ export class Upkeep {
   async checkAtNextOpening(): Promise<void> {
     if (this.#parts.segments.current === undefined || this.checkpoints.state.mustCheck) return
     await this.#call(this.checkpoints.store({ mustCheck: true }))
+  }
+
+  async beforeFirstWrite(): Promise<void> {
+    await this.checkpoints.beforeFirstWrite()
+    this.#seenGroup = this.#parts.writer.applied.group
+    this.#quietJob.beginIn(quietMs)
   }
 
   /** Begins a checkpoint, and frees space after it. */
@@ -119,8 +136,8 @@ export class Upkeep {
     }
   }
 
-  freeSpace(): Promise<void> {
-    return this.#call(this.#free(true))
+  async freeSpace(): Promise<void> {
+    await this.#call(this.#free('short'))
   }
 
   /** Ends all writes, and makes a last checkpoint. */
@@ -128,7 +145,8 @@ export class Upkeep {
     const { writer, segments, segmentBytes } = this.#parts
     await writer.close()
     // A command that trims a directory closes it at once.
-    if (this.#unusedBytes >= segmentBytes / 16) await this.#free(false).catch(nothing)
+    if (this.#unusedBytes >= segmentBytes / 16) await this.#free('busy').catch(nothing)
+    if (this.#seenGroup !== undefined) await this.#free('quiet', closingStepsMax).catch(nothing)
     this.#closing.abort()
     await Promise.all(this.#jobs.map((job) => job.ended()))
     while (this.#calls.size > 0) await Promise.allSettled(this.#calls)
@@ -142,7 +160,7 @@ export class Upkeep {
       .catch(nothing)
   }
 
-  #job(work: () => Promise<void>): BackgroundJob {
+  #job(work: () => Promise<unknown>): BackgroundJob {
     const job = new BackgroundJob(this.#closing.signal, work)
     this.#jobs.push(job)
     return job
@@ -160,8 +178,18 @@ export class Upkeep {
 
   /** A long trim writes much, and would use up the reserve before it pauses. */
   async #watchReserve(): Promise<void> {
-    if (await this.#reclaim.isNearReserve()) await this.#free(false)
+    if (await this.#reclaim.isNearReserve()) await this.#free('busy')
     this.#reserveJob.beginIn(reserveCheckMs)
+  }
+
+  /** Takes one step at a time, so that it stops when writes return. */
+  async #freeIfQuiet(): Promise<void> {
+    const { writer } = this.#parts
+    const { group } = writer.applied
+    const isDue = group > this.#tidiedGroup && group - this.#seenGroup! < quietWritesMax
+    if (isDue && (await this.#free('quiet', 1))) this.#tidiedGroup = group
+    this.#seenGroup = writer.applied.group
+    this.#quietJob.beginIn(quietMs)
   }
 
   async #recount(): Promise<void> {
@@ -178,25 +206,27 @@ export class Upkeep {
     if (this.checkpoints.state.mustErase) this.#erasureJob.begin()
   }
 
-  #free(isUrgent: boolean): Promise<void> {
+  /** Resolves with true if nothing more is worth freeing. */
+  #free(occasion: Occasion, stepsMax?: number): Promise<boolean> {
     return this.#reclaiming.run(async () => {
       const { segments } = this.#parts
       // Appends could keep this going for ever, and others wait for its end.
-      for (let steps = segments.all.length; steps >= 0; steps--) {
-        if (this.#closing.signal.aborted) return
-        const next = await this.#reclaim.step(isUrgent)
+      for (let steps = stepsMax ?? segments.all.length + 1; steps > 0; steps--) {
+        if (this.#closing.signal.aborted) return false
+        const next = await this.#reclaim.step(occasion)
         if (next === 'later') break
         if (next === 'more') continue
         this.#unusedBytes = 0
-        return
+        return true
       }
       this.#spaceJob.beginIn(unusedDelayMs)
+      return false
     })
   }
 
   #erase(options: Pick<ErasureOptions, 'before' | 'release'>): Promise<number | undefined> {
     const { checkpoints } = this
-    const reclaim = (): Promise<void> => this.#free(false)
+    const reclaim = (): Promise<boolean> => this.#free('busy')
     return erase(this.#parts, {
       ...options,
       checkpoints,
