@@ -373,6 +373,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     await retention.close()
     await labelMerges.close()
     await blockMerges.close()
+    await this.#parts.packs.close()
     await groups.close(closedError())
     await this.#parts.erasures.close()
     await committer.close(closedError)

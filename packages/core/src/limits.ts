@@ -337,3 +337,18 @@ export const mergedNamesMax = 256
 
 /** Bytes of the merged blocks of a commit: a reader of several topics has all of them in memory. */
 export const mergedBytesMax = 4 * 1024 * 1024
+
+/** Blocks of a pack. A trim or a redaction of one of them makes the log pack the others again. */
+export const packedBlocks = 1024
+
+/** Fewer unmerged blocks are not worth a pack, and a reader that needs fewer takes none. */
+export const packedBlocksMin = 128
+
+/** Blocks that are larger on average get no pack: they lie in the segments, in the order of the log. */
+export const packedBlockBytes = 1024
+
+/** A pack is a second copy, so the log keeps it only if it compresses to this share. */
+export const packedPercentMax = 50
+
+/** Delay before the log replaces a deleted pack, so that this covers further trims in that time. */
+export const repackDelayMs = 60_000

@@ -21,6 +21,7 @@ import type { LogEventMap } from './log-events.js'
 import type { CheckedPosition } from './arguments/position.js'
 import type { OpenedLog } from './open-log.js'
 import type { CheckedOptions } from './options.js'
+import { Packs } from './upkeep/packs.js'
 import { ProducerStates } from './state/producer-states.js'
 import { Readers } from './read/readers.js'
 import { Recent } from './state/recent.js'
@@ -56,6 +57,7 @@ export class LogParts {
   readonly labels: LabelIndex
   readonly labelMerges: LabelMerges
   readonly blockMerges: BlockMerges
+  readonly packs: Packs
   readonly throttle: TrimThrottle
   readonly descriptions: TopicDescriptions
   readonly trimmedTopics: TrimmedTopics
@@ -128,12 +130,11 @@ export class LogParts {
     )
     this.committer = this.#newCommitter(producers, options)
     this.labelMerges = new LabelMerges({ store, index: labels, committer: this.committer })
+    const rewriting = { store, format, committer: this.committer, clock: options.clock, rewrites: this.#rewrites }
+    this.packs = new Packs(rewriting)
     this.blockMerges = new BlockMerges({
-      store,
-      format,
-      committer: this.committer,
-      clock: options.clock,
-      rewrites: this.#rewrites,
+      ...rewriting,
+      onStep: (throughId) => this.packs.noteMerged(throughId),
       intervalNs: this.#intervalNs,
       throughId: meta.mergedThroughId,
     })
@@ -176,6 +177,7 @@ export class LogParts {
       committer: this.committer,
       rewrites: this.#rewrites,
       intervalNs: this.#intervalNs,
+      packs: this.packs,
       throttle: this.throttle,
       erasures: this.erasures,
       lastId: () => this.feed.lastId,

@@ -25,26 +25,26 @@ export interface Place {
 }
 
 export class Pointers {
-  readonly #mark: Uint8Array
+  readonly mark: Uint8Array
   /** Copying a pointer is faster than making a view of it. */
   readonly #copy = new Uint8Array(pointerBytes)
   readonly #view = viewOf(this.#copy)
 
   /** `mark` has `markBytes` random bytes. */
   constructor(mark: Uint8Array) {
-    this.#mark = mark
+    this.mark = mark
   }
 
   /** Whether a value begins with the mark: it is a pointer, or must not be stored as it is. */
   isMarked(value: Uint8Array): boolean {
     if (value.length < markBytes) return false
-    for (let at = 0; at < markBytes; at++) if (value[at] !== this.#mark[at]) return false
+    for (let at = 0; at < markBytes; at++) if (value[at] !== this.mark[at]) return false
     return true
   }
 
   encode({ segment, offset, length, checksum }: Place): Uint8Array {
     const bytes = Buffer.allocUnsafe(pointerBytes)
-    bytes.set(this.#mark)
+    bytes.set(this.mark)
     const view = viewOf(bytes)
     view.setUint32(12, segment, true)
     putNumber(view, 16, offset)

@@ -56,8 +56,8 @@ export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>,
     })
   }
 
-  _del(key: Uint8Array): void {
-    this.#operations.push({ type: 'del', key: Buffer.from(key) })
+  _del(key: Uint8Array, { replaces }: { replaces?: boolean }): void {
+    this.#operations.push({ type: 'del', key: Buffer.from(key), replaces })
   }
 
   _clear(): void {

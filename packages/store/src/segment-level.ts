@@ -9,6 +9,7 @@ import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { type AbstractIteratorOptions, AbstractLevel, AbstractSnapshot } from 'abstract-level'
 import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from './busy-loop.js'
+import { compress, uncompress } from './compression.js'
 import { type FileProblem, damageError } from './damage.js'
 import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
 import { type Later, closeLater, later } from './later.js'
@@ -315,6 +316,16 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   /** Makes all writes durable that have resolved. Later ones go on meanwhile. */
   async sync(): Promise<void> {
     await this.#opened.writer.sync()
+  }
+
+  /** A value that begins with the result stays in the segments, where `erase` reaches it. */
+  async compress(content: Bytes): Promise<Bytes> {
+    return compress(this.#opened.pointers.mark, content)
+  }
+
+  /** Resolves with undefined if the bytes are not a result of `compress`. */
+  uncompress(bytes: Bytes): Promise<Bytes | undefined> {
+    return uncompress(bytes)
   }
 
   /** Disk space of the entries between two keys, without large values. */

@@ -16,7 +16,7 @@ export class WrittenOnce {
 
   /** Whether a write may replace a value in a segment. `replaces` is what the writer says. */
   isReplaced(key: Uint8Array, type: 'put' | 'del', replaces: boolean | undefined): boolean {
-    return this.#prefixes === undefined || ((type === 'del' || replaces === true) && this.has(key))
+    return this.#prefixes === undefined || replaces === true || (type === 'del' && this.has(key))
   }
 }
 

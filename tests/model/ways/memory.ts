@@ -2,6 +2,12 @@ import { EventLog } from '@goethe/core'
 import { UnsteadyLevel } from '../../../packages/core/tests-support/unsteady-level.js'
 import type { Way, WayOptions } from './way.js'
 
+/** Lets the log make packs, in which a search still finds the secrets. */
+class PackingLevel extends UnsteadyLevel {
+  compress = async (bytes: Uint8Array): Promise<Uint8Array> => new Uint8Array(bytes)
+  uncompress = this.compress
+}
+
 /** An embedded log in memory. It crashes or closes in the middle of calls. */
 export class MemoryWay implements Way {
   readonly isRepeatable = true
@@ -31,7 +37,7 @@ export class MemoryWay implements Way {
 
   async reopen(how?: 'empty'): Promise<void> {
     await this.close()
-    if (how === 'empty') this.#level = new UnsteadyLevel(this.options.random)
+    if (how === 'empty') this.#level = new PackingLevel(this.options.random)
     this.#level.isBroken = false
     this.log = await EventLog.open(this.#level, this.options.logOptions())
   }

@@ -40,6 +40,13 @@ const table = {
     isExported: false,
     isOptional: true,
   },
+  packs: {
+    bit: 16,
+    content: 'compressed copies of small blocks',
+    isReplicated: false,
+    isExported: false,
+    isOptional: true,
+  },
 } as const
 
 /** The name of a feature of the stored format. */

@@ -1,7 +1,7 @@
 /**
  * Reads the blocks of several topics from the store, in the order of the log. The `commits` entries
  * name the blocks of each commit; the scan reads those whose topics match. If blocks were merged since
- * their commits were read, it reads the commits again.
+ * their commits were read, it reads the commits again. Where a pack has the blocks, it reads that instead.
  */
 import { BlockRange } from '../format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
@@ -10,6 +10,9 @@ import { RangeOrder, inReadOrder, neededAt } from './range-order.js'
 import { within } from '../store/keyspace.js'
 import { type TopicFilter, matches } from '../state/recent.js'
 import { BlockFetches } from './block-fetches.js'
+import { PackFetches } from './pack-fetches.js'
+import type { IdSpan } from '../format/pack.js'
+import { packedBlocksMin } from '../limits.js'
 import type { Store } from '../store/store.js'
 import type { StoreScan } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
@@ -32,6 +35,8 @@ interface LogScanOptions {
   needed?: number | undefined
   /** The scan ends early when it has skipped so many blocks of other topics in a row. */
   skippedMax?: number | undefined
+  /** Takes no packs, which would hide the damage of a block. */
+  asStored?: boolean | undefined
 }
 
 export class LogScan implements BlockScan {
@@ -42,6 +47,7 @@ export class LogScan implements BlockScan {
   readonly #reverse: boolean
   #scan: StoreScan | undefined
   readonly #fetches: BlockFetches
+  readonly #packs: PackFetches | undefined
   #order: RangeOrder
   /** The last ids of blocks that were not as their commits say, since the last events were returned. */
   readonly #changed = new Set<bigint>()
@@ -59,8 +65,10 @@ export class LogScan implements BlockScan {
     store: Store,
     filter: TopicFilter,
     id: bigint,
-    { reverse = false, needed, skippedMax = Infinity }: LogScanOptions = {},
+    { reverse = false, needed, skippedMax = Infinity, asStored = false }: LogScanOptions = {},
   ) {
+    const isLong = !reverse && (needed ?? Infinity) >= packedBlocksMin
+    if (isLong && !asStored && store.root.uncompress) this.#packs = new PackFetches(store, id)
     this.#fetches = new BlockFetches(store, needed)
     this.#skippedMax = skippedMax
     this.#store = store
@@ -78,7 +86,17 @@ export class LogScan implements BlockScan {
   async next(): Promise<BlockRange[]> {
     for (;;) {
       if (this.#damage !== undefined) throw this.#damage.error
-      if (!(await this.#list())) return []
+      const pack = this.isSparse ? undefined : this.#packs && (await this.#packs.next())
+      if (pack !== undefined && pack.firstId <= this.#id) {
+        const packed = await this.#readPack(pack)
+        if (packed.length > 0) return packed
+        continue
+      }
+      if (!(await this.#list(pack))) {
+        if (pack === undefined || this.isSparse) return []
+        this.#id = pack.firstId
+        continue
+      }
       if (!(await this.#read())) {
         await this.#beginAgain()
         continue
@@ -94,6 +112,32 @@ export class LogScan implements BlockScan {
   async close(): Promise<void> {
     await this.#scan?.close()
     await this.#fetches.settled()
+    await this.#packs?.settled()
+  }
+
+  /** Leaves the ids of the pack to the commits if anything is in doubt. */
+  async #readPack({ lastId }: IdSpan): Promise<BlockRange[]> {
+    await this.#scan?.close()
+    this.#scan = undefined
+    this.#fetches.begin([])
+    const all = await this.#packs!.take()
+    if (all === undefined) return []
+    const blocks = all.filter((block) => block.lastId >= this.#id && matches(this.#filter, block.topic))
+    if (!(await this.#meet(blocks))) return []
+    if (this.#before.size > topicsMax) this.#before.clear()
+    for (const block of blocks) {
+      const doubt = this.#gapBefore(block)
+      const error = doubt && (await doubt)
+      if (error !== undefined) {
+        this.#damage = { name: block, error }
+        const unread = blocks.slice(blocks.indexOf(block)).map(({ firstId }) => firstId)
+        return this.#order.takeBefore(unread.reduce((low, id) => (id < low ? id : low)))
+      }
+      this.#order.add(this.#range(block))
+    }
+    this.#id = lastId + 1n
+    this.#skipped = blocks.length > 0 ? 0 : this.#skipped + all.length
+    return this.#order.takeBefore()
   }
 
   /** Takes the events before the first block that was not read. */
@@ -102,9 +146,9 @@ export class LogScan implements BlockScan {
     return this.#order.takeBefore(next && neededAt(next, this.#reverse))
   }
 
-  /** Reads commits until there are blocks to fetch. Returns false at the end. */
-  async #list(): Promise<boolean> {
-    const scan = (this.#scan ??= await this.#open())
+  /** Reads commits until there are blocks to fetch. Returns false at the end, or at the pack. */
+  async #list(pack: IdSpan | undefined): Promise<boolean> {
+    const scan = (this.#scan ??= await this.#open(pack))
     while (this.#fetches.next === undefined) {
       const entries = this.isSparse ? [] : await scan.next()
       if (entries.length === 0) return false
@@ -187,9 +231,13 @@ export class LogScan implements BlockScan {
   #gapBefore(block: Block): Promise<GoetheError | undefined> | undefined {
     if (this.#reverse) return undefined
     const before = this.#before.get(block.topic)
+    if (before?.sequence === block.firstSequence - 1) {
+      before.id = block.lastId
+      before.sequence = block.lastSequence
+      return undefined
+    }
     this.#before.set(block.topic, { id: block.lastId, sequence: block.lastSequence })
-    if (before === undefined || before.sequence + 1 === block.firstSequence) return undefined
-    return gapError(this.#store, block.topic, before, block)
+    return before && gapError(this.#store, block.topic, before, block)
   }
 
   #range(block: Block): BlockRange {
@@ -226,13 +274,13 @@ export class LogScan implements BlockScan {
     return record.createdId > lastId || record.trimmed.id >= lastId
   }
 
-  async #open(): Promise<StoreScan> {
+  async #open(pack: IdSpan | undefined): Promise<StoreScan> {
     const { commits } = this.#store.keyspaces
     const { gte, lt } = within(commits.prefix)
     const from = commits.idKey(this.#id)
     // A scan that may end soon reads little at a time.
     const size = this.#skippedMax === Infinity ? {} : { bytesAtATime: fewBytes }
     if (this.#reverse) return this.#store.scanBack({ gte, lt }, from, size)
-    return this.#store.scan({ gte: from, lt }, size)
+    return this.#store.scan({ gte: from, lt: pack ? commits.idKey(pack.firstId) : lt }, size)
   }
 }

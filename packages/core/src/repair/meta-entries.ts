@@ -3,6 +3,7 @@ import { GoetheError } from '../errors.js'
 import { featuresOf, formatOf, isKnownFormat } from '../format/features.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import { type IndexMeta, formatOperation, randomLogId } from '../store/meta.js'
+import { isPackEntry } from '../store/pack-entries.js'
 import { newFormat } from '../store/store-format.js'
 import { isErasureEntry } from './erasure-notes.js'
 import type { Rebuild } from './rebuild.js'
@@ -32,7 +33,7 @@ export async function writeMeta(rebuild: Rebuild, format: number | undefined): P
   } = rebuild
   for await (const remnant of remains.scan(meta.range())) {
     const name = meta.text(remnant.key)
-    if (!exists(remnant) || rebuilt.has(name) || isErasureEntry(name)) continue
+    if (!exists(remnant) || rebuilt.has(name) || isErasureEntry(name) || isPackEntry(name)) continue
     const isIntact = (await entry(rebuild, name)) !== undefined
     if (isIntact) await target.put(remnant.key, await remnant.read())
     else report.unknown.push({ message: `The meta entry '${name}' is lost` })
@@ -42,8 +43,8 @@ export async function writeMeta(rebuild: Rebuild, format: number | undefined): P
   if (format !== undefined && added.length > 0) {
     report.changes.push({ message: `The format of the log now has: ${added.join(', ')}` })
   }
-  // The new store decides about segments.
-  const kept = before.filter((feature) => feature !== 'segments')
+  // The new store decides about segments, and makes its own packs.
+  const kept = before.filter((feature) => feature !== 'segments' && feature !== 'packs')
   const all = new Set([...kept, ...added, ...featuresOf(newFormat(target.store))])
   await target.add([formatOperation(target.store, formatOf([...all]))])
   const logId = (await entry(rebuild, 'log'))?.text()

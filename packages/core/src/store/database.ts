@@ -46,6 +46,13 @@ export interface Database {
   getMany(keys: Uint8Array[], options: DatabaseReadOptions): Promise<unknown[]>
   /** Added by Goethe: `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. */
   getNow?(keys: readonly Uint8Array[], borrows?: boolean): (Uint8Array | undefined)[] | undefined
+  /**
+   * Added by Goethe. The database erases a value that begins with the result without a compaction of its key, if
+   * its deletion has the option `replaces`. Only a database with segments has this.
+   */
+  compress?(content: Uint8Array): Promise<Uint8Array>
+  /** Resolves with undefined if the bytes are not a result of `compress`. */
+  uncompress?(bytes: Uint8Array): Promise<Uint8Array | undefined>
   iterator(options: DatabaseRangeOptions): DatabaseIterator
   /** Called only if `supports.explicitSnapshots` is true. */
   snapshot(): DatabaseSnapshot

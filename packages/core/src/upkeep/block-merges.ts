@@ -26,6 +26,7 @@ interface BlockMergesContext {
   intervalNs: bigint
   /** The commits up to this id were merged, or are not worth it. */
   throughId: bigint
+  onStep(throughId: bigint): void
 }
 
 /** Bytes of commits to read at a time. */
@@ -87,6 +88,7 @@ export class BlockMerges {
     try {
       while (this.#isOn && format.refusal('merges') === undefined) {
         await this.#pace.run(() => rewrites.run(() => this.#step()))
+        this.#context.onStep(this.#throughId)
         if (this.#lacking > 0) return
       }
     } catch {

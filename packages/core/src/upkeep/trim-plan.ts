@@ -2,6 +2,7 @@
 import type { Block } from '../format/block.js'
 import { encodeEvents } from '../format/block-parts.js'
 import { intervalStart } from '../format/index-entry.js'
+import type { IdSpan } from '../format/pack.js'
 import type { Trimmed } from '../format/topic-record.js'
 import { blockBytesMax, deletesPerBatch } from '../limits.js'
 import type { TopicState } from '../state/topic-state.js'
@@ -9,6 +10,7 @@ import { trailingId, within } from '../store/keyspace.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { withoutBlocks } from './commit-edit.js'
 import { replaceBlock } from './rewrites.js'
+import type { Packs } from './packs.js'
 import type { TrimThrottle } from './trim-throttle.js'
 import { blockAt } from '../store/stored-entry.js'
 import { damageAround } from '../store/damaged-range.js'
@@ -16,6 +18,7 @@ import { damagedBytes } from './damaged-bytes.js'
 
 interface PlanContext {
   store: Store
+  packs: Packs
   throttle: TrimThrottle
   intervalNs: bigint
   lastId(): bigint
@@ -37,26 +40,28 @@ export async function planTrim(
   const { store } = context
   const through = throughId < state.lastId ? throughId : state.lastId
   if (state.record === undefined || through <= state.trimmed.id) return undefined
-  const { gone, ...plan } = await planBlocks(context, state, through)
+  const { gone, changed, ...plan } = await planBlocks(context, state, through)
   if (plan.trimmed.id === state.trimmed.id) return undefined
   const operations: StoreOperation[] = [
     ...gone.map((id): StoreOperation => ({ type: 'del', key: state.eventKey(id) })),
     ...plan.operations,
+    ...(await context.packs.without(changed)),
     ...(await withoutBlocks(store, state.topic, gone, context.lastId())),
     ...(await staleIndex(context, state, plan.trimmed.id)),
   ]
   return { ...plan, operations }
 }
 
-/** `gone` has the last ids of the blocks of which all events go. */
+/** `gone` has the last ids of the blocks of which all events go. `changed` covers all blocks that lose events. */
 async function planBlocks(
   context: PlanContext,
   state: TopicState,
   through: bigint,
-): Promise<TrimPlan & { gone: bigint[] }> {
+): Promise<TrimPlan & { gone: bigint[]; changed: IdSpan[] }> {
   const { store, throttle } = context
   const { topic, lastSequence } = state
   const gone: bigint[] = []
+  const changed: IdSpan[] = []
   let { trimmed } = state
   // LevelDB would otherwise walk through everything that earlier steps have deleted.
   const range = { ...within(state.eventsPrefix), gte: state.eventKey(trimmed.id + 1n) }
@@ -69,21 +74,26 @@ async function planBlocks(
     if (block instanceof Error) {
       // Damaged events in a row go together or stay, because nothing tells the id of each.
       const damage = await damageAround(store, { topic, lastId: id })
-      if (damage.lastId > through) return { gone, operations: [], trimmed, isLast: true }
+      if (damage.lastId > through) return { gone, changed, operations: [], trimmed, isLast: true }
+      changed.push({ firstId: trimmed.id + 1n, lastId: damage.lastId })
       for (const blockId of damage.blockIds) gone.push(blockId)
       trimmed = behind(trimmed, damage, await damagedBytes(context, state, damage))
     } else {
-      if (id > through) return { gone, ...cut(block, key, trimmed, through) }
+      // A pack may still have a block that is missing here.
+      const firstId = block.firstSequence > trimmed.sequence + 1 ? trimmed.id + 1n : block.firstId
+      if (firstId <= through) changed.push({ firstId, lastId: id })
+      if (id > through) return { gone, changed, ...cut(block, key, trimmed, through) }
       gone.push(id)
       await throttle.afterRead(value.length)
       trimmed = behind(trimmed, block, block.payloadBytes)
     }
     if (gone.length >= deletesPerBatch && trimmed.id < through) {
-      return { gone, operations: [], trimmed, isLast: false }
+      return { gone, changed, operations: [], trimmed, isLast: false }
     }
   }
+  if (trimmed.sequence < lastSequence) changed.push({ firstId: trimmed.id + 1n, lastId: state.lastId })
   trimmed = { ...trimmed, id: through, sequence: lastSequence }
-  return { gone, operations: [], trimmed, isLast: true }
+  return { gone, changed, operations: [], trimmed, isLast: true }
 }
 
 /**

@@ -18,6 +18,7 @@ import { existingTopic } from '../read/topic-catalog.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
 import { decoded } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
+import type { Packs } from './packs.js'
 import type { TrimThrottle } from './trim-throttle.js'
 import { bareLettersPrefix, lettersPrefix, redactionsPrefix } from '../store/erasure-records.js'
 import type { Erasures } from './erasure/erasures.js'
@@ -26,6 +27,7 @@ export interface TrimContext extends HoldContext {
   committer: Committer
   rewrites: Rewrites
   erasures: Erasures
+  packs: Packs
   throttle: TrimThrottle
   /** The last id of the log. */
   lastId(): bigint

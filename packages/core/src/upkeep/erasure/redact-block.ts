@@ -59,7 +59,7 @@ export async function blockFrom(
 
 /** Stores these events in place of the block. Call it in the step of `rewrites` that has read the block. */
 export async function rewrite(
-  { store, states, committer, erasures }: TrimContext,
+  { store, states, committer, erasures, packs }: TrimContext,
   block: Block,
   events: readonly LogEvent[],
   notes: (span: EventSpan, bytes: Uint8Array) => StoreOperation[] = () => [],
@@ -71,6 +71,7 @@ export async function rewrite(
     (rest, { payload }) => rest - payload.length,
     block.payloadBytes,
   )
+  const withoutPack = await packs.without([span])
   await committer.change(async () => {
     const state = await states.load(topic)
     const { record } = state
@@ -81,6 +82,7 @@ export async function rewrite(
     return [
       replaceBlock(state.eventKey(lastId), bytes),
       { type: 'put', key: store.keyspaces.topics.key(topic), value },
+      ...withoutPack,
       ...erasures.oblige([span]),
       ...notes(span, bytes),
     ]

@@ -116,6 +116,12 @@ export class VerifyReads {
     this.#unreadable.push(problem(keyspace, undefined, key, error.message))
   }
 
+  /** Reports progress beside a walk. Throws if the caller has aborted. */
+  progress(phase: Phase): VerifyStep {
+    if (this.#signal?.aborted) throw abortedError(this.#signal)
+    return { type: 'progress', phase, checked: ++this.#checked }
+  }
+
   /** Yields the entries that `get` and `first` could not read since the last call. */
   *unreadable(): Generator<VerifyStep, void, undefined> {
     const found = this.#unreadable

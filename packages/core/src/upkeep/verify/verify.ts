@@ -13,6 +13,7 @@ import { checkBlocks } from './check-blocks.js'
 import { checkCommits } from './check-commits.js'
 import { checkCursors } from './check-cursors.js'
 import { checkIndex, compareInterval } from './check-index.js'
+import { checkPacks } from './check-packs.js'
 import { checkLabels, checkRecords } from './check-records.js'
 import { RecordSum } from './record-sum.js'
 import { VerifyReads } from './verify-reads.js'
@@ -64,6 +65,7 @@ async function* checkStore(
     if (isSearched) yield* checkSearches(reads)
     yield* checkCursors(reads)
     yield* checkRecords(reads)
+    yield* checkPacks(store, reads)
     yield* reads.unreadable()
   } finally {
     await reads.close()
