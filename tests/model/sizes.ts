@@ -22,6 +22,7 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
   { cursorStatesMax: [1, 3] },
   { labelAgesMax: [2, 8] },
   { shortTopicEventsMax: [1, 12] },
+  { namedEventsMax: [4, 64] },
   { scannedEventsMax: [0, 4] },
   { recentLabelBlocksMax: [2, 12], segmentsPerLevel: [2, 3], frequentBlocksMin: [3, 20] },
   { labelsPerPart: [2, 16], segmentReadsMax: [1, 3] },

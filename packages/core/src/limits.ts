@@ -97,6 +97,9 @@ export const topicStatesMax = 65_536
 export const shortTopicEventsMax = 1000
 export const shortTopicBytesMax = 64 * 1024
 
+/** The index names the blocks of a topic up to this sequence. For more, an iterator is as fast as reads by key. */
+export const namedEventsMax = 32
+
 /**
  * Memory for what reads of short topics and queries have found, so that the next ones need not read
  * the store: enough for the events of some ten thousand orders.

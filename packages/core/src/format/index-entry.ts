@@ -6,16 +6,25 @@ export interface IndexEntry {
   lastSequence: number
   /** Payload bytes of the topic from its very first event to this one. */
   bytes: number
+  /**
+   * The last ids of the blocks before the last one, as keys have them. Only young topics have this hint. It may lack
+   * blocks, and name some that are gone.
+   */
+  earlierBlocks?: Uint8Array | undefined
 }
 
 export function encodeIndexEntry(entry: IndexEntry): Uint8Array {
-  return new RecordWriter().id(entry.lastId).number(entry.lastSequence).number(entry.bytes).seal()
+  const writer = new RecordWriter().id(entry.lastId).number(entry.lastSequence).number(entry.bytes)
+  if (entry.earlierBlocks !== undefined) writer.bytes(entry.earlierBlocks)
+  return writer.seal()
 }
 
 /** Throws RecordError if the bytes are damaged. */
 export function decodeIndexEntry(bytes: Uint8Array): IndexEntry {
   const reader = new RecordReader(bytes)
-  return { lastId: reader.id(), lastSequence: reader.number(), bytes: reader.number() }
+  const entry: IndexEntry = { lastId: reader.id(), lastSequence: reader.number(), bytes: reader.number() }
+  if (!reader.ended) entry.earlierBlocks = reader.copy(reader.number())
+  return entry
 }
 
 /** The start of the interval that contains an id or a time. */

@@ -189,6 +189,14 @@ export class RecordReader {
     return value
   }
 
+  /** Like `raw`, for a few bytes that the caller keeps. */
+  copy(length: number): Uint8Array {
+    this.#require(length)
+    const value = new Uint8Array(length)
+    for (let index = 0; index < length; index++) value[index] = this.#bytes[this.#at++]!
+    return value
+  }
+
   text(): string {
     const length = this.number()
     this.skip(length)

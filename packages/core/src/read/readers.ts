@@ -115,7 +115,7 @@ export class Readers {
     match: CheckedQuery | undefined,
     signal: ReadOptions['signal'],
     bytesMax: number,
-  ): Promise<LogEvent[] | undefined> | undefined {
+  ): LogEvent[] | Promise<LogEvent[] | undefined> | undefined {
     const state = this.#context.states.peek(topic)
     if (state && !isShort(state))
       return match && loadAnswer(this.#context, state, match, signal, bytesMax)

@@ -1,16 +1,21 @@
-/** Loads a short topic as a whole, as an application does before each decision. That takes one iterator. */
+/** Loads a short topic as a whole, as an application does before each decision. */
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { Block } from '../format/block.js'
 import { JoinedBlocks } from '../format/joined-blocks.js'
 import type { ErasedTopics } from '../state/erased-topics.js'
-import type { TopicCache } from '../state/topic-cache.js'
+import { type TopicCache, isShort } from '../state/topic-cache.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
+import { namedEventsMax } from '../limits.js'
+import { idBytes } from '../format/record.js'
+import { putUint64BigEndian } from '../format/fixed-integers.js'
+import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { blockAt } from '../store/stored-entry.js'
 import { firstKeptId } from './topic-scan.js'
 
 interface LoadContext {
+  store: Store
   states: TopicStates
   topicCache: TopicCache
   erased: ErasedTopics
@@ -31,13 +36,23 @@ export function loadShortTopic(
     if (blocks === undefined) return undefined
     const joined = new JoinedBlocks(topic)
     joined.add(...blocks)
+    // The next append stores them, also if an earlier version has written the topic.
+    if (state.lastSequence < namedEventsMax) state.earlierBlocks = idsOf(blocks.slice(0, -1))
     onRead?.(blocks, state)
     return joined
   })
 }
 
 /** The events of a short topic that is not in memory. Resolves with undefined if this needs a reader. */
-export async function loadEvents(
+export function loadEvents(
+  context: LoadContext,
+  topic: string,
+  signal: AbortSignalLike | undefined,
+): LogEvent[] | Promise<LogEvent[] | undefined> {
+  return namedEvents(context, topic) ?? scannedEvents(context, topic, signal)
+}
+
+async function scannedEvents(
   context: LoadContext,
   topic: string,
   signal: AbortSignalLike | undefined,
@@ -45,13 +60,53 @@ export async function loadEvents(
   const erasures = context.erased.count
   let events: LogEvent[] | undefined
   await loadShortTopic(context, topic, (blocks, state) => {
-    const firstId = firstKeptId(state)
-    events = []
-    for (const block of blocks) {
-      for (const event of block.events()) if (event.id >= firstId) events.push(event)
-    }
+    events = eventsOf(state, blocks)
   })
   return context.erased.count === erasures && !signal?.aborted ? events : undefined
+}
+
+/** Needs no iterator. Undefined unless the index names all blocks, and the store answers at once. */
+function namedEvents({ store, states, topicCache }: LoadContext, topic: string): LogEvent[] | undefined {
+  const known = states.peek(topic)
+  const state = known ?? states.indexedNow(topic)
+  if (state?.record === undefined || state.lastSequence > namedEventsMax || !isShort(state)) return undefined
+  const keys = namedKeys(state)
+  const values = store.getNow(keys)
+  if (values === undefined) return undefined
+  const entries: StoreEntry[] = []
+  for (let at = 0; at < keys.length; at++) if (values[at]) entries.push([keys[at]!, values[at]!])
+  const blocks = wholeTopic(state, entries)
+  if (blocks === undefined || (known === undefined && !states.offer(topic, state))) return undefined
+  topicCache.set(topic, blocks)
+  return eventsOf(state, blocks)
+}
+
+function namedKeys(state: TopicState): Uint8Array[] {
+  const { earlierBlocks: ids = [], eventsPrefix } = state
+  const keys: Uint8Array[] = []
+  for (let from = 0; from < ids.length; from += idBytes) {
+    const key = new Uint8Array(eventsPrefix.length + idBytes)
+    key.set(eventsPrefix)
+    for (let at = 0; at < idBytes; at++) key[eventsPrefix.length + at] = ids[from + at]!
+    keys.push(key)
+  }
+  keys.push(state.eventKey(state.lastId))
+  return keys
+}
+
+function idsOf(blocks: readonly Block[]): Uint8Array {
+  const ids = new Uint8Array(blocks.length * idBytes)
+  blocks.forEach(({ lastId }, at) => putUint64BigEndian(ids, at * idBytes, lastId))
+  return ids
+}
+
+function eventsOf(state: TopicState, blocks: readonly Block[]): LogEvent[] {
+  const firstId = firstKeptId(state)
+  const events: LogEvent[] = []
+  for (const block of blocks) {
+    for (const event of block.events()) if (event.id >= firstId) events.push(event)
+  }
+  return events
 }
 
 /** Undefined unless the blocks are intact, and have every event that the state knows. */
@@ -61,8 +116,8 @@ function wholeTopic(
 ): Block[] | undefined {
   const blocks: Block[] = []
   let next = trimmed.sequence + 1
-  for (const [key, value] of entries) {
-    const block = blockAt(topic, key, value)
+  for (const entry of entries) {
+    const block = blockAt(topic, entry[0], entry[1])
     if (block instanceof Error) return undefined
     // The first block may begin with trimmed events.
     if (blocks.length === 0 ? block.firstSequence > next : block.firstSequence !== next)

@@ -89,6 +89,13 @@ export class LoadedStates<State> {
     if (this.#loading.has(name)) this.#stale.add(name)
   }
 
+  /** Takes a state that the caller has read in this turn. Returns false if a load of it is in progress. */
+  offer(name: string, state: State): boolean {
+    if (this.#loading.has(name)) return false
+    this.#keep(name, state)
+    return true
+  }
+
   /** Keeps all states until `unpin`, because a commit has loaded the ones that it needs. */
   pin(): void {
     this.#pins++

@@ -43,6 +43,13 @@ export class TopicCache {
     }
   }
 
+  /** Takes all blocks of a topic, which the caller has read in this turn. */
+  set(topic: string, blocks: readonly Block[]): void {
+    const joined = new JoinedBlocks(topic)
+    joined.add(...blocks)
+    this.#keep(topic, joined)
+  }
+
   /** The events of a topic from an id on, if all of them are in memory. */
   events({ topic, lastId }: TopicState, firstId: bigint): LogEvent[] | undefined {
     const blocks = this.#get(topic)

@@ -7,7 +7,7 @@ import { topicStatesMax } from '../limits.js'
 import { LoadedStates } from './loaded-states.js'
 import { nameBytes } from '../arguments/names.js'
 import type { Store } from '../store/store.js'
-import { blockAt, reading } from '../store/stored-entry.js'
+import { blockAt, decoded, reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { readSmallRange } from '../store/small-range.js'
@@ -36,6 +36,8 @@ export class TopicState {
   lastSequence = 0
   /** Payload bytes of all events ever appended. */
   bytes = 0
+  /** See `IndexEntry`. */
+  earlierBlocks: Uint8Array | undefined
   /** The first event that was not trimmed, if it was looked up. */
   first: FirstEvent | undefined
   /** Some blocks that searches by sequence have found. They are only hints, and may be gone. */
@@ -64,6 +66,7 @@ export class TopicState {
   forget(): void {
     this.record = undefined
     this.landmarks = undefined
+    this.earlierBlocks = undefined
     this.lastId = 0n
     this.lastSequence = 0
     this.bytes = 0
@@ -87,6 +90,30 @@ export class TopicStates extends LoadedStates<TopicState> {
     this.census = new TopicCensus(store)
     this.#store = store
     this.#log = log
+  }
+
+  /**
+   * The state of an active topic as its record and the index tell it, if the store answers at once. The caller
+   * compares it with the blocks, and may `offer` it in the same turn.
+   */
+  indexedNow(topic: string): TopicState | undefined {
+    const store = this.#store
+    const { intervalNs } = this.#log
+    const state = new TopicState(topic, store)
+    const last = intervalStart(this.#log.lastId(), intervalNs)
+    const found = store.getNow([store.keyspaces.topics.key(topic), state.indexKey(last)])
+    if (found?.[0] === undefined) return undefined
+    const value = found[1] ?? store.getNow([state.indexKey(last - intervalNs)])?.[0]
+    if (value === undefined) return undefined
+    const record = decoded(() => decodeTopicRecord(found[0]!))
+    const entry = decoded(() => decodeIndexEntry(value))
+    if (record instanceof Error || entry instanceof Error) return undefined
+    state.record = record
+    state.lastId = entry.lastId
+    state.lastSequence = entry.lastSequence
+    state.bytes = entry.bytes
+    state.earlierBlocks = entry.earlierBlocks
+    return state
   }
 
   /** Also reads the `events` entries if the topic is short. They save the search for its last block. */
@@ -132,6 +159,7 @@ export class TopicStates extends LoadedStates<TopicState> {
     const lastIndex = await lastIndexEntry(store, this.#log, state)
     const entry =
       lastIndex && reading('index', lastIndex[0], topic, () => decodeIndexEntry(lastIndex[1]))
+    state.earlierBlocks = entry?.earlierBlocks
     state.bytes = (entry ?? state.trimmed).bytes
     state.lastSequence = Math.max(entry?.lastSequence ?? 0, state.trimmed.sequence)
     findEnd(state, entry, await lastBlock(state))

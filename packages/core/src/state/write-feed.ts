@@ -188,7 +188,10 @@ export class WriteFeed {
 
   #indexed(topic: string, bytes: Uint8Array): void {
     const state = this.#context.states.peek(topic)
-    if (state !== undefined) state.bytes = Math.max(state.bytes, decodeIndexEntry(bytes).bytes)
+    if (state === undefined) return
+    const entry = decodeIndexEntry(bytes)
+    state.bytes = Math.max(state.bytes, entry.bytes)
+    state.earlierBlocks = entry.earlierBlocks
   }
 
   #topic(topic: string, bytes: Uint8Array | undefined): void {

@@ -1,0 +1,62 @@
+import { EventLog } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { decodeIndexEntry, encodeIndexEntry } from '../../core/src/format/index-entry.js'
+import { tempFolder } from '../../core/tests-support/temp-folder.js'
+import { logDatabase } from './index.js'
+
+// The store reads at once only while that is fast.
+beforeEach(() => void vi.spyOn(performance, 'now').mockReturnValue(0))
+afterEach(() => void vi.restoreAllMocks())
+
+const texts = Array.from({ length: 10 }, (_, step) => `step ${step}`)
+const under = (name: string) => ({ gt: Buffer.from(`!${name}!`), lt: Buffer.from(`!${name}"`) })
+
+async function stored(path: string, change?: (log: EventLog, level: ReturnType<typeof logDatabase>) => Promise<unknown>) {
+  const level = logDatabase(path)
+  const clock = manualClock()
+  await using first = await EventLog.open(level, { clock })
+  for (const text of texts) await first.append('order', text)
+  await change?.(first, level)
+  return async function command() {
+    await using log = await EventLog.open(level, { clock })
+    using getNow = vi.spyOn(level, 'getNow')
+    using iterator = vi.spyOn(level, 'iterator')
+    const events = await log.read('order').toArray()
+    await log.append('order', 'paid', { expect: events.at(-1)!.sequence })
+    return {
+      texts: events.map((event) => event.text()),
+      keys: getNow.mock.calls.flatMap(([keys]) => keys).length,
+      scans: iterator.mock.calls.filter(([{ gte }]) => Buffer.from(gte as Uint8Array).includes('order')).length,
+    }
+  }
+}
+
+it('a command reads the record, the index entry and each block by key', async () => {
+  await using folder = await tempFolder()
+  const command = await stored(folder.path)
+  expect(await command()).toEqual({ texts, keys: 12, scans: 0 })
+  expect(await command()).toEqual({ texts: [...texts, 'paid'], keys: 13, scans: 0 })
+})
+
+it('a load leaves out named blocks that were trimmed', async () => {
+  await using folder = await tempFolder()
+  const command = await stored(folder.path, (log) => log.trim('order', { before: 4 }))
+  expect(await command()).toMatchObject({ texts: texts.slice(3), scans: 0 })
+})
+
+it('a topic that an earlier version has written needs a scan only until its next command', async () => {
+  await using folder = await tempFolder()
+  const command = await stored(folder.path, async (_, level) => {
+    for await (const [key, value] of level.iterator(under('index')))
+      await level.put(key, encodeIndexEntry({ ...decodeIndexEntry(value), earlierBlocks: undefined }))
+  })
+  expect(await command()).toMatchObject({ texts, scans: 1 })
+  expect(await command()).toMatchObject({ texts: [...texts, 'paid'], scans: 0 })
+})
+
+it.for([0, 4, 9])('a load notices that block %i is missing', async (index) => {
+  await using folder = await tempFolder()
+  const command = await stored(folder.path, async (_, level) => level.del((await level.keys(under('events')).all())[index]!))
+  await expect(command()).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
+})
