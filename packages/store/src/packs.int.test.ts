@@ -15,6 +15,7 @@ vi.mock('../../core/src/limits.js', async (original) => ({
   unmergedBlocks: 1,
   packedBlocks: 20,
   packedBlocksMin: 4,
+  packedPercentMax: 100,
 }))
 
 const under = (start: string) => ({ gte: Buffer.from(`${start}:`), lt: Buffer.from(`${start};`) })
@@ -40,7 +41,7 @@ async function packed() {
     clock.advance(60_000)
     return packs()
   }
-  const allPacked = () => expect.poll(packsLater, { timeout: 30_000 }).toHaveLength(4)
+  const allPacked = () => expect.poll(packsLater, { timeout: 3_000 }).toHaveLength(4)
   await allPacked()
   const dispose = () => log.close().finally(() => folder[Symbol.asyncDispose]())
   return { path, level, log, packs, allPacked, [Symbol.asyncDispose]: dispose }

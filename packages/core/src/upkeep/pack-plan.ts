@@ -8,10 +8,10 @@ import type { Store } from '../store/store.js'
 import { blockAt, decoded } from '../store/stored-entry.js'
 
 /** Bytes of commits to read at a time. */
-const bytesAtATime = 16 * 1024
+const bytesAtATime = 48 * 1024
 
-/** Each of them may turn out to be large. */
-const blocksAtATime = 128
+/** Each read takes so many times the blocks that have proven small. While appends go on, each read waits long. */
+const growth = 32
 
 /** The span of some consecutive commits, and all of their blocks. */
 export interface Stretch extends IdSpan {
@@ -42,7 +42,7 @@ export async function blocksToPack(store: Store, { names }: Stretch): Promise<Bl
   let room = blockBytesMax
   while (blocks.length < names.length) {
     const from = blocks.length
-    const some = names.slice(from, from + Math.min(2 + 2 * from, blocksAtATime))
+    const some = names.slice(from, from + (growth * from || 1))
     const keys = store.keyspaces.events.blockKeys(some)
     const values = await store.getMany(keys)
     for (let at = 0; at < some.length; at++) {

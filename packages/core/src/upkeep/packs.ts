@@ -12,7 +12,6 @@ import { views } from '../store/database.js'
 import { packValue, packedThroughId, packedThroughOperation, spanKey, spansFrom } from '../store/pack-entries.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
-import { Pace } from './pace.js'
 import { type Stretch, blocksToPack, firstStretch } from './pack-plan.js'
 
 interface PacksContext {
@@ -31,7 +30,6 @@ const stretchesSkipped = 15
 
 export class Packs {
   readonly #context: PacksContext
-  readonly #pace: Pace
   #throughId: bigint | undefined
   #mergedId = 0n
   #unnoted = 0
@@ -43,7 +41,6 @@ export class Packs {
 
   constructor(context: PacksContext) {
     this.#context = context
-    this.#pace = new Pace(context.clock, 'background')
     this.#isOn = context.store.root.compress !== undefined
   }
 
@@ -74,7 +71,6 @@ export class Packs {
   async close(): Promise<void> {
     this.#isOn = false
     this.#cancelRepack?.()
-    this.#pace.end()
     await this.#work
   }
 
@@ -100,7 +96,8 @@ export class Packs {
   async #run(): Promise<void> {
     const step = (): Promise<void> => (this.#isRepackDue ? this.#repack() : this.#advance())
     try {
-      do await this.#pace.run(() => this.#context.rewrites.run(step))
+      // A step needs no pause after it, because it mostly waits for the thread pool.
+      do await this.#context.rewrites.run(step)
       while (this.#isDue)
     } catch {
       // Other calls report a failed write or read.
@@ -134,10 +131,10 @@ export class Packs {
     const { store } = this.#context
     const blocks = await blocksToPack(store, stretch)
     if (blocks === undefined) return undefined
-    // Only if the entry `packed` was lost.
-    for await (const _ of packsWith(store, [stretch])) return undefined
     const bytes = encodePack(stretch, blocks)
-    const value = await packValue(store, bytes)
+    const [value, [next]] = await Promise.all([packValue(store, bytes), spansFrom(store, 'pack:', stretch.firstId, 1)])
+    // Packs must not overlap, even if the entry `packed` was lost.
+    if (next !== undefined && next.firstId <= stretch.lastId) return undefined
     if (100 * value.length <= packedPercentMax * bytes.length)
       return { type: 'put', key: spanKey(store, 'pack:', stretch), value }
     this.#skips = stretchesSkipped
