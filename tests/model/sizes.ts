@@ -28,7 +28,12 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
   { labelsPerPart: [2, 16], segmentReadsMax: [1, 3] },
   { lagCommitsMax: [1, 5] },
   { waitingEventsMax: [1, 3], deliveriesPerTurn: [1, 3] },
-  { packedBlocks: [2, 8], packedBlocksMin: [1, 1], packedPercentMax: [300, 300], repackDelayMs: [1, 50] },
+  {
+    packedBlocks: [2, 8],
+    packedBlocksMin: [1, 1],
+    packedPercentMax: [300, 300],
+    repackDelayMs: [1, 50],
+  },
   { deletesPerBatch: [2, 6] },
   {
     mergedBlocks: [4, 10],

@@ -130,7 +130,13 @@ export class LogParts {
     )
     this.committer = this.#newCommitter(producers, options)
     this.labelMerges = new LabelMerges({ store, index: labels, committer: this.committer })
-    const rewriting = { store, format, committer: this.committer, clock: options.clock, rewrites: this.#rewrites }
+    const rewriting = {
+      store,
+      format,
+      committer: this.committer,
+      clock: options.clock,
+      rewrites: this.#rewrites,
+    }
     this.packs = new Packs(rewriting)
     this.blockMerges = new BlockMerges({
       ...rewriting,

@@ -6,13 +6,16 @@ import { promisify } from 'node:util'
 import { constants, deflateRaw, inflateRaw } from 'node:zlib'
 import { markBytes } from './pointer.js'
 
+const deflate = promisify(deflateRaw)
+const inflate = promisify(inflateRaw)
+
 const lengthBytes = 4
 
 export async function compress(mark: Uint8Array, content: Uint8Array): Promise<Uint8Array> {
   const length = Buffer.alloc(lengthBytes)
   length.writeUInt32LE(content.length)
   const options = { level: 2, chunkSize: chunkFor(content.length) }
-  return Buffer.concat([mark, length, await promisify(deflateRaw)(content, options)])
+  return Buffer.concat([mark, length, await deflate(content, options)])
 }
 
 /** Resolves with undefined if the value is not valid. */
@@ -21,7 +24,7 @@ export async function uncompress(value: Uint8Array): Promise<Uint8Array | undefi
   try {
     const chunkSize = chunkFor(bytes.readUInt32LE(markBytes))
     const options = { chunkSize, maxOutputLength: chunkSize }
-    return await promisify(inflateRaw)(bytes.subarray(markBytes + lengthBytes), options)
+    return await inflate(bytes.subarray(markBytes + lengthBytes), options)
   } catch {
     return undefined
   }

@@ -12,7 +12,10 @@ afterEach(() => void vi.restoreAllMocks())
 const texts = Array.from({ length: 10 }, (_, step) => `step ${step}`)
 const under = (name: string) => ({ gt: Buffer.from(`!${name}!`), lt: Buffer.from(`!${name}"`) })
 
-async function stored(path: string, change?: (log: EventLog, level: ReturnType<typeof logDatabase>) => Promise<unknown>) {
+async function stored(
+  path: string,
+  change?: (log: EventLog, level: ReturnType<typeof logDatabase>) => Promise<unknown>,
+) {
   const level = logDatabase(path)
   const clock = manualClock()
   await using first = await EventLog.open(level, { clock })
@@ -27,7 +30,9 @@ async function stored(path: string, change?: (log: EventLog, level: ReturnType<t
     return {
       texts: events.map((event) => event.text()),
       keys: getNow.mock.calls.flatMap(([keys]) => keys).length,
-      scans: iterator.mock.calls.filter(([{ gte }]) => Buffer.from(gte as Uint8Array).includes('order')).length,
+      scans: iterator.mock.calls.filter(([{ gte }]) =>
+        Buffer.from(gte as Uint8Array).includes('order'),
+      ).length,
     }
   }
 }
@@ -49,7 +54,10 @@ it('a topic that an earlier version has written needs a scan only until its next
   await using folder = await tempFolder()
   const command = await stored(folder.path, async (_, level) => {
     for await (const [key, value] of level.iterator(under('index')))
-      await level.put(key, encodeIndexEntry({ ...decodeIndexEntry(value), earlierBlocks: undefined }))
+      await level.put(
+        key,
+        encodeIndexEntry({ ...decodeIndexEntry(value), earlierBlocks: undefined }),
+      )
   })
   expect(await command()).toMatchObject({ texts, scans: 1 })
   expect(await command()).toMatchObject({ texts: [...texts, 'paid'], scans: 0 })
@@ -57,6 +65,8 @@ it('a topic that an earlier version has written needs a scan only until its next
 
 it.for([0, 4, 9])('a load notices that block %i is missing', async (index) => {
   await using folder = await tempFolder()
-  const command = await stored(folder.path, async (_, level) => level.del((await level.keys(under('events')).all())[index]!))
+  const command = await stored(folder.path, async (_, level) =>
+    level.del((await level.keys(under('events')).all())[index]!),
+  )
   await expect(command()).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
 })

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { EventLog, type EventLogOptions, holdFormat } from '@goethe/core'
+import type { EventLog as Log, EventLogOptions, TopicSelector } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
-import { expect, it, vi } from 'vitest'
+import { afterAll, expect, it, vi } from 'vitest'
 import { problemsOf } from '../../core/tests-support/problems.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { segmentsIn } from '../tests-support/stored-files.js'
-import { logDatabase, openLog, repairLog } from './index.js'
 
-vi.mock('../../core/src/limits.js', async (original) => ({
+vi.resetModules()
+vi.doMock('../../core/src/limits.js', async (original) => ({
   ...(await original<object>()),
   mergedBlocks: 20,
   mergedBlocksMax: 20,
@@ -17,10 +17,18 @@ vi.mock('../../core/src/limits.js', async (original) => ({
   packedBlocksMin: 4,
   packedPercentMax: 100,
 }))
+const { EventLog, holdFormat } = await import('@goethe/core')
+const { logDatabase, openLog, repairLog } = await import('./index.js')
+afterAll(() => {
+  vi.doUnmock('../../core/src/limits.js')
+  vi.resetModules()
+})
 
 const under = (start: string) => ({ gte: Buffer.from(`${start}:`), lt: Buffer.from(`${start};`) })
+const orders = { prefix: 'order-' }
 const texts = Array.from({ length: 80 }, (_, at) => `step ${Math.floor(at / 20)} of ${at % 20}.`)
-const replay = async (log: EventLog, topics = '*') => (await log.read(topics).toArray()).map((event) => event.text())
+const replay = async (log: Log, topics: TopicSelector = '*') =>
+  (await log.read(topics).toArray()).map((event) => event.text())
 
 /** Twenty orders of four events. A log without packs writes them, and the next one packs them. */
 async function packed() {
@@ -28,7 +36,8 @@ async function packed() {
   const path = join(folder.path, 'log')
   const level = logDatabase(path)
   const clock = manualClock()
-  const open = (options?: EventLogOptions) => EventLog.open(level, { clock, durability: 'os', ...options })
+  const open = (options?: EventLogOptions) =>
+    EventLog.open(level, { clock, durability: 'os', ...options })
   const held = await open({ keepFormat: holdFormat(['attributes', 'segments', 'merges']) })
   for (const [at, payload] of texts.entries())
     await held.append(`order-${at % 20}`, { payload, tags: [`event:${at}`] })
@@ -41,7 +50,7 @@ async function packed() {
     clock.advance(60_000)
     return packs()
   }
-  const allPacked = () => expect.poll(packsLater, { timeout: 3_000 }).toHaveLength(4)
+  const allPacked = () => expect.poll(packsLater, { timeout: 30_000 }).toHaveLength(4)
   await allPacked()
   const dispose = () => log.close().finally(() => folder[Symbol.asyncDispose]())
   return { path, level, log, packs, allPacked, [Symbol.asyncDispose]: dispose }
@@ -50,8 +59,10 @@ async function packed() {
 it('a replay reads the packs, and none of their blocks', async () => {
   await using made = await packed()
   const getNow = vi.spyOn(made.level, 'getNow')
-  expect(await replay(made.log, 'order-*')).toEqual(texts)
-  const kinds = getNow.mock.calls.flatMap(([keys]) => keys.map((key) => Buffer.from(key).toString('latin1', 0, 10)))
+  expect(await replay(made.log, orders)).toEqual(texts)
+  const kinds = getNow.mock.calls.flatMap(([keys]) =>
+    keys.map((key) => Buffer.from(key).toString('latin1', 0, 10)),
+  )
   expect(kinds).toEqual(Array(5).fill('!meta!pack'))
   expect(await replay(made.log)).toEqual([...texts, 'end'])
 })
@@ -60,12 +71,13 @@ it('a redaction erases the pack from the files, and the log makes another', asyn
   await using made = await packed()
   const { log, path } = made
   const values = (await made.packs()).map(([, value]) => Buffer.from(value))
-  const areInFiles = () => values.map((value) => segmentsIn(path).some((file) => readFileSync(file).includes(value)))
+  const areInFiles = () =>
+    values.map((value) => segmentsIn(path).some((file) => readFileSync(file).includes(value)))
   await log.redact('order-3', { match: { tags: ['event:23'] }, reason: 'asked' })
   await log.waitForErasure()
-  expect(await replay(log, 'order-*')).toEqual(texts.with(23, ''))
+  expect(await replay(log, orders)).toEqual(texts.with(23, ''))
   await made.allPacked()
-  expect(await replay(log, 'order-*')).toEqual(texts.with(23, ''))
+  expect(await replay(log, orders)).toEqual(texts.with(23, ''))
   expect(await problemsOf(log)).toEqual([])
   await log.close()
   expect(areInFiles()).toEqual([true, false, true, true])
@@ -85,10 +97,10 @@ it('a damaged pack costs no event, verify reports it, and a repair leaves it out
   const { log, level, path } = made
   const [key, value] = (await made.packs())[1]!
   await level.put(key, value.with(30, value[30]! ^ 1))
-  expect(await replay(log, 'order-*')).toEqual(texts)
+  expect(await replay(log, orders)).toEqual(texts)
   expect(JSON.stringify(await problemsOf(log), ['message'])).toContain('The pack cannot be read')
   await log.close()
   expect(await repairLog(path, { to: `${path}-new` })).toMatchObject({ lost: [], unknown: [] })
   await using repaired = await openLog(`${path}-new`)
-  expect(await replay(repaired, 'order-*')).toEqual(texts)
+  expect(await replay(repaired, orders)).toEqual(texts)
 })

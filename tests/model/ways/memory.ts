@@ -12,7 +12,7 @@ class PackingLevel extends UnsteadyLevel {
 export class MemoryWay implements Way {
   readonly isRepeatable = true
   log!: EventLog
-  #level!: UnsteadyLevel
+  #level!: PackingLevel
 
   constructor(private readonly options: WayOptions) {}
 

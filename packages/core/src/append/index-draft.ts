@@ -36,13 +36,20 @@ export class IndexDraft {
     this.#start = start
     this.#lastSequence = firstSequence + payloads.length - 1
     const isNamed = this.#lastId > 0n && this.#lastSequence <= namedEventsMax
-    this.#earlierBlocks = isNamed ? appendId(this.#earlierBlocks ?? noBlocks, this.#lastId) : undefined
+    this.#earlierBlocks = isNamed
+      ? appendId(this.#earlierBlocks ?? noBlocks, this.#lastId)
+      : undefined
     this.#lastId = lastId
     for (const payload of payloads) this.#bytes += payload.length
   }
 
   flush(operations: StoreOperation[]): void {
-    const entry = { lastId: this.#lastId, lastSequence: this.#lastSequence, bytes: this.#bytes, earlierBlocks: this.#earlierBlocks }
+    const entry = {
+      lastId: this.#lastId,
+      lastSequence: this.#lastSequence,
+      bytes: this.#bytes,
+      earlierBlocks: this.#earlierBlocks,
+    }
     const key = this.#state.indexKey(this.#start)
     operations.push({ type: 'put', key, value: encodeIndexEntry(entry) })
   }

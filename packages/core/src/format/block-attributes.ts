@@ -17,7 +17,7 @@ import { EventAttributes } from '../api/event-attributes.js'
 import { BlockError } from './block-error.js'
 import { labelHash } from './label-hash.js'
 import type { CheckedQuery, QueryTerms } from '../arguments/event-query.js'
-import { textOfBytes } from '../text/utf8.js'
+import { repeatedText, textOfBytes } from '../text/utf8.js'
 import { FieldReader, type Places } from './attribute-fields.js'
 
 declare class TextDecoder {
@@ -53,7 +53,7 @@ export function attributesOfOne(
     if (!(length < 0x80) || (tag === tagsOfTag && bytes[from] !== tags.length))
       return new BlockAttributes(bytes.subarray(begin, end), 1).events()[0]
     at = from + length
-    if (tag === typesTag) type = textOfBytes(bytes, from, at)
+    if (tag === typesTag) type = repeatedText(bytes, from, at)
     else if (tag === tagsTag) tags.push(textOfBytes(bytes, from, at))
     else if (tag === metadataTag) metadata = textOfBytes(bytes, from, at)
   }

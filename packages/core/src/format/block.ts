@@ -347,7 +347,7 @@ export class Block {
     const attributes = this.#attributesOfAll()
     const distances = this.isMerged ? this.#idDistances : undefined
     const events = new Array<LogEvent>(to - from)
-    let id = this.firstId + BigInt(from)
+    let id = from === 0 ? this.firstId : this.firstId + BigInt(from)
     let at = this.#payloadsAt
     for (let index = 0; index < to; index++) {
       if (at >= end || bytes[at++] !== payloadTag) throw new BlockError(framing)
@@ -367,7 +367,8 @@ export class Block {
         const payload = new Uint8Array(buffer as ArrayBuffer, byteOffset + at, length)
         const sequence = this.firstSequence + index
         if (distances !== undefined) id = this.firstId + BigInt(distances[index]!)
-        events[index - from] = new LogEvent(id++, sequence, topic, payload, attributes?.[index])
+        else if (index > from) id++
+        events[index - from] = new LogEvent(id, sequence, topic, payload, attributes?.[index])
       }
       at += length
     }

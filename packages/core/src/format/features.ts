@@ -41,7 +41,7 @@ const table = {
     isOptional: true,
   },
   packs: {
-    bit: 16,
+    bit: 8,
     content: 'compressed copies of small blocks',
     isReplicated: false,
     isExported: false,

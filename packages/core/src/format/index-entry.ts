@@ -22,7 +22,11 @@ export function encodeIndexEntry(entry: IndexEntry): Uint8Array {
 /** Throws RecordError if the bytes are damaged. */
 export function decodeIndexEntry(bytes: Uint8Array): IndexEntry {
   const reader = new RecordReader(bytes)
-  const entry: IndexEntry = { lastId: reader.id(), lastSequence: reader.number(), bytes: reader.number() }
+  const entry: IndexEntry = {
+    lastId: reader.id(),
+    lastSequence: reader.number(),
+    bytes: reader.number(),
+  }
   if (!reader.ended) entry.earlierBlocks = reader.copy(reader.number())
   return entry
 }

@@ -24,7 +24,8 @@ export function encodePack({ firstId, lastId }: IdSpan, blocks: readonly Block[]
 /** Throws RecordError if the bytes are damaged. The checksum of the pack stands for those of its blocks. */
 export function decodePack({ firstId, lastId }: IdSpan, bytes: Uint8Array): Block[] {
   const reader = new RecordReader(bytes)
-  if (reader.id() !== firstId || reader.id() !== lastId) throw new RecordError('this is not its key')
+  if (reader.id() !== firstId || reader.id() !== lastId)
+    throw new RecordError('this is not its key')
   const { buffer, byteOffset } = bytes
   const topics = reader.text().split(separator)
   return topics.map((topic) => {

@@ -16,8 +16,9 @@ import { packedBlocksMin } from '../limits.js'
 import type { Store } from '../store/store.js'
 import type { StoreScan } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
-import { type BlockScan, type TopicPlace, firstKeptId, gapError } from './topic-scan.js'
+import { type BlockScan, firstKeptId, gapError } from './topic-scan.js'
 import { blockAt, reading } from '../store/stored-entry.js'
+import { TopicPlaces } from './topic-places.js'
 import { topicRecords } from './topic-catalog.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
 import { blocksOfCommit } from '../store/commit-blocks.js'
@@ -56,7 +57,7 @@ export class LogScan implements BlockScan {
   readonly #skippedMax: number
   #skipped = 0
   /** For each topic, the last event that was read. */
-  readonly #before = new Map<string, TopicPlace>()
+  readonly #before = new TopicPlaces()
   /** For topics with blocks of several events, the first id that is not trimmed. */
   readonly #keptIds = new Map<string, bigint>()
 
@@ -122,15 +123,18 @@ export class LogScan implements BlockScan {
     this.#fetches.begin([])
     const all = await this.#packs!.take()
     if (all === undefined) return []
-    const blocks = all.filter((block) => block.lastId >= this.#id && matches(this.#filter, block.topic))
+    const blocks = all.filter(
+      (block) => block.lastId >= this.#id && matches(this.#filter, block.topic),
+    )
     if (!(await this.#meet(blocks))) return []
     if (this.#before.size > topicsMax) this.#before.clear()
-    for (const block of blocks) {
+    for (let at = 0; at < blocks.length; at++) {
+      const block = blocks[at]!
       const doubt = this.#gapBefore(block)
       const error = doubt && (await doubt)
       if (error !== undefined) {
         this.#damage = { name: block, error }
-        const unread = blocks.slice(blocks.indexOf(block)).map(({ firstId }) => firstId)
+        const unread = blocks.slice(at).map(({ firstId }) => firstId)
         return this.#order.takeBefore(unread.reduce((low, id) => (id < low ? id : low)))
       }
       this.#order.add(this.#range(block))
@@ -230,17 +234,13 @@ export class LogScan implements BlockScan {
   /** Only a gap needs a promise. */
   #gapBefore(block: Block): Promise<GoetheError | undefined> | undefined {
     if (this.#reverse) return undefined
-    const before = this.#before.get(block.topic)
-    if (before?.sequence === block.firstSequence - 1) {
-      before.id = block.lastId
-      before.sequence = block.lastSequence
-      return undefined
-    }
-    this.#before.set(block.topic, { id: block.lastId, sequence: block.lastSequence })
+    const before = this.#before.pass(block)
     return before && gapError(this.#store, block.topic, before, block)
   }
 
   #range(block: Block): BlockRange {
+    if (block.count === 1 && !this.#reverse && this.#keptIds.size === 0)
+      return new BlockRange(block, 0, 1)
     const firstId = this.#keptIds.get(block.topic) ?? 0n
     return this.#reverse
       ? BlockRange.between(block, firstId, this.#id)

@@ -30,6 +30,8 @@ export class RangeOrder {
 
   /** Takes the events that a reader gets before an id, in their order. Without an id, takes all. */
   takeBefore(id?: bigint): BlockRange[] {
+    if (id === undefined && !this.#ranges.some(({ block }) => block.isMerged))
+      return this.#ranges.splice(0)
     const taken: BlockRange[] = []
     for (const range of this.#ranges.splice(0)) {
       if (id === undefined || this.#isBefore(this.endOf(range), id)) {

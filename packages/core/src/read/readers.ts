@@ -352,7 +352,11 @@ export class Readers {
       assertOpen,
       scan: (id) => {
         const scan = (start: bigint): BlockScan =>
-          new LogScan(store, selector.matches, start, { reverse, needed, asStored: options.asStored })
+          new LogScan(store, selector.matches, start, {
+            reverse,
+            needed,
+            asStored: options.asStored,
+          })
         if (match !== undefined) {
           return this.#matchScan(match, { filter: selector.matches, id, reverse, scan })
         }

@@ -66,10 +66,14 @@ async function scannedEvents(
 }
 
 /** Needs no iterator. Undefined unless the index names all blocks, and the store answers at once. */
-function namedEvents({ store, states, topicCache }: LoadContext, topic: string): LogEvent[] | undefined {
+function namedEvents(
+  { store, states, topicCache }: LoadContext,
+  topic: string,
+): LogEvent[] | undefined {
   const known = states.peek(topic)
   const state = known ?? states.indexedNow(topic)
-  if (state?.record === undefined || state.lastSequence > namedEventsMax || !isShort(state)) return undefined
+  if (state?.record === undefined || state.lastSequence > namedEventsMax || !isShort(state))
+    return undefined
   const keys = namedKeys(state)
   const values = store.getNow(keys)
   if (values === undefined) return undefined

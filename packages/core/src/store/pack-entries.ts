@@ -36,7 +36,12 @@ export function keysFrom(store: Store, kind: Kind, id: bigint): KeyRange {
 }
 
 /** The first spans that end at or after an id. */
-export async function spansFrom(store: Store, kind: Kind, id: bigint, limit: number): Promise<IdSpan[]> {
+export async function spansFrom(
+  store: Store,
+  kind: Kind,
+  id: bigint,
+  limit: number,
+): Promise<IdSpan[]> {
   const spans: IdSpan[] = []
   for await (const [key] of store.scan(keysFrom(store, kind, id), { keysOnly: true, limit }))
     spans.push(spanOfKey(key))
@@ -49,7 +54,11 @@ export async function packValue(store: Store, pack: Uint8Array): Promise<Uint8Ar
 }
 
 /** Resolves with the blocks in the value of a pack, or with why it cannot be read. */
-export async function blocksOfPack(store: Store, span: IdSpan, value: Uint8Array): Promise<Block[] | Error> {
+export async function blocksOfPack(
+  store: Store,
+  span: IdSpan,
+  value: Uint8Array,
+): Promise<Block[] | Error> {
   const compressed = decoded(() => new RecordReader(value).raw(value.length - checksumBytes))
   if (compressed instanceof Error) return compressed
   const pack = await store.root.uncompress?.(compressed)
@@ -64,5 +73,9 @@ export async function packedThroughId(store: Store): Promise<bigint> {
 }
 
 export function packedThroughOperation(store: Store, id: bigint): StoreOperation {
-  return { type: 'put', key: store.keyspaces.meta.key('packed'), value: new RecordWriter().id(id).seal() }
+  return {
+    type: 'put',
+    key: store.keyspaces.meta.key('packed'),
+    value: new RecordWriter().id(id).seal(),
+  }
 }

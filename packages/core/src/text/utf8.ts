@@ -63,3 +63,20 @@ export function textOfBytes(bytes: Uint8Array, from: number, to: number): string
   }
   return String.fromCharCode(...codes)
 }
+
+const repeated = new Array<string>(256).fill('')
+
+/** Like `textOfBytes`, for the few texts that come again and again, such as types. */
+export function repeatedText(bytes: Uint8Array, from: number, to: number): string {
+  const length = to - from
+  const slot = (31 * length + 7 * bytes[from]! + bytes[from + (length >> 1)]!) & 255
+  const known = repeated[slot]!
+  let same = 0
+  if (known.length === length)
+    while (same < length && known.charCodeAt(same) === bytes[from + same]) same++
+  if (same === length && length > 0) return known
+  const text = textOfBytes(bytes, from, to)
+  // Only in ASCII are characters and bytes the same.
+  if (text.length === length) repeated[slot] = text
+  return text
+}

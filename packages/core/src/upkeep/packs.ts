@@ -9,7 +9,13 @@ import { RecordWriter } from '../format/record.js'
 import { packedPercentMax, repackDelayMs } from '../limits.js'
 import type { Rewrites } from './rewrites.js'
 import { views } from '../store/database.js'
-import { packValue, packedThroughId, packedThroughOperation, spanKey, spansFrom } from '../store/pack-entries.js'
+import {
+  packValue,
+  packedThroughId,
+  packedThroughOperation,
+  spanKey,
+  spansFrom,
+} from '../store/pack-entries.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { type Stretch, blocksToPack, firstStretch } from './pack-plan.js'
@@ -109,7 +115,10 @@ export class Packs {
     const { store } = this.#context
     this.#throughId ??= await packedThroughId(store)
     if (this.#throughId >= this.#mergedId) return
-    const stretch = await firstStretch(store, { firstId: this.#throughId + 1n, lastId: this.#mergedId })
+    const stretch = await firstStretch(store, {
+      firstId: this.#throughId + 1n,
+      lastId: this.#mergedId,
+    })
     const pack = this.#skips-- > 0 ? undefined : await this.#pack(stretch)
     if (pack !== undefined || ++this.#unnoted >= unnotedMax) {
       await this.#write(pack, packedThroughOperation(store, stretch.lastId))
@@ -132,7 +141,10 @@ export class Packs {
     const blocks = await blocksToPack(store, stretch)
     if (blocks === undefined) return undefined
     const bytes = encodePack(stretch, blocks)
-    const [value, [next]] = await Promise.all([packValue(store, bytes), spansFrom(store, 'pack:', stretch.firstId, 1)])
+    const [value, [next]] = await Promise.all([
+      packValue(store, bytes),
+      spansFrom(store, 'pack:', stretch.firstId, 1),
+    ])
     // Packs must not overlap, even if the entry `packed` was lost.
     if (next !== undefined && next.firstId <= stretch.lastId) return undefined
     if (100 * value.length <= packedPercentMax * bytes.length)

@@ -91,7 +91,8 @@ async function planBlocks(
       return { gone, changed, operations: [], trimmed, isLast: false }
     }
   }
-  if (trimmed.sequence < lastSequence) changed.push({ firstId: trimmed.id + 1n, lastId: state.lastId })
+  if (trimmed.sequence < lastSequence)
+    changed.push({ firstId: trimmed.id + 1n, lastId: state.lastId })
   trimmed = { ...trimmed, id: through, sequence: lastSequence }
   return { gone, changed, operations: [], trimmed, isLast: true }
 }

@@ -50,7 +50,8 @@ export class Reclaim {
     if (segments.hasLeftovers) await segments.remove([], forget)
     const freeBytes = await freeBytesIn(segments.directory)
     const isShort =
-      occasion === 'short' || freeBytes < Math.max(roomSegmentsMin * segmentBytes, reservesMin * reserveBytes)
+      occasion === 'short' ||
+      freeBytes < Math.max(roomSegmentsMin * segmentBytes, reservesMin * reserveBytes)
     if (isShort && this.#isWasteful(segments.current)) await writer.rotate()
     else if (occasion === 'quiet' && (await this.#isWorthEnding())) await writer.rotate()
     const chosen = this.#choose(await writer.firstNeeded(), isShort ? 'short' : occasion)
@@ -100,7 +101,10 @@ export class Reclaim {
   #choose(needed: number, occasion: Occasion): Segment[] {
     // The journal has a limit of its own.
     const counted = this.#parts.segments.all.filter(({ number }) => number <= needed)
-    let surplus = counted.reduce((sum, { end, live }) => sum + end - live * (1 + unusedMax[occasion]), 0)
+    let surplus = counted.reduce(
+      (sum, { end, live }) => sum + end - live * (1 + unusedMax[occasion]),
+      0,
+    )
     const sealed = counted.filter(({ number }) => number < needed)
     return sealed
       .sort((one, other) => shareOf(one) - shareOf(other))

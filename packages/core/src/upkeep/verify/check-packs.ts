@@ -15,7 +15,10 @@ export async function* checkPacks(store: Store, reads: VerifyReads): AsyncGenera
     const blocks = await blocksOfPack(store, span, value)
     if (blocks instanceof Error)
       yield problem('meta', undefined, key, `The pack cannot be read: ${blocks.message}`)
-    else if (blocks.length !== (await countListed(reads, span)) || !(await areStored(reads, blocks)))
+    else if (
+      blocks.length !== (await countListed(reads, span)) ||
+      !(await areStored(reads, blocks))
+    )
       yield problem('meta', undefined, key, 'The pack differs from the blocks of its commits')
     yield reads.progress('records')
   }
