@@ -4,15 +4,14 @@
  * LevelDB has only a pointer to each.
  */
 import { mkdir } from 'node:fs/promises'
-import { lockDirectory } from '@goethe/directory-lock'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
-import { type AbstractIteratorOptions, AbstractLevel, AbstractSnapshot } from 'abstract-level'
+import { type AbstractIteratorOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level'
 import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from './busy-loop.js'
 import { compress, uncompress } from './compression.js'
 import { type FileProblem, damageError } from './damage.js'
 import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
-import { type Later, closeLater, later } from './later.js'
+import { lockLevel } from './level-lock.js'
 import {
   type OpenFlags,
   type OpenStore,
@@ -25,6 +24,7 @@ import { Pace } from './pace.js'
 import { OutsideHeap } from './outside-heap.js'
 import { type ByteOperations, SegmentBatch, reportWrite, writeOperations } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
+import { SegmentSnapshot, reading } from './segment-snapshot.js'
 import { checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
 import type { WriteOperation, WriteOptions } from './writer.js'
@@ -71,9 +71,6 @@ const keysNowMax = 32
 
 /** Number of keys that `clear` deletes at a time. */
 const clearKeysMax = 1000
-
-/** The property with which a log marks a database whose directory it has locked. */
-const lockKey = Symbol.for('@goethe/core/directory-lock')
 
 export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K, V> {
   readonly location: string
@@ -145,7 +142,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   async _open(flags: OpenFlags): Promise<void> {
     if (flags.createIfMissing) await mkdir(this.location, { recursive: true })
-    this.#lock()
+    if (!this.#isLocked) this.#unlock = lockLevel(this)
     this.#damage = undefined
     try {
       this.#parts = await openStore(this.location, this.#settings, flags)
@@ -394,49 +391,6 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       ? Promise.resolve()
       : this.#opened.writer.write(operations, options)
   }
-
-  /** Locks the directory, unless somebody has done so. */
-  #lock(): void {
-    if (this.#isLocked || lockKey in this) return
-    const { lock, refusal } = lockDirectory(this.location)
-    if (refusal !== undefined) {
-      throw Object.assign(new Error(`The store in ${this.location} is already open`), {
-        code: 'LEVEL_LOCKED',
-      })
-    }
-    // Tells a log that opens later that it need not lock the directory.
-    Object.defineProperty(this, lockKey, { value: lock, configurable: true })
-    this.#unlock = () => {
-      Reflect.deleteProperty(this, lockKey)
-      lock.release()
-    }
-  }
-}
-
-class SegmentSnapshot extends AbstractSnapshot {
-  /** A promise while LevelDB lacks earlier writes. */
-  readonly below: Later<AbstractSnapshot>
-  readonly #leave: () => void
-
-  constructor(options: object, below: Later<AbstractSnapshot>, leave: () => void) {
-    // The declaration lacks the options, which name the owner of the snapshot.
-    super(...([options] as unknown as []))
-    this.below = later(below)
-    this.#leave = leave
-  }
-
-  async _close(): Promise<void> {
-    this.#leave()
-    await closeLater(this.below)
-  }
-}
-
-/** The options with which LevelDB reads. */
-async function reading(
-  snapshot: AbstractSnapshot | undefined,
-): Promise<typeof views & ReadOptions> {
-  if (snapshot === undefined) return views
-  return { ...views, snapshot: await (snapshot as SegmentSnapshot).below }
 }
 
 function nothing(): void {}
