@@ -130,7 +130,7 @@ export class SpaceRecovery {
   async #compactLeftovers(compaction: StoreCompaction): Promise<void> {
     const mayGoOn = (): boolean => !this.#isClosed
     const small: SizedRange[] = []
-    for (const range of await leftovers(this.#store)) {
+    for await (const range of leftovers(this.#store, compaction)) {
       if (!mayGoOn()) return
       const bytes = await compaction.sizeOf(range)
       if (bytes < compactionBytesMin) small.push({ range, bytes })
