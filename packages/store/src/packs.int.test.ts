@@ -52,7 +52,10 @@ async function packed() {
   }
   const allPacked = () => expect.poll(packsLater, { timeout: 30_000 }).toHaveLength(4)
   await allPacked()
-  const dispose = () => log.close().finally(() => folder[Symbol.asyncDispose]())
+  const dispose = async () => {
+    await log.close()
+    await folder[Symbol.asyncDispose]()
+  }
   return { path, level, log, packs, allPacked, [Symbol.asyncDispose]: dispose }
 }
 
