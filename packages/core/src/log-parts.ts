@@ -1,9 +1,8 @@
 /** Creates the parts of an open log and connects them. */
 import type TypedEmitter from 'typed-emitter'
-import { AnswerCache } from './state/answer-cache.js'
+import { ReadCaches } from './state/read-caches.js'
 import { AppendValidator } from './append/append-validator.js'
 import type { Clock } from './clock.js'
-import { BlockCache } from './state/block-cache.js'
 import { BlockMerges } from './upkeep/block-merges.js'
 import { ByteCache } from './byte-cache.js'
 import { Committer } from './append/committer.js'
@@ -32,7 +31,6 @@ import { RetentionTime } from './upkeep/retention-time.js'
 import { SpaceRecovery } from './upkeep/space-recovery.js'
 import type { Store } from './store/store.js'
 import { StoreFormat } from './store/store-format.js'
-import { TopicCache } from './state/topic-cache.js'
 import { TopicStates } from './state/topic-state.js'
 import type { TrimContext } from './upkeep/trim.js'
 import { WriteFeed } from './state/write-feed.js'
@@ -51,9 +49,7 @@ export class LogParts {
   readonly recent: Recent
   readonly feed: WriteFeed
   readonly ages = new LabelAges()
-  readonly topicCache: TopicCache
-  readonly blockCache: BlockCache
-  readonly answerCache: AnswerCache
+  readonly caches: ReadCaches
   readonly labels: LabelIndex
   readonly labelMerges: LabelMerges
   readonly blockMerges: BlockMerges
@@ -88,9 +84,7 @@ export class LogParts {
     this.store = store
     this.format = new StoreFormat(store, meta.format, options.keepFormat)
     const cache = new ByteCache(options.cacheBytesMax)
-    this.topicCache = new TopicCache(cache)
-    this.blockCache = new BlockCache(cache)
-    this.answerCache = new AnswerCache(cache, this.ages)
+    this.caches = new ReadCaches(cache, this.ages)
     this.labels = new LabelIndex(store, cache)
     this.#clock = options.clock
     this.#intervalNs = BigInt(meta.index.intervalMs) * 1_000_000n
@@ -105,7 +99,7 @@ export class LogParts {
     this.recent = new Recent(options.recentBytesMax)
     const producers = new ProducerStates(store)
     const removed = new RemovedEvents(store.keyspaces.events)
-    const { states, recent, format, ages, labels, topicCache, blockCache, answerCache } = this
+    const { states, recent, format, ages, labels, caches } = this
     this.feed = new WriteFeed({
       store,
       states,
@@ -116,9 +110,7 @@ export class LogParts {
       format,
       ages,
       labels,
-      topicCache,
-      blockCache,
-      answerCache,
+      caches,
     })
     this.throttle = new TrimThrottle(options.clock, () => this.counts.bytes)
     this.space = new SpaceRecovery(store, removed, options.clock)
@@ -234,8 +226,8 @@ export class LogParts {
       store: this.store,
       format: this.format,
       ages: this.ages,
-      answers: this.answerCache,
       memory: this.feed.memory,
+      answers: this.caches.answers,
       findConflict: (conflict) => this.readers.firstConflict(conflict),
       states: this.states,
       producers,
@@ -272,9 +264,7 @@ export class LogParts {
       erased: this.#erased,
       cursors: this.cursors,
       labels: this.labels,
-      topicCache: this.topicCache,
-      blockCache: this.blockCache,
-      answerCache: this.answerCache,
+      caches: this.caches,
       intervalNs: this.#intervalNs,
       lastId: () => this.feed.lastId,
       assertOpen: () => {

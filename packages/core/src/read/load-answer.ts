@@ -11,9 +11,8 @@ import { ownEvents } from '../format/own-events.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { LabelSearch } from '../labels/label-search.js'
 import { loadedBlocksAtATime, loadedEventsPerBlockMax } from '../limits.js'
-import type { AnswerCache } from '../state/answer-cache.js'
-import type { BlockCache } from '../state/block-cache.js'
 import { contentBytesOf } from '../state/answer-events.js'
+import type { ReadCaches } from '../state/read-caches.js'
 import { isTooLong } from '../state/topic-cache.js'
 import type { TopicState } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
@@ -23,8 +22,7 @@ import { firstKeptId } from './topic-scan.js'
 interface LoadContext {
   store: Store
   labels: LabelIndex
-  blockCache: BlockCache
-  answerCache: AnswerCache
+  caches: ReadCaches
   lastId(): bigint
   assertOpen(): void
 }
@@ -34,20 +32,20 @@ interface LoadContext {
  * damaged, or were erased meanwhile, or they have more than `bytesMax`.
  */
 export async function loadAnswer(
-  { store, labels, blockCache, answerCache, lastId, assertOpen }: LoadContext,
+  { store, labels, caches, lastId, assertOpen }: LoadContext,
   state: TopicState,
   query: CheckedQuery,
   signal: AbortSignalLike | undefined,
   bytesMax: number,
 ): Promise<LogEvent[] | undefined> {
-  const answer = answerCache.copy(state.topic, query)
+  const answer = caches.answers.copy(state.topic, query)
   const events = answer.upTo === 0n ? [] : answer.events.decoded(0n)
   if (state.trimmed.id > answer.upTo) answer.upTo = state.trimmed.id
   const endId = lastId()
   const ids = await new LabelSearch(store, labels, query).singleBlocks(answer.upTo)
   if (ids === undefined) return undefined
-  const context = { store, cache: blockCache, filter: state.topic }
   let bytes = 0
+  const context = { store, cache: caches.blocks, filter: state.topic }
   for (let at = 0; at < ids.length; at += loadedBlocksAtATime) {
     assertOpen()
     if (signal?.aborted) throw abortedError(signal)
@@ -62,9 +60,9 @@ export async function loadAnswer(
     answer.upTo = some.at(-1)!
     for (const event of ownEvents(found)) events.push(event)
   }
-  if (answer.changes !== answerCache.changes) return undefined
+  if (caches.answers.isStale(answer)) return undefined
   if (endId > answer.upTo) answer.upTo = endId
-  answerCache.keep(answer)
+  caches.answers.keep(answer)
   const firstId = firstKeptId(state)
   return events.filter(({ id }) => id >= firstId)
 }

@@ -3,9 +3,8 @@ import type { Position, ReadOptions, SeekOptions, TopicSelector } from '../api/r
 import { checkBoolean, checkSignal } from '../arguments/arguments.js'
 import type { CheckedConflict } from '../append/append-part.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
-import type { AnswerCache } from '../state/answer-cache.js'
+import type { ReadCaches } from '../state/read-caches.js'
 import { AnswerScan } from './answer-scan.js'
-import type { BlockCache } from '../state/block-cache.js'
 import { BlockSource } from './block-source.js'
 import { HeldScan } from './held-scan.js'
 import { loadEvents, loadShortTopic } from './short-topic.js'
@@ -27,10 +26,10 @@ import type { Store } from '../store/store.js'
 import { findSequence, idOf } from './time-index.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { LabelSearch } from '../labels/label-search.js'
-import { scannedEventsMax } from '../limits.js'
+import { chooseScan } from './scan-choice.js'
 import { MatchScan, type MatchScanOptions } from './match-scan.js'
 import { type BlockScan, ReverseTopicScan, TopicScan, firstKeptId, onceOf } from './topic-scan.js'
-import { type TopicCache, isShort } from '../state/topic-cache.js'
+import { isShort } from '../state/topic-cache.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { matchesEvent } from '../arguments/event-match.js'
 import { withDamageLast, withDetour } from './damage-detours.js'
@@ -44,9 +43,7 @@ interface ReadersContext {
   erased: ErasedTopics
   cursors: CursorStore
   labels: LabelIndex
-  topicCache: TopicCache
-  blockCache: BlockCache
-  answerCache: AnswerCache
+  caches: ReadCaches
   intervalNs: bigint
   lastId(): bigint
   assertOpen(): void
@@ -124,13 +121,13 @@ export class Readers {
 
   /** What a decision reads is mostly in memory, because the decision before has read it too. */
   #inMemory(topic: string, match: CheckedQuery | undefined): LogEvent[] | undefined {
-    const { states, topicCache, answerCache, assertOpen } = this.#context
+    const { states, caches, assertOpen } = this.#context
     assertOpen()
     const state = states.peek(topic)
     if (state === undefined) return undefined
     const firstId = firstKeptId(state)
-    if (!isShort(state)) return match && answerCache.events(state, match, firstId)
-    const events = topicCache.events(state, firstId)
+    if (!isShort(state)) return match && caches.answers.events(state, match, firstId)
+    const events = caches.topics.events(state, firstId)
     return match === undefined ? events : events?.filter((event) => matchesEvent(match, event))
   }
 
@@ -272,8 +269,7 @@ export class Readers {
     options: SourceOptions,
   ): Promise<BlockSource> {
     const { store, states, recent, erased, lastId, assertOpen } = this.#context
-    const { reverse, follow, signal, match, onCaughtUp, asStored } = options
-    const needed = neededBlocks(options)
+    const { reverse, follow, signal, onCaughtUp } = options
     // Events that arrive while the state loads are behind the end.
     const endId = reverse ? beyondAllIds : lastId() + 1n
     // One read finds both the state and the blocks.
@@ -307,25 +303,45 @@ export class Readers {
           const blocks = await loadShortTopic(this.#context, topic)
           if (blocks !== undefined) return new HeldScan(blocks, current, id, reverse)
         }
-        const scan = (from: bigint, before?: typeof last): BlockScan =>
-          reverse
-            ? new ReverseTopicScan(store, current, from, { needed })
-            : new TopicScan(store, current, from, { before, needed })
-        const isLong = current.lastSequence - current.trimmed.sequence > scannedEventsMax
-        if (match === undefined) return scan(id, last)
-        const search = (from: bigint): BlockScan =>
-          this.#matchScan(match, { filter: topic, id: from, reverse, scan })
-        if (!isLong) {
-          // Only the index can tell that damaged events do not match.
-          return withDetour(scan(id, last), ({ firstId: low, lastId: high }) =>
-            search(reverse ? (high < id ? high : id) : low > id ? low : id),
-          )
-        }
-        if (reverse || asStored === true || id > firstKeptId(current)) return search(id)
-        const { answerCache: cache } = this.#context
-        return new AnswerScan({ cache, state: current, query: match, lastId: lastId(), search })
+        return this.#storedScan(current, id, last, options)
       },
     })
+  }
+
+  /** `last` is the event that the reader has read before. */
+  #storedScan(
+    state: TopicState,
+    id: bigint,
+    last: EventReference | undefined,
+    options: SourceOptions,
+  ): BlockScan {
+    const { store, caches, lastId } = this.#context
+    const { reverse, match, asStored = false } = options
+    const needed = neededBlocks(options)
+    const scan = (from: bigint, before?: EventReference): BlockScan =>
+      reverse
+        ? new ReverseTopicScan(store, state, from, { needed })
+        : new TopicScan(store, state, from, { before, needed })
+    const search = (from: bigint): BlockScan =>
+      this.#matchScan(match!, { filter: state.topic, id: from, reverse, scan })
+    switch (chooseScan(state, { id, hasQuery: match !== undefined, reverse, asStored })) {
+      case 'blocks':
+        return scan(id, last)
+      case 'blocks-then-index':
+        return withDetour(scan(id, last), ({ firstId: low, lastId: high }) =>
+          search(reverse ? (high < id ? high : id) : low > id ? low : id),
+        )
+      case 'index':
+        return search(id)
+      case 'answer':
+        return new AnswerScan({
+          cache: caches.answers,
+          state,
+          query: match!,
+          lastId: lastId(),
+          search,
+        })
+    }
   }
 
   async #openLog(
@@ -371,9 +387,9 @@ export class Readers {
     match: CheckedQuery,
     { filter, id, reverse, scan }: Pick<MatchScanOptions, 'filter' | 'id' | 'reverse' | 'scan'>,
   ): MatchScan {
-    const { store, states, labels, blockCache: cache } = this.#context
+    const { store, states, labels, caches } = this.#context
     const search = new LabelSearch(store, labels, match)
-    return new MatchScan({ store, states, cache, search, filter, id, reverse, scan })
+    return new MatchScan({ store, states, cache: caches.blocks, search, filter, id, reverse, scan })
   }
 
   async #firstId(state: TopicState, position: CheckedPosition, reverse = false): Promise<bigint> {

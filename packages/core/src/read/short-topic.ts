@@ -4,7 +4,8 @@ import type { LogEvent } from '../api/log-event.js'
 import type { Block } from '../format/block.js'
 import { JoinedBlocks } from '../format/joined-blocks.js'
 import type { ErasedTopics } from '../state/erased-topics.js'
-import { type TopicCache, isShort } from '../state/topic-cache.js'
+import { isShort } from '../state/topic-cache.js'
+import type { ReadCaches } from '../state/read-caches.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { namedEventsMax } from '../limits.js'
 import { idBytes } from '../format/record.js'
@@ -17,7 +18,7 @@ import { firstKeptId } from './topic-scan.js'
 interface LoadContext {
   store: Store
   states: TopicStates
-  topicCache: TopicCache
+  caches: ReadCaches
   erased: ErasedTopics
 }
 
@@ -26,11 +27,11 @@ interface LoadContext {
  * If it reads the store, `onRead` gets blocks that nobody else has.
  */
 export function loadShortTopic(
-  { states, topicCache }: LoadContext,
+  { states, caches }: LoadContext,
   topic: string,
   onRead?: (blocks: Block[], state: TopicState) => void,
 ): Promise<JoinedBlocks | undefined> {
-  return topicCache.load(topic, async () => {
+  return caches.topics.load(topic, async () => {
     const { state, entries } = await states.loadWithEntries(topic)
     const blocks = entries && wholeTopic(state, entries)
     if (blocks === undefined) return undefined
@@ -67,7 +68,7 @@ async function scannedEvents(
 
 /** Needs no iterator. Undefined unless the index names all blocks, and the store answers at once. */
 function namedEvents(
-  { store, states, topicCache }: LoadContext,
+  { store, states, caches }: LoadContext,
   topic: string,
 ): LogEvent[] | undefined {
   const known = states.peek(topic)
@@ -81,7 +82,7 @@ function namedEvents(
   for (let at = 0; at < keys.length; at++) if (values[at]) entries.push([keys[at]!, values[at]!])
   const blocks = wholeTopic(state, entries)
   if (blocks === undefined || (known === undefined && !states.offer(topic, state))) return undefined
-  topicCache.set(topic, blocks)
+  caches.topics.set(topic, blocks)
   return eventsOf(state, blocks)
 }
 

@@ -29,7 +29,7 @@ export class AnswerCache {
   readonly #cache: ByteCache
   readonly #ages: LabelAges
   /** Number of times that the content of stored events was replaced, or a topic deleted. */
-  changes = 0
+  #changes = 0
 
   constructor(cache: ByteCache, ages: LabelAges) {
     this.#ages = ages
@@ -38,7 +38,7 @@ export class AnswerCache {
 
   get(topic: string, query: CheckedQuery): Answer | undefined {
     const answer = this.#cache.get(keyOf(topic, query)) as Answer | undefined
-    return answer?.changes === this.changes ? answer : undefined
+    return answer?.changes === this.#changes ? answer : undefined
   }
 
   /** True if no event of the topic after an id can match. */
@@ -83,7 +83,7 @@ export class AnswerCache {
 
   /** An answer that has nothing yet. */
   begin(topic: string, query: CheckedQuery): Answer {
-    const { changes } = this
+    const changes = this.#changes
     return { key: keyOf(topic, query), events: new AnswerEvents(topic), upTo: 0n, changes }
   }
 
@@ -91,7 +91,7 @@ export class AnswerCache {
   copy(topic: string, query: CheckedQuery): Answer {
     const answer = this.begin(topic, query)
     const known = this.#cache.get(answer.key) as Answer | undefined
-    if (known?.changes !== this.changes) return answer
+    if (known?.changes !== this.#changes) return answer
     answer.events.add(known.events.decoded(0n))
     answer.upTo = known.upTo
     return answer
@@ -102,6 +102,15 @@ export class AnswerCache {
     const { key, events } = answer
     if (isTooLong(events)) this.drop(answer)
     else this.#cache.set(key, answer, events.capacity + bytesPerAnswer)
+  }
+
+  /** True if events were erased since the answer began. */
+  isStale({ changes }: Answer): boolean {
+    return changes !== this.#changes
+  }
+
+  forgetAll(): void {
+    this.#changes++
   }
 
   drop({ key }: Answer): void {

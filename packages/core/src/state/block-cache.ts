@@ -16,8 +16,7 @@ const seenMax = 2048
 
 export class BlockCache {
   readonly holders: BlockHolders
-  /** Number of blocks that were removed or replaced. */
-  changes = 0
+  #changes = 0
   readonly #cache: ByteCache
   /** The keys of blocks that were read lately. */
   readonly #seen = new Int32Array(seenMax)
@@ -25,6 +24,11 @@ export class BlockCache {
   constructor(cache: ByteCache) {
     this.#cache = cache
     this.holders = new BlockHolders(cache)
+  }
+
+  /** Number of blocks that were removed or replaced. */
+  get changes(): number {
+    return this.#changes
   }
 
   get({ topic, lastId }: BlockName): Block | undefined {
@@ -45,7 +49,7 @@ export class BlockCache {
 
   /** The block was removed or replaced. */
   forget({ lastId }: BlockName): void {
-    this.changes++
+    this.#changes++
     this.#cache.delete(hashOfId(lastId))
   }
 }

@@ -1,3 +1,5 @@
+import { SharedLoads } from './shared-loads.js'
+
 interface Entry<State> {
   state: State
   /** Number of states that were loaded before this one. */
@@ -28,8 +30,7 @@ export class LoadedStates<State> {
   readonly #oldestNew = this.#new.entries()
   readonly #oldestProven = this.#proven.entries()
   #loads = 0
-  readonly #loading = new Map<string, Promise<State>>()
-  readonly #stale = new Set<string>()
+  readonly #loading = new SharedLoads<State>()
   #pins = 0
 
   /** Keeps about `max` states; `read` loads one. */
@@ -69,12 +70,11 @@ export class LoadedStates<State> {
   async load(name: string, read = this.#read): Promise<State> {
     const known = this.peek(name)
     if (known !== undefined) return known
-    let loading = this.#loading.get(name)
-    if (loading === undefined) {
-      loading = this.#load(name, read)
-      this.#loading.set(name, loading)
-    }
-    return loading
+    return this.#loading.run(
+      name,
+      () => read(name),
+      (state, isStale) => (isStale ? this.load(name, read) : this.#keep(name, state)),
+    )
   }
 
   /** Replaces a loaded state with what was written. If a load is in progress, it starts again. */
@@ -86,7 +86,7 @@ export class LoadedStates<State> {
 
   /** Call this when stored entries may have changed during a load: the load starts again. */
   invalidate(name: string): void {
-    if (this.#loading.has(name)) this.#stale.add(name)
+    this.#loading.invalidate(name)
   }
 
   /** Takes a state that the caller has read in this turn. Returns false if a load of it is in progress. */
@@ -104,20 +104,6 @@ export class LoadedStates<State> {
   unpin(): void {
     this.#pins--
     this.#evict()
-  }
-
-  async #load(name: string, read: (name: string) => Promise<State>): Promise<State> {
-    try {
-      for (;;) {
-        this.#stale.delete(name)
-        const state = await read(name)
-        if (this.#stale.delete(name)) continue
-        return this.#keep(name, state)
-      }
-    } finally {
-      // At once, because the state may be evicted already: a later call must load it again.
-      this.#loading.delete(name)
-    }
   }
 
   #keep(name: string, state: State): State {

@@ -8,14 +8,14 @@ import { JoinedBlocks } from '../format/joined-blocks.js'
 import { shortTopicBytesMax, shortTopicEventsMax } from '../limits.js'
 import type { TopicState } from './topic-state.js'
 import type { LogEvent } from '../api/log-event.js'
+import { SharedLoads } from './shared-loads.js'
 
 /** About how much memory a topic takes besides its blocks. */
 const bytesPerTopic = 500
 
 export class TopicCache {
   readonly #cache: ByteCache
-  /** Topics that are being read and have not changed since. */
-  readonly #loading = new Map<string, Promise<JoinedBlocks | undefined>>()
+  readonly #loading = new SharedLoads<JoinedBlocks | undefined>()
 
   constructor(cache: ByteCache) {
     this.#cache = cache
@@ -29,18 +29,12 @@ export class TopicCache {
     topic: string,
     read: () => Promise<JoinedBlocks | undefined>,
   ): Promise<JoinedBlocks | undefined> {
-    const known = this.#get(topic) ?? this.#loading.get(topic)
+    const known = this.#get(topic)
     if (known !== undefined) return known
-    const loading = read()
-    this.#loading.set(topic, loading)
-    const isCurrent = (): boolean => this.#loading.get(topic) === loading
-    try {
-      const blocks = await loading
-      if (blocks !== undefined && isCurrent()) this.#keep(topic, blocks)
+    return this.#loading.run(topic, read, (blocks, isStale) => {
+      if (blocks !== undefined && !isStale) this.#keep(topic, blocks)
       return blocks
-    } finally {
-      if (isCurrent()) this.#loading.delete(topic)
-    }
+    })
   }
 
   /** Takes all blocks of a topic, which the caller has read in this turn. */
@@ -63,7 +57,7 @@ export class TopicCache {
   /** Takes note of a new block at the end of its topic. */
   noteBlock(block: Block): void {
     const { topic, lastId } = block
-    this.#loading.delete(topic)
+    this.#loading.invalidate(topic)
     const blocks = this.#get(topic)
     // A reader may have found the block before the store reported it.
     if (blocks === undefined || (blocks.lastId ?? 0n) >= lastId) return
@@ -74,7 +68,7 @@ export class TopicCache {
 
   /** Events of the topic were removed or replaced. */
   forget(topic: string): void {
-    this.#loading.delete(topic)
+    this.#loading.invalidate(topic)
     this.#cache.delete(keyOf(topic))
   }
 

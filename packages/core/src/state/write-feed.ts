@@ -4,8 +4,7 @@
  * whose entries a replicated store applies.
  */
 import { Block } from '../format/block.js'
-import type { AnswerCache } from './answer-cache.js'
-import type { BlockCache } from './block-cache.js'
+import type { ReadCaches } from './read-caches.js'
 import type { WrittenOperation } from '../store/database.js'
 import { decodeIndexEntry } from '../format/index-entry.js'
 import { trailingId } from '../store/keyspace.js'
@@ -19,7 +18,6 @@ import type { RemovedEvents } from '../store/removed-events.js'
 import type { Store } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
-import type { TopicCache } from './topic-cache.js'
 import type { TopicState, TopicStates } from './topic-state.js'
 import { mayHaveRedactions } from '../format/redaction-mark.js'
 import {
@@ -40,9 +38,7 @@ interface WriteFeedContext {
   readonly format: StoreFormat
   readonly ages: LabelAges
   readonly labels: LabelIndex
-  readonly topicCache: TopicCache
-  readonly blockCache: BlockCache
-  readonly answerCache: AnswerCache
+  readonly caches: ReadCaches
 }
 
 export class WriteFeed {
@@ -121,12 +117,12 @@ export class WriteFeed {
   }
 
   #meta(key: Uint8Array, value: Uint8Array): void {
-    const { store, format, recent, answerCache, erased } = this.#context
+    const { store, format, recent, caches, erased } = this.#context
     format.noteWrite(key, value)
     const obligation = readObligation(store, [key, value])
     if (obligation === undefined) return
     this.#unobliged = []
-    answerCache.changes++
+    caches.erased()
     recent.clear()
     for (const { topic } of obligation.spans ?? []) erased.note(topic)
     this.onObligation(obligation)
@@ -157,7 +153,7 @@ export class WriteFeed {
       state.lastId = block.lastId
       state.lastSequence = block.lastSequence
     }
-    this.#context.topicCache.noteBlock(block)
+    this.#context.caches.appended(block)
     return block
   }
 
@@ -180,10 +176,8 @@ export class WriteFeed {
   }
 
   #forget(key: Uint8Array): void {
-    const { store, topicCache, blockCache } = this.#context
-    const topic = store.keyspaces.events.topic(key)
-    topicCache.forget(topic)
-    blockCache.forget({ topic, lastId: trailingId(key) })
+    const { store, caches } = this.#context
+    caches.rewritten({ topic: store.keyspaces.events.topic(key), lastId: trailingId(key) })
   }
 
   #indexed(topic: string, bytes: Uint8Array): void {
@@ -196,7 +190,7 @@ export class WriteFeed {
 
   #topic(topic: string, bytes: Uint8Array | undefined): void {
     if (bytes === undefined) {
-      this.#context.topicCache.forget(topic)
+      this.#context.caches.deleted(topic)
       this.#unobliged.push({ topic, firstId: 0n, lastId: this.lastId })
     }
     this.#context.states.census.noteTopic(topic)
