@@ -4,6 +4,7 @@
  * LevelDB has only a pointer to each.
  */
 import { mkdir } from 'node:fs/promises'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { type AbstractIteratorOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level'
 import { isAddingSegments } from './add-segments.js'
@@ -181,7 +182,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       if (stored === undefined) {
         await writer.afterWrites(nothing)
         stored = await index.getMany(keys, await reading(snapshot))
-      }
+      } else if (this.#loop.needsTurn()) await nextTurn()
       if (stored.every((value) => values.placeOf(value) === undefined)) return stored
       const found = await values.resolve(stored)
       if (emptyIfDamaged !== true) found.forEach(checkIntact)
@@ -196,7 +197,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
    * loop waiting: use `getMany` then. With `borrows`, the values are valid only until the next such call.
    */
   getNow(keys: readonly Bytes[], borrows = false): (Bytes | undefined)[] | undefined {
-    const stored = this.status === 'open' ? this.#storedNow(keys) : undefined
+    const stored =
+      this.status === 'open' && !this.#loop.needsTurn() ? this.#storedNow(keys) : undefined
     if (stored === undefined) return undefined
     const { values } = this.#opened
     return borrows ? values.lendNow(stored) : values.resolveNow(stored)
@@ -207,8 +209,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       index,
       writer: { pending },
     } = this.#opened
-    if (pending === undefined || keys.length > keysNowMax || this.#loop.needsTurn())
-      return undefined
+    if (pending === undefined || keys.length > keysNowMax) return undefined
     return this.#getPace.try(() =>
       keys.map((key) => {
         const entry = pending.find(key)

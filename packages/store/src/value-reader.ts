@@ -57,6 +57,7 @@ export class ValueReader {
   resolveNow(stored: (Uint8Array | undefined)[]): (Uint8Array | undefined)[] | undefined {
     const places = stored.map((value) => this.placeOf(value))
     const total = places.reduce((sum, place) => sum + (place?.length ?? 0), 0)
+    if (places.every((place) => place === undefined)) return stored
     if (total > readNowMax) return undefined
     for (const run of runsOf(places)) {
       const bytes = this.#segments.find(run.segment)?.readNow(run.from, run.to - run.from)

@@ -121,7 +121,7 @@ export class LogEvent {
   json<T = unknown>(): T {
     const text = this.text()
     // Some editors write a byte order mark, which `JSON.parse` rejects.
-    return JSON.parse(text.startsWith('\ufeff') ? text.slice(1) : text) as T
+    return JSON.parse(text.charCodeAt(0) === 0xfeff ? text.slice(1) : text) as T
   }
 
   /** What `JSON.stringify` writes. */
