@@ -34,7 +34,7 @@ export type { SegmentSpace } from './store/database.js'
 export type { EventLogOptions } from './options.js'
 export type { Reader } from './read/reader.js'
 export type { AbortSignalLike } from './api/abort-signal.js'
-export type { EventLogApi } from './api/api.js'
+export type { BasicLogApi, EventLogApi } from './api/api.js'
 export type {
   AppendAllOptions,
   AppendConditions,

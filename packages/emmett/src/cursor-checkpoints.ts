@@ -1,5 +1,5 @@
 import type { Checkpointer } from '@event-driven-io/emmett'
-import type { CursorApi, EventLogApi, EventReader, EventReference, Position } from '@goethe/core'
+import type { CursorApi, BasicLogApi, EventReader, EventReference, Position } from '@goethe/core'
 import type { EventSource } from './event-subscription.js'
 import type { GoetheReadEventMetadata } from './recorded-event.js'
 import { topicOf } from './stream-topic.js'
@@ -13,7 +13,7 @@ export class CursorCheckpoints implements EventSource {
   #handled: EventReference | undefined
   #handledBefore: EventReference | undefined
 
-  constructor(log: EventLogApi, processorId: string, types: readonly string[] | undefined) {
+  constructor(log: BasicLogApi, processorId: string, types: readonly string[] | undefined) {
     // Emmett's own ids have colons, which names of cursors cannot have either.
     this.#cursor = log.cursor('*', topicOf(processorId), types && { match: { types } })
   }

@@ -9,7 +9,7 @@ import {
   projector,
   reactor,
 } from '@event-driven-io/emmett'
-import type { EventLogApi } from '@goethe/core'
+import type { BasicLogApi } from '@goethe/core'
 import { CursorCheckpoints } from './cursor-checkpoints.js'
 import type { GoetheEventStore } from './event-store.js'
 import { type AnyProcessor, EventSubscription } from './event-subscription.js'
@@ -21,7 +21,7 @@ export type GoetheHandlerContext = { eventStore: GoetheEventStore }
 /** Passes the events of all streams to processors, in the order of the log, and waits for new ones. */
 export class GoetheEventConsumer implements MessageConsumer {
   readonly consumerId: string
-  readonly #log: EventLogApi
+  readonly #log: BasicLogApi
   readonly #context: GoetheHandlerContext
   readonly #subscriptions: EventSubscription[]
   readonly #replaceRedacted: ReplaceRedacted | undefined
@@ -29,7 +29,7 @@ export class GoetheEventConsumer implements MessageConsumer {
 
   /** @internal Use `consumer()` of the event store. */
   constructor(
-    log: EventLogApi,
+    log: BasicLogApi,
     eventStore: GoetheEventStore,
     { consumerId = 'goethe', processors = [] }: MessageConsumerOptions = {},
     replaceRedacted?: ReplaceRedacted,

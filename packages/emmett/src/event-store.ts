@@ -12,7 +12,7 @@ import {
   downcastRecordedMessages,
   tryPublishMessagesAfterCommit,
 } from '@event-driven-io/emmett'
-import type { Consistency, EventLogApi } from '@goethe/core'
+import type { Consistency, BasicLogApi } from '@goethe/core'
 import { checkConsistencyOptions, checkOptions } from '@goethe/core/contract'
 import { GoetheEventConsumer } from './event-consumer.js'
 import { appendExpecting } from './expected-version.js'
@@ -62,7 +62,7 @@ export interface GoetheEventStoreOptions extends DefaultEventStoreOptions<Goethe
  * you close it.
  */
 export function getGoetheEventStore(
-  log: EventLogApi,
+  log: BasicLogApi,
   options: GoetheEventStoreOptions = {},
 ): GoetheEventStore {
   checkOptions(options, ['tags', 'consistency', 'hooks', 'replaceRedacted'])

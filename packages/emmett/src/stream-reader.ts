@@ -1,7 +1,7 @@
 import { type Event, type ReadStreamOptions, upcastRecordedMessage } from '@event-driven-io/emmett'
 import {
   type Consistency,
-  type EventLogApi,
+  type BasicLogApi,
   GoetheError,
   type LogEvent,
   isGoetheError,
@@ -20,12 +20,12 @@ interface StreamState {
 
 /** Reads the streams of a log. */
 export class StreamReader {
-  readonly #log: EventLogApi
+  readonly #log: BasicLogApi
   readonly #consistency: Consistency
   readonly #replaceRedacted: ReplaceRedacted | undefined
 
   constructor(
-    log: EventLogApi,
+    log: BasicLogApi,
     consistency: Consistency,
     replaceRedacted: ReplaceRedacted | undefined,
   ) {

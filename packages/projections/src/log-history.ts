@@ -1,7 +1,7 @@
 /** Asks a log what has become of its events. */
 import {
   ArgumentError,
-  type EventLogApi,
+  type BasicLogApi,
   type TopicDescription,
   type TopicSelector,
   type TopicsOptions,
@@ -10,7 +10,7 @@ import {
 import { checkSelector, dateOf } from '@goethe/core/contract'
 import type { Progress } from './versions.js'
 
-/** What an embedded log and a client tell beside `EventLogApi`. */
+/** What an embedded log and a client tell beside `BasicLogApi`. */
 interface Status {
   readonly id?: string
   readonly logId?: string
@@ -20,10 +20,10 @@ interface Status {
 const latest = { consistency: 'linearizable' } as const
 
 export class LogHistory {
-  readonly #log: EventLogApi & { status?(): Status | Promise<Status> }
+  readonly #log: BasicLogApi & { status?(): Status | Promise<Status> }
   readonly #topics: TopicSelector
 
-  constructor(log: EventLogApi, topics: TopicSelector) {
+  constructor(log: BasicLogApi, topics: TopicSelector) {
     this.#log = log
     this.#topics = topics
   }

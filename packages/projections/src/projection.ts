@@ -1,6 +1,6 @@
 import {
   type AbortSignalLike,
-  type EventLogApi,
+  type BasicLogApi,
   GoetheError,
   type LogEvent,
   type ReadOptions,
@@ -38,7 +38,7 @@ export interface ProjectionRunOptions {
  * each event is applied by one of them.
  */
 export class Projection<Transaction> {
-  readonly #log: EventLogApi
+  readonly #log: BasicLogApi
   readonly #topics: TopicSelector
   readonly #selector: CheckedSelector
   readonly #options: CheckedProjection<Transaction>
@@ -48,7 +48,7 @@ export class Projection<Transaction> {
   readonly #closing = new AbortController()
   readonly #calls = new Set<Promise<void>>()
 
-  constructor(log: EventLogApi, topics: TopicSelector, options: ProjectionOptions<Transaction>) {
+  constructor(log: BasicLogApi, topics: TopicSelector, options: ProjectionOptions<Transaction>) {
     this.#options = checkProjection(options)
     this.#selector = checkRead(topics, { match: this.#options.match }).selector
     this.#log = log

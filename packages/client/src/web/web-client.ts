@@ -8,7 +8,7 @@ import type {
   CursorDescription,
   CursorOptions,
   CursorsOptions,
-  EventLogApi,
+  BasicLogApi,
   EventOf,
   EventReader,
   EventShape,
@@ -76,7 +76,7 @@ import {
 } from './results.js'
 
 /** The part of `EventLogApi` that a client over HTTP has: all but whole copies and checks of the log. */
-export type WebLogApi = Omit<EventLogApi, 'verify' | 'exportTo' | 'importFrom'>
+export type WebLogApi = BasicLogApi
 
 /**
  * An event log on a server, over its HTTP API: for browsers, Deno, Bun and edge workers. Its methods

@@ -184,3 +184,6 @@ export interface EventLogApi {
   /** Calls `close()`. */
   [Symbol.asyncDispose](): Promise<void>
 }
+
+/** What every log has, including the web client: all but whole copies and checks of the log. */
+export type BasicLogApi = Omit<EventLogApi, 'verify' | 'exportTo' | 'importFrom'>

@@ -1,4 +1,4 @@
-import type { AppendEntry, EventLogApi, NewEvent } from '@goethe/core'
+import type { AppendEntry, BasicLogApi, NewEvent } from '@goethe/core'
 import { withMembers } from '../with-members.js'
 import { inSpan } from './in-span.js'
 import { withTraceContext } from './trace-context.js'
@@ -7,8 +7,8 @@ import { withTraceContext } from './trace-context.js'
  * Returns the log with a span for each append. Its events carry the trace context of the span in
  * their metadata, to which `withEventSpan` links. All other methods are those of the log.
  */
-export function withTracing<Log extends EventLogApi>(log: Log): Log {
-  const methods: Pick<EventLogApi, 'append' | 'appendAll'> = {
+export function withTracing<Log extends BasicLogApi>(log: Log): Log {
+  const methods: Pick<BasicLogApi, 'append' | 'appendAll'> = {
     append: (topic, payloads, options) =>
       inAppendSpan([{ topic, payloads }], () =>
         log.append(topic, withTraceContext(payloads), options),
@@ -19,7 +19,7 @@ export function withTracing<Log extends EventLogApi>(log: Log): Log {
       return inAppendSpan(entries, () => log.appendAll(entries.map(withContext), options))
     },
   }
-  return withMembers<EventLogApi>(log, methods) as Log
+  return withMembers<BasicLogApi>(log, methods) as Log
 }
 
 function inAppendSpan<Result>(

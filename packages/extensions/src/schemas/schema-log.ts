@@ -6,7 +6,7 @@ import type {
   CursorApi,
   CursorReadOptions,
   Delivery,
-  EventLogApi,
+  BasicLogApi,
   EventOf,
   EventReader,
   EventShape,
@@ -89,7 +89,7 @@ type CheckedConsumer<Consumer extends ConsumerApi, Event> = Omit<
 
 /** The methods of a log that append or return events, with checks. */
 export interface CheckedMethods<
-  Log extends EventLogApi,
+  Log extends BasicLogApi,
   Schemas extends EventSchemas,
   Strict extends boolean = false,
   Event = Strict extends true ? LogEvent & StrictShape<Schemas> : EventOf<CheckedShape<Schemas>>,
@@ -121,7 +121,7 @@ export interface CheckedMethods<
 
 /** A log whose events are checked, with all other methods of the log. */
 export type SchemaLog<
-  Log extends EventLogApi,
+  Log extends BasicLogApi,
   Schemas extends EventSchemas,
   Strict extends boolean = false,
 > = Omit<Log, keyof CheckedMethods<Log, Schemas>> & CheckedMethods<Log, Schemas, Strict>

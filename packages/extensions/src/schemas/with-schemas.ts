@@ -1,4 +1,4 @@
-import type { Delivery, EventLogApi, EventReader, LogEvent } from '@goethe/core'
+import type { Delivery, BasicLogApi, EventReader, LogEvent } from '@goethe/core'
 import { type NewEvents, mapEvents } from '../new-events.js'
 import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
@@ -13,7 +13,7 @@ import type { CheckedMethods, EventSchemas, SchemaLog, SchemaOptions } from './s
  * can still be used without checks.
  */
 export function withSchemas<
-  Log extends EventLogApi,
+  Log extends BasicLogApi,
   const Schemas extends EventSchemas,
   Strict extends boolean = false,
 >(
@@ -32,7 +32,7 @@ export function withSchemas<
     return schema ? new CheckedEvent(event, schema) : event
   }
 
-  const methods: Pick<EventLogApi, keyof CheckedMethods<Log, Schemas>> = {
+  const methods: Pick<BasicLogApi, keyof CheckedMethods<Log, Schemas>> = {
     async append(topic, events, options) {
       return log.append(topic, checkedNew(events), options)
     },
@@ -71,5 +71,5 @@ export function withSchemas<
       })
     },
   }
-  return withMembers<EventLogApi>(log, methods) as unknown as SchemaLog<Log, Schemas, Strict>
+  return withMembers<BasicLogApi>(log, methods) as unknown as SchemaLog<Log, Schemas, Strict>
 }
