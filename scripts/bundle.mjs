@@ -6,11 +6,11 @@
 // build leaves out the declarations, which the container image does not need.
 import './check-node.mjs'
 
-const { existsSync, rmSync } = await import('node:fs')
+const { existsSync } = await import('node:fs')
 const { join } = await import('node:path')
 const { root, run } = await import('./run.mjs')
 const { pnpm } = await import('./set-up.mjs')
-const { cacheFolder, filesIn, unlessDone } = await import('./unless-done.mjs')
+const { buildBundle, declareBundle } = await import('./build-bundle.mjs')
 
 const event = process.env.npm_lifecycle_event
 const isDevelopersInstall =
@@ -30,27 +30,6 @@ async function bundle() {
     const install = ['install', '--frozen-lockfile', '--filter', '@goethe/bundle...']
     await run('npx', ['--yes', pnpm, ...install], { env })
   }
-  const sources = ['bundle', 'packages'].flatMap((name) => filesIn(join(root, name)))
-  const inputs = [...sources, join(root, 'pnpm-lock.yaml')]
-  const options = process.argv.slice(2)
-  const entries = [
-    'index',
-    'web',
-    'event-stream',
-    'projections',
-    'emmett',
-    'schemas',
-    'opentelemetry',
-    'testing',
-  ]
-  const declarations = options.includes('--no-dts') ? [] : entries.map((name) => `${name}.d.ts`)
-  const programs = [...entries, 'main', 'health-check'].map((name) => `${name}.js`)
-  const outputs = [...programs, ...declarations].map((name) => join(folder, 'dist', name))
-  await unlessDone('bundle', inputs, outputs, cacheFolder, async () => {
-    const tsup = join(folder, 'node_modules/tsup/dist/cli-default.js')
-    // Everything in this folder is packed, and the names of chunks change with their content, so
-    // old chunks must go.
-    rmSync(join(folder, 'dist'), { recursive: true, force: true })
-    await run(process.execPath, [tsup, ...options], { cwd: folder })
-  })
+  await buildBundle()
+  if (!process.argv.includes('--no-dts')) await declareBundle()
 }

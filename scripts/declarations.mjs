@@ -6,7 +6,7 @@ import { root, runTool } from './run.mjs'
 
 /**
  * Writes the declarations of a package into its folder `dist`, one file per entry, with common parts
- * in files of their own. Throws if the compiler finds an error.
+ * in files of their own. It does not check types: `npm run typecheck` does.
  *
  * The compiler writes one declaration file per module, and rollup joins them. This takes a tenth of
  * the time that tsup needs for declarations.
@@ -23,7 +23,7 @@ export async function writeDeclarations(folder, entries, { inlined = [], paths =
   /** @param {string} source */
   const declarationOf = (source) => join(modules, source.replace(/\.ts$/, '.d.ts'))
   try {
-    const emit = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly']
+    const emit = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--noCheck']
     await runTool('typescript-7/bin/tsc', [...emit, '--rootDir', root, '--outDir', modules], {
       cwd: folder,
     })

@@ -2,10 +2,12 @@
 // part if nothing has changed since the last time, so that a second `npm start` starts at once.
 import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { buildBundle } from './build-bundle.mjs'
+import { buildInputs } from './build-inputs.mjs'
 import { inParallel } from './in-parallel.mjs'
 import { root, run, runTool } from './run.mjs'
 import { step } from './step.mjs'
-import { cacheFolder, filesIn, unchanged, unlessDone } from './unless-done.mjs'
+import { cacheFolder, unchanged, unlessDone } from './unless-done.mjs'
 
 /** The pinned package manager, in the form that npx expects: `pnpm@` and a version. */
 export const pnpm = String(readJson(join(root, 'package.json')).packageManager)
@@ -70,6 +72,7 @@ function install() {
 
 async function build() {
   const built = await inParallel(packages(), buildPackage)
+  if ((await buildBundle()) !== unchanged) built.push(['goethe'])
   return built.flat().join(', ') || unchanged
 }
 
@@ -80,14 +83,7 @@ async function build() {
  * @returns {Promise<string[]>}
  */
 async function buildPackage({ folder, manifest }) {
-  const sources = filesIn(folder).filter(
-    (path) => !/\.test\.ts$|[/\\]tests-support[/\\]/.test(path),
-  )
-  const config = ['class-names', 'console-page', 'declarations', 'package-config'].map(
-    (name) => `scripts/${name}.mjs`,
-  )
-  const shared = [...config, 'tsconfig.base.json', 'pnpm-lock.yaml']
-  const inputs = [...sources, ...shared.map(inRoot)]
+  const inputs = buildInputs(folder)
   const outputs = outputsOf(manifest).map((path) => join(folder, path))
   const note = await unlessDone(`build ${manifest.name}`, inputs, outputs, cacheFolder, () =>
     runTool('tsup/dist/cli-default.js', [], { cwd: folder }),

@@ -1,4 +1,4 @@
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { BrowserLevel } from 'browser-level'
 
 /**

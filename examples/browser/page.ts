@@ -1,4 +1,4 @@
-import type { LogEvent } from '@goethe/core'
+import type { LogEvent } from 'goethe/core'
 import { openExclusively } from './exclusive-log.js'
 
 const topic = 'notes'

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
-import { type Server, readConfig, startServer } from '@goethe/server'
+import { type Server, readConfig, startServer } from 'goethe'
 import { beforeEach, expect, test } from 'vitest'
 import { freePort } from '../../packages/cluster/tests-support/free-ports.js'
 

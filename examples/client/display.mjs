@@ -4,7 +4,7 @@ import { temperatures } from './thermometer.mjs'
  * Shows each reading. A cursor stores under a name how far the display has come, so the next start
  * continues there. Rejects with GOETHE_ABORTED when the signal fires.
  *
- * @param {import('@goethe/core').EventLogApi} log
+ * @param {import('goethe/core').EventLogApi} log
  * @param {(line: string) => void} show
  * @param {AbortSignal} signal
  */

@@ -4,7 +4,7 @@
 //     node examples/client/main.mjs --every 100            ten readings a second
 //     node examples/client/main.mjs --server goethe://host:1337
 import { parseArgs } from 'node:util'
-import { connect, isGoetheError } from '@goethe/client'
+import { connect, isGoetheError } from 'goethe/client'
 import { display } from './display.mjs'
 import { measure } from './thermometer.mjs'
 

@@ -7,7 +7,7 @@ export const temperatures = 'temperatures'
  * Appends a reading every `everyMs` milliseconds, until the signal fires. It needs no code for lost
  * connections: while the server is away, `append` waits, and then retries without appending twice.
  *
- * @param {import('@goethe/core').EventLogApi} log
+ * @param {import('goethe/core').EventLogApi} log
  * @param {number} everyMs
  * @param {AbortSignal} signal
  */

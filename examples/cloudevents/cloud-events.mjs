@@ -1,9 +1,9 @@
 // Stores CloudEvents (https://cloudevents.io) in structured mode: each payload is the whole
 // CloudEvent as one JSON document. The log returns it unchanged, and any other program can read it.
-import { escapeTopic } from '@goethe/core'
+import { escapeTopic } from 'goethe/core'
 import { HTTP } from 'cloudevents'
 
-/** @import { LogEvent } from '@goethe/core' */
+/** @import { LogEvent } from 'goethe/core' */
 /** @import { CloudEvent } from 'cloudevents' */
 
 const headers = { 'content-type': 'application/cloudevents+json; charset=utf-8' }

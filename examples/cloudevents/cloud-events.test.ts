@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { EventLog, LogEvent } from '@goethe/core'
+import { EventLog, LogEvent } from 'goethe/core'
 import { CloudEvent } from 'cloudevents'
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-import { EventLog, escapeTopic } from '@goethe/core'
+import { EventLog, escapeTopic } from 'goethe/core'
 import { CloudEvent } from 'cloudevents'
 import { MemoryLevel } from 'memory-level'
 import { fromEvent, toPayload, topicOf } from './cloud-events.mjs'

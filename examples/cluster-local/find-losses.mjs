@@ -1,4 +1,4 @@
-import { connect } from '@goethe/client'
+import { connect } from 'goethe/client'
 
 /**
  * Reads a topic from each member separately, and compares it with the acknowledged appends.

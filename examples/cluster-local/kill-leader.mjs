@@ -1,4 +1,4 @@
-import { connect } from '@goethe/client'
+import { connect } from 'goethe/client'
 import { hasEtcd } from './cluster.mjs'
 import { findLosses } from './find-losses.mjs'
 import { Producer, inFlight } from './producer.mjs'
@@ -17,7 +17,7 @@ const topic = 'numbers'
 export async function killLeader(cluster, say) {
   // Each client gets all addresses, and finds the leader by itself.
   const logs = Array.from({ length: 3 }, () => connect(cluster.addresses))
-  const [log, ...others] = /** @type {[import('@goethe/client').Client]} */ (logs)
+  const [log, ...others] = /** @type {[import('goethe/client').Client]} */ (logs)
   try {
     const producer = new Producer(log, topic)
     const workers = new Workers(others, topic)

@@ -19,7 +19,7 @@ export class Producer extends EventEmitter {
   #running
 
   /**
-   * @param {import('@goethe/client').Client} log
+   * @param {import('goethe/client').Client} log
    * @param {string} topic
    */
   constructor(log, topic) {
@@ -47,7 +47,7 @@ export class Producer extends EventEmitter {
   }
 
   /**
-   * @param {import('@goethe/client').Client} log
+   * @param {import('goethe/client').Client} log
    * @param {string} topic
    */
   async #run(log, topic) {

@@ -12,7 +12,7 @@ export class Workers extends EventEmitter {
   #running
 
   /**
-   * @param {import('@goethe/client').Client[]} logs one for each consumer
+   * @param {import('goethe/client').Client[]} logs one for each consumer
    * @param {string} topic
    */
   constructor(logs, topic) {
@@ -44,7 +44,7 @@ export class Workers extends EventEmitter {
     await this.#running
   }
 
-  /** @param {import('@goethe/core').ConsumerApi} consumer */
+  /** @param {import('goethe/core').ConsumerApi} consumer */
   async #run(consumer) {
     for await (const delivery of consumer) {
       const number = Number(delivery.event.text())

@@ -7,13 +7,13 @@ import { mkdir } from 'node:fs/promises'
 import { basename, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { EventLog, GoetheError } from '@goethe/core'
+import { EventLog, GoetheError } from 'goethe/core'
 import { ClassicLevel } from 'classic-level'
 import { count, heading, printBars, printTable } from './draw.mjs'
 import { allTopics, importEvents } from './import-events.mjs'
 import { sourceEvents } from './source.mjs'
 
-/** @import { LogEvent } from '@goethe/core' */
+/** @import { LogEvent } from 'goethe/core' */
 
 const consumer = 'demo'
 

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { ClassicLevel } from 'classic-level'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { importEvents } from './import-events.mjs'

@@ -1,4 +1,4 @@
-/** @import { EventLog, Receipt } from '@goethe/core' */
+/** @import { EventLog, Receipt } from 'goethe/core' */
 /** @import { SourceEvent } from './source.mjs' */
 
 /** The number of appends in flight. The log combines them into one write (group commit). */

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { type Server, readConfig, startServer } from '@goethe/server'
+import { type Server, readConfig, startServer } from 'goethe'
 import { beforeEach, expect, test } from 'vitest'
 
 const pathTo = (name: string): string => fileURLToPath(new URL(name, import.meta.url))

@@ -6,7 +6,7 @@
 // On Ctrl-C or SIGTERM, the worker finishes its current mail. The other workers get the rest at
 // once.
 import { parseArgs } from 'node:util'
-import { connect } from '@goethe/client'
+import { connect } from 'goethe/client'
 import { sendMail } from './send-mail.mjs'
 
 const { values } = parseArgs({

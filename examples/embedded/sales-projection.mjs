@@ -1,6 +1,6 @@
-import { Projection, levelStore } from '@goethe/projections'
+import { Projection, levelStore } from 'goethe/projections'
 
-/** @import { EventLog } from '@goethe/core' */
+/** @import { EventLog } from 'goethe/core' */
 /** @import { ClassicLevel } from 'classic-level' */
 /** @import { OrderEvent } from './order.mjs' */
 

@@ -4,7 +4,7 @@
 //     orders    the events of all orders, for projections
 //
 // One atomic append writes to both topics, so they cannot differ.
-import { EventLog, isGoetheError } from '@goethe/core'
+import { EventLog, isGoetheError } from 'goethe/core'
 import { decide, evolve, newOrder } from './order.mjs'
 import { SalesProjection } from './sales-projection.mjs'
 

@@ -1,13 +1,13 @@
 import { once } from 'node:events'
 import { type Server, createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import express from 'express'
 import fastify from 'fastify'
 import { Hono } from 'hono'
 import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
-import { routeOf, withExpress, withFastify, withHono } from './event-stream.mjs'
+import { withExpress, withFastify, withHono } from './event-stream.mjs'
 
 type Fetch = (request: Request) => Response | Promise<Response>
 
@@ -31,7 +31,6 @@ const frameworks: Record<string, (log: EventLog) => Promise<[Fetch, () => unknow
     withHono(app, log)
     return Promise.resolve([(request) => app.fetch(request), () => undefined])
   },
-  'next.js': (log) => Promise.resolve([routeOf(log), () => undefined]),
 }
 
 function asking(server: Server): Fetch {

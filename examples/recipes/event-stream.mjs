@@ -1,9 +1,9 @@
 // Live events for web pages, from a log that the application embeds. A page receives them with
 // `new EventSource('/orders/live')`.
 import { Readable } from 'node:stream'
-import { toEventStream } from '@goethe/extensions/event-stream'
+import { toEventStream } from 'goethe/event-stream'
 
-/** @import { EventLogApi } from '@goethe/core' */
+/** @import { EventLogApi } from 'goethe/core' */
 
 //#region
 const headers = { 'content-type': 'text/event-stream', 'cache-control': 'no-store' }
@@ -42,12 +42,5 @@ export function withHono(app, log) {
   app.get('/orders/live', (context) => {
     return new Response(live(log, context.req.header('last-event-id')), { headers })
   })
-}
-
-/** Next.js: `app/orders/live/route.js` exports `GET = routeOf(await openLog())`. @param {EventLogApi} log */
-export function routeOf(log) {
-  return (/** @type {Request} */ request) => {
-    return new Response(live(log, request.headers.get('last-event-id')), { headers })
-  }
 }
 //#endregion

@@ -1,4 +1,4 @@
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { Global, Module } from '@nestjs/common'
 import { openLog, stopping } from './open-log.mjs'
 

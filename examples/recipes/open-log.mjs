@@ -1,5 +1,5 @@
 //#region
-import { openLog as open } from '@goethe/store'
+import { openLog as open } from 'goethe'
 
 /** @type {typeof globalThis & { log?: ReturnType<typeof open>, stopping?: AbortController }} */
 const shared = globalThis

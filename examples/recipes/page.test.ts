@@ -1,12 +1,12 @@
-import { readFileSync, readdirSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { filesIn } from '../../scripts/unless-done.mjs'
 import { blocks, shown } from '../snippets/code-blocks.js'
 
 const page = readFileSync(new URL('../../docs/recipes.md', import.meta.url), 'utf8')
-const files = readdirSync(new URL('.', import.meta.url), { withFileTypes: true })
-const sources = files
-  .filter((file) => file.isFile() && !file.name.includes('.test.'))
-  .map(({ name }) => shown(readFileSync(new URL(name, import.meta.url), 'utf8')))
+const sources = filesIn(import.meta.dirname)
+  .filter((path) => !path.endsWith('.test.ts'))
+  .map((path) => shown(readFileSync(path, 'utf8')))
 
 test.each(blocks(page, ['js', 'ts', 'sql', 'html']))('a file contains %j', (block) => {
   expect(sources).toContain(block)

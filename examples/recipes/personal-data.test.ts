@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import type BetterSqlite3 from 'better-sqlite3'
 import Database from 'libsql'
 import { MemoryLevel } from 'memory-level'

@@ -1,5 +1,5 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
-import type { LogEvent } from '@goethe/core'
+import type { LogEvent } from 'goethe/core'
 import type { Query } from './databases.js'
 
 //#region

@@ -5,7 +5,7 @@ import { stopping } from './open-log.mjs'
 /**
  * Sends all events of a topic, and then each new one, as lines of JSON.
  *
- * @param {import('@goethe/core').EventLogApi} log
+ * @param {import('goethe/core').EventLogApi} log
  * @param {string} topic
  * @param {import('node:http').ServerResponse} response
  */

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { openLog } from '@goethe/store'
+import { openLog } from 'goethe'
 import { beforeEach, describe, expect, test } from 'vitest'
 
 describe.each(['express-app.mjs', 'fastify-app.mjs'])('%s', (program) => {

@@ -1,4 +1,4 @@
-import type { EventOf, NewEvent } from '@goethe/core'
+import type { EventOf, NewEvent } from 'goethe/core'
 
 /** The topic that has everything that happens in the shop. */
 export const topic = 'shop'

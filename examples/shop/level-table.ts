@@ -1,4 +1,4 @@
-import { type LevelDatabase, type LevelTransaction, levelStore } from '@goethe/projections'
+import { type LevelDatabase, type LevelTransaction, levelStore } from 'goethe/projections'
 import type { ListedOrder, OrderTable } from './order-list.js'
 
 /** Stores the list of orders in LevelDB, or in memory for tests. */

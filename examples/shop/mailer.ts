@@ -1,4 +1,4 @@
-import type { ConsumerApi, EventLogApi, EventOf } from '@goethe/core'
+import type { ConsumerApi, EventLogApi, EventOf } from 'goethe/core'
 import { type OrderEvent, topic } from './events.js'
 
 export interface Mail {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import { readConfig, startServer } from '@goethe/server'
+import { readConfig, startServer } from 'goethe'
 import { beforeEach, expect, test } from 'vitest'
 import {
   PostgresProcess,

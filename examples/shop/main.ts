@@ -1,6 +1,6 @@
 import { once } from 'node:events'
-import { connect } from '@goethe/client'
-import { openLog } from '@goethe/store'
+import { connect } from 'goethe/client'
+import { openLog } from 'goethe'
 import { ClassicLevel } from 'classic-level'
 import { createApi } from './api.js'
 import { levelTable } from './level-table.js'

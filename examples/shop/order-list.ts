@@ -1,5 +1,5 @@
-import type { EventLogApi } from '@goethe/core'
-import { Projection, type ProjectionStore } from '@goethe/projections'
+import type { EventLogApi } from 'goethe/core'
+import { Projection, type ProjectionStore } from 'goethe/projections'
 import { type Order, type StoredEvent, topic } from './events.js'
 
 /** An order as customers see it. */

@@ -1,4 +1,4 @@
-import { postgresStore } from '@goethe/projections'
+import { postgresStore } from 'goethe/projections'
 import { Pool, type PoolClient } from 'pg'
 import type { ListedOrder, OrderTable } from './order-list.js'
 

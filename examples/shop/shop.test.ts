@@ -1,5 +1,5 @@
-import { EventLog } from '@goethe/core'
-import { type ManualClock, manualClock } from '@goethe/core/testing'
+import { EventLog } from 'goethe/core'
+import { type ManualClock, manualClock } from 'goethe/testing'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { pay, place } from './decisions.js'

@@ -1,4 +1,4 @@
-import { type EventLogApi, type EventQuery, isGoetheError } from '@goethe/core'
+import { type EventLogApi, type EventQuery, isGoetheError } from 'goethe/core'
 import { cancel, pay, place } from './decisions.js'
 import {
   type Order,

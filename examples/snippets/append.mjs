@@ -1,4 +1,4 @@
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())

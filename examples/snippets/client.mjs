@@ -1,5 +1,5 @@
 //#region
-import { connect } from '@goethe/client'
+import { connect } from 'goethe/client'
 
 const log = connect(process.env.GOETHE_SERVER ?? 'goethe://127.0.0.1:1337')
 log.on('disconnect', ({ error }) => console.error('gone, calls wait:', error.message))

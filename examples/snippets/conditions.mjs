@@ -1,4 +1,4 @@
-import { EventLog, isGoetheError } from '@goethe/core'
+import { EventLog, isGoetheError } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())

@@ -1,5 +1,5 @@
 // @ts-nocheck
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const database = new MemoryLevel()

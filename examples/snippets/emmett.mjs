@@ -1,11 +1,11 @@
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
 
 //#region
 import { CommandHandler } from '@event-driven-io/emmett'
-import { getGoetheEventStore } from '@goethe/emmett'
+import { getGoetheEventStore } from 'goethe/emmett'
 
 const eventStore = getGoetheEventStore(log)
 const handle = CommandHandler({

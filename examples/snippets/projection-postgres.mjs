@@ -1,6 +1,6 @@
 // @ts-nocheck
-import { EventLog } from '@goethe/core'
-import { Projection, postgresStore } from '@goethe/projections'
+import { EventLog } from 'goethe/core'
+import { Projection, postgresStore } from 'goethe/projections'
 import { MemoryLevel } from 'memory-level'
 import { Pool } from 'pg'
 

@@ -1,6 +1,6 @@
 // @ts-nocheck
-import { EventLog } from '@goethe/core'
-import { Projection, sqliteStore } from '@goethe/projections'
+import { EventLog } from 'goethe/core'
+import { Projection, sqliteStore } from 'goethe/projections'
 import Database from 'libsql'
 import { MemoryLevel } from 'memory-level'
 

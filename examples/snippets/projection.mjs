@@ -1,6 +1,6 @@
 // @ts-nocheck
-import { EventLog } from '@goethe/core'
-import { Projection, levelStore } from '@goethe/projections'
+import { EventLog } from 'goethe/core'
+import { Projection, levelStore } from 'goethe/projections'
 import { MemoryLevel } from 'memory-level'
 
 //#region

@@ -1,5 +1,5 @@
 // @ts-nocheck: plain JavaScript, which knows no types of events
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())

@@ -1,10 +1,10 @@
-import { ArgumentError, EventLog } from '@goethe/core'
+import { ArgumentError, EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
 
 //#region
-import { withSchemas } from '@goethe/extensions/schemas'
+import { withSchemas } from 'goethe/schemas'
 import { z } from 'zod'
 
 const checked = withSchemas(log, {

@@ -1,11 +1,11 @@
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const log = await EventLog.open(new MemoryLevel())
 for (const type of ['OrderPlaced', 'OrderPaid', 'OrderSent']) {
   await log.append('order-17', { type, tags: ['customer:4'] })
 }
-/** @param {import('@goethe/core').LogEvent} event */
+/** @param {import('goethe/core').LogEvent} event */
 const bill = async (event) => {
   console.log(event.topic, event.type)
   if (event.type === 'OrderPaid') void billing.close()

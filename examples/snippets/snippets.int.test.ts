@@ -14,6 +14,8 @@ import { runServer } from './running-server.js'
 
 const execute = promisify(execFile)
 const here = fileURLToPath(new URL('.', import.meta.url))
+// The check of the packed package names a copy of the snippets, in a project that has installed it.
+const programs = process.env.GOETHE_TEST_SNIPPETS ?? here
 const files = readdirSync(here).filter((name) => name.endsWith('.mjs'))
 const pages = [
   'README.md',
@@ -40,7 +42,7 @@ describe.each(files)('%s', (name) => {
       // The client's snippet needs a server.
       await using server = name.startsWith('client') ? await runServer() : undefined
       await using postgres = needsPostgres ? await PostgresProcess.start() : undefined
-      const { stdout, stderr } = await execute(process.execPath, [join(here, name)], {
+      const { stdout, stderr } = await execute(process.execPath, [join(programs, name)], {
         cwd: directory,
         env: {
           ...process.env,
@@ -68,10 +70,6 @@ function announced(source: string): string[] {
   return [...source.matchAll(/\/\/=> (.*)$/gm)].map(([, line]) => line ?? '')
 }
 
-/**
- * Returns the JavaScript blocks of a page, except those that need the package `goethe` to be
- * installed.
- */
 function snippetsIn(page: string): string[] {
-  return blocks(page, ['js']).filter((block) => !block.includes("from 'goethe'"))
+  return blocks(page, ['js'])
 }

@@ -1,5 +1,5 @@
 //#region
-import { openLog } from '@goethe/store'
+import { openLog } from 'goethe'
 
 const log = await openLog('./my-log')
 

@@ -6,7 +6,7 @@ import {
   InMemorySpanExporter,
   SimpleSpanProcessor,
 } from '@opentelemetry/sdk-trace-base'
-import { EventLog } from '@goethe/core'
+import { EventLog } from 'goethe/core'
 import { MemoryLevel } from 'memory-level'
 
 const exporter = new InMemorySpanExporter()
@@ -20,7 +20,7 @@ const log = await EventLog.open(new MemoryLevel())
 const bill = () => trace.getTracer('shop').startActiveSpan('print', (span) => span.end())
 
 //#region
-import { withEventSpan, withTracing } from '@goethe/extensions/opentelemetry'
+import { withEventSpan, withTracing } from 'goethe/opentelemetry'
 
 const traced = withTracing(log)
 await traced.append('orders', { type: 'OrderPlaced', data: { item: 'Faust' } })

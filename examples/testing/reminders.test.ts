@@ -1,5 +1,5 @@
-import { EventLog } from '@goethe/core'
-import { manualClock, type ManualClock } from '@goethe/core/testing'
+import { EventLog } from 'goethe/core'
+import { manualClock, type ManualClock } from 'goethe/testing'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { Reminders, patienceMs } from './reminders.js'

@@ -1,4 +1,4 @@
-import type { EventLogApi } from '@goethe/core'
+import type { EventLogApi } from 'goethe/core'
 
 /** A parcel is overdue after this time. */
 export const patienceMs = 3 * 24 * 3_600_000

@@ -3,6 +3,7 @@
  * LockFileEx on Windows. Node.js offers none of them, so a native addon takes the lock.
  */
 import { createRequire } from 'node:module'
+import { isAbsolute } from 'node:path'
 
 export interface SystemLock {
   /** Returns false if another open file has the lock. */
@@ -68,8 +69,9 @@ function loadAddon(): Addon {
   // Bun and Deno can load the addon, but crash when it calls functions of libuv that they lack.
   const other = ['bun', 'deno'].find((name) => name in process.versions)
   if (other !== undefined) throw new Error(`it does not run on ${other}`)
-  // In a CommonJS bundle, only `__filename` tells where the code is.
-  const here = typeof __filename === 'string' ? __filename : import.meta.url
+  // In a CommonJS bundle, only `__filename` tells where the code is. With `node -e`, it is no path.
+  const here =
+    typeof __filename === 'string' && isAbsolute(__filename) ? __filename : import.meta.url
   // The addon's own loader finds nothing on Alpine, although the addon for Linux runs there too.
   const target = `${process.platform}-${process.arch}`
   const path = `fs-native-extensions/prebuilds/${target}/fs-native-extensions.node`

@@ -1,8 +1,6 @@
-//#region
 export async function register() {
   if (process.env.NEXT_RUNTIME === 'nodejs') {
-    const { stopping } = await import('./open-log.mjs')
+    const { stopping } = await import('../open-log.mjs')
     process.once('SIGTERM', () => stopping.abort())
   }
 }
-//#endregion

@@ -1,0 +1,2 @@
+/** `goethe/core`: the log on any abstract-level database, also in a browser. */
+export * from '@goethe/core'

@@ -1,0 +1,12 @@
+import { toEventStream } from 'goethe/event-stream'
+import { openLog, stopping } from '../../../../open-log.mjs'
+
+/** @param {Request} request */
+export async function GET(request) {
+  const lastId = request.headers.get('last-event-id')
+  const from = lastId ? { after: BigInt(lastId) } : 'end'
+  const log = await openLog()
+  const events = log.read('orders', { from, follow: true, signal: stopping.signal })
+  const headers = { 'content-type': 'text/event-stream', 'cache-control': 'no-store, no-transform' }
+  return new Response(toEventStream(events), { headers })
+}
