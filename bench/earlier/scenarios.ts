@@ -5,7 +5,7 @@ import type { Durability } from '../src/durability'
 import { earlierStore } from '../src/earlier-version'
 import { EventChecker } from '../src/event-checker'
 import { lapsInRound, measureLaps } from '../src/laps'
-import { mustEqual } from '../src/measure'
+import { backgroundWork, mustEqual } from '../src/measure'
 import { batchSize, payloadBatches } from '../src/payloads'
 import type { Contestant, Run, Sample, Scenario } from '../src/scenario'
 
@@ -29,6 +29,11 @@ export const scenarios: readonly Scenario[] = [
   scenario('one-at-a-time-fsync', 'one append at a time, fsync', singles('fsync', 1, 200)),
   scenario('scan', 'scan of plain events', scan(small, 150_000)),
   scenario('scan-tagged', 'scan of events with a type and two tags', scan(taggedBatches, 100_000)),
+  scenario(
+    'scan-merged',
+    'scan of such events in merged blocks',
+    scan(taggedBatches, 100_000, appendAndMerge),
+  ),
 ]
 
 function scenario(name: string, title: string, measure: Measure): Scenario {
@@ -84,11 +89,11 @@ async function measureAppends(
   return samples
 }
 
-function scan(create: Batches, fullEvents: number): Measure {
+function scan(create: Batches, fullEvents: number, fill = appendBatches): Measure {
   return async (open, run) => {
     const events = run.scale.events(fullEvents)
     const written = await open('os')
-    await appendBatches(written, create(), events)
+    await fill(written, create(), events)
     // A log that has just appended the events would find them in memory.
     await written.close()
     const log = await open('os')
@@ -108,4 +113,19 @@ function scan(create: Batches, fullEvents: number): Measure {
 
 function appendBatches(log: EventLog, all: ReturnType<Batches>, events: number): Promise<void> {
   return eachInFlight(events / batchSize, 1, (index) => log.append(topic, all[index % all.length]!))
+}
+
+/** Appends a few events at a time, and waits until the log has merged their blocks. */
+async function appendAndMerge(
+  log: EventLog,
+  all: ReturnType<Batches>,
+  events: number,
+): Promise<void> {
+  const each = all.flat()
+  const together = 10
+  await eachInFlight(events / together, 1, (index) => {
+    const first = (index * together) % each.length
+    return log.append(topic, each.slice(first, first + together))
+  })
+  await backgroundWork()
 }
