@@ -16,6 +16,7 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
   { reusedBlockBytesMin: [1, 100] },
   { blocksPerEntryMax: [2, 6] },
   { readAheadBlocks: [1, 4], matchedBlocksAtATime: [1, 4] },
+  { outlinePieceBytes: [1, 100] },
   { recentCommitsMax: [1, 8] },
   { topicStatesMax: [1, 4] },
   { producerStatesMax: [1, 3] },

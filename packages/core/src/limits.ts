@@ -149,6 +149,9 @@ export const matchedBlocksAtATime = 32
 /** The same for a load of all matching events: so many blocks of any size fit into memory that the store lends. */
 export const loadedBlocksAtATime = 12
 
+/** A load reads and verifies about so many bytes for an event of a block that it knows. Fewer are no faster. */
+export const outlinePieceBytes = 2048
+
 /** If more events of a block match, reading it as a whole is faster than copying them. */
 export const loadedEventsPerBlockMax = 8
 

@@ -7,6 +7,12 @@ export class BusyLoop {
   /** Undefined if the event loop has had a turn since the last call. */
   #sinceMs: number | undefined
 
+  /** Gives the turn a little early, which costs less than a call that has to use the thread pool. */
+  dueTurn(): Promise<void> | undefined {
+    const isDue = this.#sinceMs !== undefined && performance.now() - this.#sinceMs > 0.8 * busyMsMax
+    return isDue ? new Promise((resolve) => setImmediate(resolve)) : undefined
+  }
+
   /** True if the event loop should have a turn before the next call. */
   needsTurn(): boolean {
     if (this.#sinceMs !== undefined) return performance.now() - this.#sinceMs > busyMsMax

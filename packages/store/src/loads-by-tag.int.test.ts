@@ -1,10 +1,13 @@
 /** Counts what a load by tag reads. The clocks stand still, so that the disk seems fast and merges do not pause. */
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { EventLog, type LogEvent } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mergedBlockCount } from '../../core/tests-support/stored-blocks.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { SegmentLevel } from './index.js'
+import { Segment } from './segment.js'
 
 beforeEach(() => void vi.spyOn(performance, 'now').mockReturnValue(0))
 afterEach(() => void vi.restoreAllMocks())
@@ -80,6 +83,39 @@ it.for([
     expect(textsOf(await load(100))).toEqual([...historyOf(100), ''])
   },
 )
+
+it('a load from known blocks looks up no key, and reads one piece for each event', async () => {
+  await using subject = await shop(160, 80)
+  const { load, costOf } = subject
+  await load(1)
+  const fill = vi.spyOn(Segment.prototype, 'fillNow')
+  expect(await costOf(() => load(40))).toMatchObject({ keys: 0 })
+  expect(fill.mock.calls.map(([, { length }]) => length)).toEqual(Array(10).fill(2048))
+  expect(textsOf(await load(41))).toEqual(historyOf(41))
+})
+
+it('a load from known blocks notices damage', async () => {
+  await using subject = await shop(160, 80)
+  await subject.load(1)
+  const path = join(subject.level.location, 'segments', '0000000001.segment')
+  const bytes = await readFile(path)
+  bytes[bytes.indexOf(textOf(40, 5))]! ^= 1
+  await writeFile(path, bytes)
+  await expect(subject.load(40)).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
+})
+
+it('a load from known blocks follows a redaction, a trim and a moved block', async () => {
+  await using subject = await shop(160, 80)
+  const { log, load } = subject
+  await load(1)
+  await log.redact('orders', { match: matchOf(20), reason: 'asked' })
+  expect(await load(20)).toEqual([])
+  expect(textsOf(await load(21))).toEqual(historyOf(21))
+  vi.spyOn(Segment.prototype, 'fillNow').mockReturnValueOnce(false)
+  expect(textsOf(await load(22))).toEqual(historyOf(22))
+  await log.trim('orders', { before: (await load(30))[0]!.id })
+  expect(textsOf(await load(23))).toEqual(historyOf(23).slice(1))
+})
 
 it('a load frees no condition that an earlier or a later event breaks', async () => {
   await using subject = await shop(100, 10)

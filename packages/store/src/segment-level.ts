@@ -26,7 +26,7 @@ import { OutsideHeap } from './outside-heap.js'
 import { type ByteOperations, SegmentBatch, reportWrite, writeOperations } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
 import { SegmentSnapshot, reading } from './segment-snapshot.js'
-import { checkIntact } from './value-reader.js'
+import { type LendPart, checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
 import type { WriteOperation, WriteOptions } from './writer.js'
 import { WrittenOnce } from './written-once.js'
@@ -202,6 +202,16 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     if (stored === undefined) return undefined
     const { values } = this.#opened
     return borrows ? values.lendNow(stored) : values.resolveNow(stored)
+  }
+
+  /** Returns a function that borrows parts of a large value that the last `getNow` has lent. */
+  partsOf(value: Bytes): LendPart | undefined {
+    return this.#opened.values.partsOf(value)
+  }
+
+  /** Resolves after a turn of the event loop. Undefined unless `getNow` soon needs one. */
+  dueTurn(): Promise<void> | undefined {
+    return this.#loop.dueTurn()
   }
 
   #storedNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {

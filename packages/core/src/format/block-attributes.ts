@@ -61,6 +61,16 @@ export function attributesOfOne(
   return new EventAttributes(type, tags.length === 0 ? none : tags, metadata || undefined)
 }
 
+/** The fields of the message: texts by their places in `bytes`. */
+export interface AttributeLayout {
+  readonly bytes: Uint8Array
+  readonly types: Places
+  readonly tags: Places
+  readonly metadata: Places
+  readonly typeOf: readonly number[]
+  readonly tagsOf: readonly number[]
+}
+
 /** After so many searches, a block gets a `TermIndex`, which takes as long to build as several of them. */
 const searchesMax = 8
 
@@ -97,6 +107,18 @@ export class BlockAttributes {
   /** Whether any event has metadata. */
   get hasMetadata(): boolean {
     return this.#metadata.length > 0
+  }
+
+  layout(): AttributeLayout {
+    const { typeOf, tagsOf } = this.#decodeNumbers()
+    return {
+      bytes: this.#bytes,
+      types: this.#types,
+      tags: this.#tags,
+      metadata: this.#metadata,
+      typeOf,
+      tagsOf,
+    }
   }
 
   /** Each type of the block once, and each tag. */

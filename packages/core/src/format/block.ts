@@ -196,7 +196,12 @@ export class Block {
   /** The id of the event with this index. */
   idAt(index: number): bigint {
     if (index === 0) return this.firstId
-    return this.firstId + BigInt(this.isMerged ? this.#idDistances[index]! : index)
+    return this.firstId + BigInt(this.distanceAt(index))
+  }
+
+  /** How far that id is from the first one. */
+  distanceAt(index: number): number {
+    return this.isMerged ? this.#idDistances[index]! : index
   }
 
   /** The index of the first event with this id or a higher one; `count` if there is none. */
@@ -237,7 +242,7 @@ export class Block {
   payloadBytesBefore(index: number): number {
     const { bytes } = this
     let sum = 0
-    for (let left = index, at = this.#payloadsAt; left > 0; left--) {
+    for (let left = index, at = this.payloadsAt; left > 0; left--) {
       if (bytes[at] !== payloadTag) throw new BlockError(framing)
       const { from, to } = fieldAt(bytes, at)
       sum += to - from
@@ -267,7 +272,7 @@ export class Block {
     if (events !== undefined) return indexes.map((index) => events[index]!)
     const { bytes, topic, firstSequence } = this
     const attributes = this.attributes?.pick(indexes)
-    let at = this.#payloadsAt
+    let at = this.payloadsAt
     let next = 0
     return indexes.map((index, number) => {
       let payload = bytes
@@ -300,7 +305,7 @@ export class Block {
   withoutAttributes(): Block {
     if (!this.hasAttributes) return this
     const { bytes, topic } = this
-    const payloads = bytes.subarray(this.#payloadsAt)
+    const payloads = bytes.subarray(this.payloadsAt)
     const start = bytes.subarray(0, this.#attributesAt)
     const plain = new Uint8Array(start.length + payloads.length)
     plain.set(start)
@@ -324,7 +329,7 @@ export class Block {
   }
 
   /** The offset of the first payload. */
-  get #payloadsAt(): number {
+  get payloadsAt(): number {
     const at = this.#attributesAt
     return this.bytes[at] === attributesTag ? fieldAt(this.bytes, at).to : at
   }
@@ -348,7 +353,7 @@ export class Block {
     const distances = this.isMerged ? this.#idDistances : undefined
     const events = new Array<LogEvent>(to - from)
     let id = from === 0 ? this.firstId : this.firstId + BigInt(from)
-    let at = this.#payloadsAt
+    let at = this.payloadsAt
     for (let index = 0; index < to; index++) {
       if (at >= end || bytes[at++] !== payloadTag) throw new BlockError(framing)
       let length = bytes[at++]!
@@ -378,7 +383,7 @@ export class Block {
 }
 
 /** The place of the bytes in a field that begins at this offset. */
-function fieldAt(bytes: Uint8Array, begin: number): { from: number; to: number } {
+export function fieldAt(bytes: Uint8Array, begin: number): { from: number; to: number } {
   let length = 0
   let scale = 1
   let from = begin + 1
@@ -393,7 +398,7 @@ function fieldAt(bytes: Uint8Array, begin: number): { from: number; to: number }
 }
 
 /** `subarray` of a Buffer takes several times as long. */
-function viewOf({ buffer, byteOffset }: Uint8Array, from: number, to: number): Uint8Array {
+export function viewOf({ buffer, byteOffset }: Uint8Array, from: number, to: number): Uint8Array {
   return new Uint8Array(buffer, byteOffset + from, to - from)
 }
 

@@ -1,5 +1,6 @@
 /** Gets the blocks of some events: from the cache, and the others by one read of the store. */
 import type { Block } from '../format/block.js'
+import { BlockOutline } from '../format/block-outline.js'
 import type { BlockName } from '../format/commit-record.js'
 import type { BlockCache } from '../state/block-cache.js'
 import { appendId } from '../store/keyspace.js'
@@ -11,6 +12,7 @@ export interface Wanted {
   /** The block that should have the event, and its content if it could be read. */
   name: BlockName | undefined
   block: Block | undefined
+  outline: BlockOutline | undefined
 }
 
 export class BlockReading {
@@ -49,6 +51,17 @@ export class BlockReading {
       const block = value && blockAt(waiting[0]!.name!.topic, this.keys[at]!, value)
       if (!(block instanceof Error)) for (const wanted of waiting) wanted.block = block
     })
+  }
+
+  /** Like `remember`, for blocks that the store has just lent. */
+  rememberOutlines({ root }: Store): void {
+    for (const waiting of this.#waiting) {
+      const block = waiting[0]!.block!
+      const read = root.partsOf?.(block.bytes)
+      const outline = read && BlockOutline.of(block, read)
+      if (outline === undefined) this.#cache.note(block)
+      else this.#cache.keepOutline(outline)
+    }
   }
 
   /** Tells the cache of the blocks, unless one may have changed during the read. */

@@ -3,6 +3,8 @@
  * after the block has become a part of a merged one. Mostly one point read finds it; otherwise its commit
  * tells where it is.
  */
+import type { LogEvent } from '../api/log-event.js'
+import type { CheckedQuery } from '../arguments/event-query.js'
 import type { Block } from '../format/block.js'
 import { BlockRange } from '../format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
@@ -42,21 +44,47 @@ export async function labelledBlocks(
 }
 
 /**
- * Like `labelledBlocks`, but the bytes are valid only until the next read. Undefined unless all blocks can be
- * read at once.
+ * The events of `labelledBlocks` that match. Their payloads are valid only until the next read. Undefined unless all
+ * can be read at once.
  */
-export function borrowedBlocks(
+export function borrowedEvents(
   context: LabelledContext,
   ids: readonly bigint[],
-): Labelled[] | undefined {
+  query: CheckedQuery,
+): LogEvent[] | undefined {
   const all = guessNames(context, ids)
-  const reading = new BlockReading(context, all)
-  const values = context.store.getNow(reading.keys, true)
-  if (values === undefined) return undefined
+  if (!borrow(context, all)) return undefined
+  const events: LogEvent[] = []
+  for (const { id, name, block, outline } of all) {
+    const found = block
+      ? (rangeOf(block, id)?.matching(query).events() ?? [])
+      : outline!.matching(query, id)
+    if (found === undefined) {
+      // The store may have moved the block.
+      context.cache.forget(name!)
+      return undefined
+    }
+    for (const event of found) events.push(event)
+  }
+  return events
+}
+
+/** Finds an outline or a block for each event. Returns false if one is missing. */
+function borrow(context: LabelledContext, all: readonly Wanted[]): boolean {
+  const { store, cache } = context
+  const others: Wanted[] = []
+  for (const wanted of all) {
+    wanted.outline = wanted.name && cache.outline(wanted.name)
+    if (wanted.outline === undefined || wanted.id < wanted.outline.firstId) others.push(wanted)
+  }
+  const reading = new BlockReading(context, others)
+  // Also without keys: the store then takes back the memory that it has lent.
+  const values = store.getNow(reading.keys, true)
+  if (values === undefined) return false
   reading.take(values)
-  if (all.some(isUnread)) return undefined
-  reading.remember()
-  return rangesOf(all)
+  if (others.some(isUnread)) return false
+  reading.rememberOutlines(store)
+  return true
 }
 
 function rangesOf(all: readonly Wanted[]): Labelled[] {
@@ -74,7 +102,7 @@ function guessNames({ cache, filter }: LabelledContext, ids: readonly bigint[]):
     let name = cache.holders.find(id)
     if (name !== undefined && !matches(filter, name.topic)) continue
     if (typeof filter === 'string') name ??= { topic: filter, lastId: id }
-    all.push({ id, name, block: undefined })
+    all.push({ id, name, block: undefined, outline: undefined })
   }
   return all
 }

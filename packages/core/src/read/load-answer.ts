@@ -16,7 +16,7 @@ import type { ReadCaches } from '../state/read-caches.js'
 import { isTooLong } from '../state/topic-cache.js'
 import type { TopicState } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
-import { type Labelled, borrowedBlocks, labelledBlocks } from './labelled-blocks.js'
+import { type Labelled, borrowedEvents, labelledBlocks } from './labelled-blocks.js'
 import { firstKeptId } from './topic-scan.js'
 
 interface LoadContext {
@@ -47,12 +47,16 @@ export async function loadAnswer(
   let bytes = 0
   const context = { store, cache: caches.blocks, filter: state.topic }
   for (let at = 0; at < ids.length; at += loadedBlocksAtATime) {
+    const turn = store.root.dueTurn?.()
+    if (turn !== undefined) await turn
     assertOpen()
     if (signal?.aborted) throw abortedError(signal)
     const some = ids.slice(at, at + loadedBlocksAtATime)
-    const blocks = borrowedBlocks(context, some) ?? (await labelledBlocks(context, some))
-    const found = matchingEvents(blocks, query, answer.upTo)
-    if (found === undefined) return undefined
+    const read =
+      borrowedEvents(context, some, query) ??
+      matchingEvents(await labelledBlocks(context, some), query)
+    if (read === undefined) return undefined
+    const found = eachOnce(read, answer.upTo)
     bytes += contentBytesOf(found)
     if (bytes > bytesMax) return undefined
     if (at === 0 && found.length > loadedBlocksAtATime * loadedEventsPerBlockMax) return undefined
@@ -67,18 +71,15 @@ export async function loadAnswer(
   return events.filter(({ id }) => id >= firstId)
 }
 
-/** The events after an id, each once. Undefined if a block is damaged. */
-function matchingEvents(
-  blocks: readonly Labelled[],
-  query: CheckedQuery,
-  after: bigint,
-): LogEvent[] | undefined {
-  const events: LogEvent[] = []
-  for (const range of blocks) {
-    if (!(range instanceof BlockRange)) return undefined
-    for (const event of range.matching(query).events()) {
-      if (event.id > (events.at(-1)?.id ?? after)) events.push(event)
-    }
-  }
-  return events
+/** Undefined if a block is damaged. */
+function matchingEvents(blocks: readonly Labelled[], query: CheckedQuery): LogEvent[] | undefined {
+  if (!blocks.every((range) => range instanceof BlockRange)) return undefined
+  return blocks.flatMap((range) => range.matching(query).events())
+}
+
+/** The events after an id, each once: the parts of a merged block may overlap. */
+function eachOnce(events: readonly LogEvent[], after: bigint): LogEvent[] {
+  const once: LogEvent[] = []
+  for (const event of events) if (event.id > (once.at(-1)?.id ?? after)) once.push(event)
+  return once
 }

@@ -1,9 +1,10 @@
 /**
  * Keeps blocks in memory that a query has found. Events of many orders or customers share a block,
- * so the next queries often need the same ones.
+ * so the next queries often need the same ones. Loads keep only outlines, if the store can read parts of a block.
  */
 import type { ByteCache } from '../byte-cache.js'
 import { Block } from '../format/block.js'
+import { BlockOutline } from '../format/block-outline.js'
 import type { BlockName } from '../format/commit-record.js'
 import { hashOfId } from '../format/fixed-integers.js'
 import { BlockHolders } from './block-holders.js'
@@ -32,8 +33,20 @@ export class BlockCache {
   }
 
   get({ topic, lastId }: BlockName): Block | undefined {
-    const block = this.#cache.get(hashOfId(lastId)) as Block | undefined
-    return block?.lastId === lastId && block.topic === topic ? block : undefined
+    const block = this.#cache.get(hashOfId(lastId))
+    return block instanceof Block && block.lastId === lastId && block.topic === topic
+      ? block
+      : undefined
+  }
+
+  outline({ topic, lastId }: BlockName): BlockOutline | undefined {
+    const outline = this.#cache.get(hashOfId(lastId))
+    if (!(outline instanceof BlockOutline)) return undefined
+    return outline.lastId === lastId && outline.topic === topic ? outline : undefined
+  }
+
+  keepOutline(outline: BlockOutline): void {
+    this.#cache.set(hashOfId(outline.lastId), outline, outline.capacity)
   }
 
   /** Takes note of a block that was read. Only a second read keeps a copy, so that single uses displace nothing. */

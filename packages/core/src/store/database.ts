@@ -53,6 +53,13 @@ export interface Database {
   compress?(content: Uint8Array): Promise<Uint8Array>
   /** Resolves with undefined if the bytes are not a result of `compress`. */
   uncompress?(bytes: Uint8Array): Promise<Uint8Array | undefined>
+  /**
+   * Added by Goethe: returns a function that borrows parts of a value that the last `getNow` has lent. The caller must
+   * verify them. Undefined if the database cannot read this value in parts.
+   */
+  partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
+  /** Added by Goethe: resolves after a turn of the event loop. Undefined unless `getNow` soon needs one. */
+  dueTurn?(): Promise<void> | undefined
   iterator(options: DatabaseRangeOptions): DatabaseIterator
   /** Called only if `supports.explicitSnapshots` is true. */
   snapshot(): DatabaseSnapshot
