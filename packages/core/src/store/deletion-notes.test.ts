@@ -14,3 +14,10 @@ it('a deletion drops the notes that have expired', async () => {
   }
   expect(await log.topics({ deletedAfter: 0n })).toEqual(['b', 'c'])
 })
+
+it('two deletions of a topic at once leave its note', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('a', 'one')
+  await Promise.all([log.deleteTopic('a'), log.deleteTopic('a')])
+  expect(await log.topics({ deletedAfter: 0n })).toEqual(['a'])
+})

@@ -16,7 +16,8 @@ export async function noteDeletion(
   { topic, lastId }: { readonly topic: string; readonly lastId: bigint },
   atId: bigint,
 ): Promise<StoreOperation[]> {
-  if (isOwnTopic(topic)) return []
+  // Of two deletions at once, the second finds no events. Its note would replace the true one.
+  if (lastId === 0n || isOwnTopic(topic)) return []
   const value = new RecordWriter().id(lastId).seal()
   const operations: StoreOperation[] = [{ type: 'put', key: noteKey(store, atId, topic), value }]
   const expiredId = atId - BigInt(deletionNoteMs) * 1_000_000n
