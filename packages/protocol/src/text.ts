@@ -1,9 +1,17 @@
 /**
  * Functions for text from outside: detecting its encoding, keeping the digits of its JSON, and
- * decoding bytes written as text. They have their own entry point because the generated messages
+ * converting between bytes and text. They have their own entry point because the generated messages
  * take a while to load.
  */
 export { bytesOfBase64, bytesOfHex } from './binary-text.js'
+export {
+  checkJsonText,
+  countValues,
+  parseExactJson,
+  parseExactText,
+  textOfBody,
+  utf8OfBody,
+} from './exact-json.js'
 export { checkJson, countJsonValues, isJson } from './json-check.js'
 export {
   compactJson,
@@ -14,4 +22,5 @@ export {
   quoteJsonMembers,
   stringOfJson,
 } from './json-text.js'
+export { base64Of, onOneLine, textOf } from './payload-text.js'
 export { type ShownEncoding, decodeText, encodingBytes, encodingOf } from './text-encoding.js'

@@ -1,4 +1,3 @@
-import type { NewEvent } from '@goethe/core'
 import { type EventAttributes, checkAppend } from '@goethe/core/contract'
 import { isJson, lostNumberOfJson } from '@goethe/protocol/text'
 import { type Command, InvalidArgumentError, Option } from 'commander'
@@ -6,9 +5,6 @@ import { checked, parseTag, parseType } from './event-label.js'
 import { once, repeatable } from './repeatable.js'
 import { Failure } from '../output/failure.js'
 import { exitCode } from '../output/exit-code.js'
-
-/** What an event says about itself besides its payload. */
-export type Attributes = Pick<NewEvent, 'type' | 'tags' | 'metadata'>
 
 /** Options that give all appended events the same type, tags and metadata. */
 export interface AttributeOptions {

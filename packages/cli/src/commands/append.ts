@@ -7,13 +7,9 @@ import {
   withConflictOptions,
 } from '../arguments/conflict-options.js'
 import { refuseTagLists } from '../arguments/event-label.js'
-import { attributesOfOptions } from '../arguments/attribute-options.js'
-import {
-  type EventOptions,
-  EventParser,
-  hasFields,
-  withEventOptions,
-} from '../input/event-parser.js'
+import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
+import { type EventOptions, EventParser, hasFields } from '../input/event-parser.js'
+import { withEventOptions } from '../arguments/event-options.js'
 import { eventToAppend } from '../input/new-event.js'
 import { tellAppended, tellBrokenOff } from '../input/append-summary.js'
 import { type Appended, BatchAppender } from '../input/batch-appender.js'
@@ -21,7 +17,8 @@ import { exitCode } from '../output/exit-code.js'
 import { parseExpectation } from '../arguments/expectation.js'
 import { Failure } from '../output/failure.js'
 import { openInput } from '../input/input.js'
-import { inputHelp, recordsOf, withInputOptions } from '../input/input-records.js'
+import { recordsOf } from '../input/input-records.js'
+import { inputHelp, withInputOptions } from '../arguments/input-options.js'
 import { type LogCommandOptions, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
@@ -29,7 +26,7 @@ import { parseCount } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
 import { wholeFile, wholeInput } from '../input/whole-payload.js'
 
-interface Options extends LogCommandOptions, EventOptions, ConflictOptions {
+interface Options extends LogCommandOptions, EventOptions, AttributeOptions, ConflictOptions {
   file?: string[]
   lines?: string
   whole?: true
@@ -225,17 +222,22 @@ function appendInput(
 ): Append {
   checkConditions(topic, options)
   const { notes } = shell
-  const parser = new EventParser(options, { topic, isImport: false, notes })
+  const parser = new EventParser(options, {
+    topic,
+    isImport: false,
+    attributes: attributesOfOptions(options),
+    onNote: (note) => notes.line(note),
+  })
   const { lines: path = '-', expect, skip = 0 } = options
   return async (log) => {
     if (path === '-' && shell.input.isTTY) {
       await notes.line('Each line that you type is an event. Press Ctrl-D to finish.')
     }
-    const input = await openInput(shell, path)
+    const input = await openInput(path, shell)
     const appender = new BatchAppender(log, { expect, unless: conflictOf(options) })
     let seen = 0
     try {
-      for await (const records of recordsOf(shell, input, options)) {
+      for await (const records of recordsOf(input, options, (note) => notes.line(note))) {
         for (const record of records) {
           seen++
           if (seen > skip) await appender.add(parser.parse(record))

@@ -3,18 +3,21 @@ import { type Command, Option } from 'commander'
 import { tellAppended } from '../input/append-summary.js'
 import { BatchAppender } from '../input/batch-appender.js'
 import { commandLineOf } from '../arguments/command-line.js'
-import { type EventOptions, EventParser, withEventOptions } from '../input/event-parser.js'
+import { type EventOptions, EventParser } from '../input/event-parser.js'
+import { withEventOptions } from '../arguments/event-options.js'
 import { ImportPlan } from '../input/import-plan.js'
 import { openInput } from '../input/input.js'
-import { inputHelp, recordsOf, withInputOptions } from '../input/input-records.js'
+import { recordsOf } from '../input/input-records.js'
+import { inputHelp, withInputOptions } from '../arguments/input-options.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { Progress } from '../output/progress.js'
 import { plural } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
+import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
 
-interface Options extends LogCommandOptions, EventOptions {
+interface Options extends LogCommandOptions, EventOptions, AttributeOptions {
   topic?: string
   resume?: true
   add?: true
@@ -42,7 +45,8 @@ export function importCommand(shell: Shell): Command {
       const parser = new EventParser(options, {
         topic: options.topic,
         isImport: true,
-        notes: shell.notes,
+        attributes: attributesOfOptions(options),
+        onNote: (note) => shell.notes.line(note),
       })
       await withLog(shell, options, { create: true }, (log) => {
         return run(shell, log, files, parser, options, command)
@@ -106,14 +110,14 @@ async function run(
   const appender = new BatchAppender(log)
   try {
     for (const file of files) {
-      const input = await openInput(shell, file)
+      const input = await openInput(file, shell)
       const progress = new Progress(shell, {
         title: `Importing ${input.name}`,
         unit: 'bytes',
         total: input.sizeBytes,
       })
       try {
-        for await (const records of recordsOf(shell, input, options)) {
+        for await (const records of recordsOf(input, options, (note) => shell.notes.line(note))) {
           for (const record of records) {
             const event = parser.parse(record)
             const expect = await plan.expectationFor(event, record.place)

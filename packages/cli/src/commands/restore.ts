@@ -58,7 +58,7 @@ async function restore(
   options: LogCommandOptions,
 ): Promise<void> {
   const { output, signal } = shell
-  const input = await openInput(shell, file)
+  const input = await openInput(file, shell)
   const progress = new Progress(shell, {
     title: 'Restoring',
     unit: 'bytes',

@@ -1,9 +1,6 @@
 /** Takes the type, tags and metadata of events from the fields of JSON objects and table rows. */
 import { lostNumberOfJson } from '@goethe/protocol/text'
-import { type Command, InvalidArgumentError, Option } from 'commander'
-import { type Attributes, attributesHeading } from '../arguments/attribute-options.js'
-import { repeatable } from '../arguments/repeatable.js'
-import { Failure } from '../output/failure.js'
+import type { Attributes } from './new-event.js'
 import type { InputRecord } from './input-record.js'
 import {
   type JsonObject,
@@ -14,6 +11,7 @@ import {
   valueAt,
 } from './json-fields.js'
 import { jsonOfCell } from './cell-values.js'
+import { InputError } from './input-error.js'
 
 /** Options that name the fields. */
 export interface AttributeFieldOptions {
@@ -23,24 +21,6 @@ export interface AttributeFieldOptions {
   metaField?: string[]
   /** The field with the payload. With it, the cells of a table may hold lists and objects. */
   dataField?: string
-}
-
-/** Adds --type-field, --tag-field and --meta-field to a command that appends. */
-export function withAttributeFieldOptions(command: Command): Command {
-  const options = [
-    new Option('--type-field <field>', 'JSON field or column that holds the type'),
-    new Option(
-      '--tag-field <field>',
-      'field that becomes a tag: customer makes customer:4, and buyer=customer makes buyer:4; ' +
-        'repeat it for several',
-    ).argParser(repeatable(parseField)),
-    new Option(
-      '--meta-field <field>',
-      'field that is copied to the metadata; repeat it for several',
-    ).argParser(repeatable(parseField)),
-  ]
-  for (const option of options) command.addOption(option.helpGroup(attributesHeading))
-  return command
 }
 
 /** Whether any of these options is used. */
@@ -96,7 +76,7 @@ export class AttributeFields {
     if (value !== undefined) this.#unseen.delete(path)
     // All rows have the same columns, so the name must be wrong.
     else if (isRow && !(this.#hasCellValues && Object.hasOwn(json.value, names[0]!))) {
-      throw new Failure(`${place} has no column '${path}'`, {
+      throw new InputError(`${place} has no column '${path}'`, {
         advice: `The columns are ${Object.keys(json.value).join(', ').slice(0, 300)}`,
       })
     }
@@ -112,7 +92,7 @@ export class AttributeFields {
   }
 }
 
-interface NamedField {
+export interface NamedField {
   /** The name of the tag or of the member. Undefined for the name of the field. */
   readonly name: string | undefined
   readonly path: string
@@ -125,12 +105,8 @@ interface FoundField extends NamedField {
   readonly json: JsonObject
 }
 
-function parseField(text: string): string {
-  if (namedField(text).path !== '') return text
-  throw new InvalidArgumentError('It should be a field, or name=field.')
-}
-
-function namedField(text: string): NamedField {
+/** Parses a path, or a name, an equals sign and a path. */
+export function namedField(text: string): NamedField {
   const end = text.indexOf('=')
   if (end === -1) return { name: undefined, path: text }
   return { name: text.slice(0, end), path: text.slice(end + 1) }
@@ -144,7 +120,7 @@ function typeOf(
   const found = fieldAt(json, names)
   if (typeof found === 'string' && found.trim() !== '') return found.trim()
   if (!hasValue(found) && fallback !== undefined) return fallback
-  throw new Failure(`${place} has no type: its field '${path}' is ${describeField(found)}`, {
+  throw new InputError(`${place} has no type: its field '${path}' is ${describeField(found)}`, {
     advice: 'To give such events a type, pass --type, too',
   })
 }
@@ -161,7 +137,7 @@ function tagsOf(field: FoundField, { place }: InputRecord): string[] {
   const values = places.map((place) => fieldAt(json, place))
   return values.filter(hasValue).map((part) => {
     if (typeof part === 'object') {
-      throw new Failure(
+      throw new InputError(
         `${place} has no tag in its field '${field.path}': ${describeField(part)} is not text`,
       )
     }
@@ -183,7 +159,7 @@ function membersOf(field: FoundField, { place }: InputRecord): [name: string, va
   // Such a number alone can become text.
   if (lost !== undefined && typeof value === 'number') return [[name ?? names.at(-1)!, text]]
   if (lost !== undefined) {
-    throw new Failure(`${place} has the number ${lost} in '${path}', which would lose digits`, {
+    throw new InputError(`${place} has the number ${lost} in '${path}', which would lose digits`, {
       advice: 'Write the number as text in the input, or leave out this field',
     })
   }

@@ -2,9 +2,9 @@
  * Recognises compressed input by its first bytes, and unpacks the formats that Node.js supports.
  */
 import { type Transform, pipeline } from 'node:stream'
-import * as zlib from 'node:zlib'
-import { Failure } from '../output/failure.js'
 import { lookAhead } from './look-ahead.js'
+import { InputError } from './input-error.js'
+import * as zlib from 'node:zlib'
 
 interface Compression {
   readonly name: string
@@ -64,7 +64,7 @@ async function* unpackedBy(
   name: string,
 ): AsyncGenerator<Uint8Array> {
   if (unpack === undefined) {
-    throw new Failure(`${name} is compressed (${kind}), which this command cannot unpack`, {
+    throw new InputError(`${name} is compressed (${kind}), which this command cannot unpack`, {
       advice: `Unpack it first: \`${command} FILE | goethe …\`${hint}`,
     })
   }
@@ -75,7 +75,7 @@ async function* unpackedBy(
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code ?? ''
     if (!/^Z(STD)?_/.test(code)) throw cause
-    throw new Failure(`${name} is damaged or incomplete: ${(cause as Error).message}`, { cause })
+    throw new InputError(`${name} is damaged or incomplete: ${(cause as Error).message}`, { cause })
   }
 }
 

@@ -1,36 +1,19 @@
 /** Decides from the options of a command how the records of its input become events. */
-import type { Command } from 'commander'
-import {
-  type AttributeOptions,
-  attributesOfOptions,
-  withAttributeOptions,
-} from '../arguments/attribute-options.js'
-import { exitCode } from '../output/exit-code.js'
-import { Failure } from '../output/failure.js'
-import type { Output } from '../output/output.js'
+import type { EventAttributes } from '@goethe/core/contract'
 import {
   type AttributeFieldOptions,
   AttributeFields,
   hasAttributeFields,
-  withAttributeFieldOptions,
 } from './attribute-fields.js'
-import type { InputOptions } from './input-records.js'
+import type { InputOptions, OnNote } from './input-records.js'
 import { type RecordParser, recordParser } from './line-events.js'
 import { exportedRecordParser, noteOfWrittenEvent, writtenEventParser } from './written-events.js'
+import { InputError } from './input-error.js'
 
 /** Options that say what the records of an input mean. */
-export interface EventOptions extends InputOptions, AttributeOptions, AttributeFieldOptions {
+export interface EventOptions extends InputOptions, AttributeFieldOptions {
   topicField?: string
   timeField?: string
-}
-
-/** Adds the options for data, type, tags and metadata to a command that appends. */
-export function withEventOptions(command: Command): Command {
-  command.option(
-    '--data-field <field>',
-    'field or column that becomes the payload (default: the whole line or row)',
-  )
-  return withAttributeFieldOptions(withAttributeOptions(command))
 }
 
 /** Whether an option names a field of the input. */
@@ -39,23 +22,24 @@ export function hasFields(options: EventOptions): boolean {
   return (topicField ?? timeField ?? dataField) !== undefined || hasAttributeFields(options)
 }
 
-interface ParserContext {
+export interface ParserContext {
   /** The topic that the user named. */
   topic: string | undefined
   /** Whether events keep their times, and lines from `goethe export` need no options. */
   isImport: boolean
-  notes: Output
+  /** The type, tags and metadata of all events. */
+  attributes?: EventAttributes | undefined
+  onNote: OnNote
 }
 
 export class EventParser {
   readonly parse: RecordParser
   readonly #fields: AttributeFields | undefined
-  readonly #notes: Output
+  readonly #onNote: OnNote
 
   /** Throws for options that contradict each other. */
-  constructor(options: EventOptions, { topic, isImport, notes }: ParserContext) {
-    this.#notes = notes
-    const attributes = attributesOfOptions(options)
+  constructor(options: EventOptions, { topic, isImport, attributes, onNote }: ParserContext) {
+    this.#onNote = onNote
     if (options.format === 'events') {
       checkNoFields(options)
       this.parse = writtenEventParser({ topic, keepsTimes: isImport, attributes })
@@ -80,7 +64,7 @@ export class EventParser {
     this.parse = (record) => {
       const note = isFirst ? noteOfWrittenEvent(record) : undefined
       isFirst = false
-      if (note !== undefined) void notes.line(note)
+      if (note !== undefined) void onNote(note)
       return parse(record)
     }
   }
@@ -88,12 +72,12 @@ export class EventParser {
   /** After the last event, reports fields that no event had, and lists that became text. */
   async end(): Promise<void> {
     for (const field of this.#fields?.unseen ?? []) {
-      await this.#notes.line(
+      await this.#onNote(
         `No event has the field '${field}', so no event got a tag or metadata from it`,
       )
     }
     for (const column of this.#fields?.takenAsText ?? []) {
-      await this.#notes.line(
+      await this.#onNote(
         `The column '${column}' has lists or objects, which became text. With --data-field, they are values`,
       )
     }
@@ -102,17 +86,17 @@ export class EventParser {
 
 function checkNoFields(options: EventOptions): void {
   if (!hasFields(options)) return
-  throw new Failure('--format events cannot be combined with options that name fields', {
+  throw new InputError('--format events cannot be combined with options that name fields', {
     advice:
       'Such events already have a topic, type, tags and metadata. Leave out one of the options',
-    exitCode: exitCode.wrongUsage,
+    fault: 'options',
   })
 }
 
 function checkTopic(topicOrField: string | undefined): void {
   if (topicOrField !== undefined) return
-  throw new Failure('The topic of the events is missing', {
+  throw new InputError('The topic of the events is missing', {
     advice: 'Pass the topic, or --topic-field FIELD if a JSON field holds it',
-    exitCode: exitCode.wrongUsage,
+    fault: 'options',
   })
 }

@@ -4,11 +4,9 @@
  * times do not go back.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { EventLogApi } from '@goethe/core'
-import { isGoetheError } from '@goethe/core'
-import { exitCode } from '../output/exit-code.js'
-import { Failure } from '../output/failure.js'
+import { type EventLogApi, isGoetheError } from '@goethe/core'
 import type { InputEvent } from './new-event.js'
+import { InputError } from './input-error.js'
 
 interface ImportPlanOptions {
   /** The topic's existing events come from an earlier run of this import. */
@@ -66,7 +64,7 @@ export class ImportPlan {
       },
     )
     if (there > 0 && !this.#options.resume && !this.#options.add) {
-      throw new Failure(`The topic ${name} already has events, up to #${there}`, {
+      throw new InputError(`The topic ${name} already has events, up to #${there}`, {
         advice:
           'To continue an interrupted import, pass --resume. To append to other events, pass --add',
       })
@@ -82,7 +80,7 @@ export class ImportPlan {
     const there = await this.#log.seek(topic, sequence)
     if (there === undefined || there.sequence !== sequence) return
     if (isDeepStrictEqual(contentOf(there), contentOf(event))) return
-    throw new Failure(
+    throw new InputError(
       `${where} differs from event #${sequence} of ${topic} in the log: this is not the input of the ` +
         'interrupted import',
       {
@@ -97,14 +95,13 @@ export class ImportPlan {
     if (!this.#begun && this.#lastTime === undefined) this.#lastTime = await this.#lastTimeOfLog()
     this.#begun = true
     if (this.#lastTime !== undefined && time < this.#lastTime) {
-      throw new Failure(
+      throw new InputError(
         `${where} has the time ${dateText(time)}, which is before the previous event ` +
           `(${dateText(this.#lastTime)}), but ids always increase`,
         {
           advice:
             'Sort the input by time and import it into a new log, or pass --allow-late: then such ' +
             'events get the next free id',
-          exitCode: exitCode.failed,
         },
       )
     }

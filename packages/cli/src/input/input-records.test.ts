@@ -3,8 +3,6 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { openInput } from './input.js'
 import { type InputOptions, recordsOf } from './input-records.js'
-import { Output } from '../output/output.js'
-import type { Shell } from '../shell.js'
 
 const lines = '{"a":1.0}\n{"a":"ä"}\n'
 
@@ -165,17 +163,14 @@ async function recordsIn(
   options: InputOptions = {},
   notes: string[] = [],
 ): Promise<AsyncGenerator<{ payload: Uint8Array }[]>> {
-  const stderr = new PassThrough()
-  stderr.on('data', (chunk: Buffer) => notes.push(String(chunk)))
-  const shell: Shell = {
-    environment: {},
-    input,
-    output: new Output(new PassThrough(), {}),
-    notes: new Output(stderr, {}),
-    signal: new AbortController().signal,
-    onHangUp: () => () => undefined,
-  }
-  return recordsOf(shell, await openInput(shell, '-'), options)
+  const opened = await openInput('-', { input, signal: new AbortController().signal })
+  return recordsOf(
+    opened,
+    options,
+    async (note) =>
+      void notes.push(`${note}
+`),
+  )
 }
 
 /** Returns the payloads of an input as text. The input arrives in chunks of `chunkBytes`. */

@@ -2,9 +2,7 @@ import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { type Readable, addAbortSignal } from 'node:stream'
 import { unpacked } from './compression.js'
-import { exitCode } from '../output/exit-code.js'
-import { Failure } from '../output/failure.js'
-import type { Shell } from '../shell.js'
+import { InputError } from './input-error.js'
 
 /** Bytes to read, unpacked if they were compressed. */
 export interface Input extends AsyncIterable<Uint8Array> {
@@ -16,22 +14,28 @@ export interface Input extends AsyncIterable<Uint8Array> {
   readonly bytesRead: number
 }
 
-/** Opens a file, or standard input for `-`. Reading stops when the shell's signal fires. */
-export async function openInput(shell: Shell, path: string): Promise<Input> {
-  if (path === '-') return streamInput(shell.signal, 'standard input', undefined, shell.input)
+export interface InputSource {
+  /** Standard input. */
+  readonly input: Readable
+  readonly signal: AbortSignal
+}
+
+/** Opens a file, or standard input for `-`. Reading stops when the signal fires. */
+export async function openInput(path: string, { input, signal }: InputSource): Promise<Input> {
+  if (path === '-') return streamInput(signal, 'standard input', undefined, input)
   const info = await stat(path).catch((cause: NodeJS.ErrnoException) => {
     throw unreadable(path, cause)
   })
-  if (info.isDirectory()) throw new Failure(`${path} is a directory, not a file`)
+  if (info.isDirectory()) throw new InputError(`${path} is a directory, not a file`)
   const size = info.isFile() ? info.size : undefined
-  return streamInput(shell.signal, path, size, createReadStream(path))
+  return streamInput(signal, path, size, createReadStream(path))
 }
 
 /** Returns the error for a file that cannot be read. */
-export function unreadable(path: string, cause: NodeJS.ErrnoException): Failure {
+export function unreadable(path: string, cause: NodeJS.ErrnoException): InputError {
   return cause.code === 'ENOENT'
-    ? new Failure(`The file ${path} does not exist`, { exitCode: exitCode.notFound, cause })
-    : new Failure(`${path} cannot be read: ${cause.message}`, { cause })
+    ? new InputError(`The file ${path} does not exist`, { fault: 'missing', cause })
+    : new InputError(`${path} cannot be read: ${cause.message}`, { cause })
 }
 
 function streamInput(

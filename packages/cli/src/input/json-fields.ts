@@ -1,8 +1,7 @@
 /** Reads the fields of events that are JSON objects. */
-import { elementsOfJson, membersOfJson } from '@goethe/protocol/text'
-import { Failure } from '../output/failure.js'
+import { elementsOfJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
-import { textOf } from '../output/payload.js'
+import { InputError } from './input-error.js'
 
 /** A JSON object, and its text, in which numbers keep all their digits. */
 export interface JsonObject {
@@ -17,7 +16,7 @@ export function jsonObjectOf({ payload, place }: InputRecord): JsonObject {
   try {
     value = JSON.parse(text)
   } catch (cause) {
-    throw new Failure(`${place} is not JSON`, {
+    throw new InputError(`${place} is not JSON`, {
       advice: /^[{[]/.test(text)
         ? `It starts like JSON: ${(cause as Error).message.replaceAll(/\s+/g, ' ')}`
         : 'If it is a table with a header, pass --format csv',
@@ -27,7 +26,7 @@ export function jsonObjectOf({ payload, place }: InputRecord): JsonObject {
   if (typeof value === 'object' && value !== null) {
     return { value: value as Record<string, unknown>, text }
   }
-  throw new Failure(`${place} is not a JSON object, so it has no fields`)
+  throw new InputError(`${place} is not a JSON object, so it has no fields`)
 }
 
 /** Splits the path of a field, such as `data.created`. A field can also have a dot in its name. */

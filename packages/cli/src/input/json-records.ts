@@ -4,9 +4,9 @@
  * fit into memory.
  */
 import { compactJson } from '@goethe/protocol/text'
-import { Failure } from '../output/failure.js'
 import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
+import { InputError } from './input-error.js'
 
 const quote = 0x22
 const comma = 0x2c
@@ -158,8 +158,8 @@ class JsonSplitter {
     return { payload: Buffer.from(compactJson(text)), place }
   }
 
-  #wrong(line: number, what: string, cause?: unknown): Failure {
-    return new Failure(`${this.#name} is not valid JSON from line ${line} on: ${what}`, {
+  #wrong(line: number, what: string, cause?: unknown): InputError {
+    return new InputError(`${this.#name} is not valid JSON from line ${line} on: ${what}`, {
       advice:
         'Correct it. If each line is an event, pass --format lines; to store all of it as one event, use goethe append --whole',
       cause,

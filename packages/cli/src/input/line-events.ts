@@ -1,8 +1,7 @@
 import { escapeTopic } from '@goethe/core'
 import type { EventAttributes } from '@goethe/core/contract'
 import { compactJson } from '@goethe/protocol/text'
-import { timeOfField } from '../arguments/time.js'
-import { Failure } from '../output/failure.js'
+import { timeOfField } from './field-time.js'
 import type { AttributeFields } from './attribute-fields.js'
 import type { InputRecord } from './input-record.js'
 import {
@@ -16,6 +15,7 @@ import {
 } from './json-fields.js'
 import { type InputEvent, joinedAttributes } from './new-event.js'
 import { withCellValues } from './cell-values.js'
+import { InputError } from './input-error.js'
 
 /** How records become events. */
 interface RecordFormat {
@@ -67,7 +67,7 @@ export function recordParser(format: RecordFormat): RecordParser {
 function dataOf(json: JsonObject, field: string, { place, isRow }: InputRecord): string {
   const names = namesOfPath(json, field)
   const found = valueAt(json, names)
-  if (found === undefined) throw new Failure(`${place} has no field '${field}' with its data`)
+  if (found === undefined) throw new InputError(`${place} has no field '${field}' with its data`)
   if (found === null) return ''
   const isCell = isRow === true && names.length === 1 && typeof found === 'string'
   return isCell ? found : compactJson(textAt(json, names))
@@ -82,14 +82,14 @@ function topicOf(
   const found = fieldOf(json, field)
   if (typeof found === 'string') return escapeTopic(found)
   if ((found === undefined || found === null) && fallback !== undefined) return fallback
-  throw new Failure(`${place} has no topic: its field '${field}' is ${describeField(found)}`)
+  throw new InputError(`${place} has no topic: its field '${field}' is ${describeField(found)}`)
 }
 
 function timeOf(json: JsonObject, field: string, place: string): bigint {
   const found = fieldOf(json, field)
   const time = timeOfField(found)
   if ('value' in time) return time.value
-  throw new Failure(
+  throw new InputError(
     `${place} has no time: its field '${field}' is ${describeField(found)}, but should be ${time.expected}`,
   )
 }

@@ -1,4 +1,4 @@
-import { Failure } from '../output/failure.js'
+import { InputError } from './input-error.js'
 
 /**
  * The longest line. The log's own limit for an event is the same, and longer input probably has no
@@ -32,7 +32,7 @@ export async function* linesOf(source: AsyncIterable<Uint8Array>): AsyncGenerato
     pendingBytes += chunk.length - start
     if (lines.length > 0) yield lines
     if (pendingBytes > lineBytesMax) {
-      throw new Failure(`A line of the input is longer than ${lineBytesMax / 1024 / 1024} MiB`)
+      throw new InputError(`A line of the input is longer than ${lineBytesMax / 1024 / 1024} MiB`)
     }
   }
   if (pendingBytes > 0) yield [withoutReturn(Buffer.concat(pending))]

@@ -1,7 +1,9 @@
 import { ArgumentError, type NewEvent } from '@goethe/core'
 import { type EventAttributes, checkAppend } from '@goethe/core/contract'
-import type { Attributes } from '../arguments/attribute-options.js'
-import { Failure } from '../output/failure.js'
+import { InputError } from './input-error.js'
+
+/** What an event says about itself besides its payload. */
+export type Attributes = Pick<NewEvent, 'type' | 'tags' | 'metadata'>
 
 /** An event from the input that is about to be appended. */
 export interface InputEvent {
@@ -47,6 +49,6 @@ export function joinedAttributes(
     return checkAppend('', joined, { keepRecords }).attributes?.[0]
   } catch (cause) {
     if (!(cause instanceof ArgumentError)) throw cause
-    throw new Failure(`${place} is not a valid event: ${cause.message}`, { cause })
+    throw new InputError(`${place} is not a valid event: ${cause.message}`, { cause })
   }
 }

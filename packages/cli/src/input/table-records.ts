@@ -3,11 +3,11 @@
  * column names to text.
  */
 import { type CsvError, type Info, parse } from 'csv-parse'
-import { Failure } from '../output/failure.js'
 import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { lookAhead } from './look-ahead.js'
 import { type TableShape, columnsOfTable, isSpaced, shapeOfTable } from './table-delimiter.js'
+import { InputError } from './input-error.js'
 
 /** This many bytes or rows are enough to detect the shape of a table. */
 const sampleBytes = 64 * 1024
@@ -86,7 +86,7 @@ function shapeOf(
   }
   const shape = shapeOfTable(sample, !isCut)
   if (shape !== undefined) return shape
-  throw new Failure(`The delimiter of ${name} cannot be detected`, {
+  throw new InputError(`The delimiter of ${name} cannot be detected`, {
     advice: "Pass --delimiter ',' or ';' or tab. If it is not a table, pass --format lines",
   })
 }
@@ -128,8 +128,8 @@ class Table {
     return undefined
   }
 
-  wrong(error: CsvError): Failure {
-    return new Failure(`${this.#name} is not a valid table: ${error.message}`, { cause: error })
+  wrong(error: CsvError): InputError {
+    return new InputError(`${this.#name} is not a valid table: ${error.message}`, { cause: error })
   }
 
   #isTitle(record: readonly string[]): boolean {
@@ -141,7 +141,7 @@ class Table {
   #object(record: readonly string[], place: string): Uint8Array {
     const names = this.#names!
     if (record.length < names.length) {
-      throw new Failure(`${place} has ${record.length} values for ${names.length} columns`, {
+      throw new InputError(`${place} has ${record.length} values for ${names.length} columns`, {
         advice: 'Correct the row, or pass the right --delimiter',
       })
     }
@@ -149,7 +149,7 @@ class Table {
       const name = names[column]
       if (name !== undefined) return [name + JSON.stringify(value)]
       if (value.trim() === '') return []
-      throw new Failure(`${place} has a value in column ${column + 1}, which has no name`, {
+      throw new InputError(`${place} has a value in column ${column + 1}, which has no name`, {
         advice: 'Add the column name to the header, or quote values that contain the delimiter',
       })
     })
@@ -161,13 +161,16 @@ function namesOf(header: readonly string[], place: string): (string | undefined)
   const names = header.map((name) => name.trim())
   const twice = names.find((name, column) => name !== '' && names.indexOf(name) !== column)
   if (twice !== undefined) {
-    throw new Failure(`${place}, the header, has more than one column ${JSON.stringify(twice)}`, {
-      advice: 'Give each column a unique name',
-    })
+    throw new InputError(
+      `${place}, the header, has more than one column ${JSON.stringify(twice)}`,
+      {
+        advice: 'Give each column a unique name',
+      },
+    )
   }
   const value = names.find((name) => /^[-+]?[\d.,]*\d$/.test(name) && !/^(19|20)\d\d$/.test(name))
   if (value !== undefined) {
-    throw new Failure(`${place} should contain column names, but contains the value ${value}`, {
+    throw new InputError(`${place} should contain column names, but contains the value ${value}`, {
       advice: 'Add a header above the rows. To store each line unchanged, pass --format lines',
     })
   }

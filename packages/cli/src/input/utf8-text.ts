@@ -1,26 +1,13 @@
 /** Converts text in any encoding to UTF-8. */
 import { isUtf8 } from 'node:buffer'
 import { encodingBytes, encodingOf } from '@goethe/protocol/text'
-import { InvalidArgumentError } from 'commander'
-import { Failure } from '../output/failure.js'
 import { lookAhead } from './look-ahead.js'
+import { InputError } from './input-error.js'
 
 /** The value of --encoding that stores lines unchanged, whether they are text or not. */
 export const bytesEncoding = 'bytes'
 
 const lineFeed = 0x0a
-
-/** Parses a value of --encoding. */
-export function parseEncoding(label: string): string {
-  if (label === bytesEncoding) return label
-  try {
-    return new TextDecoder(label).encoding
-  } catch {
-    throw new InvalidArgumentError(
-      'It should be an encoding such as utf-8, utf-16le, windows-1252 or shift_jis, or bytes.',
-    )
-  }
-}
 
 /**
  * Yields the text of an input as UTF-8, without its byte order mark. A byte order mark overrides
@@ -39,7 +26,7 @@ export async function* utf8TextOf(
   const { start, all } = await lookAhead(source, showsEncoding)
   const shown = encodingOf(start)
   if (shown.encoding === 'utf-32') {
-    throw new Failure(`${name} is in UTF-32, which this command cannot read`, {
+    throw new InputError(`${name} is in UTF-32, which this command cannot read`, {
       advice: 'Convert it first: `iconv -f UTF-32 -t UTF-8 FILE | goethe …`',
     })
   }
@@ -83,7 +70,7 @@ async function* decoded(
     try {
       return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }))
     } catch (cause) {
-      throw new Failure(`${name} is not valid ${encoding.toUpperCase()} after line ${lines}`, {
+      throw new InputError(`${name} is not valid ${encoding.toUpperCase()} after line ${lines}`, {
         advice: 'Pass the right encoding, such as --encoding windows-1252',
         cause,
       })
@@ -132,7 +119,7 @@ function partialCharacterBytes(chunk: Uint8Array): number {
 }
 
 /** Creates the error for invalid text. `linesBefore` lines were valid and have been passed on. */
-function notUtf8(text: Uint8Array, name: string, linesBefore: number): Failure {
+function notUtf8(text: Uint8Array, name: string, linesBefore: number): InputError {
   let valid = 0
   for (let step = text.length; step >= 1; step = Math.floor(step / 2)) {
     while (valid + step <= text.length && isValidStart(text, valid + step)) valid += step
@@ -140,7 +127,7 @@ function notUtf8(text: Uint8Array, name: string, linesBefore: number): Failure {
   valid -= partialCharacterBytes(text.subarray(0, valid))
   const line = linesBefore + countLines(text.subarray(0, valid)) + 1
   const byte = `0x${(text[valid] ?? 0).toString(16)}`
-  return new Failure(
+  return new InputError(
     `Line ${line} of ${name} contains the byte ${byte}, which is not valid UTF-8 there`,
     {
       advice:

@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises'
 import type { Client } from '@goethe/client'
 import type { EventLogApi } from '@goethe/core'
 import { eventBytesMaxDefault } from '@goethe/core/contract'
-import { Failure } from '../output/failure.js'
+import { Failure, isExplained } from '../output/failure.js'
 import { unreadable } from './input.js'
 import { formatSize } from '../arguments/quantity.js'
 
@@ -15,7 +15,7 @@ export async function wholeFile(log: EventLogApi, path: string): Promise<Uint8Ar
     if (info.isFile()) await sizeCheck(log, path)(info.size)
     return await wholeInput(log, createReadStream(path), path)
   } catch (cause) {
-    throw cause instanceof Failure ? cause : unreadable(path, cause as NodeJS.ErrnoException)
+    throw isExplained(cause) ? cause : unreadable(path, cause as NodeJS.ErrnoException)
   }
 }
 

@@ -2,7 +2,7 @@
  * Parses events as `goethe read --json`, `goethe export` and the HTTP API write them: JSON objects
  * with a payload, and with the topic, the type and all else that the log knows about the event.
  */
-import { type EventAttributes, hasRecords, isOwnTopic, eventIdOfText } from '@goethe/core/contract'
+import { type EventAttributes, eventIdOfText, hasRecords, isOwnTopic } from '@goethe/core/contract'
 import {
   bytesOfBase64,
   bytesOfHex,
@@ -10,13 +10,12 @@ import {
   isJson,
   lostNumberOfJson,
 } from '@goethe/protocol/text'
-import type { Attributes } from '../arguments/attribute-options.js'
-import { timeOfField } from '../arguments/time.js'
-import { Failure } from '../output/failure.js'
+import { type Attributes, joinedAttributes } from './new-event.js'
+import { timeOfField } from './field-time.js'
 import type { InputRecord } from './input-record.js'
 import { type JsonObject, describeField, fieldAt, jsonObjectOf, textAt } from './json-fields.js'
 import type { RecordParser } from './line-events.js'
-import { joinedAttributes } from './new-event.js'
+import { InputError } from './input-error.js'
 
 interface WrittenFormat {
   /** Replaces the topics of the events. */
@@ -40,9 +39,12 @@ export function exportedRecordParser(attributes: EventAttributes | undefined): R
       const isRecord = isOwnTopic(topic) || hasRecords(joined?.metadata ?? {}, joined?.tags ?? [])
       return { topic, payload, attributes: joined, time, keepRecords: isRecord || undefined }
     }
-    throw new Failure(`${place} is not from \`goethe export\`: topic, id or payload is missing`, {
-      advice: 'For other input, pass --topic NAME or --topic-field FIELD, and --time-field FIELD',
-    })
+    throw new InputError(
+      `${place} is not from \`goethe export\`: topic, id or payload is missing`,
+      {
+        advice: 'For other input, pass --topic NAME or --topic-field FIELD, and --time-field FIELD',
+      },
+    )
   }
 }
 
@@ -65,7 +67,7 @@ export function writtenEventParser(format: WrittenFormat): RecordParser {
     const json = jsonObjectOf(record)
     const unknown = Object.keys(json.value).find((name) => !fields.includes(name))
     if (unknown !== undefined) {
-      throw new Failure(
+      throw new InputError(
         `${place} has the field '${unknown.slice(0, 60)}', which events do not have`,
         {
           advice:
@@ -111,7 +113,7 @@ function idOfText(text: string): bigint | undefined {
 
 function topicOf({ value }: JsonObject, place: string): string {
   if (typeof value['topic'] === 'string') return value['topic']
-  throw new Failure(
+  throw new InputError(
     `${place} has no topic: its field 'topic' is ${describeField(value['topic'])}`,
     {
       advice: 'To append all events to one topic, name it',
@@ -144,7 +146,7 @@ function attributesOf(json: JsonObject, place: string): Attributes {
   }
   const lost = lostNumberOfJson(textAt(json, ['metadata']))
   if (lost === undefined) return { type, tags, metadata }
-  throw new Failure(`${place} has the number ${lost} in its metadata, which would lose digits`, {
+  throw new InputError(`${place} has the number ${lost} in its metadata, which would lose digits`, {
     advice: 'Write the number as text',
   })
 }
@@ -157,7 +159,7 @@ function isTexts(value: unknown): value is string[] {
 function contentOf(json: JsonObject, place: string): Uint8Array | undefined {
   const given = contentFields.filter((name) => json.value[name] !== undefined)
   if (given.length > 1) {
-    throw new Failure(`${place} has both ${given[0]} and ${given[1]}: leave out one of them`)
+    throw new InputError(`${place} has both ${given[0]} and ${given[1]}: leave out one of them`)
   }
   const [name] = given
   if (name !== 'data' && name !== 'payloadJson') return payloadOf(json, place)
@@ -165,7 +167,7 @@ function contentOf(json: JsonObject, place: string): Uint8Array | undefined {
 }
 
 function empty(place: string): never {
-  throw new Failure(`${place} has no payload`, {
+  throw new InputError(`${place} has no payload`, {
     advice: 'Write its content into "data" as JSON, or into "payload" as text',
   })
 }
@@ -189,13 +191,13 @@ function payloadOf(json: JsonObject, place: string): Uint8Array | undefined {
 }
 
 function damaged(place: string, field: string, encoding: string): never {
-  throw new Failure(`${place} is damaged: its ${field} is not ${encoding}`, {
+  throw new InputError(`${place} is damaged: its ${field} is not ${encoding}`, {
     advice: 'Export the events again',
   })
 }
 
 function wrong(place: string, field: string, value: unknown, expected: string): never {
-  throw new Failure(
+  throw new InputError(
     `${place} has a wrong field '${field}': it is ${describeField(value)}, but should be ${expected}`,
   )
 }

@@ -1,9 +1,10 @@
-import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
 import type { ConnectFailure, ConnectFailureReason } from '@goethe/client'
+import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
 import { CommanderError } from 'commander'
 import { endingOf } from '../ending.js'
 import { exitCode } from './exit-code.js'
 import { escapeControls } from './payload.js'
+import { InputError, type InputFault } from '../input/input-error.js'
 
 /** An error that ends a command with an explanation, and optionally with advice. */
 export class Failure extends Error {
@@ -30,7 +31,7 @@ export function linesOfError(error: unknown): string[] {
   const advice = adviceFor(error)
   // Only messages of this program may have several lines. Text from elsewhere could imitate other
   // output.
-  const message = error instanceof Failure ? linesOf(error.message).join('\n') : messageOf(error)
+  const message = isExplained(error) ? linesOf(error.message).join('\n') : messageOf(error)
   const first = `goethe: ${message}`
   return advice === undefined ? [first] : [first, `        ${advice}`]
 }
@@ -43,6 +44,7 @@ export function exitCodeOf(error: unknown): number {
   const ending = endingOf(error)
   if (ending !== undefined) return ending.exitCode
   if (error instanceof Failure) return error.exitCode
+  if (error instanceof InputError) return inputExitCodes[error.fault]
   if (isGoetheError(error, 'GOETHE_CONFLICT')) return exitCode.conflict
   if (isGoetheError(error) && unknownCodes.has(error.code)) return exitCode.outcomeUnknown
   if (isGoetheError(error) && notFoundCodes.has(error.code)) return exitCode.notFound
@@ -60,8 +62,19 @@ export function messageOf(error: unknown): string {
   return isGoetheError(error) ? `${line} (${error.code})` : line
 }
 
+/** Whether the error was written for the user of this program. */
+export function isExplained(error: unknown): error is Failure | InputError {
+  return error instanceof Failure || error instanceof InputError
+}
+
 function linesOf(text: string): string[] {
   return text.split('\n').map(escapeControls)
+}
+
+const inputExitCodes: Readonly<Record<InputFault, number>> = {
+  content: exitCode.failed,
+  options: exitCode.wrongUsage,
+  missing: exitCode.notFound,
 }
 
 const unknownCodes: ReadonlySet<GoetheErrorCode> = new Set([
@@ -75,7 +88,7 @@ const notFoundCodes: ReadonlySet<GoetheErrorCode> = new Set([
 ])
 
 function adviceFor(error: unknown): string | undefined {
-  if (error instanceof Failure) return error.advice
+  if (isExplained(error)) return error.advice
   if (!isGoetheError(error)) return undefined
   const { reason } = (error.cause ?? {}) as Partial<ConnectFailure>
   return (reason && connectAdvices[reason]) ?? advices[error.code]

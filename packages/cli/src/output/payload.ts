@@ -1,4 +1,4 @@
-import { compactJson, indentJson, isJson } from '@goethe/protocol/text'
+import { compactJson, indentJson, isJson, textOf } from '@goethe/protocol/text'
 import { InvalidArgumentError } from 'commander'
 import { JsonText } from './json-line.js'
 
@@ -6,7 +6,6 @@ import { JsonText } from './json-line.js'
 const payloadForms = ['auto', 'text', 'json', 'hex', 'base64', 'raw'] as const
 export type PayloadForm = (typeof payloadForms)[number]
 
-const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 const lenientDecoder = new TextDecoder('utf-8', { ignoreBOM: true })
 const bytesShown = 16
 
@@ -15,15 +14,6 @@ export function parsePayloadForm(text: string): PayloadForm {
   const form = payloadForms.find((known) => known === text)
   if (form !== undefined) return form
   throw new InvalidArgumentError(`It should be one of ${payloadForms.join(', ')}.`)
-}
-
-/** Returns a payload as text, or undefined if it is not valid UTF-8. */
-export function textOf(payload: Uint8Array): string | undefined {
-  try {
-    return decoder.decode(payload)
-  } catch {
-    return undefined
-  }
 }
 
 /** Formats a payload for people. In every format, it is safe to print on a terminal. */

@@ -4,9 +4,9 @@
  * invented keys can make the server ask the issuer.
  */
 import { type Clock, GoetheError } from '@goethe/core'
+import { BoundedCache } from '@goethe/core/contract'
 import { type JWTVerifyGetKey, createRemoteJWKSet, errors } from 'jose'
 import { RateLimit } from '../limits/rate-limit.js'
-import { BoundedCache } from './bounded-cache.js'
 import { hashToken } from './tokens.js'
 
 /** How long the server waits for an answer of the issuer. */

@@ -1,9 +1,9 @@
 /** Verifies JSON Web Tokens of one issuer with its public keys. */
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
+import { BoundedCache } from '@goethe/core/contract'
 import { type JWTPayload, errors, jwtVerify } from 'jose'
 import { type JwtConfig, jwtSchema } from '../config/config-auth.js'
 import { type Identity, callerName } from '../identity.js'
-import { BoundedCache } from './bounded-cache.js'
 import { IssuerKeys, keysMsMax } from './issuer-keys.js'
 import { hashToken } from './tokens.js'
 

@@ -2,9 +2,8 @@
  * The attributes of CloudEvents as HTTP headers, such as `ce-type`. HTTP calls this the binary mode:
  * the body is the data, and `content-type` its media type.
  */
-import type { IncomingHttpHeaders } from 'node:http'
+import { textOf } from '@goethe/protocol/text'
 import { type Attributes, attributesOf, checkAttributes, notCloudEvent } from './cloud-event.js'
-import { textOf } from '../payload-text.js'
 import { isUriReference } from './uri.js'
 
 const prefix = 'ce-'
@@ -14,7 +13,7 @@ const prefix = 'ce-'
  * that cannot be decoded stays as it is.
  */
 export function attributesOfHeaders(
-  headers: IncomingHttpHeaders,
+  headers: Readonly<Record<string, string | readonly string[] | undefined>>,
   place: string,
   isStrict = true,
 ): Attributes {
@@ -25,7 +24,7 @@ export function attributesOfHeaders(
         [name.slice(prefix.length), decoded(name, String(value), place, isStrict)] as const,
     )
   const type = headers['content-type']
-  if (type !== undefined) texts.push(['datacontenttype', type])
+  if (type !== undefined) texts.push(['datacontenttype', String(type)])
   const attributes = attributesOf(texts.map(([name, text]) => [name, JSON.stringify(text)]))
   checkAttributes(attributes, place)
   return attributes

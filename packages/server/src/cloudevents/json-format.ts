@@ -3,11 +3,14 @@
  * numbers.
  */
 import {
+  base64Of,
   bytesOfBase64,
   compactJson,
   isJson,
   membersOfJson,
+  onOneLine,
   stringOfJson,
+  textOf,
 } from '@goethe/protocol/text'
 import {
   type CloudEvent,
@@ -16,7 +19,6 @@ import {
   checkAttributes,
   notCloudEvent,
 } from './cloud-event.js'
-import { base64Of, onOneLine, textOf } from '../payload-text.js'
 import { isJsonType, isTextType } from './media-type.js'
 
 const encoder = new TextEncoder()

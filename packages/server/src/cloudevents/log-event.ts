@@ -4,7 +4,7 @@
  */
 import { ArgumentError, type LogEvent, type NewEvent, isGoetheError } from '@goethe/core'
 import { checkAppend } from '@goethe/core/contract'
-import { isJson, membersOfJson } from '@goethe/protocol/text'
+import { isJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import {
   type AttributeValue,
   type Attributes,
@@ -12,7 +12,6 @@ import {
   type Data,
   attributesOf,
 } from './cloud-event.js'
-import { textOf } from '../payload-text.js'
 import { cloudEventOfJson } from './json-format.js'
 import { isMediaType } from './media-type.js'
 import { uriOf, uriReferenceOf } from './uri.js'

@@ -2,12 +2,11 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { GoetheError, type NewEvent } from '@goethe/core'
 import { itemCosts } from '@goethe/protocol'
-import { elementsOfJson } from '@goethe/protocol/text'
+import { checkJsonText, elementsOfJson, textOfBody, utf8OfBody } from '@goethe/protocol/text'
 import type { Spend } from './body-cost.js'
 import { cloudEventsOfBody } from './cloud-event-bodies.js'
 import { contentTypeOf, isStoredAsUtf8 } from './content-type.js'
 import { eventOfJson } from './event-input.js'
-import { checkJsonText, textOfBody, utf8OfBody } from './exact-json.js'
 
 /** The content types in use for JSON lines. */
 const lineTypes = new Set([

@@ -9,14 +9,19 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { GoetheError, type NewEvent, isGoetheError } from '@goethe/core'
 import { itemCosts } from '@goethe/protocol'
-import { compactJson, elementsOfJson } from '@goethe/protocol/text'
+import {
+  checkJsonText,
+  compactJson,
+  elementsOfJson,
+  textOfBody,
+  utf8OfBody,
+} from '@goethe/protocol/text'
 import type { Spend } from './body-cost.js'
 import { attributesOfHeaders } from '../cloudevents/http-headers.js'
 import { cloudEventOfJson, withBytes } from '../cloudevents/json-format.js'
 import { cloudEventType, newEventOf } from '../cloudevents/log-event.js'
 import { contentTypeOf, isStoredAsUtf8 } from './content-type.js'
 import { checkedEvent } from './event-input.js'
-import { checkJsonText, textOfBody, utf8OfBody } from './exact-json.js'
 
 const encoder = new TextEncoder()
 

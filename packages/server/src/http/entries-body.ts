@@ -1,8 +1,14 @@
 /** Parses the body of an append to several topics. */
 import { itemCosts } from '@goethe/protocol'
-import { elementsOfJson, quoteJsonMembers } from '@goethe/protocol/text'
+import {
+  checkJsonText,
+  countValues,
+  elementsOfJson,
+  parseExactText,
+  quoteJsonMembers,
+  textOfBody,
+} from '@goethe/protocol/text'
 import type { Spend } from './body-cost.js'
-import { parseExactText, checkJsonText, countValues, textOfBody } from './exact-json.js'
 
 /**
  * Parses `{ "entries": [{ "topic": …, "events": […] }] }`. Each event stays the JSON text that the

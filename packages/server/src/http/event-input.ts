@@ -5,9 +5,15 @@
 import { ArgumentError, GoetheError, type NewEvent } from '@goethe/core'
 import { checkAppend } from '@goethe/core/contract'
 import { itemCosts } from '@goethe/protocol'
-import { bytesOfBase64, compactJson, membersOfJson, stringOfJson } from '@goethe/protocol/text'
+import {
+  bytesOfBase64,
+  compactJson,
+  countValues,
+  membersOfJson,
+  parseExactText,
+  stringOfJson,
+} from '@goethe/protocol/text'
 import type { Spend } from './body-cost.js'
-import { countValues, parseExactText } from './exact-json.js'
 
 const encoder = new TextEncoder()
 

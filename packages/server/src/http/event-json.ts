@@ -3,8 +3,7 @@
  */
 import type { LogEvent, Receipt } from '@goethe/core'
 import type { EventAttributes } from '@goethe/core/contract'
-import { isJson } from '@goethe/protocol/text'
-import { base64Of, onOneLine, textOf } from '../payload-text.js'
+import { base64Of, isJson, onOneLine, textOf } from '@goethe/protocol/text'
 
 /**
  * The preferred format of payloads. A payload that is not JSON is sent as text, and one that is not

@@ -1,6 +1,6 @@
 import { type EventQuery, GoetheError } from '@goethe/core'
 import { checkQuery } from '@goethe/core/contract'
-import { parseExactText } from './exact-json.js'
+import { parseExactText } from '@goethe/protocol/text'
 
 interface MatchQuery {
   type?: string[]

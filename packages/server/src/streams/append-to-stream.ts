@@ -1,6 +1,5 @@
 /** Appends to a stream, closes it, or both at once. */
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
-import type { Spend } from '../http/body-cost.js'
 import { type Producer, orderOf } from './producer-order.js'
 import { StreamChanges } from './stream-changes.js'
 import { messageEvent } from './stream-end.js'
@@ -17,7 +16,8 @@ export interface AppendRequest extends Writer {
   readonly topic: string
   readonly contentType: string
   readonly charset: string | undefined
-  readonly spend: Spend
+  /** Called before each message of a JSON list is parsed. It throws to refuse the body. */
+  readonly onMessage: () => void
   /** Empty for a request that only closes the stream. */
   readonly body: Uint8Array
   readonly closes: boolean
@@ -99,7 +99,7 @@ async function write(
   const { topic, record, changed, last } = stream
   const { body, charset, closes, producer, signal } = request
   const messages =
-    body.length === 0 ? [] : someMessagesOf(record.contentType, body, charset, request.spend)
+    body.length === 0 ? [] : someMessagesOf(record.contentType, body, charset, request.onMessage)
   const plain = messages.map((message) => messageEvent(record, message))
   const { events, entry } = writtenBy(stream, request, plain)
   const changes = new StreamChanges()

@@ -1,5 +1,4 @@
 /** Creates streams and forks. Repeating a request for a stream that exists changes nothing. */
-import type { Spend } from '../http/body-cost.js'
 import { deleteLoaded } from './delete-stream.js'
 import { type ForkPoint, forkPointOf } from './fork-point.js'
 import { StreamChanges } from './stream-changes.js'
@@ -27,7 +26,8 @@ export interface CreateRequest {
   /** Undefined if the request has none. */
   readonly contentType: string | undefined
   readonly charset: string | undefined
-  readonly spend: Spend
+  /** Called before each message of a JSON list is parsed. It throws to refuse the body. */
+  readonly onMessage: () => void
   readonly expiry: Expiry
   /** Whether the caller has the right to delete the events of the topic. */
   readonly mayDelete: boolean
@@ -97,7 +97,7 @@ async function create(streams: Streams, before: Stream, request: CreateRequest):
   changes.set(before, record)
   const payloads = [
     ...(point?.copied ?? []).map((copy) => ({ ...copy, ...messageEvent(record, copy.payload) })),
-    ...messagesOf(contentType, body, charset, request.spend).map((message) =>
+    ...messagesOf(contentType, body, charset, request.onMessage).map((message) =>
       messageEvent(record, message),
     ),
   ]

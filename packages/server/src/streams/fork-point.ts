@@ -1,6 +1,6 @@
 /** Finds out which events a fork inherits from its source. */
 import type { LogEvent } from '@goethe/core'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import { isJsonStream } from './stream-messages.js'
 import { type Place, beginning, isSamePlace, offsetOf } from './stream-place.js'
 import { pageOf, rangesOf } from './stream-pages.js'
@@ -24,7 +24,7 @@ export interface ForkPoint {
  * bytes in any other stream. Refuses a point that the stream does not have.
  */
 export async function forkPointOf(
-  log: ServedLog,
+  log: StreamLog,
   source: Stream,
   offset: Place,
   subOffset: number,
@@ -47,7 +47,7 @@ export async function forkPointOf(
   }
 }
 
-async function hasPlace(log: ServedLog, source: Stream, place: Place): Promise<boolean> {
+async function hasPlace(log: StreamLog, source: Stream, place: Place): Promise<boolean> {
   const ranges = rangesOf(source)
   if ([beginning, ranges[0]!.after, tailOf(source)].some((known) => isSamePlace(known, place)))
     return true
@@ -60,7 +60,7 @@ async function hasPlace(log: ServedLog, source: Stream, place: Place): Promise<b
 
 /** Returns the place that is `count` events after another. */
 async function placeAfter(
-  log: ServedLog,
+  log: StreamLog,
   source: Stream,
   from: Place,
   count: number,

@@ -1,4 +1,4 @@
-import { BoundedCache } from '../auth/bounded-cache.js'
+import { BoundedCache } from '@goethe/core/contract'
 import type { Producer } from './producer-order.js'
 
 export const gapRefusalsMax = 50

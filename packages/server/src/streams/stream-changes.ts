@@ -3,7 +3,7 @@
  * if each of the streams is still as it was loaded; otherwise `write` rejects with GOETHE_CONFLICT.
  */
 import type { AbortSignalLike, AppendEntry, Receipt } from '@goethe/core'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import { type Place, expectationOf, offsetOf } from './stream-place.js'
 import type { StreamRecord } from './stream-record.js'
 import { stateTopicOf } from './stream-topics.js'
@@ -45,7 +45,7 @@ export class StreamChanges {
   }
 
   /** Resolves with the receipt of each append. */
-  async write(log: ServedLog, signal?: AbortSignalLike): Promise<Receipt[]> {
+  async write(log: StreamLog, signal?: AbortSignalLike): Promise<Receipt[]> {
     const changes = [...this.#changes.values()].map(entryOf)
     const receipts = await log.appendAll([...this.#events, ...changes], { signal })
     return receipts.slice(0, this.#events.length)

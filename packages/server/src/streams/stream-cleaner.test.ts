@@ -2,7 +2,6 @@ import { EventLog } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
 import { CopyLevel } from '../../../core/tests-support/copy-level.js'
-import { createLogger } from '../observe/log-writer.js'
 import { type CreateRequest, createStream } from './create-stream.js'
 import { deleteStream } from './delete-stream.js'
 import { StreamCleaner } from './stream-cleaner.js'
@@ -16,7 +15,7 @@ async function open() {
   const clock = manualClock()
   const log = await EventLog.open(new CopyLevel(), { clock })
   const streams = new Streams(log, () => clock.now())
-  const logger = createLogger({ level: 'silent', format: 'json' })
+  const logger = { warn: () => undefined }
   const cleaner = new StreamCleaner({ streams, log, clock, logger, isWritable: () => true })
   cleaner.start()
   const turns = new Turns()
@@ -31,7 +30,7 @@ async function open() {
         topic,
         contentType: 'text/plain',
         charset: undefined,
-        spend: () => undefined,
+        onMessage: () => undefined,
         expiry: {},
         mayDelete: true,
         isClosed: false,

@@ -3,8 +3,7 @@
  * no longer see such a stream. Only the server whose log accepts writes does this.
  */
 import { type Clock, isGoetheError } from '@goethe/core'
-import type { Logger } from '../observe/log-writer.js'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import { deleteLoaded } from './delete-stream.js'
 import { type StreamRecord, recordOf } from './stream-record.js'
 import { statePrefix, stateTopicOf, writersPrefix, writersTopicOf } from './stream-topics.js'
@@ -14,9 +13,9 @@ import { dropWriterRecords } from './writer-records.js'
 interface StreamCleanerOptions {
   readonly streams: Streams
   /** The log without forwarding, which refuses writes on followers. */
-  readonly log: ServedLog
+  readonly log: StreamLog
   readonly clock: Clock
-  readonly logger: Logger
+  readonly logger: { warn(fields: object, message: string): void }
   /** True if the log accepts writes. */
   isWritable(): boolean
 }

@@ -4,7 +4,7 @@
  */
 import type { LogEvent, NewEvent } from '@goethe/core'
 import { originOf } from '@goethe/core/contract'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import { type Place, placeOfOffset } from './stream-place.js'
 import type { StreamRecord } from './stream-record.js'
 import { type Stream, isOver, startOf } from './streams.js'
@@ -17,7 +17,7 @@ export function messageEvent({ expiresOnlyMarked }: StreamRecord, payload: Uint8
 }
 
 /** Returns the last event to remove with a stream that has expired, is kept, or is being deleted. */
-export async function endOf(log: ServedLog, stream: Stream): Promise<Place> {
+export async function endOf(log: StreamLog, stream: Stream): Promise<Place> {
   const { topic, record, changed, last } = stream
   if (record.end !== undefined) return placeOfOffset(record.end)!
   if (stream.presence === 'present') return last

@@ -3,11 +3,14 @@
  * Otherwise a body is one message, and readers get the bytes of all messages in a row.
  */
 import { GoetheError, type LogEvent } from '@goethe/core'
-import { itemCosts } from '@goethe/protocol'
-import { elementsOfJson, isJson } from '@goethe/protocol/text'
-import type { Spend } from '../http/body-cost.js'
-import { checkJsonText, textOfBody } from '../http/exact-json.js'
-import { base64Of, textOf } from '../payload-text.js'
+import {
+  base64Of,
+  checkJsonText,
+  elementsOfJson,
+  isJson,
+  textOf,
+  textOfBody,
+} from '@goethe/protocol/text'
 import { jsonType } from './stream-record.js'
 
 /** Returns the type without its parameters, in lower case. */
@@ -29,15 +32,13 @@ export function messagesOf(
   contentType: string,
   body: Uint8Array,
   charset: string | undefined,
-  spend: Spend,
+  onMessage: () => void,
 ): Uint8Array[] {
   if (body.length === 0) return []
   if (!isJsonStream(contentType)) return [body]
   const text = textOfBody(body, 'The body', charset)
   const isList = checkJsonText(text, 'The body')
-  return (isList ? elementsOfJson(text, () => spend(itemCosts.event)) : [text]).map((message) =>
-    Buffer.from(message),
-  )
+  return (isList ? elementsOfJson(text, onMessage) : [text]).map((message) => Buffer.from(message))
 }
 
 /** Like `messagesOf`, for an append, which must have a message. */
@@ -45,9 +46,9 @@ export function someMessagesOf(
   contentType: string,
   body: Uint8Array,
   charset: string | undefined,
-  spend: Spend,
+  onMessage: () => void,
 ): Uint8Array[] {
-  const messages = messagesOf(contentType, body, charset, spend)
+  const messages = messagesOf(contentType, body, charset, onMessage)
   if (messages.length > 0) return messages
   throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'The body is an empty array; append a message')
 }

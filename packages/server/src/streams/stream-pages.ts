@@ -3,7 +3,7 @@
  * the topics where they are.
  */
 import type { AbortSignalLike, LogEvent } from '@goethe/core'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import { type Place, beginning, isSamePlace, placeOfOffset } from './stream-place.js'
 import type { Inherited, StreamRecord } from './stream-record.js'
 import { StreamRefusal } from './stream-refusal.js'
@@ -45,7 +45,7 @@ export function rangesOf({ topic, record }: Pick<Stream, 'topic' | 'record'>): R
  * reader would miss them. At the beginning it returns what is left.
  */
 export async function pageOf(
-  log: ServedLog,
+  log: StreamLog,
   stream: Stream,
   from: Place,
   { signal, eventsMax = pageEvents }: PageOptions = {},

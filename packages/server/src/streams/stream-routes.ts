@@ -1,5 +1,6 @@
 /** Serves the Durable Streams protocol. Each stream is a topic. */
 import { type Consistency, GoetheError } from '@goethe/core'
+import { itemCosts } from '@goethe/protocol'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { refusalOf } from '../auth/authorized-log.js'
 import { allows } from '../auth/grants.js'
@@ -139,7 +140,7 @@ function writeRoutes(
         topic: topicOf(request),
         contentType: contentTypeOfStream(headers),
         charset: contentTypeOf(request).charset,
-        spend: spenderOf(context, request, body),
+        onMessage: messageCounter(context, request, body),
         expiry: expiryOf(headers),
         mayDelete: allows(request.call.identity!.grants, 'admin', topicOf(request)),
         isClosed: closes(headers),
@@ -166,7 +167,7 @@ function writeRoutes(
         topic: topicOf(request),
         contentType: contentType ?? '',
         charset: contentTypeOf(request).charset,
-        spend: spenderOf(context, request, body),
+        onMessage: messageCounter(context, request, body),
         body,
         closes: isClosing,
         producer: producerOf(headers),
@@ -209,6 +210,16 @@ function readRoutes(app: FastifyInstance, streams: Streams, context: ServerConte
       return send(streams, context, request, reply, { stream, from, cursor })
     },
   )
+}
+
+/** Returns the function that counts each message of a body against the limits of the server. */
+function messageCounter(
+  context: ServerContext,
+  request: Pick<FastifyRequest, 'call'>,
+  body: Buffer,
+): () => void {
+  const spend = spenderOf(context, request, body)
+  return () => spend(itemCosts.event)
 }
 
 function topicOf({ params }: Pick<FastifyRequest<StreamRoute>, 'params'>): string {

@@ -1,6 +1,6 @@
 /** Waits for new events of a stream and for changes of its state, whichever comes first. */
 import type { AbortSignalLike, Clock, LogEvent } from '@goethe/core'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import { stateTopicOf } from './stream-topics.js'
 
 export interface WatchOptions {
@@ -26,7 +26,7 @@ export class StreamWatch {
 
   /** Watches what comes after these ids of the stream's topic and of its state topic. */
   constructor(
-    log: ServedLog,
+    log: StreamLog,
     topic: string,
     after: { readonly event: bigint; readonly change: bigint },
     options: WatchOptions,

@@ -17,7 +17,7 @@ const chat = {
   topic: 'chat',
   contentType: 'application/json',
   charset: undefined,
-  spend: () => undefined,
+  onMessage: () => undefined,
   body: Buffer.from('1'),
 }
 const tags = ['stream-producer:anna', 'stream-seq']

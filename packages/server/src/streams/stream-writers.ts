@@ -4,7 +4,7 @@
  */
 import type { AppendEntry, NewEvent } from '@goethe/core'
 import { originOf, streamTags } from '@goethe/core/contract'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import type { Producer } from './producer-order.js'
 import { type Stream, startOf } from './streams.js'
 import { type WriterMark, lastWriterRecord, writerEntry } from './writer-records.js'
@@ -37,7 +37,7 @@ export function writtenBy(
 
 /** Returns the last request of a producer that the stream has accepted. */
 export async function lastOfProducer(
-  log: ServedLog,
+  log: StreamLog,
   stream: Stream,
   id: string,
 ): Promise<Producer | undefined> {
@@ -50,14 +50,14 @@ export async function lastOfProducer(
 }
 
 /** Returns the last `Stream-Seq` of the stream. */
-export function lastStreamSeq(log: ServedLog, stream: Stream): Promise<string | undefined> {
+export function lastStreamSeq(log: StreamLog, stream: Stream): Promise<string | undefined> {
   return lastOf(log, stream, streamTags.seq, ({ streamSeq }) => {
     return typeof streamSeq === 'string' ? streamSeq : undefined
   })
 }
 
 async function lastOf<Value>(
-  log: ServedLog,
+  log: StreamLog,
   stream: Stream,
   tag: string,
   valueOf: (metadata: WriterMark) => Value | undefined,

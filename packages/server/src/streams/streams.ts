@@ -1,7 +1,7 @@
 /** The streams of a log: finds out how each one is now. */
 import { type Consistency, GoetheError, type TopicDescription, isGoetheError } from '@goethe/core'
 import { nanoseconds } from '@goethe/core/contract'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import { LastingGaps } from './lasting-gaps.js'
 import { type Place, beginning, placeOfOffset } from './stream-place.js'
 import { type StreamRecord, recordOf, recordOfTopic } from './stream-record.js'
@@ -40,14 +40,14 @@ const attemptsMax = 100
 
 export class Streams {
   /** The whole log: callers must have checked the rights of a request. */
-  readonly log: ServedLog
+  readonly log: StreamLog
   /** Returns UNIX nanoseconds. */
   readonly now: () => bigint
   readonly gaps = new LastingGaps()
   /** Topics whose use is being recorded. */
   readonly #recording = new Set<string>()
 
-  constructor(log: ServedLog, now: () => bigint) {
+  constructor(log: StreamLog, now: () => bigint) {
     this.log = log
     this.now = now
   }

@@ -3,7 +3,7 @@
  * records outlive trims, retention and redactions. Each writer has a tag, and its last record counts.
  */
 import { type AppendEntry, type LogEvent, isGoetheError } from '@goethe/core'
-import type { ServedLog } from '../store/served-log.js'
+import type { StreamLog } from './stream-log.js'
 import { shortNameOf, writersTopicOf } from './stream-topics.js'
 import { type Stream, type Streams, startOf } from './streams.js'
 
@@ -42,7 +42,7 @@ export function writerEntry(
 }
 
 export async function lastWriterRecord(
-  log: ServedLog,
+  log: StreamLog,
   stream: Stream,
   tag: string,
 ): Promise<WriterRecord | undefined> {
@@ -53,7 +53,7 @@ export async function lastWriterRecord(
 
 /** Removes outdated records up to a sequence, after it has moved those that count to the end. */
 export async function compactWriterRecords(
-  log: ServedLog,
+  log: StreamLog,
   stream: Stream,
   lastSequence: number,
 ): Promise<void> {
@@ -84,7 +84,7 @@ export async function compactWriterRecords(
 /** Deletes a topic of records if their stream is gone. `log` must not forward. */
 export async function dropWriterRecords(
   streams: Streams,
-  log: ServedLog,
+  log: StreamLog,
   topic: string,
 ): Promise<void> {
   const last = await log.seek(topic, 'end')

@@ -5,13 +5,9 @@
  * are refused. Payloads are cut out of the original text instead.
  */
 import { GoetheError } from '@goethe/core'
-import {
-  checkJson,
-  countJsonValues,
-  decodeText,
-  encodingOf,
-  lostNumberOfJson,
-} from '@goethe/protocol/text'
+import { checkJson, countJsonValues } from './json-check.js'
+import { lostNumberOfJson } from './json-text.js'
+import { decodeText, encodingOf } from './text-encoding.js'
 
 const encoder = new TextEncoder()
 

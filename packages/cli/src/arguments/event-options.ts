@@ -1,0 +1,37 @@
+/** The options that say how the records of an input become events. */
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import { attributesHeading, withAttributeOptions } from './attribute-options.js'
+import { repeatable } from './repeatable.js'
+import { namedField } from '../input/attribute-fields.js'
+
+/** Adds the options for data, type, tags and metadata to a command that appends. */
+export function withEventOptions(command: Command): Command {
+  command.option(
+    '--data-field <field>',
+    'field or column that becomes the payload (default: the whole line or row)',
+  )
+  return withAttributeFieldOptions(withAttributeOptions(command))
+}
+
+/** Adds --type-field, --tag-field and --meta-field to a command that appends. */
+function withAttributeFieldOptions(command: Command): Command {
+  const options = [
+    new Option('--type-field <field>', 'JSON field or column that holds the type'),
+    new Option(
+      '--tag-field <field>',
+      'field that becomes a tag: customer makes customer:4, and buyer=customer makes buyer:4; ' +
+        'repeat it for several',
+    ).argParser(repeatable(parseField)),
+    new Option(
+      '--meta-field <field>',
+      'field that is copied to the metadata; repeat it for several',
+    ).argParser(repeatable(parseField)),
+  ]
+  for (const option of options) command.addOption(option.helpGroup(attributesHeading))
+  return command
+}
+
+function parseField(text: string): string {
+  if (namedField(text).path !== '') return text
+  throw new InvalidArgumentError('It should be a field, or name=field.')
+}

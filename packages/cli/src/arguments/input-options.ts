@@ -1,0 +1,53 @@
+/** The options that say how an input is written. */
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import { inputFormats } from '../input/input-format.js'
+import { bytesEncoding } from '../input/utf8-text.js'
+
+/** Adds --format, --encoding and --delimiter to a command. */
+export function withInputOptions(command: Command): Command {
+  const options = [
+    new Option('--format <format>', 'format of the input').choices(inputFormats).default('auto'),
+    new Option(
+      '--encoding <name>',
+      'encoding such as windows-1252; bytes stores lines unchanged (default: UTF-8 or UTF-16, detected)',
+    ).argParser(parseEncoding),
+    new Option(
+      '--delimiter <character>',
+      'character between the columns of a table, such as ; or tab',
+    ).argParser(parseDelimiter),
+  ]
+  for (const option of options) command.addOption(option.helpGroup('Input format:'))
+  return command
+}
+
+/** Explains these options in the help of commands that have them. */
+export const inputHelp = `Input:
+  goethe unpacks gzip, and Zstandard from Node.js 22.15 on. It reads UTF-8, and UTF-16 as Windows
+  writes it; --encoding names any other. --format is one of
+    auto   csv or tsv if the file name ends so; json if the first line opens an object or array that
+           continues on the next line, or if the input is one array of objects; otherwise lines
+    lines  each line is an event, without its line ending (LF or CR LF); empty lines are skipped
+    json   each JSON document is an event and can span several lines. In an array of objects, such as
+           a batch of CloudEvents, each object is an event. Numbers keep all their digits
+    csv    each row below the header is an event: a JSON object with text values
+    tsv    like csv, with tabs between the columns
+    events JSON objects as goethe read --json and goethe export write them, with the type, tags,
+           metadata, and payload or data of an event`
+
+function parseDelimiter(text: string): string {
+  if (text === 'tab' || text === '\\t') return '\t'
+  if (Array.from(text).length === 1 && !/["\r\n]/.test(text)) return text
+  throw new InvalidArgumentError("It should be a single character, such as ';', or tab.")
+}
+
+/** Parses a value of --encoding. */
+function parseEncoding(label: string): string {
+  if (label === bytesEncoding) return label
+  try {
+    return new TextDecoder(label).encoding
+  } catch {
+    throw new InvalidArgumentError(
+      'It should be an encoding such as utf-8, utf-16le, windows-1252 or shift_jis, or bytes.',
+    )
+  }
+}
