@@ -303,6 +303,9 @@ importers:
       '@goethe/core':
         specifier: workspace:^
         version: link:../core
+      '@goethe/input':
+        specifier: workspace:^
+        version: link:../input
       '@goethe/protocol':
         specifier: workspace:^
         version: link:../protocol
@@ -315,9 +318,6 @@ importers:
       commander:
         specifier: ^14.0.3
         version: 14.0.3
-      csv-parse:
-        specifier: ^7.0.3
-        version: 7.0.3
       picocolors:
         specifier: ^1.1.1
         version: 1.1.1
@@ -459,6 +459,19 @@ importers:
         specifier: 20.19.43
         version: 20.19.43
 
+  packages/durable-streams:
+    dependencies:
+      '@goethe/core':
+        specifier: workspace:^
+        version: link:../core
+      '@goethe/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+    devDependencies:
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+
   packages/emmett:
     dependencies:
       '@goethe/core':
@@ -495,6 +508,9 @@ importers:
       '@goethe/core':
         specifier: workspace:^
         version: link:../core
+      '@goethe/protocol':
+        specifier: workspace:^
+        version: link:../protocol
       '@standard-schema/spec':
         specifier: ^1.1.0
         version: 1.1.0
@@ -517,6 +533,9 @@ importers:
       arktype:
         specifier: 3.0.7
         version: 3.0.7
+      cloudevents:
+        specifier: 10.0.0
+        version: 10.0.0
       memory-level:
         specifier: 3.1.0
         version: 3.1.0
@@ -529,6 +548,22 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+
+  packages/input:
+    dependencies:
+      '@goethe/core':
+        specifier: workspace:^
+        version: link:../core
+      '@goethe/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      csv-parse:
+        specifier: ^7.0.3
+        version: 7.0.3
+    devDependencies:
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
 
   packages/projections:
     dependencies:
@@ -594,6 +629,12 @@ importers:
       '@goethe/core':
         specifier: workspace:^
         version: link:../core
+      '@goethe/durable-streams':
+        specifier: workspace:^
+        version: link:../durable-streams
+      '@goethe/extensions':
+        specifier: workspace:^
+        version: link:../extensions
       '@goethe/protocol':
         specifier: workspace:^
         version: link:../protocol

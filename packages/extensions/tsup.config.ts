@@ -1,6 +1,7 @@
 import { packageConfig } from '../../scripts/package-config.mjs'
 
 const entry = {
+  cloudevents: 'src/cloudevents/index.ts',
   'event-stream': 'src/event-stream/index.ts',
   schemas: 'src/schemas/index.ts',
   opentelemetry: 'src/opentelemetry/index.ts',

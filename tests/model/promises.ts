@@ -42,7 +42,7 @@ export type Promised = (typeof guarantees)[number] | (typeof contracts)[number]
 export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
   'Readers see committed events only': 'Readers see stored events only',
   'Unknown outcomes have their own code': 'Unknown outcomes have their own codes',
-  'No single clock removes events': 'packages/server/src/cluster/majority-clock.test.ts',
+  'No single clock removes events': 'packages/cluster/src/log/majority-clock.test.ts',
   'The cluster works without Kubernetes or etcd': 'tests/cluster/fail-over.e2e.test.ts',
   'Strangers are refused': 'tests/cluster/joining.e2e.test.ts',
 }

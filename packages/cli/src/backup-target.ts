@@ -6,7 +6,7 @@ import { exportEndBytesMax, recordsHashOf } from '@goethe/core/contract'
 import { type BackupName, backupName, backupsAmong, logStart } from './backup-name.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
-import { LastBytes, lastBytesOf } from './input/last-bytes.js'
+import { LastBytes, lastBytesOf } from './last-bytes.js'
 import { NewFile } from './new-file.js'
 import type { Shell } from './shell.js'
 

@@ -8,9 +8,9 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { featureFacts } from '@goethe/core/contract'
+import { unreadable } from '@goethe/input'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
-import { unreadable } from './input/input.js'
 import {
   type LogPlace,
   type PlaceOptions,

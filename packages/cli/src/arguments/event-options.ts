@@ -1,8 +1,8 @@
 /** The options that say how the records of an input become events. */
+import { namedField } from '@goethe/input'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { attributesHeading, withAttributeOptions } from './attribute-options.js'
 import { repeatable } from './repeatable.js'
-import { namedField } from '../input/attribute-fields.js'
 
 /** Adds the options for data, type, tags and metadata to a command that appends. */
 export function withEventOptions(command: Command): Command {

@@ -1,7 +1,6 @@
 /** The options that say how an input is written. */
+import { bytesEncoding, inputFormats } from '@goethe/input'
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { inputFormats } from '../input/input-format.js'
-import { bytesEncoding } from '../input/utf8-text.js'
 
 /** Adds --format, --encoding and --delimiter to a command. */
 export function withInputOptions(command: Command): Command {

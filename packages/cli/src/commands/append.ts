@@ -1,4 +1,14 @@
 import type { EventLogApi, Expectation } from '@goethe/core'
+import {
+  type Appended,
+  BatchAppender,
+  type EventOptions,
+  EventParser,
+  eventToAppend,
+  hasFields,
+  openInput,
+  recordsOf,
+} from '@goethe/input'
 import { type Command, Option } from 'commander'
 import {
   type ConflictOptions,
@@ -8,23 +18,18 @@ import {
 } from '../arguments/conflict-options.js'
 import { refuseTagLists } from '../arguments/event-label.js'
 import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
-import { type EventOptions, EventParser, hasFields } from '../input/event-parser.js'
 import { withEventOptions } from '../arguments/event-options.js'
-import { eventToAppend } from '../input/new-event.js'
-import { tellAppended, tellBrokenOff } from '../input/append-summary.js'
-import { type Appended, BatchAppender } from '../input/batch-appender.js'
+import { tellAppended, tellBrokenOff } from '../append-summary.js'
 import { exitCode } from '../output/exit-code.js'
 import { parseExpectation } from '../arguments/expectation.js'
 import { Failure } from '../output/failure.js'
-import { openInput } from '../input/input.js'
-import { recordsOf } from '../input/input-records.js'
 import { inputHelp, withInputOptions } from '../arguments/input-options.js'
 import { type LogCommandOptions, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { parseCount } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
-import { wholeFile, wholeInput } from '../input/whole-payload.js'
+import { wholeFile, wholeInput } from '../whole-payload.js'
 
 interface Options extends LogCommandOptions, EventOptions, AttributeOptions, ConflictOptions {
   file?: string[]

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Client } from '@goethe/client'
 import type { Command } from 'commander'
-import { type Arrival, arrivalOf } from '../input/arrival.js'
+import { type Arrival, arrivalOf } from '../arrival.js'
 import { withCluster } from '../cluster-call.js'
 import { formatDuration, parseDuration } from '../arguments/duration.js'
 import { Failure } from '../output/failure.js'

@@ -1,13 +1,16 @@
 import type { EventLogApi } from '@goethe/core'
+import {
+  BatchAppender,
+  type EventOptions,
+  EventParser,
+  ImportPlan,
+  openInput,
+  recordsOf,
+} from '@goethe/input'
 import { type Command, Option } from 'commander'
-import { tellAppended } from '../input/append-summary.js'
-import { BatchAppender } from '../input/batch-appender.js'
+import { tellAppended } from '../append-summary.js'
 import { commandLineOf } from '../arguments/command-line.js'
-import { type EventOptions, EventParser } from '../input/event-parser.js'
 import { withEventOptions } from '../arguments/event-options.js'
-import { ImportPlan } from '../input/import-plan.js'
-import { openInput } from '../input/input.js'
-import { recordsOf } from '../input/input-records.js'
 import { inputHelp, withInputOptions } from '../arguments/input-options.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'

@@ -6,11 +6,11 @@ import {
   type TransferResult,
   isGoetheError,
 } from '@goethe/core'
+import { openInput } from '@goethe/input'
 import type { Command } from 'commander'
 import { backupChain, backupsAmong } from '../backup-name.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
-import { openInput } from '../input/input.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'

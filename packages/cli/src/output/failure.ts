@@ -1,10 +1,10 @@
 import type { ConnectFailure, ConnectFailureReason } from '@goethe/client'
 import { ArgumentError, type GoetheErrorCode, isGoetheError } from '@goethe/core'
+import { InputError, type InputFault } from '@goethe/input'
 import { CommanderError } from 'commander'
 import { endingOf } from '../ending.js'
 import { exitCode } from './exit-code.js'
 import { escapeControls } from './payload.js'
-import { InputError, type InputFault } from '../input/input-error.js'
 
 /** An error that ends a command with an explanation, and optionally with advice. */
 export class Failure extends Error {

@@ -1,9 +1,9 @@
 /** Keeps callers from changing the topics in which the server has its own records. */
 import { GoetheError } from '@goethe/core'
 import { isOwnTopic, ownTopicPrefix } from '@goethe/core/contract'
+import { isStreamRecord } from '@goethe/durable-streams'
 import { type ArgumentsOf, callOperation, operations } from '@goethe/protocol'
 import type { ServedLog } from '../store/served-log.js'
-import { isStreamRecord } from '../streams/stream-record.js'
 
 /**
  * Returns a log in which the server's own topics are read-only, whatever rights a caller has. Only an

@@ -1,10 +1,4 @@
-import { type MemberView, clocksAhead } from '@goethe/cluster'
-
-/**
- * The smallest clock difference that is reported. It allows for members that learn each other's
- * time some seconds late.
- */
-export const clockDifferenceMsMin = 10_000
+import { type MemberView, clockDifferenceMsMin, clocksAhead } from '@goethe/cluster'
 
 /** Returns sentences about members whose clocks differ from those of most members. */
 export function clockRemarks(members: readonly MemberView[]): string[] {

@@ -6,8 +6,16 @@
  * store. Readers of the previous log then end with GOETHE_CLOSED, and clients continue to read from
  * the new one.
  */
-import { ClusterMember, ReplicatedLevel } from '@goethe/cluster'
-import type { AppliedStore, ReplicaListener, Replication } from '@goethe/cluster'
+import {
+  type AppliedStore,
+  ClusterMember,
+  MajorityClock,
+  type ReplicaListener,
+  ReplicatedLevel,
+  type Replication,
+  checkCopy,
+  whyKeepFormat,
+} from '@goethe/cluster'
 import {
   type Clock,
   type Commit,
@@ -17,25 +25,22 @@ import {
   type LogFeature,
   isGoetheError,
 } from '@goethe/core'
+import { isDamage } from '@goethe/store'
 import type { Admission } from '../limits/admission.js'
 import type { DiskGuard } from '../store/disk-guard.js'
 import { warnOfHeldRetention } from '../store/held-retention.js'
 import type { Logger } from '../observe/log-writer.js'
 import { logConsumers } from '../store/log-consumers.js'
 import type { LogStore, StoreState } from '../store/log-store.js'
-import { isDamage } from '@goethe/store'
 import { ReopenableLog, type ReopenableLogOptions } from '../store/reopenable-log.js'
 import type { ServedLog } from '../store/served-log.js'
 import { Tracing } from '../observe/tracing.js'
-import { checkCopy } from './check-copy.js'
 import { ClusterErasure } from './cluster-erasure.js'
 import { ClusterOperations } from './cluster-operations.js'
-import { whyKeepFormat } from './common-format.js'
 import { followerState } from './follower-state.js'
 import { ForwardedRequests } from './forwarded-requests.js'
 import { type ForwardTarget, Forwarder } from './forwarder.js'
 import { ForwardingLog } from './forwarding-log.js'
-import { MajorityClock } from './majority-clock.js'
 import { MemberRefusals } from './member-refusals.js'
 import { withTrouble } from './member-trouble.js'
 import { isRoomElsewhere, whyNotWritable } from './why-not-writable.js'

@@ -1,9 +1,13 @@
 /** Answers with one CloudEvent, in the structured or the binary mode. */
 import { GoetheError, type LogEvent } from '@goethe/core'
+import {
+  cloudEventOf,
+  cloudEventType,
+  headersOfAttributes,
+  jsonOfCloudEvent,
+  withBytes,
+} from '@goethe/extensions/cloudevents'
 import type { FastifyReply } from 'fastify'
-import { headersOfAttributes } from '../cloudevents/http-headers.js'
-import { jsonOfCloudEvent, withBytes } from '../cloudevents/json-format.js'
-import { cloudEventOf, cloudEventType } from '../cloudevents/log-event.js'
 
 type CloudEventMode = 'structured' | 'binary'
 

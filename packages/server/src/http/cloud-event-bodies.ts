@@ -8,6 +8,13 @@
  */
 import type { IncomingHttpHeaders } from 'node:http'
 import { GoetheError, type NewEvent, isGoetheError } from '@goethe/core'
+import {
+  attributesOfHeaders,
+  cloudEventOfJson,
+  cloudEventType,
+  newEventOf,
+  withBytes,
+} from '@goethe/extensions/cloudevents'
 import { itemCosts } from '@goethe/protocol'
 import {
   checkJsonText,
@@ -17,9 +24,6 @@ import {
   utf8OfBody,
 } from '@goethe/protocol/text'
 import type { Spend } from './body-cost.js'
-import { attributesOfHeaders } from '../cloudevents/http-headers.js'
-import { cloudEventOfJson, withBytes } from '../cloudevents/json-format.js'
-import { cloudEventType, newEventOf } from '../cloudevents/log-event.js'
 import { contentTypeOf, isStoredAsUtf8 } from './content-type.js'
 import { checkedEvent } from './event-input.js'
 

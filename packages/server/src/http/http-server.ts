@@ -35,7 +35,7 @@ import { statusRoutes } from './status-routes.js'
 import { ticketRoute } from './ticket-route.js'
 import { topicRoutes } from './topic-routes.js'
 import { discardUnreadBodies } from './unread-bodies.js'
-import { streamRoutes } from '../streams/stream-routes.js'
+import { streamRoutes } from './streams/stream-routes.js'
 import swagger from '@fastify/swagger'
 
 /** Names have at most 255 bytes, and each may be encoded as %xx. */

@@ -1,7 +1,6 @@
 /** Pages of events: in Goethe's own JSON, or as a batch of CloudEvents. */
 import type { LogEvent } from '@goethe/core'
-import { jsonOfCloudEvent } from '../cloudevents/json-format.js'
-import { cloudEventOf } from '../cloudevents/log-event.js'
+import { cloudEventOf, jsonOfCloudEvent } from '@goethe/extensions/cloudevents'
 import { type PayloadFormat, eventJson } from './event-json.js'
 
 export interface PageFormat {

@@ -9,10 +9,10 @@ import {
   type TopicSelector,
 } from '@goethe/core'
 import { abortedError, nanoseconds } from '@goethe/core/contract'
+import { cloudEventType } from '@goethe/extensions/cloudevents'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
-import { cloudEventType } from '../cloudevents/log-event.js'
 import { becomeStream, logOf, methodOf, sendJson } from './call.js'
 import { endOf } from './call-end.js'
 import { sendCloudEvent } from './cloud-event-answer.js'

@@ -4,9 +4,9 @@ import { stat } from 'node:fs/promises'
 import type { Client } from '@goethe/client'
 import type { EventLogApi } from '@goethe/core'
 import { eventBytesMaxDefault } from '@goethe/core/contract'
-import { Failure, isExplained } from '../output/failure.js'
-import { unreadable } from './input.js'
-import { formatSize } from '../arguments/quantity.js'
+import { unreadable } from '@goethe/input'
+import { Failure, isExplained } from './output/failure.js'
+import { formatSize } from './arguments/quantity.js'
 
 /** Reads a whole file. */
 export async function wholeFile(log: EventLogApi, path: string): Promise<Uint8Array> {

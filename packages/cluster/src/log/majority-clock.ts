@@ -2,10 +2,16 @@
  * The time with which a leader measures the age of events: that of most members. Otherwise a leader
  * whose clock is ahead would remove events that are seconds old, on all members.
  */
-import { type MemberView, majorityClockMs } from '@goethe/cluster'
 import type { Clock } from '@goethe/core'
 import { elapsedMsOf } from '@goethe/core/contract'
-import { clockDifferenceMsMin } from './clock-remarks.js'
+import { majorityClockMs } from '../gossip/member-clocks.js'
+import type { MemberView } from '../gossip/membership-view.js'
+
+/**
+ * The smallest clock difference that is reported. It allows for members that learn each other's
+ * time some seconds late.
+ */
+export const clockDifferenceMsMin = 10_000
 
 /** How often the clocks of the members are compared. */
 const comparedEveryMs = 1000

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { timeOfField } from '../input/field-time.js'
+import { timeOfField } from './field-time.js'
 
 test.each([
   ['2019-05-05T15:21:34Z', 1_557_069_694_000_000_000n],

@@ -1,5 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type Answer, type TestServer, startTestServer } from '../../tests-support/test-server.js'
+import {
+  type Answer,
+  type TestServer,
+  startTestServer,
+} from '../../../tests-support/test-server.js'
 
 let server: TestServer
 beforeAll(async () => {

@@ -1,7 +1,7 @@
 /** Runs the tests of the protocol's authors. */
 import { runConformanceTests } from '@durable-streams/server-conformance-tests'
 import { afterAll, beforeAll, describe, vi } from 'vitest'
-import { type TestServer, startTestServer } from '../../tests-support/test-server.js'
+import { type TestServer, startTestServer } from '../../../tests-support/test-server.js'
 
 let server: TestServer
 const options = { baseUrl: '' }

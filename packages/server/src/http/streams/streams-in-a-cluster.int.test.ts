@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { ClusteredStores } from '../../tests-support/clustered-stores.js'
-import { testContext } from '../../tests-support/test-context.js'
-import { startHttp } from '../http/http-server.js'
-import type { Listener } from '../server-context.js'
+import { ClusteredStores } from '../../../tests-support/clustered-stores.js'
+import { testContext } from '../../../tests-support/test-context.js'
+import { startHttp } from '../http-server.js'
+import type { Listener } from '../../server-context.js'
 
 let cluster: ClusteredStores
 const listeners = new Map<string, Listener>()

@@ -1,4 +1,4 @@
-import type { ServerContext } from '../server-context.js'
+import type { ServerContext } from '../../server-context.js'
 
 /**
  * Returns a function for the time at which streams expire, in UNIX nanoseconds. In a cluster this is
@@ -7,7 +7,7 @@ import type { ServerContext } from '../server-context.js'
 export async function trustedTime({ clock, cluster }: ServerContext): Promise<() => bigint> {
   if (cluster === undefined) return () => clock.now()
   // Only members of a cluster load its code.
-  const { MajorityClock } = await import('../cluster/majority-clock.js')
+  const { MajorityClock } = await import('@goethe/cluster')
   const members = () => cluster.state?.members.members ?? []
   // The store of the member already warns of a wrong clock.
   const majority = new MajorityClock(clock, members, () => undefined)

@@ -1,7 +1,7 @@
 import { EventLog } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
-import { CopyLevel } from '../../../core/tests-support/copy-level.js'
+import { CopyLevel } from '../../core/tests-support/copy-level.js'
 import { type CreateRequest, createStream } from './create-stream.js'
 import { deleteStream } from './delete-stream.js'
 import { StreamCleaner } from './stream-cleaner.js'

@@ -2,21 +2,28 @@
 import { createHash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { type AbortSignalLike, isGoetheError } from '@goethe/core'
+import {
+  type LivePage,
+  type Place,
+  SsePages,
+  type Stream,
+  type Streams,
+  bodyOf,
+  cursorAfter,
+  isTextStream,
+  livePages,
+  offsetOf,
+  pageOf,
+  tailOf,
+} from '@goethe/durable-streams'
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import { endOf } from '../http/call-end.js'
-import { becomeStream, methodOf } from '../http/call.js'
-import { oneAhead } from '../http/event-feed.js'
-import { countRead } from '../http/read-routes.js'
-import { stoppingError } from '../http/stopping.js'
-import type { ServerContext } from '../server-context.js'
-import { type LivePage, livePages } from './live-pages.js'
-import { SsePages } from './sse-pages.js'
+import { endOf } from '../call-end.js'
+import { becomeStream, methodOf } from '../call.js'
+import { oneAhead } from '../event-feed.js'
+import { countRead } from '../read-routes.js'
+import { stoppingError } from '../stopping.js'
+import type { ServerContext } from '../../server-context.js'
 import { placeHeaders } from './stream-answers.js'
-import { cursorAfter } from './stream-cursor.js'
-import { bodyOf, isTextStream } from './stream-messages.js'
-import { type Place, offsetOf } from './stream-place.js'
-import { pageOf } from './stream-pages.js'
-import { type Stream, type Streams, tailOf } from './streams.js'
 
 export interface StreamRead {
   readonly stream: Stream

@@ -1,6 +1,6 @@
-import type { MemberView } from '@goethe/cluster'
 import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
+import type { MemberView } from '../gossip/membership-view.js'
 import { MajorityClock } from './majority-clock.js'
 
 const hour = 3_600_000

@@ -1,12 +1,12 @@
 import { PassThrough } from 'node:stream'
 import { GoetheError } from '@goethe/core'
+import type { Appended } from '@goethe/input'
 import { Command } from 'commander'
 import { expect, test } from 'vitest'
 import { tellBrokenOff } from './append-summary.js'
-import type { Appended } from './batch-appender.js'
-import { Ending } from '../ending.js'
-import { Output } from '../output/output.js'
-import type { Shell } from '../shell.js'
+import { Ending } from './ending.js'
+import { Output } from './output/output.js'
+import type { Shell } from './shell.js'
 
 test('the command to continue with also counts the events that were skipped before', async () => {
   const text = await told(new Error('no room'), ['orders', '--lines', 'a b.csv', '--skip', '10'])

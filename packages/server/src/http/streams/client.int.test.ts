@@ -2,7 +2,7 @@
 import { DurableStream, IdempotentProducer, stream } from '@durable-streams/client'
 import * as client from '@durable-streams/client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type TestServer, startTestServer } from '../../tests-support/test-server.js'
+import { type TestServer, startTestServer } from '../../../tests-support/test-server.js'
 
 let server: TestServer
 beforeAll(async () => {

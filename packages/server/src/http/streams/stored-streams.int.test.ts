@@ -1,8 +1,8 @@
 import { EventLog } from '@goethe/core'
 import { expect, test } from 'vitest'
-import { CopyLevel } from '../../../core/tests-support/copy-level.js'
-import { tempFolder } from '../../tests-support/temp-folder.js'
-import { type TestServer, startTestServer } from '../../tests-support/test-server.js'
+import { CopyLevel } from '../../../../core/tests-support/copy-level.js'
+import { tempFolder } from '../../../tests-support/temp-folder.js'
+import { type TestServer, startTestServer } from '../../../tests-support/test-server.js'
 
 const path = '/v1/stream/orders'
 const text = { 'content-type': 'text/plain' }

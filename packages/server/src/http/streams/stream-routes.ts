@@ -1,33 +1,34 @@
 /** Serves the Durable Streams protocol. Each stream is a topic. */
 import { type Consistency, GoetheError } from '@goethe/core'
-import { itemCosts } from '@goethe/protocol'
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { refusalOf } from '../auth/authorized-log.js'
-import { allows } from '../auth/grants.js'
-import { spenderOf } from '../http/body-cost.js'
-import { contentTypeOf } from '../http/content-type.js'
-import { answers, consistencyProperties } from '../http/schemas.js'
-import { type Right, serverItself } from '../identity.js'
-import type { ServerContext } from '../server-context.js'
-import { appendToStream } from './append-to-stream.js'
-import { createStream } from './create-stream.js'
-import { deleteStream } from './delete-stream.js'
-import { sendPolled, sendSse, sendStored } from './read-stream.js'
-import { answerRefusals, placeHeaders, protectAnswers } from './stream-answers.js'
-import { StreamCleaner } from './stream-cleaner.js'
 import {
+  StreamCleaner,
+  Streams,
+  Turns,
+  appendToStream,
   closes,
   contentTypeOfStream,
+  createStream,
+  deleteStream,
   expiryOf,
   forkOf,
   placeOf,
   producerOf,
   streamSeqOf,
-} from './stream-request.js'
-import { topicOfPath } from './stream-topics.js'
-import { Streams, tailOf } from './streams.js'
+  tailOf,
+  topicOfPath,
+} from '@goethe/durable-streams'
+import { itemCosts } from '@goethe/protocol'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { refusalOf } from '../../auth/authorized-log.js'
+import { allows } from '../../auth/grants.js'
+import { spenderOf } from '../body-cost.js'
+import { contentTypeOf } from '../content-type.js'
+import { answers, consistencyProperties } from '../schemas.js'
+import { type Right, serverItself } from '../../identity.js'
+import type { ServerContext } from '../../server-context.js'
+import { sendPolled, sendSse, sendStored } from './read-stream.js'
+import { answerRefusals, placeHeaders, protectAnswers } from './stream-answers.js'
 import { trustedTime } from './trusted-time.js'
-import { Turns } from './turns.js'
 
 interface StreamRoute {
   Params: { '*': string }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { TestEventSource } from '../../tests-support/event-source.js'
-import { startTestServer } from '../../tests-support/test-server.js'
+import { TestEventSource } from '../../../tests-support/event-source.js'
+import { startTestServer } from '../../../tests-support/test-server.js'
 
 const text = { 'content-type': 'text/plain' }
 const polled = '/v1/stream/live?offset=now&live=long-poll'

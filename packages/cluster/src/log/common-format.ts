@@ -1,6 +1,7 @@
-import { type MemberView, unknownFeatures } from '@goethe/cluster'
 import { GoetheError, type LogFeature } from '@goethe/core'
 import { featureFacts, hasFeature } from '@goethe/core/contract'
+import { unknownFeatures } from '../member/member-format.js'
+import type { MemberView } from '../gossip/membership-view.js'
 
 /**
  * Returns why the log of a cluster must not get a feature, if it must not: a member could not read it, or

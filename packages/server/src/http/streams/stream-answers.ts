@@ -1,9 +1,7 @@
 /** The headers of answers to requests for streams. */
+import { type LivePage, StreamRefusal, offsetOf } from '@goethe/durable-streams'
 import type { FastifyInstance, FastifyReply } from 'fastify'
-import { problemOf } from '../http/problem.js'
-import type { LivePage } from './live-pages.js'
-import { offsetOf } from './stream-place.js'
-import { StreamRefusal } from './stream-refusal.js'
+import { problemOf } from '../problem.js'
 
 const protection = {
   // A browser must not run a stream that is a web page as a page of this server.

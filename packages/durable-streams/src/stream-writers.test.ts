@@ -1,6 +1,6 @@
 import { EventLog } from '@goethe/core'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { CopyLevel } from '../../../core/tests-support/copy-level.js'
+import { CopyLevel } from '../../core/tests-support/copy-level.js'
 import { type AppendRequest, appendToStream } from './append-to-stream.js'
 import { createStream } from './create-stream.js'
 import { deleteStream } from './delete-stream.js'

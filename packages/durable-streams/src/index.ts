@@ -1,0 +1,26 @@
+/** The rules of the Durable Streams protocol, on the topics of a log. An HTTP server adds the routes. */
+export { appendToStream } from './append-to-stream.js'
+export { createStream } from './create-stream.js'
+export { deleteStream } from './delete-stream.js'
+export { type LivePage, livePages } from './live-pages.js'
+export { SsePages } from './sse-pages.js'
+export { StreamCleaner } from './stream-cleaner.js'
+export { cursorAfter } from './stream-cursor.js'
+export type { StreamLog } from './stream-log.js'
+export { bodyOf, isTextStream } from './stream-messages.js'
+export { pageOf } from './stream-pages.js'
+export { type Place, offsetOf } from './stream-place.js'
+export { isStreamRecord } from './stream-record.js'
+export { StreamRefusal } from './stream-refusal.js'
+export {
+  closes,
+  contentTypeOfStream,
+  expiryOf,
+  forkOf,
+  placeOf,
+  producerOf,
+  streamSeqOf,
+} from './stream-request.js'
+export { topicOfPath } from './stream-topics.js'
+export { type Stream, Streams, tailOf } from './streams.js'
+export { Turns } from './turns.js'

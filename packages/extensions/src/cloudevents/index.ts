@@ -1,0 +1,4 @@
+/** Converts between CloudEvents, as JSON or as HTTP headers, and the events of a log. */
+export { attributesOfHeaders, headersOfAttributes } from './http-headers.js'
+export { cloudEventOfJson, jsonOfCloudEvent, withBytes } from './json-format.js'
+export { cloudEventOf, cloudEventType, newEventOf } from './log-event.js'

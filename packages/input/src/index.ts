@@ -1,0 +1,12 @@
+/** Reads events from files and pipes, and appends them to any log. */
+export { namedField } from './attribute-fields.js'
+export { type Appended, BatchAppender } from './batch-appender.js'
+export { type EventOptions, EventParser, hasFields } from './event-parser.js'
+export { ImportPlan } from './import-plan.js'
+export { InputError, type InputFault } from './input-error.js'
+export { inputFormats } from './input-format.js'
+export type { InputRecord } from './input-record.js'
+export { type InputOptions, type OnNote, recordsOf } from './input-records.js'
+export { type Input, openInput, unreadable } from './input.js'
+export { type InputEvent, eventToAppend } from './new-event.js'
+export { bytesEncoding } from './utf8-text.js'
