@@ -25,6 +25,10 @@ export type { FollowerStatus, ReplicaStatus } from './replica/status.js'
 export type { Replication } from './replicated-level.js'
 export type { PeerTlsFiles } from './transport/peer-tls.js'
 export { type MemberFormat, unknownFeatures } from './member/member-format.js'
-export { checkCopy } from './log/check-copy.js'
-export { whyKeepFormat } from './log/common-format.js'
 export { MajorityClock, clockDifferenceMsMin } from './log/majority-clock.js'
+export {
+  MemberLog,
+  type MemberLogOptions,
+  type MemberLogger,
+  handOverMsMax,
+} from './log/member-log.js'

@@ -2,6 +2,7 @@
 import { constants } from 'node:fs'
 import { crc32 } from 'node:zlib'
 import type { GoetheError } from '@goethe/core'
+import { Serial } from '@goethe/core/contract'
 import { damageError, damagedAt, missing } from './damage.js'
 import {
   behind,
@@ -18,7 +19,6 @@ import {
 } from './files.js'
 import { Pace } from './pace.js'
 import type { Place } from './pointer.js'
-import { Serial } from './serial.js'
 
 /**
  * On Linux, O_DSYNC makes a write durable before it returns, which saves the second trip through the

@@ -6,6 +6,7 @@
  * Only one process may use the file. Within the process, calls run one after the other.
  */
 import { GoetheError, isGoetheError } from '@goethe/core'
+import { Serial } from '@goethe/core/contract'
 import type { Disk } from '../journal/disk.js'
 import { decodeChecked, encodeChecked, prepareWhole, readWhole } from '../journal/whole-file.js'
 import type { ClusterRecord } from '../record.js'
@@ -25,7 +26,7 @@ const where = `the file ${recordFileName}`
 export class RecordFile {
   readonly #options: RecordFileOptions
   readonly #watchers = new Set<() => void>()
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #calls = new Serial()
   /**
    * Set after a replacement failed. Nobody knows then which record a restart would find, so the
    * file is not read any more.
@@ -41,7 +42,7 @@ export class RecordFile {
    * GOETHE_FORMAT if the file has no valid record.
    */
   read(): Promise<VersionedRecord | undefined> {
-    return this.#inTurn(() => this.#read())
+    return this.#calls.run(() => this.#read())
   }
 
   /**
@@ -54,7 +55,7 @@ export class RecordFile {
     record: ClusterRecord,
     isWanted: () => boolean = () => true,
   ): Promise<ChangeOutcome> {
-    return this.#inTurn(() => this.#change(token, record, isWanted))
+    return this.#calls.run(() => this.#change(token, record, isWanted))
   }
 
   /** Calls `onChange` after each change. Returns a function that ends this. */
@@ -109,13 +110,6 @@ export class RecordFile {
     }
     for (const watcher of this.#watchers) watcher()
     return { outcome: 'changed', token: next }
-  }
-
-  /** Runs `act` when all earlier calls have ended, successfully or not. */
-  #inTurn<Result>(act: () => Promise<Result>): Promise<Result> {
-    const result = this.#turn.then(act)
-    this.#turn = result.catch(() => undefined)
-    return result
   }
 }
 

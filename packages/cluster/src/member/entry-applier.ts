@@ -1,3 +1,4 @@
+import { Serial } from '@goethe/core/contract'
 import type { AppliedStore } from '../applied-store.js'
 import type { StoredEntry } from '../journal/stored-entry.js'
 import type { Position } from '../replica/position.js'
@@ -21,7 +22,8 @@ interface EntryApplierOptions {
 export class EntryApplier {
   readonly #options: EntryApplierOptions
   #unflushedBytes = 0
-  #working: Promise<void> = Promise.resolve()
+  /** One thing at a time: a flush must not replace a newer position by an older one. */
+  readonly #work = new Serial()
 
   constructor(options: EntryApplierOptions) {
     this.#options = options
@@ -31,12 +33,12 @@ export class EntryApplier {
    * Rejects if the store or the journal fails. Then only opening them again shows what was applied.
    */
   apply(fromLsn: number, toLsn: number): Promise<void> {
-    return this.#afterOthers(() => this.#apply(fromLsn, toLsn))
+    return this.#work.run(() => this.#apply(fromLsn, toLsn))
   }
 
   /** Makes all applied entries durable. */
   flush(): Promise<void> {
-    return this.#afterOthers(async () => {
+    return this.#work.run(async () => {
       if (this.#unflushedBytes === 0) return
       await this.#options.store.flush()
       this.#unflushedBytes = 0
@@ -62,12 +64,5 @@ export class EntryApplier {
   #progress(): void {
     const { store, onProgress } = this.#options
     onProgress(store.applied, store.flushedLsn)
-  }
-
-  /** Does one thing at a time: a flush must not replace a newer position by an older one. */
-  #afterOthers(work: () => Promise<void>): Promise<void> {
-    const result = this.#working.then(work)
-    this.#working = result.catch(() => undefined)
-    return result
   }
 }

@@ -1,20 +1,13 @@
 /** What trims, merges and redactions share: they change blocks and commits that are stored. */
 import type { StoreOperation } from '../store/store.js'
 import { views } from '../store/database.js'
+import { Serial } from '../serial.js'
 
 /**
  * Lets one step run at a time. So a step can read and plan while appends go on, which change nothing that
  * is stored, and needs the committer only for its write.
  */
-export class Rewrites {
-  #last: Promise<unknown> = Promise.resolve()
-
-  run<Result>(step: () => Promise<Result>): Promise<Result> {
-    const result = this.#last.then(step)
-    this.#last = result.catch(() => undefined)
-    return result
-  }
-}
+export class Rewrites extends Serial {}
 
 /** Tells a store with segments that the space of the old block is free. */
 export function replaceBlock(key: Uint8Array, value: Uint8Array): StoreOperation {

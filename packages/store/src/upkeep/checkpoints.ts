@@ -1,10 +1,10 @@
 /** Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables reach it. */
 import { mkdir } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
+import { Serial } from '@goethe/core/contract'
 import { hasCode, syncDirectory } from '../files.js'
 import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
 import { type KeyRange, flushLevel } from '../leveldb/flush.js'
-import { Serial } from '../serial.js'
 import type { StoreParts } from '../store-parts.js'
 import { type StoreState, writeState } from '../store-state.js'
 

@@ -1,9 +1,9 @@
 /** Decides when an open store makes checkpoints, frees space, and erases. */
 import type { GoetheError } from '@goethe/core'
+import { Serial } from '@goethe/core/contract'
 import { damageError } from '../damage.js'
 import { verifyLevelFiles } from '../leveldb/check-files.js'
 import type { KeyRange } from '../leveldb/flush.js'
-import { Serial } from '../serial.js'
 import type { StoreParts } from '../store-parts.js'
 import { type StoreState, provenLog } from '../store-state.js'
 import { BackgroundJob } from './background-job.js'

@@ -5,6 +5,7 @@
 import { type ConsumerOptions, type Delivery, GoetheError, type TopicSelector } from '@goethe/core'
 import {
   ConsumerShell,
+  Serial,
   abortedError,
   checkConsumerOptions,
   nameBytes,
@@ -56,7 +57,7 @@ export class WebConsumer extends ConsumerShell {
   #window = 1
   /** Those that the program has. */
   readonly #begun = new Set<WebDelivery>()
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #takes = new Serial()
   #wake: () => void = () => undefined
   /** Resolves when the server knows which events the program has returned. */
   #returning: Promise<unknown> = Promise.resolve()
@@ -115,9 +116,7 @@ export class WebConsumer extends ConsumerShell {
 
   /** Overlapping calls are answered one after the other. */
   protected nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {
-    const taken = this.#turn.then(() => this.#take())
-    this.#turn = taken.catch(() => undefined)
-    return taken
+    return this.#takes.run(() => this.#take())
   }
 
   async #take(): Promise<IteratorResult<Delivery, undefined>> {
