@@ -137,6 +137,7 @@ export class LogParts {
       throughId: meta.mergedThroughId,
     })
     this.feed.onBlocks = (count) => {
+      this.packs.noteBlocks()
       this.blockMerges.noteBlocks(count)
     }
     this.access = new LogAccess(options.readOnly, meta.import, () => this.committer.failure)

@@ -18,6 +18,7 @@ vi.doMock('../../core/src/limits.js', async (original) => ({
   packedPercentMax: 100,
 }))
 const { EventLog, holdFormat } = await import('@goethe/core')
+const { Packs } = await import('../../core/src/upkeep/packs.js')
 const { logDatabase, openLog, repairLog } = await import('./index.js')
 afterAll(() => {
   vi.doUnmock('../../core/src/limits.js')
@@ -68,6 +69,35 @@ it('a replay reads the packs, and none of their blocks', async () => {
   )
   expect(kinds).toEqual(Array(5).fill('!meta!pack'))
   expect(await replay(made.log)).toEqual([...texts, 'end'])
+})
+
+it('a program that only reads does not give packs to a log with merges', async () => {
+  await using folder = await tempFolder()
+  const level = logDatabase(folder.path)
+  const clock = manualClock()
+  const open = (options?: EventLogOptions) =>
+    EventLog.open(level, { clock, durability: 'os', ...options })
+  const held = await open({ keepFormat: holdFormat(['attributes', 'segments']) })
+  for (const [at, payload] of texts.entries()) await held.append(`order-${at % 20}`, payload)
+  await held.close()
+  const merging = await open({ keepFormat: holdFormat(['merges']) })
+  for (const payload of texts) await merging.append('end', payload)
+  const featuresLater = (log: Log) => {
+    clock.advance(60_000)
+    return log.status().features
+  }
+  await expect.poll(() => featuresLater(merging), { timeout: 30_000 }).toContain('merges')
+  await merging.close()
+
+  await using log = await open()
+  using noteMerged = vi.spyOn(Packs.prototype, 'noteMerged')
+  const stepsLater = () => featuresLater(log) && noteMerged.mock.calls.length
+  await expect.poll(stepsLater, { timeout: 30_000 }).toBeGreaterThan(0)
+  // These remove nothing, but take turns with the steps that make packs.
+  for (let turn = 0; turn < 5; turn++) await log.trim('end', { before: 1 })
+  expect(log.status().features).not.toContain('packs')
+  for (const payload of texts) await log.append('end', payload)
+  await expect.poll(() => featuresLater(log), { timeout: 30_000 }).toContain('packs')
 })
 
 it('a redaction erases the pack from the files, and the log makes another', async () => {

@@ -44,10 +44,16 @@ export class Packs {
   #cancelRepack: (() => void) | undefined
   #work: Promise<void> | undefined
   #isOn: boolean
+  #hasNewBlocks = false
 
   constructor(context: PacksContext) {
     this.#context = context
     this.#isOn = context.store.root.compress !== undefined
+  }
+
+  /** The first pack changes the format, which a program that only reads must not do. */
+  noteBlocks(): void {
+    this.#hasNewBlocks = true
   }
 
   /** No merge changes the commits up to this id any more. */
@@ -91,7 +97,9 @@ export class Packs {
   }
 
   get #isDue(): boolean {
-    if (!this.#isOn || this.#context.format.refusal('packs') !== undefined) return false
+    const { format } = this.#context
+    if (!this.#isOn || !(this.#hasNewBlocks || format.has('packs'))) return false
+    if (format.refusal('packs') !== undefined) return false
     return this.#isRepackDue || (this.#throughId ?? 0n) < this.#mergedId
   }
 
