@@ -1,5 +1,5 @@
 /** Decides when an open store makes checkpoints, frees space, and erases. */
-import type { GoetheError } from '@goethe/core'
+import { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
 import { damageError } from '../damage.js'
 import { verifyLevelFiles } from '../leveldb/check-files.js'
@@ -82,7 +82,7 @@ export class Upkeep {
   /** Makes the next opening check all tables first, so that it corrects the damage or refuses the store. */
   async checkAtNextOpening(): Promise<void> {
     if (this.#parts.segments.current === undefined || this.checkpoints.state.mustCheck) return
-    await this.#call(this.checkpoints.store({ mustCheck: true }))
+    await this.#call(() => this.checkpoints.store({ mustCheck: true }))
   }
 
   async beforeFirstWrite(): Promise<void> {
@@ -114,20 +114,22 @@ export class Upkeep {
   }
 
   /** With `erases`, the store also erases in the background, and remembers that across a crash. */
-  async compact(range: KeyRange, erases: boolean): Promise<void> {
-    await this.#call(this.checkpoints.make(range))
-    this.#spaceJob.beginIn(unusedDelayMs)
-    if (!erases || this.#parts.segments.current === undefined) return
-    this.#erasureRequests++
-    await this.#call(this.checkpoints.store({ mustErase: true, eraseBefore: undefined }))
-    this.#erasureJob.begin()
+  compact(range: KeyRange, erases: boolean): Promise<void> {
+    return this.#call(async () => {
+      await this.checkpoints.make(range)
+      this.#spaceJob.beginIn(unusedDelayMs)
+      if (!erases || this.#parts.segments.current === undefined) return
+      this.#erasureRequests++
+      await this.checkpoints.store({ mustErase: true, eraseBefore: undefined })
+      this.#erasureJob.begin()
+    })
   }
 
   async erase(release: ErasureOptions['release']): Promise<boolean> {
     // Their snapshots would keep old values in the tables that the caller compacts next.
     const earlier = Promise.allSettled(this.#calls)
     try {
-      const left = await this.#call(this.#erase({ release }))
+      const left = await this.#call(() => this.#erase({ release }))
       await earlier
       return left === undefined
     } catch (error) {
@@ -137,7 +139,7 @@ export class Upkeep {
   }
 
   async freeSpace(): Promise<void> {
-    await this.#call(this.#free('short'))
+    await this.#call(() => this.#free('short'))
   }
 
   /** Ends all writes, and makes a last checkpoint. */
@@ -149,7 +151,7 @@ export class Upkeep {
     if (this.#seenGroup !== undefined) await this.#free('quiet', closingStepsMax).catch(nothing)
     this.#closing.abort()
     await Promise.all(this.#jobs.map((job) => job.ended()))
-    while (this.#calls.size > 0) await Promise.allSettled(this.#calls)
+    await Promise.allSettled(this.#calls)
     const { state } = this.checkpoints
     if (state.isClean && provenLog(state) !== undefined) return
     if (writer.failure !== undefined || segments.current === undefined) return
@@ -166,7 +168,13 @@ export class Upkeep {
     return job
   }
 
-  #call<Result>(work: Promise<Result>): Promise<Result> {
+  /** Work that began late in a closing could change files after it, when another store may have them. */
+  #call<Result>(begin: () => Promise<Result>): Promise<Result> {
+    if (this.#closing.signal.aborted) {
+      const message = `The store in ${this.#parts.index.location} is closed`
+      return Promise.reject(new GoetheError('GOETHE_CLOSED', message))
+    }
+    const work = begin()
     this.#calls.add(work)
     return work.finally(() => this.#calls.delete(work))
   }
@@ -193,7 +201,7 @@ export class Upkeep {
   }
 
   async #recount(): Promise<void> {
-    await this.#call(recount(this.#parts, this.#closing.signal))
+    await this.#call(() => recount(this.#parts, this.#closing.signal))
     await this.checkpoints.make(undefined, { mustCount: undefined })
     this.#spaceJob.begin()
   }
@@ -242,7 +250,7 @@ export class Upkeep {
     const { repairs } = this.#parts.splitKeys
     const requests = this.#erasureRequests
     await this.checkpoints.settled()
-    const eraseBefore = await this.#call(
+    const eraseBefore = await this.#call(() =>
       this.#erase({ before: this.checkpoints.state.eraseBefore }),
     )
     if (this.#parts.splitKeys.repairs !== repairs) this.#erasureJob.begin()
