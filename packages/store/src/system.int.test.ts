@@ -102,6 +102,22 @@ it('closes with readers that began just before LevelDB failed', async () => {
   expect(await level.get('play')).toBe('Faust')
 })
 
+it('closes with readers that began after LevelDB failed', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path)
+  await level.put('play', 'Faust')
+  vi.spyOn(ClassicLevel.prototype, 'batch').mockImplementationOnce(() => {
+    throw failure('ENOSPC')
+  })
+  const failed = { code: 'GOETHE_WRITE_FAILED' }
+  await expect(level.has('play')).rejects.toMatchObject(failed)
+  await expect(level.keys().next()).rejects.toMatchObject(failed)
+  await expect(level.values({ snapshot: level.snapshot() }).next()).rejects.toMatchObject(failed)
+  await level.close()
+  await level.open()
+  expect(await level.get('play')).toBe('Faust')
+})
+
 it.for(['verify', 'erase'])(
   'replaces a segment in which %s meets an unreadable sector',
   async (call) => {

@@ -125,9 +125,11 @@ export class Writer {
 
   /**
    * Calls a function when LevelDB has all earlier writes, and none of the later ones. That is at once if
-   * none waits. Throws or rejects if LevelDB lacks some, because it could not be written.
+   * none waits. Rejects if LevelDB lacks some, because it could not be written.
    */
   afterWrites<Result>(run: () => Result): Result | Promise<Result> {
+    // abstract-level cannot close a database any more if the creation of an iterator has thrown.
+    if (this.#index.hasFailed) return Promise.reject(this.#failure!)
     return this.#index.after(() => {
       if (this.#index.hasFailed) throw this.#failure!
       return run()
