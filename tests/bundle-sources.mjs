@@ -1,9 +1,11 @@
+import { readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { build } from 'esbuild'
 import { root } from '../scripts/run.mjs'
 
 /**
  * Bundles the `main.ts` of a folder of tests with the sources of the packages. Resolves with the path of the program.
+ * In the bundle, core's `limits.ts` has a function `setLimits`.
  *
  * @param {string} folder
  * @param {import('esbuild').Plugin[]} [plugins]
@@ -25,8 +27,21 @@ export async function bundleSources(folder, plugins = [], checkout) {
     },
     // Some dependencies are CommonJS.
     banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url)" },
-    plugins,
+    plugins: [changeableLimits, ...plugins],
     logLevel: 'error',
   })
   return outfile
+}
+
+/** @type {import('esbuild').Plugin} */
+const changeableLimits = {
+  name: 'changeable-limits',
+  setup({ onLoad }) {
+    onLoad({ filter: /core[/\\]src[/\\]limits\.ts$/ }, async ({ path }) => {
+      const source = await readFile(path, 'utf8')
+      const names = source.match(/(?<=^export const )\w+/gm)?.join()
+      const setter = `export function setLimits(limits) { ({ ${names} } = limits) }`
+      return { contents: source.replaceAll('export const ', 'export let ') + setter, loader: 'ts' }
+    })
+  },
 }

@@ -11,7 +11,7 @@ import { problemsOf } from '../../packages/core/tests-support/problems.js'
 import { Random } from '../../packages/core/tests-support/random.js'
 import { type Expected, compareOne, nameOf, questions } from './expected.js'
 import { copyAtOnce, filesIn, remove } from './files.js'
-import type { Samples } from './samples.js'
+import type { Kind, Samples } from './samples.js'
 
 type Fault = 'bit' | 'cut' | 'missing'
 
@@ -47,7 +47,7 @@ export async function damageRound(
   samples: Samples,
 ): Promise<DamageResult> {
   const random = new Random(seed)
-  const { closed, killed, expected } = await samples.for(seed, seed % 20 === 0 ? 'merged' : 'mixed')
+  const { closed, killed, expected } = await samples.for(seed, sampleOf(seed))
   const [data, repaired] = [join(folder, 'damaged'), join(folder, 'repaired')]
   copyAtOnce(random.pick([closed, killed]), data)
   remove(repaired)
@@ -64,6 +64,11 @@ export async function damageRound(
   } catch (cause) {
     throw new Error(`${fault}: ${name}`, { cause })
   }
+}
+
+function sampleOf(seed: number): Kind {
+  if (seed % 20 === 0) return 'merged'
+  return seed % 3 === 0 ? 'packed' : 'mixed'
 }
 
 function kindOf(name: string): string {

@@ -22,7 +22,12 @@ export interface Expected {
   readonly cursors: Map<string, (number | undefined)[]>
 }
 
-export const tags = ['order:1', 'order:2', 'order:3', 'order:4', 'order:5', 'order:6']
+const ownTags = ['user:1', 'user:2', 'user:3']
+const sharedTags = ['order:1', 'order:2', 'order:3', 'order:4', 'order:5', 'order:6']
+
+/** A load takes another path if no other topic has its tag. */
+export const tagsOf = (topic: string): string[] => (topic.startsWith('a') ? ownTags : sharedTags)
+
 export const consumer = 'billing'
 
 export const nameOf = ({ topic, sequence }: { topic: string; sequence: number }): string =>
@@ -42,17 +47,10 @@ export function questions(log: EventLog, { events, cursors }: Expected): (() => 
       .filter((event) => event.tag === tag && event.isRedacted !== true)
       .map((event) => (event.isRedacted && event.isThere ? { ...event, isThere: 'maybe' } : event))
   return [
-    async () => compare(await log.read('*').toArray(), events),
-    ...tags.map(
-      (tag) => async () =>
-        compare(await log.read('*', { match: { tags: [tag] } }).toArray(), tagged(tag)),
-    ),
+    // These come first, because a load takes other paths if the log knows nothing of its topic yet.
     ...topics.map((topic) => async () => {
       const found = await log.read(topic).toArray()
-      compare(
-        found,
-        events.filter((event) => event.topic === topic),
-      )
+      compare(found, ofTopic(events, topic))
       assert.equal((await log.describe(topic)).count, found.length, `the count of ${topic}`)
       const position = await log.cursor(topic, consumer).position()
       assert.ok(
@@ -60,7 +58,27 @@ export function questions(log: EventLog, { events, cursors }: Expected): (() => 
         `the cursor of ${topic}`,
       )
     }),
+    ...topics.flatMap((topic) =>
+      tagsOf(topic)
+        .slice(0, 3)
+        .map(
+          (tag) => async () =>
+            compare(
+              await log.read(topic, { match: { tags: [tag] } }).toArray(),
+              ofTopic(tagged(tag), topic),
+            ),
+        ),
+    ),
+    async () => compare(await log.read('*').toArray(), events),
+    ...[...ownTags, ...sharedTags].map(
+      (tag) => async () =>
+        compare(await log.read('*', { match: { tags: [tag] } }).toArray(), tagged(tag)),
+    ),
   ]
+}
+
+function ofTopic(events: readonly ExpectedEvent[], topic: string): ExpectedEvent[] {
+  return events.filter((event) => event.topic === topic)
 }
 
 function compare(found: readonly LogEvent[], expected: readonly ExpectedEvent[]): void {

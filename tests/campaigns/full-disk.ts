@@ -12,7 +12,9 @@ import { copyAtOnce, remove } from './files.js'
 import type { Samples } from './samples.js'
 import { Workload } from './workload.js'
 
-const moments = ['append', 'checkpoint', 'merge', 'trim', 'erase', 'open'] as const
+const moments = ['append', 'checkpoint', 'merge', 'pack', 'trim', 'erase', 'open'] as const
+/** About how long the slow ones take. */
+const waitMsMax: Record<string, number> = { merge: 150, pack: 40 }
 const diskBytes = 4 * 1024 * 1024
 const zeros = new Uint8Array(diskBytes)
 
@@ -32,19 +34,21 @@ export async function fullDiskRound(
 ): Promise<[string, string]> {
   const random = new Random(seed)
   const moment = moments[seed % moments.length]!
-  const sample = await samples.for(seed, moment === 'merge' ? 'unmerged' : 'mixed')
+  const isPacked = moment === 'pack' || (moment !== 'merge' && random.chance(0.3))
+  const usual = moment === 'merge' ? 'unmerged' : 'mixed'
+  const sample = await samples.for(seed, isPacked ? 'packed' : usual)
   const disk = join(folder, 'disk')
   const [data, filler, killed] = [join(disk, 'log'), join(disk, 'filler'), join(folder, 'killed')]
   remove(filler)
   copyAtOnce(random.pick([sample.closed, sample.killed]), data)
-  const work = new Workload(data, random, copyOf(sample.expected))
+  const work = new Workload(data, random, { expected: copyOf(sample.expected), isPacked })
   try {
     if (moment !== 'open') {
       await work.open()
       for (let count = random.int(0, 6); count > 0; count--) await work.append()
     }
     const freeBytes = random.pick([0, 0, 1, 2, 4, 8, 16, 32]) * 4096
-    const waitMs = random.int(0, moment === 'merge' ? 150 : 6) * random.int(0, 1)
+    const waitMs = random.int(0, waitMsMax[moment] ?? 6) * random.int(0, 1)
     const filled = (waitMs > 0 ? delay(waitMs) : nextTurn()).then(() =>
       fill(disk, filler, freeBytes),
     )

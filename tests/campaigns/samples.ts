@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { Random } from '../../packages/core/tests-support/random.js'
 import type { Expected } from './expected.js'
 import { copyAtOnce } from './files.js'
+import { useSmallLimits } from './sizes.js'
 import { Workload } from './workload.js'
 
 export interface Sample {
@@ -12,10 +13,10 @@ export interface Sample {
   readonly expected: Expected
 }
 
-/** `unmerged` and `merged` begin with enough lone events for a merge. */
-type Kind = 'mixed' | 'unmerged' | 'merged'
+/** `unmerged` and `merged` begin with enough lone events for a merge. `packed` has small limits, and packs. */
+export type Kind = 'mixed' | 'packed' | 'unmerged' | 'merged'
 
-const seedsPerSample: Record<Kind, number> = { mixed: 25, unmerged: 500, merged: 500 }
+const seedsPerSample: Record<Kind, number> = { mixed: 25, packed: 50, unmerged: 500, merged: 500 }
 
 export class Samples {
   readonly #folder: string
@@ -25,7 +26,9 @@ export class Samples {
     this.#folder = folder
   }
 
+  /** Also sets the limits of that kind. */
   async for(seed: number, kind: Kind): Promise<Sample> {
+    useSmallLimits(kind === 'packed')
     const number = Math.floor(seed / seedsPerSample[kind])
     const path = join(this.#folder, `${kind}-${number}`)
     if (!this.#known.has(path)) this.#known.set(path, await write(path, new Random(number), kind))
@@ -34,11 +37,12 @@ export class Samples {
 }
 
 async function write(closed: string, random: Random, kind: Kind): Promise<Sample> {
-  const work = new Workload(closed, random)
+  const work = new Workload(closed, random, { isPacked: kind === 'packed' })
   await work.open()
-  if (kind !== 'mixed') for (let count = 0; count < 2060; count++) await work.append(1, 20)
+  if (kind.endsWith('merged')) for (let count = 0; count < 2060; count++) await work.append(1, 20)
   if (kind === 'merged') await work.merge()
   if (kind !== 'unmerged') await work.mix(random.int(30, 80))
+  if (kind === 'packed') await work.pack()
   for (let count = 0; count < 3; count++) await work.append()
   const killed = `${closed}-killed`
   copyAtOnce(closed, killed)

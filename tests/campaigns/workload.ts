@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { type Clock, EventLog, GoetheError } from '@goethe/core'
 import { type SegmentLevel, logDatabase } from '@goethe/store'
 import type { Random } from '../../packages/core/tests-support/random.js'
-import { type Expected, type ExpectedEvent, consumer, tags } from './expected.js'
+import { type Expected, type ExpectedEvent, consumer, tagsOf } from './expected.js'
 
 const segmentBytes = 48 * 1024
 
@@ -17,22 +17,31 @@ const hurried: Clock = {
   },
 }
 
+interface WorkloadOptions {
+  readonly expected?: Expected
+  /** The log has more topics, and may merge and pack at any time. */
+  readonly isPacked: boolean
+}
+
 export class Workload {
   readonly expected: Expected
   readonly #directory: string
   readonly #random: Random
   #database!: SegmentLevel<Uint8Array, Uint8Array>
   #log: EventLog | undefined
-  #mayMerge = false
+  readonly #letters: readonly string[]
+  #mayMerge: boolean
 
   constructor(
     directory: string,
     random: Random,
-    expected: Expected = { events: [], cursors: new Map() },
+    { expected = { events: [], cursors: new Map() }, isPacked }: WorkloadOptions,
   ) {
     this.#directory = directory
     this.#random = random
     this.expected = expected
+    this.#letters = Array.from(isPacked ? 'abcdefg' : 'abc')
+    this.#mayMerge = isPacked
   }
 
   get log(): EventLog {
@@ -76,7 +85,7 @@ export class Workload {
       sequence: last + at + 1,
       id: undefined,
       type: random.pick(['Placed', 'Paid']),
-      tag: random.pick(tags),
+      tag: random.pick(tagsOf(topic)),
       payload: createHash('shake128', { outputLength: bytes }).update(random.bytes(8)).digest(),
       isThere: 'maybe',
       isRedacted: false,
@@ -105,6 +114,15 @@ export class Workload {
       await this.append(1, 20)
       await delay(20)
     }
+  }
+
+  /** Resolves when the log has stored a pack of new events. */
+  async pack(): Promise<void> {
+    const range = { gte: Buffer.from('!meta!pack:'), lt: Buffer.from('!meta!pack;') }
+    const last = async (): Promise<string> =>
+      (await this.#database.keys(range).all()).at(-1)?.join() ?? ''
+    for (const before = await last(); before === (await last()); await delay(1))
+      await this.append(1, this.#random.pick([20, 200, 1500]))
   }
 
   async trim(): Promise<void> {
@@ -148,9 +166,9 @@ export class Workload {
     cursors.set(topic, [sequence])
   }
 
-  /** One of three topics. A deleted one gets a successor with another name. */
+  /** One of a few topics. A deleted one gets a successor with another name. */
   #topic(): string {
-    const letter = this.#random.pick(['a', 'b', 'c'])
+    const letter = this.#random.pick(this.#letters)
     const last = this.expected.events.findLast(({ topic }) => topic.startsWith(letter))
     if (last === undefined) return letter
     return last.isThere ? last.topic : `${last.topic}${letter}`

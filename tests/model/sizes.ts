@@ -4,7 +4,7 @@ import type { Random } from '../../packages/core/tests-support/random.js'
 
 type Limits = Record<keyof typeof limits, number>
 
-// bundle.mjs adds the function.
+// bundle-sources.mjs adds the function.
 const { setLimits, ...usual } = limits as unknown as Limits & { setLimits(all: Limits): void }
 
 /** Ranges of limits. Those of one group make sense only together. */

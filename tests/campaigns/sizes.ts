@@ -1,0 +1,27 @@
+/** Small limits, so that a short log has packs, reuses memory, and loads by tag from pieces of blocks. */
+import * as limits from '../../packages/core/src/limits.js'
+
+type Limits = Record<keyof typeof limits, number>
+
+// bundle-sources.mjs adds the function.
+const { setLimits, ...usual } = limits as unknown as Limits & { setLimits(all: Limits): void }
+
+const small: Partial<Limits> = {
+  mergedBlocks: 12,
+  mergedBlocksMax: 12,
+  mergedBlocksMin: 4,
+  unmergedBlocks: 2,
+  packedBlocks: 12,
+  packedBlocksMin: 2,
+  packedBlockBytes: 8192,
+  // The payloads are random, and do not compress.
+  packedPercentMax: 300,
+  reusedBlockBytesMin: 1024,
+  shortTopicBytesMax: 8192,
+  outlinePieceBytes: 256,
+}
+
+/** Sets the limits of all logs in this process. */
+export function useSmallLimits(areSmall: boolean): void {
+  setLimits(areSmall ? { ...usual, ...small } : usual)
+}
