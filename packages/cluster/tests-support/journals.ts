@@ -1,7 +1,7 @@
 import type { Database } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
 import type { Random } from '../../core/tests-support/random.js'
-import { type Disk } from '../src/journal/disk.js'
+import { type Disk } from '../src/disk/disk.js'
 import { readMeta } from '../src/journal/journal-meta.js'
 import { Journal } from '../src/journal/journal.js'
 import type { StoredEntry } from '../src/journal/stored-entry.js'

@@ -4,7 +4,7 @@
  */
 import { type Database, GoetheError } from '@goethe/core'
 import { AppliedStore } from '../src/applied-store.js'
-import type { Disk } from '../src/journal/disk.js'
+import type { Disk } from '../src/disk/disk.js'
 import type { Journal } from '../src/journal/journal.js'
 import type { StoredEntry } from '../src/journal/stored-entry.js'
 import {

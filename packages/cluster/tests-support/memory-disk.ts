@@ -3,7 +3,7 @@
  * data that was not synced, a crash loses some sectors, in any order, or everything after some
  * byte.
  */
-import type { Disk, DiskFile } from '../src/journal/disk.js'
+import type { Disk, DiskFile } from '../src/disk/disk.js'
 
 /** The source of random choices. */
 export interface Chooser {

@@ -1,7 +1,7 @@
 import type { ClusterCounters, ClusterMemberStatus } from '@goethe/cluster'
 import { GoetheError } from '@goethe/core'
 import type { ClusterStatus } from '@goethe/protocol'
-import { allowsAll } from './auth/grants.js'
+import { allowsAll } from './grants.js'
 import type { Identity } from './identity.js'
 
 /** The cluster as the services use it. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Clock } from '@goethe/core'
 import { MemoryDisk } from '../../tests-support/memory-disk.js'
-import type { Disk } from '../journal/disk.js'
+import type { Disk } from '../disk/disk.js'
 import { type CoordinatorSubject, coordinatorConformance } from './coordinator-conformance.js'
 import { FileCoordinator } from './file-coordinator.js'
 import { RecordFile } from './record-file.js'

@@ -7,8 +7,8 @@
  */
 import { GoetheError, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
-import type { Disk } from '../journal/disk.js'
-import { decodeChecked, encodeChecked, prepareWhole, readWhole } from '../journal/whole-file.js'
+import type { Disk } from '../disk/disk.js'
+import { decodeChecked, encodeChecked, prepareWhole, readWhole } from '../disk/whole-file.js'
 import type { ClusterRecord } from '../record.js'
 import type { ChangeOutcome, VersionedRecord } from './coordinator.js'
 import { corruptRecord, recordJson, recordOfJson } from './record-json.js'

@@ -4,8 +4,8 @@
  */
 import { GoetheError } from '@goethe/core'
 import { type DurableFacts, noFacts } from '../replica/facts.js'
-import type { Disk } from './disk.js'
-import { decodeChecked, encodeChecked, prepareWhole, readWhole } from './whole-file.js'
+import type { Disk } from '../disk/disk.js'
+import { decodeChecked, encodeChecked, prepareWhole, readWhole } from '../disk/whole-file.js'
 import { segmentNumber } from './format-1/segment-header.js'
 import { damagedJournal } from './journal-records.js'
 

@@ -4,7 +4,7 @@ import { type LocalDatabase, type Write, views, writeBatch } from '../local-data
 import type { EpochHistory } from '../replica/epoch-history.js'
 import type { Position } from '../replica/position.js'
 import type { StoredEntry } from './stored-entry.js'
-import { decodeChecked, encodeChecked } from './whole-file.js'
+import { decodeChecked, encodeChecked } from '../disk/whole-file.js'
 
 export interface JournalHead {
   readonly storeId: string

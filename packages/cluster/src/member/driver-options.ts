@@ -6,7 +6,7 @@ import type { ReplicaLimits, ReplicaTimes } from '../replica/options.js'
 import type { NamedLeader } from './named-leader.js'
 import type { PeerLink } from './peer-link.js'
 import type { ReplicaListener } from './replica-listener.js'
-import type { SnapshotSource } from './snapshot-source.js'
+import type { SnapshotSource } from '../snapshot-source.js'
 import type { StoreDirectory } from './store-directory.js'
 
 /** What a driver needs to run a replica. */

@@ -8,7 +8,7 @@ import type { MemberFiles } from './healing/open-files.js'
 import type { ClusterMemberOptions } from './member-options.js'
 import { pause } from './pause.js'
 import type { ReplicaDriver } from './replica-driver.js'
-import type { SnapshotSource } from './snapshot-source.js'
+import type { SnapshotSource } from '../snapshot-source.js'
 
 interface MemberUpkeepOptions
   extends MemberFiles, Pick<ClusterMemberOptions, 'listener' | 'onProblem' | 'shortOfRoom'> {

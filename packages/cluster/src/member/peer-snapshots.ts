@@ -2,7 +2,7 @@ import { GoetheError, isGoetheError } from '@goethe/core'
 import type { Position } from '../replica/position.js'
 import { decodeSnapshotFrame } from './snapshot-codec.js'
 import { encodeSnapshotRequest } from './snapshot-request.js'
-import type { SnapshotChunk, SnapshotSource } from './snapshot-source.js'
+import type { SnapshotChunk, SnapshotSource } from '../snapshot-source.js'
 
 /** Fetches the frames that `SnapshotSender.send` produces at another member. */
 type FetchFrames = (

@@ -7,7 +7,7 @@ import { AppliedStore } from '../applied-store.js'
 import { encodeOperations } from '../operation-codec.js'
 import { PendingWrites } from './pending-writes.js'
 import { ReplicaStorage } from './replica-storage.js'
-import type { SnapshotSource } from './snapshot-source.js'
+import type { SnapshotSource } from '../snapshot-source.js'
 import type { StoreDirectory } from './store-directory.js'
 import { WorkUnderWay } from './work-under-way.js'
 

@@ -13,7 +13,7 @@ import { EntrySource } from './entry-source.js'
 import type { PendingWrites } from './pending-writes.js'
 import type { ReplicaListener } from './replica-listener.js'
 import { SnapshotIntake } from './snapshot-intake.js'
-import type { SnapshotSource } from './snapshot-source.js'
+import type { SnapshotSource } from '../snapshot-source.js'
 import type { StoreDirectory } from './store-directory.js'
 import type { WorkUnderWay } from './work-under-way.js'
 

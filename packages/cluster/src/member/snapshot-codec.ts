@@ -12,7 +12,7 @@ import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
 import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
 import type { Position } from '../replica/position.js'
-import type { SnapshotEntry } from './snapshot-source.js'
+import type { SnapshotEntry } from '../snapshot-source.js'
 
 type SnapshotFrame =
   /**

@@ -4,7 +4,7 @@ import type { Journal } from '../journal/journal.js'
 import type { Input } from '../replica/input.js'
 import type { Position } from '../replica/position.js'
 import { pause } from './pause.js'
-import type { SnapshotSource } from './snapshot-source.js'
+import type { SnapshotSource } from '../snapshot-source.js'
 import type { StoreDirectory } from './store-directory.js'
 
 interface SnapshotIntakeOptions {

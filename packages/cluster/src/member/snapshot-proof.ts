@@ -1,6 +1,6 @@
 import { GoetheError } from '@goethe/core'
 import type { AppliedStore } from '../applied-store.js'
-import type { SnapshotChunk } from './snapshot-source.js'
+import type { SnapshotChunk } from '../snapshot-source.js'
 
 /** Keys that are read at a time. */
 const keysMax = 10_000

@@ -6,7 +6,7 @@ import { isStoreDamage } from '../damage.js'
 import type { Position } from '../replica/position.js'
 import { encodeSnapshotFrame } from './snapshot-codec.js'
 import { type SnapshotRequest, decodeSnapshotRequest } from './snapshot-request.js'
-import type { SnapshotEntry } from './snapshot-source.js'
+import type { SnapshotEntry } from '../snapshot-source.js'
 
 /** Bytes of entries after which a message is complete. */
 const frameBytes = 256 * 1024

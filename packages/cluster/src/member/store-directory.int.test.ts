@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { SnapshotChunk } from './snapshot-source.js'
+import type { SnapshotChunk } from '../snapshot-source.js'
 import { StoreDirectory } from './store-directory.js'
 
 let directory: string

@@ -20,7 +20,7 @@ import { AppliedStore } from '../applied-store.js'
 import type { Position } from '../replica/position.js'
 import { ownDirectory } from './owned-directory.js'
 import { SnapshotProof } from './snapshot-proof.js'
-import type { SnapshotChunk } from './snapshot-source.js'
+import type { SnapshotChunk } from '../snapshot-source.js'
 import { removeFolder, syncStoreFiles } from './store-files.js'
 
 export interface StoreDirectoryOptions {

@@ -1,5 +1,5 @@
 /** The place in the console. It is in the address after `#`, so that links and the back button work. */
-import { Store } from './store.js'
+import { Store } from '../store.js'
 
 export interface Route {
   readonly parts: readonly string[]

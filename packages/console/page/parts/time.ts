@@ -1,5 +1,5 @@
 /** Times in the zone that the reader has chosen. */
-import { Store } from './store.js'
+import { Store } from '../store.js'
 
 const key = 'goethe-time-zone'
 

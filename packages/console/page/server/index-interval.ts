@@ -1,4 +1,4 @@
-import { Store } from '../parts/store.js'
+import { Store } from '../store.js'
 import { call } from './request.js'
 
 /** The interval of the log's index in milliseconds; the default, unless the server tells it. */

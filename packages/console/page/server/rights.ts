@@ -1,5 +1,5 @@
 /** What the user may do. The page shows only that, and the server checks it again. */
-import { Store } from '../parts/store.js'
+import { Store } from '../store.js'
 
 export type Right = 'read' | 'append' | 'consume' | 'admin'
 

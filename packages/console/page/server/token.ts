@@ -1,5 +1,5 @@
 /** The access token of the user. The browser forgets it when the tab closes. */
-import { Store } from '../parts/store.js'
+import { Store } from '../store.js'
 
 const key = 'goethe-token'
 

@@ -54,7 +54,7 @@ import type {
   ServedCursorOptions,
   ServedLog,
 } from '../store/served-log.js'
-import { allows, allowsAll, allowsSelector, patternsOf } from './grants.js'
+import { allows, allowsAll, allowsSelector, patternsOf } from '../grants.js'
 import { cursorsWithin, topicsWithin } from './visible-lists.js'
 
 const allRights: readonly Right[] = ['read', 'append', 'consume', 'admin']

@@ -6,7 +6,7 @@
  */
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 import type { Identity } from '../identity.js'
-import { includes } from './grants.js'
+import { includes } from '../grants.js'
 
 export interface RunningCall {
   readonly identity: Identity

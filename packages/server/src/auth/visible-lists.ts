@@ -6,7 +6,7 @@
 import type { CursorDescription, OwnCursorsOptions, TopicsOptions } from '@goethe/core'
 import { checkCursors, checkTopics, nameOfPrefix } from '@goethe/core/contract'
 import type { ServedLog } from '../store/served-log.js'
-import type { TopicPattern } from './grants.js'
+import type { TopicPattern } from '../grants.js'
 
 /**
  * Returns a page of the topics that match one of the patterns. Throws ArgumentError for invalid

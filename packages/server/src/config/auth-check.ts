@@ -1,6 +1,6 @@
 /** Finds entries of `auth` that are valid in themselves but can never have an effect. */
 import { createHash } from 'node:crypto'
-import { canMatch } from '../auth/grants.js'
+import { canMatch } from '../grants.js'
 import type { AuthConfig } from './config-auth.js'
 
 const emptyHash = createHash('sha256').digest('hex')

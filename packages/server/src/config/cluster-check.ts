@@ -1,6 +1,6 @@
 /** Checks that the settings of a cluster fit together. */
 import type { Config } from './config.js'
-import { memberOf } from '../cluster/member-name.js'
+import { memberOf } from './member-name.js'
 import { isLoopback } from './loopback.js'
 
 /** Returns a sentence for each conflict between the settings. */

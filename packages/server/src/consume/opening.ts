@@ -1,5 +1,5 @@
 import { checkCursorTopics } from '@goethe/core/contract'
-import { allows, allowsSelector } from '../auth/grants.js'
+import { allows, allowsSelector } from '../grants.js'
 import type { Identity } from '../identity.js'
 
 /**

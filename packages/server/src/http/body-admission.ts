@@ -7,7 +7,7 @@ import { Transform } from 'node:stream'
 import { GoetheError } from '@goethe/core'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { forbidden, refusalOf } from '../auth/authorized-log.js'
-import { allowsSomewhere } from '../auth/grants.js'
+import { allowsSomewhere } from '../grants.js'
 import type { ServerContext } from '../server-context.js'
 import { SlowInput } from '../limits/slow-input.js'
 

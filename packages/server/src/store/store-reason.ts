@@ -1,6 +1,6 @@
 /** Explains problems of the store, with only the details that the caller may know. */
 import type { GoetheErrorCode } from '@goethe/core'
-import { allowsAll } from '../auth/grants.js'
+import { allowsAll } from '../grants.js'
 import type { Identity } from '../identity.js'
 import type { StoreState } from './log-store.js'
 

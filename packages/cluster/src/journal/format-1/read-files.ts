@@ -2,11 +2,11 @@
 import type { GoetheError } from '@goethe/core'
 import type { EpochHistory } from '../../replica/epoch-history.js'
 import { type Position, origin } from '../../replica/position.js'
-import type { Disk } from '../disk.js'
+import type { Disk } from '../../disk/disk.js'
 import type { EarlierMeta } from '../journal-meta.js'
 import { damagedJournal } from '../journal-records.js'
 import type { StoredEntry } from '../stored-entry.js'
-import { readWhole } from '../whole-file.js'
+import { readWhole } from '../../disk/whole-file.js'
 import { type Group, decodeGroup, groupBytes } from './group.js'
 import {
   decodeSegmentHeader,

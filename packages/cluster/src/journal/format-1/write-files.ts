@@ -1,7 +1,7 @@
 /** Writes a journal in format 1, so that a version that knows no other one can run the member again. */
 import { randomInt } from 'node:crypto'
 import type { EpochHistory } from '../../replica/epoch-history.js'
-import type { Disk } from '../disk.js'
+import type { Disk } from '../../disk/disk.js'
 import { type JournalMeta, writeMeta } from '../journal-meta.js'
 import type { StoredEntry } from '../stored-entry.js'
 import { encodeGroup } from './group.js'

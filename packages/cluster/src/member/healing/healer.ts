@@ -8,7 +8,7 @@ import type { ReplicaStatus } from '../../replica/status.js'
 import type { MemberStorage } from '../member-storage.js'
 import { pause } from '../pause.js'
 import type { HealingListener } from '../replica-listener.js'
-import type { SnapshotChunk, SnapshotSource } from '../snapshot-source.js'
+import type { SnapshotChunk, SnapshotSource } from '../../snapshot-source.js'
 import { adoptCopy, advanceCopy } from './healed-copy.js'
 
 interface HealerOptions {

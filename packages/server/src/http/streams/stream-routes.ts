@@ -20,7 +20,7 @@ import {
 import { itemCosts } from '@goethe/protocol'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { refusalOf } from '../../auth/authorized-log.js'
-import { allows } from '../../auth/grants.js'
+import { allows } from '../../grants.js'
 import { spenderOf } from '../body-cost.js'
 import { contentTypeOf } from '../content-type.js'
 import { answers, consistencyProperties } from '../schemas.js'

@@ -1,6 +1,6 @@
 /** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. */
 import { type CheckedSelector, nameBytes } from '@goethe/core/contract'
-import type { Grant, Right } from '../identity.js'
+import type { Grant, Right } from './identity.js'
 
 /** The topics that a pattern matches. */
 export type TopicPattern = { topic: string } | { prefix: string }

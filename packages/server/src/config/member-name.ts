@@ -1,5 +1,5 @@
 import { hostname } from 'node:os'
-import type { Config } from '../config/config.js'
+import type { Config } from './config.js'
 
 /**
  * Returns the name of this member. Default: the host name, which in Kubernetes is the name of the

@@ -1,4 +1,4 @@
-import type { Position } from '../replica/position.js'
+import type { Position } from './replica/position.js'
 
 /** Keys and values of a store, ascending by key. */
 export type SnapshotEntry = readonly [key: Uint8Array, value: Uint8Array]
