@@ -7,7 +7,7 @@ import { exitCode } from './output/exit-code.js'
 import { exitCodeOf } from './output/failure.js'
 import { type FormatOptions, isJson } from './log-command.js'
 import { escapeControls } from './output/payload.js'
-import { formatCount, plural } from './arguments/quantity.js'
+import { formatCount, plural } from './output/quantity-text.js'
 import type { Shell } from './shell.js'
 
 /**

@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '@goethe/client'
-import { formatDuration } from './arguments/duration.js'
-import { formatCount } from './arguments/quantity.js'
+import { formatDuration } from './output/duration-text.js'
+import { formatCount } from './output/quantity-text.js'
 
 /** The progress of a member on its way into the in-sync set. */
 export interface Arrival {

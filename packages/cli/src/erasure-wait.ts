@@ -1,7 +1,8 @@
 /** Commands that redact or delete events end only when the old bytes have left the files. */
 import { type EventLogApi, isGoetheError } from '@goethe/core'
 import { Option } from 'commander'
-import { durationInWords, parseDuration } from './arguments/duration.js'
+import { parseDuration } from './arguments/duration.js'
+import { durationInWords } from './output/duration-text.js'
 import { Failure } from './output/failure.js'
 import type { Shell } from './shell.js'
 

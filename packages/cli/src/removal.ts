@@ -2,7 +2,7 @@
 import type { EventLogApi, Retention, TopicDescription } from '@goethe/core'
 import { cursorPages } from './cursor-pages.js'
 import { escapeControls } from './output/payload.js'
-import { formatCount, plural } from './arguments/quantity.js'
+import { formatCount, plural } from './output/quantity-text.js'
 import { formatTime } from './arguments/time.js'
 
 /** The `count` oldest events of a topic, and the last of them if there is one. */

@@ -6,7 +6,7 @@ import type { EventLogApi } from '@goethe/core'
 import { eventBytesMaxDefault } from '@goethe/core/contract'
 import { unreadable } from '@goethe/input'
 import { Failure, isExplained } from './output/failure.js'
-import { formatSize } from './arguments/quantity.js'
+import { formatSize } from './output/quantity-text.js'
 
 /** Reads a whole file. */
 export async function wholeFile(log: EventLogApi, path: string): Promise<Uint8Array> {

@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import type { ClusterRecord, Leader } from '../src/record.js'
 import type { Effect } from '../src/replica/effect.js'
-import { type DurableFacts } from '../src/replica/facts.js'
+import type { DurableFacts } from '../src/replica/durable-facts.js'
 import type { Input } from '../src/replica/input.js'
 import type { PeerMessageBody } from '../src/replica/messages.js'
 import {

@@ -1,8 +1,7 @@
 /** A replica with its record in a Lease and a disk that never fails. A test controls its time. */
 import type { Coordinator } from '../src/coordinator/coordinator.js'
 import type { Effect } from '../src/replica/effect.js'
-import type { DurableFacts } from '../src/replica/facts.js'
-import { noFacts } from '../src/replica/facts.js'
+import { type DurableFacts, noFacts } from '../src/replica/durable-facts.js'
 import { DrivenReplica } from './driven-replica.js'
 
 export class MemberOnLease {

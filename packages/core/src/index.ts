@@ -102,4 +102,4 @@ export type {
   VerifyOptions,
   VerifyStep,
 } from './api/upkeep-api.js'
-export type { OwnErasureOptions } from './upkeep/erasure/erasures.js'
+export type { OwnErasureOptions } from './upkeep/erasures.js'

@@ -32,14 +32,14 @@ import { SpaceRecovery } from './upkeep/space-recovery.js'
 import type { Store } from './store/store.js'
 import { StoreFormat } from './store/store-format.js'
 import { TopicStates } from './state/topic-state.js'
-import type { TrimContext } from './upkeep/trim.js'
+import type { TrimContext } from './upkeep/trim-context.js'
 import { WriteFeed } from './state/write-feed.js'
 import { Rewrites } from './upkeep/rewrites.js'
 import { TrimThrottle } from './upkeep/trim-throttle.js'
 import { TrimmedTopics } from './read/trimmed-topics.js'
 import { TopicDescriptions } from './read/topic-descriptions.js'
 import { ErasedTopics } from './state/erased-topics.js'
-import { Erasures } from './upkeep/erasure/erasures.js'
+import { Erasures } from './upkeep/erasures.js'
 
 export class LogParts {
   readonly store: Store

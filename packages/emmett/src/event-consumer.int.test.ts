@@ -7,8 +7,12 @@ import {
 import type { EventLogApi, GoetheError } from '@goethe/core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { logs } from '../tests-support/logs.js'
-import type { GoetheEventConsumer, GoetheHandlerContext } from './event-consumer.js'
-import { type GoetheEventStore, getGoetheEventStore } from './event-store.js'
+import type {
+  GoetheEventConsumer,
+  GoetheEventStore,
+  GoetheHandlerContext,
+} from './event-store-api.js'
+import { getGoetheEventStore } from './event-store.js'
 import type { GoetheReadEvent } from './recorded-event.js'
 
 type Counted = Event<'Counted', { count: number }>

@@ -1,7 +1,6 @@
 import {
   type AnyEvent,
   EmmettError,
-  type MessageConsumer,
   type MessageConsumerOptions,
   type ProjectorOptions,
   type ReactorOptions,
@@ -11,15 +10,15 @@ import {
 } from '@event-driven-io/emmett'
 import type { BasicLogApi } from '@goethe/core'
 import { CursorCheckpoints } from './cursor-checkpoints.js'
-import type { GoetheEventStore } from './event-store.js'
+import type {
+  GoetheEventConsumer,
+  GoetheEventStore,
+  GoetheHandlerContext,
+} from './event-store-api.js'
 import { type AnyProcessor, EventSubscription } from './event-subscription.js'
 import type { GoetheReadEventMetadata, ReplaceRedacted } from './recorded-event.js'
 
-/** What handlers get beside the events. */
-export type GoetheHandlerContext = { eventStore: GoetheEventStore }
-
-/** Passes the events of all streams to processors, in the order of the log, and waits for new ones. */
-export class GoetheEventConsumer implements MessageConsumer {
+export class EventConsumer implements GoetheEventConsumer {
   readonly consumerId: string
   readonly #log: BasicLogApi
   readonly #context: GoetheHandlerContext
@@ -27,7 +26,6 @@ export class GoetheEventConsumer implements MessageConsumer {
   readonly #replaceRedacted: ReplaceRedacted | undefined
   #running: Promise<void> | undefined
 
-  /** @internal Use `consumer()` of the event store. */
   constructor(
     log: BasicLogApi,
     eventStore: GoetheEventStore,
@@ -53,10 +51,6 @@ export class GoetheEventConsumer implements MessageConsumer {
     return this.#subscriptions.map(({ processor }) => processor)
   }
 
-  /**
-   * Adds a processor that calls `eachMessage` with each event. The log stores its position in a
-   * cursor over all topics, with `processorId` as its name.
-   */
   reactor<EventType extends AnyEvent = AnyEvent>(
     options: ReactorOptions<EventType, GoetheReadEventMetadata, GoetheHandlerContext>,
   ): AnyProcessor {
@@ -64,7 +58,6 @@ export class GoetheEventConsumer implements MessageConsumer {
     return this.#add(reactor({ ...options, checkpoints: checkpoints.checkpointer }), checkpoints)
   }
 
-  /** Adds a processor that updates a projection. Its position is stored as that of a reactor. */
   projector<EventType extends AnyEvent = AnyEvent>(
     options: ProjectorOptions<EventType, GoetheReadEventMetadata, GoetheHandlerContext>,
   ): AnyProcessor {
@@ -77,10 +70,6 @@ export class GoetheEventConsumer implements MessageConsumer {
     )
   }
 
-  /**
-   * Runs the processors. Resolves when all have stopped. If a handler fails, all stop, and `start`
-   * rejects with its error; the next `start` begins with the event that failed.
-   */
   start(): Promise<void> {
     this.#running ??= this.#run().finally(() => {
       this.#running = undefined
@@ -88,14 +77,12 @@ export class GoetheEventConsumer implements MessageConsumer {
     return this.#running
   }
 
-  /** Stops the processors after the events that they are handling. */
   async stop(): Promise<void> {
     await this.#stopAll()
     // The caller of `start` gets an error.
     await this.#running?.catch(() => undefined)
   }
 
-  /** Calls `stop()`. */
   close(): Promise<void> {
     return this.stop()
   }

@@ -19,7 +19,8 @@ import {
   evolve,
   initialState,
 } from '../tests-support/shopping-cart.js'
-import { type GoetheEventStore, getGoetheEventStore } from './event-store.js'
+import { getGoetheEventStore } from './event-store.js'
+import type { GoetheEventStore } from './event-store-api.js'
 import type { GoetheReadEvent } from './recorded-event.js'
 
 type Counted = Event<'Counted', { count: number }>

@@ -1,20 +1,14 @@
 import {
-  type AggregateStreamOptions,
-  type AggregateStreamResultWithGlobalPosition,
-  type AppendToStreamOptions,
-  type AppendToStreamResultWithGlobalPosition,
   type DefaultEventStoreOptions,
   type Event,
-  type EventStore,
-  type MessageConsumerOptions,
   type ReadStreamOptions,
   type ReadStreamResult,
   downcastRecordedMessages,
   tryPublishMessagesAfterCommit,
 } from '@event-driven-io/emmett'
-import type { Consistency, BasicLogApi } from '@goethe/core'
+import type { BasicLogApi, Consistency } from '@goethe/core'
 import { checkConsistencyOptions, checkOptions } from '@goethe/core/contract'
-import { GoetheEventConsumer } from './event-consumer.js'
+import { EventConsumer } from './event-consumer.js'
 import { appendExpecting } from './expected-version.js'
 import {
   type GoetheReadEvent,
@@ -25,21 +19,7 @@ import {
 } from './recorded-event.js'
 import { StreamReader } from './stream-reader.js'
 import { topicOf } from './stream-topic.js'
-
-/** An event store of Emmett whose streams are the topics of a log. */
-export interface GoetheEventStore extends EventStore<GoetheReadEventMetadata> {
-  aggregateStream<State, EventType extends Event, StoredType extends Event = EventType>(
-    streamName: string,
-    options: AggregateStreamOptions<State, EventType, GoetheReadEventMetadata, StoredType>,
-  ): Promise<AggregateStreamResultWithGlobalPosition<State>>
-  appendToStream<EventType extends Event, StoredType extends Event = EventType>(
-    streamName: string,
-    events: EventType[],
-    options?: AppendToStreamOptions<bigint, EventType, StoredType>,
-  ): Promise<AppendToStreamResultWithGlobalPosition>
-  /** Returns a consumer that passes the events of all streams to processors and projections. */
-  consumer(options?: MessageConsumerOptions): GoetheEventConsumer
-}
+import type { GoetheEventStore } from './event-store-api.js'
 
 /** Options of `getGoetheEventStore`. */
 export interface GoetheEventStoreOptions extends DefaultEventStoreOptions<GoetheEventStore> {
@@ -116,8 +96,7 @@ export function getGoetheEventStore(
       return (await reader.current(streamName)).lastId !== undefined
     },
 
-    consumer: (consumerOptions) =>
-      new GoetheEventConsumer(log, store, consumerOptions, replaceRedacted),
+    consumer: (consumerOptions) => new EventConsumer(log, store, consumerOptions, replaceRedacted),
   }
   return store
 }

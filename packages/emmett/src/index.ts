@@ -1,6 +1,9 @@
-export type { GoetheEventConsumer, GoetheHandlerContext } from './event-consumer.js'
-export { getGoetheEventStore } from './event-store.js'
-export type { GoetheEventStore, GoetheEventStoreOptions } from './event-store.js'
+export { type GoetheEventStoreOptions, getGoetheEventStore } from './event-store.js'
+export type {
+  GoetheEventConsumer,
+  GoetheEventStore,
+  GoetheHandlerContext,
+} from './event-store-api.js'
 export type {
   GoetheReadEvent,
   GoetheReadEventMetadata,

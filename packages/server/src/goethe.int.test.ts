@@ -9,7 +9,8 @@ import { FaultyLevel, holdNextWrite } from '../../core/tests-support/faulty-leve
 import { TestEventSource } from '../tests-support/event-source.js'
 import { tempFolder } from '../tests-support/temp-folder.js'
 import { startTestServer } from '../tests-support/test-server.js'
-import { type Config, defaultConfig } from './config/config.js'
+import type { Config } from './config/config.js'
+import { defaultConfig } from './config/read-config.js'
 import { startServer } from './goethe.js'
 import { createLogger } from './observe/log-writer.js'
 

@@ -1,3 +1,5 @@
+import type { DetailedPeerCertificate, PeerCertificate } from 'node:tls'
+
 /** A right of a caller in a topic; 'admin' on `*` also covers operations on the whole log. */
 export type Right = 'read' | 'append' | 'consume' | 'admin'
 
@@ -37,3 +39,20 @@ export const everybody: Identity = {
 
 /** The server itself, which alone may change its own topics. No credential leads to this object. */
 export const serverItself: Identity = { ...everybody }
+
+/** Headers or metadata of a call, names in lower case. */
+export type CallHeaders = Readonly<Record<string, string | readonly string[] | undefined>>
+
+/** A certificate that a client presented and that tls.clientCa has signed. */
+export type ClientCertificate = PeerCertificate | DetailedPeerCertificate
+
+/**
+ * Identifies a caller. Rejects with GOETHE_UNAUTHENTICATED if authentication is required and fails,
+ * and with GOETHE_LIMIT after too many failed attempts from the address.
+ */
+export type Identify = (
+  headers: CallHeaders,
+  certificate: ClientCertificate | undefined,
+  /** Returns the address of the client, without its port. Called only when it is needed. */
+  address: () => string,
+) => Promise<Identity>

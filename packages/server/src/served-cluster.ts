@@ -3,6 +3,7 @@ import { GoetheError } from '@goethe/core'
 import type { ClusterStatus } from '@goethe/protocol'
 import { allowsAll } from './grants.js'
 import type { Identity } from './identity.js'
+import { withoutPaths } from './without-paths.js'
 
 /** The cluster as the services use it. */
 export interface ServedCluster {
@@ -61,4 +62,13 @@ export function clusterOf(cluster: ServedCluster | undefined): ServedCluster {
 /** True if the caller may manage the whole log and the cluster. */
 export function isOperator({ grants }: Identity): boolean {
   return allowsAll(grants, 'admin', '')
+}
+
+/**
+ * Returns the part of the status for every identified caller: whether the cluster works, without
+ * details.
+ */
+export function publicPart(status: ClusterStatus): ClusterStatus {
+  const summary = status.summary.slice(0, 2).map(withoutPaths)
+  return { ...status, summary, concerns: [], coordinator: undefined, furthest: [], members: [] }
 }

@@ -1,34 +1,16 @@
 import type { Clock, GoetheError } from '@goethe/core'
-import type { DetailedPeerCertificate, PeerCertificate } from 'node:tls'
 import type { Admission } from './limits/admission.js'
 import type { RunningCalls } from './auth/running-calls.js'
 import type { Tickets } from './auth/tickets.js'
 import type { Config } from './config/config.js'
 import type { Connections } from './limits/connections.js'
-import type { Identity } from './identity.js'
+import type { Identify, Identity } from './identity.js'
 import type { Logger } from './observe/log-writer.js'
 import type { Metrics } from './observe/metrics.js'
 import type { ServedCluster } from './served-cluster.js'
 import type { ServedLog } from './store/served-log.js'
 import type { StoreState } from './store/log-store.js'
 import type { Tracing } from './observe/tracing.js'
-
-/** Headers or metadata of a call, names in lower case. */
-export type CallHeaders = Readonly<Record<string, string | readonly string[] | undefined>>
-
-/** A certificate that a client presented and that tls.clientCa has signed. */
-export type ClientCertificate = PeerCertificate | DetailedPeerCertificate
-
-/**
- * Identifies a caller. Rejects with GOETHE_UNAUTHENTICATED if authentication is required and fails,
- * and with GOETHE_LIMIT after too many failed attempts from the address.
- */
-export type Identify = (
-  headers: CallHeaders,
-  certificate: ClientCertificate | undefined,
-  /** Returns the address of the client, without its port. Called only when it is needed. */
-  address: () => string,
-) => Promise<Identity>
 
 /** The parts of a server that its services use. */
 export interface ServerContext {

@@ -1,5 +1,5 @@
 /** A whole server on a real store and real sockets, for tests. */
-import { defaultConfig } from '../src/config/config.js'
+import { defaultConfig } from '../src/config/read-config.js'
 import { type Server, type ServerDependencies, startServer } from '../src/goethe.js'
 import { createLogger } from '../src/observe/log-writer.js'
 import { type TempFolder, tempFolder } from './temp-folder.js'

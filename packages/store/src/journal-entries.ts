@@ -3,7 +3,7 @@
  * Each entry goes to a segment. When the member applies it, LevelDB gets pointers into that entry, so the
  * events are on the disk only once.
  */
-import type { Index } from './index-writer.js'
+import type { ClassicLevel } from 'classic-level'
 import type { Place, Pointers } from './pointer.js'
 import { startsWith } from './written-once.js'
 
@@ -47,7 +47,10 @@ export class JournalEntries {
   }
 
   /** Finds the segment of the oldest entry. No write may be in progress. */
-  async firstSegment(index: Index, pointers: Pointers): Promise<number | undefined> {
+  async firstSegment(
+    index: ClassicLevel<Uint8Array, Uint8Array>,
+    pointers: Pointers,
+  ): Promise<number | undefined> {
     const [first] = await index.iterator({ gte: this.#lowest, lt: this.#beyond, limit: 1 }).all()
     if (first === undefined) return undefined
     // An iterator skips a table that it cannot open, and reports that only at the end of its range.

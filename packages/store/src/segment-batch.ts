@@ -1,18 +1,21 @@
 import type { EventEmitter } from 'node:events'
-import { AbstractChainedBatch } from 'abstract-level'
-import type { SegmentLevel } from './segment-level.js'
-import type { WriteOperation, WriteOptions } from './writer.js'
 import type { Database } from '@goethe/core'
+import { AbstractChainedBatch, type AbstractLevel } from 'abstract-level'
+import type { WriteOperation, WriteOptions } from './writer.js'
 
 export type ByteOperations = Parameters<NonNullable<ReturnType<Database['batch']>['setBytes']>>[0]
 
-export class SegmentBatch<K, V> extends AbstractChainedBatch<SegmentLevel<K, V>, K, V> {
+export class SegmentBatch<
+  Level extends AbstractLevel<Uint8Array, K, V>,
+  K,
+  V,
+> extends AbstractChainedBatch<Level, K, V> {
   readonly #write: (operations: readonly WriteOperation[], options: WriteOptions) => Promise<void>
   #operations: WriteOperation[] = []
   #hasBytes = false
 
   constructor(
-    level: SegmentLevel<K, V>,
+    level: Level,
     write: (operations: readonly WriteOperation[], options: WriteOptions) => Promise<void>,
   ) {
     super(level)

@@ -1,10 +1,10 @@
 import {
   AbstractIterator,
   type AbstractIteratorOptions,
+  type AbstractLevel,
   type AbstractSeekOptions,
 } from 'abstract-level'
 import { type Later, closeLater, later } from './later.js'
-import type { SegmentLevel } from './segment-level.js'
 import { type ValueReader, checkIntact, damageOf } from './value-reader.js'
 
 type Entry = [key: Uint8Array, value: Uint8Array]
@@ -12,7 +12,11 @@ type Range = Pick<AbstractIteratorOptions<Uint8Array, Uint8Array>, 'gt' | 'gte' 
 type Below = AbstractIterator<any, Uint8Array, Uint8Array>
 
 /** Reads entries of LevelDB, and replaces pointers by their values. */
-export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, K, V> {
+export class SegmentIterator<
+  Level extends AbstractLevel<Uint8Array, K, V>,
+  K,
+  V,
+> extends AbstractIterator<Level, K, V> {
   #below: Later<Below>
   readonly #values: ValueReader
   readonly #bytesMax: number
@@ -28,7 +32,7 @@ export class SegmentIterator<K, V> extends AbstractIterator<SegmentLevel<K, V>, 
 
   /** `below` is a promise while LevelDB lacks earlier writes. `leave` is called when the iterator closes. */
   constructor(
-    level: SegmentLevel<K, V>,
+    level: Level,
     below: Later<Below>,
     values: ValueReader,
     options: AbstractIteratorOptions<Uint8Array, Uint8Array> & {

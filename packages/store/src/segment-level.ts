@@ -240,7 +240,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return this.#opened.index.hasMany(keys, await reading(snapshot))
   }
 
-  _iterator(options: IteratorOptions): SegmentIterator<K, V> {
+  _iterator(options: IteratorOptions): SegmentIterator<this, K, V> {
     const { index, segments, values, writer } = this.#opened
     const generation = segments.readers.enter()
     const leave = (): void => {
@@ -299,7 +299,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return true
   }
 
-  _chainedBatch(): SegmentBatch<K, V> {
+  _chainedBatch(): SegmentBatch<this, K, V> {
     return new SegmentBatch(this, (operations, options) => this.#write(operations, options))
   }
 

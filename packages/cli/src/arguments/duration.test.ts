@@ -1,12 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  durationInWords,
-  formatDuration,
-  parseAge,
-  parseDuration,
-  parsePositiveDuration,
-} from './duration.js'
+import { parseAge, parseDuration, parsePositiveDuration } from './duration.js'
+import { durationInWords, formatDuration } from '../output/duration-text.js'
 
 test.each([
   ['500ms', 500],

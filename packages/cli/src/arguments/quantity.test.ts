@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { formatSize, parseCount, parseSize, plural } from './quantity.js'
+import { parseCount, parseSize } from './quantity.js'
+import { formatSize, plural } from '../output/quantity-text.js'
 
 test.each([
   ['512', 512],

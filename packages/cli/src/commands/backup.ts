@@ -7,7 +7,7 @@ import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { Progress } from '../output/progress.js'
-import { formatSize, plural } from '../arguments/quantity.js'
+import { formatSize, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 type Options = LogCommandOptions & BackupRange & { skipDamaged?: true }

@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import { withCluster } from '../cluster-call.js'
-import { formatDuration } from '../arguments/duration.js'
+import { formatDuration } from '../output/duration-text.js'
 import { Failure } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'

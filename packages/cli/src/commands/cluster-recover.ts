@@ -6,7 +6,7 @@ import { Failure } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { escapeControls } from '../output/payload.js'
-import { formatCount } from '../arguments/quantity.js'
+import { formatCount } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 interface RecoverOptions extends LogCommandOptions {

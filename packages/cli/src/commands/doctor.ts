@@ -7,7 +7,7 @@ import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { placeOf } from '../log-place.js'
 import { withManual } from '../output/manual.js'
 import type { Colors } from '../output/output.js'
-import { plural } from '../arguments/quantity.js'
+import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { version } from '../version.js'
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
+import { createGzip } from 'node:zlib'
 import type { Position, TopicSelector } from '@goethe/core'
 import type { Command } from 'commander'
-import { createGzip } from 'node:zlib'
 import { countEvents } from '../all-topics.js'
 import { eventFields } from '../output/event-view.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
@@ -16,7 +16,7 @@ import {
   positionHelp,
   positionParser,
 } from '../arguments/position.js'
-import { plural } from '../arguments/quantity.js'
+import { plural } from '../output/quantity-text.js'
 import { Progress } from '../output/progress.js'
 import type { Shell } from '../shell.js'
 

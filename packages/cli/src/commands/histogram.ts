@@ -7,7 +7,7 @@ import { withLog } from '../open-log.js'
 import type { Output } from '../output/output.js'
 import { valueOfText } from '../arguments/parsed-text.js'
 import { idOrTimeParser, parseSelector } from '../arguments/position.js'
-import { formatCount, formatSize } from '../arguments/quantity.js'
+import { formatCount, formatSize } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, HistogramOptions {

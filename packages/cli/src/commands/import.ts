@@ -16,7 +16,7 @@ import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { Progress } from '../output/progress.js'
-import { plural } from '../arguments/quantity.js'
+import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { type AttributeOptions, attributesOfOptions } from '../arguments/attribute-options.js'
 

@@ -8,7 +8,7 @@ import {
 import { type Command, InvalidArgumentError } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseSelector } from '../arguments/position.js'
-import { plural } from '../arguments/quantity.js'
+import { plural } from '../output/quantity-text.js'
 import { confirm } from '../confirm.js'
 import { ifAllowed } from '../if-allowed.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'

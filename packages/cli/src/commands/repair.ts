@@ -1,6 +1,6 @@
 import type { RepairNote, RepairReport } from '@goethe/core/contract'
 import { Command } from 'commander'
-import { formatCount, plural } from '../arguments/quantity.js'
+import { formatCount, plural } from '../output/quantity-text.js'
 import { type FormatOptions, formatOptions, isJson } from '../log-command.js'
 import { placeOf } from '../log-place.js'
 import { exitCode } from '../output/exit-code.js'

@@ -9,7 +9,7 @@ import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { type PayloadForm, escapeControls, parsePayloadForm } from '../output/payload.js'
 import { positionHelp, positionParser } from '../arguments/position.js'
-import { plural } from '../arguments/quantity.js'
+import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { withTimesAgo } from '../arguments/times-ago.js'
 

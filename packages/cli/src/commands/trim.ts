@@ -7,7 +7,7 @@ import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { escapeControls } from '../output/payload.js'
 import { trimPositionParser } from '../arguments/position.js'
-import { plural } from '../arguments/quantity.js'
+import { plural } from '../output/quantity-text.js'
 import { removalBefore, removalText } from '../removal.js'
 import type { Shell } from '../shell.js'
 

@@ -6,7 +6,7 @@ import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { escapeControls } from '../output/payload.js'
 import { Progress } from '../output/progress.js'
-import { formatCount, plural } from '../arguments/quantity.js'
+import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 
 export function verifyCommand(shell: Shell): Command {

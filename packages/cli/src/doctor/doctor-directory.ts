@@ -2,10 +2,10 @@ import { constants } from 'node:fs'
 import { access, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type EventLog, isGoetheError } from '@goethe/core'
-import { formatDuration } from '../arguments/duration.js'
+import { formatDuration } from '../output/duration-text.js'
 import { messageOf } from '../output/failure.js'
 import { type Finding, bad, good, warning } from './finding.js'
-import { formatCount, formatSize } from '../arguments/quantity.js'
+import { formatCount, formatSize } from '../output/quantity-text.js'
 
 const freeBytesLow = 1_000_000_000
 const freeBytesMin = 100_000_000

@@ -1,7 +1,7 @@
 import { SingleBar } from 'cli-progress'
-import { formatDuration } from '../arguments/duration.js'
-import { formatCount, formatSize } from '../arguments/quantity.js'
-import type { Shell } from '../shell.js'
+import { formatDuration } from './duration-text.js'
+import { formatCount, formatSize } from './quantity-text.js'
+import type { Output } from './output.js'
 
 const units = { events: formatCount, entries: formatCount, bytes: formatSize } as const
 
@@ -22,12 +22,12 @@ export class Progress {
   readonly #options: ProgressOptions
   readonly #start = performance.now()
 
-  constructor(shell: Shell, options: ProgressOptions) {
+  constructor({ notes }: { readonly notes: Output }, options: ProgressOptions) {
     this.#options = options
-    if (!shell.notes.isTerminal) return
+    if (!notes.isTerminal) return
     const { total } = options
     this.#bar = new SingleBar({
-      stream: shell.notes.stream,
+      stream: notes.stream,
       format:
         total === undefined
           ? '{title}  {done}  {rate}'

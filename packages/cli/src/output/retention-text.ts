@@ -1,6 +1,6 @@
 import type { Retention } from '@goethe/core'
-import { durationInWords } from '../arguments/duration.js'
-import { formatCount, formatSize } from '../arguments/quantity.js'
+import { durationInWords } from './duration-text.js'
+import { formatCount, formatSize } from './quantity-text.js'
 
 /** Describes what a topic keeps, as the end of a sentence. */
 export function retentionText(retention: Retention | null): string {

@@ -3,10 +3,10 @@
  * whole. It has a CRC-32 in hexadecimal, a space, and JSON.
  */
 import { GoetheError } from '@goethe/core'
-import { type DurableFacts, noFacts } from '../replica/facts.js'
+import { type DurableFacts, noFacts } from '../replica/durable-facts.js'
 import type { Disk } from '../disk/disk.js'
 import { decodeChecked, encodeChecked, prepareWhole, readWhole } from '../disk/whole-file.js'
-import { segmentNumber } from './format-1/segment-header.js'
+import { segmentNumber } from './earlier-files.js'
 import { damagedJournal } from './journal-records.js'
 
 export interface JournalMeta {

@@ -6,7 +6,7 @@
 import { type Database, GoetheError } from '@goethe/core'
 import { isStoreDamage } from '../damage.js'
 import { EpochHistory } from '../replica/epoch-history.js'
-import type { DurableFacts } from '../replica/facts.js'
+import type { DurableFacts } from '../replica/durable-facts.js'
 import { JournalSizes, type SizeMark } from '../replica/journal-sizes.js'
 import { type Position, origin } from '../replica/position.js'
 import type { Disk } from '../disk/disk.js'

@@ -1,6 +1,6 @@
 /** Everything that a replica asks its driver to do. */
 import type { ClusterRecord } from '../record.js'
-import type { DurableFacts } from './facts.js'
+import type { DurableFacts } from './durable-facts.js'
 import type { AppendHeader, JournalEntry, PeerMessage } from './messages.js'
 import type { Position } from './position.js'
 

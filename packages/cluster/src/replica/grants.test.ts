@@ -7,7 +7,7 @@ import {
   storeOf,
 } from '../../tests-support/driven-replica.js'
 import { rulesOfMajority } from '../member/named-leader.js'
-import { noFacts } from './facts.js'
+import { noFacts } from './durable-facts.js'
 
 /** Member `a`, whose configuration names `namedLeader`. */
 const named = (namedLeader: string, facts = settledFacts) =>

@@ -7,10 +7,22 @@ import type { ClusterRecord, MemberStore } from '../record.js'
 import type { Context } from './context.js'
 import { CopiesWanted } from './copies-wanted.js'
 import type { FollowerProgress } from './follower-progress.js'
-import type { Leader } from './leader.js'
 import { lossesOf } from './losses.js'
 import { recordIsDisplaced } from './record-trouble.js'
 import { Removals } from './removals.js'
+import type { InSyncSet } from './in-sync-set.js'
+import type { FromLeader, Sender } from './messages.js'
+
+/** What the membership uses of its leader. */
+interface Lead {
+  readonly epoch: number
+  readonly markLsn: number
+  readonly leading: boolean
+  readonly set: InSyncSet
+  readonly followers: Map<string, FollowerProgress>
+  send(to: Sender, body: FromLeader): void
+  refuseHeld(reason: string): void
+}
 
 export class Membership {
   readonly #startedMs: number
@@ -28,7 +40,7 @@ export class Membership {
 
   constructor(
     private readonly context: Context,
-    private readonly leader: Leader,
+    private readonly leader: Lead,
   ) {
     this.#removals = new Removals(leader.set, context.options.rules)
     this.#copies = new CopiesWanted(leader.set, context.options.rules)

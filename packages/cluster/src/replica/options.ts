@@ -1,5 +1,5 @@
 /** The options of a replica, and the state that it starts from. */
-import type { DurableFacts } from './facts.js'
+import type { DurableFacts } from './durable-facts.js'
 import type { JournalContents } from './journal-index.js'
 import type { Rules } from './rules.js'
 

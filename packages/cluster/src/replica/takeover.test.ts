@@ -6,7 +6,7 @@ import {
   settledFacts,
   storeOf,
 } from '../../tests-support/driven-replica.js'
-import { noFacts } from './facts.js'
+import { noFacts } from './durable-facts.js'
 
 describe('a member that does not hear the leader', () => {
   it('asks for the next epoch only when its promise is on disk', () => {

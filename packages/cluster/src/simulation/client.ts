@@ -3,7 +3,7 @@
  * acknowledged.
  */
 import type { WriteAnswer } from './simulated-member.js'
-import type { World } from './world.js'
+import type { ClientWorld } from './client-world.js'
 
 /** The number of topics that clients append to. */
 export const topics = 2
@@ -19,7 +19,7 @@ export class Client {
 
   constructor(
     private readonly topic: number,
-    private readonly world: World,
+    private readonly world: ClientWorld,
   ) {
     this.#producer = world.nextProducer()
   }

@@ -4,7 +4,7 @@
  */
 import { topics } from './client.js'
 import type { WriteAnswer } from './simulated-member.js'
-import type { World } from './world.js'
+import type { ClientWorld } from './client-world.js'
 
 export class Consumer {
   /** The last event that it has handled, by the sequence in its topic. */
@@ -14,7 +14,7 @@ export class Consumer {
 
   constructor(
     private readonly consumer: number,
-    private readonly world: World,
+    private readonly world: ClientWorld,
   ) {}
 
   start(): void {

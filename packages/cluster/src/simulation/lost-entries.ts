@@ -7,10 +7,10 @@
  * disk, because nothing that it knows could keep it from leading.
  */
 import type { PeerMessage } from '../replica/messages.js'
-import type { SimulatedMember } from './simulated-member.js'
-import type { World } from './world.js'
+import type { Loss, SimulatedMember } from './simulated-member.js'
+import type { FaultWorld } from './fault-world.js'
 
-export class LostEntries {
+export class LostEntries implements Loss {
   readonly storeId: string
   /**
    * The last committed entry that the store may lack; infinite until the leader knows of the loss.
@@ -20,7 +20,7 @@ export class LostEntries {
   readonly #before: string
 
   constructor(
-    private readonly world: World,
+    private readonly world: FaultWorld,
     private readonly member: SimulatedMember,
   ) {
     this.storeId = member.disk.storeId
@@ -67,7 +67,7 @@ export class LostEntries {
 }
 
 /** Returns false if this fault is not possible at this moment. */
-export function loseEntries(world: World, member: SimulatedMember): boolean {
+export function loseEntries(world: FaultWorld, member: SimulatedMember): boolean {
   const { coordinator, ledger, random, timeline } = world
   const { disk, replica } = member
   if (coordinator.record === undefined || world.inDoubt || !world.mayLose(disk.storeId))

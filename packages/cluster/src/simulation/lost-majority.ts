@@ -6,9 +6,9 @@
  * everything that comes after, must satisfy the invariants as before.
  */
 import type { SimulatedMember } from './simulated-member.js'
-import type { World } from './world.js'
+import type { FaultWorld } from './fault-world.js'
 
-export function loseMajority(world: World): void {
+export function loseMajority(world: FaultWorld): void {
   const { coordinator, ledger, timeline, random } = world
   const usable = world.lasting.filter(({ disk }) => !disk.damaged)
   if (coordinator.record === undefined || world.inDoubt || usable.length < 2) return
@@ -39,7 +39,7 @@ export function loseMajority(world: World): void {
 }
 
 /** Tries until the survivor leads, because the coordinator and the member may be away. */
-function recover(world: World, survivor: SimulatedMember): void {
+function recover(world: FaultWorld, survivor: SimulatedMember): void {
   const { storeId } = survivor.disk
   const sets = world.coordinator.possibleRecords.flatMap(({ inSync }) => inSync)
   const others = sets.filter((store) => store.storeId !== storeId && world.exists(store))

@@ -6,9 +6,9 @@
  */
 import type { ClusterRecord } from '../record.js'
 import type { SimulatedMember } from './simulated-member.js'
-import type { World } from './world.js'
+import type { FaultWorld } from './fault-world.js'
 
-export function loseRecord(world: World): void {
+export function loseRecord(world: FaultWorld): void {
   const { coordinator, timeline, random } = world
   const { record } = coordinator
   if (record === undefined || world.inDoubt) return
@@ -21,7 +21,7 @@ export function loseRecord(world: World): void {
 }
 
 /** Tries until there is a record, because the coordinator and the member may be away. */
-function recover(world: World, lost: ClusterRecord): void {
+function recover(world: FaultWorld, lost: ClusterRecord): void {
   const { coordinator, members, random, timeline } = world
   // There was a new record since, and perhaps it was deleted too. Then other stores may have been
   // in sync.

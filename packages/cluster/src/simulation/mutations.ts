@@ -2,7 +2,7 @@
  * Each mutation breaks a rule of the design on purpose. Some seed among the first few thousand must
  * notice it: a check that has never found a mistake proves nothing.
  */
-import { noFacts } from '../replica/facts.js'
+import { noFacts } from '../replica/durable-facts.js'
 import type { Rules } from '../replica/rules.js'
 import type { Mutation } from './world.js'
 

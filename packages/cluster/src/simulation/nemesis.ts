@@ -9,12 +9,12 @@ import type { SimulatedDisk } from './simulated-disk.js'
 import type { SimulatedMember } from './simulated-member.js'
 import { calmCoordinator } from './simulated-coordinator.js'
 import { calmNetwork } from './simulated-network.js'
-import type { World } from './world.js'
+import type { FaultWorld } from './fault-world.js'
 
 export class Nemesis {
   #over = false
 
-  constructor(private readonly world: World) {}
+  constructor(private readonly world: FaultWorld) {}
 
   start(): void {
     const { network, coordinator, plan, members, random } = this.world

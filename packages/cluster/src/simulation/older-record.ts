@@ -9,10 +9,10 @@
  */
 import type { ClusterRecord } from '../record.js'
 import type { SimulatedMember } from './simulated-member.js'
-import type { World } from './world.js'
+import type { FaultWorld } from './fault-world.js'
 
 /** Returns false if this fault is not possible at this moment. */
-export function putRecordBack(world: World): boolean {
+export function putRecordBack(world: FaultWorld): boolean {
   const { coordinator, ledger, members, random, timeline } = world
   const { record } = coordinator
   if (record?.leader === undefined || world.inDoubt) return false

@@ -4,11 +4,10 @@
  * The writer sees a write at once, but the write is safe only some time later. A crash loses
  * everything from some point on that was not safe, perhaps from the middle of a write.
  */
-import type { DurableFacts } from '../replica/facts.js'
-import { noFacts } from '../replica/facts.js'
+import { type DurableFacts, noFacts } from '../replica/durable-facts.js'
 import type { JournalEntry } from '../replica/messages.js'
 import type { RestoredState } from '../replica/options.js'
-import { origin, type Position } from '../replica/position.js'
+import { type Position, origin } from '../replica/position.js'
 import type { Random } from './random.js'
 
 export type Write =

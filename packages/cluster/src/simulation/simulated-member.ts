@@ -2,13 +2,19 @@
 import { unreachable } from '@goethe/core'
 import type { Effect } from '../replica/effect.js'
 import type { Input } from '../replica/input.js'
-import type { Sender } from '../replica/messages.js'
+import type { PeerMessage, Sender } from '../replica/messages.js'
 import { Replica } from '../replica/replica.js'
 import { LogModel } from './log-model.js'
 import type { Payload, WriteRequest } from './payload.js'
 import { SimulatedDisk, type Write } from './simulated-disk.js'
-import { check, Violation } from './violation.js'
-import type { World } from './world.js'
+import { Violation, check } from './violation.js'
+import type { Random } from './random.js'
+import type { Plan } from './plan.js'
+import type { Rules } from '../replica/rules.js'
+import type { Timeline } from './timeline.js'
+import type { SimulatedNetwork } from './simulated-network.js'
+import type { SimulatedCoordinator } from './simulated-coordinator.js'
+import type { Ledger } from './ledger.js'
 
 /** The outcome of a write, as far as its client learns it. */
 export type WriteAnswer =
@@ -21,6 +27,35 @@ export type WriteAnswer =
 interface Waiting {
   readonly payload: Payload
   readonly answers: ((answer: WriteAnswer) => void)[]
+}
+
+/** What is around a member. */
+export interface MemberWorld {
+  readonly random: Random
+  readonly plan: Plan
+  readonly rules: Rules
+  readonly reusesStoreIds: boolean
+  readonly forgetsNumbers: boolean
+  readonly timeline: Timeline
+  readonly members: readonly SimulatedMember[]
+  readonly network: SimulatedNetwork
+  readonly coordinator: SimulatedCoordinator
+  readonly ledger: Ledger
+  /** Members whose disks have too little room for writes. */
+  readonly shortOfRoom: Set<string>
+  /** A store that has lost safe entries, until it has them again or does not count any more. */
+  loss: Loss | undefined
+  member(name: string): SimulatedMember | undefined
+  trace(line: () => string): void
+}
+
+/** A store that has lost entries; see `lost-entries.ts`. */
+export interface Loss {
+  readonly storeId: string
+  readonly mayLackLsn: number
+  readonly over: boolean
+  heard(by: SimulatedMember, message: PeerMessage): void
+  replace(): void
 }
 
 export class SimulatedMember {
@@ -47,7 +82,7 @@ export class SimulatedMember {
 
   constructor(
     readonly name: string,
-    private readonly world: World,
+    private readonly world: MemberWorld,
   ) {
     this.disk = new SimulatedDisk(`${name}/1`)
   }

@@ -5,15 +5,15 @@ import type { ClusterRecord, MemberStore } from '../record.js'
 import { Client, topics } from './client.js'
 import { Consumer } from './consumer.js'
 import { Ledger } from './ledger.js'
-import type { LostEntries } from './lost-entries.js'
 import { Nemesis } from './nemesis.js'
-import { makePlan, type Plan } from './plan.js'
+import { type Plan, makePlan } from './plan.js'
 import { Random } from './random.js'
 import { SimulatedCoordinator } from './simulated-coordinator.js'
-import { SimulatedMember } from './simulated-member.js'
+import { type Loss, SimulatedMember } from './simulated-member.js'
 import { SimulatedNetwork } from './simulated-network.js'
 import { Timeline } from './timeline.js'
 import { check } from './violation.js'
+import type { FaultWorld } from './fault-world.js'
 
 /** A rule that is broken on purpose. */
 export interface Mutation {
@@ -32,7 +32,7 @@ export interface WorldOptions {
   readonly trace?: ((line: string) => void) | undefined
 }
 
-export class World {
+export class World implements FaultWorld {
   readonly random: Random
   readonly plan: Plan
   readonly rules: Rules
@@ -45,7 +45,6 @@ export class World {
   readonly ledger: Ledger
   /** Names that discovery has found. */
   readonly discovered = new Set<string>()
-  /** The share of answers that get lost between members and clients. */
   clientLoss = 0.05
   /** The share of writes that go to any member although a leader is known. */
   clientErrors = 0.1
@@ -55,11 +54,8 @@ export class World {
   readonly removing = new Set<string>()
   /** The store that an operator wants to lead, until it does. */
   survivor: string | undefined
-  /** A store that has lost safe entries, until it has them again or does not count any more. */
-  loss: LostEntries | undefined
-  /** Members whose disks have too little room for writes. */
+  loss: Loss | undefined
   readonly shortOfRoom = new Set<string>()
-  /** Whether clients begin no new writes. */
   quiet = false
   steps = 0
   #attempts = 0
@@ -149,7 +145,6 @@ export class World {
     return this.#producers
   }
 
-  /** The member that a client asks: mostly a leader, sometimes any member. */
   likelyLeader(): SimulatedMember {
     const leaders = this.members.filter(({ leading }) => leading)
     const known = leaders.length > 0 && !this.random.chance(this.clientErrors)

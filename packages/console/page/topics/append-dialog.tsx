@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
-import type { ActionDialogProps } from './topic-actions.js'
+import type { ActionDialogProps } from './action-props.js'
 import { tagsOfText } from './tag-list.js'
 
 export function AppendDialog({ topic, onChange, onClose }: ActionDialogProps): JSX.Element {

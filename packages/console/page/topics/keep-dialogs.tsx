@@ -9,7 +9,7 @@ import type { Cursor, StoredEvent } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
-import type { ActionDialogProps } from './topic-actions.js'
+import type { ActionDialogProps } from './action-props.js'
 
 export function RetentionDialog(props: ActionDialogProps): JSX.Element {
   const { topic, description, onChange, onClose } = props

@@ -1,15 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { TopicDescription } from '../server/answers.js'
 import { may } from '../server/rights.js'
+import type { TopicActionsProps } from './action-props.js'
 import { AppendDialog } from './append-dialog.js'
 import { DeleteDialog, RetentionDialog, TrimDialog } from './keep-dialogs.js'
-
-interface TopicActionsProps {
-  readonly topic: string
-  readonly description: TopicDescription | undefined
-  readonly onChange: () => void
-}
 
 const actions = [
   { name: 'Append', right: 'append', Dialog: AppendDialog },
@@ -46,8 +40,4 @@ export function TopicActions(props: TopicActionsProps): JSX.Element {
       )}
     </div>
   )
-}
-
-export interface ActionDialogProps extends TopicActionsProps {
-  readonly onClose: () => void
 }

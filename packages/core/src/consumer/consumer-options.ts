@@ -4,12 +4,17 @@ import { type CursorTopics, checkCursorTopics } from '../arguments/cursor-topics
 import { checkLabel } from '../arguments/event-label.js'
 import { checkQuery } from '../arguments/event-query.js'
 import type { TopicSelector } from '../api/read-api.js'
-import type { ConsumerSettings } from './consumer.js'
 import { ArgumentError } from '../errors.js'
 import { nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
+import type { AbortSignalLike } from '../api/abort-signal.js'
+import type { InstanceOptions } from './group-instance.js'
 
 export const ackTimeoutMsDefault = 30_000
+
+export interface ConsumerSettings extends InstanceOptions {
+  signal: AbortSignalLike | undefined
+}
 
 /** The checked arguments of a consumer, with their defaults. */
 export interface CheckedConsumer extends ConsumerSettings {

@@ -1,17 +1,13 @@
-import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
+import { onAbort } from '../api/abort-signal.js'
 import type { Delivery, NackOptions } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
-import { checkNack } from './consumer-options.js'
+import { type ConsumerSettings, checkNack } from './consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { GoetheError, abortedError } from '../errors.js'
 import { ConsumerShell } from './consumer-shell.js'
-import type { GroupInstance, Held, InstanceOptions } from './group-instance.js'
+import type { GroupInstance, Held } from './group-instance.js'
 import { ownEvents } from '../format/own-events.js'
 import type { LogEvent } from '../api/log-event.js'
-
-export interface ConsumerSettings extends InstanceOptions {
-  signal: AbortSignalLike | undefined
-}
 
 /** One instance of a consumer; see `ConsumerApi`. */
 export class Consumer extends ConsumerShell<OwnDelivery> {

@@ -6,7 +6,8 @@ import { decodeCursor } from '../format/cursor-entry.js'
 import { type KeyRange, compareBytes, within } from '../store/keyspace.js'
 import { nameBytes } from '../arguments/names.js'
 import { reading } from '../store/stored-entry.js'
-import { type TrackContext, lagOf, trackOf } from './track.js'
+import { type TrackContext, lagOf } from './track.js'
+import { trackOf } from './track-of.js'
 
 /** Options that only an embedded log has. */
 export interface OwnCursorsOptions extends CursorsOptions {

@@ -27,7 +27,8 @@ import { checkSession } from './cursor-session.js'
 import { GoetheError } from '../errors.js'
 import { type CheckedPosition, type CheckedSelector, checkPosition } from '../arguments/position.js'
 import type { StoreOperation } from '../store/store.js'
-import { type Track, type TrackContext, lagOf, trackOf } from './track.js'
+import { type Track, type TrackContext, lagOf } from './track.js'
+import { trackOf } from './track-of.js'
 import { withJson } from '../api/result-json.js'
 
 /** The parts of the log that a cursor uses. */

@@ -3,13 +3,10 @@
  * their ids.
  */
 import type { EventReference } from '../api/cursor-api.js'
-import type { CursorTopics } from '../arguments/cursor-topics.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { LogEvent } from '../api/log-event.js'
-import { LogTrack } from './log-track.js'
-import { TopicTrack } from './topic-track.js'
 
 export interface Track {
   /**
@@ -46,10 +43,4 @@ export interface TrackContext {
   lastId(): bigint
   /** Reads the event with this id, if it still exists. */
   readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
-}
-
-export function trackOf(context: TrackContext, { selector }: CursorTopics): Track {
-  return selector.type === 'topic'
-    ? new TopicTrack(context, selector.topic)
-    : new LogTrack(context, selector)
 }

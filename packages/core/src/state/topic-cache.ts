@@ -86,14 +86,6 @@ function keyOf(topic: string): string {
   return `topic:${topic}`
 }
 
-/** True if a topic is short enough to be read and kept as a whole, as far as its state tells. */
-export function isShort({ lastSequence, bytes, trimmed }: TopicState): boolean {
-  return (
-    lastSequence - trimmed.sequence <= shortTopicEventsMax &&
-    bytes - trimmed.bytes <= shortTopicBytesMax
-  )
-}
-
 /** True if there are too many events to keep them in memory. */
 export function isTooLong({ events, bytes }: Pick<JoinedBlocks, 'events' | 'bytes'>): boolean {
   return events > shortTopicEventsMax || bytes > 2 * shortTopicBytesMax

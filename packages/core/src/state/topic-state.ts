@@ -3,7 +3,7 @@ import type { Block } from '../format/block.js'
 import { damageError } from '../errors.js'
 import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
-import { topicStatesMax } from '../limits.js'
+import { shortTopicBytesMax, shortTopicEventsMax, topicStatesMax } from '../limits.js'
 import { LoadedStates } from './loaded-states.js'
 import { nameBytes } from '../arguments/names.js'
 import type { Store } from '../store/store.js'
@@ -11,7 +11,6 @@ import { blockAt, decoded, reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { readSmallRange } from '../store/small-range.js'
-import { isShort } from './topic-cache.js'
 import { TopicCensus } from './topic-census.js'
 
 export interface FirstEvent extends EventReference {
@@ -240,5 +239,13 @@ function checkEnd(
   throw damageError(
     `The last events of topic '${state.topic}' are missing, up to sequence ${entry.lastSequence}`,
     { details: { topic: state.topic } },
+  )
+}
+
+/** True if a topic is short enough to be read and kept as a whole, as far as its state tells. */
+export function isShort({ lastSequence, bytes, trimmed }: TopicState): boolean {
+  return (
+    lastSequence - trimmed.sequence <= shortTopicEventsMax &&
+    bytes - trimmed.bytes <= shortTopicBytesMax
   )
 }

@@ -14,7 +14,8 @@ import { StoredBeside } from './stored-beside.js'
 import { reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, encodeTopicRecord } from '../format/topic-record.js'
 import type { TopicStates } from '../state/topic-state.js'
-import { type TrimContext, deleteTopic, trimThrough } from './trim.js'
+import { deleteTopic, trimThrough } from './trim.js'
+import type { TrimContext } from './trim-context.js'
 
 export interface RecordsContext {
   store: Store

@@ -7,7 +7,7 @@ import { blockAt } from '../store/stored-entry.js'
 import { damageAround } from '../store/damaged-range.js'
 import { damagedBytes } from './damaged-bytes.js'
 import type { TopicState } from '../state/topic-state.js'
-import type { TrimContext } from './trim.js'
+import type { TrimContext } from './trim-context.js'
 
 interface BeyondRetention {
   /** Events up to this id exceed a limit; undefined if none does. */

@@ -7,7 +7,8 @@ import { beyondRetention } from './retention-bounds.js'
 import type { RetentionTime } from './retention-time.js'
 import { reading } from '../store/stored-entry.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
-import { type TrimContext, trimTopic } from './trim.js'
+import { trimTopic } from './trim.js'
+import type { TrimContext } from './trim-context.js'
 
 interface RetentionListener {
   trim(topic: string, result: TrimResult): void

@@ -5,7 +5,7 @@ import { ArgumentError, assert } from '../errors.js'
 import { describeValue } from '../arguments/names.js'
 import { existingTopic } from '../read/topic-catalog.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
-import type { TrimContext } from './trim.js'
+import type { TrimContext } from './trim-context.js'
 
 /** Throws ArgumentError for an invalid retention. */
 export function checkRetention(retention: Retention | null): Retention | null {

@@ -4,10 +4,8 @@
  * limited number of blocks in one atomic batch, so a crash between two steps leaves a shorter trim.
  */
 import type { TrimResult } from '../api/topic-api.js'
-import type { Rewrites } from './rewrites.js'
 import { planTrim } from './trim-plan.js'
-import type { Committer } from '../append/committer.js'
-import { type HoldContext, firstHold, firstReplayHold } from './trim-holds.js'
+import { firstHold, firstReplayHold } from './trim-holds.js'
 import { GoetheError } from '../errors.js'
 import { noteDeletion } from '../store/deletion-notes.js'
 import { within } from '../store/keyspace.js'
@@ -18,26 +16,8 @@ import { existingTopic } from '../read/topic-catalog.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
 import { decoded } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
-import type { Packs } from './packs.js'
-import type { TrimThrottle } from './trim-throttle.js'
 import { bareLettersPrefix, lettersPrefix, redactionsPrefix } from '../store/erasure-records.js'
-import type { Erasures } from './erasure/erasures.js'
-
-export interface TrimContext extends HoldContext {
-  committer: Committer
-  rewrites: Rewrites
-  erasures: Erasures
-  packs: Packs
-  throttle: TrimThrottle
-  /** The last id of the log. */
-  lastId(): bigint
-  /** UNIX nanoseconds. */
-  now(): bigint
-  /** Called while a topic is being deleted, because its cursors are deleted with it. */
-  forgetCursors(topic: string): void
-  /** Grows each time that a cursor begins to keep more events. */
-  holds(): number
-}
+import type { TrimContext } from './trim-context.js'
 
 /** Removes the events with an id up to `throughId`, but none that a consumer holds. */
 export async function trimTopic(

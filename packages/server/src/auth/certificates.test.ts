@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ClientCertificate } from '../server-context.js'
+import type { ClientCertificate } from '../identity.js'
 import { Certificates, namesOf } from './certificates.js'
 
 const grants = [{ topics: '*', rights: ['read' as const] }]

@@ -1,7 +1,6 @@
 /** Identifies callers by the certificate of their connection. */
 import type { CertificateConfig } from '../config/config-auth.js'
-import { type Identity, callerName } from '../identity.js'
-import type { ClientCertificate } from '../server-context.js'
+import { type ClientCertificate, type Identity, callerName } from '../identity.js'
 
 /**
  * Finds the caller that a certificate belongs to. TLS has checked that its authority is trusted.

@@ -1,4 +1,3 @@
-import { Client, Metadata, credentials, status } from '@grpc/grpc-js'
 import {
   type ConsumeCommand,
   type ConsumeReport,
@@ -6,10 +5,11 @@ import {
   eventLogMethods,
   messages,
 } from '@goethe/protocol'
+import { Client, Metadata, credentials, status } from '@grpc/grpc-js'
 import { expect, test } from 'vitest'
 import { Conversation } from '../../tests-support/conversation.js'
 import { startTestServer } from '../../tests-support/test-server.js'
-import { defaultConfig } from '../config/config.js'
+import { defaultConfig } from '../config/read-config.js'
 import { methodDefinition } from '../grpc/method-definition.js'
 import type { Right } from '../identity.js'
 import { hashToken, newToken } from './tokens.js'

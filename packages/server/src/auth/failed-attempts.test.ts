@@ -1,9 +1,8 @@
 import { GoetheError } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
-import { defaultConfig } from '../config/config.js'
-import { everybody } from '../identity.js'
-import type { Identify } from '../server-context.js'
+import { defaultConfig } from '../config/read-config.js'
+import { type Identify, everybody } from '../identity.js'
 import { limitFailedAttempts, networkOf } from './failed-attempts.js'
 
 const known: Identify = ({ authorization }) =>

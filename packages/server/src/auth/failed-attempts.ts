@@ -6,7 +6,7 @@ import { isIPv6 } from 'node:net'
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 import type { Config } from '../config/config.js'
 import { RateLimit } from '../limits/rate-limit.js'
-import type { Identify } from '../server-context.js'
+import type { Identify } from '../identity.js'
 
 /**
  * Returns an `Identify` that rejects with GOETHE_LIMIT if an address fails more often than

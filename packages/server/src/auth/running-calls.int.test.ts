@@ -1,9 +1,9 @@
-import { status } from '@grpc/grpc-js'
 import { type Method, create, eventLogMethods, messages as m } from '@goethe/protocol'
+import { status } from '@grpc/grpc-js'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { type GrpcCaller, grpcCaller } from '../../tests-support/grpc-caller.js'
 import { type LimitedServer, startLimitedServer } from '../../tests-support/limited-server.js'
-import { defaultConfig } from '../config/config.js'
+import { defaultConfig } from '../config/read-config.js'
 import type { Grant } from '../identity.js'
 import { hashToken } from './tokens.js'
 

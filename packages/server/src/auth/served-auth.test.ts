@@ -1,6 +1,6 @@
 import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
-import { defaultConfig } from '../config/config.js'
+import { defaultConfig } from '../config/read-config.js'
 import { createLogger } from '../observe/log-writer.js'
 import { ServedAuth } from './served-auth.js'
 import { hashToken, newToken } from './tokens.js'

@@ -1,6 +1,7 @@
 import type { ClusterMemberStatus, MemberView } from '@goethe/cluster'
 import { describe, expect, it } from 'vitest'
-import { clusterStatus, publicPart } from './cluster-report.js'
+import { clusterStatus } from './cluster-report.js'
+import { publicPart } from '../served-cluster.js'
 
 type Replica = ClusterMemberStatus['replica']
 type View = ClusterMemberStatus['members']

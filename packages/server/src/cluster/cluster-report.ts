@@ -4,7 +4,6 @@
  */
 import type { ClusterMemberStatus, MemberView } from '@goethe/cluster'
 import type { ClusterMember, ClusterStatus } from '@goethe/protocol'
-import { withoutPaths } from '../store/store-reason.js'
 import { sentencesOf } from './cluster-sentences.js'
 import { whyNotWritable } from './why-not-writable.js'
 
@@ -41,15 +40,6 @@ function leaderOf({ replica, members }: ClusterMemberStatus): string | undefined
   const { role, leader = '', hearsLeader } = replica
   const isGone = role !== 'leader' && !hearsLeader && members.get(leader)?.suspected === true
   return isGone ? undefined : replica.leader
-}
-
-/**
- * Returns the part of the status for every identified caller: whether the cluster works, without
- * details.
- */
-export function publicPart(status: ClusterStatus): ClusterStatus {
-  const summary = status.summary.slice(0, 2).map(withoutPaths)
-  return { ...status, summary, concerns: [], coordinator: undefined, furthest: [], members: [] }
 }
 
 type Replica = ClusterMemberStatus['replica']

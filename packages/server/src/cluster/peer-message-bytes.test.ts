@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { defaultConfig, readConfig } from '../config/config.js'
+import { defaultConfig, readConfig } from '../config/read-config.js'
 import { peerMessageBytesMax } from './peer-message-bytes.js'
 
 const mebibyte = 1024 * 1024

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readConfig } from './config.js'
+import { readConfig } from './read-config.js'
 import { ConfigError } from './config-error.js'
 
 const three = ['goethe-0=a:1', 'goethe-1=b:1', 'goethe-2=c:1']

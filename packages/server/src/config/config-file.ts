@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { pathOfText } from '@goethe/core/contract'
-import { type Config, readConfig } from './config.js'
+import type { Config } from './config.js'
+import { readConfig } from './read-config.js'
 import { ConfigError } from './config-error.js'
 import type { ConfigSources } from './config-sources.js'
 

@@ -1,8 +1,7 @@
 /** The calls about the cluster. */
 import { clusterToMessage, create, messages } from '@goethe/protocol'
 import { forbidden } from '../auth/authorized-log.js'
-import { publicPart } from '../cluster/cluster-report.js'
-import { type ServedCluster, clusterOf, isOperator } from '../served-cluster.js'
+import { type ServedCluster, clusterOf, isOperator, publicPart } from '../served-cluster.js'
 import type { Call } from './grpc-call.js'
 
 export async function describeCluster({

@@ -1,10 +1,10 @@
 /** One gRPC call as the services see it: the caller, the log, and the signal that ends it. */
-import { Metadata, type ServiceError, type sendUnaryData } from '@grpc/grpc-js'
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
 import { detailsTrailer, encodeErrorDetails, goetheError, grpcStatusOf } from '@goethe/protocol'
-import type { Identity } from '../identity.js'
+import { Metadata, type ServiceError, type sendUnaryData } from '@grpc/grpc-js'
+import type { CallHeaders, Identity } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'
-import type { CallHeaders, ServerContext } from '../server-context.js'
+import type { ServerContext } from '../server-context.js'
 import { storeFailures } from '../store/store-reason.js'
 import { CallSignal, type CancellableCall } from './call-signal.js'
 

@@ -4,9 +4,9 @@ import type { TLSSocket } from 'node:tls'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Release } from '../limits/admission.js'
 import { addressOf } from '../limits/connections.js'
-import type { Identity } from '../identity.js'
+import type { ClientCertificate, Identity } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'
-import type { ClientCertificate, ServerContext } from '../server-context.js'
+import type { ServerContext } from '../server-context.js'
 import type { RequestSpan } from '../observe/tracing.js'
 
 export interface Call {

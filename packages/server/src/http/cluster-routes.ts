@@ -1,7 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { forbidden } from '../auth/authorized-log.js'
-import { publicPart } from '../cluster/cluster-report.js'
-import { clusterOf, isOperator } from '../served-cluster.js'
+import { clusterOf, isOperator, publicPart } from '../served-cluster.js'
 import type { ServerContext } from '../server-context.js'
 import { identifyCallers, sendJson } from './call.js'
 import { toJson } from './event-json.js'

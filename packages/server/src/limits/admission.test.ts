@@ -1,7 +1,7 @@
 import { manualClock } from '@goethe/core/testing'
 import { describe, expect, test } from 'vitest'
 import { Admission, stranger } from './admission.js'
-import { defaultConfig } from '../config/config.js'
+import { defaultConfig } from '../config/read-config.js'
 import { type Identity, everybody } from '../identity.js'
 
 const clock = manualClock()

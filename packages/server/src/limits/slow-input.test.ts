@@ -1,6 +1,6 @@
 import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
-import { defaultConfig } from '../config/config.js'
+import { defaultConfig } from '../config/read-config.js'
 import { SlowInput, stallMsMax } from './slow-input.js'
 
 const { keepalive } = defaultConfig({ keepaliveTimeMs: 2000, keepaliveTimeoutMs: 1000 })

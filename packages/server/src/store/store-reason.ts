@@ -3,6 +3,7 @@ import type { GoetheErrorCode } from '@goethe/core'
 import { allowsAll } from '../grants.js'
 import type { Identity } from '../identity.js'
 import type { StoreState } from './log-store.js'
+import { withoutPaths } from '../without-paths.js'
 
 /** Errors whose system messages callers do not get. The server's log has these messages. */
 export const storeFailures: ReadonlySet<GoetheErrorCode> = new Set([
@@ -24,12 +25,3 @@ export function storeReason(state: StoreState, identity: Identity | undefined): 
   if (!isForAdmin) return withoutPaths(reason)
   return cause === undefined ? reason : `${reason} (${cause})`
 }
-
-/** Replaces the paths of files in a reason. The server's own reasons name no topics. */
-export function withoutPaths(reason: string): string {
-  return reason.replaceAll(paths, 'a file of the server')
-}
-
-/** Matches paths in quotes, as Node.js writes them, and plain paths, but not the path of a URL. */
-const paths =
-  /'(?:\/|[a-z]:\\|\\\\)[^']+'|(?<![\w:/.])(?:\/[\w.@+~-]+){2,}\/?|(?:\b[a-z]:|\\)\\(?:[^\\'",;:\n]*\\)*[^\s'",;)]+/gi

@@ -4,7 +4,7 @@ import { blocksOf } from '../../../../../examples/snippets/byte-blocks.js'
 import { allEntries, openJournal } from '../../../tests-support/journals.js'
 import { MemoryDisk } from '../../../tests-support/memory-disk.js'
 import { encodeOperations } from '../../operation-codec.js'
-import { segmentName } from './segment-header.js'
+import { segmentName } from '../earlier-files.js'
 
 type Files = Record<string, Buffer>
 

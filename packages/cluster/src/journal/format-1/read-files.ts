@@ -8,12 +8,8 @@ import { damagedJournal } from '../journal-records.js'
 import type { StoredEntry } from '../stored-entry.js'
 import { readWhole } from '../../disk/whole-file.js'
 import { type Group, decodeGroup, groupBytes } from './group.js'
-import {
-  decodeSegmentHeader,
-  segmentHeaderBytes,
-  segmentName,
-  segmentNumber,
-} from './segment-header.js'
+import { decodeSegmentHeader, segmentHeaderBytes } from './segment-header.js'
+import { segmentName, segmentNumber } from '../earlier-files.js'
 import { tailAt } from './tail.js'
 
 interface Target {

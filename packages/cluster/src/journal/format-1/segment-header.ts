@@ -12,8 +12,8 @@
  */
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
-import type { Position } from '../../replica/position.js'
 import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
+import type { Position } from '../../replica/position.js'
 
 export const segmentHeaderBytes = 48
 const journalFormat = 1
@@ -66,17 +66,4 @@ export function decodeSegmentHeader(bytes: Uint8Array): SegmentHeader | undefine
     number: takeNumber(view, 16),
     previous: { lsn: takeNumber(view, 24), epoch: takeNumber(view, 32) },
   }
-}
-
-const suffix = '.journal'
-
-/** Returns the name of a segment's file. The names sort in the order of the segments. */
-export function segmentName(number: number): string {
-  return `${String(number).padStart(16, '0')}${suffix}`
-}
-
-/** Returns the number in the name of a segment's file, or undefined for any other file. */
-export function segmentNumber(name: string): number | undefined {
-  const match = /^(\d{16})\.journal$/.exec(name)
-  return match ? Number(match[1]) : undefined
 }

@@ -5,7 +5,8 @@ import type { Disk } from '../../disk/disk.js'
 import { type JournalMeta, writeMeta } from '../journal-meta.js'
 import type { StoredEntry } from '../stored-entry.js'
 import { encodeGroup } from './group.js'
-import { encodeSegmentHeader, segmentName } from './segment-header.js'
+import { encodeSegmentHeader } from './segment-header.js'
+import { segmentName } from '../earlier-files.js'
 
 interface Source {
   readonly meta: JournalMeta

@@ -7,7 +7,7 @@ import { GoetheError } from '../../errors.js'
 import { bareLettersPrefix } from '../../store/erasure-records.js'
 import { within } from '../../store/keyspace.js'
 import { textOfBytes } from '../../text/utf8.js'
-import type { TrimContext } from '../trim.js'
+import type { TrimContext } from '../trim-context.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 
 /** Rejects with GOETHE_CONFLICT while such dead letters of a topic may be left. Erases the trimmed ones. */

@@ -7,7 +7,7 @@ import { lettersNotedOperation } from '../../store/meta.js'
 import type { StoreOperation } from '../../store/store.js'
 import { decoded } from '../../store/stored-entry.js'
 import { textOfBytes } from '../../text/utf8.js'
-import type { TrimContext } from '../trim.js'
+import type { TrimContext } from '../trim-context.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 
 export async function noteEarlierLetters(context: TrimContext): Promise<void> {

@@ -12,7 +12,7 @@ import { readRedactionNote } from '../../store/erasure-records.js'
 import { appendId, within } from '../../store/keyspace.js'
 import type { Store } from '../../store/store.js'
 import type { StoreEntry } from '../../store/store-scan.js'
-import type { TrimContext } from '../trim.js'
+import type { TrimContext } from '../trim-context.js'
 import { redactStored } from './redact-block.js'
 
 /** The redacted events of a note that an export up to `afterId` may have with their content; undefined if it is newer. */

@@ -9,7 +9,7 @@ import { type EventSpan, redactionNote } from '../../store/erasure-records.js'
 import { within } from '../../store/keyspace.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import { replaceBlock } from '../rewrites.js'
-import type { TrimContext } from '../trim.js'
+import type { TrimContext } from '../trim-context.js'
 import type { Redactor } from '../../format/redaction-mark.js'
 
 /**

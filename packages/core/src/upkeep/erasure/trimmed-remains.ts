@@ -7,7 +7,7 @@ import { decodeTopicRecord } from '../../format/topic-record.js'
 import { deletesPerBatch } from '../../limits.js'
 import { type EventSpan, redactionNote } from '../../store/erasure-records.js'
 import { reading } from '../../store/stored-entry.js'
-import type { TrimContext } from '../trim.js'
+import type { TrimContext } from '../trim-context.js'
 import { blockFrom, rewrite } from './redact-block.js'
 
 /** Tells exports of a redaction, even if it has found trimmed events only. */

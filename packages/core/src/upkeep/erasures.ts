@@ -3,26 +3,26 @@
  * The log deletes it only after the old bytes have left the files, so the work survives a crash. Each member
  * of a cluster erases its own files, and deletes the obligation from its own copy.
  */
-import { onAbort } from '../../api/abort-signal.js'
-import type { ErasureOptions } from '../../api/upkeep-api.js'
-import type { Committer } from '../../append/committer.js'
-import { beyondAllIds } from '../../arguments/position.js'
-import type { Clock } from '../../clock.js'
-import { GoetheError, abortedError, isGoetheError } from '../../errors.js'
-import { closingErasureMs, compactionDelayMs, erasureRetryMsMax } from '../../limits.js'
-import { closedError } from '../../log-access.js'
+import { onAbort } from '../api/abort-signal.js'
+import type { ErasureOptions } from '../api/upkeep-api.js'
+import type { Committer } from '../append/committer.js'
+import { beyondAllIds } from '../arguments/position.js'
+import type { Clock } from '../clock.js'
+import { GoetheError, abortedError, isGoetheError } from '../errors.js'
+import { closingErasureMs, compactionDelayMs, erasureRetryMsMax } from '../limits.js'
+import { closedError } from '../log-access.js'
 import {
   type EventSpan,
   type Obligation,
   obligationEntry,
   obligationsPrefix,
   readObligation,
-} from '../../store/erasure-records.js'
-import { appendId, hexadecimalKey, within } from '../../store/keyspace.js'
-import type { EmptyRange } from '../../store/removed-events.js'
-import type { Store, StoreOperation } from '../../store/store.js'
-import { StoreCompaction } from '../../store/store-compaction.js'
-import { Pace } from '../pace.js'
+} from '../store/erasure-records.js'
+import { appendId, hexadecimalKey, within } from '../store/keyspace.js'
+import type { EmptyRange } from '../store/removed-events.js'
+import type { Store, StoreOperation } from '../store/store.js'
+import { StoreCompaction } from '../store/store-compaction.js'
+import { Pace } from './pace.js'
 import { eraseFiles } from './erase-files.js'
 
 /** Options of `waitForErasure` that only an embedded log has. */

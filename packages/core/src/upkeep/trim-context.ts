@@ -1,0 +1,22 @@
+import type { Rewrites } from './rewrites.js'
+import type { Committer } from '../append/committer.js'
+import type { HoldContext } from './trim-holds.js'
+import type { Packs } from './packs.js'
+import type { TrimThrottle } from './trim-throttle.js'
+import type { Erasures } from './erasures.js'
+
+export interface TrimContext extends HoldContext {
+  committer: Committer
+  rewrites: Rewrites
+  erasures: Erasures
+  packs: Packs
+  throttle: TrimThrottle
+  /** The last id of the log. */
+  lastId(): bigint
+  /** UNIX nanoseconds. */
+  now(): bigint
+  /** Called while a topic is being deleted, because its cursors are deleted with it. */
+  forgetCursors(topic: string): void
+  /** Grows each time that a cursor begins to keep more events. */
+  holds(): number
+}
