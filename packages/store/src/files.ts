@@ -87,8 +87,23 @@ export async function writeParts(
  * Returns how many bytes were written.
  */
 export function writePartsNow(file: number, parts: readonly Uint8Array[], offset: number): number {
-  return writevSync(file, parts.slice(0, partsMax), offset)
+  let done = 0
+  for (let from = 0, to = 0; from < parts.length; from = to) {
+    let bytes = 0
+    do bytes += parts[to++]!.length
+    while (to < parts.length && to - from < partsMax && bytes + parts[to]!.length <= callBytesMax)
+    const written = writevSync(file, parts.slice(from, to), offset + done)
+    done += written
+    if (written < bytes) break
+  }
+  return done
 }
+
+/**
+ * Two blocks and the head of their group. For a larger write, Linux takes large pieces of free memory. A virtual
+ * machine has often returned those to its host, and then the write takes four times as long.
+ */
+const callBytesMax = 288 * 1024
 
 /** The system takes only so many parts at once. */
 const partsMax = 1000

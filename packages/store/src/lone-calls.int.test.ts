@@ -100,3 +100,18 @@ it('reads what LevelDB does not have yet', async () => {
   expect(found?.map((value) => value?.toString())).toEqual(['Faust', 'Egmont', undefined])
   expect(await level.keys({ gte: 'b', lte: 'c' }).all()).toEqual(['b'])
 })
+
+it('writes a batch of 1 MB at once, two blocks in each system call', async () => {
+  await using folder = await tempFolder()
+  await using log = await openLog(folder.path, { durability: 'os' })
+  const events = Array.from({ length: 1000 }, (_, at) => new Uint8Array(1024).fill(at))
+  for (let count = 0; count < 2; count++) await log.append('orders', events)
+  const spies = [vi.spyOn(fs, 'writevSync'), vi.spyOn(fs, 'writev')]
+  syncBuiltinESMExports()
+  const { firstId } = await log.append('orders', events)
+  expect(spies.map(({ mock }) => mock.calls.length)).toEqual([4, 0])
+  const stored = await log.read('orders', { from: firstId }).toArray()
+  expect(Buffer.concat(stored.map(({ payload }) => payload)).equals(Buffer.concat(events))).toBe(
+    true,
+  )
+})
