@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import { EventEmitter } from 'events'
 import type TypedEmitter from 'typed-emitter'
 import type {
@@ -115,7 +116,8 @@ export class Client extends TypedEventEmitter implements EventLogApi {
       disconnected: (address, error) => this.emit('disconnect', { address, error }),
       reconnected: (address) => this.emit('reconnect', { address }),
     })
-    const producer = options.idempotent ? globalThis.crypto.randomUUID() : undefined
+    // Shorter than a UUID, because each append sends and stores it.
+    const producer = options.idempotent ? randomBytes(16).toString('base64url') : undefined
     this.#sender = new AppendSender(this.#connection, producer)
     this.cluster = new ClusterCalls(async (method, request) => {
       this.#assertOpen()

@@ -68,13 +68,10 @@ export class ReadSource implements RangeSource {
   #isComplete = false
   /** The answer to `load`, which `next` takes first. */
   #firstPage: Promise<ReadPage | undefined> | undefined
-  #leavePage: () => void = () => undefined
-  readonly #stopListening: () => void
+  #leavePage: ((nothing: undefined) => void) | undefined
+  #stopListening: (() => void) | undefined
   /** Releases the waiting appends; called once the end of the log is known. */
-  #letAppendsGo: () => void = () => undefined
-  readonly #onAbort = (): void => {
-    this.#stream?.leave()
-  }
+  readonly #letAppendsGo: (() => void) | undefined
 
   constructor(connection: Connection, request: ReadRequest) {
     this.#connection = connection
@@ -82,7 +79,6 @@ export class ReadSource implements RangeSource {
     this.#from = request.from
     this.#left = request.limit
     this.#mayUsePage = !request.follow && request.consistency === 'local'
-    this.#stopListening = connection.onEnd(request.signal, this.#onAbort)
     if (request.follow && request.from === 'end') this.#letAppendsGo = connection.gate.hold()
   }
 
@@ -114,7 +110,7 @@ export class ReadSource implements RangeSource {
         this.#deadline = deadlineOf(this.#connection)
         const { ranges, beganAfter } = next
         if (beganAfter !== undefined) this.#from = { after: beganAfter }
-        this.#letAppendsGo()
+        this.#letAppendsGo?.()
         if (ranges.length === 0) continue
         this.#note(ranges)
         return ranges
@@ -142,9 +138,9 @@ export class ReadSource implements RangeSource {
 
   #end(): undefined {
     this.#ended = true
-    this.#letAppendsGo()
-    this.#stopListening()
-    this.#leavePage()
+    this.#letAppendsGo?.()
+    this.#stopListening?.()
+    this.#leavePage?.(undefined)
     this.#stream?.leave()
     this.#stream = undefined
   }
@@ -184,11 +180,10 @@ export class ReadSource implements RangeSource {
 
   #askForPage(load: boolean): Promise<ReadPage | undefined> {
     return new Promise((resolve, reject) => {
-      this.#leavePage = () => resolve(undefined)
-      const request = { read: this.#message(), load }
-      this.#connection.pages
-        .read(request, this.#deadline, this.#request.signal)
-        .then(resolve, reject)
+      this.#leavePage = resolve
+      const read = this.#message()
+      const { signal } = this.#request
+      this.#connection.pages.ask({ read, load, deadline: this.#deadline, signal, resolve, reject })
     })
   }
 
@@ -196,6 +191,7 @@ export class ReadSource implements RangeSource {
     const { signal, follow } = this.#request
     const { clock } = this.#connection.options
     const deadline = this.#follows ? Infinity : this.#deadline
+    this.#stopListening ??= this.#connection.onEnd(signal, () => this.#stream?.leave())
     const metadata = await this.#connection.metadata(deadline, signal)
     const stream = await this.#connection.streams.open(deadline, signal, (client, server) => {
       this.#client = client
@@ -212,7 +208,8 @@ export class ReadSource implements RangeSource {
 
   #message(): messages.ReadRequest {
     const { topics, match, to, reverse, follow, consistency } = this.#request
-    return create(messages.ReadRequestSchema, {
+    const message: messages.ReadRequest = {
+      $typeName: 'goethe.v1.ReadRequest',
       topics: selectorToMessage(topics),
       match: queryToMessage(match),
       attributes: true,
@@ -220,10 +217,11 @@ export class ReadSource implements RangeSource {
       reverse,
       follow,
       consistency: consistencyToMessage(consistency),
-      ...(this.#from !== undefined && { from: positionToMessage(this.#from) }),
-      ...(to !== undefined && { to }),
-      ...(this.#left !== Infinity && { limit: BigInt(this.#left) }),
-    })
+    }
+    if (this.#from !== undefined) message.from = positionToMessage(this.#from)
+    if (to !== undefined) message.to = to
+    if (this.#left !== Infinity) message.limit = BigInt(this.#left)
+    return message
   }
 
   /** Notes where a new stream has to continue. */
@@ -247,7 +245,7 @@ export class ReadSource implements RangeSource {
     const answer = asked.catch(() => undefined)
     const status = await before(this.#connection, answer, nowMs() + endMs, signal)
     if (status !== undefined) this.#from = { after: status.lastId }
-    this.#letAppendsGo()
+    this.#letAppendsGo?.()
   }
 
   async #recover(error: GoetheError): Promise<void> {

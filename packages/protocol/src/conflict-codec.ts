@@ -3,13 +3,13 @@ import type { ConflictingEvents, EventQueryItem, TopicSelector } from '@goethe/c
 import type { CheckedConflict } from '@goethe/core/contract'
 import type { MessageReader } from './message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize } from './message-writer.js'
-import { itemsOfQuery } from './event-query.js'
+import { itemFromMessage, itemsOfQuery } from './event-query.js'
+import { itemSize, readItem, writeItem } from './query-item-codec.js'
 
 const fields = {
   match: 0x0a,
   topics: 0x12,
   after: 0x19,
-  item: { types: 0x0a, tags: 0x12 },
   selector: { topic: 0x0a, prefix: 0x12 },
 } as const
 
@@ -35,11 +35,7 @@ export function conflictSize({ match = [], in: topics, after = 0n }: SentConflic
 
 export function writeConflict(writer: MessageWriter, conflict: SentConflict): void {
   const { match = [], in: topics, after = 0n } = conflict
-  for (const item of match) {
-    writer.varint(fields.match).varint(itemSize(item))
-    for (const type of item.types ?? []) writer.textField(fields.item.types, type)
-    for (const tag of item.tags ?? []) writer.textField(fields.item.tags, tag)
-  }
+  for (const item of match) writeItem(writer.varint(fields.match), item)
   if (topics !== undefined) {
     writer.varint(fields.topics).varint(selectorSize(topics))
     const { topic, prefix } = fields.selector
@@ -48,13 +44,6 @@ export function writeConflict(writer: MessageWriter, conflict: SentConflict): vo
     else writer.textField(prefix, topics.prefix)
   }
   if (after !== 0n) writer.fixed64Field(fields.after, after)
-}
-
-function itemSize({ types = [], tags = [] }: EventQueryItem): number {
-  let size = 0
-  for (const type of types) size += textFieldSize(type)
-  for (const tag of tags) size += textFieldSize(tag)
-  return size
 }
 
 function selectorSize(topics: TopicSelector): number {
@@ -72,26 +61,13 @@ export function readConflict(
   const match = (before?.match ?? []) as EventQueryItem[]
   let { in: topics, after = 0n } = before ?? {}
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
-    if (tag === fields.match) match.push(readItem(reader))
+    if (tag === fields.match) match.push(itemFromMessage(readItem(reader)))
     else if (tag === fields.topics) topics = readSelector(reader, topics)
     else if (tag === fields.after) after = reader.fixed64()
     else reader.skip(tag)
   }
   reader.leave(outer)
   return { match: match.length === 0 ? undefined : match, in: topics, after }
-}
-
-function readItem(reader: MessageReader): EventQueryItem {
-  const outer = reader.enter()
-  const types: string[] = []
-  const tags: string[] = []
-  for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
-    if (tag === fields.item.types) types.push(reader.string())
-    else if (tag === fields.item.tags) tags.push(reader.string())
-    else reader.skip(tag)
-  }
-  reader.leave(outer)
-  return { ...(types.length > 0 && { types }), ...(tags.length > 0 && { tags }) }
 }
 
 function readSelector(

@@ -59,7 +59,6 @@ import {
   type Position as PositionMessage,
   PositionSchema,
   type Selector as SelectorMessage,
-  SelectorSchema,
 } from './gen/goethe/v1/read_pb.js'
 import {
   type TransferProgress as TransferProgressMessage,
@@ -108,14 +107,15 @@ export function idOf(time: Date | bigint): bigint {
 }
 
 export function selectorToMessage(selector: TopicSelector): SelectorMessage {
-  return create(SelectorSchema, {
+  return {
+    $typeName: 'goethe.v1.Selector',
     topics:
       selector === '*'
         ? { case: 'prefix', value: '' }
         : typeof selector === 'string'
           ? { case: 'topic', value: selector }
           : { case: 'prefix', value: selector.prefix },
-  })
+  }
 }
 
 /** Returns undefined for an empty message. */

@@ -1,28 +1,32 @@
 /** Converts queries between their checked form, the API and messages. */
-import { create } from '@bufbuild/protobuf'
 import type { EventQueryItem } from '@goethe/core'
 import type { CheckedQuery } from '@goethe/core/contract'
-import { type QueryItem, QueryItemSchema } from './gen/goethe/v1/read_pb.js'
+import type { QueryItem } from './gen/goethe/v1/read_pb.js'
 
 /** Returns the items of a query as the API takes them; undefined if all events match. */
 export function itemsOfQuery(query: CheckedQuery | undefined): EventQueryItem[] | undefined {
-  return query?.items.map(({ types, tags }) => ({
-    ...(types !== undefined && { types: types.map(({ text }) => text) }),
-    ...(tags.length > 0 && { tags: tags.map(({ text }) => text) }),
-  }))
+  return queryFromMessage(queryToMessage(query))
 }
 
 export function queryToMessage(query: CheckedQuery | undefined): QueryItem[] {
-  return (itemsOfQuery(query) ?? []).map(({ types = [], tags = [] }) =>
-    create(QueryItemSchema, { types: [...types], tags: [...tags] }),
-  )
+  if (query === undefined) return []
+  return query.items.map(({ types = [], tags }) => ({
+    $typeName: 'goethe.v1.QueryItem',
+    types: types.map(textOf),
+    tags: tags.map(textOf),
+  }))
 }
 
 /** Returns undefined for a message without items, which all events match. */
 export function queryFromMessage(items: readonly QueryItem[]): EventQueryItem[] | undefined {
-  if (items.length === 0) return undefined
-  return items.map(({ types, tags }) => ({
-    ...(types.length > 0 && { types }),
-    ...(tags.length > 0 && { tags }),
-  }))
+  return items.length === 0 ? undefined : items.map(itemFromMessage)
+}
+
+export function itemFromMessage({ types, tags }: QueryItem): EventQueryItem {
+  if (types.length === 0) return tags.length === 0 ? {} : { tags }
+  return tags.length === 0 ? { types } : { types, tags }
+}
+
+function textOf({ text }: { text: string }): string {
+  return text
 }

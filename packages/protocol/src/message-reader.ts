@@ -56,6 +56,21 @@ export class MessageReader {
     return value
   }
 
+  /** Like `varint`, for a field that may have any 64 bits. */
+  uint64(): bigint {
+    const from = this.#at
+    this.skip(wireType.varint)
+    const end = this.#at
+    if (end - from > 10) throw new MessageError('A number in a message is larger than 2^64')
+    if (end - from < 8) {
+      this.#at = from
+      return BigInt(this.varint())
+    }
+    let value = 0n
+    for (let at = end - 1; at >= from; at--) value = (value << 7n) | BigInt(this.bytes[at]! & 0x7f)
+    return BigInt.asUintN(64, value)
+  }
+
   fixed64(): bigint {
     const at = this.#advance(8)
     return uint64LittleEndian(this.bytes, at)

@@ -24,6 +24,7 @@ import {
 import type { AppendAllResponse } from './gen/goethe/v1/append_pb.js'
 import { Cluster } from './gen/goethe/v1/cluster_pb.js'
 import { EventLog } from './gen/goethe/v1/event_log_pb.js'
+import type { ReadPagesRequest } from './gen/goethe/v1/read_pb.js'
 import { Goethe } from './gen/io/typusomega/goethe/goethe_pb.js'
 import {
   type AppendOutcome,
@@ -33,6 +34,7 @@ import {
   encodeReceipt,
 } from './outcome-codec.js'
 import { type ReadPage, decodePages, encodePages } from './page-codec.js'
+import { decodePageRequests, encodePageRequests } from './page-request-codec.js'
 import { type ReadMessage, decodeRead, encodeRead } from './read-codec.js'
 import { costOfMessage } from './request-cost.js'
 
@@ -114,6 +116,10 @@ const reportCodec: Codec<ConsumeReport> = {
   encode: encodeConsumeReport,
   decode: decodeConsumeReport,
 }
+const pageRequestsCodec: Codec<ReadPagesRequest> = {
+  encode: encodePageRequests,
+  decode: decodePageRequests,
+}
 const pagesCodec: Codec<readonly ReadPage[]> = { encode: encodePages, decode: decodePages }
 const readCodec: Codec<ReadMessage> = { encode: encodeRead, decode: decodeRead }
 
@@ -125,7 +131,7 @@ export const eventLogMethods = {
   append: { ...log.append, request: appendCodec, response: receiptCodec },
   appendStream: { ...log.appendStream, request: appendsCodec, response: outcomesCodec },
   read: { ...log.read, response: readCodec },
-  readPages: { ...log.readPages, response: pagesCodec },
+  readPages: { ...log.readPages, request: pageRequestsCodec, response: pagesCodec },
   consume: { ...log.consume, request: commandCodec, response: reportCodec },
 } as const
 

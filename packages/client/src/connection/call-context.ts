@@ -12,6 +12,7 @@ export interface CallContext {
   readonly options: CheckedConnectOptions
   readonly closed: boolean
   readonly address: string
+  readonly ready: GrpcClient | undefined
   onClose(callback: () => void): () => void
   onEnd(signal: AbortSignalLike | undefined, callback: () => void): () => void
   acquire(deadline: number, signal?: AbortSignalLike): Promise<GrpcClient>

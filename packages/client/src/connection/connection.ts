@@ -81,6 +81,12 @@ export class Connection implements CallContext {
     return this.#addresses[this.#at]!
   }
 
+  /** The connected client, if there is one now. */
+  get ready(): GrpcClient | undefined {
+    const client = this.#client
+    return !this.closed && client !== undefined && isReady(client) ? client : undefined
+  }
+
   /** Calls back once when the client closes; the returned function unregisters the callback. */
   onClose(callback: () => void): () => void {
     this.#onClose.add(callback)
@@ -106,7 +112,8 @@ export class Connection implements CallContext {
    */
   async acquire(deadline: number, signal?: AbortSignalLike): Promise<GrpcClient> {
     assertGoingOn(this, signal)
-    if (this.#client !== undefined && isReady(this.#client)) return this.#client
+    const { ready } = this
+    if (ready !== undefined) return ready
     const { nowMs, connectTimeoutMs } = this.options
     const end = this.#state === 'new' ? Math.min(deadline, nowMs() + connectTimeoutMs) : deadline
     for (;;) {

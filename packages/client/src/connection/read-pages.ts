@@ -4,12 +4,11 @@
  * of its own, which also reports errors.
  */
 import type { ClientDuplexStream, Client as GrpcClient } from '@grpc/grpc-js'
-import type { AbortSignalLike, GoetheError } from '@goethe/core'
-import { type ReadPage, create, eventLogMethods, messages } from '@goethe/protocol'
+import type { AbortSignalLike } from '@goethe/core'
+import { type ReadPage, eventLogMethods, type messages } from '@goethe/protocol'
 import type { CallContext } from './call-context.js'
 import { openDuplex } from './calls.js'
 import { errorOf, isPassing, isUnknownMethod } from './failures.js'
-import { before } from './waiting.js'
 
 /** The server limits the items of a message. */
 const pagesPerMessage = 500
@@ -17,6 +16,12 @@ const pagesPerMessage = 500
 interface PageRequest {
   readonly read: messages.ReadRequest
   readonly load: boolean
+  readonly deadline: number
+  readonly signal: AbortSignalLike | undefined
+  /** Gets undefined if there is no answer by the deadline, or the read has to use a call. */
+  resolve(page: ReadPage | undefined): void
+  /** Gets the error if the server refuses this client. */
+  reject(error: unknown): void
 }
 
 type PagesCall = ClientDuplexStream<messages.ReadPagesRequest, readonly ReadPage[]>
@@ -29,35 +34,34 @@ export class ReadPages {
   /** Connections to servers that do not know the method. */
   readonly #without = new WeakSet<GrpcClient>()
   #stream: PageStream | undefined
-  #opening: Promise<PageStream | undefined> | undefined
+  #opening: Promise<PageStream> | undefined
 
   constructor(connection: CallContext) {
     this.#connection = connection
   }
 
-  /**
-   * Resolves with undefined if there is no answer by the deadline, or the read has to use a call. Rejects
-   * if the server refuses this client.
-   */
-  async read(
-    request: PageRequest,
-    deadline: number,
-    signal: AbortSignalLike | undefined,
-  ): Promise<ReadPage | undefined> {
-    const client = await this.#connection.acquire(deadline, signal)
-    if (this.#without.has(client)) return undefined
-    const stream = this.#stream?.isOf(client) === true ? this.#stream : await this.#open(client)
-    return stream && before(this.#connection, stream.ask(request), deadline, signal)
+  ask(request: PageRequest): void {
+    const client = this.#connection.ready
+    const stream = this.#stream
+    if (client !== undefined && stream?.isOf(client) === true) stream.ask(request)
+    else this.#askWhenOpen(request).catch(request.reject)
   }
 
-  async #open(client: GrpcClient): Promise<PageStream | undefined> {
+  async #askWhenOpen(request: PageRequest): Promise<void> {
+    const client = await this.#connection.acquire(request.deadline, request.signal)
+    if (this.#without.has(client)) return request.resolve(undefined)
+    const stream = this.#stream?.isOf(client) === true ? this.#stream : await this.#open(client)
+    stream.ask(request)
+  }
+
+  async #open(client: GrpcClient): Promise<PageStream> {
     this.#opening ??= this.#begin(client).finally(() => {
       this.#opening = undefined
     })
     return this.#opening
   }
 
-  async #begin(client: GrpcClient): Promise<PageStream | undefined> {
+  async #begin(client: GrpcClient): Promise<PageStream> {
     const connection = this.#connection
     const metadata = await connection.metadata()
     const call = openDuplex(client, eventLogMethods.readPages, metadata) as PagesCall
@@ -72,16 +76,11 @@ export class ReadPages {
   }
 }
 
-interface Waiter {
-  resolve(page: ReadPage | undefined): void
-  reject(error: GoetheError): void
-}
-
 class PageStream {
   readonly #connection: CallContext
   readonly #client: GrpcClient
   readonly #call: PagesCall
-  readonly #waiting = new Map<number, Waiter>()
+  readonly #waiting = new Map<number, PageRequest>()
   #asked = 0
   #unsent: messages.PageRequest[] = []
   #isOver = false
@@ -89,6 +88,8 @@ class PageStream {
   /** Ends the waiting reads; they use calls of their own, or get the error. */
   readonly #end: (error?: Error) => void
   #stopIdling: () => void = () => undefined
+  /** One timer serves all reads, because a timer for each costs a tenth of a short read. */
+  #timer: { readonly deadline: number; stop(): void } | undefined
 
   constructor(
     connection: CallContext,
@@ -103,6 +104,7 @@ class PageStream {
       if (this.#isOver) return
       this.#isOver = true
       this.#stopIdling()
+      this.#timer?.stop()
       stopListening()
       onEnd(error)
       // A stream that was answered may have ended because its token has expired.
@@ -136,9 +138,9 @@ class PageStream {
     return this.#client === client && !this.#isOver
   }
 
-  /** Resolves with undefined if the stream ends without an answer. */
-  ask({ read, load }: PageRequest): Promise<ReadPage | undefined> {
-    if (this.#isOver) return Promise.resolve(undefined)
+  ask(request: PageRequest): void {
+    const { read, load, deadline, signal } = request
+    if (this.#isOver || signal?.aborted === true) return request.resolve(undefined)
     const number = ++this.#asked
     if (this.#unsent.length === 0) {
       // While the server has other reads to answer, those of a whole turn share a message.
@@ -147,19 +149,51 @@ class PageStream {
         this.#send()
       })
     }
-    this.#unsent.push(create(messages.PageRequestSchema, { number: BigInt(number), read, load }))
-    return new Promise((resolve, reject) => {
-      this.#waiting.set(number, { resolve, reject })
-    })
+    this.#unsent.push({ $typeName: 'goethe.v1.PageRequest', number: BigInt(number), read, load })
+    this.#waiting.set(number, signal === undefined ? request : this.#withSignal(request))
+    this.#watchDeadline(deadline)
+  }
+
+  #withSignal(request: PageRequest): PageRequest {
+    const stopListening = this.#connection.onEnd(request.signal, () => resolve(undefined))
+    const resolve = (page: ReadPage | undefined): void => {
+      stopListening()
+      request.resolve(page)
+    }
+    const reject = (error: unknown): void => {
+      stopListening()
+      request.reject(error)
+    }
+    return { ...request, resolve, reject }
+  }
+
+  #watchDeadline(deadline: number): void {
+    if (deadline >= (this.#timer?.deadline ?? Infinity)) return
+    const { clock, nowMs } = this.#connection.options
+    this.#timer?.stop()
+    const delayMs = Math.max(deadline - nowMs(), 0)
+    const stop = clock.setTimer(() => this.#expire(deadline), delayMs, 'background')
+    this.#timer = { deadline, stop }
+  }
+
+  /** Ends the reads whose deadline has passed. A timer may fire a little before its time. */
+  #expire(due: number): void {
+    const now = Math.max(this.#connection.options.nowMs(), due)
+    let next = Infinity
+    for (const { deadline, resolve } of this.#waiting.values()) {
+      if (deadline <= now) resolve(undefined)
+      else next = Math.min(next, deadline)
+    }
+    this.#timer = undefined
+    this.#watchDeadline(next)
   }
 
   #send(): void {
     const pages = this.#unsent
     this.#unsent = []
     for (let at = 0; at < pages.length && !this.#isOver; at += pagesPerMessage) {
-      this.#call.write(
-        create(messages.ReadPagesRequestSchema, { pages: pages.slice(at, at + pagesPerMessage) }),
-      )
+      const some = pages.slice(at, at + pagesPerMessage)
+      this.#call.write({ $typeName: 'goethe.v1.ReadPagesRequest', pages: some })
     }
   }
 

@@ -46,6 +46,8 @@ export class Metrics {
   readonly #appendedEvents: Counter
   readonly #appendedBytes: Counter
   readonly #uncounted: Commit[] = []
+  /** Counters with labels are too slow for each short read. */
+  readonly #uncountedReads = new Map<Protocol, { events: number; bytes: number }>()
 
   constructor() {
     const registers = [this.registry]
@@ -72,8 +74,15 @@ export class Metrics {
     this.#refusedConnections = new Counter(
       named('refused_connections_total', 'Connections above limits.connectionsMax.', ['protocol']),
     )
-    this.#readEvents = new Counter(named('read_events_total', 'Events sent.', ['protocol']))
-    this.#readBytes = new Counter(named('read_bytes_total', 'Bytes of payload sent.', ['protocol']))
+    const countReads = (): void => this.#countReads()
+    this.#readEvents = new Counter({
+      collect: countReads,
+      ...named('read_events_total', 'Events sent.', ['protocol']),
+    })
+    this.#readBytes = new Counter({
+      collect: countReads,
+      ...named('read_bytes_total', 'Bytes of payload sent.', ['protocol']),
+    })
     const collect = (): void => this.#countCommits()
     this.#commits = new Histogram({
       collect,
@@ -137,8 +146,20 @@ export class Metrics {
 
   /** Counts events that were sent to a client. */
   read(protocol: Protocol, events: number, bytes: number): void {
-    this.#readEvents.inc({ protocol }, events)
-    this.#readBytes.inc({ protocol }, bytes)
+    const sums = this.#uncountedReads.get(protocol)
+    if (sums === undefined) this.#uncountedReads.set(protocol, { events, bytes })
+    else {
+      sums.events += events
+      sums.bytes += bytes
+    }
+  }
+
+  #countReads(): void {
+    for (const [protocol, { events, bytes }] of this.#uncountedReads) {
+      this.#readEvents.inc({ protocol }, events)
+      this.#readBytes.inc({ protocol }, bytes)
+    }
+    this.#uncountedReads.clear()
   }
 
   commit(commit: Commit): void {

@@ -1,0 +1,132 @@
+/**
+ * Hand-written codec for the requests of ReadPages. It handles reads of a whole topic, with or without a query,
+ * which an application sends before each decision. A message with any other read takes the generated codec.
+ */
+import { fromBinary, toBinary } from '@bufbuild/protobuf'
+import {
+  type PageRequest,
+  type QueryItem,
+  type ReadPagesRequest,
+  ReadPagesRequestSchema,
+  type ReadRequest,
+} from './gen/goethe/v1/read_pb.js'
+import { MessageReader } from './message-reader.js'
+import { MessageWriter, bytesFieldSize, textFieldSize, varintFieldSize } from './message-writer.js'
+import { itemSize, readItem, writeItem } from './query-item-codec.js'
+
+const fields = {
+  pages: 0x0a,
+  page: { number: 0x08, read: 0x12, load: 0x18 },
+  read: { topics: 0x0a, consistency: 0x38, match: 0x42, attributes: 0x48, mergedBlocks: 0x50 },
+  selector: { topic: 0x0a },
+} as const
+
+type WholeRead = PageRequest & { read: ReadRequest & { topics: { topics: { value: string } } } }
+
+export function encodePageRequests(request: ReadPagesRequest): Uint8Array {
+  const { pages } = request
+  if (!pages.every(isWholeRead)) return toBinary(ReadPagesRequestSchema, request)
+  const sizes = pages.map(({ read }) => readSize(read))
+  let size = 0
+  for (let at = 0; at < pages.length; at++) size += bytesFieldSize(pageSize(pages[at]!, sizes[at]!))
+  const writer = new MessageWriter(size)
+  for (let at = 0; at < pages.length; at++) writePage(writer, pages[at]!, sizes[at]!)
+  return writer.bytes
+}
+
+/** Throws if the bytes are not such a message. */
+export function decodePageRequests(bytes: Uint8Array): ReadPagesRequest {
+  const reader = new MessageReader(bytes)
+  const pages: PageRequest[] = []
+  for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
+    const page = tag === fields.pages ? readPage(reader) : undefined
+    if (page === undefined) return fromBinary(ReadPagesRequestSchema, bytes)
+    pages.push(page)
+  }
+  return { $typeName: 'goethe.v1.ReadPagesRequest', pages }
+}
+
+function isWholeRead(page: PageRequest): page is WholeRead {
+  const { number, read } = page
+  if (read?.topics?.topics.case !== 'topic' || number > Number.MAX_SAFE_INTEGER) return false
+  return (read.from ?? read.to ?? read.limit) === undefined && !read.reverse && !read.follow
+}
+
+function pageSize({ number, load }: PageRequest, readBytes: number): number {
+  return varintFieldSize(Number(number)) + bytesFieldSize(readBytes) + (load ? 2 : 0)
+}
+
+function readSize(read: WholeRead['read']): number {
+  let size = bytesFieldSize(textFieldSize(read.topics.topics.value))
+  for (const item of read.match) size += bytesFieldSize(itemSize(item))
+  const flags = (read.attributes ? 2 : 0) + (read.mergedBlocks ? 2 : 0)
+  return size + varintFieldSize(read.consistency) + flags
+}
+
+function writePage(writer: MessageWriter, page: WholeRead, readBytes: number): void {
+  const { number, read, load } = page
+  const topic = read.topics.topics.value
+  writer.varint(fields.pages).varint(pageSize(page, readBytes))
+  writer.varintField(fields.page.number, Number(number))
+  writer.varint(fields.page.read).varint(readBytes)
+  writer.varint(fields.read.topics).varint(textFieldSize(topic))
+  writer.textField(fields.selector.topic, topic)
+  writer.varintField(fields.read.consistency, read.consistency)
+  for (const item of read.match) writeItem(writer.varint(fields.read.match), item)
+  writer.varintField(fields.read.attributes, read.attributes ? 1 : 0)
+  writer.varintField(fields.read.mergedBlocks, read.mergedBlocks ? 1 : 0)
+  writer.varintField(fields.page.load, load ? 1 : 0)
+}
+
+/** Returns undefined if the page needs the generated codec. */
+function readPage(reader: MessageReader): PageRequest | undefined {
+  const outer = reader.enter()
+  let number = 0n
+  let read: ReadRequest | undefined
+  let load = false
+  for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
+    if (tag === fields.page.number) number = reader.uint64()
+    else if (tag === fields.page.load) load = reader.bool()
+    else if (tag !== fields.page.read || read !== undefined) return undefined
+    else if ((read = readWholeRead(reader)) === undefined) return undefined
+  }
+  reader.leave(outer)
+  return read && { $typeName: 'goethe.v1.PageRequest', number, read, load }
+}
+
+function readWholeRead(reader: MessageReader): ReadRequest | undefined {
+  const outer = reader.enter()
+  const match: QueryItem[] = []
+  let topic: string | undefined
+  let consistency = 0
+  let attributes = false
+  let mergedBlocks = false
+  for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
+    if (tag === fields.read.match) match.push(readItem(reader))
+    else if (tag === fields.read.consistency) consistency = reader.varint()
+    else if (tag === fields.read.attributes) attributes = reader.bool()
+    else if (tag === fields.read.mergedBlocks) mergedBlocks = reader.bool()
+    else if (tag !== fields.read.topics) return undefined
+    else if ((topic = readTopic(reader)) === undefined) return undefined
+  }
+  reader.leave(outer)
+  if (topic === undefined) return undefined
+  return {
+    $typeName: 'goethe.v1.ReadRequest',
+    topics: { $typeName: 'goethe.v1.Selector', topics: { case: 'topic', value: topic } },
+    reverse: false,
+    follow: false,
+    consistency,
+    match,
+    attributes,
+    mergedBlocks,
+  }
+}
+
+function readTopic(reader: MessageReader): string | undefined {
+  const outer = reader.enter()
+  const topic = reader.tag() === fields.selector.topic ? reader.string() : undefined
+  if (topic === undefined || reader.tag() !== 0) return undefined
+  reader.leave(outer)
+  return topic
+}
