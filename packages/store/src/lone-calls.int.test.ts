@@ -1,6 +1,7 @@
 /** Counts the trips through the thread pool. The clock stands still, so that the disk seems fast. */
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
+import timers from 'node:timers'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { Random } from '../../core/tests-support/random.js'
@@ -12,6 +13,12 @@ let stepMs = 0
 beforeEach(() => {
   let nowMs = (stepMs = 0)
   vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += stepMs))
+  // The store's upkeep must not begin on a slow machine: an append that meets it uses the pool.
+  const { setTimeout } = timers
+  vi.spyOn(timers, 'setTimeout').mockImplementation((run: () => void, delayMs = 0) =>
+    setTimeout(run, delayMs < 100 ? delayMs : 2 ** 30),
+  )
+  syncBuiltinESMExports()
 })
 
 afterEach(() => {
