@@ -300,7 +300,9 @@ export class Readers {
         const current = await states.load(topic)
         if (isShort(current)) {
           const blocks = await loadShortTopic(this.#context, topic)
-          if (blocks !== undefined) return new HeldScan(blocks, current, id, reverse)
+          // The cache may have dropped the blocks meanwhile, even in the middle of an append.
+          if (blocks !== undefined && (blocks.lastId ?? current.trimmed.id) >= current.lastId)
+            return new HeldScan(blocks, current, id, reverse)
         }
         return this.#storedScan(current, id, last, options)
       },

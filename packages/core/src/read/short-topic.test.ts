@@ -1,6 +1,8 @@
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it, vi } from 'vitest'
+import { FaultyLevel, holdNextWrite } from '../../tests-support/faulty-level.js'
 import { EventLog, type LogEvent } from '../index.js'
+import { blockBytesMax } from '../limits.js'
 import { views } from '../store/database.js'
 import { keyspaces } from '../store/keyspace.js'
 import { manualClock } from '../testing.js'
@@ -53,4 +55,31 @@ describe('the first load of a short topic', () => {
     await using log = await open(level)
     await expect(log.read('order-1').toArray()).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
   })
+})
+
+it('a read sees all or nothing of an append that makes its topic long', async () => {
+  const level = new FaultyLevel(new MemoryLevel())
+  await using log = await EventLog.open(level, { clock: manualClock() })
+  const large = new Uint8Array(blockBytesMax)
+  const counts = new Set<number>()
+  // Each read begins a microtask later, so the append ends at each of its steps.
+  for (let delay = 0; !counts.has(3); delay++) {
+    const topic = `order-${delay}`
+    await log.append(topic, 'opened')
+    await log.read(topic).toArray()
+    const write = holdNextWrite(level)
+    const appending = log.append(topic, [large, large])
+    await write.held
+    const read = async (): Promise<LogEvent[]> => {
+      for (let step = 0; step < delay; step++) await Promise.resolve()
+      return log.read(topic, { limit: 5 }).toArray()
+    }
+    const release = async (): Promise<void> => {
+      for (let step = 0; step < 40; step++) await Promise.resolve()
+      write.release()
+    }
+    const [events] = await Promise.all([read(), release(), appending])
+    counts.add(events.length)
+  }
+  expect([...counts]).toEqual([1, 3])
 })
