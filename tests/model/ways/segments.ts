@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { deflateRawSync } from 'node:zlib'
 import { EventLog } from '@goethe/core'
 import { SegmentLevel } from '@goethe/store'
 import { ClassicLevel } from 'classic-level'
@@ -8,6 +9,17 @@ import { ForgetfulDisk } from '../../../packages/store/tests-support/forgetful-d
 import { smallSegments } from '../../../packages/store/tests-support/small-segments.js'
 import { filesIn } from './files.js'
 import type { Way, WayOptions } from './way.js'
+
+/** The mark of the store, and the length of the content. */
+const packHeaderBytes = 16
+
+/** Stores packs as DEFLATE without compression, so that a search of the files finds their secrets. */
+class SearchableLevel extends SegmentLevel {
+  override async compress(content: Uint8Array): Promise<Uint8Array> {
+    const header = (await super.compress(content)).subarray(0, packHeaderBytes)
+    return Buffer.concat([header, deflateRawSync(content, { level: 0 })])
+  }
+}
 
 /** An embedded log in a directory. It loses power or closes in the middle of calls. */
 export class SegmentsWay implements Way {
@@ -53,7 +65,7 @@ export class SegmentsWay implements Way {
       segmentBytes: random.pick([2048, 8192, 32_768]),
     }
     const level = this.#hasSegments
-      ? new SegmentLevel(this.directory, sizes)
+      ? new SearchableLevel(this.directory, sizes)
       : new ClassicLevel(this.directory)
     this.log = await EventLog.open(level, logOptions())
   }
