@@ -7,6 +7,7 @@
  * members of earlier versions.
  */
 import { GoetheError } from '@goethe/core'
+import { putVarint, varintBytes, varintEnd, varintOf } from '@goethe/core/contract'
 
 export type Operation =
   | {
@@ -71,17 +72,13 @@ export function decodeOperations(bytes: Uint8Array): Operation[] {
 }
 
 function sizeOf({ length }: Uint8Array): number {
-  let size = 1
-  for (let rest = length; rest >= 0x80; rest = Math.floor(rest / 0x80)) size++
-  return size + length
+  return varintBytes(length) + length
 }
 
 function write(bytes: Uint8Array, at: number, value: Uint8Array): number {
-  let rest = value.length
-  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes[at++] = (rest % 0x80) | 0x80
-  bytes[at++] = rest
-  bytes.set(value, at)
-  return at + value.length
+  const from = putVarint(bytes, at, value.length)
+  bytes.set(value, from)
+  return from + value.length
 }
 
 class Reader {
@@ -111,15 +108,13 @@ class Reader {
   }
 
   #length(): number {
-    let value = 0
-    let scale = 1
-    for (let count = 0; count < lengthBytesMax; count++) {
-      const part = this.byte()
-      value += (part & 0x7f) * scale
-      if (part < 0x80) return value
-      scale *= 0x80
-    }
-    throw corrupt('a length does not end')
+    const from = this.#at
+    const limit = from + lengthBytesMax
+    this.#at = varintEnd(this.#bytes, from, Math.min(limit, this.#bytes.length))
+    if (this.#at !== -1) return varintOf(this.#bytes, from, this.#at)
+    throw corrupt(
+      limit > this.#bytes.length ? 'they end within an operation' : 'a length does not end',
+    )
   }
 }
 

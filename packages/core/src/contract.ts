@@ -24,6 +24,7 @@ export {
   uint64LittleEndian,
 } from './format/fixed-integers.js'
 export { putNumber, takeNumber, viewOf } from './format/numbers.js'
+export { putVarint, varintBytes, varintEnd, varintOf } from './format/varint.js'
 export { rejectionAtCaller } from './caller-stack.js'
 export { dateOf, elapsedMsOf, nanoseconds } from './clock.js'
 export { checkQuery, type CheckedQuery } from './arguments/event-query.js'

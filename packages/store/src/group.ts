@@ -26,7 +26,11 @@ import {
   crc32Of,
   putNumber,
   putUint32LittleEndian,
+  putVarint,
   takeNumber,
+  varintBytes,
+  varintEnd,
+  varintOf,
   viewOf,
 } from '@goethe/core/contract'
 
@@ -113,8 +117,8 @@ export function encodeGroup(
     const { value, within } = operation
     const distance = (within && distanceOf?.(value, within)) ?? 0
     distances.push(distance)
-    operationBytes += varintSize(value.length) + 4
-    if (distance > 0) operationBytes += varintSize(distance)
+    operationBytes += varintBytes(value.length) + 4
+    if (distance > 0) operationBytes += varintBytes(distance)
     else valueBytes += value.length
   }
   // Every byte is written below.
@@ -137,11 +141,11 @@ export function encodeGroup(
     }
     const { value, checksum = crc32(value) } = operation
     const { length } = value
-    at = writeVarint(head, at, length)
+    at = putVarint(head, at, length)
     view.setUint32(at, checksum, true)
     at += 4
     if (distance > 0) {
-      at = writeVarint(head, at, distance)
+      at = putVarint(head, at, distance)
       large.push({ offset: -distance, length, checksum })
       continue
     }
@@ -193,12 +197,10 @@ export function decodeOperations(bytes: Uint8Array): StoredOperation[] {
   let at = 0
   let offset = groupHeaderBytes + bytes.length
   const number = (): number => {
-    let value = 0
-    for (let scale = 1; ; scale *= 0x80) {
-      const part = bytes[at++]!
-      value += (part & 0x7f) * scale
-      if (part < 0x80) return value
-    }
+    const from = at
+    at = varintEnd(bytes, from, bytes.length)
+    if (at === -1) throw new RangeError('The operations of a group end within a number')
+    return varintOf(bytes, from, at)
   }
   const take = (): Uint8Array => {
     const length = number()
@@ -228,25 +230,12 @@ export function decodeOperations(bytes: Uint8Array): StoredOperation[] {
   return operations
 }
 
-function varintSize(length: number): number {
-  let size = 1
-  for (let rest = length; rest >= 0x80; rest = Math.floor(rest / 0x80)) size++
-  return size
-}
-
 function sizeOf({ length }: Uint8Array): number {
-  return varintSize(length) + length
-}
-
-function writeVarint(bytes: Uint8Array, at: number, value: number): number {
-  let rest = value
-  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes[at++] = (rest % 0x80) | 0x80
-  bytes[at++] = rest
-  return at
+  return varintBytes(length) + length
 }
 
 function write(bytes: Uint8Array, at: number, value: Uint8Array): number {
-  const from = writeVarint(bytes, at, value.length)
+  const from = putVarint(bytes, at, value.length)
   bytes.set(value, from)
   return from + value.length
 }

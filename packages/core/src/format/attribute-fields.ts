@@ -1,5 +1,6 @@
 /** Reads the protobuf fields of a block's attributes. */
 import { BlockError } from './block-error.js'
+import { varintEnd, varintOf } from './varint.js'
 
 /**
  * The places of fields in the bytes of the attributes: where each begins and where it ends, one after
@@ -59,16 +60,9 @@ export class FieldReader {
 
   /** Reads a number of any length, and moves behind it. */
   #numberAt(at: number): number {
-    this.#at = at
-    let value = 0
-    let scale = 1
-    for (;;) {
-      const part = this.#bytes[this.#at++]
-      if (part === undefined) throw new BlockError('its attributes end within a number')
-      value += (part & 0x7f) * scale
-      // As a small integer, it keeps the arrays of numbers small.
-      if (part < 0x80) return Math.min(value, 2 ** 31 - 1) | 0
-      scale *= 0x80
-    }
+    this.#at = varintEnd(this.#bytes, at, this.#bytes.length)
+    if (this.#at === -1) throw new BlockError('its attributes end within a number')
+    // As a small integer, it keeps the arrays of numbers small.
+    return Math.min(varintOf(this.#bytes, at, this.#at), 2 ** 31 - 1) | 0
   }
 }

@@ -12,6 +12,7 @@ import {
 } from './fixed-integers.js'
 import { bytesOfText, textOfBytes } from '../text/utf8.js'
 import { damageOfValue } from './value-damage.js'
+import { putVarint, varintEnd, varintOf } from './varint.js'
 
 /** Bytes of an id or a time. */
 export const idBytes = 8
@@ -37,11 +38,7 @@ export class RecordWriter {
 
   number(value: number): this {
     this.reserve(8)
-    while (value >= 0x80) {
-      this.#bytes[this.#at++] = (value % 0x80) | 0x80
-      value = Math.floor(value / 0x80)
-    }
-    this.#bytes[this.#at++] = value
+    this.#at = putVarint(this.#bytes, this.#at, value)
     return this
   }
 
@@ -148,15 +145,11 @@ export class RecordReader {
   }
 
   number(): number {
-    let value = 0
-    let scale = 1
-    for (;;) {
-      this.#require(1)
-      const part = this.#bytes[this.#at++]!
-      value += (part & 0x7f) * scale
-      if (part < 0x80) return value
-      scale *= 0x80
-    }
+    const from = this.#at
+    const end = varintEnd(this.#bytes, from, this.#end)
+    this.#require(end === -1 ? Infinity : end - from)
+    this.#at = end
+    return varintOf(this.#bytes, from, end)
   }
 
   id(): bigint {

@@ -1,3 +1,5 @@
+import { varintEnd, varintOf } from '@goethe/core/contract'
+
 /** Reads the fields of LevelDB's formats in order. Throws a RangeError if the bytes end too early. */
 export class Fields {
   readonly #bytes: Buffer
@@ -18,12 +20,11 @@ export class Fields {
   }
 
   varint(): number {
-    let value = 0
-    for (let scale = 1; ; scale *= 0x80) {
-      const part = this.fixed(1)
-      value += (part & 0x7f) * scale
-      if (part < 0x80) return value
-    }
+    const from = this.#at
+    const end = varintEnd(this.#bytes, from, this.#bytes.length)
+    if (end === -1) throw new RangeError('A number is longer than its record')
+    this.#at = end
+    return varintOf(this.#bytes, from, end)
   }
 
   /** Without `length`, a varint before the bytes has it. */
