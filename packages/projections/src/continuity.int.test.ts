@@ -3,8 +3,8 @@ import { EventLog, type EventLogApi } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { logs } from '../../emmett/tests-support/logs.js'
-import type { Journal } from '../tests-support/journal.js'
-import { levelJournal } from '../tests-support/level-journal.js'
+import type { Tally } from '../tests-support/tally.js'
+import { levelTally } from '../tests-support/level-tally.js'
 import { Projection, type ProjectionOptions } from './index.js'
 
 const missing = { code: 'GOETHE_EVENT_NOT_FOUND' }
@@ -14,20 +14,20 @@ describe.each([
   ['*', 'the log of a server'],
 ])('a projection of %s in %s', (topics, kind) => {
   let log: EventLogApi
-  let journal: Journal
+  let tally: Tally
   let errors: unknown[]
 
   beforeEach(async () => {
     const opened = await logs[kind]!()
     log = opened.log
-    journal = levelJournal(new MemoryLevel())
+    tally = levelTally(new MemoryLevel())
     errors = []
     return () => opened[Symbol.asyncDispose]()
   })
 
   function project(options: Partial<ProjectionOptions<unknown>> = {}, of = log) {
     const onError = (error: unknown): void => void errors.push(error)
-    return new Projection(of, topics, { ...journal.projection(1), onError, ...options })
+    return new Projection(of, topics, { ...tally.projection(1), onError, ...options })
   }
 
   test.each([3, 4])('stops if events before %i were trimmed too early', async (before) => {
@@ -39,7 +39,7 @@ describe.each([
     await log.append('orders', 'd')
     await project({ skipTrimmed: true }).catchUp()
     await project().catchUp()
-    expect((await journal.read()).at(-1)).toBe('4 d')
+    expect((await tally.read()).at(-1)).toBe('4 d')
   })
 
   test('stops if a trim overtakes it while it is built', async () => {
@@ -67,7 +67,7 @@ describe.each([
     await log.append('orders', 'c')
     await log.trim('orders', { before: 3 })
     await project().catchUp()
-    expect([await journal.read(), errors]).toEqual([['1 a', '2 b', '3 c'], []])
+    expect([await tally.read(), errors]).toEqual([['1 a', '2 b', '3 c'], []])
   })
 
   test('reports trimmed events that may have matched, and goes on', async () => {
@@ -76,7 +76,7 @@ describe.each([
     await log.append('orders', ['a', { type: 'Paid', payload: 'b' }])
     await log.trim('orders', { before: 2 })
     await projection.catchUp()
-    expect([await journal.read(), errors]).toMatchObject([['2 b'], [missing]])
+    expect([await tally.read(), errors]).toMatchObject([['2 b'], [missing]])
   })
 
   test('goes on after a topic was deleted', async () => {
@@ -85,7 +85,7 @@ describe.each([
     await log.deleteTopic('orders')
     await log.append('orders', 'b')
     await project().catchUp()
-    expect(await journal.read()).toEqual(['1 a', '1 b'])
+    expect(await tally.read()).toEqual(['1 a', '1 b'])
     expect(errors).toMatchObject(topics === '*' ? [] : [missing])
   })
 
@@ -94,7 +94,7 @@ describe.each([
     await log.append('orders', 'a')
     await log.deleteTopic('orders')
     await project().catchUp()
-    await project(journal.projection(2)).catchUp()
+    await project(tally.projection(2)).catchUp()
     expect(errors).toMatchObject([{ ...missing, details: { topic: 'orders' } }])
   })
 
@@ -116,14 +116,14 @@ describe.each([
     await expect(project().lag()).rejects.toMatchObject(missing)
     await log.append('orders', ['a', 'b', 'c'])
     await expect(project().catchUp()).rejects.toMatchObject(missing)
-    await project(journal.projection(2)).catchUp()
-    expect(await journal.read()).toHaveLength(count + 3)
+    await project(tally.projection(2)).catchUp()
+    expect(await tally.read()).toHaveLength(count + 3)
   })
 
   test('goes on if a restored log has all of its events', async () => {
     await restore(2)
     await project().catchUp()
-    expect([await journal.read(), errors]).toEqual([['1 old', '2 old'], []])
+    expect([await tally.read(), errors]).toEqual([['1 old', '2 old'], []])
   })
 })
 
@@ -137,7 +137,7 @@ test('a projection stops if a restored log has only an earlier topic of that nam
   await restored.importFrom(Readable.from(backup))
   await lost.deleteTopic('orders')
   await lost.append('orders', 'c')
-  const options = levelJournal(new MemoryLevel()).projection(1)
+  const options = levelTally(new MemoryLevel()).projection(1)
   await new Projection(lost, 'orders', options).catchUp()
   await expect(new Projection(restored, 'orders', options).catchUp()).rejects.toMatchObject(missing)
 })

@@ -2,23 +2,23 @@ import { MemoryLevel } from 'memory-level'
 import { describe, test } from 'vitest'
 import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'
 import { checkCrashes } from '../tests-support/check-crashes.js'
-import type { Journal } from '../tests-support/journal.js'
-import { levelJournal } from '../tests-support/level-journal.js'
-import { sqliteJournal } from '../tests-support/sqlite-journal.js'
+import type { Tally } from '../tests-support/tally.js'
+import { levelTally } from '../tests-support/level-tally.js'
+import { sqliteTally } from '../tests-support/sqlite-tally.js'
 
-const journals: Record<string, () => Journal> = {
-  LevelDB: () => levelJournal(new MemoryLevel()),
-  SQLite: () => sqliteJournal(),
+const tallies: Record<string, () => Tally> = {
+  LevelDB: () => levelTally(new MemoryLevel()),
+  SQLite: () => sqliteTally(),
 }
 
-describe.each(Object.keys(journals))('a read model in %s', (kind) => {
+describe.each(Object.keys(tallies))('a read model in %s', (kind) => {
   test(
     'has each event once, wherever the programs that update it die',
     { timeout: randomTimeout },
     async () => {
       await assertForSeeds(25, async (random) => {
-        await using journal = journals[kind]!()
-        await checkCrashes(random, journal)
+        await using tally = tallies[kind]!()
+        await checkCrashes(random, tally)
       })
     },
   )

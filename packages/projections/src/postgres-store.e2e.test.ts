@@ -5,7 +5,7 @@ import { Pool, type PoolClient } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
 import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'
 import { checkCrashes } from '../tests-support/check-crashes.js'
-import { postgresJournal } from '../tests-support/postgres-journal.js'
+import { postgresTally } from '../tests-support/postgres-tally.js'
 import { PostgresProcess, hasPostgres } from '../tests-support/postgres-process.js'
 import { Projection, type ProjectionOptions, type ProjectionStore, postgresStore } from './index.js'
 
@@ -23,8 +23,8 @@ describe.skipIf(!hasPostgres)('a read model in PostgreSQL', () => {
     { timeout: randomTimeout },
     async () => {
       await assertForSeeds(5, async (random) => {
-        await using journal = postgresJournal(postgres)
-        await checkCrashes(random, journal)
+        await using tally = postgresTally(postgres)
+        await checkCrashes(random, tally)
       })
     },
   )

@@ -4,8 +4,8 @@ import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { logs } from '../../emmett/tests-support/logs.js'
-import { levelJournal } from '../tests-support/level-journal.js'
-import { type Journal, entryOf } from '../tests-support/journal.js'
+import { levelTally } from '../tests-support/level-tally.js'
+import { type Tally, entryOf } from '../tests-support/tally.js'
 import {
   type LevelTransaction,
   Projection,
@@ -15,23 +15,23 @@ import {
 } from './index.js'
 
 let log: EventLogApi
-let journal: Journal
+let tally: Tally
 
-/** A projection that writes the journal. */
+/** A projection that writes the tally. */
 function project(
   topics: ConstructorParameters<typeof Projection>[1] = 'orders',
   options: Partial<ProjectionOptions<LevelTransaction>> = {},
 ): Projection<LevelTransaction> {
-  return new Projection(log, topics, { ...journal.projection(1), ...options })
+  return new Projection(log, topics, { ...tally.projection(1), ...options })
 }
 
 async function openOn(kind: string): Promise<() => Promise<void>> {
   const opened = await logs[kind]!()
   log = opened.log
-  journal = levelJournal(new MemoryLevel())
+  tally = levelTally(new MemoryLevel())
   return async () => {
     await opened[Symbol.asyncDispose]()
-    await journal[Symbol.asyncDispose]()
+    await tally[Symbol.asyncDispose]()
   }
 }
 
@@ -41,10 +41,10 @@ describe.each(Object.keys(logs))('a projection of %s', (kind) => {
   test('applies the stored events, and continues after a restart', async () => {
     await log.append('orders', ['Faust', 'Egmont'])
     await project().catchUp()
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont'])
     await log.append('orders', 'Götz')
     await project().catchUp()
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
   })
 
   test('applies an event once, also if a consumer gave it up', async () => {
@@ -57,13 +57,13 @@ describe.each(Object.keys(logs))('a projection of %s', (kind) => {
     expect((await log.describe('failed')).count).toBe(1)
     const projection = project('*')
     await projection.catchUp()
-    expect(await journal.read()).toEqual(['1 Faust'])
+    expect(await tally.read()).toEqual(['1 Faust'])
     expect([await projection.lag(), await projection.lagMs()]).toEqual([0, 0])
   })
 
   test('applies new events as they come, until it is closed', async () => {
     const applied = signals()
-    const { apply } = journal.projection(1)
+    const { apply } = tally.projection(1)
     const projection = project('orders', {
       async apply(events, transaction) {
         await apply(events, transaction)
@@ -77,7 +77,7 @@ describe.each(Object.keys(logs))('a projection of %s', (kind) => {
     await applied.of('Egmont')
     await projection.close()
     await running
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont'])
     await expect(projection.catchUp()).rejects.toMatchObject({ code: 'GOETHE_CLOSED' })
   })
 
@@ -90,7 +90,7 @@ describe.each(Object.keys(logs))('a projection of %s', (kind) => {
     const projection = project({ prefix: 'order-' }, { match })
     expect(await projection.lag()).toBe(2)
     await projection.catchUp()
-    expect(await journal.read()).toEqual(['1 Faust', '1 Faust'])
+    expect(await tally.read()).toEqual(['1 Faust', '1 Faust'])
     expect(await projection.lag()).toBe(0)
   })
 
@@ -134,7 +134,7 @@ describe('a projection', () => {
   test('leaves a transaction in progress to its end when it is closed', async () => {
     await log.append('orders', 'Faust')
     const applied = signals()
-    const { apply } = journal.projection(1)
+    const { apply } = tally.projection(1)
     const projection = project('orders', {
       async apply(events, transaction) {
         applied.give('begun')
@@ -147,11 +147,11 @@ describe('a projection', () => {
     const closed = projection.close()
     applied.give('closing')
     await Promise.all([closed, running])
-    expect(await journal.read()).toEqual(['1 Faust'])
+    expect(await tally.read()).toEqual(['1 Faust'])
   })
 
   test('applies each event in one of several instances', async () => {
-    const { apply } = journal.projection(1)
+    const { apply } = tally.projection(1)
     const slow: Partial<ProjectionOptions<LevelTransaction>> = {
       async apply(events, transaction) {
         for (let turn = 0; turn < events.length * 3; turn++) await setImmediate()
@@ -165,7 +165,7 @@ describe('a projection', () => {
     await Promise.all(instances.map((projection) => projection.close()))
     await Promise.all(running)
     const expected = (await log.read('orders').toArray()).map(entryOf)
-    expect(await journal.read()).toEqual(expected)
+    expect(await tally.read()).toEqual(expected)
   })
 
   test('continues where its store is after a backup of that was restored', async () => {
@@ -236,7 +236,7 @@ describe('after an error', () => {
 
   /** A projection that cannot apply faulty events, and whose delays end at once. */
   function projectFaulty(options: Partial<ProjectionOptions<LevelTransaction>> = {}) {
-    const { apply } = journal.projection(1)
+    const { apply } = tally.projection(1)
     return project('orders', {
       clock,
       async apply(events, transaction) {
@@ -270,7 +270,7 @@ describe('after an error', () => {
     })
     const running = projection.run()
     await repaired.of('all')
-    await expect.poll(() => journal.read()).toEqual(['1 Faust'])
+    await expect.poll(() => tally.read()).toEqual(['1 Faust'])
     await projection.close()
     await running
     const maxima = [100, 200, 400, 800, 1000, 1000, 1000, 1000]
@@ -292,7 +292,7 @@ describe('after an error', () => {
       },
     })
     await projection.run()
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont'])
     expect(failures.map(({ event }) => event?.text())).toEqual([undefined, 'Götz', 'Götz'])
   })
 
@@ -303,7 +303,7 @@ describe('after an error', () => {
     const print = vi.spyOn(console, 'error').mockImplementation(() => void projection.close())
     await projection.run()
     expect(print).toHaveBeenCalledExactlyOnceWith(
-      expect.stringMatching(/^Projection 'journal' failed, and tries again in \d+ ms:$/),
+      expect.stringMatching(/^Projection 'tally' failed, and tries again in \d+ ms:$/),
       expect.objectContaining({ message: 'Faust is faulty' }),
     )
     print.mockRestore()
@@ -322,10 +322,10 @@ describe('after an error', () => {
     await log.append('orders', ['Faust', 'Egmont'])
     faulty.add('Egmont')
     await expect(projectFaulty().catchUp()).rejects.toThrow('Egmont is faulty')
-    expect(await journal.read()).toEqual([])
+    expect(await tally.read()).toEqual([])
     faulty.clear()
     await projectFaulty().catchUp()
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont'])
   })
 })
 

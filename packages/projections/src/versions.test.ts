@@ -2,9 +2,9 @@ import { EventLog, type LogEvent } from '@goethe/core'
 import Database from 'libsql'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { levelJournal } from '../tests-support/level-journal.js'
-import { sqliteJournal } from '../tests-support/sqlite-journal.js'
-import type { Journal, JournalProjection } from '../tests-support/journal.js'
+import { levelTally } from '../tests-support/level-tally.js'
+import { sqliteTally } from '../tests-support/sqlite-tally.js'
+import type { Tally, TallyProjection } from '../tests-support/tally.js'
 import { Projection, type ProjectionOptions, type SqliteDatabase, sqliteStore } from './index.js'
 
 let log: EventLog
@@ -15,27 +15,27 @@ beforeEach(async () => {
   return () => log.close()
 })
 
-const journals: Record<string, () => Journal> = {
-  LevelDB: () => levelJournal(new MemoryLevel()),
-  'SQLite with `publish`': () => sqliteJournal(),
+const tallies: Record<string, () => Tally> = {
+  LevelDB: () => levelTally(new MemoryLevel()),
+  'SQLite with `publish`': () => sqliteTally(),
 }
 
-describe.each(Object.keys(journals))('a new version in %s', (kind) => {
-  let journal: Journal
+describe.each(Object.keys(tallies))('a new version in %s', (kind) => {
+  let tally: Tally
 
   beforeEach(async () => {
-    journal = journals[kind]!()
+    tally = tallies[kind]!()
     await project(1).catchUp()
-    return () => journal[Symbol.asyncDispose]()
+    return () => tally[Symbol.asyncDispose]()
   })
 
-  function project(version: number, options: Partial<JournalProjection> = {}) {
-    return new Projection(log, 'orders', { ...journal.projection(version), ...options })
+  function project(version: number, options: Partial<TallyProjection> = {}) {
+    return new Projection(log, 'orders', { ...tally.projection(version), ...options })
   }
 
   /** A projection that fails after its first event, as the log has several. */
   function projectPart(version: number) {
-    const { apply } = journal.projection(version)
+    const { apply } = tally.projection(version)
     let applied = 0
     return project(version, {
       apply(events: readonly LogEvent[], transaction: unknown) {
@@ -51,16 +51,16 @@ describe.each(Object.keys(journals))('a new version in %s', (kind) => {
       Array.from({ length: 1500 }, () => 'Götz'),
     )
     await expect(projectPart(2).catchUp()).rejects.toThrow('no further')
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont'])
     await project(1).catchUp()
-    expect(await journal.read()).toHaveLength(1502)
+    expect(await tally.read()).toHaveLength(1502)
     await project(2).catchUp()
-    expect(await journal.read()).toHaveLength(1502)
+    expect(await tally.read()).toHaveLength(1502)
     expect(await project(2).lag()).toBe(0)
   })
 
   test('is not published while the former one shows later events', async () => {
-    const { store } = journal.projection(2)
+    const { store } = tally.projection(2)
     const update = store.update.bind(store)
     let updates = 0
     store.update = async (plan) => {
@@ -71,7 +71,7 @@ describe.each(Object.keys(journals))('a new version in %s', (kind) => {
       await project(1).catchUp()
     }
     await project(2, { store }).catchUp()
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
     await expect(project(1).catchUp()).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
   })
 
@@ -82,9 +82,9 @@ describe.each(Object.keys(journals))('a new version in %s', (kind) => {
       code: 'GOETHE_FENCED',
       message: expect.stringContaining('Version 2 of projection') as string,
     })
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont'])
     await project(2).catchUp()
-    expect(await journal.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
+    expect(await tally.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
   })
 
   test('can be given up for the next one', async () => {
@@ -94,26 +94,26 @@ describe.each(Object.keys(journals))('a new version in %s', (kind) => {
     )
     await expect(projectPart(2).catchUp()).rejects.toThrow('no further')
     await project(3).catchUp()
-    expect(await journal.read()).toHaveLength(1502)
+    expect(await tally.read()).toHaveLength(1502)
     await expect(project(2).catchUp()).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
   })
 })
 
 test('entries of former versions in LevelDB are removed when the program starts again', async () => {
   const database = new MemoryLevel()
-  const journal = levelJournal(database)
+  const tally = levelTally(database)
   const versions = async (): Promise<Set<string | undefined>> => {
     const keys = await database.keys().all()
     return new Set(keys.map((key) => /!(\d+)!entry/.exec(key)?.[1]))
   }
   for (const version of [1, 2, 12]) {
-    await new Projection(log, 'orders', journal.projection(version)).catchUp()
+    await new Projection(log, 'orders', tally.projection(version)).catchUp()
   }
   expect(await versions()).toEqual(new Set([undefined, '2', '12']))
   await log.append('orders', 'Götz')
-  await new Projection(log, 'orders', journal.projection(12)).catchUp()
+  await new Projection(log, 'orders', tally.projection(12)).catchUp()
   expect(await versions()).toEqual(new Set([undefined, '12']))
-  expect(await journal.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
+  expect(await tally.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
 })
 
 test('without `publish`, a new version in SQL takes the place of the former one at once', async () => {

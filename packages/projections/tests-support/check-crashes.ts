@@ -3,18 +3,18 @@ import { MemoryLevel } from 'memory-level'
 import { expect } from 'vitest'
 import type { Random } from '../../core/tests-support/random.js'
 import { Projection } from '../src/index.js'
-import { type Journal, Program, entryOf } from './journal.js'
+import { type Tally, Program, entryOf } from './tally.js'
 
 const types = ['Placed', 'Paid', 'Noted'] as const
-/** Events of the third type are not part of the journal. */
+/** Events of the third type are not part of the tally. */
 const match = { types: types.slice(0, 2) }
 
 /**
- * Starts programs one after the other on the same journal, while events are appended. Each runs one or
+ * Starts programs one after the other on the same tally, while events are appended. Each runs one or
  * two instances of the projection, sometimes of a new version or still of the one before, and most die
- * at some step. Whenever one ends, the journal must have the first events of the log, each of them once.
+ * at some step. Whenever one ends, the tally must have the first events of the log, each of them once.
  */
-export async function checkCrashes(random: Random, journal: Journal): Promise<void> {
+export async function checkCrashes(random: Random, tally: Tally): Promise<void> {
   await using log = await EventLog.open(new MemoryLevel())
   let version = 1
   for (let round = 0; round < 12; round++) {
@@ -23,7 +23,7 @@ export async function checkCrashes(random: Random, journal: Journal): Promise<vo
     const program = new Program(random.chance(0.8) ? random.int(1, 60) : Infinity)
     const instances = Array.from({ length: random.int(1, 2) }, async () => {
       const ownVersion = random.chance(0.2) ? Math.max(version - 1, 1) : version
-      const options = { ...journal.projection(ownVersion, program), match }
+      const options = { ...tally.projection(ownVersion, program), match }
       await new Projection(log, '*', options).catchUp().catch((error: unknown) => {
         const isReplaced = ownVersion < version && isGoetheError(error, 'GOETHE_FENCED')
         if (!program.isDead && !isReplaced) throw error
@@ -31,11 +31,11 @@ export async function checkCrashes(random: Random, journal: Journal): Promise<vo
     })
     await Promise.all([appendSome(random, log), ...instances])
     const expected = await matching(log)
-    const entries = await journal.read()
+    const entries = await tally.read()
     expect(entries).toEqual(expected.slice(0, entries.length))
   }
-  await new Projection(log, '*', { ...journal.projection(version), match }).catchUp()
-  expect(await journal.read()).toEqual(await matching(log))
+  await new Projection(log, '*', { ...tally.projection(version), match }).catchUp()
+  expect(await tally.read()).toEqual(await matching(log))
 }
 
 async function appendSome(random: Random, log: EventLog): Promise<void> {

@@ -5,7 +5,7 @@ import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { damageError, missing } from './damage.js'
 import { closeFile, openFile, syncDirectory, unlessMissing } from './files.js'
 import { Pace } from './pace.js'
-import { Readers } from './readers.js'
+import { ReaderCounts } from './reader-counts.js'
 import { Segment, type SegmentContext, damageAt, segmentName, segmentNumber } from './segment.js'
 import { type SegmentFacts, type StoreState, stateName } from './store-state.js'
 
@@ -18,7 +18,7 @@ const unsyncedMax = 32
 export class Segments {
   readonly directory: string
   /** Those who read values, which must not disappear meanwhile. */
-  readonly readers = new Readers()
+  readonly readers = new ReaderCounts()
   readonly #context: SegmentContext
   /** Those with open files, the one that was opened first at the front. */
   readonly #open = new Set<Segment>()

@@ -9,7 +9,7 @@ import { matchText, positionText } from './query.js'
 import { EventPages } from './read/event-pages.js'
 import { WebReader } from './read/event-reader.js'
 import { LiveEvents } from './read/live-events.js'
-import { type Requests, segment } from './requests.js'
+import { type Requests, pathPart } from './requests.js'
 
 interface CursorJson {
   id: string
@@ -22,7 +22,8 @@ interface CursorJson {
 /** Carries the calls of a cursor over HTTP. */
 export function httpCursor(requests: Requests, cursor: CheckedCursor): CursorTransport {
   const { topic, selector, consumer, match, hold } = cursor
-  const path = (end = ''): string => `/topics/${segment(topic)}/cursors/${segment(consumer)}${end}`
+  const path = (end = ''): string =>
+    `/topics/${pathPart(topic)}/cursors/${pathPart(consumer)}${end}`
   const post = (end: string, fields: object, signal?: AbortSignalLike): Promise<CursorJson> => {
     const body = JSON.stringify({ hold, ...fields })
     return requests.call({ method: 'POST', path: path(end), body }, signal)

@@ -275,13 +275,13 @@ function textOfQuery(query: Query): string {
 }
 
 /** False for names that every runtime takes for steps in a path, also when they are encoded. */
-export function isSegment(name: string): boolean {
+export function isPathPart(name: string): boolean {
   return name !== '.' && name !== '..'
 }
 
 /** Encodes a name for a path. */
-export function segment(name: string): string {
-  if (!isSegment(name)) {
+export function pathPart(name: string): string {
+  if (!isPathPart(name)) {
     throw new ArgumentError(`HTTP has no path for the name '${name}'; use another client for it`)
   }
   return encodeURIComponent(name)

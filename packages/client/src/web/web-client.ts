@@ -3,12 +3,13 @@ import type {
   AppendConditions,
   AppendEntry,
   AppendOptions,
+  BasicLogApi,
   ConsistencyOptions,
   ConsumerOptions,
   CursorDescription,
   CursorOptions,
   CursorsOptions,
-  BasicLogApi,
+  ErasureOptions,
   EventOf,
   EventReader,
   EventShape,
@@ -20,7 +21,6 @@ import type {
   Position,
   ReadOptions,
   Receipt,
-  ErasureOptions,
   RedactOptions,
   RedactResult,
   ReplayOptions,
@@ -38,6 +38,7 @@ import {
   checkAppendAll,
   checkConsistencyOptions,
   checkCursors,
+  checkErasureOptions,
   checkIdOrTime,
   checkOptions,
   checkPosition,
@@ -51,7 +52,6 @@ import {
   checkTopics,
   intervalMs,
   nameBytes,
-  checkErasureOptions,
 } from '@goethe/core/contract'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError } from '../connection/error-kinds.js'
@@ -65,7 +65,7 @@ import { type EventJson, eventOfJson } from './read/event-json.js'
 import { EventPages } from './read/event-pages.js'
 import { WebReader } from './read/event-reader.js'
 import { LiveEvents } from './read/live-events.js'
-import { type Query, Requests, type WebRequest, segment } from './requests.js'
+import { type Query, Requests, type WebRequest, pathPart } from './requests.js'
 import {
   type BucketJson,
   type CursorJson,
@@ -157,7 +157,7 @@ export class WebClient implements WebLogApi {
     this.#assertOpen()
     const { from, nearest, consistency } = checkSeek(topic, position, options)
     const { event } = await this.#call<{ event: EventJson | null }>({
-      path: `/topics/${segment(topic)}/seek`,
+      path: `/topics/${pathPart(topic)}/seek`,
       query: { at: positionText(from), nearest, consistency },
     })
     return event === null ? undefined : eventOfJson(event)
@@ -316,5 +316,5 @@ export class WebClient implements WebLogApi {
 
 function pathOf(topic: string): string {
   nameBytes('topic', topic)
-  return `/topics/${segment(topic)}`
+  return `/topics/${pathPart(topic)}`
 }

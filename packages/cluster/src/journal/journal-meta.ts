@@ -6,7 +6,7 @@ import { GoetheError } from '@goethe/core'
 import { type DurableFacts, noFacts } from '../replica/durable-facts.js'
 import type { Disk } from '../disk/disk.js'
 import { decodeChecked, encodeChecked, prepareWhole, readWhole } from '../disk/whole-file.js'
-import { segmentNumber } from './earlier-files.js'
+import { journalFileNumber } from './earlier-files.js'
 import { damagedJournal } from './journal-records.js'
 
 export interface JournalMeta {
@@ -25,7 +25,7 @@ export interface JournalMeta {
 export interface EarlierMeta extends Pick<JournalMeta, 'storeId' | 'facts'> {
   /** 2 if the store may have segments. */
   readonly format: 1 | 2
-  /** The number of the oldest segment. Older ones were trimmed. */
+  /** The number of the oldest file. Older ones were trimmed. */
   readonly first: number
   /**
    * All bytes before this place are durable, so a mismatch there is damage and not a cut-off write.
@@ -64,7 +64,7 @@ export async function readMeta(
   if (found?.format === 3) return { meta: found }
   if (
     found === undefined &&
-    (await disk.list()).some((name) => segmentNumber(name) !== undefined)
+    (await disk.list()).some((name) => journalFileNumber(name) !== undefined)
   ) {
     throw damagedJournal('its file `meta` is missing')
   }

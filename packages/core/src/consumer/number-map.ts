@@ -4,50 +4,50 @@
  * collection; that took half of the time of a fast consumer. This map clears the entries that it
  * deletes.
  */
-interface Segment<Value> {
+interface Page<Value> {
   readonly values: (Value | undefined)[]
   used: number
 }
 
-/** Numbers in one segment: limits the space that one long-lived entry occupies. */
-const segmentSize = 64
+/** Numbers in one page: limits the space that one long-lived entry occupies. */
+const pageSize = 64
 
 export class NumberMap<Value extends object> {
-  readonly #segments = new Map<number, Segment<Value>>()
+  readonly #pages = new Map<number, Page<Value>>()
   #size = 0
-  // The last used segment, which is usually the next one, too.
+  // The last used page, which is usually the next one, too.
   #lastIndex = -1
-  #last: Segment<Value> | undefined
+  #last: Page<Value> | undefined
 
   get size(): number {
     return this.#size
   }
 
   get(number: number): Value | undefined {
-    return this.#segment(Math.floor(number / segmentSize))?.values[number % segmentSize]
+    return this.#page(Math.floor(number / pageSize))?.values[number % pageSize]
   }
 
   set(number: number, value: Value): void {
-    const index = Math.floor(number / segmentSize)
-    const segment = this.#segment(index) ?? this.#addSegment(index)
-    const at = number % segmentSize
-    if (segment.values[at] === undefined) {
-      segment.used++
+    const index = Math.floor(number / pageSize)
+    const page = this.#page(index) ?? this.#addPage(index)
+    const at = number % pageSize
+    if (page.values[at] === undefined) {
+      page.used++
       this.#size++
     }
-    segment.values[at] = value
+    page.values[at] = value
   }
 
   /** Returns false if there was no such entry. */
   delete(number: number): boolean {
-    const index = Math.floor(number / segmentSize)
-    const segment = this.#segment(index)
-    const at = number % segmentSize
-    if (segment?.values[at] === undefined) return false
-    segment.values[at] = undefined
+    const index = Math.floor(number / pageSize)
+    const page = this.#page(index)
+    const at = number % pageSize
+    if (page?.values[at] === undefined) return false
+    page.values[at] = undefined
     this.#size--
-    if (--segment.used === 0) {
-      this.#segments.delete(index)
+    if (--page.used === 0) {
+      this.#pages.delete(index)
       this.#lastIndex = -1
       this.#last = undefined
     }
@@ -55,8 +55,8 @@ export class NumberMap<Value extends object> {
   }
 
   clear(): void {
-    for (const { values } of this.#segments.values()) values.fill(undefined)
-    this.#segments.clear()
+    for (const { values } of this.#pages.values()) values.fill(undefined)
+    this.#pages.clear()
     this.#size = 0
     this.#lastIndex = -1
     this.#last = undefined
@@ -64,9 +64,9 @@ export class NumberMap<Value extends object> {
 
   /** Entries in the order of their numbers, if they were set in that order. */
   *entries(): Generator<[number: number, value: Value], void, undefined> {
-    for (const [index, { values }] of this.#segments) {
+    for (const [index, { values }] of this.#pages) {
       for (const [at, value] of values.entries()) {
-        if (value !== undefined) yield [index * segmentSize + at, value]
+        if (value !== undefined) yield [index * pageSize + at, value]
       }
     }
   }
@@ -75,20 +75,20 @@ export class NumberMap<Value extends object> {
     for (const [, value] of this.entries()) yield value
   }
 
-  #segment(index: number): Segment<Value> | undefined {
+  #page(index: number): Page<Value> | undefined {
     if (index === this.#lastIndex) return this.#last
-    const segment = this.#segments.get(index)
-    if (segment === undefined) return undefined
+    const page = this.#pages.get(index)
+    if (page === undefined) return undefined
     this.#lastIndex = index
-    this.#last = segment
-    return segment
+    this.#last = page
+    return page
   }
 
-  #addSegment(index: number): Segment<Value> {
-    const segment = { values: new Array<Value | undefined>(segmentSize).fill(undefined), used: 0 }
-    this.#segments.set(index, segment)
+  #addPage(index: number): Page<Value> {
+    const page = { values: new Array<Value | undefined>(pageSize).fill(undefined), used: 0 }
+    this.#pages.set(index, page)
     this.#lastIndex = index
-    this.#last = segment
-    return segment
+    this.#last = page
+    return page
   }
 }

@@ -13,7 +13,7 @@ import { mergedThroughOperation } from '../store/meta.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { MergePlan, type StoredCommit } from './merge-plan.js'
-import { Pace } from './pace.js'
+import { StepPauses } from './step-pauses.js'
 import type { Rewrites } from './rewrites.js'
 import { smallBlocks } from './small-blocks.js'
 
@@ -34,7 +34,7 @@ const bytesAtATime = 16 * 1024
 
 export class BlockMerges {
   readonly #context: BlockMergesContext
-  readonly #pace: Pace
+  readonly #pauses: StepPauses
   #throughId: bigint
   /** New blocks that are needed before it is worth looking again. */
   #lacking = mergedBlocks
@@ -44,7 +44,7 @@ export class BlockMerges {
 
   constructor(context: BlockMergesContext) {
     this.#context = context
-    this.#pace = new Pace(context.clock, 'background')
+    this.#pauses = new StepPauses(context.clock, 'background')
     this.#throughId = context.throughId
   }
 
@@ -79,7 +79,7 @@ export class BlockMerges {
   async close(): Promise<void> {
     this.#isOn = false
     this.#cancelFirst?.()
-    this.#pace.end()
+    this.#pauses.end()
     await this.#work
   }
 
@@ -87,7 +87,7 @@ export class BlockMerges {
     const { format, rewrites } = this.#context
     try {
       while (this.#isOn && format.refusal('merges') === undefined) {
-        await this.#pace.run(() => rewrites.run(() => this.#step()))
+        await this.#pauses.run(() => rewrites.run(() => this.#step()))
         this.#context.onStep(this.#throughId)
         if (this.#lacking > 0) return
       }

@@ -22,7 +22,7 @@ import { appendId, hexadecimalKey, within } from '../store/keyspace.js'
 import type { EmptyRange } from '../store/removed-events.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { StoreCompaction } from '../store/store-compaction.js'
-import { Pace } from './pace.js'
+import { StepPauses } from './step-pauses.js'
 import { eraseFiles } from './erase-files.js'
 
 /** Options of `waitForErasure` that only an embedded log has. */
@@ -52,7 +52,7 @@ export class Erasures {
   /** Undefined if the log cannot reach the files of its store. */
   readonly #compaction: StoreCompaction | undefined
   readonly #isReplica: boolean
-  readonly #pace: Pace
+  readonly #pauses: StepPauses
   readonly #pending = new Map<string, Obligation>()
   readonly #waiters = new Set<Waiter>()
   /** Returns why this log erases nothing, if so. */
@@ -67,7 +67,7 @@ export class Erasures {
     this.#compaction = StoreCompaction.of(store.root)
     this.#isReplica = store.root.localCopy !== undefined
     this.#refusal = this.#isReplica ? undefined : readOnly
-    this.#pace = new Pace(clock)
+    this.#pauses = new StepPauses(clock)
   }
 
   get pending(): number {
@@ -126,7 +126,7 @@ export class Erasures {
    */
   async close(): Promise<void> {
     const { store, clock } = this.#context
-    this.#pace.end()
+    this.#pauses.end()
     if (this.pending > 0 && !this.#isReplica && store.openReads.snapshots === 0) {
       const cancel = clock.setTimer(() => this.stop(), closingErasureMs)
       await this.wait().catch(() => undefined)
@@ -191,7 +191,7 @@ export class Erasures {
           this.#assertActive()
         },
         remove: (keys) => this.#remove(keys),
-        step: (work) => this.#pace.run(work),
+        step: (work) => this.#pauses.run(work),
       },
       taken.flatMap(([, obligation]) => rangesOf(store, obligation)),
     )

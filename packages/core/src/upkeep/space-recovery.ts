@@ -5,7 +5,7 @@
 import { type Clock, elapsedMsOf } from '../clock.js'
 import { type SizedRange, bytesOfAll, jointRanges } from './joint-ranges.js'
 import { leftovers } from './leftovers.js'
-import { Pace } from './pace.js'
+import { StepPauses } from './step-pauses.js'
 import {
   closingCompactionMs,
   compactionBytesMin,
@@ -22,7 +22,7 @@ export class SpaceRecovery {
   readonly #removed: RemovedEvents
   readonly #clock: Clock
   readonly #elapsedMs: () => number
-  readonly #pace: Pace
+  readonly #pauses: StepPauses
   readonly #compaction: StoreCompaction | undefined
   /** The bytes of ranges that are too small for a compaction. If a range grows, a new object replaces it. */
   readonly #small = new WeakMap<RemovedRange, number>()
@@ -37,7 +37,7 @@ export class SpaceRecovery {
     this.#removed = removed
     this.#clock = clock
     this.#elapsedMs = elapsedMsOf(clock)
-    this.#pace = new Pace(clock, 'background')
+    this.#pauses = new StepPauses(clock, 'background')
     this.#compaction = StoreCompaction.of(store.root)
   }
 
@@ -65,7 +65,7 @@ export class SpaceRecovery {
     this.#cancelLeftovers?.()
     this.#cancelNext?.()
     this.#cancelJoint?.()
-    this.#pace.end()
+    this.#pauses.end()
     await this.#work
     if (this.#compaction === undefined) return
     const { closesFiles } = this.#store
@@ -158,7 +158,7 @@ export class SpaceRecovery {
   ): Promise<boolean> {
     for await (const part of compaction.parts(range)) {
       if (!mayGoOn()) return false
-      await this.#pace.run(() => compaction.compact(part))
+      await this.#pauses.run(() => compaction.compact(part))
     }
     return true
   }

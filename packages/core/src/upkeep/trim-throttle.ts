@@ -1,5 +1,5 @@
 import { type Clock, elapsedMsOf } from '../clock.js'
-import { Pace } from './pace.js'
+import { StepPauses } from './step-pauses.js'
 
 const sliceBytes = 1024 * 1024
 
@@ -13,7 +13,7 @@ const pauseMsMax = 100
  * behind.
  */
 export class TrimThrottle {
-  readonly #pace: Pace
+  readonly #pauses: StepPauses
   readonly #elapsedMs: () => number
   readonly #appendedBytes: () => number
   #slice = { begunMs: 0, bytes: 0, appended: 0 }
@@ -22,7 +22,7 @@ export class TrimThrottle {
 
   /** `appendedBytes` counts since the log was opened. */
   constructor(clock: Clock, appendedBytes: () => number) {
-    this.#pace = new Pace(clock)
+    this.#pauses = new StepPauses(clock)
     this.#elapsedMs = elapsedMsOf(clock)
     this.#appendedBytes = appendedBytes
   }
@@ -41,13 +41,13 @@ export class TrimThrottle {
     this.#owedBytes = Math.max(this.#owedBytes + 2 * (appended - slice.appended) - slice.bytes, 0)
     if (appended > slice.appended && this.#owedBytes === 0) {
       const pauseMs = Math.round((this.#elapsedMs() - slice.begunMs) * pauseFactor)
-      await this.#pace.pause(Math.min(pauseMs, pauseMsMax))
+      await this.#pauses.pause(Math.min(pauseMs, pauseMsMax))
     }
     this.#slice = { begunMs: this.#elapsedMs(), bytes: 0, appended }
   }
 
   /** Leaves out all pauses from now on. */
   end(): void {
-    this.#pace.end()
+    this.#pauses.end()
   }
 }

@@ -1,7 +1,7 @@
 /** The request for an append: JSON, or a large payload as it is. */
 import type { AppendPart } from '@goethe/core/contract'
 import { idText } from '../query.js'
-import { type WebRequest, isSegment, segment } from '../requests.js'
+import { type WebRequest, isPathPart, pathPart } from '../requests.js'
 import { entryJson, expectText } from './entry-json.js'
 
 /** In JSON, larger payloads would cost the server much time. */
@@ -18,7 +18,7 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     attributes?.metadataJson === undefined &&
     first!.unless === undefined &&
     first!.keepRecords === undefined &&
-    isSegment(first!.topic)
+    isPathPart(first!.topic)
   if (!isRaw) {
     const body = `{"entries":[${entries.map(entryJson).join(',')}]}`
     return { method: 'POST', path: '/append-all', body }
@@ -26,7 +26,7 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
   const { topic, payloads, expect, producer, time } = first!
   return {
     method: 'POST',
-    path: `/topics/${segment(topic)}/events`,
+    path: `/topics/${pathPart(topic)}/events`,
     query: {
       raw: true,
       type: attributes?.type,

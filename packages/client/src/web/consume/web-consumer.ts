@@ -15,7 +15,7 @@ import { asThrown } from '../../connection/error-kinds.js'
 import { afterSilence } from '../answers.js'
 import { matchText, positionText, topicsQuery } from '../query.js'
 import { type EventJson, eventOfJson } from '../read/event-json.js'
-import { type Query, type Requests, type WebRequest, segment } from '../requests.js'
+import { type Query, type Requests, type WebRequest, pathPart } from '../requests.js'
 import { uniqueName } from '../unique-name.js'
 import { ActionSender, tokensMax } from './action-sender.js'
 import { type SendAction, WebDelivery } from './web-delivery.js'
@@ -88,7 +88,7 @@ export class WebConsumer extends ConsumerShell {
     const { maxAttempts, deadLetter } = options
     this.#request = {
       method: 'POST',
-      path: `/consumers/${segment(consumer)}/take`,
+      path: `/consumers/${pathPart(consumer)}/take`,
       query: {
         ...topicsQuery(checked.topics.selector),
         instance: this.#instance,

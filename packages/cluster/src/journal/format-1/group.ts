@@ -8,7 +8,7 @@
  *     4  number of entries
  *     4  zeros
  *     8  lsn of the first entry; in a restart, the lsn that the next entry gets
- *     4  CRC-32 of the bytes above, which begins with the segment's salt
+ *     4  CRC-32 of the bytes above, which begins with the file's salt
  *     4  ff ff ff ff
  *     …  body
  *     4  ff ff ff ff

@@ -4,13 +4,13 @@ import { blocksOf } from '../../../../../examples/snippets/byte-blocks.js'
 import { allEntries, openJournal } from '../../../tests-support/journals.js'
 import { MemoryDisk } from '../../../tests-support/memory-disk.js'
 import { encodeOperations } from '../../operation-codec.js'
-import { segmentName } from '../earlier-files.js'
+import { journalFileName } from '../earlier-files.js'
 
 type Files = Record<string, Buffer>
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8')
 const corrupt = { code: 'GOETHE_CORRUPT' }
-const last = segmentName(4)
+const last = journalFileName(4)
 
 /** Entries 1 and 2 were trimmed, 5 was replaced, and 6 was written after `meta`. */
 function released(): Files {
@@ -55,7 +55,10 @@ describe('a journal of format 1', () => {
 
   it('loses only what a crash has left unfinished', async () => {
     const files = released()
-    const begun = { [segmentName(1)]: Buffer.from('trimmed'), [segmentName(5)]: Buffer.alloc(20) }
+    const begun = {
+      [journalFileName(1)]: Buffer.from('trimmed'),
+      [journalFileName(5)]: Buffer.alloc(20),
+    }
     expect(await entriesOn(await diskWith({ ...files, ...begun }))).toEqual(all)
     const cut = { [last]: files[last]!.subarray(0, -5) }
     expect(await entriesOn(await diskWith({ ...files, ...cut }))).toEqual(all.slice(0, -1))
@@ -79,7 +82,7 @@ describe('a journal of format 1', () => {
     const files = released()
     const disk = await diskWith({
       ...files,
-      [segmentName(2)]: files[segmentName(2)]!.subarray(0, 48),
+      [journalFileName(2)]: files[journalFileName(2)]!.subarray(0, 48),
     })
     await expect(openJournal(disk)).rejects.toThrow('it begins after entry 4 of epoch 1')
   })
@@ -87,9 +90,9 @@ describe('a journal of format 1', () => {
   it('has the bytes that docs/journal.md shows', async () => {
     const page = read('../../../../../docs/journal.md')
     const shown = new Map(blocksOf(page))
-    const hex = ['segment header', 'entries group', 'restart group'].map((name) => shown.get(name))
+    const hex = ['file header', 'entries group', 'restart group'].map((name) => shown.get(name))
     const meta = Buffer.from(/^\w{8} \{"format":1,.*\n/m.exec(page)![0])
-    const disk = await diskWith({ meta, [segmentName(1)]: Buffer.from(hex.join(''), 'hex') })
+    const disk = await diskWith({ meta, [journalFileName(1)]: Buffer.from(hex.join(''), 'hex') })
     expect((await openJournal(disk)).last).toEqual({ lsn: 1, epoch: 1 })
     const operations = encodeOperations([
       { type: 'put', key: Buffer.from('a'), value: Buffer.from('Faust') },

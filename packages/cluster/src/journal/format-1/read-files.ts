@@ -8,8 +8,8 @@ import { damagedJournal } from '../journal-records.js'
 import type { StoredEntry } from '../stored-entry.js'
 import { readWhole } from '../../disk/whole-file.js'
 import { type Group, decodeGroup, groupBytes } from './group.js'
-import { decodeSegmentHeader, segmentHeaderBytes } from './segment-header.js'
-import { segmentName, segmentNumber } from '../earlier-files.js'
+import { decodeFileHeader, fileHeaderBytes } from './file-header.js'
+import { journalFileName, journalFileNumber } from '../earlier-files.js'
 import { tailAt } from './tail.js'
 
 interface Target {
@@ -30,12 +30,12 @@ export async function copyFiles(
 ): Promise<void> {
   const last = Math.max(
     durable.segment,
-    ...(await disk.list()).map((name) => segmentNumber(name) ?? 0),
+    ...(await disk.list()).map((name) => journalFileNumber(name) ?? 0),
   )
   await target.reset(origin)
   for (let number = first; number <= last; number++) {
-    const bytes = await readWhole(disk, segmentName(number))
-    if (bytes === undefined) throw damagedJournal(`its file ${segmentName(number)} is missing`)
+    const bytes = await readWhole(disk, journalFileName(number))
+    if (bytes === undefined) throw damagedJournal(`its file ${journalFileName(number)} is missing`)
     const file = decodeFile(
       bytes,
       number,
@@ -58,7 +58,7 @@ export async function copyFiles(
 
 export async function removeFiles(disk: Disk): Promise<void> {
   for (const name of await disk.list())
-    if (segmentNumber(name) !== undefined) await disk.remove(name)
+    if (journalFileNumber(name) !== undefined) await disk.remove(name)
 }
 
 async function copyGroups(groups: readonly Group[], target: Target): Promise<void> {
@@ -86,14 +86,14 @@ function decodeFile(
   isLast: boolean,
   durableBytes: number,
 ): { previous: Position; groups: Group[] } | undefined {
-  const header = decodeSegmentHeader(bytes)
+  const header = decodeFileHeader(bytes)
   if (header?.number !== number) {
-    const isBegun = bytes.length <= segmentHeaderBytes && !bytes[segmentHeaderBytes - 1]
+    const isBegun = bytes.length <= fileHeaderBytes && !bytes[fileHeaderBytes - 1]
     if (isBegun && isLast && durableBytes === 0) return undefined
     throw damagedAt(number, 0, 'its header does not match its checksum or its name')
   }
   const groups: Group[] = []
-  let at = segmentHeaderBytes
+  let at = fileHeaderBytes
   for (let group; (group = decodeGroup(bytes, at, header.salt)); at += groupBytes(group))
     groups.push(group)
   const tail = tailAt(bytes, at, header.salt)
@@ -106,5 +106,5 @@ function decodeFile(
 }
 
 function damagedAt(number: number, offset: number, what: string): GoetheError {
-  return damagedJournal(`in ${segmentName(number)} at byte ${offset}, ${what}`)
+  return damagedJournal(`in ${journalFileName(number)} at byte ${offset}, ${what}`)
 }

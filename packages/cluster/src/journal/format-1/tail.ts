@@ -1,5 +1,5 @@
 /**
- * Decides how a segment ends: cleanly, with a group that a crash cut off, or with damage. The
+ * Decides how a file ends: cleanly, with a group that a crash cut off, or with damage. The
  * journal removes a cut-off group, because it never became durable and nobody got an
  * acknowledgement for it. It must not remove a damaged group that was durable: the member would
  * forget entries that it has acknowledged (see Alagappan et al., Protocol-Aware Recovery for
@@ -23,7 +23,7 @@ export function tailAt(bytes: Uint8Array, at: number, salt: number): 'end' | 'to
 /** Returns true if an intact group header begins anywhere after `at`. */
 function groupBehind(bytes: Uint8Array, at: number, salt: number): boolean {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  // The body of the group may contain bytes that look like a header, but not with this segment's
+  // The body of the group may contain bytes that look like a header, but not with this file's
   // salt.
   for (let from = at + 1; ; from++) {
     from = buffer.indexOf(magic, from)

@@ -5,8 +5,8 @@ import type { Disk } from '../../disk/disk.js'
 import { type JournalMeta, writeMeta } from '../journal-meta.js'
 import type { StoredEntry } from '../stored-entry.js'
 import { encodeGroup } from './group.js'
-import { encodeSegmentHeader } from './segment-header.js'
-import { segmentName } from '../earlier-files.js'
+import { encodeFileHeader } from './file-header.js'
+import { journalFileName } from '../earlier-files.js'
 
 interface Source {
   readonly meta: JournalMeta
@@ -25,13 +25,13 @@ export async function writeFiles(disk: Disk, source: Source): Promise<void> {
   do {
     const number = ++durable.segment
     const salt = randomInt(2 ** 32)
-    const parts = [encodeSegmentHeader({ number, salt, previous })]
+    const parts = [encodeFileHeader({ number, salt, previous })]
     while (previous.lsn < epochs.last.lsn && parts.length <= groupsPerFile) {
       const entries = await source.read(previous.lsn + 1, groupBytes)
       parts.push(encodeGroup(entries, salt))
       previous = entries.at(-1)!
     }
-    const file = await disk.open(segmentName(number), true)
+    const file = await disk.open(journalFileName(number), true)
     try {
       await file.write(0, parts)
       await file.sync()

@@ -4,7 +4,7 @@ import { type Clock, elapsedMsOf } from '../clock.js'
 const stepPauseMsMax = 10_000
 
 /** Background work pauses after each step for as long as it took, so that the store has time for its own work. */
-export class Pace {
+export class StepPauses {
   readonly #kind: 'background' | undefined
   readonly #clock: Clock
   readonly #elapsedMs: () => number

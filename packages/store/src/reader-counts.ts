@@ -1,5 +1,5 @@
 /** Knows who reads values, so that no file disappears below a reader. */
-export class Readers {
+export class ReaderCounts {
   #generation = 0
   /** The number of readers that began in each generation, in their order. */
   readonly #counts = new Map<number, number>()

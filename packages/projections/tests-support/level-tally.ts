@@ -1,14 +1,14 @@
 import type { LevelTransaction } from '../src/index.js'
 import { levelStore } from '../src/index.js'
 import type { LevelDatabase } from '../src/level-database.js'
-import { type Journal, type JournalProjection, Program, entryOf } from './journal.js'
+import { type Tally, type TallyProjection, Program, entryOf } from './tally.js'
 
-export function levelJournal(database: LevelDatabase & { close(): Promise<void> }): Journal {
+export function levelTally(database: LevelDatabase & { close(): Promise<void> }): Tally {
   return {
-    projection(version: number, program = new Program()): JournalProjection {
+    projection(version: number, program = new Program()): TallyProjection {
       return {
         version,
-        store: levelStore(accessedBy(program, database), 'journal'),
+        store: levelStore(accessedBy(program, database), 'tally'),
         async apply(events, transaction: LevelTransaction) {
           for (const event of events) {
             const count = ((await transaction.get<number>('count')) ?? 0) + 1
@@ -21,7 +21,7 @@ export function levelJournal(database: LevelDatabase & { close(): Promise<void> 
     async read() {
       const entries: string[] = []
       const range = { gt: 'entry ', lt: 'entry ~' }
-      for await (const [, entry] of levelStore(database, 'journal').entries<string>(range)) {
+      for await (const [, entry] of levelStore(database, 'tally').entries<string>(range)) {
         entries.push(entry)
       }
       return entries

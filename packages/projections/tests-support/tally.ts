@@ -5,19 +5,19 @@
 import type { LogEvent } from '@goethe/core'
 import type { ProjectionOptions } from '../src/index.js'
 
-export interface Journal extends AsyncDisposable {
+export interface Tally extends AsyncDisposable {
   /** The store and the functions of a projection, as one process has them. */
-  projection(version: number, program?: Program): JournalProjection
+  projection(version: number, program?: Program): TallyProjection
   /** What queries read now. */
   read(): Promise<string[]>
 }
 
-export type JournalProjection = Pick<
+export type TallyProjection = Pick<
   ProjectionOptions<any>,
   'store' | 'version' | 'create' | 'apply' | 'publish'
 >
 
-/** The text of an event in a journal. */
+/** The text of an event in a tally. */
 export function entryOf(event: LogEvent): string {
   return `${event.sequence} ${event.text()}`
 }

@@ -1,11 +1,11 @@
 /**
- * The header of a segment: its number, and the position before its first entry.
+ * The header of a file: its number, and the position before its first entry.
  *
  *     8  'goethe-j'
  *     4  format: 1
- *     4  salt: a random number, the start value for the checksums of the segment's groups
- *     8  number of the segment: 1, 2, 3 …
- *     8  lsn of the last entry before the segment
+ *     4  salt: a random number, the start value for the checksums of the file's groups
+ *     8  number of the file: 1, 2, 3 …
+ *     8  lsn of the last entry before the file
  *     8  epoch of that entry
  *     4  CRC-32 of the bytes above
  *     4  ff ff ff ff
@@ -15,24 +15,24 @@ import { GoetheError } from '@goethe/core'
 import { putNumber, takeNumber, viewOf } from '@goethe/core/contract'
 import type { Position } from '../../replica/position.js'
 
-export const segmentHeaderBytes = 48
+export const fileHeaderBytes = 48
 const journalFormat = 1
 
 const magic = new TextEncoder().encode('goethe-j')
 const crcAt = 40
 const end = 0xffffffff
 
-export interface SegmentHeader {
+export interface FileHeader {
   readonly number: number
   readonly salt: number
   /**
-   * The position before the segment's first entry; lsn 0 and epoch 0 at the start of the journal.
+   * The position before the file's first entry; lsn 0 and epoch 0 at the start of the journal.
    */
   readonly previous: Position
 }
 
-export function encodeSegmentHeader({ number, salt, previous }: SegmentHeader): Uint8Array {
-  const bytes = new Uint8Array(segmentHeaderBytes)
+export function encodeFileHeader({ number, salt, previous }: FileHeader): Uint8Array {
+  const bytes = new Uint8Array(fileHeaderBytes)
   const view = viewOf(bytes)
   bytes.set(magic)
   view.setUint32(8, journalFormat, true)
@@ -48,8 +48,8 @@ export function encodeSegmentHeader({ number, salt, previous }: SegmentHeader): 
 /**
  * Returns undefined if the bytes are not an intact header. Throws GOETHE_FORMAT for another format.
  */
-export function decodeSegmentHeader(bytes: Uint8Array): SegmentHeader | undefined {
-  if (bytes.length < segmentHeaderBytes) return undefined
+export function decodeFileHeader(bytes: Uint8Array): FileHeader | undefined {
+  if (bytes.length < fileHeaderBytes) return undefined
   const view = viewOf(bytes)
   if (view.getUint32(crcAt, true) !== crc32(bytes.subarray(0, crcAt))) return undefined
   if (view.getUint32(crcAt + 4, true) !== end) return undefined

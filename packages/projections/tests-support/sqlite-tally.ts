@@ -1,25 +1,25 @@
 import Database from 'libsql'
 import { type SqliteDatabase, sqliteStore } from '../src/index.js'
-import { type Journal, type JournalProjection, Program, entryOf } from './journal.js'
+import { type Tally, type TallyProjection, Program, entryOf } from './tally.js'
 
-/** A journal in SQLite, on a package that has the interface of better-sqlite3 but needs no compiler. */
-export function sqliteJournal(database = new Database(':memory:')): Journal {
+/** A tally in SQLite, on a package that has the interface of better-sqlite3 but needs no compiler. */
+export function sqliteTally(database = new Database(':memory:')): Tally {
   return {
-    projection(version: number, program = new Program()): JournalProjection {
+    projection(version: number, program = new Program()): TallyProjection {
       // The transaction of a program that died does not outlive its connection.
       if (database.inTransaction) database.exec('ROLLBACK')
       return {
         version,
-        store: sqliteStore(accessedBy(program, database), 'journal'),
+        store: sqliteStore(accessedBy(program, database), 'tally'),
         create: (own: SqliteDatabase) =>
-          own.exec(`CREATE TABLE journal_${version} (at INTEGER PRIMARY KEY, entry TEXT)`),
+          own.exec(`CREATE TABLE tally_${version} (at INTEGER PRIMARY KEY, entry TEXT)`),
         apply(events, own: SqliteDatabase) {
-          const insert = own.prepare(`INSERT INTO journal_${version} (entry) VALUES (?)`)
+          const insert = own.prepare(`INSERT INTO tally_${version} (entry) VALUES (?)`)
           for (const event of events) insert.run(entryOf(event))
         },
         publish: (own: SqliteDatabase) =>
           own.exec(
-            `DROP VIEW IF EXISTS journal; CREATE VIEW journal AS SELECT * FROM journal_${version}`,
+            `DROP VIEW IF EXISTS tally; CREATE VIEW tally AS SELECT * FROM tally_${version}`,
           ),
       }
     },
@@ -27,7 +27,7 @@ export function sqliteJournal(database = new Database(':memory:')): Journal {
       if (database.inTransaction) database.exec('ROLLBACK')
       const view = "SELECT 1 FROM sqlite_schema WHERE type = 'view'"
       if (database.prepare(view).get() === undefined) return []
-      const rows = database.prepare('SELECT entry FROM journal ORDER BY at').all()
+      const rows = database.prepare('SELECT entry FROM tally ORDER BY at').all()
       return (rows as { entry: string }[]).map(({ entry }) => entry)
     },
     async [Symbol.asyncDispose]() {

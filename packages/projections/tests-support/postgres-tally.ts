@@ -1,40 +1,40 @@
 import { Pool } from 'pg'
 import { type PostgresClient, type PostgresPool, postgresStore } from '../src/index.js'
-import { type Journal, type JournalProjection, Program, entryOf } from './journal.js'
+import { type Tally, type TallyProjection, Program, entryOf } from './tally.js'
 import type { PostgresProcess } from './postgres-process.js'
 
-/** A journal in PostgreSQL. Each program has its own connections. */
-export function postgresJournal(postgres: PostgresProcess): Journal {
+/** A tally in PostgreSQL. Each program has its own connections. */
+export function postgresTally(postgres: PostgresProcess): Tally {
   const queries = new Pool(postgres.connection)
   const pools = [queries]
   return {
-    projection(version: number, program = new Program()): JournalProjection {
+    projection(version: number, program = new Program()): TallyProjection {
       const pool = new Pool(postgres.connection)
       pools.push(pool)
       return {
         version,
-        store: postgresStore(accessedBy(program, pool), 'journal'),
+        store: postgresStore(accessedBy(program, pool), 'tally'),
         create: (client: PostgresClient) =>
-          client.query(`CREATE TABLE journal_${version} (at SERIAL PRIMARY KEY, entry TEXT)`),
+          client.query(`CREATE TABLE tally_${version} (at SERIAL PRIMARY KEY, entry TEXT)`),
         async apply(events, client: PostgresClient) {
-          const insert = `INSERT INTO journal_${version} (entry) VALUES ($1)`
+          const insert = `INSERT INTO tally_${version} (entry) VALUES ($1)`
           for (const event of events) await client.query(insert, [entryOf(event)])
         },
         publish: (client: PostgresClient) =>
           client.query(
-            `DROP VIEW IF EXISTS journal; CREATE VIEW journal AS SELECT * FROM journal_${version}`,
+            `DROP VIEW IF EXISTS tally; CREATE VIEW tally AS SELECT * FROM tally_${version}`,
           ),
       }
     },
     async read() {
-      const { rows: found } = await queries.query("SELECT to_regclass('journal') AS view")
+      const { rows: found } = await queries.query("SELECT to_regclass('tally') AS view")
       if (found[0].view === null) return []
-      const { rows } = await queries.query('SELECT entry FROM journal ORDER BY at')
+      const { rows } = await queries.query('SELECT entry FROM tally ORDER BY at')
       return rows.map(({ entry }: { entry: string }) => entry)
     },
     async [Symbol.asyncDispose]() {
       await queries.query(
-        `DROP VIEW IF EXISTS journal;
+        `DROP VIEW IF EXISTS tally;
          DO $$ DECLARE name TEXT; BEGIN
            FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = 'public' LOOP
              EXECUTE 'DROP TABLE ' || name;
