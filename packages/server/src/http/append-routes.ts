@@ -16,15 +16,8 @@ import { parseEntriesBody } from './entries-body.js'
 import { checkedEvent, eventOfJson } from './event-input.js'
 import { receiptJson } from './event-json.js'
 import { type Events, announceCloudEvents, appendImplied } from './implied-attributes.js'
-import {
-  answers,
-  appendAllBody,
-  appendQuery,
-  eventInput,
-  object,
-  receiptSchema,
-  topicParams,
-} from './schemas.js'
+import { answers, object, topicParams } from './schemas.js'
+import { appendAllBody, appendQuery, eventInput, receiptSchema } from './append-schemas.js'
 
 interface AppendQuery extends QueryConditions {
   type?: string

@@ -4,7 +4,19 @@ import { clusterOf, isOperator, publicPart } from '../served-cluster.js'
 import type { ServerContext } from '../server-context.js'
 import { identifyCallers, sendJson } from './call.js'
 import { toJson } from './event-json.js'
-import { answers, handOverQuery, object } from './schemas.js'
+import { answers, object } from './schemas.js'
+
+const handOverQuery = object({
+  to: {
+    type: 'string',
+    description: 'The next leader. Default: the in-sync member with the most entries',
+  },
+  epoch: {
+    type: 'integer',
+    minimum: 0,
+    description: 'The present epoch. If a later one has begun, the request has no effect',
+  },
+})
 
 /**
  * Describes the cluster to every identified caller. Only callers with `admin` on `*` see its

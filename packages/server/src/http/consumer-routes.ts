@@ -16,19 +16,16 @@ import { type PayloadFormat, eventJson, toJson } from './event-json.js'
 import { matchOf } from './match.js'
 import { parsePosition } from './position.js'
 import { countRead, oneTopic, selectorOf } from './read-routes.js'
+import { answers, consumerParams, object, selectorProperties } from './schemas.js'
 import {
-  answers,
   consumerParam,
-  consumerParams,
   deliveriesSchema,
   leaveBody,
   nackBody,
-  object,
-  selectorProperties,
   settledSchema,
   takeProperties,
   tokensBody,
-} from './schemas.js'
+} from './consumer-schemas.js'
 import { stoppingError } from './stopping.js'
 
 interface TakeQuery {

@@ -12,18 +12,20 @@ import { matchOf } from './match.js'
 import { parsePosition } from './position.js'
 import {
   answers,
-  commitBody,
   consistencyProperties,
   consumerParams,
+  matchProperty,
+  object,
+  topicParams,
+} from './schemas.js'
+import {
+  commitBody,
   cursorBeginBody,
   cursorSchema,
   cursorSeekBody,
   cursorsQuery,
-  matchProperty,
-  object,
   replayBody,
-  topicParams,
-} from './schemas.js'
+} from './cursor-schemas.js'
 
 interface ConsumerParams {
   topic: string

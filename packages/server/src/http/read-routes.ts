@@ -22,17 +22,8 @@ import { sendPage } from './event-page.js'
 import { matchOf } from './match.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
 import { parseEventId, parsePosition, parseTime } from './position.js'
-import {
-  answers,
-  eventSchema,
-  eventsPage,
-  object,
-  readProperties,
-  seekQuery,
-  selectorProperties,
-  ticketProperty,
-  topicParams,
-} from './schemas.js'
+import { answers, eventSchema, object, selectorProperties, topicParams } from './schemas.js'
+import { eventsPage, readProperties, seekQuery, ticketProperty } from './read-schemas.js'
 
 interface ReadQuery {
   match?: string

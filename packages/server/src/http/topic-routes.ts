@@ -2,8 +2,8 @@
 import type {
   Consistency,
   HistogramOptions,
-  Retention,
   RedactOptions,
+  Retention,
   TopicSelector,
 } from '@goethe/core'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
@@ -14,20 +14,22 @@ import { parseAge, parseBucketWidth, parseSize, parseTime, parseTrimPosition } f
 import { oneTopic, selectorOf } from './read-routes.js'
 import {
   answers,
-  bucketsSchema,
   consistencyProperties,
-  histogramQuery,
+  idSchema,
   object,
-  retentionBody,
-  retentionSchema,
   selectorProperties,
   topicParams,
+} from './schemas.js'
+import {
+  bucketsSchema,
+  histogramQuery,
+  redactBody,
+  retentionBody,
+  retentionSchema,
   topicSchema,
   topicsQuery,
-  idSchema,
-  redactBody,
   trimBody,
-} from './schemas.js'
+} from './topic-schemas.js'
 import { pollErasure } from '../store/erasure-poll.js'
 
 interface TopicParams {

@@ -1,0 +1,96 @@
+/** The JSON Schemas of `append-routes.ts`. */
+import { count, eventAttributes, idSchema, object, queryItem, repeated, time } from './schemas.js'
+
+const conditionProperties = {
+  expect: {
+    type: 'string',
+    pattern: '^(exists|empty|seq:[0-9]{1,16}|[0-9]{1,20})$',
+    description:
+      "The topic or its last event must be this: 'exists', 'empty', an id, or seq:<sequence>",
+  },
+  producerId: { type: 'string', description: 'Makes a retry safe, with producerSequence' },
+  producerSequence: { type: 'integer', minimum: 0, maximum: Number.MAX_SAFE_INTEGER },
+  time: { ...time, description: `For imports: the first event's time. ${time.description}` },
+}
+
+export const appendQuery = object({
+  type: { type: 'string', description: 'What happened, for a body that is one event' },
+  tag: repeated('What the event is about, such as order:17, for a body that is one event'),
+  ...conditionProperties,
+  unlessType: repeated('Appends only if there is no event with this type, or one of several'),
+  unlessTag: repeated('Appends only if there is no event with this tag, or all of several'),
+  unlessIn: {
+    type: 'string',
+    description: "Where the other 'unless' parameters look: a topic, or * for all. Default: here",
+  },
+  unlessPrefix: { type: 'string', description: 'As unlessIn: all topics that start with this' },
+  unlessAfter: { ...idSchema, description: "An id; only later events count for 'unless'" },
+  raw: { type: 'boolean', description: 'The body is one event, whatever its content type' },
+  onlyData: {
+    type: 'boolean',
+    description: 'Stores only the data of CloudEvents, and refuses everything else',
+  },
+})
+
+export const eventInput = {
+  ...object({
+    ...eventAttributes,
+    payload: { type: 'string', description: 'As UTF-8 text' },
+    payloadJson: { description: 'As any JSON value' },
+    payloadBase64: { type: 'string', description: 'As bytes in base64' },
+  }),
+  minProperties: 1,
+}
+
+const conflictingEvents = {
+  ...object({
+    match: {
+      ...queryItem,
+      type: ['object', 'array'],
+      items: queryItem,
+      description: 'The events that conflict, or several such items. Default: all events',
+    },
+    in: {
+      ...object({ prefix: { type: 'string' } }, ['prefix']),
+      type: ['string', 'object'],
+      description: 'A topic, * for all, or {"prefix": "order-"}. Default: the topic of the entry',
+    },
+    after: { ...idSchema, description: 'An id; only later events conflict. Default: all' },
+  }),
+  description: 'Appends only if there is no such event',
+}
+
+export const appendAllBody = object(
+  {
+    entries: {
+      type: 'array',
+      minItems: 1,
+      items: object(
+        {
+          topic: { type: 'string' },
+          // `eventOfJson` validates each event, so that the error names the invalid one.
+          events: { type: 'array', minItems: 1, items: {} },
+          ...conditionProperties,
+          unless: conflictingEvents,
+          keepRecords: {
+            type: 'boolean',
+            description: "For imports: the events keep the log's own records. Needs admin on *",
+          },
+        },
+        ['topic', 'events'],
+      ),
+    },
+  },
+  ['entries'],
+)
+
+export const receiptSchema = object({
+  topic: { type: 'string' },
+  firstId: idSchema,
+  lastId: idSchema,
+  firstSequence: count,
+  lastSequence: count,
+  count,
+  durability: { type: 'string', enum: ['memory', 'os', 'fsync'] },
+  repeated: { type: 'boolean' },
+})

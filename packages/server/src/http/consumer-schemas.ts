@@ -1,0 +1,138 @@
+/** The JSON Schemas of `consumer-routes.ts`. */
+import { positionHelp } from './position.js'
+import {
+  count,
+  eventSchema,
+  matchProperty,
+  object,
+  payloadProperty,
+  position,
+  repeated,
+} from './schemas.js'
+
+const milliseconds = { type: 'integer', minimum: 0 }
+
+const instanceName = { type: 'string', minLength: 1, maxLength: 100 }
+
+/** How a program takes events, and how the consumer behaves for it. */
+export const takeProperties = {
+  max: {
+    type: 'integer',
+    minimum: 1,
+    maximum: 1000,
+    default: 1,
+    description: 'Largest number of events',
+  },
+  waitMs: {
+    type: 'integer',
+    minimum: 1000,
+    maximum: 60_000,
+    default: 30_000,
+    description: 'How long the server waits for the first event before it answers with none',
+  },
+  match: matchProperty,
+  type: repeated('Takes only events with this type, or with one of several'),
+  tag: repeated('Takes only events with this tag, or with all of several'),
+  orderBy: {
+    type: 'string',
+    description:
+      "Delivers events one after the other that have the same topic ('topic'), or the same tag of " +
+      "this name: 'customer' for customer:4",
+  },
+  from: { ...position, description: `Where a new consumer starts. ${positionHelp}` },
+  ackTimeoutMs: {
+    ...milliseconds,
+    minimum: 1,
+    description:
+      'Time without ack, nack or extend after which others get the event. Default: 30000',
+  },
+  retryDelayMs: { ...milliseconds, description: 'Base delay of retries. Default: 1000' },
+  retryDelayMsMax: { ...milliseconds, description: 'Largest delay of retries. Default: 60000' },
+  maxAttempts: {
+    type: 'integer',
+    minimum: 1,
+    description: "Deliveries of an event before it goes to 'deadLetter'",
+  },
+  deadLetter: { type: 'string', description: 'The topic for events that nobody could handle' },
+  instance: {
+    ...instanceName,
+    description:
+      'A name that no other program uses: nobody else shares what is taken under it, and `leave` ' +
+      'gives all of it back. The program begins the first event of an answer, and has taken the ' +
+      'others ahead: their attempts count after `extend`, `nack` or the timeout',
+  },
+  received: {
+    type: 'string',
+    pattern: '^([0-9a-f-]{36}\\.[0-9]{1,15})?$',
+    description:
+      'With `instance`: the last token that has arrived, or nothing if none has. What the instance ' +
+      'took after it was lost on the way, and comes again',
+  },
+  maxInFlight: {
+    type: 'integer',
+    minimum: 1,
+    maximum: 10_000,
+    description: 'Events without ack or nack that the instance may have. Default: 10000',
+  },
+  payload: payloadProperty,
+}
+
+export const consumerParam = object(
+  { consumer: { type: 'string', description: 'The name of the consumer, percent-encoded' } },
+  ['consumer'],
+)
+
+const tokens = {
+  type: 'array',
+  minItems: 1,
+  maxItems: 10_000,
+  items: { type: 'string', maxLength: 100 },
+  description: 'The tokens of the deliveries',
+}
+
+export const tokensBody = object({ tokens }, ['tokens'])
+
+export const nackBody = object(
+  {
+    tokens,
+    delayMs: {
+      ...milliseconds,
+      description: 'Time until the events may be delivered again. Default: the delay of retries',
+    },
+    error: { type: 'string', description: 'Why the attempt failed, for the dead letter' },
+  },
+  ['tokens'],
+)
+
+export const leaveBody = object(
+  {
+    instance: { ...instanceName, description: 'The name from `take`' },
+    begun: {
+      ...tokens,
+      minItems: 0,
+      description:
+        'The tokens of events that the program has begun to handle: their attempts count',
+    },
+  },
+  ['instance'],
+)
+
+export const deliveriesSchema = object({
+  deliveries: {
+    type: 'array',
+    items: object({
+      token: { type: 'string', description: 'Identifies the delivery for ack, nack and extend' },
+      attempt: { type: 'integer', minimum: 1, description: '1 for the first delivery' },
+      event: eventSchema,
+    }),
+  },
+})
+
+export const settledSchema = object({
+  count: { ...count, description: 'Deliveries for which this was done' },
+  expired: {
+    type: 'array',
+    items: { type: 'string' },
+    description: 'Tokens of deliveries that had ended: others get or got the events',
+  },
+})

@@ -1,0 +1,54 @@
+/** The JSON Schemas of `cursor-routes.ts`. */
+import { count, idSchema, matchProperty, object, position, queryItem } from './schemas.js'
+
+export const cursorsQuery = object({
+  topic: { type: 'string' },
+  limit: { type: 'integer', minimum: 1, maximum: 10_000 },
+  afterTopic: { type: 'string', description: 'The last cursor of the previous page' },
+  afterConsumer: { type: 'string' },
+})
+
+const session = {
+  type: 'integer',
+  minimum: 0,
+  description: 'The session that an earlier response returned',
+}
+
+const hold = {
+  type: 'boolean',
+  description: 'Keeps events that are not handled from being trimmed',
+}
+
+export const commitBody = object({ id: idSchema, sequence: count, session, hold }, [
+  'id',
+  'sequence',
+])
+
+export const cursorSeekBody = object({ to: position, session, hold }, ['to'])
+
+export const cursorBeginBody = object({ from: position, hold, match: matchProperty })
+
+export const replayBody = object({
+  match: {
+    ...queryItem,
+    type: ['object', 'array'],
+    items: queryItem,
+    description: 'The dead letters to replay, or several such items; all if it is missing',
+  },
+  consumer: { type: 'string', description: 'Only the dead letters of this consumer' },
+  limit: { type: 'integer', minimum: 0, description: 'Maximum number of dead letters' },
+})
+
+export const cursorSchema = object({
+  topic: { type: 'string' },
+  consumer: { type: 'string' },
+  id: idSchema,
+  sequence: count,
+  updatedAt: { type: 'string', format: 'date-time' },
+  lag: count,
+  hold: { type: 'boolean' },
+  acknowledgedAhead: count,
+  inFlight: count,
+  retrying: count,
+  session: count,
+})

@@ -1,0 +1,54 @@
+/** The JSON Schemas of `read-routes.ts`. */
+import {
+  consistencyProperties,
+  eventSchema,
+  matchProperty,
+  object,
+  payloadProperty,
+  position,
+  repeated,
+  time,
+} from './schemas.js'
+
+export const readProperties = {
+  match: matchProperty,
+  type: repeated('Reads only events with this type, or with one of several'),
+  tag: repeated('Reads only events with this tag, or with all of several'),
+  from: position,
+  to: { ...time, description: `Reads only events before this. ${time.description}` },
+  limit: { type: 'integer', minimum: 0, description: 'Largest number of events' },
+  reverse: { type: 'boolean', description: 'Newest events first' },
+  follow: {
+    type: 'boolean',
+    description:
+      'Continues with new events: as server-sent events, or as NDJSON if the client accepts it',
+  },
+  payload: payloadProperty,
+  ...consistencyProperties,
+}
+
+export const ticketProperty = {
+  ticket: { type: 'string', description: 'A ticket of POST /v1/tickets, in place of a token' },
+}
+
+export const seekQuery = object(
+  {
+    at: position,
+    nearest: { type: 'string', enum: ['next', 'previous', 'closest'], default: 'next' },
+    payload: payloadProperty,
+    binary: {
+      type: 'boolean',
+      description: 'Answers with the payload as it is, and with all else in headers (ce-type, …)',
+    },
+    ...consistencyProperties,
+  },
+  ['at'],
+)
+
+export const eventsPage = object(
+  {
+    events: { type: 'array', items: eventSchema },
+    next: { type: 'string', description: "The 'from' of the next page; absent on the last page" },
+  },
+  ['events'],
+)

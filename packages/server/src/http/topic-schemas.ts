@@ -1,0 +1,90 @@
+/** The JSON Schemas of `topic-routes.ts`. */
+import { count, idSchema, object, position, queryItem, time } from './schemas.js'
+
+export const topicsQuery = object({
+  trimmedAfter: {
+    type: 'string',
+    pattern: '^[0-9]{1,20}$',
+    description: 'Only topics from which an event after this id was trimmed',
+  },
+  deletedAfter: {
+    type: 'string',
+    pattern: '^[0-9]{1,20}$',
+    description:
+      'Instead of the existing topics, those that were deleted with an event after this id',
+  },
+  prefix: { type: 'string' },
+  after: { type: 'string', description: 'The last name of the previous page' },
+  limit: { type: 'integer', minimum: 1, maximum: 10_000 },
+})
+
+export const histogramQuery = object({
+  from: time,
+  to: time,
+  interval: { type: 'string', description: "Such as '1h', '1d', 'month' or 'year'" },
+})
+
+const retentionCount = { type: 'integer', minimum: 1 }
+
+export const retentionSchema = object({
+  ageMs: retentionCount,
+  bytes: retentionCount,
+  count: retentionCount,
+})
+
+export const retentionBody = object({
+  ageMs: {
+    description: "Milliseconds, or a duration such as '30d'",
+    anyOf: [retentionCount, { type: 'string' }],
+  },
+  bytes: {
+    description: "Bytes, or a size such as '10GB'",
+    anyOf: [retentionCount, { type: 'string' }],
+  },
+  count: retentionCount,
+})
+
+export const trimBody = object({ before: position }, ['before'])
+
+export const redactBody = object(
+  {
+    topics: {
+      ...object({ prefix: { type: 'string' } }, ['prefix']),
+      type: ['string', 'object'],
+      description: 'A topic, * for all, or {"prefix": "order-"}',
+    },
+    match: {
+      ...queryItem,
+      type: ['object', 'array'],
+      items: queryItem,
+      description: 'The events to redact, or several such items',
+    },
+    reason: { type: 'string', description: 'For readers of the events' },
+    keepTags: {
+      type: 'array',
+      items: { type: 'string' },
+      description: 'Names of the tags that stay: course keeps course:1',
+    },
+    dryRun: { type: 'boolean', description: 'Only count the events' },
+  },
+  ['topics', 'match', 'reason'],
+)
+
+const place = object({ id: idSchema, sequence: count, time: { type: 'string' } })
+
+export const topicSchema = object({
+  topic: { type: 'string' },
+  createdAt: { type: 'string', format: 'date-time' },
+  first: place,
+  last: place,
+  count,
+  bytes: count,
+  retention: { ...retentionSchema, type: ['object', 'null'] },
+})
+
+export const bucketsSchema = object({
+  buckets: {
+    type: 'array',
+    items: object({ start: { type: 'string', format: 'date-time' }, count, bytes: count }),
+  },
+})
