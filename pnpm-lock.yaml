@@ -53,6 +53,9 @@ importers:
       '@goethe/client':
         specifier: workspace:^
         version: link:../packages/client
+      '@goethe/cluster':
+        specifier: workspace:^
+        version: link:../packages/cluster
       '@goethe/core':
         specifier: workspace:^
         version: link:../packages/core

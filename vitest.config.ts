@@ -16,6 +16,7 @@ const sources = {
   '@goethe/core': pathTo('packages/core/src/index.ts'),
   '@goethe/directory-lock': pathTo('packages/directory-lock/src/index.ts'),
   '@goethe/store': pathTo('packages/store/src/index.ts'),
+  '@goethe/cluster/repair': pathTo('packages/cluster/src/repair.ts'),
   '@goethe/cluster': pathTo('packages/cluster/src/index.ts'),
   '@goethe/protocol/text': pathTo('packages/protocol/src/text.ts'),
   '@goethe/protocol': pathTo('packages/protocol/src/index.ts'),

@@ -20,5 +20,5 @@ export {
   SegmentLevel,
   type SegmentLevelOptions,
   openLog,
-  repairLog,
 } from '@goethe/store'
+export { repairLog } from '@goethe/cluster/repair'

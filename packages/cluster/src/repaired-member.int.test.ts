@@ -1,9 +1,10 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EventLog } from '@goethe/core'
-import { logDatabase, openLog, repairLog } from '@goethe/store'
+import { logDatabase, openLog, repairLog as repairStore } from '@goethe/store'
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
+import { repairLog } from './repair.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { openJournal } from '../tests-support/journals.js'
 import { MemoryDisk } from '../tests-support/memory-disk.js'
@@ -33,6 +34,7 @@ it('a repair makes a single log of a member, with the entries that it had not ap
   await rm(join(member, 'store', 'CURRENT'))
 
   const to = join(folder.path, 'single')
+  await expect(repairStore(member, { to })).rejects.toThrow('belongs to a cluster member')
   expect(await repairLog(member, { to })).toMatchObject({
     lost: [],
     unknown: [],

@@ -3,6 +3,7 @@
  * the time of the whole package.
  */
 export { diskSpace } from './store/disk-space.js'
-export { openLog as openStore, repairLog, replaceFile, syncDirectory } from '@goethe/store'
+export { openLog as openStore, replaceFile, syncDirectory } from '@goethe/store'
+export { repairLog } from '@goethe/cluster/repair'
 export type { DiskSpace } from './store/disk-space.js'
 export type { OpenLogOptions as StoreOptions } from '@goethe/store'

@@ -5,6 +5,7 @@ import type { EpochHistory } from '../replica/epoch-history.js'
 import type { Position } from '../replica/position.js'
 import type { StoredEntry } from './stored-entry.js'
 import { decodeChecked, encodeChecked } from '../disk/whole-file.js'
+import { entryKey, headKey } from '../member-keys.js'
 
 export interface JournalHead {
   readonly storeId: string
@@ -16,11 +17,6 @@ export interface JournalHead {
   readonly ends: readonly Position[]
 }
 
-/** What the keys of entries begin with. */
-export const journalPrefix = '!cluster!entry:'
-
-const headKey = Buffer.from('!cluster!journal')
-const prefix = Buffer.from(journalPrefix)
 const lsnMax = Number.MAX_SAFE_INTEGER
 
 /** Entries that are read or deleted at a time. */
@@ -44,7 +40,7 @@ export class JournalRecords {
   /** Writes the head and the entries, all or nothing. */
   write(head: JournalHead, entries: readonly StoredEntry[]): Promise<void> {
     const writes = entries.map(({ lsn, operations }): Write => {
-      return { type: 'put', key: keyOf(lsn), value: operations }
+      return { type: 'put', key: entryKey(lsn), value: operations }
     })
     writes.push({ type: 'put', key: headKey, value: encodeChecked(JSON.stringify(head)) })
     return writeBatch(this.#database, writes)
@@ -57,7 +53,11 @@ export class JournalRecords {
 
   /** Reads at least one entry, and beyond that up to `bytesMax` bytes. */
   async read(epochs: EpochHistory, from: number, bytesMax: number): Promise<StoredEntry[]> {
-    const range = { gte: keyOf(from), lte: keyOf(epochs.last.lsn), highWaterMarkBytes: bytesMax }
+    const range = {
+      gte: entryKey(from),
+      lte: entryKey(epochs.last.lsn),
+      highWaterMarkBytes: bytesMax,
+    }
     const iterator = this.#database.iterator<Uint8Array, Uint8Array>({ ...range, ...views })
     let found: [Uint8Array, Uint8Array][]
     try {
@@ -70,7 +70,7 @@ export class JournalRecords {
     for (const [key, operations] of found) {
       const lsn = from + entries.length
       bytes += operations.length
-      if (!keyOf(lsn).equals(key) || (lsn > from && bytes > bytesMax)) break
+      if (!entryKey(lsn).equals(key) || (lsn > from && bytes > bytesMax)) break
       entries.push({ lsn, epoch: epochs.epochAt(lsn), operations })
     }
     if (entries.length === 0) throw damagedJournal(`entry ${from} is missing`)
@@ -81,24 +81,16 @@ export class JournalRecords {
   async delete(after: number, last: number): Promise<void> {
     for (let lsn = after; lsn < last;) {
       const length = Math.min(entriesMax, last - lsn)
-      const writes = Array.from({ length }, (): Write => ({ type: 'del', key: keyOf(++lsn) }))
+      const writes = Array.from({ length }, (): Write => ({ type: 'del', key: entryKey(++lsn) }))
       await writeBatch(this.#database, writes)
     }
   }
 
   /** Deletes whatever entries there are outside of a journal. */
   async keepOnly({ base, last }: EpochHistory): Promise<void> {
-    await this.#database.clear({ gt: keyOf(0), lte: keyOf(base.lsn), ...views })
-    await this.#database.clear({ gt: keyOf(last.lsn), lte: keyOf(lsnMax), ...views })
+    await this.#database.clear({ gt: entryKey(0), lte: entryKey(base.lsn), ...views })
+    await this.#database.clear({ gt: entryKey(last.lsn), lte: entryKey(lsnMax), ...views })
   }
-}
-
-function keyOf(lsn: number): Buffer {
-  const key = Buffer.allocUnsafe(prefix.length + 8)
-  key.set(prefix)
-  key.writeUInt32BE(Math.floor(lsn / 2 ** 32), prefix.length)
-  key.writeUInt32BE(lsn >>> 0, prefix.length + 4)
-  return key
 }
 
 export function damagedJournal(what: string): GoetheError {

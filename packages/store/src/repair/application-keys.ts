@@ -1,5 +1,11 @@
 /** Tells the logs in a database from the keys of the application, and copies the latter. */
-import { type Remains, type RepairReport, isLogEntry, keyspaceNames } from '@goethe/core/contract'
+import {
+  type Remains,
+  type RepairReport,
+  isLogEntry,
+  keyspaceNames,
+  logPrefixOf,
+} from '@goethe/core/contract'
 import type { AbstractLevel } from 'abstract-level'
 import { describeKey } from '../damage.js'
 import { textOfKey } from './versions.js'
@@ -8,14 +14,11 @@ export type ByteDatabase = AbstractLevel<Uint8Array, Uint8Array, Uint8Array>
 
 const batchBytesMax = 1024 * 1024
 
-/** Entries that a log has, behind the prefix of its sublevel. */
-const telling = /^((?:![#-~]+!)*?)!(?:meta!(?:format|log)|commits!.{8}|events![^:]+:.{8})$/s
-
 /** Finds the prefixes of all sublevels with a log; '' stands for the root. */
 export async function findLogs(remains: Remains): Promise<string[]> {
   const prefixes = new Set<string>()
   for await (const remnant of remains.scan({})) {
-    const prefix = telling.exec(textOfKey(remnant.key))?.[1]
+    const prefix = logPrefixOf(textOfKey(remnant.key))
     if (prefix === undefined || prefixes.has(prefix)) continue
     // An application may use the same names, but not with the checksums of the log.
     if (await isLogEntry(remnant)) prefixes.add(prefix)

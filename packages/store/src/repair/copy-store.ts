@@ -7,7 +7,7 @@ import { logDatabase } from '../log-database.js'
 import { type ByteDatabase, copyApplicationKeys, findLogs } from './application-keys.js'
 import { findCoverage } from './coverage.js'
 import { readLevelFiles } from './level-files.js'
-import { applyJournal, memberPrefixes } from './member-journal.js'
+import type { MemberRepair } from './member-repair.js'
 import type { NewDirectory } from './new-directory.js'
 import type { Original } from './original.js'
 import { SegmentFiles } from './segment-files.js'
@@ -19,15 +19,17 @@ type OnStep = (entries: number) => void
 
 const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
 
+/** `member` is undefined for the directory of a single log. */
 export async function copyStore(
   original: Original,
   to: NewDirectory,
+  member: MemberRepair | undefined,
   onStep: OnStep,
 ): Promise<void> {
   const { report } = original
   const segments = await SegmentFiles.open(original)
   await withOpen(plainLevel(to.temporary('versions')), async (database) => {
-    const remains = await readRemains(original, segments, new Versions(database, onStep))
+    const remains = await readRemains(original, segments, new Versions(database, onStep), member)
     const logs = await findLogs(remains)
     // A program that opens its log with ClassicLevel must be able to open the new one.
     const create = (): ByteDatabase =>
@@ -52,14 +54,30 @@ async function readRemains(
   original: Original,
   segments: SegmentFiles,
   versions: Versions,
+  member: MemberRepair | undefined,
 ): Promise<Remains> {
   const losses = await readLevelFiles(original, versions, !segments.exist)
   await segments.read(versions)
   const coverage = await findCoverage(original, versions, losses, segments)
   const sources = { original, versions, segments, coverage }
-  if (!original.isOfMember) return new StoreRemains(sources, '')
-  await applyJournal(original, versions, new StoreRemains(sources, memberPrefixes.journal))
-  return new StoreRemains(sources, memberPrefixes.log)
+  const whole = new StoreRemains(sources, '')
+  if (member === undefined) return whole
+  if ((await original.list('..')).includes('damaged')) {
+    original.noteUnknown(
+      '../damaged',
+      'The member has set these files aside. They may have more events: repair this folder too',
+    )
+  }
+  await member.applyJournal({
+    report: original.report,
+    read: async (key) => (await whole.get(key)).read(),
+    write: (key, content) =>
+      versions.change(key, content?.length ?? 0, (known) => {
+        known.segment = { content, group: Infinity, isErased: false }
+      }),
+  })
+  await versions.flush()
+  return new StoreRemains(sources, member.logPrefix)
 }
 
 async function verify(database: ByteDatabase, onStep: OnStep): Promise<void> {

@@ -1,4 +1,5 @@
 /** Finds out for which writes LevelDB can be believed, and for which the segments. Reports what neither has. */
+import { isFirstKey } from '@goethe/core/contract'
 import { describeKey } from '../damage.js'
 import type { LevelLosses, TableHole } from './level-files.js'
 import type { Original } from './original.js'
@@ -89,7 +90,7 @@ async function compare(
       found.isAhead = true
     }
     if (segment?.content === undefined) continue
-    if (textOfKey(key).endsWith('!meta!log')) found.hasBeginning = true
+    if (isFirstKey(textOfKey(key))) found.hasBeginning = true
     const { group } = segment
     if (group < run.first || group > flushed || run.last < Math.max(flushed, segments.durable))
       continue

@@ -9,6 +9,7 @@ import {
 import { copyStore } from './copy-store.js'
 import { NewDirectory } from './new-directory.js'
 import { Original } from './original.js'
+import type { MemberRepair } from './member-repair.js'
 
 /** Options of `repairLog`. */
 export interface RepairOptions {
@@ -21,15 +22,19 @@ export interface RepairOptions {
 }
 
 /**
- * Copies all that is intact in a damaged log to a new one, and reports what is lost. Only reads `directory`,
- * which may also be that of a cluster member. Rejects with:
+ * Copies all that is intact in a damaged log to a new one, and reports what is lost. Only reads `directory`.
+ * That of a cluster member needs `member`, which `@goethe/cluster/repair` passes. Rejects with:
  *
  * - GOETHE_LOCKED if the log is open.
  * - GOETHE_INVALID_STORE if `directory` has no log, if `to` is not empty, or if the system refuses to read or
  *   write a file.
  * - GOETHE_FORMAT if the log needs a newer version.
  */
-export async function repairLog(directory: string, options: RepairOptions): Promise<RepairReport> {
+export async function repairLog(
+  directory: string,
+  options: RepairOptions,
+  member?: MemberRepair,
+): Promise<RepairReport> {
   checkOptions(options, ['to', 'onProgress', 'signal'])
   checkPath('The damaged log', directory)
   checkPath("'to'", options?.to)
@@ -37,7 +42,12 @@ export async function repairLog(directory: string, options: RepairOptions): Prom
   try {
     const original = await Original.open(directory)
     try {
-      await repair(original, await NewDirectory.create(options.to, directory), options)
+      if (original.isOfMember && member === undefined) {
+        const message = `${directory} belongs to a cluster member: use repairLog of the package goethe`
+        throw new GoetheError('GOETHE_INVALID_STORE', message)
+      }
+      const to = await NewDirectory.create(options.to, directory)
+      await repair(original, to, original.isOfMember ? member : undefined, options)
     } finally {
       await original.close()
     }
@@ -52,11 +62,12 @@ export async function repairLog(directory: string, options: RepairOptions): Prom
 async function repair(
   original: Original,
   to: NewDirectory,
+  member: MemberRepair | undefined,
   { onProgress, signal }: RepairOptions,
 ): Promise<void> {
   let entries = 0
   try {
-    await copyStore(original, to, (count) => {
+    await copyStore(original, to, member, (count) => {
       if (signal?.aborted) throw abortedError(signal)
       entries += count
       onProgress?.({ entries })

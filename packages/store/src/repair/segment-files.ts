@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { isGoetheError } from '@goethe/core'
+import { isCommitKey } from '@goethe/core/contract'
 import type { StoredOperation } from '../group.js'
 import { isSamePlace } from '../pointer.js'
 import { segmentName, segmentNumber } from '../segment.js'
@@ -141,7 +142,7 @@ export class SegmentFiles {
 
 /** True if no other group can have written the same. */
 function isUnique({ type, key }: StoredOperation): boolean {
-  return type === 'large' || (type === 'put' && textOfKey(key).includes('!commits!'))
+  return type === 'large' || (type === 'put' && isCommitKey(textOfKey(key)))
 }
 
 function contentOfOperation(operation: StoredOperation, segment: number, begin: number): Content {
