@@ -23,6 +23,17 @@ it('shows that it lives while there are no events, and loses none', async () => 
   await reader.cancel()
 })
 
+it('ends without an error when the signal of the read fires', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', 'Faust')
+  const stopping = new AbortController()
+  const events = log.read('orders', { follow: true, signal: stopping.signal })
+  const reader = toEventStream(events).getReader()
+  expect((await reader.read()).done).toBe(false)
+  stopping.abort()
+  expect((await reader.read()).done).toBe(true)
+})
+
 it('ends the read when the client goes away', async () => {
   let isEnded = false
   const batches = {

@@ -19,6 +19,7 @@ const heartbeat = ': heartbeat\n\n'
 /**
  * Returns events as a stream of `text/event-stream`, which is the body of a response. Each has its id, so a
  * browser that connects again sends the last one as `Last-Event-ID`. The read ends when the client goes away.
+ * The stream ends without an error when the log closes or the `signal` of the read fires.
  */
 export function toEventStream(
   events: EventBatches,
@@ -30,7 +31,7 @@ export function toEventStream(
   return new ReadableStream({
     async pull(controller) {
       // The browser connects again, perhaps to another server.
-      next ??= batches.next().catch(endIfClosed)
+      next ??= batches.next().catch(endIfStopped)
       const result = await orSilence(next, heartbeatMs)
       if (result === undefined) {
         controller.enqueue(encoder.encode(heartbeat))
@@ -46,8 +47,9 @@ export function toEventStream(
   })
 }
 
-function endIfClosed(error: unknown): IteratorResult<LogEvent[]> {
-  if (isGoetheError(error, 'GOETHE_CLOSED')) return { done: true, value: undefined }
+function endIfStopped(error: unknown): IteratorResult<LogEvent[]> {
+  const isEnd = isGoetheError(error, 'GOETHE_CLOSED') || isGoetheError(error, 'GOETHE_ABORTED')
+  if (isEnd) return { done: true, value: undefined }
   throw error
 }
 
