@@ -9,7 +9,11 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   packages:
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       contents: read
@@ -23,6 +27,7 @@ jobs:
       - run: npm run release
 
   image:
+    needs: test
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4

@@ -1,15 +1,17 @@
-# Everything that `npm test` knows, on each push to main and for each pull request.
+# The tests, on each push to main and for each pull request. A release runs them too.
 name: test
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
 
 jobs:
-  test:
+  # Everything that `npm test` knows.
+  linux:
     runs-on: ubuntu-latest
     # The tests install Debian packages, and the nemesis makes networks, disks and clocks of its own.
     container:
@@ -23,3 +25,42 @@ jobs:
       - run: npm test
         env:
           CI: 'true'
+
+  # What `npm test` runs on a developer's machine. The other tests need Debian.
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm test
+        env:
+          CI: 'false'
+
+  # The packed package in a project of its own, and the reference of its API.
+  package:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm run smoke
+      - if: runner.os == 'Linux'
+        run: npm run reference
+      - if: runner.os == 'Linux'
+        uses: actions/upload-artifact@v4
+        with:
+          name: reference
+          path: reference

@@ -14,8 +14,8 @@ import { runServer } from './running-server.js'
 
 const execute = promisify(execFile)
 const here = fileURLToPath(new URL('.', import.meta.url))
-// The check of the packed package names a copy of the snippets, in a project that has installed it.
-const programs = process.env.GOETHE_TEST_SNIPPETS ?? here
+// `npm run smoke` names a project that has installed the packed package, with a copy of the snippets.
+const programs = process.env.GOETHE_TEST_PROJECT ?? here
 const files = readdirSync(here).filter((name) => name.endsWith('.mjs'))
 const pages = [
   'README.md',

@@ -5,7 +5,7 @@ import { tables } from './tables.js'
 const pages = ['operating', 'api'].map((name) => new URL(`../../docs/${name}.md`, import.meta.url))
 const expected = await tables()
 
-// This command updates the tables: UPDATE=tables npx vitest run --project examples/snippets tables
+// This command updates the tables: UPDATE=tables npx vitest run examples/snippets/tables
 if (process.env['UPDATE'] === 'tables') {
   for (const page of pages) {
     const text = readFileSync(page, 'utf8')

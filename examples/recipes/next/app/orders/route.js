@@ -1,4 +1,4 @@
-import { openLog } from '../../../open-log.mjs'
+import { openLog } from '../../open-log.mjs'
 
 /** @param {Request} request */
 export async function POST(request) {

@@ -1,5 +1,5 @@
 import { toEventStream } from 'goethe/event-stream'
-import { openLog, stopping } from '../../../../open-log.mjs'
+import { openLog, stopping } from '../../../open-log.mjs'
 
 /** @param {Request} request */
 export async function GET(request) {

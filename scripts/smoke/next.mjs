@@ -1,0 +1,39 @@
+// Builds the Next.js recipe of docs/recipes.md, starts it, uses it and stops it.
+import assert from 'node:assert/strict'
+import { cpSync, existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { root, run } from '../run.mjs'
+import { commandIn, install } from './project.mjs'
+import { withServer } from './server-process.mjs'
+
+const packages = ['next@16.5.3', 'react@19.3.1', 'react-dom@19.3.1']
+const next = 'node_modules/next/dist/bin/next'
+
+/** @param {string} project */
+export async function checkNext(project) {
+  await install(project, packages)
+  cpSync(join(root, 'examples/recipes/next'), project, { recursive: true })
+  cpSync(join(root, 'examples/recipes/open-log.mjs'), join(project, 'open-log.mjs'))
+  const options = { cwd: project, env: { ...process.env, NEXT_TELEMETRY_DISABLED: '1' } }
+
+  await run(process.execPath, [next, 'build'], options)
+  assert.ok(!existsSync(join(project, 'my-log')), 'The build has opened the log')
+
+  const read = [commandIn(project), 'read', 'orders', '--data=my-log', '--payload=raw']
+  const start = [next, 'start', '--hostname', '127.0.0.1', '--port', '0']
+  await withServer(start, { ...options, ready: /http:[\d./:]+\s.*Ready/s }, async (server) => {
+    const [origin] = server.ready.split(/\s/)
+    const appended = await fetch(`${origin}/orders`, { method: 'POST', body: 'Faust' })
+    assert.equal(appended.status, 201, server.output())
+    const live = await fetch(`${origin}/orders/live`, { headers: { 'last-event-id': '0' } })
+    assert.match(await (await fetch(`${origin}/`)).text(), /<li>Faust<\/li>/)
+    await assert.rejects(run(process.execPath, read, options), /GOETHE_LOCKED/)
+    const sent = live.text().catch(String)
+    await server.stop()
+    // Windows has no SIGTERM, and ends the process at once.
+    if (process.platform !== 'win32') assert.match(await sent, /^data: .*Faust/m)
+    assert.doesNotMatch(server.output(), /GOETHE_WEAK_LOCK/)
+  })
+  assert.match(await run(process.execPath, read, options), /^Faust/)
+  return packages[0] ?? ''
+}

@@ -1,0 +1,47 @@
+// The project of a user who has installed the packed package.
+import { copyFileSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { root, run } from '../run.mjs'
+
+const snippets = join(root, 'examples/snippets')
+
+/**
+ * Installs the packed package into an empty folder, with the snippets of the docs and the libraries
+ * that they import. Resolves with the size of the package.
+ *
+ * @param {string} project
+ */
+export async function installPacked(project) {
+  const [packed] = JSON.parse(await run('npm', ['pack', '--json', '--pack-destination', project]))
+  const { dependencies } = JSON.parse(readFileSync(join(snippets, 'package.json'), 'utf8'))
+  const libraries = Object.fromEntries(
+    Object.entries(dependencies).filter(([, version]) => !version.startsWith('workspace:')),
+  )
+  // The SDK of OpenTelemetry names an earlier version of its API as a peer.
+  const overrides = { '@opentelemetry/api': libraries['@opentelemetry/api'] }
+  const manifest = { private: true, type: 'module', dependencies: libraries, overrides }
+  writeFileSync(join(project, 'package.json'), JSON.stringify(manifest))
+  await install(project, [`./${packed.filename}`])
+  for (const name of readdirSync(snippets).filter((file) => file.endsWith('.mjs'))) {
+    copyFileSync(join(snippets, name), join(project, name))
+  }
+  return `${Math.round(packed.size / 1000)} kB`
+}
+
+/**
+ * @param {string} project
+ * @param {string[]} packages
+ */
+export async function install(project, packages) {
+  const options = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline']
+  await run('npm', ['install', ...options, ...packages], { cwd: project })
+}
+
+/**
+ * Returns the path of the installed command `goethe`, for Node.js to run.
+ *
+ * @param {string} project
+ */
+export function commandIn(project) {
+  return join(project, 'node_modules/goethe/bundle/goethe.mjs')
+}

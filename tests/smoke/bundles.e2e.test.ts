@@ -1,0 +1,68 @@
+import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { type BuildOptions, build } from 'esbuild'
+import { expect, onTestFinished, test } from 'vitest'
+import { root } from '../../scripts/run.mjs'
+
+// `npm run smoke` names a project that has installed the packed package.
+const project = process.env.GOETHE_TEST_PROJECT
+const native = ['classic-level', 'fs-native-extensions']
+
+test.each(['cjs', 'esm'] as const)('a bundle as %s opens a log with its lock', async (format) => {
+  const code = await bundle(
+    `import { openLog } from 'goethe'
+     openLog('my-log').then(async (log) => {
+       console.log((await log.append('orders', 'Faust')).durability)
+       await log.close()
+     })`,
+    { platform: 'node', format, external: native },
+  )
+  // The native packages are installed above this folder.
+  const cwd = mkdtempSync(join(project ?? root, 'node_modules/.bundle-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  const file = format === 'cjs' ? 'program.cjs' : 'program.mjs'
+  writeFileSync(join(cwd, file), code)
+  const printed = await promisify(execFile)(process.execPath, [file], { cwd })
+  expect(printed).toEqual({ stdout: 'fsync\n', stderr: '' })
+})
+
+test.each([
+  ['goethe', 'EventLog'],
+  ['goethe/core', 'EventLog'],
+  ['goethe/web', 'connect'],
+  ['goethe/projections', 'Projection'],
+  ['goethe/schemas', 'withSchemas'],
+  ['goethe/event-stream', 'toEventStream'],
+  ['goethe/testing', 'manualClock'],
+])('%s bundles for browsers without settings', async (entry, name) => {
+  const code = await bundle(`export { ${name} } from '${entry}'`, { platform: 'browser' })
+  const exported = await import(`data:text/javascript,${encodeURIComponent(code)}`)
+  expect(exported[name]).toBeTypeOf('function')
+})
+
+const heavyParts = ['from "classic-level"', 'SegmentLevel = class', 'function startServer']
+
+test.each([
+  ['goethe', heavyParts],
+  ['goethe/core', []],
+  ['goethe/client', []],
+])('of LevelDB and the server, %s has %j', async (entry, expected) => {
+  const code = await bundle(`export * from '${entry}'`, { platform: 'node', external: native })
+  expect(heavyParts.filter((part) => code.includes(part))).toEqual(expected)
+})
+
+async function bundle(contents: string, options: BuildOptions): Promise<string> {
+  const { outputFiles = [] } = await build({
+    stdin: { contents, resolveDir: project ?? join(root, 'examples/snippets') },
+    bundle: true,
+    format: 'esm',
+    write: false,
+    logLevel: 'silent',
+    // The tsconfig.json of the workspace would resolve packages to their sources.
+    tsconfigRaw: {},
+    ...options,
+  })
+  return outputFiles.map(({ text }) => text).join('')
+}
