@@ -52,10 +52,10 @@ import type {
 export interface EventLogApi {
   /**
    * Appends one event or several atomically; they get consecutive ids and sequences. An event is its
-   * payload, bytes or text, or an object with a type, tags and metadata. Resolves once the events are stored with the log's durability and readers can
-   * see them. Do not change the payload bytes before that. Many appends may be in flight; appends to one topic keep the order
-   * of the calls. While more than `queueBytesMax` bytes are queued, `append` waits for room
-   * (backpressure).
+   * payload, bytes or text, or an object with a type, tags and metadata. Resolves once the events
+   * are stored with the log's durability and readers can see them. Do not change the payload bytes
+   * before that. Many appends may be in flight; appends to one topic keep the order of the calls.
+   * While more than `queueBytesMax` bytes are queued, `append` waits for room (backpressure).
    *
    * Rejects with GOETHE_CONFLICT, GOETHE_EVENT_TOO_LARGE, GOETHE_PRODUCER_SEQUENCE,
    * GOETHE_TIME_IN_FUTURE, GOETHE_ABORTED, GOETHE_IMPORT_INCOMPLETE, GOETHE_READ_ONLY,

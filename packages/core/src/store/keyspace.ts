@@ -177,10 +177,7 @@ export function hexadecimalKey(key: Uint8Array): string {
   return Array.from(key, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }
 
-/**
- * Compares bytes: negative, 0 or positive if the first ones sort before, like or after the second
- * ones.
- */
+/** Compares bytes lexicographically, as a comparator for `sort` does. */
 export function compareBytes(first: Uint8Array, second: Uint8Array): number {
   const length = Math.min(first.length, second.length)
   for (let at = 0; at < length; at++) {

@@ -42,7 +42,7 @@ export function timeOfText(text: string): ParsedText<bigint> {
   return { value: BigInt(date.getTime()) * 1_000_000n + parts.nanoseconds }
 }
 
-/** For a text that looks like a date but is not valid: what it should be instead. */
+/** Describes the valid form of a text that looks like a date but is invalid. */
 export function mistakeInDate(text: string): string | undefined {
   const parts = partsOf(text)
   if (parts === undefined) {
@@ -64,7 +64,7 @@ export function mistakeInDate(text: string): string | undefined {
 
 /**
  * Parses a date or a year, rounded down to the millisecond; undefined for any other text.
- * @deprecated `timeOfText` keeps the nanoseconds, and says what the text should be instead.
+ * @deprecated Use `timeOfText`, which keeps the nanoseconds and explains parse errors.
  */
 export function dateOfText(text: string): Date | undefined {
   const time = timeOfText(/^\d{4}$/.test(text) ? `${text}-01` : text)

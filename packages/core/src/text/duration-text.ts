@@ -55,7 +55,7 @@ export function durationOfText(text: string): ParsedText<number> {
 
 /**
  * Parses a duration into milliseconds; undefined for any other text.
- * @deprecated `durationOfText` says what the text should be instead.
+ * @deprecated Use `durationOfText`, which explains parse errors.
  */
 export function durationMsOfText(text: string): number | undefined {
   const duration = durationOfText(text)
