@@ -6,11 +6,19 @@ const busyMsMax = 10
 export class BusyLoop {
   /** Undefined if the event loop has had a turn since the last call. */
   #sinceMs: number | undefined
+  /** Callers that wait for the same turn go on together, so that their appends share a commit. */
+  #turn: Promise<void> | undefined
 
   /** Gives the turn a little early, which costs less than a call that has to use the thread pool. */
   dueTurn(): Promise<void> | undefined {
     const isDue = this.#sinceMs !== undefined && performance.now() - this.#sinceMs > 0.8 * busyMsMax
-    return isDue ? new Promise((resolve) => setImmediate(resolve)) : undefined
+    if (!isDue) return undefined
+    return (this.#turn ??= new Promise((resolve) => {
+      setImmediate(() => {
+        this.#turn = undefined
+        resolve()
+      })
+    }))
   }
 
   /** True if the event loop should have a turn before the next call. */

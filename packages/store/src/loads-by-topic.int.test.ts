@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { EventLog } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
@@ -69,4 +70,25 @@ it.for([0, 4, 9])('a load notices that block %i is missing', async (index) => {
     level.del((await level.keys(under('events')).all())[index]!),
   )
   await expect(command()).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
+})
+
+it('many loads at once give the event loop its turns, and none needs a scan', async () => {
+  await using folder = await tempFolder()
+  const level = logDatabase(folder.path)
+  await using log = await EventLog.open(level, { clock: manualClock(), durability: 'os' })
+  const topics = Array.from({ length: 40 }, (_, number) => `order-${number}`)
+  for (const text of texts) await Promise.all(topics.map((topic) => log.append(topic, text)))
+  // Each load takes a millisecond.
+  const getNow = vi.spyOn(level, 'getNow')
+  vi.mocked(performance.now).mockImplementation(() => getNow.mock.calls.length)
+  const iterator = vi.spyOn(level, 'iterator')
+  await nextTurn()
+  const loadsInFirstTurn = nextTurn().then(() => getNow.mock.calls.length)
+  const loaded = await Promise.all(topics.map((topic) => log.read(topic).toArray()))
+  expect(loaded.map((events) => events.map((event) => event.text()))).toEqual(
+    topics.map(() => texts),
+  )
+  expect(await loadsInFirstTurn).toBe(10)
+  expect(getNow).toHaveBeenCalledTimes(40)
+  expect(iterator).not.toHaveBeenCalled()
 })

@@ -60,7 +60,8 @@ export class JoinedBlocks {
     let at = this.bytes
     const end = blocks.reduce((sum, { bytes }) => sum + bytes.length, at)
     if (end > this.#bytes.length) {
-      const larger = new Uint8Array(at === 0 ? end : Math.ceil(end * 1.5))
+      // Leaves some room, because an append follows most reads.
+      const larger = new Uint8Array(Math.ceil(end * (at === 0 ? 1.125 : 1.5)))
       larger.set(this.#bytes.subarray(0, at))
       this.#bytes = larger
     }

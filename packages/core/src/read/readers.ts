@@ -99,10 +99,7 @@ export class Readers {
       return new Reader(open, bounds)
     }
     return new Reader(open, bounds, (bytesMax = Infinity) =>
-      signal?.aborted
-        ? undefined
-        : (this.#inMemory(selector.topic, bounds.match) ??
-          this.#load(selector.topic, bounds.match, signal, bytesMax)),
+      this.#load(selector.topic, bounds.match, signal, bytesMax),
     )
   }
 
@@ -112,6 +109,12 @@ export class Readers {
     signal: ReadOptions['signal'],
     bytesMax: number,
   ): LogEvent[] | Promise<LogEvent[] | undefined> | undefined {
+    if (signal?.aborted) return undefined
+    const known = this.#inMemory(topic, match)
+    if (known !== undefined) return known
+    // With many loads in one turn, the later ones would take the much slower way through the thread pool.
+    const turn = this.#context.store.root.dueTurn?.()
+    if (turn !== undefined) return turn.then(() => this.#load(topic, match, signal, bytesMax))
     const state = this.#context.states.peek(topic)
     if (state && !isShort(state))
       return match && loadAnswer(this.#context, state, match, signal, bytesMax)

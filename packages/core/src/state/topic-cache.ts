@@ -14,6 +14,7 @@ import { SharedLoads } from './shared-loads.js'
 const bytesPerTopic = 500
 
 export class TopicCache {
+  /** The key of a topic is its name. Other texts among the keys have a colon, which no name has. */
   readonly #cache: ByteCache
   readonly #loading = new SharedLoads<JoinedBlocks | undefined>()
 
@@ -69,21 +70,17 @@ export class TopicCache {
   /** Events of the topic were removed or replaced. */
   forget(topic: string): void {
     this.#loading.invalidate(topic)
-    this.#cache.delete(keyOf(topic))
+    this.#cache.delete(topic)
   }
 
   #get(topic: string): JoinedBlocks | undefined {
-    return this.#cache.get(keyOf(topic)) as JoinedBlocks | undefined
+    return this.#cache.get(topic) as JoinedBlocks | undefined
   }
 
   #keep(topic: string, blocks: JoinedBlocks): void {
-    if (isTooLong(blocks)) this.#cache.delete(keyOf(topic))
-    else this.#cache.set(keyOf(topic), blocks, blocks.capacity + bytesPerTopic)
+    if (isTooLong(blocks)) this.#cache.delete(topic)
+    else this.#cache.set(topic, blocks, blocks.capacity + bytesPerTopic)
   }
-}
-
-function keyOf(topic: string): string {
-  return `topic:${topic}`
 }
 
 /** True if there are too many events to keep them in memory. */
