@@ -3,7 +3,7 @@
  * thousands of appends.
  */
 import type { Expectation, ProducerSequence } from '@goethe/core'
-import type { AppendPart, EventAttributes } from '@goethe/core/contract'
+import { type AppendPart, type EventAttributes, mapped } from '@goethe/core/contract'
 import {
   type SentConflict,
   conflictSize,
@@ -69,7 +69,7 @@ export function appendRequestSize(part: StreamedAppend): number {
 
 /** Encodes an AppendStreamRequest. */
 export function encodeAppends(parts: readonly StreamedAppend[]): Uint8Array {
-  const sizes = parts.map(requestSize)
+  const sizes = mapped(parts, requestSize)
   const writer = new MessageWriter(sizes.reduce((sum, size) => sum + bytesFieldSize(size), 0))
   for (const [index, part] of parts.entries()) {
     writer.varint(fields.appends).varint(sizes[index]!)

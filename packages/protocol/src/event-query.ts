@@ -1,6 +1,6 @@
 /** Converts queries between their checked form, the API and messages. */
 import type { EventQueryItem } from '@goethe/core'
-import type { CheckedQuery } from '@goethe/core/contract'
+import { type CheckedQuery, mapped } from '@goethe/core/contract'
 import type { QueryItem } from './gen/goethe/v1/read_pb.js'
 
 /** Returns the items of a query as the API takes them; undefined if all events match. */
@@ -10,16 +10,16 @@ export function itemsOfQuery(query: CheckedQuery | undefined): EventQueryItem[] 
 
 export function queryToMessage(query: CheckedQuery | undefined): QueryItem[] {
   if (query === undefined) return []
-  return query.items.map(({ types = [], tags }) => ({
+  return mapped(query.items, ({ types = [], tags }) => ({
     $typeName: 'goethe.v1.QueryItem',
-    types: types.map(textOf),
-    tags: tags.map(textOf),
+    types: mapped(types, textOf),
+    tags: mapped(tags, textOf),
   }))
 }
 
 /** Returns undefined for a message without items, which all events match. */
 export function queryFromMessage(items: readonly QueryItem[]): EventQueryItem[] | undefined {
-  return items.length === 0 ? undefined : items.map(itemFromMessage)
+  return items.length === 0 ? undefined : mapped(items, itemFromMessage)
 }
 
 export function itemFromMessage({ types, tags }: QueryItem): EventQueryItem {

@@ -3,7 +3,7 @@
  * would take longer than finding them.
  */
 import { LogEvent } from '@goethe/core'
-import { Block, BlockError, encodeEvents } from '@goethe/core/contract'
+import { Block, BlockError, encodeEvents, mapped } from '@goethe/core/contract'
 import { MessageReader } from './message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize, varintSize } from './message-writer.js'
 
@@ -64,7 +64,8 @@ export function decodeLoadedEvents(bytes: Uint8Array): LogEvent[] {
   if (ids.length !== events.length || sequences.length !== events.length) {
     throw new BlockError('it does not have an id and a sequence for each event')
   }
-  return events.map(
+  return mapped(
+    events,
     ({ payload, attributes }, at) =>
       new LogEvent(ids[at]!, sequences[at]!, topic, payload, attributes),
   )

@@ -1,5 +1,6 @@
 /** Hand-written codec for the answers of Append and AppendStream: one for each append. */
 import { type Durability, GoetheError, type Receipt } from '@goethe/core'
+import { mapped } from '@goethe/core/contract'
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import { errorFromMessage, errorToMessage } from './error-details.js'
 import { ErrorSchema } from './gen/goethe/v1/error_pb.js'
@@ -38,10 +39,10 @@ const noTopic = new Uint8Array(0)
  * Encodes an AppendStreamResponse. It omits the topics, which the client knows from its requests.
  */
 export function encodeOutcomes(outcomes: readonly AppendOutcome[]): Uint8Array {
-  const errors = outcomes.map((outcome) =>
+  const errors = mapped(outcomes, (outcome) =>
     'code' in outcome ? toBinary(ErrorSchema, errorToMessage(outcome)) : undefined,
   )
-  const sizes = outcomes.map((outcome, index) => {
+  const sizes = mapped(outcomes, (outcome, index) => {
     const error = errors[index]
     return bytesFieldSize(
       error === undefined ? receiptSize(outcome as StreamedReceipt, 0) : error.length,

@@ -1,5 +1,6 @@
 /** Hand-written codec for the answers of ReadPages, which carry answers of Read. */
 import type { LogEvent } from '@goethe/core'
+import { mapped } from '@goethe/core/contract'
 import { decodeLoadedEvents, loadedEventsOf } from './loaded-events-codec.js'
 import { MessageReader } from './message-reader.js'
 import { MessageWriter, bytesFieldSize, varintFieldSize } from './message-writer.js'
@@ -22,7 +23,7 @@ export interface ReadPage {
 }
 
 export function encodePages(pages: readonly ReadPage[]): Uint8Array {
-  const encoded = pages.map(({ number, read, more, loaded }) => {
+  const encoded = mapped(pages, ({ number, read, more, loaded }) => {
     const content = loaded === undefined ? contentOf(read) : loadedEventsOf(loaded)
     const tag = loaded === undefined ? fields.page.read : fields.page.loaded
     const size = varintFieldSize(number) + bytesFieldSize(content.size) + (more ? 2 : 0)

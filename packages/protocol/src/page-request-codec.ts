@@ -3,6 +3,7 @@
  * which an application sends before each decision. A message with any other read takes the generated codec.
  */
 import { fromBinary, toBinary } from '@bufbuild/protobuf'
+import { mapped } from '@goethe/core/contract'
 import {
   type PageRequest,
   type QueryItem,
@@ -26,7 +27,7 @@ type WholeRead = PageRequest & { read: ReadRequest & { topics: { topics: { value
 export function encodePageRequests(request: ReadPagesRequest): Uint8Array {
   const { pages } = request
   if (!pages.every(isWholeRead)) return toBinary(ReadPagesRequestSchema, request)
-  const sizes = pages.map(({ read }) => readSize(read))
+  const sizes = mapped(pages, ({ read }) => readSize(read))
   let size = 0
   for (let at = 0; at < pages.length; at++) size += bytesFieldSize(pageSize(pages[at]!, sizes[at]!))
   const writer = new MessageWriter(size)

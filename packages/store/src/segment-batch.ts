@@ -1,5 +1,6 @@
 import type { EventEmitter } from 'node:events'
 import type { Database } from '@goethe/core'
+import { mapped } from '@goethe/core/contract'
 import { AbstractChainedBatch, type AbstractLevel } from 'abstract-level'
 import type { WriteOperation, WriteOptions } from './writer.js'
 
@@ -79,7 +80,7 @@ export function writeOperations(
 ): WriteOperation[] | undefined {
   if ((level.hooks.prewrite as { noop?: boolean }).noop !== true) return undefined
   const encoding = level.keyEncoding('view')
-  return operations.map((operation) => {
+  return mapped(operations, (operation) => {
     const { type, key, options } = operation
     const value = type === 'put' ? operation.value : undefined
     // With what listeners of `write` expect.

@@ -6,6 +6,7 @@
 import { mkdir } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
+import { mapped } from '@goethe/core/contract'
 import { type AbstractIteratorOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level'
 import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from './busy-loop.js'
@@ -221,7 +222,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     } = this.#opened
     if (pending === undefined || keys.length > keysNowMax) return undefined
     return this.#getPace.try(() =>
-      keys.map((key) => {
+      mapped(keys, (key) => {
         const entry = pending.find(key)
         return entry === undefined
           ? index.getSync(this.#keyCopy.of(key))

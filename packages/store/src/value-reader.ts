@@ -1,6 +1,7 @@
 /** Reads the values that pointers stand for. Neighbours need only one read. */
 import { crc32 } from 'node:zlib'
 import { type GoetheError, isGoetheError } from '@goethe/core'
+import { mapped } from '@goethe/core/contract'
 import { damageError, damagedAt, missing } from './damage.js'
 import { hasCode } from './files.js'
 import type { Place, Pointers } from './pointer.js'
@@ -60,7 +61,7 @@ export class ValueReader {
 
   /** Like `resolve`, but in place. Returns undefined if that might keep the event loop waiting. */
   resolveNow(stored: (Uint8Array | undefined)[]): (Uint8Array | undefined)[] | undefined {
-    const places = stored.map((value) => this.placeOf(value))
+    const places = mapped(stored, (value) => this.placeOf(value))
     const total = places.reduce((sum, place) => sum + (place?.length ?? 0), 0)
     if (places.every((place) => place === undefined)) return stored
     if (total > readNowMax) return undefined

@@ -9,6 +9,7 @@
  * and the store has it do so before (`flush`).
  */
 import { GoetheError } from '@goethe/core'
+import { mapped } from '@goethe/core/contract'
 import { type EncodedGroup, type Operation, type StoredOperation, encodeGroup } from './group.js'
 import { type Index, IndexWriter } from './index-writer.js'
 import type { IndexEntry, PendingEntries } from './pending-entries.js'
@@ -386,7 +387,7 @@ export class Writer {
       const offset = this.#journal.offsetOf(value, entry, number)
       return offset === undefined ? undefined : begin - offset
     }
-    return writes.map(({ operations }, at) => {
+    return mapped(writes, ({ operations }, at) => {
       const place = { number: this.#group + at + 1, durable: this.#durable, salt, distanceOf }
       const group = encodeGroup(operations, isLarge, place)
       begin += group.bytes

@@ -12,6 +12,7 @@
  * stay together, in their order.
  */
 import type { Expectation, Receipt } from '../api/append-api.js'
+import { mapped } from '../mapped.js'
 import { AppendReceipt } from './append-receipt.js'
 import type { AppendPart, AppendRequest } from './append-part.js'
 import {
@@ -125,11 +126,11 @@ class Planner {
       this.#fresh = new FreshEvents()
       this.#conditions = new OpenConditions()
     }
-    const accepted = requests.map((request) => this.#accept(request))
+    const accepted = mapped(requests, (request) => this.#accept(request))
     this.#placeRun()
     return {
       operations: this.#blocks.length === 0 ? [] : this.#operations(),
-      outcomes: accepted.map((outcome) => this.#outcome(outcome)),
+      outcomes: mapped(accepted, (outcome) => this.#outcome(outcome)),
       lastId: this.#lastId,
       events: this.#events,
       bytes: this.#bytes,
@@ -152,7 +153,7 @@ class Planner {
     if (conflict !== undefined) return { error: conflict }
     for (const part of parts) this.#fresh?.add(part)
     const staysTogether = parts.length > 1 && parts.some(isConditional)
-    return parts.map((part) => this.#take(part, staysTogether))
+    return mapped(parts, (part) => this.#take(part, staysTogether))
   }
 
   /** Finds the event that prevents one of the parts, among the stored and the accepted ones. */
@@ -356,7 +357,7 @@ class Planner {
     if (!Array.isArray(outcome)) {
       return 'error' in outcome ? outcome.error : conflict(outcome.expect, outcome.draft)
     }
-    return outcome.map((item) =>
+    return mapped(outcome, (item) =>
       'repeatOf' in item
         ? this.#receipt({ ...item.repeatOf, repeated: true })
         : this.#receipt(item),

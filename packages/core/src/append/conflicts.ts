@@ -3,6 +3,7 @@
  * enough to know that there are none. Otherwise the log reads them before it plans the commit.
  */
 import type { AppendPart, CheckedConflict } from './append-part.js'
+import { mapped } from '../mapped.js'
 import { GoetheError } from '../errors.js'
 import type { LabelAges } from '../state/label-ages.js'
 import { LogEvent } from '../api/log-event.js'
@@ -69,7 +70,7 @@ export class Conflicts {
     if (unless?.query === undefined || receipt!.repeated) return
     if (unless.selector.type !== 'topic' || unless.selector.topic !== topic) return
     const { firstId, firstSequence } = receipt!
-    const events = payloads.map((payload, at) => {
+    const events = mapped(payloads, (payload, at) => {
       return new LogEvent(
         firstId + BigInt(at),
         firstSequence + at,

@@ -1,4 +1,5 @@
 import type { EventAttributes } from '../api/event-attributes.js'
+import { mapped } from '../mapped.js'
 import type { EventQuery, EventQueryItem } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
 import { queryItemsMax, queryTermsMax } from '../limits.js'
@@ -33,7 +34,7 @@ export function checkQuery(match: EventQuery | undefined): CheckedQuery | undefi
     throw new ArgumentError("'match' has at least one item; {} matches all events")
   }
   checkSize(list)
-  const items = list.map(checkItem)
+  const items = mapped(list, checkItem)
   return items.some(({ types, tags }) => types === undefined && tags.length === 0)
     ? undefined
     : { items }
@@ -83,7 +84,8 @@ function checkTerms(name: string, what: string, texts: readonly string[]): Term[
       `'${name}' of a query is an array of at least one string; leave it out to match any`,
     )
   }
-  return (texts.length === 1 ? [...(texts as string[])] : [...new Set(texts as string[])]).map(
+  return mapped(
+    texts.length === 1 ? (texts as string[]) : [...new Set(texts as string[])],
     (text) => {
       checkLabel(what, text)
       return { text, bytes: bytesOfText(text) }

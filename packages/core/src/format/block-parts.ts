@@ -1,5 +1,6 @@
 /** Makes new blocks of the events of others. */
 import type { LogEvent } from '../api/log-event.js'
+import { mapped } from '../mapped.js'
 import { Block, blockHeaderBytes, encodeBlock, payloadBytesInBlock } from './block.js'
 import type { BlockRange } from './block-range.js'
 import { encodeAttributes } from './encode-attributes.js'
@@ -31,7 +32,7 @@ export function encodeEvents(
   { isMerged = false, attributes = true },
 ): Uint8Array {
   const { id, sequence } = events[0]!
-  const payloads = events.map(({ payload }) => payload)
+  const payloads = mapped(events, ({ payload }) => payload)
   const size = payloads.reduce(
     (sum, { length }) => sum + payloadBytesInBlock(length),
     blockHeaderBytes,
@@ -39,7 +40,7 @@ export function encodeEvents(
   const ids = isMerged ? encodeIds(events.map((event) => event.id)) : undefined
   const encoded =
     attributes && events.some((event) => event.attributes !== undefined)
-      ? encodeAttributes(events.map((event) => event.attributes)).bytes
+      ? encodeAttributes(mapped(events, (event) => event.attributes)).bytes
       : undefined
   return encodeBlock(id, sequence, payloads, size, encoded, ids)
 }

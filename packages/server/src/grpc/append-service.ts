@@ -8,7 +8,7 @@ import {
   type Payload,
   type Receipt,
 } from '@goethe/core'
-import type { EventAttributes } from '@goethe/core/contract'
+import { type EventAttributes, mapped } from '@goethe/core/contract'
 import {
   type AppendOutcome,
   type SentAppend,
@@ -180,7 +180,7 @@ class Answers {
         let count = 0
         while (count < this.#waiting.length && this.#waiting[count]!.outcome !== undefined) count++
         if (count === 0) return
-        const outcomes = this.#waiting.splice(0, count).map(({ outcome }) => outcome!)
+        const outcomes = mapped(this.#waiting.splice(0, count), ({ outcome }) => outcome!)
         await write(this.#stream, outcomes, this.#signal)
       }
     } catch {
@@ -233,7 +233,7 @@ function entryOf(part: SentAppend): AppendEntry {
 
 function eventsOf({ payloads, attributes }: SentAppend): readonly (Payload | NewEvent)[] {
   if (attributes === undefined) return payloads
-  return payloads.map((payload, index) => {
+  return mapped(payloads, (payload, index) => {
     const own = attributes[index]
     if (own === undefined) return payload
     return { payload, type: own.type, tags: own.tags, metadata: metadataOf(own) }
