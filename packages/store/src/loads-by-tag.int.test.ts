@@ -94,6 +94,12 @@ it('a load from known blocks looks up no key, and reads one piece for each event
   expect(textsOf(await load(41))).toEqual(historyOf(41))
 })
 
+it('a load of a few blocks waits for nothing', async () => {
+  await using subject = await shop(160, 80)
+  const loaded = subject.log.read('orders', { match: matchOf(40) }).load(Infinity)
+  expect(textsOf(loaded as LogEvent[])).toEqual(historyOf(40))
+})
+
 it('a load from known blocks notices damage', async () => {
   await using subject = await shop(160, 80)
   await subject.load(1)

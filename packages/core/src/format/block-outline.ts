@@ -5,9 +5,9 @@
  */
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
-import type { CheckedQuery, QueryTerms } from '../arguments/event-query.js'
+import type { CheckedQuery, QueryTerms, Term } from '../arguments/event-query.js'
 import { outlinePieceBytes } from '../limits.js'
-import { textOfBytes } from '../text/utf8.js'
+import { repeatedText, textOfBytes } from '../text/utf8.js'
 import { type Block, fieldAt, viewOf } from './block.js'
 import type { AttributeLayout } from './block-attributes.js'
 import { crc32 } from './crc32.js'
@@ -92,16 +92,21 @@ export class BlockOutline {
     const start = this.#startOf(first)
     const bytes = this.#read(start, this.#startOf(end))
     if (!bytes || crc32(bytes, this.#checksums[first]) !== this.#checksums[end]) return undefined
-    return indexes.map((index) => {
+    const events: LogEvent[] = []
+    for (let at = 0; at < indexes.length; at++) {
+      const index = indexes[at]!
       const row = index * rowCells
-      return new LogEvent(
-        this.firstId + BigInt(this.#distances[index]!),
-        this.#firstSequence + index,
-        this.topic,
-        viewOf(bytes, table[row + payloadCell]! - start, table[row + payloadCell + 1]! - start),
-        this.#attributesAt(row),
+      events.push(
+        new LogEvent(
+          this.firstId + BigInt(this.#distances[index]!),
+          this.#firstSequence + index,
+          this.topic,
+          viewOf(bytes, table[row + payloadCell]! - start, table[row + payloadCell + 1]! - start),
+          this.#attributesAt(row, query.items[0]!.tags[0]),
+        ),
       )
-    })
+    }
+    return events
   }
 
   #startOf(piece: number): number {
@@ -112,12 +117,12 @@ export class BlockOutline {
     const distances = this.#distances
     const indexes: number[] = []
     let distance = Number(id - this.firstId)
-    for (let at = distances.indexOf(distance); at >= 0 && distances[at] === distance--; at--) {
+    for (let at = lastUpTo(distances, distance); at >= 0 && distances[at] === distance--; at--) {
       let item = 0
       while (item < items.length && !this.#matches(at * rowCells, items[item]!)) item++
       if (item < items.length) indexes.push(at)
     }
-    return indexes.reverse()
+    return indexes.length > 1 ? indexes.reverse() : indexes
   }
 
   #matches(row: number, { types, tags }: QueryTerms): boolean {
@@ -139,19 +144,33 @@ export class BlockOutline {
     return last < 0
   }
 
-  #attributesAt(row: number): EventAttributes {
-    const tags: string[] = []
-    const end = this.#table[row + tagsCell + 1]!
-    for (let cell = this.#table[row + tagsCell]!; cell < end; cell += 2)
-      tags.push(this.#textAt(cell)!)
-    return new EventAttributes(this.#textAt(row + typeCell), tags, this.#textAt(row + metadataCell))
+  /** `likely` is a tag that needs no decoding. */
+  #attributesAt(row: number, likely: Term | undefined): EventAttributes {
+    const from = this.#table[row + tagsCell]!
+    const tags = new Array<string>((this.#table[row + tagsCell + 1]! - from) / 2)
+    for (let tag = 0, cell = from; tag < tags.length; tag++, cell += 2)
+      tags[tag] = likely && this.#isAt(cell, likely.bytes) ? likely.text : this.#textAt(cell)!
+    const type = this.#textAt(row + typeCell, repeatedText)
+    return new EventAttributes(type, tags, this.#textAt(row + metadataCell))
   }
 
-  #textAt(cell: number): string | undefined {
+  #textAt(cell: number, decode = textOfBytes): string | undefined {
     const from = this.#table[cell]!
     const to = this.#table[cell + 1]!
-    return from === to ? undefined : textOfBytes(this.#attributes, from, to)
+    return from === to ? undefined : decode(this.#attributes, from, to)
   }
+}
+
+/** The index of the last number that is at most `limit`, or -1. The numbers ascend. */
+function lastUpTo(numbers: Float64Array, limit: number): number {
+  let low = 0
+  let high = numbers.length
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (numbers[middle]! <= limit) low = middle + 1
+    else high = middle
+  }
+  return low - 1
 }
 
 function fillTable(table: Uint16Array, block: Block, layout: AttributeLayout): void {

@@ -4,14 +4,22 @@ import { LogEvent } from '../api/log-event.js'
 
 /** The copies have their payloads in one new buffer. */
 export function ownEvents(events: readonly LogEvent[]): LogEvent[] {
-  let at = 0
-  const buffer = new ArrayBuffer(events.reduce((sum, { payload }) => sum + payload.length, 0))
-  return events.map(({ id, sequence, topic, payload, attributes }) => {
+  const buffer = new ArrayBuffer(payloadBytesOf(events))
+  const copies: LogEvent[] = []
+  for (let index = 0, at = 0; index < events.length; index++) {
+    const { id, sequence, topic, payload, attributes } = events[index]!
     const own = new Uint8Array(buffer, at, payload.length)
     own.set(payload)
     at += payload.length
-    return new LogEvent(id, sequence, topic, own, attributes && ownAttributes(attributes))
-  })
+    copies.push(new LogEvent(id, sequence, topic, own, attributes && ownAttributes(attributes)))
+  }
+  return copies
+}
+
+export function payloadBytesOf(events: readonly LogEvent[]): number {
+  let bytes = 0
+  for (let index = 0; index < events.length; index++) bytes += events[index]!.payload.length
+  return bytes
 }
 
 export function ownAttributes({ type, tags, metadataJson }: EventAttributes): EventAttributes {

@@ -67,6 +67,29 @@ export class LabelSearch {
     return ids
   }
 
+  /** `singleBlocks` for a query of one label, without a wait. Returns undefined if the caller must use that. */
+  singleBlocksNow(after: bigint): bigint[] | undefined {
+    const { segments, recent, unknown } = this.#index
+    if (this.#hashes.length > 1 || unknown.length > 0 || segments.length > segmentReadsMax)
+      return undefined
+    const hash = this.#hashes[0]!
+    const ids: bigint[] = []
+    let last = after
+    for (let index = 0; index < segments.length; index++) {
+      if (segments[index]!.lastId <= after) continue
+      const postings = this.#partNow(segments[index]!, hash)
+      if (postings === undefined) return undefined
+      const { hashes } = postings
+      for (let at = placeOf(hashes, hash, 0); at >= 0; at = placeOf(hashes, hash, at + 1)) {
+        const id = postings.ids[at]!
+        if (id >= rangeMark) return undefined
+        if (id > last) ids.push((last = id))
+      }
+    }
+    for (const id of recent.find(hash)) if (id > last) ids.push((last = id))
+    return ids
+  }
+
   /** Searches the blocks whose last id is higher than `after`. */
   async following(after: bigint): Promise<Found> {
     const segments = this.#index.segments.filter(({ lastId }) => lastId > after)
@@ -152,6 +175,20 @@ export class LabelSearch {
     return parts
   }
 
+  /** Undefined if the part is damaged or missing, or the store does not answer at once. */
+  #partNow(segment: KnownSegment, hash: number): Postings | undefined {
+    if (segment.isDamaged === true) return undefined
+    const number = partOf(hash, segment.partBits)
+    const known = this.#index.cache.get(segment.cacheKey - number) as Postings | undefined
+    if (known !== undefined) return known
+    const key = partKey(this.#store.keyspaces.labels, segment, number)
+    const value = this.#store.getNow([key], true)?.[0]
+    const postings = value && decoded(() => decodePart(value))
+    if (postings === undefined || postings instanceof Error) return undefined
+    this.#take({ segment, number, postings }, postings)
+    return postings
+  }
+
   async #read(parts: readonly SearchedPart[]): Promise<void> {
     const { labels } = this.#store.keyspaces
     const keys = parts.map(({ segment, number }) => partKey(labels, segment, number))
@@ -196,16 +233,24 @@ export class LabelSearch {
 
 function spansOf({ hashes, ids }: Postings, hash: number): BlockSpan[] {
   const spans: BlockSpan[] = []
-  for (let at = hashes.indexOf(hash); at !== -1; at = hashes.indexOf(hash, at + 1)) {
+  for (let at = placeOf(hashes, hash, 0); at >= 0; at = placeOf(hashes, hash, at + 1)) {
     const first = ids[at]!
     if (first < rangeMark) spans.push({ first, last: first })
     else {
       // The end of the range is the next id of the label.
-      at = hashes.indexOf(hash, at + 1)
+      at = placeOf(hashes, hash, at + 1)
       spans.push({ first: first - rangeMark, last: ids[at]! - rangeMark })
     }
   }
   return spans
+}
+
+/** Like `indexOf`, which takes twice as long. */
+function placeOf(hashes: Uint32Array, hash: number, from: number): number {
+  const wanted = hash | 0
+  for (let at = from, end = hashes.length; at < end; at++)
+    if ((hashes[at]! | 0) === wanted) return at
+  return -1
 }
 
 /** A range has many blocks. */

@@ -16,7 +16,7 @@ import type { StoreEntry } from '../store/store-scan.js'
 import { BlockReading, type Wanted } from './block-reading.js'
 import { type CommitBlock, blocksOfCommit, holderOf } from '../store/commit-blocks.js'
 
-interface LabelledContext {
+export interface LabelledContext {
   store: Store
   cache: BlockCache
   filter: TopicFilter

@@ -2,20 +2,26 @@
  * The events of an answer. They stay plain copies until a reader needs blocks, because encoding them would take
  * a large share of the first read.
  */
+import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 import { blocksOf } from '../format/block-parts.js'
 import { JoinedBlocks } from '../format/joined-blocks.js'
-import { ownAttributes } from '../format/own-events.js'
+import { payloadBytesOf } from '../format/own-events.js'
 
 /** About how much memory a copy takes besides its content. */
 const bytesPerCopy = 280
 
-interface Copy extends Pick<LogEvent, 'id' | 'sequence' | 'attributes'> {
+/** One object for each event, because garbage collections move everything that an answer keeps. */
+interface Copy
+  extends
+    Pick<LogEvent, 'id' | 'sequence'>,
+    Pick<EventAttributes, 'type' | 'tags' | 'metadataJson'> {
   /** Where its payload ends. */
   readonly end: number
 }
 
 const noBytes = new Uint8Array(0)
+const noTags: readonly string[] = []
 
 export class AnswerEvents {
   /** Number of events. */
@@ -43,12 +49,17 @@ export class AnswerEvents {
   /** Adds copies of events, which come after all others. */
   add(events: readonly LogEvent[]): void {
     let end = this.#end
-    this.#reserve(events.reduce((sum, { payload }) => sum + payload.length, end))
-    for (const { id, sequence, payload, attributes } of events) {
-      const size = attributes?.size ?? 0
+    let tags = this.#copies.at(-1)?.tags ?? noTags
+    this.#reserve(end + payloadBytesOf(events))
+    for (let at = 0; at < events.length; at++) {
+      const { id, sequence, payload } = events[at]!
+      // Only events with attributes match a query.
+      const attributes = events[at]!.attributes!
+      const { type, metadataJson, size } = attributes
+      if (!areSame(tags, attributes.tags)) tags = attributes.tags.slice()
       this.#payloads.set(payload, end)
       end += payload.length
-      this.#copies.push({ id, sequence, attributes: attributes && ownAttributes(attributes), end })
+      this.#copies.push({ id, sequence, type, tags, metadataJson, end })
       this.#copiesBytes += bytesPerCopy + size
       this.bytes += payload.length + size
       this.lastId = id
@@ -87,16 +98,21 @@ export class AnswerEvents {
     const { buffer } = this.#payloads.slice(0, this.#end)
     const events: LogEvent[] = []
     let at = 0
-    for (const { id, sequence, attributes, end } of this.#copies) {
+    for (const { id, sequence, type, tags, metadataJson, end } of this.#copies) {
       const payload = new Uint8Array(buffer, at, end - at)
       at = end
       if (id < firstId) continue
-      events.push(
-        new LogEvent(id, sequence, this.#topic, payload, attributes && ownAttributes(attributes)),
-      )
+      const attributes = new EventAttributes(type, tags.slice(), metadataJson)
+      events.push(new LogEvent(id, sequence, this.#topic, payload, attributes))
     }
     return events
   }
+}
+
+function areSame(tags: readonly string[], others: readonly string[]): boolean {
+  if (tags.length !== others.length) return false
+  for (let at = 0; at < tags.length; at++) if (tags[at] !== others[at]) return false
+  return true
 }
 
 export function contentBytesOf(events: readonly LogEvent[]): number {
