@@ -1,17 +1,23 @@
-/** Gets the packs for a scan in the order of the log. The store uncompresses the next one meanwhile. */
+/** Gets the packs for a scan in the order of the log. The store uncompresses the next ones meanwhile. */
 import type { Block } from '../format/block.js'
-import type { IdSpan } from '../format/pack.js'
-import { blocksOfPack, packedThroughId, spanKey, spansFrom } from '../store/pack-entries.js'
+import { type IdSpan, decodePack } from '../format/pack.js'
+import { contentOfPack, packedThroughId, spanKey, spansFrom } from '../store/pack-entries.js'
 import type { Store } from '../store/store.js'
+import { decoded } from '../store/stored-entry.js'
 
 const spansAtATime = 64
+
+/** Each pack takes two trips through the thread pool, and the second one needs a turn of the event loop. */
+const aheadMax = 3
 
 export class PackFetches {
   readonly #store: Store
   #spans: IdSpan[] = []
   /** Where the search for further packs begins; undefined if there are none. */
   #searchId: bigint | undefined
-  #ahead: Promise<Block[] | undefined> | undefined
+  /** The contents of the first spans. Their blocks would only give the garbage collector work until their turn. */
+  readonly #ahead: Promise<Uint8Array | undefined>[] = []
+  #taken = 0
 
   constructor(store: Store, firstId: bigint) {
     this.#store = store
@@ -30,23 +36,29 @@ export class PackFetches {
   }
 
   /** Takes the pack that `next` has found. Resolves with undefined if it is gone or damaged. */
-  take(): Promise<Block[] | undefined> {
+  async take(): Promise<Block[] | undefined> {
     const span = this.#spans.shift()!
-    const taken = this.#ahead ?? this.#fetch(span)
-    this.#ahead = this.#spans[0] && this.#fetch(this.#spans[0])
-    // The reader may stop before it takes this fetch.
-    this.#ahead?.catch(() => undefined)
-    return taken
+    const taken = this.#ahead.shift() ?? this.#fetch(span)
+    const wanted = Math.min(++this.#taken, aheadMax, this.#spans.length)
+    while (this.#ahead.length < wanted) {
+      const fetch = this.#fetch(this.#spans[this.#ahead.length]!)
+      // The reader may stop before it takes this fetch.
+      fetch.catch(() => undefined)
+      this.#ahead.push(fetch)
+    }
+    const content = await taken
+    const blocks = content && decoded(() => decodePack(span, content))
+    return blocks instanceof Error ? undefined : blocks
   }
 
   /** Resolves when no fetch runs ahead any more. */
   async settled(): Promise<void> {
-    await this.#ahead?.catch(() => undefined)
+    await Promise.allSettled(this.#ahead)
   }
 
-  async #fetch(span: IdSpan): Promise<Block[] | undefined> {
+  async #fetch(span: IdSpan): Promise<Uint8Array | undefined> {
     const value = await this.#store.get(spanKey(this.#store, 'pack:', span))
-    const blocks = value && (await blocksOfPack(this.#store, span, value))
-    return blocks instanceof Error ? undefined : blocks
+    const content = value && (await contentOfPack(this.#store, value))
+    return content instanceof Error ? undefined : content
   }
 }

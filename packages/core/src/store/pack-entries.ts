@@ -59,10 +59,15 @@ export async function blocksOfPack(
   span: IdSpan,
   value: Uint8Array,
 ): Promise<Block[] | Error> {
+  const content = await contentOfPack(store, value)
+  return content instanceof Error ? content : decoded(() => decodePack(span, content))
+}
+
+/** Like `blocksOfPack`, but leaves the content to `decodePack`. */
+export async function contentOfPack(store: Store, value: Uint8Array): Promise<Uint8Array | Error> {
   const compressed = decoded(() => new RecordReader(value).raw(value.length - checksumBytes))
   if (compressed instanceof Error) return compressed
-  const pack = await store.root.uncompress?.(compressed)
-  return pack ? decoded(() => decodePack(span, pack)) : new RecordError('it does not uncompress')
+  return (await store.root.uncompress?.(compressed)) ?? new RecordError('it does not uncompress')
 }
 
 /** A damaged entry only makes the log look at its blocks again. */
