@@ -102,7 +102,7 @@ class Planner {
   readonly #producers = new Map<string, ProducerDraft>()
   readonly #producerRecords: [name: string, record: Uint8Array][] = []
   #topics: readonly TopicDraft[] = []
-  /** Undefined if no append of the commit has the condition `unless`. */
+  /** Undefined if the commit has only one request, or none with the condition `unless`. */
   #fresh: FreshEvents | undefined
   /** The conditions of the run; undefined like `#fresh`. */
   #conditions: OpenConditions | undefined
@@ -122,7 +122,7 @@ class Planner {
   }
 
   plan(requests: readonly AppendRequest[]): CommitPlan {
-    if (requests.some(({ parts }) => parts.some(hasUnless))) {
+    if (requests.length > 1 && requests.some(({ parts }) => parts.some(hasUnless))) {
       this.#fresh = new FreshEvents()
       this.#conditions = new OpenConditions()
     }
@@ -149,7 +149,7 @@ class Planner {
       const draft = this.#draft(part.topic)
       if (!meets(part.expect, draft)) return { expect: part.expect, draft }
     }
-    const conflict = this.#fresh && this.#conflict(parts, this.#fresh)
+    const conflict = this.#conflict(parts)
     if (conflict !== undefined) return { error: conflict }
     for (const part of parts) this.#fresh?.add(part)
     const staysTogether = parts.length > 1 && parts.some(isConditional)
@@ -157,12 +157,12 @@ class Planner {
   }
 
   /** Finds the event that prevents one of the parts, among the stored and the accepted ones. */
-  #conflict(parts: readonly AppendPart[], fresh: FreshEvents): GoetheError | undefined {
+  #conflict(parts: readonly AppendPart[]): GoetheError | undefined {
     for (const part of parts) {
       if (part.unless === undefined) continue
       const stored = this.#context.conflictWith(part)
       if (stored !== undefined) return stored
-      const accepted = fresh.find(part.unless)
+      const accepted = this.#fresh?.find(part.unless)
       if (accepted !== undefined) return conflictWith(part.topic, accepted)
     }
     return undefined

@@ -11,22 +11,22 @@ const scratch = new DataView(new ArrayBuffer(8))
 /** Writes 8 bytes, most significant first, so that the bytes sort like the numbers. */
 export function putUint64BigEndian(bytes: Uint8Array, at: number, value: bigint): void {
   scratch.setBigUint64(0, value)
-  for (let index = 0; index < 8; index++) bytes[at + index] = scratch.getUint8(index)
+  putScratch(bytes, at)
 }
 
 export function uint64BigEndian(bytes: Uint8Array, at: number): bigint {
-  for (let index = 0; index < 8; index++) scratch.setUint8(index, bytes[at + index]!)
+  fillScratch(bytes, at)
   return scratch.getBigUint64(0)
 }
 
 /** Writes 8 bytes, least significant first. */
 export function putUint64LittleEndian(bytes: Uint8Array, at: number, value: bigint): void {
   scratch.setBigUint64(0, value, true)
-  for (let index = 0; index < 8; index++) bytes[at + index] = scratch.getUint8(index)
+  putScratch(bytes, at)
 }
 
 export function uint64LittleEndian(bytes: Uint8Array, at: number): bigint {
-  for (let index = 0; index < 8; index++) scratch.setUint8(index, bytes[at + index]!)
+  fillScratch(bytes, at)
   return scratch.getBigUint64(0, true)
 }
 
@@ -37,14 +37,26 @@ export function hashOfId(id: bigint): number {
 }
 
 export function putUint32LittleEndian(bytes: Uint8Array, at: number, value: number): void {
-  for (let index = 0; index < 4; index++) {
-    bytes[at + index] = value
-    value >>>= 8
-  }
+  bytes[at] = value
+  bytes[at + 1] = value >>> 8
+  bytes[at + 2] = value >>> 16
+  bytes[at + 3] = value >>> 24
 }
 
 export function uint32LittleEndian(bytes: Uint8Array, at: number): number {
-  let value = 0
-  for (let index = 3; index >= 0; index--) value = value * 0x100 + bytes[at + index]!
-  return value
+  return int32LittleEndian(bytes, at) >>> 0
+}
+
+function int32LittleEndian(bytes: Uint8Array, at: number): number {
+  return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
+}
+
+function fillScratch(bytes: Uint8Array, at: number): void {
+  scratch.setInt32(0, int32LittleEndian(bytes, at), true)
+  scratch.setInt32(4, int32LittleEndian(bytes, at + 4), true)
+}
+
+function putScratch(bytes: Uint8Array, at: number): void {
+  putUint32LittleEndian(bytes, at, scratch.getInt32(0, true))
+  putUint32LittleEndian(bytes, at + 4, scratch.getInt32(4, true))
 }

@@ -35,8 +35,11 @@ export class TopicCensus {
   /** True if the topic is known to have no events. */
   excludes(topic: string): boolean {
     if (this.#nextKey !== undefined) return false
-    const bits = bitsOf(labelHash('tag', bytesOfText(topic)))
-    return bits.some((bit) => (this.#filter![bit >>> 3]! & (1 << (bit & 7))) === 0)
+    let hash = labelHash('tag', bytesOfText(topic))
+    for (let left = bitsPerName; left > 0; left--, hash = endOfHash(hash)) {
+      if ((this.#filter![(hash % filterBits) >>> 3]! & (1 << (hash & 7))) === 0) return true
+    }
+    return false
   }
 
   /** The record of a topic was written. */
@@ -64,21 +67,16 @@ export class TopicCensus {
     const { index } = this.#store.keyspaces
     const scan = this.#store.scan({ ...index.range(), gte }, { keysOnly: true, limit: keysPerStep })
     let last: Uint8Array | undefined
-    for await (const [key] of scan) {
-      this.#add(labelHash('tag', key, index.prefix.length, key.length - idBytes - 1))
-      last = key
+    for await (const entries of scan.batches()) {
+      for (const [key] of entries)
+        this.#add(labelHash('tag', key, index.prefix.length, key.length - idBytes - 1))
+      last = entries.at(-1)![0]
     }
     return last && within(index.topicPrefix(index.topic(last))).lt
   }
 
-  #add(hash: number): void {
-    for (const bit of bitsOf(hash)) this.#filter![bit >>> 3]! |= 1 << (bit & 7)
+  #add(first: number): void {
+    for (let left = bitsPerName, hash = first; left > 0; left--, hash = endOfHash(hash))
+      this.#filter![(hash % filterBits) >>> 3]! |= 1 << (hash & 7)
   }
-}
-
-function bitsOf(hash: number): number[] {
-  const bits: number[] = []
-  for (let next = hash; bits.length < bitsPerName; next = endOfHash(next))
-    bits.push(next % filterBits)
-  return bits
 }

@@ -98,16 +98,21 @@ export class StoreScan {
     }
   }
 
-  async *[Symbol.asyncIterator](): AsyncGenerator<StoreEntry, void, undefined> {
+  /** Yields the results of `next`, and closes the scan. For small entries, a promise for each costs as much as the read. */
+  async *batches(): AsyncGenerator<StoreEntry[], void, undefined> {
     try {
       for (;;) {
         const entries = await this.next()
         if (entries.length === 0) return
-        yield* entries
+        yield entries
       }
     } finally {
       await this.close()
     }
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<StoreEntry, void, undefined> {
+    for await (const entries of this.batches()) yield* entries
   }
 }
 

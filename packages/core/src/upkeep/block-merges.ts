@@ -123,20 +123,22 @@ export class BlockMerges {
     let wanted = mergedBlocks
     let count = 0
     this.#lacking = 0
-    for await (const [key, value] of store.scan(range, { bytesAtATime })) {
-      const commit = readCommit(trailingId(key), value)
-      if (commit === undefined) {
-        // No merged commit may reach over a damaged one, whose blocks it would overlap.
-        if (commits.length === 0) this.#throughId = trailingId(key)
-        return commits
+    for await (const entries of store.scan(range, { bytesAtATime }).batches()) {
+      for (const [key, value] of entries) {
+        const commit = readCommit(trailingId(key), value)
+        if (commit === undefined) {
+          // No merged commit may reach over a damaged one, whose blocks it would overlap.
+          if (commits.length === 0) this.#throughId = trailingId(key)
+          return commits
+        }
+        if (count < wanted) {
+          commits.push(commit)
+          for (const { topic } of commit.names) topics.add(topic)
+          wanted = Math.min(Math.ceil(topics.size / 4) * mergedBlocks || wanted, mergedBlocksMax)
+        }
+        count += commit.names.length
+        if (count >= wanted + unmergedBlocks) return commits
       }
-      if (count < wanted) {
-        commits.push(commit)
-        for (const { topic } of commit.names) topics.add(topic)
-        wanted = Math.min(Math.ceil(topics.size / 4) * mergedBlocks || wanted, mergedBlocksMax)
-      }
-      count += commit.names.length
-      if (count >= wanted + unmergedBlocks) return commits
     }
     this.#lacking += wanted + unmergedBlocks - count
     return []

@@ -23,13 +23,15 @@ export async function firstStretch(store: Store, { firstId, lastId }: IdSpan): P
   const { commits } = store.keyspaces
   const range = { gte: commits.idKey(firstId), lte: commits.idKey(lastId) }
   const names: BlockName[] = []
-  let endId: bigint | undefined
-  for await (const [key, value] of store.scan(range, { bytesAtATime })) {
-    const own = decoded(() => decodeCommit(value))
-    if (own instanceof Error || names.length >= packedBlocks)
-      return { firstId, lastId: endId ?? trailingId(key), names }
-    for (const name of own) names.push(name)
-    endId = trailingId(key)
+  let endKey: Uint8Array | undefined
+  for await (const entries of store.scan(range, { bytesAtATime }).batches()) {
+    for (const [key, value] of entries) {
+      const own = decoded(() => decodeCommit(value))
+      if (own instanceof Error || names.length >= packedBlocks)
+        return { firstId, lastId: trailingId(endKey ?? key), names }
+      for (const name of own) names.push(name)
+      endKey = key
+    }
   }
   return { firstId, lastId, names }
 }
