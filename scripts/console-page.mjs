@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url'
 
 /** The module of `@goethe/console` that the build fills with the page. */
-const target = /[/\\]console[/\\]src[/\\]page-source\.ts$/
+export const pageSource = /[/\\]console[/\\]src[/\\]page-source\.ts$/
 
 /**
  * Returns the code of a module with the console's script and styles as text. The page runs in a browser, so
  * it has a build of its own.
  */
-async function pageModule() {
+export async function pageModule() {
   // The command line starts sooner without the bundler.
   const { build } = await import('esbuild')
   const { outputFiles } = await build({
@@ -44,7 +44,7 @@ async function pageModule() {
 export const consolePage = {
   name: 'console-page',
   setup({ onLoad }) {
-    onLoad({ filter: target }, async () => ({ contents: await pageModule() }))
+    onLoad({ filter: pageSource }, async () => ({ contents: await pageModule() }))
   },
 }
 
@@ -56,5 +56,5 @@ export const consolePage = {
 export const consolePageForTests = {
   name: 'console-page',
   enforce: 'pre',
-  load: (id) => (target.test(id) ? pageModule() : undefined),
+  load: (id) => (pageSource.test(id) ? pageModule() : undefined),
 }

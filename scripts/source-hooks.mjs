@@ -1,0 +1,50 @@
+// Hooks that let Node.js import the TypeScript sources, for the tests. Vitest's own loader turns
+// each use of an import into a call of a getter, which the compiler of V8 cannot remove.
+import { existsSync, readFileSync } from 'node:fs'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { transform } from 'esbuild'
+import { pageModule, pageSource } from './console-page.mjs'
+import { sourcePaths } from './source-paths.mjs'
+
+/** @type {import('node:module').ResolveHook} */
+export function resolve(specifier, context, next) {
+  const { parentURL } = context
+  const url = parentURL?.endsWith('.ts') ? sourceOf(specifier, parentURL) : undefined
+  return url === undefined ? next(specifier, context) : { url: url.href, shortCircuit: true }
+}
+
+/** @type {import('node:module').LoadHook} */
+export async function load(url, context, next) {
+  // The sources import their manifests by name, as bundlers allow.
+  const isManifest = url.endsWith('/package.json') && context.importAttributes.type === undefined
+  if (!url.endsWith('.ts') && !isManifest) return next(url, context)
+  const path = fileURLToPath(url)
+  const source = pageSource.test(path) ? await pageModule() : await compile(path)
+  return { format: 'module', source, shortCircuit: true }
+}
+
+/**
+ * @param {string} specifier
+ * @param {string} parent
+ */
+function sourceOf(specifier, parent) {
+  const entry = sourcePaths[specifier]
+  if (entry !== undefined) return pathToFileURL(entry)
+  if (!specifier.startsWith('.')) return undefined
+  const url = new URL(specifier.replace(/(\.js)?$/, '.ts'), parent)
+  return existsSync(url) ? url : undefined
+}
+
+/** @param {string} path */
+async function compile(path) {
+  const { code } = await transform(readFileSync(path, 'utf8'), {
+    loader: path.endsWith('.json') ? 'json' : 'ts',
+    format: 'esm',
+    target: 'es2022',
+    sourcefile: path,
+    sourcemap: 'inline',
+    sourcesContent: false,
+    tsconfigRaw: { compilerOptions: { target: 'ES2022', verbatimModuleSyntax: true } },
+  })
+  return code
+}

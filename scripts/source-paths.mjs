@@ -1,0 +1,18 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { root } from './run.mjs'
+
+const config = readFileSync(join(root, 'tsconfig.base.json'), 'utf8')
+/** @type {Record<string, [string]>} */
+const paths = JSON.parse(config.replaceAll(/^ *\/\/.*$/gm, '')).compilerOptions.paths
+
+/**
+ * The source file of each entry point of the packages. Longer names come first, because an alias of
+ * vitest also matches what follows it.
+ */
+export const sourcePaths = Object.fromEntries(
+  Object.entries(paths)
+    .filter(([name]) => name.startsWith('@goethe/'))
+    .sort(([one], [other]) => other.length - one.length)
+    .map(([name, [path]]) => [name, join(root, path)]),
+)
