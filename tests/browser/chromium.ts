@@ -1,6 +1,6 @@
 /** Chromium as Debian packages it, and a server for the pages that it opens. */
 import { existsSync } from 'node:fs'
-import { type Server, createServer } from 'node:http'
+import { type RequestListener, type Server, createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
@@ -37,18 +37,23 @@ export class PageServer implements AsyncDisposable {
     this.#server = server
   }
 
-  static async start(script = ''): Promise<PageServer> {
+  static async start(script = '', onPost?: RequestListener): Promise<PageServer> {
     const server = createServer((request, response) => {
+      if (request.method === 'POST' && onPost !== undefined) return onPost(request, response)
       const isScript = request.url === '/page.js'
       response.setHeader('content-type', isScript ? 'text/javascript' : 'text/html')
       response.end(isScript ? script : '<script type="module" src="/page.js"></script>')
     })
+    // The browser closes idle connections. If the server did, a request could be on its way.
+    server.keepAliveTimeout = 0
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     return new PageServer(server)
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await new Promise((resolve) => this.#server.close(resolve))
+    const closed = new Promise((resolve) => this.#server.close(resolve))
+    this.#server.closeAllConnections()
+    await closed
   }
 }
 

@@ -1,7 +1,7 @@
 // Runs in the browser: the conformance suite on IndexedDB, one test at a time.
 import { collectTests, storeConformance } from '@goethe/core/conformance'
 import { BrowserLevel } from 'browser-level'
-import { runnerOf } from './test-runner'
+import { runOnRequest } from './test-runner'
 
 let stores = 0
 const collected = collectTests()
@@ -18,4 +18,4 @@ storeConformance({
   },
 })
 
-globalThis.runTest = runnerOf(collected.tests)
+await runOnRequest(collected.tests)

@@ -1,21 +1,24 @@
-// Runs in the browser: tests that a page has collected.
+// Runs in the browser: tests that a page has collected. suite-page.ts is the other side.
 import type { DeclaredTest } from '@goethe/core/conformance'
 
-declare global {
-  /**
-   * Runs the test with this title. Resolves with the error, or with undefined if the test passes.
-   */
-  var runTest: (title: string) => Promise<string | undefined>
+/** Calls a function that the test file has given to `SuitePage.open`. */
+export async function callNode<Result>(name: string, argument: string): Promise<Result> {
+  const response = await fetch(`/${name}`, { method: 'POST', body: argument })
+  if (!response.ok) throw new Error(await response.text())
+  return (await response.json()) as Result
 }
 
-export function runnerOf(all: readonly DeclaredTest[]): typeof runTest {
+/** Asks for the title of a test, runs it, and reports its problem with the next question. */
+export async function runOnRequest(all: readonly DeclaredTest[]): Promise<never> {
   const tests = new Map(all.map(({ title, run }) => [title, run]))
-  return async (title) => {
+  let problem = ''
+  for (;;) {
+    const title = await callNode<string>('nextTest', problem)
     try {
       await tests.get(title)!()
-      return undefined
+      problem = ''
     } catch (error) {
-      return error instanceof Error ? (error.stack ?? error.message) : String(error)
+      problem = `${title} failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`
     }
   }
 }

@@ -2,14 +2,7 @@
 import type { EventLogApi } from '@goethe/core'
 import { type OpenedLog, collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { connect } from '@goethe/client/web'
-import { runnerOf } from './test-runner'
-
-declare global {
-  /** Starts a server on the log in this folder, or on a new one. */
-  var startServer: (folder?: string) => Promise<{ url: string; folder: string }>
-  var stopServer: (url: string) => Promise<void>
-  var removeFolder: (folder: string) => Promise<void>
-}
+import { callNode, runOnRequest } from './test-runner'
 
 const collected = collectTests()
 eventLogConformance({
@@ -20,20 +13,20 @@ eventLogConformance({
   open: () => open(),
 })
 
-async function open(stored?: string): Promise<OpenedLog> {
-  const { url, folder } = await startServer(stored)
+async function open(stored = ''): Promise<OpenedLog> {
+  const { url, folder } = await callNode<{ url: string; folder: string }>('startServer', stored)
   return {
     // The suite does not use what the client lacks.
     log: connect(url) as unknown as EventLogApi,
     reopen: async () => {
-      await stopServer(url)
+      await callNode('stopServer', url)
       return open(folder)
     },
     remove: async () => {
-      await stopServer(url)
-      await removeFolder(folder)
+      await callNode('stopServer', url)
+      await callNode('removeFolder', folder)
     },
   }
 }
 
-globalThis.runTest = runnerOf(collected.tests)
+await runOnRequest(collected.tests)

@@ -5,12 +5,11 @@ import { createRequire } from 'node:module'
 import { gzipSync } from 'node:zlib'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { type Server, defaultConfig, startServer } from '@goethe/server'
-import { type Browser, type Page, chromium } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { withoutHeavyCases } from '../../packages/core/tests-support/heavy-cases'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder'
-import { PageServer, bundle, chromiumOptions, hasChromium } from './chromium'
-import type {} from './test-runner'
+import { hasChromium } from './chromium'
+import { SuitePage } from './suite-page'
 
 // Collected here only for the titles. The page collects the same tests and runs them.
 const collected = collectTests()
@@ -32,48 +31,40 @@ test('a page can load the client as it is, in at most 25 kB', async () => {
 
 describe.skipIf(!hasChromium)('in a browser', () => {
   const servers = new Map<string, Server>()
-  let pages: PageServer
-  let browser: Browser
-  let page: Page
+  let page: SuitePage
 
   beforeAll(async () => {
-    pages = await PageServer.start(await bundle('web-client-page.ts'))
-    browser = await chromium.launch(chromiumOptions)
-    page = await browser.newPage()
-    await page.exposeFunction('startServer', serve)
-    await page.exposeFunction('stopServer', async (url: string) => {
-      await servers.get(url)!.stop({ deadlineMs: 1000 })
-      servers.delete(url)
+    page = await SuitePage.open('web-client-page.ts', {
+      startServer: serve,
+      stopServer: async (url) => {
+        await servers.get(url)!.stop({ deadlineMs: 1000 })
+        servers.delete(url)
+      },
+      removeFolder: (folder) => rm(folder, { recursive: true }),
     })
-    await page.exposeFunction('removeFolder', (folder: string) => rm(folder, { recursive: true }))
-    const failed = new Promise<never>((_, reject) => page.once('pageerror', reject))
-    const ready = page
-      .goto(pages.origin)
-      .then(() => page.waitForFunction(() => 'runTest' in globalThis))
-    await Promise.race([ready, failed])
   })
 
   afterAll(async () => {
-    await browser.close()
-    await pages[Symbol.asyncDispose]()
+    await page.close()
     await Promise.all([...servers.values()].map((server) => server.stop({ deadlineMs: 0 })))
   })
 
   for (const { title } of collected.tests) {
     test(`${title}`, async () => {
-      const problem = await page.evaluate((name) => runTest(name), title)
+      const problem = await page.run(title)
       expect.assert(problem === undefined, problem)
     })
   }
 
-  async function serve(stored?: string): Promise<{ url: string; folder: string }> {
-    const folder = stored ?? (await tempFolder()).path
+  /** Starts a server on the log in a folder, or on a new log if `stored` is empty. */
+  async function serve(stored: string): Promise<{ url: string; folder: string }> {
+    const folder = stored || (await tempFolder()).path
     const config = defaultConfig({
       data: folder,
       durability: 'os',
       'grpc-port': 0,
       'http-port': 0,
-      'http-allowed-origins': [pages.origin],
+      'http-allowed-origins': [page.origin],
       'disk-reserve-bytes': 0,
       'log-level': 'silent',
     })
