@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, readdirSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import type { EventLog as Log, EventLogOptions, TopicSelector } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
@@ -136,4 +136,29 @@ it('a damaged pack costs no event, verify reports it, and a repair leaves it out
   expect(await repairLog(path, { to: `${path}-new` })).toMatchObject({ lost: [], unknown: [] })
   await using repaired = await openLog(`${path}-new`)
   expect(await replay(repaired, orders)).toEqual(texts)
+})
+
+it('a repair takes a damaged block from its pack', async () => {
+  await using made = await packed()
+  const { log, level, path } = made
+  const [key, value] = (await level.iterator(under('!events!order-3')).all())[1]!
+  await level.put(key, value.with(30, value[30]! ^ 1))
+  await log.close()
+  expect(await repairLog(path, { to: `${path}-new` })).toMatchObject({ lost: [], unknown: [] })
+  await using repaired = await openLog(`${path}-new`)
+  expect(await replay(repaired, orders)).toEqual(texts)
+})
+
+it('a repair takes nothing from a pack whose deletion may be lost', async () => {
+  await using made = await packed()
+  const { log, level, path } = made
+  const [key, value] = (await level.iterator(under('!events!order-3')).all())[1]!
+  await level.put(key, value.with(30, value[30]! ^ 1))
+  await log.append('end', 'cut off')
+  await log.close()
+  for (const name of readdirSync(path)) if (name.endsWith('.ldb')) rmSync(join(path, name))
+  const last = segmentsIn(path).at(-1)!
+  truncateSync(last, readFileSync(last).indexOf('cut off'))
+  const { lost } = await repairLog(path, { to: `${path}-new` })
+  expect(lost).toContainEqual({ topic: 'order-3', firstSequence: 2, lastSequence: 2 })
 })

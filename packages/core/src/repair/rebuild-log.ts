@@ -10,6 +10,7 @@ import type { Gap } from './block-chain.js'
 import { BlockOrder } from './block-order.js'
 import { writeCommitsAndLabels } from './commits-and-labels.js'
 import { storedFormat, writeMeta } from './meta-entries.js'
+import { restorePackedBlocks } from './packed-blocks.js'
 import { copyCursors, copyProducers } from './positions.js'
 import type { Rebuild } from './rebuild.js'
 import type { Remains } from './remains.js'
@@ -41,6 +42,7 @@ export async function rebuildLog(remains: Remains, options: RebuildOptions): Pro
   const rebuild: Rebuild = { remains, keyspaces, target, order, report, features: new Set() }
   try {
     const format = await storedFormat(rebuild)
+    await restorePackedBlocks(rebuild)
     const survey = new Survey(scratch)
     await survey.run(rebuild, BigInt(at.getTime()) * 1_000_000n)
     const gaps: Gap[] = []

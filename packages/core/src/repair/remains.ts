@@ -25,6 +25,8 @@ export interface Remains {
   scan(range: KeyRange & { reverse?: boolean; limit?: number }): AsyncIterable<Remnant>
   /** Moves a value from a damaged key to the right one, unless that has a later version. */
   move(from: Uint8Array, to: Uint8Array): Promise<void>
+  /** Gives keys the values that are known to be their last ones. */
+  restore(entries: readonly (readonly [key: Uint8Array, value: Uint8Array])[]): Promise<void>
 }
 
 export function exists({ state }: Remnant): boolean {

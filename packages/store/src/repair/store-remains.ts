@@ -56,6 +56,16 @@ export class StoreRemains implements Remains {
     await versions.flush()
   }
 
+  async restore(entries: Parameters<Remains['restore']>[0]): Promise<void> {
+    const { versions } = this.#sources
+    for (const [key, value] of entries) {
+      await versions.change(Buffer.concat([this.#prefix, key]), value.length, (known) => {
+        known.copy = value
+      })
+    }
+    await versions.flush()
+  }
+
   #remnant(key: Uint8Array, versions: KeyVersions): Remnant {
     const { flushed, holes } = this.#sources.coverage
     const { level, segment } = versions
@@ -76,7 +86,8 @@ export class StoreRemains implements Remains {
     }
   }
 
-  #choose(key: Uint8Array, { level, segment }: KeyVersions): Choice {
+  #choose(key: Uint8Array, { level, segment, copy }: KeyVersions): Choice {
+    if (copy !== undefined) return chosen(copy, false)
     const { segments, coverage } = this.#sources
     const inLevel = segments.contentOf(level?.value)
     const mayBeOld =

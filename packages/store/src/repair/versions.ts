@@ -25,6 +25,8 @@ export interface SegmentVersion {
 export interface KeyVersions {
   level?: LevelVersion
   segment?: SegmentVersion
+  /** The last value, from a copy elsewhere in the log. It counts before the others. */
+  copy?: Uint8Array
 }
 
 const waitingMax = 2000
