@@ -467,7 +467,7 @@ describe('doctor', () => {
     await fill()
     const { code, stdout } = await goethe(['doctor', '--text'])
     expect(code).toBe(0)
-    expect(stdout).toMatch(/^✓ events +8 of its first and last events/m)
+    expect(stdout).toMatch(/^✓ events +4 of its first and last events/m)
   })
 
   test('a missing directory is reported with advice', async () => {

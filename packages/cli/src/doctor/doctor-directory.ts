@@ -123,11 +123,12 @@ function clock(lastId: bigint): Finding {
 }
 
 async function sample(log: EventLog, signal: AbortSignal): Promise<Finding> {
-  let read = 0
+  // In a short log, both reads meet the same events.
+  const read = new Set<bigint>()
   try {
     for (const reverse of [false, true]) {
       const reader = log.read('*', { reverse, limit: sampleEvents, signal })
-      for await (const events of reader.batches()) read += events.length
+      for await (const { id } of reader) read.add(id)
     }
   } catch (error) {
     if (!isGoetheError(error) || error.code === 'GOETHE_ABORTED') throw error
@@ -139,7 +140,7 @@ async function sample(log: EventLog, signal: AbortSignal): Promise<Finding> {
   }
   return good(
     'events',
-    `${formatCount(read)} of its first and last events have correct checksums; ` +
+    `${formatCount(read.size)} of its first and last events have correct checksums; ` +
       'goethe verify checks all events.',
   )
 }
