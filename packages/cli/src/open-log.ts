@@ -10,7 +10,7 @@ import {
 import { featureFacts } from '@goethe/core/contract'
 import { unreadable } from '@goethe/input'
 import { exitCode } from './output/exit-code.js'
-import { Failure } from './output/failure.js'
+import { Failure, messageOf } from './output/failure.js'
 import {
   type LogPlace,
   type PlaceOptions,
@@ -84,9 +84,18 @@ async function isFile(path: string): Promise<boolean> {
   return info?.isFile() === true
 }
 
-async function isVacant(path: string): Promise<boolean> {
+export async function isVacant(path: string): Promise<boolean> {
   const names = await readdir(path).catch(() => [])
   return names.length === 0
+}
+
+/** For commands that need the directory itself, where the usual advice to connect to its server does not help. */
+export function explainLock(cause: unknown): never {
+  if (!isGoetheError(cause, 'GOETHE_LOCKED')) throw cause
+  throw new Failure(messageOf(cause), {
+    advice: 'Stop that program, and run the command again',
+    cause,
+  })
 }
 
 /** Creates a client for a server. The client connects with its first call. */

@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { openStore as openLog } from '@goethe/server/store'
 import { expect, test } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { spoil } from '../../store/tests-support/repair-sample.js'
@@ -21,4 +22,19 @@ test('repair says what is saved and what is lost', async () => {
   })
   expect(jsonLines(json.stdout)).toMatchObject([{ events: 1, lost: [{ topic: 'orders' }] }])
   expect(await runGoethe(['repair', '--to', to])).toMatchObject({ code: 2 })
+})
+
+test('repair and upgrade say what to do about a log that is missing or open', async () => {
+  await using folder = await tempFolder()
+  const data = join(folder.path, 'log')
+  const commands = [['repair', '--to', join(folder.path, 'new')], ['upgrade']]
+  for (const command of commands)
+    expect(await runGoethe([...command, '--data', data])).toMatchObject({ code: 3 })
+  await using _log = await openLog(data)
+  for (const command of commands) {
+    expect(await runGoethe([...command, '--data', data])).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/GOETHE_LOCKED.*\s+Stop that program/),
+    })
+  }
 })

@@ -1,10 +1,12 @@
+import { isGoetheError } from '@goethe/core'
 import type { RepairNote, RepairReport } from '@goethe/core/contract'
 import { Command } from 'commander'
 import { formatCount, plural } from '../output/quantity-text.js'
 import { type FormatOptions, formatOptions, isJson } from '../log-command.js'
 import { placeOf } from '../log-place.js'
+import { isVacant, explainLock } from '../open-log.js'
 import { exitCode } from '../output/exit-code.js'
-import { Failure } from '../output/failure.js'
+import { Failure, messageOf } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import { escapeControls } from '../output/payload.js'
 import { Progress } from '../output/progress.js'
@@ -55,6 +57,10 @@ async function repair(shell: Shell, options: RepairCommandOptions): Promise<Repa
       signal: shell.signal,
       onProgress: ({ entries }) => progress.update(entries),
     })
+  } catch (cause) {
+    const isMissing = isGoetheError(cause, 'GOETHE_INVALID_STORE') && cause.cause === undefined
+    if (!isMissing || !(await isVacant(place.directory))) return explainLock(cause)
+    throw new Failure(messageOf(cause), { exitCode: exitCode.notFound, cause })
   } finally {
     progress.stop()
   }

@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { placeOf } from '../log-place.js'
-import { openDirectory } from '../open-log.js'
+import { openDirectory, explainLock } from '../open-log.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
@@ -18,7 +18,9 @@ export function upgradeCommand(shell: Shell): Command {
           exitCode: exitCode.wrongUsage,
         })
       }
-      const log = await openDirectory(place.directory, { create: false, upgrade: true })
+      const log = await openDirectory(place.directory, { create: false, upgrade: true }).catch(
+        explainLock,
+      )
       await log.close()
       await shell.output.line(`The log in ${place.directory} has segments`)
     })
