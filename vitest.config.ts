@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join, relative } from 'node:path'
-import { defaultExclude, defineConfig } from 'vitest/config'
+import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { consolePageForTests } from './scripts/console-page.mjs'
 import { root } from './scripts/run.mjs'
@@ -62,8 +62,8 @@ export default defineConfig({
         test: {
           name: 'sources',
           // tests/released compares the sources with what was released.
-          include: testsIn('packages', 'tests/released'),
-          exclude: [...defaultExclude, ...mocking],
+          // A project with `exclude` would ignore the option --exclude.
+          include: [...testsIn('packages', 'tests/released'), ...mocking.map((path) => `!${path}`)],
           execArgv: ['--import', new URL('scripts/use-source-hooks.mjs', import.meta.url).href],
           server: loadedByNode(/\/packages\/[^/]+\/.*(?<!\.test|\/set-up)\.ts$/),
           setupFiles: ['scripts/source-lines.mjs'],
