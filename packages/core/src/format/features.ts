@@ -21,7 +21,7 @@ const table = {
   attributes: {
     bit: 1,
     content:
-      'events with a type, tags or metadata, cursors over several topics, or replayed dead letters',
+      'events with a type, tags or metadata, cursors over several topics or with many gaps, or replayed dead letters',
     isReplicated: true,
     isExported: true,
     isOptional: false,
