@@ -1,16 +1,18 @@
 import type { EventEmitter } from 'node:events'
 import type { Database } from '@goethe/core'
 import { mapped } from '@goethe/core/contract'
-import { AbstractChainedBatch, type AbstractLevel } from 'abstract-level'
+import { AbstractChainedBatch } from 'abstract-level'
 import type { WriteOperation, WriteOptions } from './writer.js'
 
 export type ByteOperations = Parameters<NonNullable<ReturnType<Database['batch']>['setBytes']>>[0]
 
-export class SegmentBatch<
-  Level extends AbstractLevel<Uint8Array, K, V>,
+type BatchOwner = Parameters<typeof writeOperations>[0] & Parameters<typeof reportWrite>[0]
+
+export class SegmentBatch<Level extends BatchOwner, K, V> extends AbstractChainedBatch<
+  Level,
   K,
-  V,
-> extends AbstractChainedBatch<Level, K, V> {
+  V
+> {
   readonly #write: (operations: readonly WriteOperation[], options: WriteOptions) => Promise<void>
   #operations: WriteOperation[] = []
   #hasBytes = false

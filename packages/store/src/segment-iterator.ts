@@ -1,7 +1,6 @@
 import {
   AbstractIterator,
   type AbstractIteratorOptions,
-  type AbstractLevel,
   type AbstractSeekOptions,
 } from 'abstract-level'
 import { type Later, closeLater, later } from './later.js'
@@ -12,11 +11,7 @@ type Range = Pick<AbstractIteratorOptions<Uint8Array, Uint8Array>, 'gt' | 'gte' 
 type Below = AbstractIterator<any, Uint8Array, Uint8Array>
 
 /** Reads entries of LevelDB, and replaces pointers by their values. */
-export class SegmentIterator<
-  Level extends AbstractLevel<Uint8Array, K, V>,
-  K,
-  V,
-> extends AbstractIterator<Level, K, V> {
+export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> {
   #below: Later<Below>
   readonly #values: ValueReader
   readonly #bytesMax: number
