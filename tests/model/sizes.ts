@@ -25,8 +25,8 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
   { shortTopicEventsMax: [1, 12] },
   { namedEventsMax: [4, 64] },
   { scannedEventsMax: [0, 4] },
-  { recentLabelBlocksMax: [2, 12], segmentsPerLevel: [2, 3], frequentBlocksMin: [3, 20] },
-  { labelsPerPart: [2, 16], segmentReadsMax: [1, 3] },
+  { recentLabelBlocksMax: [2, 12], sectionsPerLevel: [2, 3], frequentBlocksMin: [3, 20] },
+  { labelsPerPart: [2, 16], sectionReadsMax: [1, 3] },
   { lagCommitsMax: [1, 5] },
   { waitingEventsMax: [1, 3], deliveriesPerTurn: [1, 3] },
   {

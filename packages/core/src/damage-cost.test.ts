@@ -12,7 +12,7 @@ import { views } from './store/database.js'
 import { type Keyspace, keyspaces } from './store/keyspace.js'
 import { manualClock } from './testing.js'
 
-/** Tiny limits, so that a short log has merged blocks and segments of labels. */
+/** Tiny limits, so that a short log has merged blocks and sections of labels. */
 const limits = {
   mergedBlocks: 12,
   mergedBlocksMax: 12,
@@ -21,7 +21,7 @@ const limits = {
   deletesPerBatch: 3,
   recentLabelBlocksMax: 15,
   labelsPerPart: 16,
-  segmentsPerLevel: 3,
+  sectionsPerLevel: 3,
   frequentBlocksMin: 5,
   scannedEventsMax: 30,
 }

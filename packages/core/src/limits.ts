@@ -120,19 +120,19 @@ export const labelAgesMax = 100_000
 
 /**
  * Labels (types and tags) of the last commits, and their blocks, that the label index keeps in
- * memory before it writes them as a segment.
+ * memory before it writes them as a section.
  */
 export const recentLabelsMax = 65_536
 export const recentLabelBlocksMax = 16_384
 
-/** Labels in one part of a segment: a reader reads the whole part to find one, 12 bytes each. */
+/** Labels in one part of a section: a reader reads the whole part to find one, 12 bytes each. */
 export const labelsPerPart = 1024
 
-/** The label index merges segments of one level once there are this many. */
-export const segmentsPerLevel = 16
+/** The label index merges sections of one level once there are this many. */
+export const sectionsPerLevel = 16
 
-/** Segments of this level stay as they are: they have about 16 million labels. */
-export const segmentLevelMax = 3
+/** Sections of this level stay as they are: they have about 16 million labels. */
+export const sectionLevelMax = 3
 
 /**
  * A label with at least this many blocks, which are more than an eighth of all, is not worth an
@@ -140,8 +140,8 @@ export const segmentLevelMax = 3
  */
 export const frequentBlocksMin = 4096
 
-/** Segments in which a query looks for labels at a time. */
-export const segmentReadsMax = 64
+/** Sections in which a query looks for labels at a time. */
+export const sectionReadsMax = 64
 
 /** Blocks that a query reads at a time, once the label index has found them. */
 export const matchedBlocksAtATime = 32

@@ -6,14 +6,14 @@ import type { EventQuery, EventQueryItem } from '../api/read-api.js'
 import type { EventLog as EventLogClass } from '../event-log.js'
 import type { LogEvent } from '../api/log-event.js'
 
-/** Tiny limits, so that a short log has segments of all levels, frequent labels and long topics. */
+/** Tiny limits, so that a short log has sections of all levels, frequent labels and long topics. */
 const limits = {
   recentLabelsMax: 40,
   recentLabelBlocksMax: 12,
   labelsPerPart: 6,
-  segmentsPerLevel: 3,
+  sectionsPerLevel: 3,
   frequentBlocksMin: 5,
-  segmentReadsMax: 2,
+  sectionReadsMax: 2,
   matchedBlocksAtATime: 3,
   scannedEventsMax: 4,
   shortTopicEventsMax: 12,
@@ -124,17 +124,17 @@ it('decisions see every event, also those that they find in memory', async () =>
   })
 })
 
-it('finds the events of a segment that the store has replaced before it reports that', async () => {
+it('finds the events of a section that the store has replaced before it reports that', async () => {
   const database = new MemoryLevel()
   await using log = await EventLog.open(database)
   await log.append(
     'a',
     Array.from({ length: 50 }, (_, at) => ({ tags: [`order:${at}`] })),
   )
-  const segments = { gte: '!labels!p', lt: '!labels!t' }
-  await expect.poll(() => database.keys(segments).all()).not.toEqual([])
+  const sections = { gte: '!labels!p', lt: '!labels!t' }
+  await expect.poll(() => database.keys(sections).all()).not.toEqual([])
   // `clear` emits no `write`.
-  await database.clear(segments)
+  await database.clear(sections)
   expect(await log.read('a', { match: { tags: ['order:7'] } }).toArray()).toHaveLength(1)
 })
 

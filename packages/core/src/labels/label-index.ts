@@ -1,22 +1,22 @@
 /**
  * Knows which blocks may have an event with some type or tag. The labels of the last commits are in
- * memory; for older ones it knows the segments in the store. It learns of both from the writes of
+ * memory; for older ones it knows the sections in the store. It learns of both from the writes of
  * the store, whoever made them.
  */
 import type { ByteCache } from '../byte-cache.js'
 import { type Keyspace, within } from '../store/keyspace.js'
 import {
   type BlockLabels,
-  type Segment,
+  type Section,
   decodeCommitLabels,
-  decodeSegment,
+  decodeSection,
   readKey,
 } from './label-records.js'
 import { RecentLabels } from './recent-labels.js'
 import type { Store } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'
 
-export interface KnownSegment extends Segment {
+export interface KnownSection extends Section {
   /** The key of its first part in the cache. Those of the others count down from it. */
   readonly cacheKey: number
 }
@@ -25,10 +25,10 @@ export class LabelIndex {
   readonly #store: Store
   readonly #labels: Keyspace
   readonly recent = new RecentLabels()
-  /** Has parts of segments that searches have read. */
+  /** Has parts of sections that searches have read. */
   readonly cache: ByteCache
   /** In the order of the log. */
-  #segments: KnownSegment[] = []
+  #sections: KnownSection[] = []
   #nextCacheKey = -1
   #unknown: { first: bigint; last: bigint }[] = []
   /** Writes before the end of `load`, in their order; undefined after that. */
@@ -42,8 +42,8 @@ export class LabelIndex {
     this.#labels = store.keyspaces.labels
   }
 
-  get segments(): readonly KnownSegment[] {
-    return this.#segments
+  get sections(): readonly KnownSection[] {
+    return this.#sections
   }
 
   /** The ids of recent commits whose labels are damaged. Their blocks may have any label. */
@@ -71,10 +71,10 @@ export class LabelIndex {
   #take(key: Uint8Array, value: Uint8Array | undefined): void {
     const { kind, level, id } = readKey(this.#labels, key)
     if (kind === 's') {
-      this.#segments = this.#segments.filter(
+      this.#sections = this.#sections.filter(
         (other) => other.lastId !== id || other.level !== level,
       )
-      if (value !== undefined) this.#addSegment({ level, lastId: id }, value)
+      if (value !== undefined) this.#addSection({ level, lastId: id }, value)
     } else if (kind === 'c' && value !== undefined) {
       const blocks = decoded(() => decodeCommitLabels(value))
       if (!(blocks instanceof Error)) this.#addCommit(blocks)
@@ -82,20 +82,20 @@ export class LabelIndex {
     }
   }
 
-  #addSegment(name: Pick<Segment, 'level' | 'lastId'>, value: Uint8Array): void {
-    const read = decoded(() => decodeSegment(name, value))
-    const segment =
+  #addSection(name: Pick<Section, 'level' | 'lastId'>, value: Uint8Array): void {
+    const read = decoded(() => decodeSection(name, value))
+    const section =
       read instanceof Error ? { ...name, blocks: 0, partBits: 0, isDamaged: true } : read
-    const known = { ...segment, cacheKey: this.#nextCacheKey }
-    this.#nextCacheKey -= 2 ** segment.partBits
-    const at = this.#segments.findIndex(({ lastId }) => lastId > segment.lastId)
-    this.#segments.splice(at === -1 ? this.#segments.length : at, 0, known)
-    this.recent.dropTo(segment.lastId)
-    this.#unknown = this.#unknown.filter(({ last }) => last > segment.lastId)
+    const known = { ...section, cacheKey: this.#nextCacheKey }
+    this.#nextCacheKey -= 2 ** section.partBits
+    const at = this.#sections.findIndex(({ lastId }) => lastId > section.lastId)
+    this.#sections.splice(at === -1 ? this.#sections.length : at, 0, known)
+    this.recent.dropTo(section.lastId)
+    this.#unknown = this.#unknown.filter(({ last }) => last > section.lastId)
   }
 
   get #lastId(): bigint {
-    return this.recent.lastId ?? this.#segments.at(-1)?.lastId ?? 0n
+    return this.recent.lastId ?? this.#sections.at(-1)?.lastId ?? 0n
   }
 
   #addCommit(blocks: readonly BlockLabels[]): void {

@@ -1,4 +1,4 @@
-/** Distributes the labels of a segment over its parts. */
+/** Distributes the labels of a section over its parts. */
 import { type Postings, rangeMark } from './label-records.js'
 import { frequentBlocksMin, labelsPerPart } from '../limits.js'
 
@@ -7,7 +7,7 @@ export function partBitsFor(labels: number): number {
   return Math.max(Math.ceil(Math.log2(labels / labelsPerPart)), 0)
 }
 
-/** The part of a label in a segment with so many `partBits`. */
+/** The part of a label in a section with so many `partBits`. */
 export function partOf(hash: number, partBits: number): number {
   return partBits === 0 ? 0 : hash >>> (32 - partBits)
 }
@@ -56,7 +56,7 @@ function wordsOf({ buffer, byteOffset, byteLength }: ArrayBufferView): Int32Arra
   return new Int32Array(buffer, byteOffset, byteLength / 4)
 }
 
-/** Joins the labels of several segments, which are in the order of the log. */
+/** Joins the labels of several sections, which are in the order of the log. */
 export function joined(all: readonly Postings[]): Postings {
   const count = all.reduce((sum, { hashes }) => sum + hashes.length, 0)
   const hashes = new Uint32Array(count)

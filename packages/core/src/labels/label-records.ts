@@ -2,11 +2,11 @@
  * The entries of the `labels` sublevel. They tell which blocks have an event with some type or tag:
  *
  *     'c' id                    the labels of the blocks that one commit wrote
- *     's' level, id             a segment, which replaces the entries of many commits
- *     'p' level, id, part       a part of a segment: the labels whose hash begins with these bits
- *     'd' level, id             a replaced segment whose parts are being deleted
+ *     's' level, id             a section, which replaces the entries of many commits
+ *     'p' level, id, part       a part of a section: the labels whose hash begins with these bits
+ *     'd' level, id             a replaced section whose parts are being deleted
  *
- * `id` is the last id of the commit, or of the last commit of the segment. All numbers in keys are
+ * `id` is the last id of the commit, or of the last commit of the section. All numbers in keys are
  * big-endian; `level` has 1 byte, `part` has 4.
  */
 import { RecordReader, RecordWriter } from '../format/record.js'
@@ -20,13 +20,13 @@ export interface BlockLabels {
   readonly hashes: Uint32Array
 }
 
-/** A segment covers all commits after the segment before it, up to `lastId`. */
-export interface Segment {
+/** A section covers all commits after the section before it, up to `lastId`. */
+export interface Section {
   readonly level: number
   readonly lastId: bigint
   /** Number of blocks with labels. */
   readonly blocks: number
-  /** The segment has 2 ^ `partBits` parts. */
+  /** The section has 2 ^ `partBits` parts. */
   readonly partBits: number
   /** True if its entry cannot be read, so that nobody knows its parts. */
   readonly isDamaged?: boolean
@@ -38,15 +38,15 @@ export function commitKey(labels: Keyspace, id: bigint): Uint8Array {
   return entryKey(labels, 'c', id)
 }
 
-export function segmentKey(labels: Keyspace, kind: 's' | 'd', segment: SegmentName): Uint8Array {
-  return entryKey(labels, kind, segment.lastId, segment.level)
+export function sectionKey(labels: Keyspace, kind: 's' | 'd', section: SectionName): Uint8Array {
+  return entryKey(labels, kind, section.lastId, section.level)
 }
 
-export function partKey(labels: Keyspace, segment: SegmentName, part: number): Uint8Array {
-  return entryKey(labels, 'p', segment.lastId, segment.level, part)
+export function partKey(labels: Keyspace, section: SectionName, part: number): Uint8Array {
+  return entryKey(labels, 'p', section.lastId, section.level, part)
 }
 
-type SegmentName = Pick<Segment, 'level' | 'lastId'>
+type SectionName = Pick<Section, 'level' | 'lastId'>
 
 function entryKey(
   labels: Keyspace,
@@ -94,12 +94,12 @@ export function decodeCommitLabels(bytes: Uint8Array): BlockLabels[] {
   return blocks
 }
 
-export function encodeSegment({ blocks, partBits }: Segment): Uint8Array {
+export function encodeSection({ blocks, partBits }: Section): Uint8Array {
   return new RecordWriter().number(blocks).number(partBits).seal()
 }
 
 /** Throws RecordError if the bytes are damaged. */
-export function decodeSegment({ level, lastId }: SegmentName, bytes: Uint8Array): Segment {
+export function decodeSection({ level, lastId }: SectionName, bytes: Uint8Array): Section {
   const reader = new RecordReader(bytes)
   return { level, lastId, blocks: reader.number(), partBits: reader.number() }
 }

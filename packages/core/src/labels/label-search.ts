@@ -1,10 +1,10 @@
 /** Finds the blocks that may have an event that matches a query, part of the log by part. */
 import type { CheckedQuery, Term } from '../arguments/event-query.js'
-import { segmentReadsMax } from '../limits.js'
+import { sectionReadsMax } from '../limits.js'
 import { labelHash } from '../format/label-hash.js'
-import type { KnownSegment, LabelIndex } from './label-index.js'
+import type { KnownSection, LabelIndex } from './label-index.js'
 import { partOf } from './label-parts.js'
-import { type Postings, decodePart, partKey, rangeMark, segmentKey } from './label-records.js'
+import { type Postings, decodePart, partKey, rangeMark, sectionKey } from './label-records.js'
 import type { Store } from '../store/store.js'
 import { decoded } from '../store/stored-entry.js'
 
@@ -29,7 +29,7 @@ export interface Found {
 type HashedItem = readonly (readonly number[])[]
 
 interface SearchedPart {
-  readonly segment: KnownSegment
+  readonly section: KnownSection
   readonly number: number
   /** Undefined until it is read; an error if it is damaged or gone. */
   postings: Postings | Error | undefined
@@ -69,15 +69,15 @@ export class LabelSearch {
 
   /** `singleBlocks` for a query of one label, without a wait. Returns undefined if the caller must use that. */
   singleBlocksNow(after: bigint): bigint[] | undefined {
-    const { segments, recent, unknown } = this.#index
-    if (this.#hashes.length > 1 || unknown.length > 0 || segments.length > segmentReadsMax)
+    const { sections, recent, unknown } = this.#index
+    if (this.#hashes.length > 1 || unknown.length > 0 || sections.length > sectionReadsMax)
       return undefined
     const hash = this.#hashes[0]!
     const ids: bigint[] = []
     let last = after
-    for (let index = 0; index < segments.length; index++) {
-      if (segments[index]!.lastId <= after) continue
-      const postings = this.#partNow(segments[index]!, hash)
+    for (let index = 0; index < sections.length; index++) {
+      if (sections[index]!.lastId <= after) continue
+      const postings = this.#partNow(sections[index]!, hash)
       if (postings === undefined) return undefined
       const { hashes } = postings
       for (let at = placeOf(hashes, hash, 0); at >= 0; at = placeOf(hashes, hash, at + 1)) {
@@ -92,11 +92,11 @@ export class LabelSearch {
 
   /** Searches the blocks whose last id is higher than `after`. */
   async following(after: bigint): Promise<Found> {
-    const segments = this.#index.segments.filter(({ lastId }) => lastId > after)
-    if (segments.length === 0) {
+    const sections = this.#index.sections.filter(({ lastId }) => lastId > after)
+    if (sections.length === 0) {
       return { spans: this.#recent().filter(({ last }) => last > after), next: undefined }
     }
-    const some = segments.slice(0, segmentReadsMax)
+    const some = sections.slice(0, sectionReadsMax)
     const spans = await this.#spansIn(some)
     if (spans === undefined) return this.following(after)
     return { spans: spans.filter(({ last }) => last > after), next: some.at(-1)!.lastId }
@@ -104,17 +104,17 @@ export class LabelSearch {
 
   /** Searches the blocks whose last id is lower than `before`, the last ones first. */
   async preceding(before: bigint): Promise<Found> {
-    const { segments } = this.#index
-    const covered = segments.at(-1)?.lastId ?? 0n
+    const { sections } = this.#index
+    const covered = sections.at(-1)?.lastId ?? 0n
     if (before > covered + 1n) {
       const spans = this.#recent().filter(({ first }) => first < before)
       return { spans, next: covered === 0n ? undefined : covered + 1n }
     }
-    const count = segments.filter((_, at) => (segments[at - 1]?.lastId ?? 0n) + 1n < before).length
-    const from = Math.max(count - segmentReadsMax, 0)
-    const spans = await this.#spansIn(segments.slice(from, count))
+    const count = sections.filter((_, at) => (sections[at - 1]?.lastId ?? 0n) + 1n < before).length
+    const from = Math.max(count - sectionReadsMax, 0)
+    const spans = await this.#spansIn(sections.slice(from, count))
     if (spans === undefined) return this.preceding(before)
-    const next = from === 0 ? undefined : segments[from - 1]!.lastId + 1n
+    const next = from === 0 ? undefined : sections[from - 1]!.lastId + 1n
     return { spans: spans.filter(({ first }) => first < before), next }
   }
 
@@ -130,21 +130,21 @@ export class LabelSearch {
     return unknown.length === 0 ? spans : united([...spans, ...unknown])
   }
 
-  /** Undefined if a segment was merged meanwhile: the index then knows the new one. */
-  async #spansIn(segments: readonly KnownSegment[]): Promise<BlockSpan[] | undefined> {
+  /** Undefined if a section was merged meanwhile: the index then knows the new one. */
+  async #spansIn(sections: readonly KnownSection[]): Promise<BlockSpan[] | undefined> {
     const unread: SearchedPart[] = []
-    const parts = segments.map((segment) => this.#partsOf(segment, unread))
+    const parts = sections.map((section) => this.#partsOf(section, unread))
     if (unread.length > 0) {
       await this.#read(unread)
-      const known = this.#index.segments
-      if (!segments.every((segment) => known.includes(segment))) return undefined
+      const known = this.#index.sections
+      if (!sections.every((section) => known.includes(section))) return undefined
     }
     const spans: BlockSpan[] = []
-    segments.forEach((segment, at) => {
+    sections.forEach((section, at) => {
       const found = this.#spans((hash) => {
         const { postings } = parts[at]![this.#hashes.indexOf(hash)]!
-        return segment.isDamaged || postings instanceof Error
-          ? [this.#wholeOf(segment)]
+        return section.isDamaged || postings instanceof Error
+          ? [this.#wholeOf(section)]
           : spansOf(postings!, hash)
       })
       for (const span of found) spans.push(span)
@@ -152,22 +152,22 @@ export class LabelSearch {
     return spans
   }
 
-  /** Where a segment or its part is damaged, any of its blocks may have the label. */
-  #wholeOf(segment: KnownSegment): BlockSpan {
-    const { segments } = this.#index
-    const before = segments[segments.indexOf(segment) - 1]
-    return { first: (before?.lastId ?? 0n) + 1n, last: segment.lastId }
+  /** Where a section or its part is damaged, any of its blocks may have the label. */
+  #wholeOf(section: KnownSection): BlockSpan {
+    const { sections } = this.#index
+    const before = sections[sections.indexOf(section) - 1]
+    return { first: (before?.lastId ?? 0n) + 1n, last: section.lastId }
   }
 
-  /** The part of a segment for each label of the query. Adds those to `unread` that are not in memory. */
-  #partsOf(segment: KnownSegment, unread: SearchedPart[]): SearchedPart[] {
+  /** The part of a section for each label of the query. Adds those to `unread` that are not in memory. */
+  #partsOf(section: KnownSection, unread: SearchedPart[]): SearchedPart[] {
     const parts: SearchedPart[] = []
     for (const hash of this.#hashes) {
-      const number = partOf(hash, segment.partBits)
+      const number = partOf(hash, section.partBits)
       let part = parts.find((other) => other.number === number)
       if (part === undefined) {
-        const postings = this.#index.cache.get(segment.cacheKey - number) as Postings | undefined
-        part = { segment, number, postings }
+        const postings = this.#index.cache.get(section.cacheKey - number) as Postings | undefined
+        part = { section, number, postings }
         if (postings === undefined) unread.push(part)
       }
       parts.push(part)
@@ -176,22 +176,22 @@ export class LabelSearch {
   }
 
   /** Undefined if the part is damaged or missing, or the store does not answer at once. */
-  #partNow(segment: KnownSegment, hash: number): Postings | undefined {
-    if (segment.isDamaged === true) return undefined
-    const number = partOf(hash, segment.partBits)
-    const known = this.#index.cache.get(segment.cacheKey - number) as Postings | undefined
+  #partNow(section: KnownSection, hash: number): Postings | undefined {
+    if (section.isDamaged === true) return undefined
+    const number = partOf(hash, section.partBits)
+    const known = this.#index.cache.get(section.cacheKey - number) as Postings | undefined
     if (known !== undefined) return known
-    const key = partKey(this.#store.keyspaces.labels, segment, number)
+    const key = partKey(this.#store.keyspaces.labels, section, number)
     const value = this.#store.getNow([key], true)?.[0]
     const postings = value && decoded(() => decodePart(value))
     if (postings === undefined || postings instanceof Error) return undefined
-    this.#take({ segment, number, postings }, postings)
+    this.#take({ section, number, postings }, postings)
     return postings
   }
 
   async #read(parts: readonly SearchedPart[]): Promise<void> {
     const { labels } = this.#store.keyspaces
-    const keys = parts.map(({ segment, number }) => partKey(labels, segment, number))
+    const keys = parts.map(({ section, number }) => partKey(labels, section, number))
     const values = this.#store.getNow(keys, true) ?? (await this.#store.getMany(keys))
     for (const [index, part] of parts.entries()) {
       const value = values[index]
@@ -205,10 +205,10 @@ export class LabelSearch {
     if (missing.length === 0) return
     // A part without labels is not stored. But a read may also see a merge before the index learns of it.
     const stored = await this.#store.getMany(
-      missing.map(({ segment }) => segmentKey(labels, 's', segment)),
+      missing.map(({ section }) => sectionKey(labels, 's', section)),
     )
     for (const [index, part] of missing.entries()) {
-      this.#take(part, stored[index] ? noPostings : new Error('The segment was replaced'))
+      this.#take(part, stored[index] ? noPostings : new Error('The section was replaced'))
     }
   }
 
@@ -216,7 +216,7 @@ export class LabelSearch {
     part.postings = postings
     if (postings instanceof Error) return
     const bytes = 200 + postings.hashes.byteLength + postings.ids.byteLength
-    this.#index.cache.set(part.segment.cacheKey - part.number, postings, bytes)
+    this.#index.cache.set(part.section.cacheKey - part.number, postings, bytes)
   }
 
   /** The blocks that may match, in their order. `find` returns the blocks with a label. */

@@ -1,4 +1,4 @@
-/** The labels of the last commits, which no segment covers yet. They are in memory. */
+/** The labels of the last commits, which no section covers yet. They are in memory. */
 import type { BlockLabels } from './label-records.js'
 
 export class RecentLabels {
@@ -57,7 +57,7 @@ export class RecentLabels {
     return { hashes: this.#hashes.slice(0, this.#count), ids }
   }
 
-  /** Drops the blocks up to an id, because a segment covers them now. */
+  /** Drops the blocks up to an id, because a section covers them now. */
   dropTo(lastId: bigint): void {
     const kept = this.#blocks.findIndex(({ id }) => id > lastId)
     const from = kept === -1 ? this.#count : this.#blocks[kept]!.from

@@ -1,7 +1,7 @@
 /** Writes what follows from the blocks in the order of the log: its commits, and the index of types and tags. */
 import { type BlockName, encodeCommit } from '../format/commit-record.js'
 import { distribute, partBitsFor, withoutFrequent } from '../labels/label-parts.js'
-import { encodePart, encodeSegment, partKey, segmentKey } from '../labels/label-records.js'
+import { encodePart, encodeSection, partKey, sectionKey } from '../labels/label-records.js'
 import { RecentLabels } from '../labels/recent-labels.js'
 import { blocksPerEntryMax, recentLabelBlocksMax, recentLabelsMax } from '../limits.js'
 import type { Rebuild } from './rebuild.js'
@@ -18,24 +18,24 @@ export async function writeCommitsAndLabels(rebuild: Rebuild, logLastId: bigint)
     names.push({ topic, lastId })
     if (hashes.length > 0) labels.add({ id: lastId, hashes })
     if (labels.count >= recentLabelsMax || labels.blockCount >= recentLabelBlocksMax) {
-      await writeSegment(rebuild, labels)
+      await writeSection(rebuild, labels)
     }
   }
   if (logLastId > 0n) await commit(logLastId)
-  await writeSegment(rebuild, labels)
+  await writeSection(rebuild, labels)
 }
 
-async function writeSegment({ target, keyspaces }: Rebuild, labels: RecentLabels): Promise<void> {
+async function writeSection({ target, keyspaces }: Rebuild, labels: RecentLabels): Promise<void> {
   const { lastId, blockCount: blocks, count } = labels
   if (lastId === undefined) return
-  const segment = { level: 1, lastId, blocks, partBits: partBitsFor(count) }
-  for (const [index, part] of distribute(labels.all(), 0, segment.partBits).entries()) {
+  const section = { level: 1, lastId, blocks, partBits: partBitsFor(count) }
+  for (const [index, part] of distribute(labels.all(), 0, section.partBits).entries()) {
     if (part.hashes.length === 0) continue
     await target.put(
-      partKey(keyspaces.labels, segment, index),
+      partKey(keyspaces.labels, section, index),
       encodePart(withoutFrequent(part, blocks)),
     )
   }
-  await target.put(segmentKey(keyspaces.labels, 's', segment), encodeSegment(segment))
+  await target.put(sectionKey(keyspaces.labels, 's', section), encodeSection(section))
   labels.dropTo(lastId)
 }

@@ -1,6 +1,6 @@
 /**
- * Keeps the label index small: turns the labels of many commits into a segment, and several
- * segments of a level into one of the next level. So a reader needs few reads for a label, however
+ * Keeps the label index small: turns the labels of many commits into a section, and several
+ * sections of a level into one of the next level. So a reader needs few reads for a label, however
  * long the log is, and an append writes one small entry. Runs in the background, on the only writer
  * of the log.
  */
@@ -10,20 +10,20 @@ import {
   queueBytesPerPayload,
   recentLabelBlocksMax,
   recentLabelsMax,
-  segmentLevelMax,
-  segmentsPerLevel,
+  sectionLevelMax,
+  sectionsPerLevel,
 } from '../limits.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import {
   type Postings,
-  type Segment,
+  type Section,
   commitKey,
   decodePart,
   encodePart,
-  encodeSegment,
+  encodeSection,
   partKey,
   readKey,
-  segmentKey,
+  sectionKey,
 } from '../labels/label-records.js'
 import { distribute, joined, partBitsFor, withoutFrequent } from '../labels/label-parts.js'
 import { rebuiltLabels } from '../labels/rebuilt-labels.js'
@@ -40,8 +40,8 @@ interface LabelMergesContext {
   committer: Committer
 }
 
-/** The labels of damaged segments, as their blocks tell them. */
-type Rebuilt = ReadonlyMap<Segment, RecentLabels>
+/** The labels of damaged sections, as their blocks tell them. */
+type Rebuilt = ReadonlyMap<Section, RecentLabels>
 
 export class LabelMerges {
   readonly #context: LabelMergesContext
@@ -83,24 +83,24 @@ export class LabelMerges {
     await this.#deleteReplaced()
     await this.#dropRemoved()
     while (!this.#isClosed) {
-      await this.#segmentOfCommits()
+      await this.#sectionOfCommits()
       const sources = this.#nextSources()
       const isMerged = sources !== undefined && (await this.#mergeOrRebuild(sources))
       if (!isMerged && !this.#isDue) return
     }
   }
 
-  /** The oldest segments of a level that has too many. */
-  #nextSources(): Segment[] | undefined {
-    for (let level = 1; level < segmentLevelMax; level++) {
-      const own = this.#context.index.segments.filter((segment) => segment.level === level)
-      if (own.length >= segmentsPerLevel) return own.slice(0, segmentsPerLevel)
+  /** The oldest sections of a level that has too many. */
+  #nextSources(): Section[] | undefined {
+    for (let level = 1; level < sectionLevelMax; level++) {
+      const own = this.#context.index.sections.filter((section) => section.level === level)
+      if (own.length >= sectionsPerLevel) return own.slice(0, sectionsPerLevel)
     }
     return undefined
   }
 
-  /** Turns the labels of all commits so far into a segment in one atomic write, if there are enough. */
-  async #segmentOfCommits(): Promise<void> {
+  /** Turns the labels of all commits so far into a section in one atomic write, if there are enough. */
+  async #sectionOfCommits(): Promise<void> {
     const { store, index } = this.#context
     const { labels } = store.keyspaces
     const { lastId } = index.recent
@@ -108,10 +108,10 @@ export class LabelMerges {
     const recent = index.unknown.length > 0 ? await this.#rebuild(lastId) : index.recent
     if (recent === undefined) return
     const [all, blocks] = [recent.all(), recent.blockCount]
-    const segment = { level: 1, lastId, blocks, partBits: partBitsFor(all.hashes.length) }
-    const operations = partOperations(store, segment, 0, distribute(all, 0, segment.partBits))
-    operations.push(this.#put(segment))
-    const gte = commitKey(labels, index.segments.at(-1)?.lastId ?? 0n)
+    const section = { level: 1, lastId, blocks, partBits: partBitsFor(all.hashes.length) }
+    const operations = partOperations(store, section, 0, distribute(all, 0, section.partBits))
+    operations.push(this.#put(section))
+    const gte = commitKey(labels, index.sections.at(-1)?.lastId ?? 0n)
     for await (const [key] of store.scan(
       { gte, lte: commitKey(labels, lastId) },
       { keysOnly: true },
@@ -121,11 +121,11 @@ export class LabelMerges {
     await this.#write(() => operations)
   }
 
-  /** Reads the labels for a segment that ends with this id from the blocks; undefined if it must wait. */
+  /** Reads the labels for a section that ends with this id from the blocks; undefined if it must wait. */
   async #rebuild(lastId: bigint): Promise<RecentLabels | undefined> {
     if (this.#pauseLeft > 0) return undefined
     const { store, index } = this.#context
-    const before = index.segments.filter((segment) => segment.lastId < lastId).at(-1)
+    const before = index.sections.filter((section) => section.lastId < lastId).at(-1)
     try {
       return await rebuiltLabels(store, before?.lastId ?? 0n, lastId, () => !this.#isClosed)
     } catch (error) {
@@ -135,9 +135,9 @@ export class LabelMerges {
     }
   }
 
-  /** Returns false if a damaged segment must wait. */
-  async #mergeOrRebuild(sources: readonly Segment[]): Promise<boolean> {
-    const rebuilt = new Map<Segment, RecentLabels>()
+  /** Returns false if a damaged section must wait. */
+  async #mergeOrRebuild(sources: readonly Section[]): Promise<boolean> {
+    const rebuilt = new Map<Section, RecentLabels>()
     for (;;) {
       const damaged =
         sources.find((one) => one.isDamaged && !rebuilt.has(one)) ??
@@ -150,10 +150,10 @@ export class LabelMerges {
   }
 
   /**
-   * Merges segments into one of the next level, some parts at a time. Readers use the old segments
-   * until the last write. Stops at a segment with a damaged part, and returns it.
+   * Merges sections into one of the next level, some parts at a time. Readers use the old sections
+   * until the last write. Stops at a section with a damaged part, and returns it.
    */
-  async #merge(sources: readonly Segment[], rebuilt: Rebuilt): Promise<Segment | undefined> {
+  async #merge(sources: readonly Section[], rebuilt: Rebuilt): Promise<Section | undefined> {
     const { store } = this.#context
     const blocks = sources.reduce(
       (sum, source) => sum + (rebuilt.get(source)?.blockCount ?? source.blocks),
@@ -165,7 +165,7 @@ export class LabelMerges {
     // Each source has about as many labels as its parts can hold.
     const partBits = Math.ceil(Math.log2(bits.reduce((sum, one) => sum + 2 ** one, 0)))
     const { level, lastId } = sources.at(-1)!
-    const segment = { level: level + 1, lastId, blocks, partBits }
+    const section = { level: level + 1, lastId, blocks, partBits }
     const shared = Math.min(...bits)
     const groups = new Map(
       [...rebuilt].map(([one, labels]) => [one, distribute(labels.all(), 0, shared)]),
@@ -173,22 +173,22 @@ export class LabelMerges {
     for (let group = 0; group < 2 ** shared; group++) {
       if (this.#isClosed) return undefined
       // New labels must not fill the memory during a long merge.
-      await this.#segmentOfCommits()
+      await this.#sectionOfCommits()
       const all = await Promise.all(
         sources.map(async (one) => groups.get(one)?.[group] ?? this.#parts(one, group, shared)),
       )
       if (!all.every((one) => one !== undefined)) return sources[all.indexOf(undefined)]
       const first = group * 2 ** (partBits - shared)
       const parts = distribute(joined(all), shared, partBits - shared)
-      await this.#write(() => partOperations(store, segment, first, parts))
+      await this.#write(() => partOperations(store, section, first, parts))
     }
-    await this.#write(() => [this.#put(segment), ...sources.flatMap((one) => this.#replaced(one))])
+    await this.#write(() => [this.#put(section), ...sources.flatMap((one) => this.#replaced(one))])
     await this.#deleteReplaced()
     return undefined
   }
 
   /** Reads the labels whose hash begins with the bits of `group`; undefined if a part is damaged. */
-  async #parts(source: Segment, group: number, bits: number): Promise<Postings | undefined> {
+  async #parts(source: Section, group: number, bits: number): Promise<Postings | undefined> {
     const { store } = this.#context
     const count = 2 ** (source.partBits - bits)
     const keys = Array.from({ length: count }, (_, at) =>
@@ -200,18 +200,18 @@ export class LabelMerges {
     return parts.length === 1 ? parts[0] : joined(parts)
   }
 
-  /** Drops the segments before the first block that still exists. */
+  /** Drops the sections before the first block that still exists. */
   async #dropRemoved(): Promise<void> {
     const { store, index } = this.#context
     const first = await store.first(store.keyspaces.commits.range())
     const firstId = first === undefined ? 0n : await firstBlockId(store, first)
-    const removed = index.segments.filter(({ lastId }) => lastId < firstId)
+    const removed = index.sections.filter(({ lastId }) => lastId < firstId)
     if (removed.length === 0) return
-    await this.#write(() => removed.flatMap((segment) => this.#replaced(segment)))
+    await this.#write(() => removed.flatMap((section) => this.#replaced(section)))
     await this.#deleteReplaced()
   }
 
-  /** Deletes the parts of replaced segments. */
+  /** Deletes the parts of replaced sections. */
   async #deleteReplaced(): Promise<void> {
     const { store } = this.#context
     const { labels } = store.keyspaces
@@ -230,16 +230,16 @@ export class LabelMerges {
     }
   }
 
-  #put(segment: Segment): StoreOperation {
-    const key = segmentKey(this.#context.store.keyspaces.labels, 's', segment)
-    return { type: 'put', key, value: encodeSegment(segment) }
+  #put(section: Section): StoreOperation {
+    const key = sectionKey(this.#context.store.keyspaces.labels, 's', section)
+    return { type: 'put', key, value: encodeSection(section) }
   }
 
-  #replaced(segment: Segment): StoreOperation[] {
+  #replaced(section: Section): StoreOperation[] {
     const { labels } = this.#context.store.keyspaces
     return [
-      { type: 'del', key: segmentKey(labels, 's', segment) },
-      { type: 'put', key: segmentKey(labels, 'd', segment), value: new Uint8Array(0) },
+      { type: 'del', key: sectionKey(labels, 's', section) },
+      { type: 'put', key: sectionKey(labels, 'd', section), value: new Uint8Array(0) },
     ]
   }
 
@@ -262,14 +262,14 @@ async function firstBlockId(store: Store, [key, value]: StoreEntry): Promise<big
 /** The entries of consecutive parts; parts without labels have none. */
 function partOperations(
   store: Store,
-  segment: Segment,
+  section: Section,
   first: number,
   parts: readonly Postings[],
 ): StoreOperation[] {
   const { labels } = store.keyspaces
   return parts.flatMap((part, index): StoreOperation[] => {
     if (part.hashes.length === 0) return []
-    const key = partKey(labels, segment, first + index)
-    return [{ type: 'put', key, value: encodePart(withoutFrequent(part, segment.blocks)) }]
+    const key = partKey(labels, section, first + index)
+    return [{ type: 'put', key, value: encodePart(withoutFrequent(part, section.blocks)) }]
   })
 }

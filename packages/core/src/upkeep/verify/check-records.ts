@@ -4,7 +4,7 @@ import { decodeTopicRecord } from '../../format/topic-record.js'
 import {
   decodeCommitLabels,
   decodePart,
-  decodeSegment,
+  decodeSection,
   readKey,
 } from '../../labels/label-records.js'
 import { type VerifyReads, problem } from './verify-reads.js'
@@ -19,7 +19,7 @@ export function checkLabels(reads: VerifyReads): AsyncGenerator<VerifyStep> {
     const read = decoded(() => {
       if (kind === 'c') return decodeCommitLabels(value)
       if (kind === 'p') return decodePart(value)
-      return kind === 's' ? decodeSegment({ level, lastId }, value) : undefined
+      return kind === 's' ? decodeSection({ level, lastId }, value) : undefined
     })
     if (!(read instanceof Error)) return []
     const message = `The index of types and tags cannot be read: ${read.message}`

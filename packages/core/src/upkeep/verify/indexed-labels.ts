@@ -2,10 +2,10 @@
 import { endOfHash } from '../../format/label-hash.js'
 import { partOf } from '../../labels/label-parts.js'
 import {
-  type Segment,
+  type Section,
   decodeCommitLabels,
   decodePart,
-  decodeSegment,
+  decodeSection,
   partKey,
   rangeMark,
   readKey,
@@ -15,9 +15,9 @@ import type { VerifyReads } from './verify-reads.js'
 
 export class IndexedLabels {
   readonly #reads: VerifyReads
-  /** The segments that were not read yet, in the order of the log. */
-  #ahead: StoredSegment[] | undefined
-  /** The labels of each segment up to its last id. Those of the recent commits have no last id. */
+  /** The sections that were not read yet, in the order of the log. */
+  #ahead: StoredSection[] | undefined
+  /** The labels of each section up to its last id. Those of the recent commits have no last id. */
   #sets: { lastId: bigint | undefined; labels: LabelSet | undefined }[] = []
 
   constructor(reads: VerifyReads) {
@@ -26,12 +26,12 @@ export class IndexedLabels {
 
   /** Reads the labels of the ids after `afterId` up to `lastId`, and drops earlier ones. */
   async cover(afterId: bigint, lastId: bigint): Promise<void> {
-    this.#ahead ??= await segmentsOf(this.#reads)
+    this.#ahead ??= await sectionsOf(this.#reads)
     this.#sets = this.#sets.filter((set) => (set.lastId ?? lastId) > afterId)
     while (!this.#sets.some((set) => (set.lastId ?? lastId) >= lastId)) {
       const next = this.#ahead.shift()
       if (next !== undefined && next.lastId <= afterId) continue
-      const labels = await (next ? labelsOf(this.#reads, next.segment) : recentLabels(this.#reads))
+      const labels = await (next ? labelsOf(this.#reads, next.section) : recentLabels(this.#reads))
       this.#sets.push({ lastId: next?.lastId, labels })
     }
   }
@@ -42,34 +42,34 @@ export class IndexedLabels {
   }
 }
 
-interface StoredSegment {
+interface StoredSection {
   lastId: bigint
-  segment: Segment | Error
+  section: Section | Error
 }
 
-async function segmentsOf(reads: VerifyReads): Promise<StoredSegment[]> {
+async function sectionsOf(reads: VerifyReads): Promise<StoredSection[]> {
   const { labels } = reads.keyspaces
-  const segments: StoredSegment[] = []
+  const sections: StoredSection[] = []
   for await (const [key, value] of reads.entries(labels.rangeOf('s'))) {
     const { level, id: lastId } = readKey(labels, key)
-    segments.push({ lastId, segment: decoded(() => decodeSegment({ level, lastId }, value)) })
+    sections.push({ lastId, section: decoded(() => decodeSection({ level, lastId }, value)) })
   }
-  return segments.sort((one, other) => (one.lastId < other.lastId ? -1 : 1))
+  return sections.sort((one, other) => (one.lastId < other.lastId ? -1 : 1))
 }
 
 async function labelsOf(
   reads: VerifyReads,
-  segment: Segment | Error,
+  section: Section | Error,
 ): Promise<LabelSet | undefined> {
-  if (segment instanceof Error) return undefined
+  if (section instanceof Error) return undefined
   const labels = new LabelSet()
-  for (let number = 0; number < 2 ** segment.partBits; number++) {
-    const value = await reads.get(partKey(reads.keyspaces.labels, segment, number))
+  for (let number = 0; number < 2 ** section.partBits; number++) {
+    const value = await reads.get(partKey(reads.keyspaces.labels, section, number))
     const part = value && decoded(() => decodePart(value))
     if (part instanceof Error) return undefined
     part?.hashes.forEach((hash, at) => {
       // A search looks for a label in one part only.
-      if (partOf(hash, segment.partBits) === number) labels.add(hash, part.ids[at]!)
+      if (partOf(hash, section.partBits) === number) labels.add(hash, part.ids[at]!)
     })
   }
   return labels.sorted()
@@ -86,7 +86,7 @@ async function recentLabels(reads: VerifyReads): Promise<LabelSet | undefined> {
 }
 
 /**
- * Pairs of a label and a block. A segment may have 16 million, so the set keeps a hash of 4 bytes for
+ * Pairs of a label and a block. A section may have 16 million, so the set keeps a hash of 4 bytes for
  * each. In a set of that size, it overlooks one missing pair in 256; a missing part has hundreds.
  */
 class LabelSet {
