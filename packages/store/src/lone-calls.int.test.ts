@@ -122,3 +122,13 @@ it('writes a batch of 1 MB at once, two blocks in each system call', async () =>
     true,
   )
 })
+
+it('reads at once from a segment that it has only written with fsync', async () => {
+  await using folder = await tempFolder()
+  await using log = await openLog(folder.path)
+  await log.append('orders', new Uint8Array(5000))
+  const spies = [vi.spyOn(fs, 'readSync'), vi.spyOn(fs, 'read')]
+  syncBuiltinESMExports()
+  expect(await log.read('orders').toArray()).toHaveLength(1)
+  expect(spies.map(({ mock }) => mock.calls.length)).toEqual([1, 0])
+})

@@ -190,7 +190,7 @@ export class Segment {
   }
 
   #tryRead<Result>(read: (file: number) => Result): Result | undefined {
-    const file = this.#descriptor
+    const file = this.#descriptor ?? this.#durableDescriptor
     if (file === undefined) return undefined
     try {
       return this.#context.reads.try(() => read(file))

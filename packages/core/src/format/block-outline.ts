@@ -6,7 +6,7 @@
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 import type { CheckedQuery, QueryTerms, Term } from '../arguments/event-query.js'
-import { outlinePieceBytes } from '../limits.js'
+import { outlinePieceBytes, outlineReadsMax } from '../limits.js'
 import { repeatedText, textOfBytes } from '../text/utf8.js'
 import { type Block, fieldAt, viewOf } from './block.js'
 import type { AttributeLayout } from './block-attributes.js'
@@ -37,8 +37,13 @@ export class BlockOutline {
   readonly #distances: Float64Array
   /** For each piece and for the end, the CRC-32 of all bytes before. */
   readonly #checksums: Uint32Array
+  /** For each event, the `bitsOf` all its tags. A search compares only the tags of events with the right bits. */
+  readonly #tagBits: Int32Array
   readonly #table: Uint16Array
   readonly #attributes: Uint8Array
+  #reads = 0
+  /** The verified bytes of a block that loads need often. */
+  #bytes: Uint8Array | undefined
 
   /** Returns undefined if the block has no attributes, or is too large. */
   static of(block: Block, read: ReadPart): BlockOutline | undefined {
@@ -59,15 +64,20 @@ export class BlockOutline {
     this.#blockBytes = bytes.length
     this.#read = read
     const pieces = Math.ceil(bytes.length / outlinePieceBytes)
-    const tableAt = 8 * count + 4 * (pieces + 1)
+    const bitsAt = 8 * count + 4 * (pieces + 1)
+    const tableAt = bitsAt + 4 * count
     const buffer = new ArrayBuffer(tableAt + 2 * cells + layout.bytes.length)
     this.#distances = new Float64Array(buffer, 0, count)
     this.#checksums = new Uint32Array(buffer, 8 * count, pieces + 1)
+    this.#tagBits = new Int32Array(buffer, bitsAt, count)
     this.#table = new Uint16Array(buffer, tableAt, cells)
     this.#attributes = new Uint8Array(buffer, tableAt + 2 * cells)
     this.#attributes.set(layout.bytes)
     fillTable(this.#table, block, layout)
-    for (let index = 0; index < count; index++) this.#distances[index] = block.distanceAt(index)
+    for (let index = 0; index < count; index++) {
+      this.#distances[index] = block.distanceAt(index)
+      this.#tagBits[index] = this.#bitsAt(index * rowCells)
+    }
     for (let at = 0; at < pieces; at++) {
       const piece = viewOf(bytes, this.#startOf(at), this.#startOf(at + 1))
       this.#checksums[at + 1] = crc32(piece, this.#checksums[at])
@@ -76,7 +86,16 @@ export class BlockOutline {
 
   /** Bytes of memory. */
   get capacity(): number {
-    return bytesPerOutline + this.#table.buffer.byteLength
+    return bytesPerOutline + this.#table.buffer.byteLength + (this.#bytes?.length ?? 0)
+  }
+
+  /** Takes a copy of the block if loads have read many pieces of it. Returns whether the capacity has grown. */
+  copyIfBusy(): boolean {
+    if (this.#reads < outlineReadsMax) return false
+    this.#reads = 0
+    const bytes = this.#readPieces(0, this.#checksums.length - 1)
+    if (bytes !== undefined) this.#bytes = new Uint8Array(bytes)
+    return bytes !== undefined
   }
 
   /**
@@ -89,9 +108,10 @@ export class BlockOutline {
     const table = this.#table
     const first = Math.floor(table[indexes[0]! * rowCells + payloadCell]! / outlinePieceBytes)
     const end = Math.ceil(table[indexes.at(-1)! * rowCells + payloadCell + 1]! / outlinePieceBytes)
-    const start = this.#startOf(first)
-    const bytes = this.#read(start, this.#startOf(end))
-    if (!bytes || crc32(bytes, this.#checksums[first]) !== this.#checksums[end]) return undefined
+    const start = this.#bytes === undefined ? this.#startOf(first) : 0
+    const bytes = this.#bytes ?? this.#readPieces(first, end)
+    if (bytes === undefined) return undefined
+    if (bytes !== this.#bytes) this.#reads++
     const events: LogEvent[] = []
     for (let at = 0; at < indexes.length; at++) {
       const index = indexes[at]!
@@ -109,20 +129,36 @@ export class BlockOutline {
     return events
   }
 
+  #readPieces(first: number, end: number): Uint8Array | undefined {
+    const bytes = this.#read(this.#startOf(first), this.#startOf(end))
+    return bytes && crc32(bytes, this.#checksums[first]) === this.#checksums[end]
+      ? bytes
+      : undefined
+  }
+
   #startOf(piece: number): number {
     return Math.min(piece * outlinePieceBytes, this.#blockBytes)
   }
 
   #search({ items }: CheckedQuery, id: bigint): number[] {
     const distances = this.#distances
+    const distance = Number(id - this.firstId)
+    // In a block that was not merged, each distance is the index.
+    const isDense = distance >= 0 && distance < distances.length && distances[distance] === distance
+    const last = isDense ? distance : lastUpTo(distances, distance)
     const indexes: number[] = []
-    let distance = Number(id - this.firstId)
-    for (let at = lastUpTo(distances, distance); at >= 0 && distances[at] === distance--; at--) {
+    if (last < 0 || distances[last] !== distance) return indexes
+    let first = isDense ? 0 : last
+    while (first > 0 && distances[first - 1] === distances[first]! - 1) first--
+    const tagBits = this.#tagBits
+    const needed = neededBits(items)
+    for (let at = first | 0, end = last | 0; at <= end; at++) {
+      if ((tagBits[at]! & needed) !== needed) continue
       let item = 0
       while (item < items.length && !this.#matches(at * rowCells, items[item]!)) item++
       if (item < items.length) indexes.push(at)
     }
-    return indexes.length > 1 ? indexes.reverse() : indexes
+    return indexes
   }
 
   #matches(row: number, { types, tags }: QueryTerms): boolean {
@@ -133,6 +169,14 @@ export class BlockOutline {
       if (cell === end) return false
     }
     return types === undefined || types.some(({ bytes }) => this.#isAt(row + typeCell, bytes))
+  }
+
+  #bitsAt(row: number): number {
+    const table = this.#table
+    let bits = 0
+    for (let cell = table[row + tagsCell]!; cell < table[row + tagsCell + 1]!; cell += 2)
+      bits |= bitsOf(this.#attributes, table[cell]!, table[cell + 1]!)
+    return bits
   }
 
   #isAt(cell: number, text: Uint8Array): boolean {
@@ -159,6 +203,27 @@ export class BlockOutline {
     const to = this.#table[cell + 1]!
     return from === to ? undefined : decode(this.#attributes, from, to)
   }
+}
+
+/** Up to three of 32 bits for a tag. They depend on its end, where tags mostly differ. */
+function bitsOf(bytes: Uint8Array, from: number, to: number): number {
+  let hash = to - from
+  for (let at = Math.max(from, to - 4); at < to; at++) hash = (hash << 7) ^ bytes[at]!
+  hash = Math.imul(hash, 0x9e3779b1)
+  return (1 << (hash >>> 27)) | (1 << (hash >>> 22)) | (1 << (hash >>> 17))
+}
+
+/** The bits of every event that matches one of the items. */
+function neededBits(items: CheckedQuery['items']): number {
+  let needed = -1
+  for (let item = 0; item < items.length; item++) {
+    const { tags } = items[item]!
+    let bits = 0
+    for (let at = 0; at < tags.length; at++)
+      bits |= bitsOf(tags[at]!.bytes, 0, tags[at]!.bytes.length)
+    needed &= bits
+  }
+  return needed
 }
 
 /** The index of the last number that is at most `limit`, or -1. The numbers ascend. */

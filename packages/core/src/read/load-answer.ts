@@ -93,8 +93,8 @@ class AnswerLoad {
     const ids = known ?? (await search.singleBlocks(this.#answer.upTo))
     if (ids === undefined) return undefined
     for (let at = 0; at < ids.length; at += loadedBlocksAtATime) {
-      const turn = store.root.dueTurn?.()
-      if (turn !== undefined) await turn
+      // Other loads may use up a turn first.
+      for (let turn = store.root.dueTurn?.(); turn; turn = store.root.dueTurn?.()) await turn
       assertOpen()
       if (signal?.aborted) throw abortedError(signal)
       const some = ids.slice(at, at + loadedBlocksAtATime)
