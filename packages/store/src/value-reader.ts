@@ -1,7 +1,6 @@
 /** Reads the values that pointers stand for. Neighbours need only one read. */
-import { crc32 } from 'node:zlib'
 import { type GoetheError, isGoetheError } from '@goethe/core'
-import { mapped } from '@goethe/core/contract'
+import { crc32Of, mapped } from '@goethe/core/contract'
 import { damageError, damagedAt, missing } from './damage.js'
 import { hasCode } from './files.js'
 import type { Place, Pointers } from './pointer.js'
@@ -81,7 +80,8 @@ export class ValueReader {
       const place = this.placeOf(stored[index])
       if (place === undefined) continue
       const value = this.#lend(place.segment, place.offset, place.length)
-      if (value === undefined || crc32(value) !== place.checksum) return undefined
+      if (value === undefined || crc32Of(value, 0, value.length) !== place.checksum)
+        return undefined
       stored[index] = withChecksum(value, place)
       this.#lentValues.push({ value, place })
     }
@@ -152,7 +152,7 @@ export class ValueReader {
     if (typeof bytes === 'string') return this.#damaged(bytes)
     const begin = place.offset - run.from
     const value = bytes.subarray(begin, begin + place.length)
-    if (value.length === place.length && crc32(value) === place.checksum) {
+    if (value.length === place.length && crc32Of(value, 0, value.length) === place.checksum) {
       return withChecksum(value, place)
     }
     const what =

@@ -1,3 +1,5 @@
+import { foldedBytesMin, foldedCrc32 } from './folded-crc32.js'
+
 /**
  * CRC-32 (ISO-HDLC, the one of zlib and gzip; polynomial 0xEDB88320) of `bytes`, continuing from
  * `seed`, the CRC-32 of what came before. Returns an unsigned 32-bit number.
@@ -66,8 +68,15 @@ export function tableCrc32(): (
 
 const portable = tableCrc32()
 
+const plain: Crc32 = zlibCrc32() ?? portable
+let forLarge: ReturnType<typeof foldedCrc32>
+
 /** The fastest CRC-32 that this runtime offers. */
-export const crc32: Crc32 = zlibCrc32() ?? portable
+export function crc32(bytes: Uint8Array, seed = 0): number {
+  if (bytes.length < foldedBytesMin) return plain(bytes, seed)
+  forLarge ??= foldedCrc32(plain) ?? plain
+  return forLarge(bytes, seed)
+}
 
 /** For fewer bytes, making a view and calling zlib takes longer than the portable code. */
 const nativeBytesMin = 256
