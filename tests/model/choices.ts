@@ -19,7 +19,7 @@ export class Choices {
     private readonly history: History,
   ) {
     const others = random.shuffle(['a.b', 'ab', 'b', 'ä\u{1F40E}', 'z'.repeat(255)])
-    this.topicNames = ['a', ...others.slice(0, random.pick([1, 1, 2, 2, 5]))]
+    this.topicNames = ['a', ...others.slice(0, random.pick([0, 1, 1, 2, 2, 5]))]
     this.#plainShare = random.pick([0, 0, 0.2, 0.2, 0.5, 1])
   }
 

@@ -37,15 +37,16 @@ it.each([
 })
 
 /*
- * With `--checkout` of release e8315a4, these seeds fail:
+ * With `--checkout` of release e8315a4 and the same `--without`, these seeds fail. A change of the operations
+ * changes the seeds, so find them again then.
  *
- *     15, 19   an event stands behind the one that its condition forbids
- *     4        a consumer gets redacted content
- *     6, 24    copied metadata hides an event
- *     10, 33   a consumer has no lag, and has never handled an event
+ *     68       an event stands behind the one that its condition forbids
+ *     8, 18    a reader gets redacted content, and a dead letter keeps it
+ *     39       copied metadata hides an event from a condition
+ *     10, 57   a read model is ahead of its log; a consumer has no lag, and has never handled an event
  *
- * That release has no `waitForErasure`, and `scribble` would find its fault before these.
+ * That release lacks `waitForErasure`, `exists` and `keepTags`, and `scribble` would find its fault before these.
  */
 it('the seeds pass that find the faults of an earlier release', async () => {
-  await assertPasses(33, 'memory', '--without', 'waitForErasure,scribble')
+  await assertPasses(68, 'memory', '--without', 'scribble,waitForErasure,exists,keepTags')
 })

@@ -16,8 +16,8 @@ export const recentBytesMax = 4000
 type Fault = 'interrupt' | 'disconnect' | undefined
 type NamedOperation = Operation & { readonly name: string }
 
-export async function run(world: World, without: readonly string[]): Promise<void> {
-  const { random, way } = world
+export async function run(world: World): Promise<void> {
+  const { random, way, without } = world
   const { operations, consumers, projections, backups } = featuresOf(world)
   // Each seed leaves some operations out and favours others, so that rare pairs meet often.
   const mix = Object.entries<Operation>(operations).flatMap(([name, operation]) => {

@@ -13,7 +13,7 @@ export interface SeedOptions {
   readonly seed: number
   readonly way: WayName
   readonly trace: boolean
-  /** Names of operations to leave out. */
+  /** Names of operations to leave out. Also 'exists' and 'keepTags', which an earlier release refuses. */
   readonly without: readonly string[]
 }
 
@@ -39,11 +39,11 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
     trace('open', sizes)
     return { ...sizes, clock, retentionIntervalMs: 1e12 }
   }
-  trace('limits', shrinkLimits(random))
+  trace('limits', shrinkLimits(options.seed))
   const way = ways[options.way]({ random, logOptions })
   const over = new AbortController()
-  const world = new World(random, clock, way, trace, over.signal)
-  const running = run(world, options.without).then(() => way.close())
+  const world = new World(random, clock, way, options.without, trace, over.signal)
+  const running = run(world).then(() => way.close())
   try {
     await Promise.race([running, keepTime(world, () => lastTraced), uncaught(over.signal)])
     return undefined

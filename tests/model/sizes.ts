@@ -1,6 +1,7 @@
 /** Tiny limits, so that a short log takes the paths of a long one. */
+import { crc32 } from 'node:zlib'
 import * as limits from '../../packages/core/src/limits.js'
-import type { Random } from '../../packages/core/tests-support/random.js'
+import { Random } from '../../packages/core/tests-support/random.js'
 
 type Limits = Record<keyof typeof limits, number>
 
@@ -46,9 +47,14 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
 ]
 
 /** Sets the limits of all logs in this process, and returns those that are tiny. */
-export function shrinkLimits(random: Random): Partial<Limits> {
-  const ranges = groups.filter(() => random.chance(0.7)).flatMap((group) => Object.entries(group))
-  const tiny = Object.fromEntries(ranges.map(([name, range]) => [name, random.int(...range)]))
+export function shrinkLimits(seed: number): Partial<Limits> {
+  const entries = groups.flatMap((group) => {
+    // Each group has its own numbers, so that a new one changes nothing else in a seed.
+    const random = new Random(crc32(`${seed} ${Object.keys(group)[0]}`))
+    const ranges = random.chance(0.7) ? Object.entries(group) : []
+    return ranges.map(([name, range]) => [name, random.int(...range)] as const)
+  })
+  const tiny = Object.fromEntries(entries)
   setLimits({ ...usual, ...tiny })
   return tiny
 }

@@ -53,10 +53,12 @@ export class World {
     readonly random: Random,
     readonly clock: ManualClock,
     readonly way: Way,
+    readonly without: readonly string[],
     readonly trace: (...facts: unknown[]) => void,
     readonly signal: AbortSignal,
   ) {
-    this.history = new History(random.chance(0.3) ? ['course'] : [])
+    const keepsTags = random.chance(0.3) && !without.includes('keepTags')
+    this.history = new History(keepsTags ? ['course'] : [])
     this.choose = new Choices(random, this.history)
   }
 

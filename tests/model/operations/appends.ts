@@ -57,7 +57,7 @@ function entryFor(world: World, topic: string, hasProducer: boolean): Entry {
         .findLast((receipt) => receipt.topic === topic) ?? {}
     entry.expect = random.pick([
       'empty',
-      'exists',
+      world.without.includes('exists') ? lastSequence : 'exists',
       lastId,
       lastSequence,
       lastSequence,

@@ -7,7 +7,7 @@ import { Consumers } from './consumers.js'
 import { Cursors } from './cursors.js'
 import { waitForErasure } from './erasure.js'
 import { Projections } from './projections.js'
-import { follow, readSome, scribble, seek } from './reads.js'
+import { follow, load, readSome, scribble, seek } from './reads.js'
 import { Removals } from './removals.js'
 
 export interface Operation {
@@ -30,6 +30,7 @@ export function featuresOf(world: World) {
     decide: { weight: 8, effect: 'adds', run: () => decide(world) },
     imitate: { weight: 1, effect: 'adds', run: () => imitate(world) },
     read: { weight: 10, run: () => readSome(world) },
+    load: { weight: 8, run: () => load(world) },
     seek: { weight: 4, run: () => seek(world) },
     follow: { weight: 3, run: () => follow(world) },
     scribble: { weight: 1, run: () => scribble(world) },

@@ -21,11 +21,25 @@ export async function readSome(world: World): Promise<void> {
   while (random.chance(0.3))
 }
 
-export function read(world: World, question: Question): Promise<LogEvent[]> {
+/** Loads a topic, or all that a query finds in it. The log has its own paths and caches for that. */
+export async function load(world: World): Promise<void> {
+  const { random, choose } = world
+  const topics = choose.topic()
+  do {
+    const match = choose.maybe(0.8, () => choose.query())
+    await read(world, { topics, match }, (reader) => reader.toArray())
+  } while (random.chance(0.7))
+}
+
+export function read(
+  world: World,
+  question: Question,
+  take = (reader: EventReader): Promise<LogEvent[]> => collect(world, reader),
+): Promise<LogEvent[]> {
   const { topics, ...options } = question
   return world.ask(
     ['read', question],
-    () => collect(world, world.log.read(topics, options)),
+    () => take(world.log.read(topics, options)),
     (events, span) => judgeRead('A query equals a filter', world.history, question, events, span),
   )
 }
