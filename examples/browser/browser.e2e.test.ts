@@ -28,7 +28,7 @@ describe.skipIf(!existsSync(executablePath))('the page', () => {
       chromiumSandbox: false,
       timeout: 60_000,
     })
-  }, 60_000)
+  })
 
   afterAll(async () => {
     await browser?.close()

@@ -231,7 +231,7 @@ describe('a cluster over real connections', () => {
     await expect.poll(() => inSync(next)).toContain(first)
     expect(second).not.toBe(first)
     await after.close()
-  }, 30_000)
+  })
 
   it('does not let a removed member join until it is admitted', async () => {
     await using folder = await tempFolder()
@@ -254,7 +254,7 @@ describe('a cluster over real connections', () => {
     const { lastLsn } = leader.status.replica
     expect(removed.status.replica).toMatchObject({ lastLsn, problem: undefined })
     await log.close()
-  }, 30_000)
+  })
 
   it('replicates an entry above the default message size if the limit is raised', async () => {
     await using folder = await tempFolder()
@@ -275,7 +275,7 @@ describe('a cluster over real connections', () => {
       await expect.poll(() => member.status.replica.appliedLsn).toBe(last)
     }
     await log.close()
-  }, 60_000)
+  })
 
   it('keeps its leader and in-sync set while an entry takes longer than the timeouts', async () => {
     await using folder = await tempFolder()
@@ -293,7 +293,7 @@ describe('a cluster over real connections', () => {
     expect(leader.status.replica).toMatchObject({ role: 'leader', epoch })
     expect(inSync()).toEqual(names)
     await log.close()
-  }, 60_000)
+  })
 
   it('refuses a message in the name of another member', async () => {
     await using folder = await tempFolder()
@@ -318,7 +318,7 @@ describe('a cluster over real connections', () => {
     await using cluster = await TestCluster.start(folder.path)
     const [first, leader] = await cluster.leader()
     const inSync = () => leader.status.replica.inSync.map(({ member }) => member)
-    await expect.poll(inSync, { timeout: 10_000 }).toEqual(names)
+    await expect.poll(inSync).toEqual(names)
     const name = names.find((one) => one !== first)!
     const member = cluster.members.get(name)!
     const { connects } = member.counters.peers.get(first)!
@@ -334,7 +334,7 @@ describe('a cluster over real connections', () => {
     cluster.members.set(name, member)
     try {
       // The other server retries for as long as it runs, each time with both connections.
-      await expect.poll(refused, { timeout: 20_000 }).toBeGreaterThan(8)
+      await expect.poll(refused).toBeGreaterThan(8)
       const others = names.filter((one) => one !== name)
       const sentence = new RegExp(
         `^(${others.join('|')}) at 127\\.0\\.0\\.1:\\d+: it refuses this member: Another server calls itself ${name}, and is`,
@@ -358,7 +358,7 @@ describe('a cluster over real connections', () => {
     } finally {
       await double.close()
     }
-  }, 30_000)
+  })
 
   it('refuses a write that is too large for a message, and continues', async () => {
     await using folder = await tempFolder()
@@ -378,7 +378,7 @@ describe('a cluster over real connections', () => {
     await log.append('films', text('and on'))
     expect(leader.status.replica.role).toBe('leader')
     await log.close()
-  }, 30_000)
+  })
 
   it('does not open a member at an address that is in use', async () => {
     await using folder = await tempFolder()

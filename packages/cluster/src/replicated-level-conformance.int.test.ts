@@ -18,13 +18,13 @@ function levelOn(root: Database, options: object = {}): LoneLevel {
 }
 
 describe('ReplicatedLevel', () => {
-  it("passes abstract-level's suite over memory-level", { timeout: 120_000 }, async () => {
+  it("passes abstract-level's suite over memory-level", async () => {
     const [failures, asserted] = await failuresOf((options) => levelOn(new MemoryLevel(), options))
     expect(failures).toEqual([])
     expect(asserted).toBeGreaterThan(4000)
   })
 
-  it("passes abstract-level's suite over classic-level", { timeout: 120_000 }, async () => {
+  it("passes abstract-level's suite over classic-level", async () => {
     await using folder = await tempFolder()
     let count = 0
     const [failures, asserted] = await failuresOf((options) =>

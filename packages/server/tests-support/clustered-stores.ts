@@ -143,7 +143,7 @@ export class ClusteredStores implements AsyncDisposable {
         .map(() => 'following'),
       'open',
     ]
-    const patience = { timeout: 30_000, interval: 10 }
+    const patience = { timeout: 60_000, interval: 10 }
     await vi.waitFor(() => expect(states()).toEqual(settled), patience)
   }
 

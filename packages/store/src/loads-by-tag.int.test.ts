@@ -33,7 +33,7 @@ async function shop(orders: number, eventsPerAppend: number) {
     }
   }
   if (orders / eventsPerAppend > 205) {
-    await expect.poll(() => level.has('!meta!merged'), { timeout: 30_000 }).toBe(true)
+    await expect.poll(() => level.has('!meta!merged')).toBe(true)
   }
   await first.close()
   const log = await EventLog.open(level, options)
@@ -69,7 +69,6 @@ it.for([
   { eventsPerAppend: 8, kB: 104 },
 ])(
   'after appends of $eventsPerAppend, a load is one read of $kB kB, and its condition none',
-  { timeout: 60_000 },
   async ({ eventsPerAppend, kB }) => {
     await using subject = await shop(210 * eventsPerAppend, eventsPerAppend)
     const { log, level, load, costOf } = subject
@@ -174,9 +173,7 @@ it('a load that a redaction overtakes neither returns nor keeps the content', as
   vi.spyOn(level, '_getMany').mockImplementationOnce(async (keys, options) => {
     const values = await getMany(keys, options)
     redaction = log.redact('orders', { match: matchOf(20), reason: 'asked' })
-    await expect
-      .poll(() => log.seek('orders', 921), { timeout: 30_000 })
-      .toMatchObject({ tags: [] })
+    await expect.poll(() => log.seek('orders', 921)).toMatchObject({ tags: [] })
     return values
   })
   expect(await load(20)).toEqual([])

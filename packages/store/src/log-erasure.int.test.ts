@@ -47,7 +47,7 @@ describe.each<[string, (path: string) => Database]>([
     expect(log.status().pendingErasures).toBe(4)
     expect(filesWith(copy, secret)).not.toEqual([])
     clock.advance(1000)
-    await expect.poll(() => log.status().pendingErasures, { timeout: 20_000 }).toBe(0)
+    await expect.poll(() => log.status().pendingErasures).toBe(0)
     expect(filesWith(copy, secret)).toEqual([])
   })
 

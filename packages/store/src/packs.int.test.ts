@@ -51,7 +51,7 @@ async function packed() {
     clock.advance(60_000)
     return packs()
   }
-  const allPacked = () => expect.poll(packsLater, { timeout: 30_000 }).toHaveLength(4)
+  const allPacked = () => expect.poll(packsLater).toHaveLength(4)
   await allPacked()
   const dispose = async () => {
     await log.close()
@@ -86,18 +86,18 @@ it('a program that only reads does not give packs to a log with merges', async (
     clock.advance(60_000)
     return log.status().features
   }
-  await expect.poll(() => featuresLater(merging), { timeout: 30_000 }).toContain('merges')
+  await expect.poll(() => featuresLater(merging)).toContain('merges')
   await merging.close()
 
   await using log = await open()
   using noteMerged = vi.spyOn(Packs.prototype, 'noteMerged')
   const stepsLater = () => featuresLater(log) && noteMerged.mock.calls.length
-  await expect.poll(stepsLater, { timeout: 30_000 }).toBeGreaterThan(0)
+  await expect.poll(stepsLater).toBeGreaterThan(0)
   // These remove nothing, but take turns with the steps that make packs.
   for (let turn = 0; turn < 5; turn++) await log.trim('end', { before: 1 })
   expect(log.status().features).not.toContain('packs')
   for (const payload of texts) await log.append('end', payload)
-  await expect.poll(() => featuresLater(log), { timeout: 30_000 }).toContain('packs')
+  await expect.poll(() => featuresLater(log)).toContain('packs')
 })
 
 it('a redaction erases the pack from the files, and the log makes another', async () => {

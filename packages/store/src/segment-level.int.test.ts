@@ -4,7 +4,7 @@ import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { failuresOf } from '../tests-support/abstract-level-suite.js'
 import { SegmentLevel } from './index.js'
 
-describe("abstract-level's suite passes", { timeout: 120_000 }, () => {
+describe("abstract-level's suite passes", () => {
   it.each([
     ['with small values in LevelDB', 1024],
     ['with every value in a segment', 0],

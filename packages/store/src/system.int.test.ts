@@ -151,6 +151,6 @@ it('near the reserve, keeps freeing the copies of small values before their segm
     await level.batch(
       'abcdefgh'.split('').map((key) => ({ type: 'put', key, value: key.repeat(90) })),
     )
-    await expect.poll(() => level.space!.bytes, { timeout: 20_000 }).toBe(0)
+    await expect.poll(() => level.space!.bytes).toBe(0)
   }
 })

@@ -77,7 +77,7 @@ it('a leader that is slow keeps its callers, as long as nobody else leads', asyn
   hangs = true
   const described = client.describe('t').catch((error: unknown) => error)
   // By now, the client has asked the other members, and each answers that it leads itself.
-  await expect.poll(() => asked, { timeout: 20_000 }).toBeGreaterThan(1)
+  await expect.poll(() => asked).toBeGreaterThan(1)
   expect(losses).toBe(0)
   leads = [false, true]
   expect(await described).toMatchObject({ code: 'GOETHE_TOPIC_NOT_FOUND' })

@@ -29,9 +29,9 @@ test('the wait for an erasure covers the files of all members, while appends go 
   await log.deleteTopic('others')
   const pending = () =>
     [...cluster.stores.values()].map((store) => store.log.status().pendingErasures)
-  await expect.poll(pending, { timeout: 30_000 }).toEqual([0, 0])
+  await expect.poll(pending).toEqual([0, 0])
   expect(await pollErasure(log, 0n)).toMatchObject({ erased: false })
-}, 90_000)
+})
 
 test('the wait lasts while a member keeps damaged files', async () => {
   await using cluster = await ClusteredStores.start()
@@ -45,11 +45,11 @@ test('the wait lasts while a member keeps damaged files', async () => {
   await log.deleteTopic('diary')
   for (const { log: own } of cluster.stores.values()) {
     const pending = () => own.confirm().then(() => own.status().pendingErasures)
-    await expect.poll(pending, { timeout: 60_000 }).toBe(0)
+    await expect.poll(pending).toBe(0)
   }
   expect(filesWith(cluster.path, 'Gretchen')).not.toEqual([])
   expect(await pollErasure(log, 0n)).toMatchObject({ erased: false })
   removal.mockRestore()
   await log.waitForErasure()
   expect(filesWith(cluster.path, 'Gretchen')).toEqual([])
-}, 90_000)
+})

@@ -30,5 +30,5 @@ describe('an operator', () => {
     expect(operations.status().summary.at(-1)).toContain('goethe cluster min-in-sync 2')
     await operations.setMinInSync(1)
     expect(operations.status()).toMatchObject({ minInSync: 1, inSync: { length: 3 } })
-  }, 60_000)
+  })
 })

@@ -204,4 +204,4 @@ test('a leader closes although a write waits for followers that are gone', async
   await cluster.close(leader)
   // On a slow machine the leader misses its followers first, and refuses the append.
   expect(['GOETHE_OUTCOME_UNKNOWN', 'GOETHE_UNAVAILABLE']).toContain(await failure)
-}, 60_000)
+})

@@ -15,35 +15,31 @@ const cases = Array.from({ length: seeds }, (_, index) => index + 1).flatMap((se
   ['ClassicLevel', seed] as const,
 ])
 
-it.each(cases)(
-  'a repair reports all that damage costs: %s, seed %i',
-  { timeout: 120_000 },
-  async (kind, seed) => {
-    await using folder = await tempFolder()
-    await writeSample(folder.path, kind, seed)
-    const random = randomOf(seed)
-    const copy = (of: string, name: string): string => {
-      cpSync(join(folder.path, of), join(folder.path, name), { recursive: true })
-      return join(folder.path, name)
+it.each(cases)('a repair reports all that damage costs: %s, seed %i', async (kind, seed) => {
+  await using folder = await tempFolder()
+  await writeSample(folder.path, kind, seed)
+  const random = randomOf(seed)
+  const copy = (of: string, name: string): string => {
+    cpSync(join(folder.path, of), join(folder.path, name), { recursive: true })
+    return join(folder.path, name)
+  }
+  const before = await contentOf(copy('closed', 'whole'), kind)
+  for (let round = 0; round <= faults; round++) {
+    const state = pick(random, ['closed', 'crashed'])
+    const directory = copy(state, `damaged-${round}`)
+    const fault = round === 0 ? 'no fault' : damage(directory, random)
+    const to = `${directory}-new`
+    const report = await repairLog(directory, { to })
+    const after = await contentOf(to, kind)
+    try {
+      compare(before, after, report)
+    } catch (cause) {
+      throw new Error(`${state}, ${fault}: ${JSON.stringify(report)}`, { cause })
     }
-    const before = await contentOf(copy('closed', 'whole'), kind)
-    for (let round = 0; round <= faults; round++) {
-      const state = pick(random, ['closed', 'crashed'])
-      const directory = copy(state, `damaged-${round}`)
-      const fault = round === 0 ? 'no fault' : damage(directory, random)
-      const to = `${directory}-new`
-      const report = await repairLog(directory, { to })
-      const after = await contentOf(to, kind)
-      try {
-        compare(before, after, report)
-      } catch (cause) {
-        throw new Error(`${state}, ${fault}: ${JSON.stringify(report)}`, { cause })
-      }
-      const { lost, unknown, damage: files, changes } = report
-      expect(round === 0 ? [...lost, ...unknown, ...files, ...changes] : []).toEqual([])
-    }
-  },
-)
+    const { lost, unknown, damage: files, changes } = report
+    expect(round === 0 ? [...lost, ...unknown, ...files, ...changes] : []).toEqual([])
+  }
+})
 
 function damage(directory: string, random: () => number): string {
   const names = filesIn(directory).filter((name) => readFileSync(join(directory, name)).length > 1)

@@ -87,7 +87,7 @@ describe('lost events', () => {
     expect(await log.append('orders', 'Stella')).toMatchObject({ firstSequence: 4 })
   })
 
-  it('of a merged block get ids between those of other topics', { timeout: 60_000 }, async () => {
+  it('of a merged block get ids between those of other topics', async () => {
     await write(async (log, database) => {
       const merged = new Promise<void>((resolve) => {
         database.on('write', (operations: { type: string }[]) => {

@@ -137,7 +137,7 @@ it.for(['is quiet', 'closes'])('frees the copies of small values if the store %s
   for (let at = 0; at < 5; at++) await level.put(`small ${at}`, 'x'.repeat(900_000))
   const bytes = () => level.space!.bytes
   if (then === 'closes') await level.close().then(() => level.open())
-  await expect.poll(bytes, { timeout: 30_000 }).toBeLessThan(6_001_000)
+  await expect.poll(bytes).toBeLessThan(6_001_000)
   const values = await level.getMany(['large', 'small 4'])
   expect(values.map((value) => value?.length)).toEqual([6_000_000, 900_000])
 })
