@@ -70,11 +70,18 @@ export async function errorOfAnswer(url: string, response: Response): Promise<Go
   if (response.status === 413) {
     return new GoetheError('GOETHE_EVENT_TOO_LARGE', `${message}: a proxy may allow less`)
   }
-  // A proxy answers so while it does not reach the server, or has lost it.
-  if (response.status < 500) return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
+  if (!isPassingStatus(response.status)) return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
   const error = new GoetheError('GOETHE_UNAVAILABLE', message)
   unanswered.add(error)
   return error
+}
+
+/**
+ * A proxy answers from 500 on while it does not reach the server, and 429 for too many requests. Node.js ends a
+ * connection that was never used with 408, perhaps just as a request goes out on it.
+ */
+function isPassingStatus(status: number): boolean {
+  return status >= 500 || status === 408 || status === 429
 }
 
 /** Creates the error that a server describes. */

@@ -84,6 +84,12 @@ describe('appends', () => {
     expect(await textsOf('t')).toEqual(['0', '1', '2', '3', '4', '5'])
   })
 
+  test.each([408, 429, 502])('are repeated after a bare status %i', async (status) => {
+    const send = vi.fn<typeof fetch>(fetch).mockResolvedValueOnce(new Response(null, { status }))
+    await client({ fetch: send, random: () => 0 }).append('t', '1')
+    expect(await textsOf('t')).toEqual(['1'])
+  })
+
   test('say that their outcome is unknown if they may not be repeated', async () => {
     const own = client({ idempotent: false })
     await own.append('t', '0')
