@@ -135,8 +135,12 @@ export class Removals {
     const { count } = await world.end(span, world.log.redact(topics, options))
     round.judges.push(() => {
       if (round.callers > 1 || round.hasFault) return
+      // A dead letter of a redacted event has the text of its error, which the call removes.
+      const hasError = ({ origin, redacted, stored }: StoredEvent): boolean =>
+        mayBeBefore(redacted, stored) && origin?.event.isOf({ topics, match }, true) === true
       const own = history.events.filter(
-        ({ redacted, removed }) => overlap(redacted, span) && !isBefore(removed, span),
+        (event) =>
+          (overlap(event.redacted, span) || hasError(event)) && !isBefore(event.removed, span),
       )
       // A dead letter of this round may have come after the call, or without its content.
       const certain = own.filter(
