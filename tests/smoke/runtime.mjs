@@ -21,7 +21,7 @@ console.log('done')
  * Appends, queries, decides, follows and consumes in a new topic. Then closes the log.
  *
  * @param {string} name
- * @param {import('goethe/core').EventLogApi | ReturnType<typeof connectOverHttp>} log
+ * @param {import('goethe/core').BasicLogApi} log
  */
 async function use(name, log) {
   const topic = `orders-${crypto.randomUUID()}`
