@@ -24,6 +24,12 @@ const pageBytes = 64 * 1024
 /** Reads of one stream that run at the same time; it limits the memory for their pages. */
 const pagesAtATime = 64
 
+/**
+ * After so many reads of a message, the stream sends their pages before it begins others. The client then works
+ * on those while the server reads on.
+ */
+const pagesPerTurn = 25
+
 /** About what the id and the sequence of a loaded event take. */
 const bytesPerEvent = 12
 
@@ -46,7 +52,8 @@ export async function readPages(call: StreamCall, stream: PageStream): Promise<v
     signal,
     admitWhileOpen(call, stream),
   )) {
-    for (const request of pages) {
+    for (const [index, request] of pages.entries()) {
+      if (index > 0 && index % pagesPerTurn === 0) await afterSending()
       running++
       void answer(request)
       while (running >= pagesAtATime && !signal.aborted) {
@@ -61,6 +68,12 @@ export async function readPages(call: StreamCall, stream: PageStream): Promise<v
       wake = resolve
     })
   }
+}
+
+/** Ready pages are written in the next turn, and HTTP/2 sends them in the one after. */
+async function afterSending(): Promise<void> {
+  await nextTurn()
+  await nextTurn()
 }
 
 async function pageOf(call: StreamCall, request: messages.PageRequest): Promise<ReadPage> {
