@@ -1,6 +1,7 @@
 import { installDebian } from '../src/install-debian'
 import { buildSqlite, installPeers } from '../src/install-peers'
 import type { Suite } from '../src/suite'
+import { emmettSqlite } from './contestants/emmett'
 import { postgreSqlVersion } from './postgresql-server'
 import { scenarios } from './scenarios/all'
 
@@ -9,9 +10,10 @@ export const eventsSuite: Suite = {
   name: 'events',
   description: 'Measures types, tags and commands against Emmett and an events table.',
   scenarios,
-  async prepare(report) {
+  async prepare(report, selected) {
     const versions = await installPeers(report)
-    await buildSqlite('sqlite3', report)
+    const names = selected.flatMap(({ contestants }) => contestants.map(({ name }) => name))
+    if (names.includes(emmettSqlite.name)) await buildSqlite('sqlite3', report)
     return { ...versions, postgresql: await preparePostgreSql(report) }
   },
   results: { json: 'events.json', chart: 'events.svg' },

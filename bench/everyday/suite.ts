@@ -14,6 +14,6 @@ export const everydaySuite: Suite = {
     taggedAppendScenario('fsync'),
     servedAppendScenario,
   ],
-  prepare: (report) => embeddedSuite.prepare(report),
+  prepare: (report, selected) => embeddedSuite.prepare(report, selected),
   results: { json: 'everyday.json', chart: 'everyday.svg' },
 }

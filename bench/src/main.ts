@@ -29,7 +29,7 @@ function list({ scenarios }: Suite) {
 
 async function bench(options: Arguments) {
   const { suite, selected, parent, quick, rounds, earlier, cpuProfiles } = options
-  const versions = await suite.prepare(print)
+  const versions = await suite.prepare(print, selected)
   const { cpu, cores, memoryGiB, system, node } = machine()
   print(`${cpu}, ${cores} cores, ${memoryGiB} GiB, ${system}, Node ${node}`)
   if (isBusy()) print('Other programs use this machine, so the results are unreliable')

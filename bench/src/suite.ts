@@ -12,7 +12,10 @@ export interface Suite {
    * Installs the other stores or servers, and resolves with their versions. Reports the ones that
    * could not be installed. The benchmark then runs without them.
    */
-  prepare(report: (line: string) => void): Promise<Record<string, string>>
+  prepare(
+    report: (line: string) => void,
+    selected: readonly Scenario[],
+  ): Promise<Record<string, string>>
   /** File names in bench/results: JSON for programs, and a chart for people. */
   results: { json: string; chart: string }
 }

@@ -6,7 +6,10 @@ import type { StreamCall } from './grpc-stream.js'
 import { readPages } from './page-service.js'
 
 /** Sends one request, whose reads wait for `onRead` and no turn. Resolves with the pages of each answer. */
-async function answersTo(count: number, onRead?: () => Promise<void>): Promise<(readonly ReadPage[])[]> {
+async function answersTo(
+  count: number,
+  onRead?: () => Promise<void>,
+): Promise<(readonly ReadPage[])[]> {
   const answers: (readonly ReadPage[])[] = []
   const stream = new Duplex({
     objectMode: true,
