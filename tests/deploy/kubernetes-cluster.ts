@@ -26,6 +26,9 @@ import { type Role, rulesFor } from './role.js'
 const manifests = fileURLToPath(new URL('../../deploy/kubernetes/', import.meta.url))
 const namespace = 'weimar'
 
+/** An election takes seconds, and each question takes time from the members. */
+const pollMs = 100
+
 export const role = parse(readFileSync(join(manifests, 'base/role.yaml'), 'utf8')) as Role
 
 /** The parts of the Lease that the tests use. */
@@ -151,7 +154,8 @@ export class KubernetesCluster implements AsyncDisposable {
       ['--cluster-member', name, '--cluster-address', `127.0.0.1:${grpcPort}`],
       ['--cluster-peer-host', '127.0.0.1', '--cluster-peer-port', String(peerPort)],
     ].flat()
-    this.#servers.set(name, await startServerProcess({ data, grpcPort, httpPort, args }))
+    const server = await startServerProcess({ from: 'goethe', data, grpcPort, httpPort, args })
+    this.#servers.set(name, server)
   }
 
   /** Ends a pod: SIGTERM as Kubernetes does, and SIGKILL as in a crash. */
@@ -184,7 +188,7 @@ export class KubernetesCluster implements AsyncDisposable {
       for (const name of this.#servers.keys()) {
         if (name !== except && (await this.state(name)) === 'open') return name
       }
-      await pause(20)
+      await pause(pollMs)
     }
   }
 
@@ -201,18 +205,18 @@ export class KubernetesCluster implements AsyncDisposable {
     for (;;) {
       const reasons = (await this.#readiness(name)).reasons.join(' ')
       if (text === undefined ? reasons === '' : reasons.includes(text)) return
-      await pause(20)
+      await pause(pollMs)
     }
   }
 
   /** Resolves once the readiness probe of a pod succeeds. */
   async isReady(name: string): Promise<void> {
-    while (!(await this.#readiness(name)).ready) await pause(20)
+    while (!(await this.#readiness(name)).ready) await pause(pollMs)
   }
 
   /** Resolves once a member follows in sync. */
   readonly follows = async (name: string): Promise<void> => {
-    while ((await this.state(name)) !== 'following') await pause(20)
+    while ((await this.state(name)) !== 'following') await pause(pollMs)
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -16,7 +16,7 @@ describe('three members in Kubernetes', { timeout }, () => {
     const { api } = cluster
     const leader = await cluster.leader()
     await using log = cluster.connect()
-    const appends = new SteadyAppends(log, topic, 5, 10)
+    const appends = new SteadyAppends(log, topic, 5, 100)
     const { renewTime, leaseDurationSeconds } = cluster.lease.spec
     api.refusesWith = 503
     // Each member sends about two requests a second.

@@ -123,9 +123,10 @@ export class ApiConnection {
         handler.onFailure(error, wasSent)
       },
     }
-    // Loads undici only now: it takes a tenth of a second, and most servers do not need it.
+    // Loads undici only now: it takes a tenth of a second, and most servers do not need it. It is
+    // CommonJS, so a bundle gives it only a default export.
     Promise.all([this.#credentials.get(), import('undici')]).then(
-      ([credentials, undici]) => {
+      ([credentials, { default: undici }]) => {
         if (ended === undefined) breakOffExchange = this.#send(undici, request, credentials, over)
       },
       (error: Error) => {
