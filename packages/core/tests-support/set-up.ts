@@ -1,5 +1,6 @@
 /** Runs before each test file. */
 import fc from 'fast-check'
+import './equal-bytes.js'
 import { firstSeed } from './seeds.js'
 
 fc.configureGlobal({ seed: firstSeed() })
