@@ -30,7 +30,11 @@ describe.skipIf(!hasChromium)('the console', () => {
     server = await startServerProcess({ args: ['--disk-reserve-bytes', '0'] })
     log = connect(server.address)
     const file = join(folder, 'commits.ndjson')
-    await writeFile(file, commitLines(Infinity).join('\n'))
+    // The tests read one topic, and only list the others.
+    const lines = commitLines(Infinity).filter(
+      (line, at) => at % 20 === 0 || line.includes('"google/leveldb"'),
+    )
+    await writeFile(file, lines.join('\n'))
     const fields = ['--topic-field', 'source', '--time-field', 'time', '--type-field', 'type']
     const imported = startGoethe(['import', file, ...fields], { GOETHE_SERVER: server.address })
     expect(await resultOf(imported)).toMatchObject({ code: 0 })
@@ -240,7 +244,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     for (const place of ['topics', 'topics/google%2Fleveldb', 'events', 'consumers', 'cluster']) {
       await open(place)
       await page.locator('main table tbody tr, main .empty').first().waitFor()
-      await page.evaluate(axe.source)
+      if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source)
       const { violations } = await page.evaluate<axe.AxeResults>('axe.run()')
       const serious = violations.filter(({ impact }) => ['serious', 'critical'].includes(impact!))
       const found = serious.map(({ id, nodes }) => [id, nodes[0]!.html])
