@@ -10,7 +10,9 @@ import { filesIn } from './scripts/unless-done.mjs'
 
 // Marks of test files, the longest first: a long one begun last would leave the other cores idle.
 const longest = [
+  '/browser/conformance.',
   '/web-client.e2e.',
+  '/model.e2e.',
   '/real-data.',
   '/kubernetes-cluster.',
   '/console.e2e.',
@@ -85,8 +87,8 @@ export default defineConfig({
         },
       },
     ],
-    // Many tests wait for a server, and would leave a core idle.
-    maxWorkers: availableParallelism() + 2,
+    // Many tests wait for a server, a browser or an election, and would leave a core idle.
+    maxWorkers: availableParallelism() + 3,
     setupFiles: ['packages/core/tests-support/set-up.ts'],
     passWithNoTests: false,
     // Loading what is tested anew for each file took half as long as the tests themselves.

@@ -1,7 +1,7 @@
 // `npm test`: runs the checks that must pass before a change is merged.
 //
 //     npm test                              most of them, in a few minutes
-//     CI=true npm test                      all of them
+//     CI=true npm test                      all of them, except the steps with a job of their own
 //     npm test -- --only types,lint         only these steps
 //     npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
 import './check-node.mjs'
@@ -68,20 +68,21 @@ const onOtherNode = [
 
 /**
  * The steps. A step with `leftToCi`, which describes it, runs only in CI or if `--only` names it. A
+ * step with `ownJob` runs only if `--only` names it, as its job in .github/workflows/test.yml does. A
  * step with `onSources` needs no built packages.
  *
  * Steps with `beside` run first, at the same time: each mostly uses one core, and needs nothing but
  * the built packages. The longest come first, so that no core is idle at the end. The other steps
  * run in this order.
  *
- * @type {Record<string, { title: string, work: () => Promise<string>, beside?: boolean, loud?: boolean, leftToCi?: string, onSources?: boolean }>}
+ * @type {Record<string, { title: string, work: () => Promise<string>, beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, onSources?: boolean }>}
  */
 const checks = {
   packages: {
     title: 'Packing the packages and using them in another project',
     work: checkPackages,
     beside: true,
-    leftToCi: 'the packed packages',
+    ownJob: true,
   },
   'git-install': {
     title: 'Installing the repository from its git URL',
@@ -138,11 +139,21 @@ const checks = {
     work: async () => test(undefined, isCi ? [] : quickTests, seeds),
     loud: true,
   },
+  browser: {
+    title: 'Running all conformance cases in Chromium',
+    work: async () => {
+      await findDebian('chromium')
+      const files = ['tests/browser/conformance.e2e', 'tests/browser/web-client.e2e']
+      return test(undefined, files, { GOETHE_TEST_BROWSER_CASES: 'all' })
+    },
+    loud: true,
+    ownJob: true,
+  },
   'other-node': {
     title: `Testing on Node ${otherMajor}`,
     work: async () => test(await otherNode(), onOtherNode, {}),
     loud: true,
-    leftToCi: `the tests on Node ${otherMajor}`,
+    ownJob: true,
   },
 }
 
@@ -180,7 +191,8 @@ function readArguments(args) {
   const at = args.indexOf('--only')
   if (at === -1 && args.length > 0) return { chosen: ['tests'], filters: args }
   if (at === -1) {
-    return { chosen: names.filter((name) => isCi || !checks[name]?.leftToCi), filters: args }
+    const usual = names.filter((name) => !checks[name]?.ownJob)
+    return { chosen: usual.filter((name) => isCi || !checks[name]?.leftToCi), filters: args }
   }
   const chosen = (args[at + 1] ?? '').split(',')
   const unknown = chosen.filter((name) => !names.includes(name))
@@ -239,6 +251,12 @@ function summarize() {
   )
   if (bad.length > 0) console.log(`\nFailed or skipped: ${bad.map(({ name }) => name).join(', ')}`)
   for (const failure of failures) console.log(`  ${failure}`)
+  if (process.argv.length === 2) {
+    const jobs = Object.keys(checks).filter((name) => checks[name]?.ownJob)
+    console.log(
+      `\nNot run, because they have jobs of their own: npm test -- --only ${jobs.join(',')}`,
+    )
+  }
   console.log(`\n${describeCounts(total)}`)
   if (!isCi && process.argv.length === 2) {
     const left = Object.values(checks).flatMap(({ leftToCi }) => leftToCi ?? [])

@@ -10,7 +10,7 @@ permissions:
   contents: read
 
 jobs:
-  # Everything that `npm test` knows.
+  # `CI=true npm test`, on the oldest supported Node.js.
   linux:
     runs-on: ubuntu-latest
     # The tests install Debian packages, and the nemesis makes networks, disks and clocks of its own.
@@ -23,6 +23,23 @@ jobs:
       # git refuses a checkout that belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npm test
+        env:
+          CI: 'true'
+
+  # The steps that `npm test` runs only if it is asked to.
+  own-jobs:
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [packages, browser, other-node]
+    runs-on: ubuntu-latest
+    container:
+      image: node:20-bookworm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: npm test -- --only ${{ matrix.step }}
         env:
           CI: 'true'
 

@@ -3,6 +3,9 @@ import { text } from 'node:stream/consumers'
 import { type Browser, chromium } from 'playwright-core'
 import { PageServer, bundle, chromiumOptions } from './chromium'
 
+/** The step `browser` of `npm test` runs whole suites. Other runs take a part of each. */
+export const runsAllCases = process.env['GOETHE_TEST_BROWSER_CASES'] === 'all'
+
 /** Functions that the page calls with `callNode`. Their results travel as JSON. */
 type NodeFunctions = Record<string, (argument: string) => Promise<unknown>>
 

@@ -6,21 +6,25 @@ import { gzipSync } from 'node:zlib'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { type Server, defaultConfig, startServer } from '@goethe/server'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { withoutHeavyCases } from '../../packages/core/tests-support/heavy-cases'
+import { withoutHeavyCases, withoutLongCases } from '../../packages/core/tests-support/heavy-cases'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder'
 import { hasChromium } from './chromium'
-import { SuitePage } from './suite-page'
+import { SuitePage, runsAllCases } from './suite-page'
 
 // Collected here only for the titles. The page collects the same tests and runs them.
 const collected = collectTests()
 eventLogConformance({
   ...collected,
-  it: withoutHeavyCases(collected.it),
+  it: (runsAllCases ? withoutHeavyCases : withoutLongCases)(collected.it),
   name: 'a log over HTTP',
   traits: ['reopen'],
   lacks: ['verify', 'transfer'],
   open: () => Promise.reject(new Error('the tests run in the page')),
 })
+
+// The same client passes all cases in Node.js, so two cases of each group run here.
+const groups = collected.tests.map(({ title }) => title.slice(0, title.lastIndexOf(' > ')))
+const cases = collected.tests.filter((_, at) => runsAllCases || groups[at] !== groups[at - 2])
 
 test('a page can load the client as it is, in at most 25 kB', async () => {
   const path = createRequire(import.meta.url).resolve('@goethe/client/web')
@@ -49,7 +53,7 @@ describe.skipIf(!hasChromium)('in a browser', () => {
     await Promise.all([...servers.values()].map((server) => server.stop({ deadlineMs: 0 })))
   })
 
-  for (const { title } of collected.tests) {
+  for (const { title } of cases) {
     test(`${title}`, async () => {
       const problem = await page.run(title)
       expect.assert(problem === undefined, problem)

@@ -4,7 +4,7 @@ import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { storeConformance } from '@goethe/core/conformance'
 import type { Database } from '@goethe/core'
-import { withoutHeavyCases } from '../../core/tests-support/heavy-cases.js'
+import { withoutLongCases } from '../../core/tests-support/heavy-cases.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { failuresOf } from '../../store/tests-support/abstract-level-suite.js'
 import { LoneLevel, LoneMember } from '../tests-support/lone-member.js'
@@ -50,7 +50,7 @@ storeConformance({
 storeConformance({
   name: 'a replicated level over classic-level',
   describe,
-  it: withoutHeavyCases(it),
+  it: withoutLongCases(it),
   store: async () => {
     const folder = await tempFolder()
     const disk = new MemoryDisk()

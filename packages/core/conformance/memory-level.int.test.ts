@@ -1,14 +1,14 @@
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { EventLog } from '../src/event-log.js'
-import { withoutHeavyCases } from '../tests-support/heavy-cases.js'
+import { withoutLongCases } from '../tests-support/heavy-cases.js'
 import { storeConformance } from './index.js'
 
 for (const storeEncoding of ['buffer', 'view'] as const) {
   storeConformance({
     name: `memory-level that stores ${storeEncoding}`,
     describe,
-    it: storeEncoding === 'view' ? it : withoutHeavyCases(it),
+    it: storeEncoding === 'view' ? it : withoutLongCases(it),
     store: () => ({ database: new MemoryLevel({ storeEncoding }) }),
   })
 }
@@ -21,7 +21,7 @@ it('memory-level that stores utf8 is GOETHE_INVALID_STORE', async () => {
 storeConformance({
   name: 'a sublevel of memory-level',
   describe,
-  it: withoutHeavyCases(it),
+  it: withoutLongCases(it),
   store: () => {
     const root = new MemoryLevel({ valueEncoding: 'json' })
     return { database: root.sublevel('log', { valueEncoding: 'json' }), remove: () => root.close() }
@@ -31,7 +31,7 @@ storeConformance({
 storeConformance({
   name: 'a sublevel of a sublevel of memory-level',
   describe,
-  it: withoutHeavyCases(it),
+  it: withoutLongCases(it),
   store: () => {
     const root = new MemoryLevel()
     return {
