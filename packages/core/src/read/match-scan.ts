@@ -12,7 +12,7 @@ import type { TopicFilter } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
 import { labelledBlocks } from './labelled-blocks.js'
-import type { BlockScan } from './topic-scan.js'
+import { type BlockScan, firstKeptId } from './topic-scan.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
 import { commitStart } from '../store/commit-blocks.js'
 import { type GoetheError, damagedRangeOf } from '../errors.js'
@@ -133,10 +133,11 @@ export class MatchScan implements BlockScan {
         break
       }
       const { topic } = range.block
-      const { trimmed } = states.peek(topic) ?? (await states.load(topic))
-      ranges.push(
-        trimmed.id < range.block.firstId ? range : range.within(trimmed.id + 1n, beyondAllIds),
-      )
+      const state = states.peek(topic) ?? (await states.load(topic))
+      // The topic was deleted meanwhile, so nothing tells which of these events were trimmed.
+      if (state.record === undefined) continue
+      const firstId = firstKeptId(state)
+      ranges.push(firstId <= range.block.firstId ? range : range.within(firstId, beyondAllIds))
     }
     return ranges
   }

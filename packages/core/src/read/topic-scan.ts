@@ -125,6 +125,8 @@ export class ReverseTopicScan implements BlockScan {
   readonly #state: TopicState
   readonly #lastId: bigint
   readonly #size: Omit<TopicScanOptions, 'before'>
+  /** The state forgets its trim when the topic is deleted, but the scan may still see the blocks. */
+  #trimmedId: bigint
   #scan: StoreScan | undefined
   /** The block that was read last. */
   #after: Block | undefined
@@ -140,6 +142,7 @@ export class ReverseTopicScan implements BlockScan {
     this.#store = store
     this.#state = state
     this.#lastId = lastId
+    this.#trimmedId = state.trimmed.id
   }
 
   async next(): Promise<BlockRange[]> {
@@ -167,8 +170,9 @@ export class ReverseTopicScan implements BlockScan {
           if (this.#damage !== undefined) break
         }
         this.#after = block
-        const { id: trimmedId } = this.#state.trimmed
-        const range = BlockRange.between(block, trimmedId + 1n, this.#lastId)
+        const { trimmed } = this.#state
+        if (trimmed.id > this.#trimmedId) this.#trimmedId = trimmed.id
+        const range = BlockRange.between(block, this.#trimmedId + 1n, this.#lastId)
         if (range.count > 0) ranges.push(range)
       }
     }
