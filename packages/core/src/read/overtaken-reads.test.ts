@@ -1,10 +1,12 @@
-/** A block may begin with trimmed events. Only the topic's record tells, and a deletion removes it. */
+/** Reads in which the topic changes between two of their steps. */
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, it, vi } from 'vitest'
-import { FaultyLevel } from '../../tests-support/faulty-level.js'
-import { EventLog, type ReadOptions } from '../index.js'
+import { FaultyLevel, holdNextWrite } from '../../tests-support/faulty-level.js'
+import { EventLog, type LogEvent, type ReadOptions } from '../index.js'
 import { shortTopicEventsMax } from '../limits.js'
+import { manualClock } from '../testing.js'
 
+// A block may begin with trimmed events. Only the topic's record tells, and a deletion removes it.
 describe.each(['deleted', 'deleted and made anew'])('a topic that is %s during a read', (fate) => {
   it.for<[string, ReadOptions]>([
     ['*', { match: { types: ['Old'] } }],
@@ -39,4 +41,34 @@ describe.each(['deleted', 'deleted and made anew'])('a topic that is %s during a
     expect(deletions).toBeGreaterThan(0)
     expect(events.filter(({ type, sequence }) => type === 'Old' && sequence < 3)).toEqual([])
   })
+})
+
+type Find = (log: EventLog, topic: string) => Promise<LogEvent | undefined>
+
+const lastOf: Find = async (log, topic) =>
+  (await log.read(topic, { from: 9, reverse: true }).toArray())[0]
+
+it.for<[string, Find, (number | undefined)[]]>([
+  ['the next event', (log, topic) => log.seek(topic, 9), [undefined]],
+  ['the previous event', (log, topic) => log.seek(topic, 9, { nearest: 'previous' }), [1, 3]],
+  ['a reverse read', lastOf, [1, 3]],
+])('%s from a sequence behind the end is never within an append', async ([, find, right]) => {
+  const level = new FaultyLevel(new MemoryLevel())
+  await using log = await EventLog.open(level, { clock: manualClock() })
+  const after = async (microtasks: number): Promise<void> => {
+    for (let left = microtasks; left > 0; left--) await Promise.resolve()
+  }
+  const found = new Set<number | undefined>()
+  // Each search begins a microtask later, so the append ends at each of its steps.
+  for (let delay = 0; delay < 200; delay++) {
+    const topic = `order-${delay}`
+    await log.append(topic, 'one')
+    const write = holdNextWrite(level)
+    const appending = log.append(topic, ['two', 'three'])
+    await write.held
+    const finding = after(delay).then(() => find(log, topic))
+    await Promise.all([finding, after(80).then(write.release), appending])
+    found.add((await finding)?.sequence)
+  }
+  expect([...found]).toEqual(right)
 })

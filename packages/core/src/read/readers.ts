@@ -207,10 +207,13 @@ export class Readers {
     await this.#checkUnit(from)
     if (from.type === 'end') return this.#last(topic)
     const state = await this.#context.states.load(topic)
+    const isAhead = from.type === 'sequence' && from.sequence > state.lastSequence
     const id = await (from.type === 'sequence'
       ? this.#find(state, from.sequence)
       : this.#firstId(state, from))
     if (typeof id !== 'bigint') return id
+    // An event that has got this id meanwhile has another sequence.
+    if (isAhead) return nearest === 'next' ? undefined : this.#previous(state, id - 1n)
     if (nearest === 'next') return this.#next(state, id)
     if (nearest === 'previous') return this.#previous(state, id)
     const [next, previous] = [await this.#next(state, id), await this.#previous(state, id)]
@@ -404,8 +407,11 @@ export class Readers {
         return this.#context.lastId() + 1n
       case 'id':
         return position.id
-      case 'sequence':
-        return idOf(await this.#find(state, position.sequence))
+      case 'sequence': {
+        // The id behind the end may go to the first event of an append meanwhile.
+        const back = reverse && position.sequence > state.lastSequence ? 1n : 0n
+        return idOf(await this.#find(state, position.sequence)) - back
+      }
       case 'cursor': {
         const record = await this.#context.cursors.read(state.topic, position.consumer)
         // A forward read gets the events that are not handled yet, a reverse read those that are.
