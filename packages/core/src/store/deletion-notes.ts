@@ -5,10 +5,22 @@
 import { isOwnTopic } from '../format/own-records.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import { deletionNoteMs, expiredNotesPerDeletion } from '../limits.js'
-import { bytesOfText, textOfBytes } from '../text/utf8.js'
-import { compareBytes, within } from './keyspace.js'
+import { bytesOfText } from '../text/utf8.js'
+import { type KeyRange, compareBytes, within } from './keyspace.js'
 import type { Store, StoreOperation } from './store.js'
+import type { StoreEntry } from './store-scan.js'
 import { decoded } from './stored-entry.js'
+
+interface Deletion {
+  readonly topic: string
+  /** The last event of the topic. */
+  readonly lastId: bigint
+  /** The last id of the log at the deletion. */
+  readonly atId: bigint
+}
+
+const keyStart = 'deleted:'
+const idDigits = 20
 
 /** Notes a deletion, and drops some old notes. `atId` is the last id of the log. */
 export async function noteDeletion(
@@ -18,8 +30,7 @@ export async function noteDeletion(
 ): Promise<StoreOperation[]> {
   // Of two deletions at once, the second finds no events. Its note would replace the true one.
   if (lastId === 0n || isOwnTopic(topic)) return []
-  const value = new RecordWriter().id(lastId).seal()
-  const operations: StoreOperation[] = [{ type: 'put', key: noteKey(store, atId, topic), value }]
+  const operations = [noteOf(store, { topic, lastId, atId })]
   const expiredId = atId - BigInt(deletionNoteMs) * 1_000_000n
   if (expiredId <= 0n) return operations
   const expired = { gte: noteKey(store, 0n), lt: noteKey(store, expiredId) }
@@ -37,23 +48,38 @@ export async function deletedTopics(
   after: string | undefined,
   limit: number,
 ): Promise<string[]> {
-  const gte = noteKey(store, id)
-  const { lt } = within(store.keyspaces.meta.key('deleted:'))
   let names = new Set<string>()
   const page = (): string[] => [...names].toSorted(compareNames).slice(0, limit)
-  for await (const [key, value] of store.scan({ gte, lt })) {
-    const topic = textOfBytes(key, gte.length, key.length)
-    if (!topic.startsWith(prefix) || compareNames(topic, after ?? '') <= 0) continue
-    const lastId = decoded(() => new RecordReader(value).id())
-    // A damaged note may be about any event before the deletion.
-    if (lastId instanceof Error || lastId > id) names.add(topic)
+  for await (const note of store.scan(deletionNotesFrom(store, id))) {
+    const { topic, lastId } = deletionOf(store, note)
+    if (lastId > id && topic.startsWith(prefix) && compareNames(topic, after ?? '') > 0)
+      names.add(topic)
     if (names.size === 2 * limit) names = new Set(page())
   }
   return page()
 }
 
+/** The notes since the log has had this last id. */
+export function deletionNotesFrom(store: Store, atId: bigint): KeyRange {
+  return { gte: noteKey(store, atId), lt: within(store.keyspaces.meta.key(keyStart)).lt }
+}
+
+export function noteOf(store: Store, { topic, lastId, atId }: Deletion): StoreOperation {
+  const value = new RecordWriter().id(lastId).seal()
+  return { type: 'put', key: noteKey(store, atId, topic), value }
+}
+
+export function deletionOf({ keyspaces }: Store, [key, value]: StoreEntry): Deletion {
+  const name = keyspaces.meta.text(key).slice(keyStart.length)
+  const digits = name.slice(0, idDigits)
+  const atId = /^\d+$/.test(digits) ? BigInt(digits) : 0n
+  const lastId = decoded(() => new RecordReader(value).id())
+  // A damaged note may be about any event before the deletion.
+  return { topic: name.slice(idDigits + 1), lastId: lastId instanceof Error ? atId : lastId, atId }
+}
+
 function noteKey({ keyspaces }: Store, atId: bigint, topic = ''): Uint8Array {
-  return keyspaces.meta.key(`deleted:${String(atId).padStart(20, '0')}:${topic}`)
+  return keyspaces.meta.key(`${keyStart}${String(atId).padStart(idDigits, '0')}:${topic}`)
 }
 
 function compareNames(one: string, other: string): number {

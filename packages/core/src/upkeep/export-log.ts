@@ -31,6 +31,7 @@ import { type LogFeature, exportVersionOf } from '../format/features.js'
 import { dateOf } from '../clock.js'
 import { lostMark } from '../format/lost-mark.js'
 import { blocksOfCommit } from '../store/commit-blocks.js'
+import { deletionFrames } from './exported-deletions.js'
 import { ExportMarks } from './export-marks.js'
 import { redactionsPrefix } from '../store/erasure-records.js'
 import { redactedSince } from './erasure/exported-redactions.js'
@@ -159,6 +160,8 @@ class Exporter {
       await this.#writeRecord('topic', new RecordWriter().text(topics.text(key)).bytes(value))
     }
     await this.#redactions()
+    for await (const frame of deletionFrames(this.#store, this.#after, this.#snapshot))
+      await this.#write('commit', frame)
     await this.#commits(lastId)
     await this.#checkComplete()
     for (const [type, keyspace] of [

@@ -13,12 +13,14 @@ import { encodeCommit } from '../format/commit-record.js'
 import { ArgumentError, GoetheError, abortedError } from '../errors.js'
 import { featuresOfExport } from '../format/features.js'
 import { importedBlocksMax } from '../limits.js'
+import { importedDeletions } from './exported-deletions.js'
 import { ImportBatch, type ImportBatchContext } from './import-batch.js'
 import { RecordsImport, type RecordsContext } from './import-records.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
 import type { ImportMeta } from '../store/meta.js'
 import { describeValue } from '../arguments/names.js'
 import { RecordReader } from '../format/record.js'
+import type { StoreOperation } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
 import { type Frame, decodeFrames } from '../format/transfer-frame.js'
 import { BlockRange } from '../format/block-range.js'
@@ -189,6 +191,7 @@ class Importer {
     const blocks: Block[] = []
     const redacted: Block[] = []
     const count = reader.number()
+    if (id === 0n && count === 0 && !reader.ended) return this.#deletions(batch, reader)
     if (count > importedBlocksMax) {
       throw new GoetheError(
         'GOETHE_CORRUPT',
@@ -218,6 +221,11 @@ class Importer {
     batch.throughId = id
     batch.add({ type: 'put', key: keyspaces.commits.idKey(id), value: encodeCommit(names) }, 0)
     this.#options.onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: id })
+  }
+
+  #deletions(batch: ImportBatch, reader: RecordReader): void {
+    const read = (): StoreOperation[] => importedDeletions(this.#context.store, reader)
+    for (const note of reading('export', new Uint8Array(0), undefined, read)) batch.add(note, 64)
   }
 
   async #block({ batch, records }: Target, block: Block): Promise<void> {
