@@ -21,7 +21,7 @@ interface LastRead {
 interface BlockSourceOptions {
   /** The first id to read; in reverse, the highest. */
   firstId: bigint
-  /** The first sequence to read, if the topic has not reached it yet. */
+  /** The first sequence to read, if `firstId` may be before it. */
   firstSequence?: number | undefined
   filter: TopicFilter
   follow: boolean

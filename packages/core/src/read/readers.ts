@@ -281,11 +281,12 @@ export class Readers {
     if (from.type !== 'end' && states.peek(topic) === undefined)
       await loadShortTopic(this.#context, topic)
     const state = await states.load(topic)
-    const isAhead = !reverse && from.type === 'sequence' && from.sequence > state.lastSequence
-    const firstId = from.type === 'end' ? endId : await this.#firstId(state, from, reverse)
+    const start =
+      from.type === 'sequence' && !reverse
+        ? await this.#startAt(state, from.sequence)
+        : { firstId: from.type === 'end' ? endId : await this.#firstId(state, from, reverse) }
     return new BlockSource({
-      firstId,
-      firstSequence: isAhead ? from.sequence : undefined,
+      ...start,
       filter: topic,
       follow,
       reverse,
@@ -313,6 +314,20 @@ export class Readers {
         return this.#storedScan(current, id, last, options)
       },
     })
+  }
+
+  /**
+   * The id of a missing event is only a lower bound: the topic has not reached it, or a trim has overtaken the
+   * search while caches still have earlier events. The reader then compares sequences.
+   */
+  async #startAt(
+    state: TopicState,
+    sequence: number,
+  ): Promise<{ firstId: bigint; firstSequence: number | undefined }> {
+    const isFirst = sequence <= Math.min(state.trimmed.sequence + 1, state.lastSequence)
+    const found = await this.#find(state, sequence)
+    const isExact = isFirst || typeof found !== 'bigint'
+    return { firstId: idOf(found), firstSequence: isExact ? undefined : sequence }
   }
 
   /** `last` is the event that the reader has read before. */
