@@ -304,3 +304,18 @@ test('a name that has no path is refused, where HTTP needs one', async () => {
   await expect(own.deleteTopic('..')).rejects.toThrow("HTTP has no path for the name '..'")
   expect(await own.topics()).toEqual(['..'])
 })
+
+test('a time in the future refuses no other append of its request', async () => {
+  const web = client()
+  const outcomes = await Promise.allSettled([
+    web.append('orders', 'Faust'),
+    web.append('orders', 'Egmont', { time: new Date(Date.now() + 86_400_000) }),
+    web.append('letters', 'Werther'),
+  ])
+  expect(outcomes).toMatchObject([
+    { status: 'fulfilled' },
+    { reason: { code: 'GOETHE_TIME_IN_FUTURE' } },
+    { status: 'fulfilled' },
+  ])
+  expect((await log.read('*').toArray()).map((event) => event.text())).toEqual(['Faust', 'Werther'])
+})

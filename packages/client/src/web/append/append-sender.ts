@@ -48,6 +48,7 @@ const ofSome: ReadonlySet<string> = new Set([
   'GOETHE_FORBIDDEN',
   'GOETHE_FORMAT',
   'GOETHE_INVALID_ARGUMENT',
+  'GOETHE_TIME_IN_FUTURE',
 ])
 
 export class AppendSender {
