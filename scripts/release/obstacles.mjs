@@ -1,4 +1,4 @@
-// What must hold before a checkout is published.
+// Checks that a checkout is ready to be published.
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { root, run } from '../run.mjs'

@@ -28,7 +28,7 @@ export async function noteDeletion(
   { topic, lastId }: { readonly topic: string; readonly lastId: bigint },
   atId: bigint,
 ): Promise<StoreOperation[]> {
-  // Of two deletions at once, the second finds no events. Its note would replace the true one.
+  // The second of two concurrent deletions finds no events. Its note would replace the true one.
   if (lastId === 0n || isOwnTopic(topic)) return []
   const operations = [noteOf(store, { topic, lastId, atId })]
   const expiredId = atId - BigInt(deletionNoteMs) * 1_000_000n

@@ -9,7 +9,7 @@ import type { Store, StoreOperation } from '../store/store.js'
 
 const notesPerFrame = 1000
 
-/** Yields the content of each frame. An export after an id has the deletions since then. */
+/** Yields the content of each frame. An incremental export has only the deletions after its start. */
 export async function* deletionFrames(
   store: Store,
   after: bigint,
