@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Clock, GoetheError } from '@goethe/core'
-import { manualClock } from '@goethe/core/testing'
+import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { FakeApiServer } from '../../tests-support/fake-api-server.js'
 import { KubernetesClient } from './kubernetes-client.js'
 import { listWatch } from './list-watch.js'
@@ -113,7 +113,8 @@ describe('listWatch', () => {
     // nothing.
     const listed = server.nextRequest('list leases')
     clock.advance(90_000)
-    await pausedUntil(clock, listed)
+    await endPause(clock)
+    await listed
     expect(follower.problems).toEqual([])
     await follower.client.close()
   })
@@ -209,7 +210,8 @@ describe('listWatch', () => {
     })
     server.silent = false
     put(server, 'a')
-    await pausedUntil(clock, follower.knows('a'))
+    await endPause(clock)
+    await follower.knows('a')
     await follower.client.close()
   })
 
@@ -224,17 +226,11 @@ describe('listWatch', () => {
   })
 })
 
-/** Advances the clock through the pauses between attempts until the promise resolves. */
-async function pausedUntil(
-  clock: ReturnType<typeof manualClock>,
-  happens: Promise<void>,
-): Promise<void> {
-  let isOver = false
-  void happens.then(() => {
-    isOver = true
-  })
-  while (!isOver) {
-    clock.advance(10)
-    await new Promise((resolve) => setImmediate(resolve))
-  }
+/**
+ * Ends the pause after a failed attempt. The pause begins without I/O, and the next request begins
+ * after the clock has stopped again, so that request cannot time out.
+ */
+async function endPause(clock: ManualClock): Promise<void> {
+  await new Promise((resolve) => setImmediate(resolve))
+  clock.advance(1000)
 }
