@@ -8,10 +8,10 @@ export class Pace {
   #left = 0
   /** Operations that use the thread pool next time. They become more while the disk stays slow. */
   #pause = pauseMin
-  /** Operations since the last slow one. */
-  #fast = Infinity
+  /** Of about the last `averaged` operations that ran at once. */
+  #averageMs = 0
 
-  /** After two operations close together that took `slowMs`, the next ones use the thread pool. */
+  /** Operations use the thread pool while they take longer than `slowMs` on average. */
   constructor(slowMs: number) {
     this.#slowMs = slowMs
   }
@@ -24,20 +24,19 @@ export class Pace {
     }
     const start = performance.now()
     const result = run()
-    if (performance.now() - start <= this.#slowMs) this.#fast++
-    else {
-      // A single one may have met a garbage collection, or another process.
-      if (this.#fast >= closeTogether) this.#pause = pauseMin
-      else {
-        this.#left = this.#pause
-        this.#pause = Math.min(4 * this.#pause, pauseMax)
-      }
-      this.#fast = 0
+    const tookMs = Math.min(performance.now() - start, countedTimesMax * this.#slowMs)
+    this.#averageMs += (tookMs - this.#averageMs) / averaged
+    if (this.#averageMs <= this.#slowMs) this.#pause = pauseMin
+    else if (tookMs > this.#slowMs) {
+      this.#left = this.#pause
+      this.#pause = Math.min(4 * this.#pause, pauseMax)
     }
     return result
   }
 }
 
-const closeTogether = 16
+const averaged = 16
+/** One long operation may have met a garbage collection or another process, so it cannot decide alone. */
+const countedTimesMax = 10
 const pauseMin = 16
 const pauseMax = 256
