@@ -152,9 +152,6 @@ export const loadedBlocksAtATime = 12
 /** A load reads and verifies about so many bytes for an event of a block that it knows. Fewer are no faster. */
 export const outlinePieceBytes = 2048
 
-/** After so many reads of its pieces, a block stays in memory. It takes four times as much as its outline. */
-export const outlineReadsMax = 16
-
 /** If more events of a block match, reading it as a whole is faster than copying them. */
 export const loadedEventsPerBlockMax = 8
 

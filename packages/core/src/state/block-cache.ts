@@ -42,9 +42,7 @@ export class BlockCache {
   outline({ topic, lastId }: BlockName): BlockOutline | undefined {
     const outline = this.#cache.get(hashOfId(lastId))
     if (!(outline instanceof BlockOutline)) return undefined
-    if (outline.lastId !== lastId || outline.topic !== topic) return undefined
-    if (outline.copyIfBusy()) this.keepOutline(outline)
-    return outline
+    return outline.lastId === lastId && outline.topic === topic ? outline : undefined
   }
 
   keepOutline(outline: BlockOutline): void {
