@@ -72,6 +72,30 @@ it.for([0, 4, 9])('a load notices that block %i is missing', async (index) => {
   await expect(command()).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
 })
 
+it('topics that rest need no scan once the log has met many of them', async () => {
+  await using folder = await tempFolder()
+  const level = logDatabase(folder.path)
+  const options = { clock: manualClock(), durability: 'os' } as const
+  const topics = Array.from({ length: 140 }, (_, number) => `order-${number}`)
+  const appendLater = (log: EventLog, some: string[], text: string) => {
+    options.clock.advance(5 * 3_600_000)
+    return Promise.all(some.map((topic) => log.append(topic, text)))
+  }
+  const first = await EventLog.open(level, options)
+  for (const text of ['placed', 'paid']) await appendLater(first, topics, text)
+  await appendLater(first, ['order-139'], 'shipped')
+  await appendLater(first, ['other'], 'placed')
+  await first.close()
+  await using log = await EventLog.open(level, options)
+  const load = async (topic: string) => (await log.read(topic).toArray()).map((one) => one.text())
+  for (const topic of topics.slice(0, 138)) expect(await load(topic)).toEqual(['placed', 'paid'])
+  const [getNow, iterator] = [vi.spyOn(level, 'getNow'), vi.spyOn(level, 'iterator')]
+  expect(await load('order-138')).toEqual(['placed', 'paid'])
+  expect(await load('order-139')).toEqual(['placed', 'paid', 'shipped'])
+  expect(getNow.mock.calls.flatMap(([keys]) => keys)).toHaveLength(4 + 5)
+  expect(iterator).not.toHaveBeenCalled()
+})
+
 it('many loads at once give the event loop its turns, and none needs a scan', async () => {
   await using folder = await tempFolder()
   const level = logDatabase(folder.path)

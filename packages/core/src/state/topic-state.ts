@@ -11,7 +11,7 @@ import { blockAt, decoded, reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { readSmallRange } from '../store/small-range.js'
-import { TopicCensus } from './topic-census.js'
+import { type IndexedLog, TopicCensus } from './topic-census.js'
 
 export interface FirstEvent extends EventReference {
   /** The last trimmed event when this one was looked up. */
@@ -72,11 +72,6 @@ export class TopicState {
   }
 }
 
-interface IndexedLog {
-  readonly intervalNs: bigint
-  lastId(): bigint
-}
-
 /** The states of the topics in use. */
 export class TopicStates extends LoadedStates<TopicState> {
   readonly census: TopicCensus
@@ -86,23 +81,23 @@ export class TopicStates extends LoadedStates<TopicState> {
   /** A load rejects with GOETHE_CORRUPT if nothing intact tells where the topic ends. */
   constructor(store: Store, log: IndexedLog) {
     super(topicStatesMax, (topic) => this.#read(topic, (state) => this.#lastBlock(state)))
-    this.census = new TopicCensus(store)
+    this.census = new TopicCensus(store, log)
     this.#store = store
     this.#log = log
   }
 
   /**
-   * The state of an active topic as its record and the index tell it, if the store answers at once. The caller
+   * The state of a topic as its record and the index tell it, if the store answers at once. The caller
    * compares it with the blocks, and may `offer` it in the same turn.
    */
   indexedNow(topic: string): TopicState | undefined {
     const store = this.#store
-    const { intervalNs } = this.#log
     const state = new TopicState(topic, store)
-    const last = intervalStart(this.#log.lastId(), intervalNs)
-    const found = store.getNow([store.keyspaces.topics.key(topic), state.indexKey(last)])
+    const [last, before] = this.#lastIntervals(state)
+    const found = store.getNow([store.keyspaces.topics.key(topic), state.indexKey(last!)])
     if (found?.[0] === undefined) return undefined
-    const value = found[1] ?? store.getNow([state.indexKey(last - intervalNs)])?.[0]
+    let value = found[1]
+    if (before !== undefined) value ??= store.getNow([state.indexKey(before)])?.[0]
     if (value === undefined) return undefined
     const record = decoded(() => decodeTopicRecord(found[0]!))
     const entry = decoded(() => decodeIndexEntry(value))
@@ -132,10 +127,10 @@ export class TopicStates extends LoadedStates<TopicState> {
   /** A new topic needs no more than one look at its record. */
   protected override readNow(topic: string): TopicState | undefined {
     const store = this.#store
-    const found = this.census.excludes(topic)
-      ? store.getNow([store.keyspaces.topics.key(topic)])
-      : undefined
-    return found && found[0] === undefined ? new TopicState(topic, store) : undefined
+    const state = new TopicState(topic, store)
+    if (!this.census.excludes(state.indexPrefix)) return undefined
+    const found = store.getNow([store.keyspaces.topics.key(topic)])
+    return found && found[0] === undefined ? state : undefined
   }
 
   async #read(
@@ -147,7 +142,7 @@ export class TopicStates extends LoadedStates<TopicState> {
     const recordKey = store.keyspaces.topics.key(topic)
     const bytes = await store.get(recordKey)
     if (bytes === undefined) {
-      if (this.census.excludes(topic)) return state
+      if (this.census.excludes(state.indexPrefix)) return state
       await checkUnborn(store, state, recordKey)
       await this.census.noteSearch()
       return state
@@ -155,7 +150,7 @@ export class TopicStates extends LoadedStates<TopicState> {
     state.record = reading('topics', recordKey, topic, () => decodeTopicRecord(bytes))
     // Reads the index first: a commit between the two reads then makes the block newer than the
     // index, never older.
-    const lastIndex = await lastIndexEntry(store, this.#log, state)
+    const lastIndex = await this.#lastIndexEntry(state)
     const entry =
       lastIndex && reading('index', lastIndex[0], topic, () => decodeIndexEntry(lastIndex[1]))
     state.earlierBlocks = entry?.earlierBlocks
@@ -163,6 +158,26 @@ export class TopicStates extends LoadedStates<TopicState> {
     state.lastSequence = Math.max(entry?.lastSequence ?? 0, state.trimmed.sequence)
     findEnd(state, entry, await lastBlock(state))
     return state
+  }
+
+  /** The intervals that probably have the last index entry of a topic, the latest first. It has no later one. */
+  #lastIntervals({ indexPrefix }: TopicState): bigint[] {
+    const known = this.census.lastInterval(indexPrefix)
+    if (known !== undefined) return [known]
+    const { intervalNs } = this.#log
+    const last = intervalStart(this.#log.lastId(), intervalNs)
+    return last > 0n ? [last, last - intervalNs] : [last]
+  }
+
+  /** A read by key costs a fraction of a search. */
+  async #lastIndexEntry(state: TopicState): Promise<StoreEntry | undefined> {
+    for (const start of this.#lastIntervals(state)) {
+      const key = state.indexKey(start)
+      const value = await this.#store.get(key)
+      if (value !== undefined) return [key, value]
+    }
+    await this.census.noteSearch()
+    return this.#store.first(within(state.indexPrefix), { reverse: true })
   }
 
   #lastBlock({ eventsPrefix }: TopicState): Promise<StoreEntry | undefined> {
@@ -198,21 +213,6 @@ function findEnd(
   })
   state.lastId = end.lastId
   state.lastSequence = end.lastSequence
-}
-
-/** That of an active topic is in one of the log's last two intervals, and a read by key costs a fraction of a search. */
-async function lastIndexEntry(
-  store: Store,
-  log: IndexedLog,
-  state: TopicState,
-): Promise<StoreEntry | undefined> {
-  const last = intervalStart(log.lastId(), log.intervalNs)
-  for (const start of last > 0n ? [last, last - log.intervalNs] : []) {
-    const key = state.indexKey(start)
-    const value = await store.get(key)
-    if (value !== undefined) return [key, value]
-  }
-  return store.first(within(state.indexPrefix), { reverse: true })
 }
 
 /** Throws GOETHE_CORRUPT if a topic without a record has events. */

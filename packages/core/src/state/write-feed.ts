@@ -97,7 +97,7 @@ export class WriteFeed {
           if (isReleased === true) released.push(blocks.at(-1)!)
         } else this.#rewritten(key, put)
       } else if (index.owns(key)) {
-        if (put !== undefined) this.#indexed(index.topic(key), put)
+        if (put !== undefined) this.#indexed(key, put)
       } else if (topics.owns(key)) {
         this.#topic(topics.text(key), put)
       } else if (producers.owns(key)) {
@@ -180,8 +180,10 @@ export class WriteFeed {
     caches.rewritten({ topic: store.keyspaces.events.topic(key), lastId: trailingId(key) })
   }
 
-  #indexed(topic: string, bytes: Uint8Array): void {
-    const state = this.#context.states.peek(topic)
+  #indexed(key: Uint8Array, bytes: Uint8Array): void {
+    const { store, states } = this.#context
+    states.census.noteEntry(key)
+    const state = states.peek(store.keyspaces.index.topic(key))
     if (state === undefined) return
     const entry = decodeIndexEntry(bytes)
     state.bytes = Math.max(state.bytes, entry.bytes)
@@ -193,7 +195,6 @@ export class WriteFeed {
       this.#context.caches.deleted(topic)
       this.#unobliged.push({ topic, firstId: 0n, lastId: this.lastId })
     }
-    this.#context.states.census.noteTopic(topic)
     const record = bytes && decodeTopicRecord(bytes)
     if (record !== undefined && record.trimmed.id > this.trimmedId)
       this.trimmedId = record.trimmed.id
