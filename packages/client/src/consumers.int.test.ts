@@ -1,6 +1,7 @@
 import { type Delivery, type EventLog, GoetheError } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { seededRandom } from '../tests-support/seeded-random.js'
 import { TcpProxy } from '../tests-support/tcp-proxy.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
@@ -65,7 +66,7 @@ it('acks in flight while a consumer closes are stored also when the connection w
 
 it('closing a consumer of a server that says nothing ends by the deadline', async () => {
   await appendMany(2)
-  const impatient = connect(proxy.address, { deadlineMs: 2000 })
+  const impatient = connect(proxy.address, { deadlineMs: 2000, clock: steadyClock() })
   const consumer = impatient.consumer('t', 'c')
   const [delivery] = await take(consumer, 1)
   proxy.freeze()
@@ -79,7 +80,7 @@ it('closing a consumer of a server that says nothing ends by the deadline', asyn
 
 it('closing the client ends a consumer that waits and what it holds', async () => {
   await appendMany(1)
-  const closing = connect(proxy.address, { deadlineMs: 2000 })
+  const closing = connect(proxy.address, { deadlineMs: 2000, clock: steadyClock() })
   const iterator = closing.consumer('t', 'c')[Symbol.asyncIterator]()
   const delivery = await next(iterator)
   proxy.freeze()

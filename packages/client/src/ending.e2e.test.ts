@@ -49,7 +49,9 @@ describe('a program ends by itself', () => {
       console.log((await log.append('t', Buffer.from('2'))).firstSequence)
       for await (const delivery of log.consumer('t', 'c')) { await delivery.ack(); break }
       console.log(read.length)`,
-      `clock: {
+      `deadlineMs: 600_000,
+      connectTimeoutMs: 600_000,
+      clock: {
         now: () => BigInt(Date.now()) * 1_000_000n,
         setTimer: (callback, delayMs, kind) => {
           const timer = setTimeout(callback, delayMs / 20)

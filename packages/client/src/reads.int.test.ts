@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { LogEvent, ReadOptions, TopicSelector } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
+import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { hastyClock } from '../tests-support/hasty-clock.js'
 import { seededRandom } from '../tests-support/seeded-random.js'
 import { Served, untilConnected } from '../tests-support/served.js'
@@ -112,7 +113,7 @@ describe('a read that follows from the end', () => {
 
 it('a read that follows goes on for good, however long the server is away', async () => {
   await using served = await Served.start()
-  const client = served.connect({ deadlineMs: 400 })
+  const client = served.connect({ deadlineMs: 400, clock: steadyClock() })
   await untilConnected(client)
   await served.log.append('t', Buffer.from('1'))
   const iterator = client.read('t', { follow: true })[Symbol.asyncIterator]()

@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { GoetheError } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { freePort, freePorts } from '../../cluster/tests-support/free-ports.js'
+import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import type { PortTls } from '../../server/src/grpc/grpc-listener.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
 import { type Client, connect } from './index.js'
@@ -16,7 +17,11 @@ import type { ConnectOptions } from './options.js'
 
 /** Returns the error of a call to this port. */
 async function errorAt(port: number, options: ConnectOptions = {}): Promise<GoetheError> {
-  await using client = connect(`goethe://127.0.0.1:${port}`, { connectTimeoutMs: 700, ...options })
+  await using client = connect(`goethe://127.0.0.1:${port}`, {
+    clock: steadyClock(),
+    connectTimeoutMs: 700,
+    ...options,
+  })
   const error: unknown = await client.topics().catch((reason: unknown) => reason)
   expect(error).toBeInstanceOf(GoetheError)
   return error as GoetheError

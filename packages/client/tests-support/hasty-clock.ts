@@ -1,8 +1,9 @@
-import { type Clock, systemClock } from '@goethe/core'
+import type { Clock } from '@goethe/core'
+import { steadyClock } from '../../core/tests-support/steady-clock.js'
 
 /** A clock whose timers take a twentieth of their time: what waits to be patient does not. */
 export function hastyClock(factor = 20): Clock {
-  const clock = systemClock()
+  const clock = steadyClock()
   return {
     now: () => clock.now(),
     setTimer: (callback, delayMs, kind) => clock.setTimer(callback, delayMs / factor, kind),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { GoetheError } from '@goethe/core'
-import { freePort } from '../../../cluster/tests-support/free-ports.js'
+import { freePorts } from '../../../cluster/tests-support/free-ports.js'
 import { hastyClock } from '../../tests-support/hasty-clock.js'
 import { Served, textsOf } from '../../tests-support/served.js'
 import { TcpProxy } from '../../tests-support/tcp-proxy.js'
@@ -168,8 +168,8 @@ describe('a server that does not lead names the one that does, and', () => {
   it('all addresses are asked when the one that is named cannot be reached', async () => {
     await using leader = await Served.start()
     // The leader's address in its own network, which the client cannot reach.
-    const unknown = await freePort()
-    const followers = [await follower(`127.0.0.1:${unknown}`), await follower('127.0.0.1:1')]
+    const unknown = await freePorts(2)
+    const followers = await Promise.all(unknown.map((port) => follower(`127.0.0.1:${port}`)))
     const addresses = [...followers, leader.server].map(({ address }) => address)
     const client = connect(addresses, { random: () => 0 })
     await client.append('t', Buffer.from('Faust'))

@@ -1,6 +1,8 @@
 import { EventLog } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { freePort } from '../../../cluster/tests-support/free-ports.js'
+import { steadyClock } from '../../../core/tests-support/steady-clock.js'
 import { skippingClock } from '../../tests-support/hasty-clock.js'
 import { TcpProxy } from '../../tests-support/tcp-proxy.js'
 import { WebServer } from '../../tests-support/web-server.js'
@@ -103,7 +105,7 @@ describe('appends', () => {
   })
 
   test('say that their outcome is unknown if no answer comes in time', async () => {
-    const own = client({ deadlineMs: 300 })
+    const own = client({ deadlineMs: 300, clock: steadyClock() })
     await own.topics()
     proxy.freeze('down')
     await expect(own.append('t', '1')).rejects.toMatchObject({ code: 'GOETHE_DEADLINE' })
@@ -122,20 +124,16 @@ test('calls that follow each other share a connection', async () => {
 
 describe('a server that cannot be reached', () => {
   test('is reported at once, and an append to it as not done', async () => {
-    await proxy.stop()
-    const own = client()
+    const own = client({}, `http://127.0.0.1:${await freePort()}`)
     const unavailable = { code: 'GOETHE_UNAVAILABLE' }
     await expect(own.topics()).rejects.toMatchObject(unavailable)
     await expect(own.append('t', '1')).rejects.toMatchObject(unavailable)
     await expect(own.read('t', { follow: true }).toArray()).rejects.toMatchObject(unavailable)
     await expect(own.consumer('t', 'c').run(() => undefined)).rejects.toMatchObject(unavailable)
-    proxy = await TcpProxy.start(Number(new URL(server.url).port))
   })
 
   test('is replaced by the next one of the list', async () => {
-    const free = await TcpProxy.start(1)
-    await free.stop()
-    const own = client({}, `http://127.0.0.1:${free.port},${server.url}`)
+    const own = client({}, `http://127.0.0.1:${await freePort()},${server.url}`)
     expect((await own.append('t', '1')).firstSequence).toBe(1)
     expect(await own.topics()).toEqual(['t'])
   })
