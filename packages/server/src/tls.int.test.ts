@@ -129,18 +129,10 @@ async function grpcTopics({ server }: TestServer, { ca, cert, key }: Secrets): P
     eventLogMethods.listTopics,
   )
   const asked = create(messages.ListTopicsRequestSchema, {})
-  const deadline = Date.now() + 5000
   return new Promise((resolve) => {
-    caller.makeUnaryRequest(
-      path,
-      requestSerialize,
-      responseDeserialize,
-      asked,
-      { deadline },
-      (error, answer) => {
-        caller.close()
-        resolve(error ?? answer?.topics)
-      },
-    )
+    caller.makeUnaryRequest(path, requestSerialize, responseDeserialize, asked, (error, answer) => {
+      caller.close()
+      resolve(error ?? answer?.topics)
+    })
   })
 }

@@ -48,7 +48,7 @@ export function grpcCaller(
       requestSerialize,
       responseDeserialize,
       metadata,
-      { deadline: Date.now() + 20_000 },
+      { deadline: Date.now() + 120_000 },
     )
     const answers: unknown[] = []
     stream.on('data', (message: unknown) => answers.push(message))

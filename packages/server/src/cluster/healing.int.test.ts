@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { ClusteredStores } from '../../tests-support/clustered-stores.js'
 
-const patience = { timeout: 60_000 }
 const named = { namedLeader: 'goethe-0' }
 const titles = ['Faust', 'Egmont', 'Stella']
 const payloadOf = (title: string): string => `<${title}>`.padEnd(5000)
@@ -16,7 +15,7 @@ async function started(options = {}): Promise<ClusteredStores> {
   const log = cluster.stores.get(cluster.leader)!.forwardingLog!
   for (const title of titles) await log.append(title, payloadOf(title))
   for (const store of cluster.stores.values()) {
-    await expect.poll(() => store.log.topics(), patience).toHaveLength(titles.length)
+    await expect.poll(() => store.log.topics()).toHaveLength(titles.length)
   }
   return cluster
 }
@@ -45,8 +44,8 @@ async function problemsOf(cluster: ClusteredStores, name: string): Promise<strin
 }
 
 async function expectHealed(cluster: ClusteredStores, name: string): Promise<void> {
-  await expect.poll(() => statusOf(cluster, name).damage, patience).toBeUndefined()
-  await expect.poll(() => problemsOf(cluster, name), patience).toEqual([])
+  await expect.poll(() => statusOf(cluster, name).damage).toBeUndefined()
+  await expect.poll(() => problemsOf(cluster, name)).toEqual([])
   await cluster.settled()
   const events = await cluster.stores.get(name)!.log.read('*', { limit: titles.length }).toArray()
   expect(events.map((event) => event.text())).toEqual(titles.map(payloadOf))
@@ -54,33 +53,29 @@ async function expectHealed(cluster: ClusteredStores, name: string): Promise<voi
   expect(files).toEqual(['goethe.lock', 'goethe.pid', 'journal', 'store'])
 }
 
-test(
-  'a named leader heals what verify finds, and keeps what it acknowledges meanwhile',
-  patience,
-  async () => {
-    await using cluster = await started(named)
-    const store = cluster.stores.get('goethe-0')!
-    const member = cluster.members.get('goethe-0')!
-    await flipBit(cluster, 'goethe-0', 'Faust')
-    expect(await problemsOf(cluster, 'goethe-0')).not.toEqual([])
-    expect(store.state).toMatchObject({
-      reason: 'Files of this member are damaged',
-      cause: expect.stringContaining('its store is damaged'),
-    })
-    let acknowledged = 0
-    const appendOne = async () => {
-      if (store.refusal === undefined)
-        acknowledged = (await store.log.append('more', 'x')).lastSequence
-      return cluster.members.get('goethe-0') !== member
-    }
-    await expect.poll(appendOne, { ...patience, interval: 5 }).toBe(true)
-    await expectHealed(cluster, 'goethe-0')
-    expect(statusOf(cluster, 'goethe-0').storeId).toBe(member.status.replica.storeId)
-    expect((await store.log.read('more').toArray()).length).toBeGreaterThanOrEqual(acknowledged)
-  },
-)
+test('a named leader heals what verify finds, and keeps what it acknowledges meanwhile', async () => {
+  await using cluster = await started(named)
+  const store = cluster.stores.get('goethe-0')!
+  const member = cluster.members.get('goethe-0')!
+  await flipBit(cluster, 'goethe-0', 'Faust')
+  expect(await problemsOf(cluster, 'goethe-0')).not.toEqual([])
+  expect(store.state).toMatchObject({
+    reason: 'Files of this member are damaged',
+    cause: expect.stringContaining('its store is damaged'),
+  })
+  let acknowledged = 0
+  const appendOne = async () => {
+    if (store.refusal === undefined)
+      acknowledged = (await store.log.append('more', 'x')).lastSequence
+    return cluster.members.get('goethe-0') !== member
+  }
+  await expect.poll(appendOne, { interval: 5 }).toBe(true)
+  await expectHealed(cluster, 'goethe-0')
+  expect(statusOf(cluster, 'goethe-0').storeId).toBe(member.status.replica.storeId)
+  expect((await store.log.read('more').toArray()).length).toBeGreaterThanOrEqual(acknowledged)
+})
 
-test('a follower heals what a read finds, once its disk has room', patience, async () => {
+test('a follower heals what a read finds, once its disk has room', async () => {
   await using cluster = await started(named)
   cluster.full.add('goethe-1')
   await cluster.members.get('goethe-1')!.replication.releaseJournal!()
@@ -90,55 +85,49 @@ test('a follower heals what a read finds, once its disk has room', patience, asy
   const reading = cluster.stores.get('goethe-1')!.log.read('Faust').toArray()
   await expect(reading).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
   await expect
-    .poll(() => cluster.stores.get('goethe-0')!.cluster.status().concerns.join(), patience)
+    .poll(() => cluster.stores.get('goethe-0')!.cluster.status().concerns.join())
     .toMatch(/goethe-1 is unhealthy: its store is damaged .* once there is room/)
   cluster.full.clear()
   await expectHealed(cluster, 'goethe-1')
 })
 
-test(
-  'a leader finds damage while it sends a snapshot, and the receiver says so',
-  patience,
-  async () => {
-    await using cluster = await started(named)
-    const { leader } = cluster
-    const fresh = cluster.followers[0]!
-    await cluster.members.get(leader)!.replication.releaseJournal!()
-    await flipBit(cluster, leader, 'Faust')
-    // Without room, the leader does not heal yet.
-    cluster.full.add(leader)
-    await cluster.close(fresh)
-    await rm(cluster.directoryOf(fresh), { recursive: true })
-    await cluster.open(fresh)
-    await expect
-      .poll(() => cluster.stores.get(fresh)!.state, patience)
-      .toMatchObject({
-        reason: expect.stringContaining('It cannot catch up'),
-        cause: expect.stringContaining(`its snapshot from ${leader} has failed`),
-      })
-    cluster.full.clear()
-    for (const name of [leader, fresh]) await expectHealed(cluster, name)
-  },
-)
+test('a leader finds damage while it sends a snapshot, and the receiver says so', async () => {
+  await using cluster = await started(named)
+  const { leader } = cluster
+  const fresh = cluster.followers[0]!
+  await cluster.members.get(leader)!.replication.releaseJournal!()
+  await flipBit(cluster, leader, 'Faust')
+  // Without room, the leader does not heal yet.
+  cluster.full.add(leader)
+  await cluster.close(fresh)
+  await rm(cluster.directoryOf(fresh), { recursive: true })
+  await cluster.open(fresh)
+  await expect
+    .poll(() => cluster.stores.get(fresh)!.state)
+    .toMatchObject({
+      reason: expect.stringContaining('It cannot catch up'),
+      cause: expect.stringContaining(`its snapshot from ${leader} has failed`),
+    })
+  cluster.full.clear()
+  for (const name of [leader, fresh]) await expectHealed(cluster, name)
+})
 
-test('members that are all damaged keep their copies, and take writes', patience, async () => {
+test('members that are all damaged keep their copies, and take writes', async () => {
   await using cluster = await started(named)
   const names = [...cluster.stores.keys()]
   for (const name of names) await cluster.close(name)
   for (const [at, name] of names.entries()) await flipBit(cluster, name, titles[at]!)
   for (const name of names) await cluster.open(name)
   for (const [at, name] of names.entries()) {
-    await expect.poll(() => statusOf(cluster, name).damage, patience).toMatch(/has failed/)
+    await expect.poll(() => statusOf(cluster, name).damage).toMatch(/has failed/)
     const intact = titles[(at + 1) % titles.length]!
-    await expect
-      .poll(() => cluster.stores.get(name)!.log.read(intact).toArray(), patience)
-      .toHaveLength(1)
+    await expect.poll(() => cluster.stores.get(name)!.log.read(intact).toArray()).toHaveLength(1)
   }
   await cluster.settled()
   await cluster.stores.get('goethe-0')!.log.append('more', 'x')
 })
 
-test('a member with a missing part joins as a new store', patience, async () => {
+test('a member with a missing part joins as a new store', async () => {
   await using cluster = await started()
   const name = cluster.leader
   const { storeId } = statusOf(cluster, name)
@@ -150,7 +139,7 @@ test('a member with a missing part joins as a new store', patience, async () => 
   await expectHealed(cluster, name)
 })
 
-test('members that have lost their journals begin no new cluster', patience, async () => {
+test('members that have lost their journals begin no new cluster', async () => {
   await using cluster = await started(named)
   const names = [...cluster.stores.keys()]
   for (const name of names) {
@@ -164,23 +153,19 @@ test('members that have lost their journals begin no new cluster', patience, asy
   await rm(cluster.directoryOf('goethe-0'), { recursive: true })
   for (const name of names) await cluster.open(name)
   const view = () => cluster.members.get('goethe-0')!.status.members
-  await expect.poll(() => view().members, patience).toHaveLength(3)
+  await expect.poll(() => view().members).toHaveLength(3)
   expect(view().allVirgin(names)).toBe(false)
   expect(statusOf(cluster, 'goethe-0').clusterId).toBeUndefined()
   expect(existsSync(join(cluster.directoryOf('goethe-1'), 'damaged', 'store'))).toBe(true)
 })
 
-test(
-  'a leader whose format is held hands over, and gets a missing block back',
-  patience,
-  async () => {
-    await using cluster = await started({ keep: () => 'it is held' })
-    const { leader } = cluster
-    const { level } = cluster.members.get(leader)!.store
-    await level.clear({ gt: '!events!', limit: 1, keyEncoding: 'utf8' })
-    expect(await problemsOf(cluster, leader)).not.toEqual([])
-    await expect.poll(() => statusOf(cluster, leader).role, patience).toBe('follower')
-    await expectHealed(cluster, leader)
-    expect(existsSync(join(cluster.directoryOf(leader), 'store', 'segments'))).toBe(false)
-  },
-)
+test('a leader whose format is held hands over, and gets a missing block back', async () => {
+  await using cluster = await started({ keep: () => 'it is held' })
+  const { leader } = cluster
+  const { level } = cluster.members.get(leader)!.store
+  await level.clear({ gt: '!events!', limit: 1, keyEncoding: 'utf8' })
+  expect(await problemsOf(cluster, leader)).not.toEqual([])
+  await expect.poll(() => statusOf(cluster, leader).role).toBe('follower')
+  await expectHealed(cluster, leader)
+  expect(existsSync(join(cluster.directoryOf(leader), 'store', 'segments'))).toBe(false)
+})

@@ -31,7 +31,8 @@ afterAll(async () => {
 
 const text = { 'content-type': 'text/plain' }
 
-async function ask(
+/** Resolves when the headers of the answer have arrived. */
+function begin(
   member: string,
   method: string,
   path: string,
@@ -39,7 +40,11 @@ async function ask(
   headers: Record<string, string> = text,
 ) {
   const url = `http://127.0.0.1:${listeners.get(member)!.address.port}/v1/stream/${path}`
-  const response = await fetch(url, { method, headers, ...(body !== undefined && { body }) })
+  return fetch(url, { method, headers, ...(body !== undefined && { body }) })
+}
+
+async function ask(...request: Parameters<typeof begin>) {
+  const response = await begin(...request)
   return { status: response.status, headers: response.headers, text: await response.text() }
 }
 
@@ -87,10 +92,10 @@ test('a reader at a follower gets what others append, and the end', async () => 
   const { headers } = await ask(follower!, 'GET', 'live')
   const offset = headers.get('stream-next-offset')!
   const polled = ask(follower!, 'GET', `live?offset=${offset}&live=long-poll`)
-  const streamed = ask(follower!, 'GET', `live?offset=${offset}&live=sse`)
+  const streamed = await begin(follower!, 'GET', `live?offset=${offset}&live=sse`)
   await ask(cluster.leader, 'POST', 'live', 'b', { ...text, 'stream-closed': 'true' })
   expect((await polled).text).toBe('b')
-  expect((await streamed).text).toMatch(
+  expect(await streamed.text()).toMatch(
     /^event: control\n[^]*event: data\ndata:b\n[^]*"streamClosed":true/,
   )
 })
