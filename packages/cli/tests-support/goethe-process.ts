@@ -19,6 +19,10 @@ export async function resultOf(
   child: ChildProcessWithoutNullStreams,
   input: string | Uint8Array = '',
 ): Promise<RunResult> {
+  // A process that has got a signal may end before this write.
+  child.stdin.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error
+  })
   child.stdin.end(input)
   const [stdout, stderr, [code]] = await Promise.all([
     text(child.stdout),
