@@ -152,6 +152,12 @@ export const loadedBlocksAtATime = 12
 /** A load reads and verifies about so many bytes for an event of a block that it knows. Fewer are no faster. */
 export const outlinePieceBytes = 2048
 
+/**
+ * After so many reads of its pieces, a block stays in memory. The copy costs as much as eight reads, and takes four
+ * times the memory of the outline.
+ */
+export const outlineReadsMax = 32
+
 /** If more events of a block match, reading it as a whole is faster than copying them. */
 export const loadedEventsPerBlockMax = 8
 

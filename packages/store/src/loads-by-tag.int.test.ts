@@ -93,6 +93,22 @@ it('a load from known blocks looks up no key, and reads one piece for each event
   expect(textsOf(await load(41))).toEqual(historyOf(41))
 })
 
+it('a block that loads read often stays in memory, until it changes', async () => {
+  await using subject = await shop(160, 80)
+  const { log, load } = subject
+  const fill = vi.spyOn(Segment.prototype, 'fillNow')
+  for (let order = 1; order < 60; order++) {
+    const events = await load(order)
+    expect(textsOf(events)).toEqual(historyOf(order))
+    for (const { payload } of events) payload.fill(0)
+  }
+  // For each of ten blocks, 32 pieces and then the whole.
+  expect(fill).toHaveBeenCalledTimes(10 * 33)
+  await log.redact('orders', { match: matchOf(60), reason: 'asked' })
+  expect(await load(60)).toEqual([])
+  expect(textsOf(await load(61))).toEqual(historyOf(61))
+})
+
 it('a load of a few blocks waits for nothing', async () => {
   await using subject = await shop(160, 80)
   const loaded = subject.log.read('orders', { match: matchOf(40) }).load(Infinity)

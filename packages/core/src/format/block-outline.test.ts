@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 import { checkQuery, isMatch } from '../arguments/event-query.js'
+import { outlineReadsMax } from '../limits.js'
 import { Block } from './block.js'
 import { BlockOutline } from './block-outline.js'
 import { encodeEvents } from './block-parts.js'
@@ -58,6 +59,15 @@ it.for([100, 2047, 2048, 5000])('returns no event whose byte %i has changed', (a
   const { block, outline } = outlined([tagged(5000)])
   block.bytes[at] = 1
   expect(outline!.matching(checkQuery({ tags: ['a'] })!, 1n)).toBeUndefined()
+})
+
+it('takes no copy of a block that has changed', () => {
+  const { block, outline } = outlined([tagged(5000)])
+  const load = () => outline!.matching(checkQuery({ tags: ['a'] })!, 1n)
+  for (let count = 0; count < outlineReadsMax; count++) expect(load()).toHaveLength(1)
+  block.bytes[3000] = 1
+  expect(outline!.copyIfBusy()).toBe(false)
+  expect(load()).toBeUndefined()
 })
 
 it('leaves out a block whose offsets do not fit', () => {

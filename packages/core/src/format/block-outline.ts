@@ -6,7 +6,7 @@
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 import type { CheckedQuery, QueryTerms, Term } from '../arguments/event-query.js'
-import { outlinePieceBytes } from '../limits.js'
+import { outlinePieceBytes, outlineReadsMax } from '../limits.js'
 import { repeatedText, textOfBytes } from '../text/utf8.js'
 import { type Block, fieldAt, viewOf } from './block.js'
 import type { AttributeLayout } from './block-attributes.js'
@@ -41,6 +41,9 @@ export class BlockOutline {
   readonly #tagBits: Int32Array
   readonly #table: Uint16Array
   readonly #attributes: Uint8Array
+  #reads = 0
+  /** The verified bytes of a block that loads need often. */
+  #bytes: Uint8Array | undefined
 
   /** Returns undefined if the block has no attributes, or is too large. */
   static of(block: Block, read: ReadPart): BlockOutline | undefined {
@@ -83,7 +86,16 @@ export class BlockOutline {
 
   /** Bytes of memory. */
   get capacity(): number {
-    return bytesPerOutline + this.#table.buffer.byteLength
+    return bytesPerOutline + this.#table.buffer.byteLength + (this.#bytes?.length ?? 0)
+  }
+
+  /** Takes a copy of the block if loads have read many pieces of it. Returns whether the capacity has grown. */
+  copyIfBusy(): boolean {
+    if (this.#reads < outlineReadsMax) return false
+    this.#reads = 0
+    const bytes = this.#readPieces(0, this.#checksums.length - 1)
+    if (bytes !== undefined) this.#bytes = new Uint8Array(bytes)
+    return bytes !== undefined
   }
 
   /**
@@ -96,9 +108,10 @@ export class BlockOutline {
     const table = this.#table
     const first = Math.floor(table[indexes[0]! * rowCells + payloadCell]! / outlinePieceBytes)
     const end = Math.ceil(table[indexes.at(-1)! * rowCells + payloadCell + 1]! / outlinePieceBytes)
-    const start = this.#startOf(first)
-    const bytes = this.#readPieces(first, end)
+    const start = this.#bytes === undefined ? this.#startOf(first) : 0
+    const bytes = this.#bytes ?? this.#readPieces(first, end)
     if (bytes === undefined) return undefined
+    if (bytes !== this.#bytes) this.#reads++
     const events: LogEvent[] = []
     for (let at = 0; at < indexes.length; at++) {
       const index = indexes[at]!

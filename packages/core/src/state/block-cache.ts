@@ -42,7 +42,9 @@ export class BlockCache {
   outline({ topic, lastId }: BlockName): BlockOutline | undefined {
     const outline = this.#cache.get(hashOfId(lastId))
     if (!(outline instanceof BlockOutline)) return undefined
-    return outline.lastId === lastId && outline.topic === topic ? outline : undefined
+    if (outline.lastId !== lastId || outline.topic !== topic) return undefined
+    if (outline.copyIfBusy()) this.keepOutline(outline)
+    return outline
   }
 
   keepOutline(outline: BlockOutline): void {
