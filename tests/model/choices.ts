@@ -1,5 +1,5 @@
 /** Random arguments. They come from small sets, so that calls often concern the same events. */
-import type { EventQuery, EventQueryItem, TopicSelector } from '@goethe/core'
+import type { EventQuery, EventQueryItem, ReadTopics, TopicSelector } from '@goethe/core'
 import type { Random } from '../../packages/core/tests-support/random.js'
 import type { Place } from './history/answers.js'
 import type { History } from './history/history.js'
@@ -34,6 +34,13 @@ export class Choices {
   topics(): TopicSelector {
     if (this.random.chance(0.5)) return this.topic()
     return this.random.pick(['*', '*', '*', { prefix: 'a' }, { prefix: 'a' }, { prefix: 'a.' }])
+  }
+
+  /** Topics for a read or a condition, which may also be a list. */
+  readTopics(): ReadTopics {
+    const { random } = this
+    if (random.chance(0.85)) return this.topics()
+    return [this.topic(), random.pick([this.topic(), this.topic(), deadLetterTopic])]
   }
 
   tag(name = this.random.pick(['person', 'course'])): string {
@@ -89,7 +96,7 @@ export class Choices {
     return this.random.int(0, (this.history.of(topic).at(-1)?.sequence ?? 0) + 2)
   }
 
-  place(topics: TopicSelector, reverse = false): Place {
+  place(topics: ReadTopics, reverse = false): Place {
     if (isOneTopic(topics) && this.random.chance(0.3)) return this.sequence(topics)
     if (!reverse && this.random.chance(0.2)) return { after: this.id() }
     return this.random.chance(0.75) ? this.time() : this.random.pick(['start', 'end'] as const)

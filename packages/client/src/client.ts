@@ -12,6 +12,7 @@ import type {
   CursorDescription,
   CursorOptions,
   CursorsOptions,
+  ErasureOptions,
   EventLogApi,
   EventOf,
   EventReader,
@@ -25,12 +26,12 @@ import type {
   Payload,
   Position,
   ReadOptions,
-  ErasureOptions,
+  ReadTopics,
+  Receipt,
   RedactOptions,
   RedactResult,
   ReplayOptions,
   ReplayResult,
-  Receipt,
   Retention,
   SeekOptions,
   TopicDescription,
@@ -164,11 +165,13 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   read<Shape extends EventShape = never>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     options: ReadOptions = {},
   ): EventReader<EventOf<Shape>> {
     if (this.#closing !== undefined) throw closedError()
-    const { bounds, reverse, follow, consistency } = checkRead(topics, options)
+    const { selector, bounds, reverse, follow, consistency } = checkRead(topics, options)
+    // The caller may change its list before the read begins.
+    if (selector.type === 'list') topics = selector.topics
     const { from, signal } = options
     const open = (): ReadSource => {
       this.#assertOpen()

@@ -9,7 +9,7 @@ import type {
   GoetheError,
   LogEvent,
   Position,
-  TopicSelector,
+  ReadTopics,
 } from '@goethe/core'
 import type { BlockRange, CheckedQuery, RangeSource } from '@goethe/core/contract'
 import {
@@ -31,7 +31,7 @@ import { ReadStream } from './read-stream.js'
 import { assertGoingOn, before, deadlineOf, noAnswerError, pause } from './connection/waiting.js'
 
 export interface ReadRequest {
-  topics: TopicSelector
+  topics: ReadTopics
   /** Undefined: all events. */
   match: CheckedQuery | undefined
   /** Undefined: the start, or the end in reverse. */

@@ -5,6 +5,7 @@ import { callerTests } from './callers.js'
 import { catalogTests } from './catalog.js'
 import { chaosTests } from './chaos.js'
 import { conditionTests } from './conditions.js'
+import { consumerIdleTests } from './consumer-idle.js'
 import { consumerOrderTests } from './consumer-order.js'
 import { consumerRunTests } from './consumer-run.js'
 import { consumerTests } from './consumers.js'
@@ -27,6 +28,7 @@ import { reindexTests } from './reindex.js'
 import { seekTests } from './seek.js'
 import { severalTopicsTests } from './several-topics.js'
 import { type ConformanceOptions, Suite } from './suite.js'
+import { topicListTests } from './topic-lists.js'
 import { transferTests } from './transfer.js'
 import { trimTests } from './trim.js'
 import { verifyTests } from './verify.js'
@@ -42,6 +44,7 @@ const parts = [
   readTests,
   queryTests,
   severalTopicsTests,
+  topicListTests,
   followTests,
   ownEventTests,
   seekTests,
@@ -51,6 +54,7 @@ const parts = [
   consumerOfSeveralTests,
   consumerOrderTests,
   consumerRunTests,
+  consumerIdleTests,
   deadLetterTests,
   catalogTests,
   trimTests,

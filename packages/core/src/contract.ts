@@ -74,15 +74,19 @@ export { describeValue, nameBytes } from './arguments/names.js'
 export { eventBytesMaxDefault } from './limits.js'
 export { nearest } from './api/nearest.js'
 export { checkReplay, replayConsumer } from './consumer/replay-dead-letters.js'
-export { ConsumerShell } from './consumer/consumer-shell.js'
+export { ConsumerShell, consumerClosedError } from './consumer/consumer-shell.js'
 export { HandlerLoop } from './consumer/handler-loop.js'
 export { NumberMap } from './consumer/number-map.js'
 export {
   type CheckedPosition,
   type CheckedSelector,
+  type CheckedTopics,
   checkIdOrTime,
   checkPosition,
+  checkReadTopics,
   checkSelector,
+  isTopicList,
+  topicsArgument,
 } from './arguments/position.js'
 export type { ParsedText } from './text/parsed-text.js'
 export {

@@ -19,6 +19,7 @@ import type {
   EventShape,
   Position,
   ReadOptions,
+  ReadTopics,
   SeekOptions,
   TopicSelector,
 } from './api/read-api.js'
@@ -170,7 +171,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   read<Shape extends EventShape = never>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     options: ReadOptions = {},
   ): Reader<EventOf<Shape>> {
     this.#assertOpen()

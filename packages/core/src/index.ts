@@ -53,6 +53,7 @@ export type {
   ConsumerOptions,
   Delivery,
   EventHandler,
+  IdleOptions,
   NackOptions,
   RunOptions,
 } from './api/consumer-api.js'
@@ -76,6 +77,7 @@ export type {
   EventShape,
   Position,
   ReadOptions,
+  ReadTopics,
   SeekOptions,
   TopicSelector,
 } from './api/read-api.js'

@@ -364,3 +364,9 @@ export const packedPercentMax = 50
 
 /** Delay before the log replaces a deleted pack, so that this covers further trims in that time. */
 export const repackDelayMs = 60_000
+
+/** Topics in a list: a reader may need a scan of its own for each. */
+export const listedTopicsMax = 100
+
+/** Bytes of the names in a list of topics. Percent-encoded, they must fit into the URL of a request. */
+export const listedTopicBytesMax = 4000

@@ -283,6 +283,11 @@ export class LogParts {
         const begin = (): Promise<CheckedPosition> => Promise.resolve(from)
         return readers.readFrom(topics, begin, { follow: true, match, onCaughtUp })
       },
+      hasAfter: async (topics, id, match) => {
+        const begin = (): Promise<CheckedPosition> => Promise.resolve({ type: 'id', id: id + 1n })
+        return (await readers.readFrom(topics, begin, { match, limit: 1 }).toArray()).length > 0
+      },
+      confirm: () => this.store.confirm(),
       readFrom: (topic, id) => readers.read(topic, { from: id }),
       readOne: (topic, id) => readers.readOne(topic, id),
       placeCursor: (topics, consumer, position, placement) =>

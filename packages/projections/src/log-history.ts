@@ -3,11 +3,11 @@ import {
   ArgumentError,
   type BasicLogApi,
   type TopicDescription,
-  type TopicSelector,
+  type ReadTopics,
   type TopicsOptions,
   isGoetheError,
 } from '@goethe/core'
-import { checkSelector, dateOf } from '@goethe/core/contract'
+import { type CheckedSelector, checkSelector, dateOf, isTopicList } from '@goethe/core/contract'
 import type { Progress } from './versions.js'
 
 /** What an embedded log and a client tell beside `BasicLogApi`. */
@@ -21,9 +21,9 @@ const latest = { consistency: 'linearizable' } as const
 
 export class LogHistory {
   readonly #log: BasicLogApi & { status?(): Status | Promise<Status> }
-  readonly #topics: TopicSelector
+  readonly #topics: ReadTopics
 
-  constructor(log: BasicLogApi, topics: TopicSelector) {
+  constructor(log: BasicLogApi, topics: ReadTopics) {
     this.#log = log
     this.#topics = topics
   }
@@ -62,7 +62,14 @@ export class LogHistory {
   }
 
   async #firstTopic(filter: TopicsOptions): Promise<string | undefined> {
-    const selector = checkSelector(this.#topics)
+    for (const topics of isTopicList(this.#topics) ? this.#topics : [this.#topics]) {
+      const topic = await this.#firstOf(checkSelector(topics), filter)
+      if (topic !== undefined) return topic
+    }
+    return undefined
+  }
+
+  async #firstOf(selector: CheckedSelector, filter: TopicsOptions): Promise<string | undefined> {
     const prefix = selector.type === 'topic' ? selector.topic : selector.prefix
     try {
       // A topic sorts before the longer names that start with its name.

@@ -4,11 +4,11 @@ import {
   GoetheError,
   type LogEvent,
   type ReadOptions,
-  type TopicSelector,
+  type ReadTopics,
   isGoetheError,
 } from '@goethe/core'
 import {
-  type CheckedSelector,
+  type CheckedTopics,
   abortedError,
   checkOptions,
   checkRead,
@@ -39,8 +39,8 @@ export interface ProjectionRunOptions {
  */
 export class Projection<Transaction> {
   readonly #log: BasicLogApi
-  readonly #topics: TopicSelector
-  readonly #selector: CheckedSelector
+  readonly #topics: ReadTopics
+  readonly #selector: CheckedTopics
   readonly #options: CheckedProjection<Transaction>
   readonly #model: ReadModel<Transaction>
   readonly #history: LogHistory
@@ -48,13 +48,13 @@ export class Projection<Transaction> {
   readonly #closing = new AbortController()
   readonly #calls = new Set<Promise<void>>()
 
-  constructor(log: BasicLogApi, topics: TopicSelector, options: ProjectionOptions<Transaction>) {
+  constructor(log: BasicLogApi, topics: ReadTopics, options: ProjectionOptions<Transaction>) {
     this.#options = checkProjection(options)
     this.#selector = checkRead(topics, { match: this.#options.match }).selector
     this.#log = log
-    this.#topics = topics
+    this.#topics = this.#selector.type === 'list' ? this.#selector.topics : topics
     this.#model = new ReadModel(this.#options)
-    this.#history = new LogHistory(log, topics)
+    this.#history = new LogHistory(log, this.#topics)
     this.#continuity = new Continuity({
       ...this.#options,
       name: this.#options.store.name,

@@ -1,6 +1,6 @@
 /** Hand-written codec for the condition `unless` of an append. */
-import type { ConflictingEvents, EventQueryItem, TopicSelector } from '@goethe/core'
-import type { CheckedConflict } from '@goethe/core/contract'
+import type { ConflictingEvents, EventQueryItem, ReadTopics, TopicSelector } from '@goethe/core'
+import { type CheckedConflict, isTopicList, topicsArgument } from '@goethe/core/contract'
 import type { MessageReader } from './message-reader.js'
 import { type MessageWriter, bytesFieldSize, textFieldSize } from './message-writer.js'
 import { itemFromMessage, itemsOfQuery } from './event-query.js'
@@ -10,7 +10,8 @@ const fields = {
   match: 0x0a,
   topics: 0x12,
   after: 0x19,
-  selector: { topic: 0x0a, prefix: 0x12 },
+  selector: { topic: 0x0a, prefix: 0x12, list: 0x1a },
+  list: { topics: 0x0a },
 } as const
 
 /** A ConflictingEvents message. */
@@ -19,8 +20,7 @@ export interface SentConflict extends ConflictingEvents {
 }
 
 export function conflictToSend({ selector, query, after }: CheckedConflict): SentConflict {
-  const topics = selector.type === 'topic' ? selector.topic : selectorOf(selector.prefix)
-  return { match: itemsOfQuery(query), in: topics, after }
+  return { match: itemsOfQuery(query), in: topicsArgument(selector), after }
 }
 
 function selectorOf(prefix: string): TopicSelector {
@@ -41,12 +41,28 @@ export function writeConflict(writer: MessageWriter, conflict: SentConflict): vo
     const { topic, prefix } = fields.selector
     if (topics === '*') writer.textField(prefix, '')
     else if (typeof topics === 'string') writer.textField(topic, topics)
+    else if (isTopicList(topics)) writeList(writer, topics)
     else writer.textField(prefix, topics.prefix)
   }
   if (after !== 0n) writer.fixed64Field(fields.after, after)
 }
 
-function selectorSize(topics: TopicSelector): number {
+/**
+ * An earlier server skips the list, and would look in the topic of the append. So an empty topic comes
+ * first, which that server refuses. For all others, the list takes its place.
+ */
+function writeList(writer: MessageWriter, topics: readonly string[]): void {
+  writer.textField(fields.selector.topic, '')
+  writer.varint(fields.selector.list).varint(listSize(topics))
+  for (const topic of topics) writer.textField(fields.list.topics, topic)
+}
+
+function listSize(topics: readonly string[]): number {
+  return topics.reduce((size, topic) => size + textFieldSize(topic), 0)
+}
+
+function selectorSize(topics: ReadTopics): number {
+  if (isTopicList(topics)) return textFieldSize('') + bytesFieldSize(listSize(topics))
   if (topics === '*') return textFieldSize('')
   return textFieldSize(typeof topics === 'string' ? topics : topics.prefix)
 }
@@ -72,13 +88,25 @@ export function readConflict(
 
 function readSelector(
   reader: MessageReader,
-  before: TopicSelector | undefined,
-): TopicSelector | undefined {
+  before: ReadTopics | undefined,
+): ReadTopics | undefined {
   const outer = reader.enter()
   let topics = before
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.selector.topic) topics = reader.string()
     else if (tag === fields.selector.prefix) topics = selectorOf(reader.string())
+    else if (tag === fields.selector.list) topics = readList(reader, topics)
+    else reader.skip(tag)
+  }
+  reader.leave(outer)
+  return topics
+}
+
+function readList(reader: MessageReader, before: ReadTopics | undefined): string[] {
+  const outer = reader.enter()
+  const topics = Array.isArray(before) ? (before as string[]) : []
+  for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
+    if (tag === fields.list.topics) topics.push(reader.string())
     else reader.skip(tag)
   }
   reader.leave(outer)

@@ -1,26 +1,28 @@
 /** Converts between the values of the API and the protobuf messages that carry them. */
 import { create } from '@bufbuild/protobuf'
-import type {
-  Consistency,
-  CursorDescription,
-  CursorPosition,
-  Durability,
-  EventPlace,
-  Expectation,
-  HistogramBucket,
-  Position,
-  Receipt,
-  ReplayResult,
-  Retention,
-  SeekOptions,
-  TopicDescription,
-  TopicSelector,
-  TransferProgress,
-  TrimResult,
-  VerifyStep,
+import {
+  type Consistency,
+  type CursorDescription,
+  type CursorPosition,
+  type Durability,
+  type EventPlace,
+  type Expectation,
+  type HistogramBucket,
+  type Position,
+  type ReadTopics,
+  type Receipt,
+  type ReplayResult,
+  type Retention,
+  type SeekOptions,
+  type TopicDescription,
+  type TopicSelector,
+  type TransferProgress,
+  type TrimResult,
+  type VerifyStep,
+  ArgumentError,
 } from '@goethe/core'
 import { GoetheError, LogEvent } from '@goethe/core'
-import { dateOf, nanoseconds } from '@goethe/core/contract'
+import { dateOf, isTopicList, nanoseconds } from '@goethe/core/contract'
 import { attributesOf } from './attribute-fields.js'
 import {
   type DescribeTopicResponse,
@@ -106,7 +108,11 @@ export function idOf(time: Date | bigint): bigint {
   return id < 2n ** 64n - 1n ? id : 2n ** 64n - 2n
 }
 
-export function selectorToMessage(selector: TopicSelector): SelectorMessage {
+export function selectorToMessage(selector: ReadTopics): SelectorMessage {
+  if (isTopicList(selector)) {
+    const value = { $typeName: 'goethe.v1.TopicList' as const, topics: [...selector] }
+    return { $typeName: 'goethe.v1.Selector', topics: { case: 'list', value } }
+  }
   return {
     $typeName: 'goethe.v1.Selector',
     topics:
@@ -119,12 +125,22 @@ export function selectorToMessage(selector: TopicSelector): SelectorMessage {
 }
 
 /** Returns undefined for an empty message. */
+export function readTopicsFromMessage(
+  message: SelectorMessage | undefined,
+): ReadTopics | undefined {
+  return message?.topics.case === 'list'
+    ? message.topics.value.topics
+    : selectorFromMessage(message)
+}
+
+/** Returns undefined for an empty message, and throws ArgumentError for a list. */
 export function selectorFromMessage(
   message: SelectorMessage | undefined,
 ): TopicSelector | undefined {
   const topics = message?.topics
   if (topics?.case === 'topic') return topics.value
   if (topics?.case === 'prefix') return topics.value === '' ? '*' : { prefix: topics.value }
+  if (topics?.case === 'list') throw new ArgumentError('This call takes no list of topics')
   return undefined
 }
 

@@ -40,6 +40,7 @@ export {
   replayFromMessage,
   retentionFromMessage,
   retentionToMessage,
+  readTopicsFromMessage,
   selectorFromMessage,
   selectorToMessage,
   topicFromMessage,

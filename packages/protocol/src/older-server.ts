@@ -5,6 +5,9 @@ import { type SentAppend, hasNewEvents } from './append-codec.js'
 /** The end of the refusal of each version that does not know the field `events`. */
 const foundNoPayloads = 'got an empty array'
 
+/** The end of the refusal of each version that skips a list of topics in a condition. */
+const foundNoTopic = "at least one character; got ''"
+
 /** Part of the conflict of each version that skips the field `exists`, and sees only its `last_id`. */
 const expectedNoEvent = 'was expected at event 0,'
 
@@ -25,7 +28,11 @@ export function explainRefusal(
     )
     return isSkipped ? unknownToServer("the expectation 'exists'", who, error) : error
   }
-  if (code !== 'GOETHE_INVALID_ARGUMENT' || !message.endsWith(foundNoPayloads)) return error
+  if (code !== 'GOETHE_INVALID_ARGUMENT') return error
+  if (message.endsWith(foundNoTopic) && appends.some(({ unless }) => Array.isArray(unless?.in))) {
+    return unknownToServer('lists of topics', who, error)
+  }
+  if (!message.endsWith(foundNoPayloads)) return error
   if (!appends.some(hasNewEvents)) return error
   return unknownToServer(
     "types, tags and metadata of events, nor the condition 'unless'",

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import type { EventQuery, LogEvent, TopicSelector } from '@goethe/core'
+import type { EventQuery, LogEvent, ReadTopics } from '@goethe/core'
 import { type Span, isBefore, mayBeBefore, never } from './span.js'
 
 /** An event to append. Its payload begins with a secret that no other event has, or is empty. */
@@ -14,7 +14,7 @@ export const secretLength = 12
 
 /** The events that a read, a condition or a consumer is about. */
 export interface Selection {
-  readonly topics: TopicSelector
+  readonly topics: ReadTopics
   readonly match?: EventQuery | undefined
   /** Leaves out dead letters of events in these topics. Default: if there is a query. */
   readonly withoutCopies?: boolean
@@ -88,12 +88,12 @@ export class StoredEvent {
   }
 }
 
-export function selects(topics: TopicSelector, topic: string): boolean {
-  if (typeof topics !== 'string') return topic.startsWith(topics.prefix)
-  return topics === '*' || topics === topic
+export function selects(topics: ReadTopics, topic: string): boolean {
+  if (typeof topics === 'string') return topics === '*' || topics === topic
+  return 'prefix' in topics ? topic.startsWith(topics.prefix) : topics.includes(topic)
 }
 
-export function isOneTopic(topics: TopicSelector): topics is string {
+export function isOneTopic(topics: ReadTopics): topics is string {
   return typeof topics === 'string' && topics !== '*'
 }
 

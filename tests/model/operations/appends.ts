@@ -24,7 +24,7 @@ export async function appendSome(world: World): Promise<void> {
 /** Reads some events, and makes several appends that each rely on these being all. */
 export async function decide(world: World): Promise<void> {
   const { random, choose } = world
-  const topics = choose.topics()
+  const topics = choose.readTopics()
   const match = choose.maybe(0.9, () => choose.query())
   const after = (await read(world, { topics, match })).at(-1)?.id
   const calls = Array.from({ length: random.int(1, 4) }, () => {
@@ -66,7 +66,11 @@ function entryFor(world: World, topic: string, hasProducer: boolean): Entry {
   }
   if (random.chance(0.15)) {
     const after = random.pick([undefined, random.pick(history.events)?.id, history.lastId])
-    entry.unless = { match: choose.query(), in: choose.maybe(0.5, () => choose.topics()), after }
+    entry.unless = {
+      match: choose.query(),
+      in: choose.maybe(0.5, () => choose.readTopics()),
+      after,
+    }
   }
   if (hasProducer) {
     const id = random.pick(['p', 'p', 'q'])

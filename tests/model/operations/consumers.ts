@@ -90,7 +90,7 @@ export class Consumers {
     return result.count
   }
 
-  /** Gives all dead letters back, and handles events until the log says that none is left. */
+  /** Gives all dead letters back, and handles events until the consumer is idle. */
   async finish(): Promise<void> {
     const { world } = this
     await this.replay(true)
@@ -99,7 +99,15 @@ export class Consumers {
       const { topics, name, wide: match } = work.consumer
       const stop = this.#instance(work, { match, ackTimeoutMs: 3_600_000 }, async () => 'ack')
       const cursor = this.#log.cursor(topics, name, { match })
-      await world.until(`${name} has no lag`, async () => (await cursor.lag()) === 0)
+      const { orderBy } = work.consumer
+      await using watcher = this.#log.consumer(topics, name, { match, orderBy })
+      let isIdle = false
+      void world.attempt(`${name} is idle`, async () => {
+        await watcher.idle({ waitForRetries: true })
+        checkEqual('Counts equal the events', `the lag of idle ${name}`, await cursor.lag(), 0)
+        isIdle = true
+      })
+      await world.until(`${name} is idle`, () => isIdle)
       await stop()
       world.round.judges.push(() => work.judgeDone())
     }

@@ -1,5 +1,5 @@
 /** Cursors. One caller at a time uses each, while others append to its topics, trim and delete them. */
-import type { CursorApi, LogEvent } from '@goethe/core'
+import type { CursorApi, LogEvent, TopicSelector } from '@goethe/core'
 import { checkEqual } from '../check.js'
 import { type Place, judgeCount, judgeRead } from '../history/answers.js'
 import type { Span } from '../history/span.js'
@@ -9,6 +9,7 @@ import { type World, orCode } from '../world.js'
 const promise = 'A cursor stays where it was put'
 
 interface KnownCursor extends Selection {
+  readonly topics: TopicSelector
   readonly name: string
   readonly hold: boolean
   /** Where it stood, from the end of one use to the start of the next. */

@@ -54,7 +54,10 @@ export type Methods = [
   >,
   Calls<EventReader, { batches: 'read'; toArray: 'read'; close: 'follow' }>,
   Calls<CursorApi, Record<'read' | 'commit' | 'seek' | 'lag' | 'position' | 'delete', 'cursor'>>,
-  Calls<ConsumerApi & Delivery, Record<'run' | 'close' | 'ack' | 'nack' | 'extend', 'consume'>>,
+  Calls<
+    ConsumerApi & Delivery,
+    Record<'run' | 'idle' | 'close' | 'ack' | 'nack' | 'extend', 'consume'>
+  >,
   Calls<
     Projection<unknown>,
     { run: 'project'; close: 'project'; catchUp: 'catchUp'; lag: 'catchUp'; lagMs: 'catchUp' }

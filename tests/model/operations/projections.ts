@@ -40,7 +40,7 @@ export class Projections {
   constructor(private readonly world: World) {
     const { choose } = world
     const match = choose.maybe(0.4, () => choose.query())
-    this.#selection = { topics: choose.topics(), match, withoutCopies: true }
+    this.#selection = { topics: choose.readTopics(), match, withoutCopies: true }
   }
 
   /** Starts an instance that runs until the round ends. Some of its transactions fail. */

@@ -6,7 +6,7 @@ import type { World } from '../world.js'
 
 export async function readSome(world: World): Promise<void> {
   const { random, choose } = world
-  const topics = random.chance(0.05) ? deadLetterTopic : choose.topics()
+  const topics = random.chance(0.05) ? deadLetterTopic : choose.readTopics()
   const reverse = random.chance(0.3)
   const question = {
     topics,
@@ -83,7 +83,7 @@ export async function seek(world: World): Promise<void> {
 /** Starts a live reader. After the round it must arrive at the end of the log. */
 export async function follow(world: World): Promise<void> {
   const { choose, history, round } = world
-  const topics = choose.topics()
+  const topics = choose.readTopics()
   const match = choose.maybe(0.5, () => choose.query())
   const from = choose.place(topics)
   const question = { topics, match, from }
@@ -116,7 +116,7 @@ export async function follow(world: World): Promise<void> {
 
 /** Changes the tags and the metadata of events that it has read, as a careless program does. */
 export async function scribble(world: World): Promise<void> {
-  const topics = world.choose.topics()
+  const topics = world.choose.readTopics()
   const partsOfRead = async (): Promise<object[]> => {
     const events = await world.log.read(topics, { limit: 5 }).toArray()
     return events.flatMap(({ tags, metadata = {} }) =>

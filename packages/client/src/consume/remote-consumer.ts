@@ -4,18 +4,27 @@
  * a slow instance does not withhold events from others. After a broken connection, the instance
  * keeps its events if it returns in time; a restarted server delivers them again.
  */
-import { type ConsumerOptions, type Delivery, GoetheError, type TopicSelector } from '@goethe/core'
+import {
+  type AbortSignalLike,
+  type ConsumerOptions,
+  type Delivery,
+  type TopicSelector,
+  GoetheError,
+} from '@goethe/core'
 import {
   ConsumerShell,
   abortedError,
   checkConsumerOptions,
+  consumerClosedError,
   nameBytes,
   onAbort,
 } from '@goethe/core/contract'
 import {
   type ConsumeCommand,
   type ConsumeReport,
-  type messages,
+  create,
+  eventLogMethods as methods,
+  messages,
   unknownToServer,
 } from '@goethe/protocol'
 import type { Connection } from '../connection/connection.js'
@@ -23,11 +32,13 @@ import { consumeOpen, emptyCommand } from './consume-command.js'
 import { ConsumeStream } from './consume-stream.js'
 import { settlementError } from './delivery-shell.js'
 import { DeliveryWindow } from './delivery-window.js'
-import { asThrown, closedError } from '../connection/failures.js'
+import { asThrown, closedError, isUnknownMethod } from '../connection/failures.js'
 import { Fifo } from '../append/fifo.js'
 import { OpenDeliveries } from './open-deliveries.js'
 import { type DeliveryContext, RemoteDelivery } from './remote-delivery.js'
 import { noAnswerError } from '../connection/waiting.js'
+import { callUnary } from '../connection/calls.js'
+import { IdlePolls } from '../idle-polls.js'
 
 interface Waiter {
   resolve(result: IteratorResult<RemoteDelivery, undefined>): void
@@ -53,6 +64,7 @@ export class RemoteConsumer extends ConsumerShell {
   /** True if the program wants events that match a query, or in an order. */
   readonly #selects: boolean
   readonly #waiters = new Fifo<Waiter>()
+  readonly #idlePolls = new IdlePolls()
   readonly #deliveries: OpenDeliveries
   readonly #window: DeliveryWindow
   readonly #stream: ConsumeStream
@@ -112,6 +124,23 @@ export class RemoteConsumer extends ConsumerShell {
 
   protected nextDelivery(): Promise<IteratorResult<Delivery, undefined>> {
     return this.#options.deadLetter === undefined ? this.#next() : this.#nextCounted()
+  }
+
+  protected waitUntilIdle(
+    waitForRetries: boolean,
+    signal: AbortSignalLike | undefined,
+  ): Promise<void> {
+    const own = this.#options.signal
+    if (own?.aborted) return Promise.reject(abortedError(own))
+    const consumer = this.#opening()
+    const request = create(messages.WaitForIdleRequestSchema, { consumer, waitForRetries })
+    return this.#idlePolls.wait(async (asking) => {
+      try {
+        return (await callUnary(this.#connection, methods.waitForIdle, request, asking)).idle
+      } catch (error) {
+        throw isUnknownMethod(error) ? unknownToServer('how to wait for an idle consumer') : error
+      }
+    }, signal)
   }
 
   protected async closeNow(): Promise<void> {
@@ -343,6 +372,7 @@ export class RemoteConsumer extends ConsumerShell {
   }
 
   #detach(): void {
+    this.#idlePolls.end(this.#failure ?? consumerClosedError())
     this.#stopReturn?.()
     this.#stopAbort?.()
     this.#stopListening()

@@ -1,6 +1,6 @@
 /** Topics, positions and queries as the parameters of requests have them. */
 import type { EventQueryItem } from '@goethe/core'
-import type { CheckedPosition, CheckedQuery, CheckedSelector } from '@goethe/core/contract'
+import type { CheckedPosition, CheckedQuery, CheckedTopics } from '@goethe/core/contract'
 import type { Query } from './requests.js'
 
 const highestId = 2n ** 64n - 2n
@@ -30,7 +30,9 @@ export function positionText(position: CheckedPosition): string {
   }
 }
 
-export function topicsQuery(selector: CheckedSelector): Query {
+export function topicsQuery(selector: CheckedTopics): Query {
+  // The server cannot tell a list with one name from a topic, and the events are the same.
+  if (selector.type === 'list') return { topic: selector.topics }
   return selector.type === 'topic' ? { topic: selector.topic } : { prefix: selector.prefix }
 }
 

@@ -20,6 +20,7 @@ import type {
   Payload,
   Position,
   ReadOptions,
+  ReadTopics,
   Receipt,
   RedactOptions,
   RedactResult,
@@ -135,7 +136,7 @@ export class WebClient implements WebLogApi {
   }
 
   read<Shape extends EventShape = never>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     options: ReadOptions = {},
   ): EventReader<EventOf<Shape>> {
     this.#assertOpen()

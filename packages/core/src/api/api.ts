@@ -17,6 +17,7 @@ import type {
   EventShape,
   Position,
   ReadOptions,
+  ReadTopics,
   SeekOptions,
   TopicSelector,
 } from './read-api.js'
@@ -75,12 +76,12 @@ export interface EventLogApi {
    */
   appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]>
   /**
-   * Reads one topic, or several topics in the order of the log, including topics that are created
-   * later. Reads nothing until it is iterated; each iteration starts anew. A topic that does not
+   * Reads one topic, or several in the order of the log: a list, those with a prefix, or all. That
+   * includes topics that are created later. Reads nothing until it is iterated; each iteration starts anew. A topic that does not
    * exist has no events.
    */
   read<Shape extends EventShape = never>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     options?: ReadOptions,
   ): EventReader<EventOf<Shape>>
   /**
@@ -91,12 +92,12 @@ export interface EventLogApi {
    */
   seek(topic: string, position: Position, options?: SeekOptions): Promise<LogEvent | undefined>
   /**
-   * A consumer's named position in a topic, or in several topics as `read` accepts them, for one
+   * A consumer's named position in a topic, or in all topics with a prefix, for one
    * reader that resumes where it stopped. Neither the topics nor the consumer need to exist.
    */
   cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): CursorApi
   /**
-   * An instance of a consumer of a topic, or of several topics as `read` accepts them. All instances
+   * An instance of a consumer of a topic, or of all topics with a prefix. All instances
    * with the same name and topics share the events.
    */
   consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): ConsumerApi

@@ -1,5 +1,5 @@
 import type { AbortSignalLike } from './abort-signal.js'
-import type { EventQuery, TopicSelector } from './read-api.js'
+import type { EventQuery, ReadTopics } from './read-api.js'
 
 /**
  * How safe an acknowledged event is: in this process's memory, with the operating system, on the
@@ -66,7 +66,7 @@ export interface ConflictingEvents {
   /** Default: all events. */
   readonly match?: EventQuery | undefined
   /** The topics to look in. Default: the topic of the append. */
-  readonly in?: TopicSelector | undefined
+  readonly in?: ReadTopics | undefined
   /**
    * Only events after this id conflict. Usually the id of the last event that the decision is based
    * on. Default: 0n, so that all events conflict.

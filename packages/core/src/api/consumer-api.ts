@@ -73,6 +73,14 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
    */
   run(handler: EventHandler, options?: RunOptions): Promise<void>
   /**
+   * Resolves once the consumer has had nothing to do at some moment after the call: each event of its
+   * topics is acknowledged, is a dead letter, or waits for a retry that is not due, and that is stored.
+   * This covers what handlers append to these topics, and all instances with this name. It handles no
+   * event itself, so it waits until somebody does; do not await it in a handler. Rejects with
+   * GOETHE_CLOSED when this instance is closed, and as the loop over the consumer does.
+   */
+  idle(options?: IdleOptions): Promise<void>
+  /**
    * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
    * finishes the events that it is handling; wait for its promise if the program ends. Idempotent.
    */
@@ -88,6 +96,13 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
  */
 // Parameters of methods may be narrower than declared, those of function types may not.
 export type EventHandler = { handle(event: LogEvent, delivery: Delivery): unknown }['handle']
+
+export interface IdleOptions {
+  /** Also waits for the retries that are not due yet. Default: false. */
+  waitForRetries?: boolean | undefined
+  /** Ends the wait with GOETHE_ABORTED; the consumer goes on. */
+  signal?: AbortSignalLike | undefined
+}
 
 export interface RunOptions {
   /** How many events to handle at the same time. Default: 1. */

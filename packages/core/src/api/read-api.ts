@@ -4,6 +4,9 @@ import type { LogEvent } from './log-event.js'
 /** One topic, all topics whose name starts with `prefix`, or '*' for the whole log. */
 export type TopicSelector = string | { readonly prefix: string }
 
+/** The topics of a read or of a condition: a `TopicSelector`, or a list of 1 to 100 names. */
+export type ReadTopics = TopicSelector | readonly string[]
+
 /**
  * Selects events by type and tags. An event matches a query with several items if it matches one of
  * them. `{}` matches all events.

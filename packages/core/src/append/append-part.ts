@@ -1,11 +1,11 @@
 import type { Expectation, ProducerSequence } from '../api/append-api.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
-import type { CheckedSelector } from '../arguments/position.js'
+import type { CheckedTopics } from '../arguments/position.js'
 import type { EventAttributes } from '../api/event-attributes.js'
 
 /** The events that prevent an append. */
 export interface CheckedConflict {
-  selector: CheckedSelector
+  selector: CheckedTopics
   /** Undefined for all events. */
   query: CheckedQuery | undefined
   after: bigint

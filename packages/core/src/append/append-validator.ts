@@ -15,7 +15,7 @@ import { checkEvents } from './new-event.js'
 import { ArgumentError, GoetheError } from '../errors.js'
 import { futureTimeMsMax, queueBytesPerPayload } from '../limits.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
-import { beyondAllIds, checkSelector } from '../arguments/position.js'
+import { beyondAllIds, checkReadTopics } from '../arguments/position.js'
 import type { StoreFormat } from '../store/store-format.js'
 import type { TopicStates } from '../state/topic-state.js'
 
@@ -148,7 +148,7 @@ function checkConflict(topic: string, conflict: ConflictingEvents): CheckedConfl
   if (typeof after !== 'bigint' || after < 0n) {
     throw new ArgumentError(`'after' is the id of an event (bigint); got ${describeValue(after)}`)
   }
-  return { selector: checkSelector(topics), query: checkQuery(match), after: atMostBeyond(after) }
+  return { selector: checkReadTopics(topics), query: checkQuery(match), after: atMostBeyond(after) }
 }
 
 function checkProducer(producer: ProducerSequence | undefined): ProducerSequence | undefined {

@@ -1,8 +1,9 @@
-import type { Position, TopicSelector } from '../api/read-api.js'
+import type { Position, ReadTopics, TopicSelector } from '../api/read-api.js'
 import { nanoseconds } from '../clock.js'
 import { calendarDatesOfDigits } from '../text/date-readings.js'
 import { ArgumentError } from '../errors.js'
 import { describeValue, nameBytes } from './names.js'
+import { listedTopicBytesMax, listedTopicsMax } from '../limits.js'
 
 /** Higher than every id. */
 export const beyondAllIds = 2n ** 64n - 1n
@@ -111,6 +112,39 @@ export type CheckedSelector =
   | { type: 'topic'; topic: string }
   | { type: 'prefix'; prefix: string; matches(topic: string): boolean }
 
+/** The topics of a read or of a condition. */
+export type CheckedTopics =
+  | CheckedSelector
+  | { type: 'list'; topics: readonly string[]; matches(topic: string): boolean }
+
+/** Throws ArgumentError for invalid topics. The checked list is a copy without repetitions. */
+export function checkReadTopics(topics: ReadTopics): CheckedTopics {
+  if (!isTopicList(topics)) return checkSelector(topics)
+  const names = new Set(topics)
+  if (names.size === 0 || names.size > listedTopicsMax) {
+    throw new ArgumentError(`A list has 1 to ${listedTopicsMax} topics; got ${names.size}`)
+  }
+  let bytes = 0
+  for (const name of names) bytes += nameBytes('topic', name).length
+  if (bytes > listedTopicBytesMax) {
+    throw new ArgumentError(
+      `The names in a list of topics have at most ${listedTopicBytesMax} bytes together; got ${bytes}`,
+    )
+  }
+  return { type: 'list', topics: [...names], matches: (topic) => names.has(topic) }
+}
+
+export function isTopicList(topics: ReadTopics): topics is readonly string[] {
+  return Array.isArray(topics)
+}
+
+/** Checked topics in the form that the methods of a log take. */
+export function topicsArgument(checked: CheckedTopics): ReadTopics {
+  if (checked.type === 'topic') return checked.topic
+  if (checked.type === 'list') return checked.topics
+  return checked.prefix === '' ? '*' : { prefix: checked.prefix }
+}
+
 /** Whether a valid selector selects the topic. */
 export function selects(topics: TopicSelector, topic: string): boolean {
   if (typeof topics === 'string') return topics === '*' || topics === topic
@@ -128,6 +162,11 @@ export function checkSelector(selector: TopicSelector): CheckedSelector {
     const { prefix } = selector
     if (prefix !== '') nameBytes('topic', prefix)
     return { type: 'prefix', prefix, matches: (topic) => topic.startsWith(prefix) }
+  }
+  if (Array.isArray(selector)) {
+    throw new ArgumentError(
+      "Only reads, conditions and projections take a list of topics; use a name, { prefix } or '*'",
+    )
   }
   throw new ArgumentError(`Topics are a name, { prefix } or '*'; got ${describeValue(selector)}`)
 }

@@ -31,8 +31,12 @@ import { retryDelayMs } from './retry-delay.js'
 import { type NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import { WantedEvents } from './wanted-events.js'
 import type { Redactor } from '../format/redaction-mark.js'
+import { IdleWaits } from './idle-waits.js'
+import type { AbortSignalLike } from '../api/abort-signal.js'
 
 export interface GroupContext extends GroupCursorContext, DeliverySourceContext {
+  /** See `EventLog.confirm`. */
+  confirm(): Promise<void>
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */
   onFull(held: number, retries: number): void
   onNarrowed(after: bigint): void
@@ -58,6 +62,10 @@ export class ConsumerGroup {
   readonly #source: DeliverySource
   /** Dead letters that are being written. */
   readonly #burials = new Set<Promise<void>>()
+  readonly #idleWaits = new IdleWaits({
+    confirm: () => this.#context.confirm(),
+    isIdle: (waitForRetries) => this.#isIdle(waitForRetries),
+  })
   #failure: unknown
 
   constructor(
@@ -83,6 +91,9 @@ export class ConsumerGroup {
       ready: () => {
         this.#dispatcher.serve()
       },
+      caughtUp: () => {
+        this.#idleWaits.changed()
+      },
       full: context.onFull,
       failure: (error) => {
         this.fail(error)
@@ -95,6 +106,9 @@ export class ConsumerGroup {
       elapsedMs: context.elapsedMs,
       cursor: () => this.#cursor,
       hasEnded: () => this.#failure !== undefined,
+      changed: () => {
+        this.#idleWaits.changed()
+      },
       bury: (...given) => this.#bury(...given),
     })
     this.#stopListening = context.cursors.listen(topics.name, consumer, (news) => {
@@ -126,6 +140,7 @@ export class ConsumerGroup {
     // The instances of a group that has ended hold nothing.
     if (!this.#instances.delete(instance) || this.#failure !== undefined) return
     this.#dispatcher.drop(instance, reason)
+    this.#idleWaits.fail(reason, instance)
     const all = this.#unsettled.held.filter((held) => held.instance === instance)
     for (const held of all) if (held.stage !== 'begun') this.release(held)
     // If storing fails, the group has failed and its instances hold nothing any more.
@@ -155,6 +170,16 @@ export class ConsumerGroup {
   takeReady(instance: GroupInstance, countMax: number): Held[] {
     const share = this.#instances.size > 1 ? Math.min(countMax, deliveriesPerTurn) : countMax
     return this.#failure === undefined ? this.#dispatcher.takeReady(instance, share) : []
+  }
+
+  /** See `ConsumerApi.idle`. */
+  idle(
+    instance: GroupInstance,
+    waitForRetries: boolean,
+    signal: AbortSignalLike | undefined,
+  ): Promise<void> {
+    if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
+    return this.#idleWaits.add(instance, waitForRetries, signal)
   }
 
   /**
@@ -266,6 +291,7 @@ export class ConsumerGroup {
     const stored = hasMore ? this.#cursor.store() : this.#cursor.storing
     for (const one of held) lose(one, reason)
     this.#dispatcher.stop(reason)
+    this.#idleWaits.fail(reason)
     this.#unsettled.stop()
     this.#wanted.stop()
     const stores = Promise.allSettled([stored, ...this.#burials])
@@ -276,6 +302,19 @@ export class ConsumerGroup {
       // Only now, or the last writes would drop the dead letters that have gone back meanwhile.
       this.#stopListening()
     }
+  }
+
+  /** Whether the group has nothing to do at this moment. Says yes only once all that it did is stored. */
+  async #isIdle(waitForRetries: boolean): Promise<boolean> {
+    if (this.#unsettled.heldCount + this.#burials.size > 0) return false
+    const cursor = this.#cursor
+    const isDrained = this.#source.isDrained(cursor)
+    // Only now, because the source may have found an event that was postponed before a restart.
+    const isDelayed = waitForRetries && this.#unsettled.retryCount > 0
+    if (!(await isDrained) || isDelayed) return false
+    // A failure ends the group, unless the cursor was moved.
+    await cursor.lastWrite?.catch(() => undefined)
+    return !cursor.isOver
   }
 
   /** Delivers dead letters that went back to the consumer, once that is stored. */

@@ -1,6 +1,15 @@
-import type { ConsumerApi, Delivery, EventHandler, RunOptions } from '../api/consumer-api.js'
+import type {
+  ConsumerApi,
+  Delivery,
+  EventHandler,
+  IdleOptions,
+  RunOptions,
+} from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
 import { HandlerLoop } from './handler-loop.js'
+import type { AbortSignalLike } from '../api/abort-signal.js'
+import { checkBoolean, checkOptions, checkSignal } from '../arguments/arguments.js'
+import { GoetheError, abortedError } from '../errors.js'
 
 /** The methods of `ConsumerApi`, for every log. A subclass supplies the deliveries. */
 export abstract class ConsumerShell<Delivered extends Delivery = Delivery> implements ConsumerApi {
@@ -40,6 +49,25 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
     await this.#loop.run()
   }
 
+  async idle(options: IdleOptions = {}): Promise<void> {
+    checkOptions(options, ['waitForRetries', 'signal'])
+    const waitForRetries = checkBoolean('waitForRetries', options.waitForRetries)
+    const { signal } = options
+    checkSignal(signal)
+    if (signal?.aborted) throw abortedError(signal)
+    try {
+      // A handler may go on after its own ack, and append more.
+      for (let isIdle = false; !isIdle;) {
+        const lateEnds = this.#loop?.lateEnds ?? 0
+        await this.waitUntilIdle(waitForRetries, signal)
+        await this.#loop?.handlersEnded(signal)
+        isIdle = (this.#loop?.lateEnds ?? 0) === lateEnds
+      }
+    } catch (error) {
+      throw this.#loop?.failure?.error ?? error
+    }
+  }
+
   /**
    * Gives its unacknowledged events to other instances and ends the loop over it. `run` first
    * finishes the events that it is handling.
@@ -55,6 +83,16 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   /** Waits for the next delivery. Calls may overlap. */
   protected abstract nextDelivery(): Promise<IteratorResult<Delivered, undefined>>
 
+  /** Waits until the log has nothing to do for the consumer; see `ConsumerApi.idle`. */
+  protected abstract waitUntilIdle(
+    waitForRetries: boolean,
+    signal: AbortSignalLike | undefined,
+  ): Promise<void>
+
   /** Ends the instance without waiting for handlers. It may be called again. */
   protected abstract closeNow(): Promise<void>
+}
+
+export function consumerClosedError(): GoetheError {
+  return new GoetheError('GOETHE_CLOSED', 'The consumer was closed')
 }

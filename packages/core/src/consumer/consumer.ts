@@ -1,10 +1,10 @@
-import { onAbort } from '../api/abort-signal.js'
+import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 import type { Delivery, NackOptions } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
 import { type ConsumerSettings, checkNack } from './consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
-import { GoetheError, abortedError } from '../errors.js'
-import { ConsumerShell } from './consumer-shell.js'
+import { type GoetheError, abortedError } from '../errors.js'
+import { ConsumerShell, consumerClosedError } from './consumer-shell.js'
 import type { GroupInstance, Held } from './group-instance.js'
 import { ownEvents } from '../format/own-events.js'
 import type { LogEvent } from '../api/log-event.js'
@@ -17,7 +17,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
   #closed = false
   readonly #stopListening: (() => void) | undefined
 
-  /** @internal `group` returns the group to join; the first delivery calls it. */
+  /** @internal `group` returns the group to join; the first delivery or `idle` calls it. */
   constructor(
     topic: string,
     consumer: string,
@@ -35,7 +35,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
   protected async closeNow(): Promise<void> {
     this.#closed = true
     this.#stopListening?.()
-    await this.#leave(new GoetheError('GOETHE_CLOSED', 'The consumer was closed'))
+    await this.#leave(consumerClosedError())
   }
 
   /**
@@ -87,6 +87,15 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
       const [event] = this.#settings.deadLetter === undefined ? [] : ownEvents([held.event])
       return { done: false, value: new GroupDelivery(group, held, event) }
     }
+  }
+
+  protected async waitUntilIdle(
+    waitForRetries: boolean,
+    signal: AbortSignalLike | undefined,
+  ): Promise<void> {
+    const joined = this.#join()
+    if (joined === undefined) throw consumerClosedError()
+    await joined.group.idle(joined.instance, waitForRetries, signal)
   }
 
   /** Joins the group with this instance; undefined if the consumer is closed. */

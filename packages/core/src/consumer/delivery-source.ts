@@ -30,16 +30,20 @@ export interface DeliverySourceContext {
     topics: CheckedSelector,
     from: CheckedPosition,
     match: CheckedQuery | undefined,
-    onCaughtUp: ((last: EventReference) => void) | undefined,
+    onCaughtUp: (last: EventReference) => void,
   ): EventReader
   /** Reads a topic from an id to its present end. */
   readFrom(topic: string, id: bigint): EventReader
+  /** Whether the topics have an event after this id that matches. */
+  hasAfter(topics: CheckedSelector, id: bigint, match: CheckedQuery | undefined): Promise<boolean>
   /** Reads the event with this id, if it still exists. */
   readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
 }
 
 interface DeliverySourceEvents {
   ready(): void
+  /** The reader waits for new events. */
+  caughtUp(): void
   failure(error: unknown): void
   full(held: number, retries: number): void
 }
@@ -100,6 +104,14 @@ export class DeliverySource {
       return undefined
     }
     return this.#nextUpcoming(cursor)
+  }
+
+  /** Whether nothing is to be delivered at this moment. Reads on as `next` does. */
+  async isDrained(cursor: GroupCursor): Promise<boolean> {
+    const next = this.next(cursor)
+    if (next !== undefined) this.putBack(next)
+    if (next !== undefined || this.#preparing) return false
+    return !(await this.#context.hasAfter(this.#topics.selector, this.#readId, this.#match))
   }
 
   /** Takes an event back that could not be delivered. It remains the next one. */
@@ -231,16 +243,12 @@ export class DeliverySource {
     void this.#upcoming?.close()
     const position: CheckedPosition = { type: 'id', id: this.#readId + 1n }
     const { selector } = this.#topics
-    const onCaughtUp = (last: EventReference): void => {
-      if (this.#upcoming === upcoming) cursor.pass(last)
-    }
     const getsAll = selector.type === 'topic' && this.#match === undefined
-    const reader = this.#context.follow(
-      selector,
-      position,
-      this.#match,
-      getsAll ? undefined : onCaughtUp,
-    )
+    const onCaughtUp = (last: EventReference): void => {
+      if (!getsAll && this.#upcoming === upcoming) cursor.pass(last)
+      this.#on.caughtUp()
+    }
+    const reader = this.#context.follow(selector, position, this.#match, onCaughtUp)
     const upcoming = new UpcomingEvents(reader, this.#on.ready, this.#on.failure)
     this.#upcoming = upcoming
   }

@@ -18,6 +18,8 @@ interface GroupParts {
   elapsedMs(): number
   cursor(): GroupCursor
   hasEnded(): boolean
+  /** The work of the group may have changed. */
+  changed(): void
   /** Makes the event a dead letter. */
   bury(next: NextDelivery, deadLetter: string, attempts: number, why: string): Promise<void>
 }
@@ -60,6 +62,7 @@ export class Dispatcher {
 
   /** Delivers events as long as there are events and waiting instances. */
   serve(): void {
+    this.#group.changed()
     for (;;) {
       const request = this.#group.hasEnded() ? undefined : this.#requests.next()
       if (request === undefined) return

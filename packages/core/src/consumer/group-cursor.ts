@@ -49,6 +49,7 @@ export class GroupCursor {
   /** Dead letters that went back before the group has taken over the cursor. */
   readonly #given: GivenBack[] = []
   #storing: Promise<void> | undefined
+  #lastWrite: Promise<void> | undefined
   /** True while the next change stores only attempts. */
   #isAttemptsOnly = true
   #isOver = false
@@ -115,6 +116,11 @@ export class GroupCursor {
     return this.#storing
   }
 
+  /** The last change that `store` or `storeAttempts` has asked for, whether it is stored or not. */
+  get lastWrite(): Promise<void> | undefined {
+    return this.#lastWrite
+  }
+
   /**
    * Takes over the cursor, at `from` if nothing is stored. Resolves with the record to continue
    * from.
@@ -178,6 +184,7 @@ export class GroupCursor {
    */
   storeAttempts(): Promise<void> {
     this.#storing ??= this.write()
+    this.#lastWrite = this.#storing
     return this.#storing
   }
 

@@ -7,10 +7,11 @@ import type { Delivery, EventHandler, RunOptions } from '../api/consumer-api.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { describeValue } from '../arguments/names.js'
 import { type Clock, systemClock } from '../clock.js'
-import { ArgumentError } from '../errors.js'
+import { ArgumentError, abortedError } from '../errors.js'
 import { handlerTimeoutMsDefault } from '../limits.js'
 import { ackTimeoutMsDefault } from './consumer-options.js'
 import { HandlerWatch } from './handler-watch.js'
+import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 
 /** The consumer, as the loop sees it. */
 interface HandledConsumer {
@@ -36,6 +37,7 @@ export class HandlerLoop {
   #isStopped = false
   #hasEnded = false
   #wake: () => void = () => undefined
+  #lateEnds = 0
   #failure: { readonly error: unknown } | undefined
 
   /** Throws ArgumentError for a wrong handler or wrong options. */
@@ -78,6 +80,28 @@ export class HandlerLoop {
       this.#hasEnded = true
     }
     if (this.#failure !== undefined) throw this.#failure.error
+  }
+
+  /** The error with which `onError` has ended the loop. */
+  get failure(): { readonly error: unknown } | undefined {
+    return this.#failure
+  }
+
+  /** Number of handlers that have ended after their own ack or nack. */
+  get lateEnds(): number {
+    return this.#lateEnds
+  }
+
+  /** Resolves when the handlers that run now have ended. Rejects with GOETHE_ABORTED. */
+  handlersEnded(signal: AbortSignalLike | undefined): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (signal?.aborted) throw abortedError(signal)
+      const stopListening = signal && onAbort(signal, () => reject(abortedError(signal)))
+      void Promise.all(this.#running).then(() => {
+        stopListening?.()
+        resolve()
+      })
+    })
   }
 
   /** Takes no more events. Returns false if the loop has already ended. */
@@ -149,6 +173,7 @@ export class HandlerLoop {
       if (!isSettled) this.#store(delivery, delivery.nack({ error }))
     } finally {
       this.#watch.forget(delivery)
+      if (isSettled) this.#lateEnds++
     }
   }
 

@@ -1,6 +1,6 @@
 import type { Block } from './block.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
-import type { CheckedSelector } from '../arguments/position.js'
+import type { CheckedTopics } from '../arguments/position.js'
 import { isCopyWithin } from './dead-letter-origin.js'
 import type { LogEvent } from '../api/log-event.js'
 
@@ -89,7 +89,7 @@ export class BlockRange {
   }
 
   /** Those of these events that are no dead letters of other events in the same topics. */
-  withoutCopies(selector: CheckedSelector): BlockRange {
+  withoutCopies(selector: CheckedTopics): BlockRange {
     // Dead letters are in a topic of their own.
     if (selector.type === 'topic') return this
     const { block, from, to } = this

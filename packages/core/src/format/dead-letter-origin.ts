@@ -1,7 +1,7 @@
 /** What the metadata of a dead letter says about its event. */
 import { checkCursorTopics } from '../arguments/cursor-topics.js'
 import { nameBytes } from '../arguments/names.js'
-import type { CheckedSelector } from '../arguments/position.js'
+import type { CheckedTopics } from '../arguments/position.js'
 import type { DeadLetterOrigin } from '../api/dead-letter-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
@@ -63,11 +63,12 @@ function bare(origin: DeadLetterOrigin): DeadLetterOrigin {
  * records about other topics, unless the selector asks for these.
  */
 export function isCopyWithin(
-  selector: CheckedSelector,
+  selector: CheckedTopics,
   event: Pick<LogEvent, 'attributes'> & { readonly topic?: string },
 ): boolean {
   if (selector.type === 'topic') return false
-  if (isOwnTopic(event.topic ?? '')) return !isOwnTopic(selector.prefix)
+  if (isOwnTopic(event.topic ?? ''))
+    return selector.type === 'prefix' && !isOwnTopic(selector.prefix)
   const origin = originOf(event)
   return origin !== undefined && selector.matches(origin.topic)
 }

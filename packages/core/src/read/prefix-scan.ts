@@ -1,5 +1,5 @@
 /**
- * Reads the blocks of all topics with a prefix. As long as they make up much of the log, it reads what
+ * Reads the blocks of all topics with a prefix, or of those in a list. As long as they make up much of the log, it reads what
  * the commits list. If others lie between them, it merges the topics themselves, so that the cost does
  * not grow with what others append.
  */
@@ -12,6 +12,7 @@ import { RangeOrder } from './range-order.js'
 import { topicNames } from './topic-catalog.js'
 import { type BlockScan, ReverseTopicScan, TopicScan } from './topic-scan.js'
 import { damagedRangeOf } from '../errors.js'
+import type { CheckedTopics } from '../arguments/position.js'
 
 /**
  * After so many blocks of other topics in a row, the topics are read side by side, unless there are more than
@@ -25,7 +26,7 @@ const stages = [
 interface PrefixScanOptions {
   readonly store: Store
   readonly states: TopicStates
-  readonly prefix: string
+  readonly selector: Exclude<CheckedTopics, { type: 'topic' }>
   /** The first id to read, or in reverse the last one. */
   readonly id: bigint
   /** The last event of the log. Others that arrive meanwhile are not read. */
@@ -57,9 +58,12 @@ export class PrefixScan implements BlockScan {
     if (last !== undefined) this.#id = this.#options.reverse ? last.firstId - 1n : last.lastId + 1n
     if (last !== undefined || !listed.isSparse) return ranges
     await listed.close()
-    const { store, prefix } = this.#options
+    const { store, selector } = this.#options
     const topicsMax = stages[this.#stage++]!.topics
-    const topics = await topicNames(store, prefix, undefined, topicsMax + 1)
+    const topics =
+      selector.type === 'list'
+        ? selector.topics
+        : await topicNames(store, selector.prefix, undefined, topicsMax + 1)
     if (this.#isClosed) return []
     if (topics.length > topicsMax) this.#listed = this.#scanCommits()
     else this.#merged = await TopicsScan.open(topics, { ...this.#options, id: this.#id })
@@ -73,9 +77,8 @@ export class PrefixScan implements BlockScan {
   }
 
   #scanCommits(): LogScan {
-    const { store, prefix, reverse, needed } = this.#options
-    const filter = (topic: string): boolean => topic.startsWith(prefix)
-    return new LogScan(store, filter, this.#id, {
+    const { store, selector, reverse, needed } = this.#options
+    return new LogScan(store, selector.matches, this.#id, {
       reverse,
       needed,
       skippedMax: stages[this.#stage]?.skipped,

@@ -3,7 +3,7 @@ import type {
   Position,
   ReadOptions,
   SeekOptions,
-  TopicSelector,
+  ReadTopics,
 } from '../api/read-api.js'
 import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { checkConsistency } from '../arguments/consistency.js'
@@ -12,16 +12,16 @@ import { ArgumentError } from '../errors.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import {
   type CheckedPosition,
-  type CheckedSelector,
+  type CheckedTopics,
   checkIdOrTime,
   checkPosition,
-  checkSelector,
+  checkReadTopics,
 } from '../arguments/position.js'
 import type { ReaderBounds } from './reader.js'
 
 /** The checked arguments of a read, with their defaults. */
 export interface CheckedRead {
-  selector: CheckedSelector
+  selector: CheckedTopics
   from: CheckedPosition
   reverse: boolean
   follow: boolean
@@ -41,9 +41,9 @@ const readOptionNames = [
 ]
 
 /** Throws ArgumentError for wrong arguments of `read`. */
-export function checkRead(topics: TopicSelector, options: ReadOptions): CheckedRead {
+export function checkRead(topics: ReadTopics, options: ReadOptions): CheckedRead {
   checkOptions(options, readOptionNames)
-  const selector = checkSelector(topics)
+  const selector = checkReadTopics(topics)
   const reverse = checkBoolean('reverse', options.reverse)
   const follow = checkBoolean('follow', options.follow)
   const consistency = checkConsistency(options.consistency)

@@ -1,5 +1,5 @@
 import type { CheckedQuery } from '../arguments/event-query.js'
-import type { CheckedSelector } from '../arguments/position.js'
+import type { CheckedTopics } from '../arguments/position.js'
 import type { EventReader } from '../api/read-api.js'
 import { ownEvents } from '../format/own-events.js'
 import { BlockRange } from '../format/block-range.js'
@@ -13,7 +13,7 @@ export interface ReaderBounds {
   /** Undefined if all events match. */
   match?: CheckedQuery | undefined
   /** With `match`: leaves out dead letters of other events in these topics. */
-  withoutCopiesIn?: CheckedSelector | undefined
+  withoutCopiesIn?: CheckedTopics | undefined
   /**
    * Exclusive end: stops before events with this id or a higher one (in reverse: this id or a lower
    * one).

@@ -1,5 +1,5 @@
 import type { EventReference } from '../api/cursor-api.js'
-import type { Position, ReadOptions, SeekOptions, TopicSelector } from '../api/read-api.js'
+import type { Position, ReadOptions, SeekOptions, ReadTopics } from '../api/read-api.js'
 import { checkBoolean, checkSignal } from '../arguments/arguments.js'
 import type { CheckedConflict } from '../append/append-part.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
@@ -16,6 +16,7 @@ import { PrefixScan } from './prefix-scan.js'
 import {
   type CheckedPosition,
   type CheckedSelector,
+  type CheckedTopics,
   beyondAllIds,
   checkNoTime,
 } from '../arguments/position.js'
@@ -76,7 +77,7 @@ export class Readers {
     this.#context = context
   }
 
-  read(topics: TopicSelector, options: ReadOptions): Reader {
+  read(topics: ReadTopics, options: ReadOptions): Reader {
     const { selector, from, reverse, follow, consistency, bounds } = checkRead(topics, options)
     const { signal } = options
     const open = async (): Promise<BlockSource> => {
@@ -259,7 +260,7 @@ export class Readers {
   }
 
   #open(
-    selector: CheckedSelector,
+    selector: CheckedTopics,
     from: CheckedPosition,
     options: SourceOptions,
   ): Promise<BlockSource> {
@@ -367,7 +368,7 @@ export class Readers {
   }
 
   async #openLog(
-    selector: CheckedSelector & { type: 'prefix' },
+    selector: Exclude<CheckedTopics, { type: 'topic' }>,
     from: CheckedPosition,
     options: SourceOptions,
   ): Promise<BlockSource> {
@@ -398,9 +399,8 @@ export class Readers {
         if (match !== undefined) {
           return this.#matchScan(match, { filter: selector.matches, id, reverse, scan })
         }
-        const { prefix } = selector
-        if (prefix === '') return scan(id)
-        return new PrefixScan({ store, states, prefix, id, lastId: lastId(), reverse, needed })
+        if (selector.type === 'prefix' && selector.prefix === '') return scan(id)
+        return new PrefixScan({ store, states, selector, id, lastId: lastId(), reverse, needed })
       },
     })
   }

@@ -18,7 +18,7 @@ import type {
   Redaction,
   RunOptions,
   SeekOptions,
-  TopicSelector,
+  ReadTopics,
 } from '@goethe/core'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { VersionedSchema } from './event-schema.js'
@@ -106,7 +106,7 @@ export interface CheckedMethods<
    * the stored data does not match. Events whose type has no schema come as they are.
    */
   read<Shape extends EventShape = CheckedShape<Schemas>>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     options?: ReadOptions,
   ): EventReader<Strict extends true ? Event : EventOf<Shape>>
   /** As `seek` of the log, with a checked event. */

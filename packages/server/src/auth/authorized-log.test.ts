@@ -264,7 +264,7 @@ describe('a log restricted to the rights of an identity', () => {
     expect(() => mine.append('*', payload)).toThrow(ArgumentError)
     expect(() => mine.appendAll('x' as never)).toThrow(ArgumentError)
     expect(() => mine.read({ prefix: '*' })).toThrow(ArgumentError)
-    expect(() => mine.read(['a', 'b'] as never)).toThrow(ArgumentError)
+    expect(() => mine.read(['a', '*'])).toThrow(ArgumentError)
     await expect(mine.describe('')).rejects.toThrow(ArgumentError)
     await expect(mine.topics({ limit: 0 })).rejects.toThrow(ArgumentError)
     await expect(mine.cursors({ limit: 0 })).rejects.toThrow(ArgumentError)

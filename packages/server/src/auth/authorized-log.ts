@@ -10,19 +10,24 @@ import {
   type EventOf,
   type EventShape,
   type ExportOptions,
-  GoetheError,
   type HistogramBucket,
   type HistogramOptions,
   type ImportOptions,
   type LogEvent,
   type LogStatus,
+  type NewEvent,
   type OwnCursorsOptions,
   type OwnDeleteOptions,
-  type NewEvent,
+  type OwnErasureOptions,
+  type OwnReplayOptions,
   type Payload,
   type Position,
   type ReadOptions,
+  type ReadTopics,
   type Receipt,
+  type RedactOptions,
+  type RedactResult,
+  type ReplayResult,
   type Retention,
   type SeekOptions,
   type TopicDescription,
@@ -33,16 +38,13 @@ import {
   type TrimResult,
   type VerifyOptions,
   type VerifyStep,
-  type OwnErasureOptions,
-  type RedactOptions,
-  type RedactResult,
-  type OwnReplayOptions,
-  type ReplayResult,
+  GoetheError,
 } from '@goethe/core'
 import {
-  type CheckedSelector,
+  type CheckedTopics,
   checkAppendAll,
   checkCursorTopics,
+  checkReadTopics,
   checkSelector,
   nameBytes,
 } from '@goethe/core/contract'
@@ -108,10 +110,10 @@ class AuthorizedLog implements ServedLog {
   }
 
   read<Shape extends EventShape = never>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     options?: ReadOptions,
   ): BlockReader<EventOf<Shape>> {
-    this.#checkSelector('read', checkSelector(topics))
+    this.#checkSelector('read', checkReadTopics(topics))
     if (typeof topics === 'string') this.#checkPosition(topics, options?.from)
     return this.#log.read<Shape>(topics, options)
   }
@@ -248,7 +250,7 @@ class AuthorizedLog implements ServedLog {
     }
     const unless = conditions?.unless
     if (refusal !== undefined || unless === undefined) return refusal
-    return this.#selectorRefusal('read', checkSelector(unless?.in ?? topic))
+    return this.#selectorRefusal('read', checkReadTopics(unless?.in ?? topic))
   }
 
   #refusal(right: Right, topic: string): GoetheError | undefined {
@@ -269,12 +271,16 @@ class AuthorizedLog implements ServedLog {
     return allowsAll(this.#grants, right, prefix) ? undefined : forbidden(right, `${prefix}*`)
   }
 
-  #checkSelector(right: Right, selector: CheckedSelector): void {
+  #checkSelector(right: Right, selector: CheckedTopics): void {
     const refusal = this.#selectorRefusal(right, selector)
     if (refusal !== undefined) throw refusal
   }
 
-  #selectorRefusal(right: Right, selector: CheckedSelector): GoetheError | undefined {
+  #selectorRefusal(right: Right, selector: CheckedTopics): GoetheError | undefined {
+    if (selector.type === 'list') {
+      const refused = selector.topics.find((topic) => !allows(this.#grants, right, topic))
+      return refused === undefined ? undefined : forbidden(right, refused)
+    }
     return selector.type === 'topic'
       ? this.#refusal(right, selector.topic)
       : this.#allRefusal(right, selector.prefix)

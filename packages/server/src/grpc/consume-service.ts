@@ -3,6 +3,7 @@ import type { ServerDuplexStream } from '@grpc/grpc-js'
 import {
   type ConsumeCommand,
   type ConsumeReport,
+  create,
   messages,
   notEmpty,
   positionFromMessage,
@@ -13,6 +14,8 @@ import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
 import type { StreamedConsumers } from './streamed-consumers.js'
+import { pollIdle } from '../consume/idle-poll.js'
+import type { ServedLog } from '../store/served-log.js'
 
 export async function consume(
   consumers: StreamedConsumers,
@@ -60,6 +63,16 @@ export async function consume(
       else consumer.detach(() => void consumers.remove(consumer))
     }
   }
+}
+
+export async function waitForIdle(
+  log: ServedLog,
+  request: messages.WaitForIdleRequest,
+): Promise<messages.WaitForIdleResponse> {
+  const open = notEmpty(request.consumer, 'The consumer')
+  const name = { topics: open.topic, consumer: open.consumer }
+  const idle = await pollIdle(log, name, optionsOf(open), request.waitForRetries)
+  return create(messages.WaitForIdleResponseSchema, { idle })
 }
 
 /** True if the delivery numbers in the opening message belong to this instance. */

@@ -8,7 +8,7 @@ import {
   type messages,
   notEmpty,
   positionFromMessage,
-  selectorFromMessage,
+  readTopicsFromMessage,
 } from '@goethe/protocol'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
@@ -92,7 +92,7 @@ async function readPage(
   const number = Number(request.number)
   const read = notEmpty(request.read, 'The read')
   context.admission.request(identity)
-  const topics = notEmpty(selectorFromMessage(read.topics), 'Which topics to read')
+  const topics = notEmpty(readTopicsFromMessage(read.topics), 'Which topics to read')
   const options = readOptions(read, positionFromMessage(read.from), signal)
   const reader = log.read(topics, { ...options, follow: false })
   const loaded = request.load ? await reader.load?.(pageBytes) : undefined

@@ -10,7 +10,7 @@ import {
   notEmpty,
   positionFromMessage,
   queryFromMessage,
-  selectorFromMessage,
+  readTopicsFromMessage,
 } from '@goethe/protocol'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { incoming } from './incoming.js'
@@ -62,7 +62,7 @@ async function answerRead(
   stream: ReadStream,
   request: messages.ReadRequest,
 ): Promise<void> {
-  const topics = notEmpty(selectorFromMessage(request.topics), 'Which topics to read')
+  const topics = notEmpty(readTopicsFromMessage(request.topics), 'Which topics to read')
   const { follow } = request
   const from = positionFromMessage(request.from)
   let reader = log.read(topics, readOptions(request, from, signal))

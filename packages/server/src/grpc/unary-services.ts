@@ -11,6 +11,7 @@ import {
 import { pollErasure } from '../store/erasure-poll.js'
 import type { ServedLog } from '../store/served-log.js'
 import { commitCursor, deleteCursor, getCursor, openCursor, seekCursor } from './cursor-service.js'
+import { waitForIdle } from './consume-service.js'
 
 interface UnaryService<Request = unknown, Response = unknown> {
   readonly kind: Operation<OperationName>['kind']
@@ -25,6 +26,7 @@ export const unaryServices: readonly UnaryService[] = [
   service('write', methods.commitCursor, commitCursor),
   service('write', methods.seekCursor, seekCursor),
   service('write', methods.deleteCursor, deleteCursor),
+  service('read', methods.waitForIdle, waitForIdle),
   service('read', methods.waitForErasure, async (log, { upTo }) =>
     create(messages.WaitForErasureResponseSchema, await pollErasure(log, upTo)),
   ),

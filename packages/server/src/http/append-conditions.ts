@@ -5,7 +5,7 @@ import {
   type EventQuery,
   type Expectation,
   GoetheError,
-  type TopicSelector,
+  type ReadTopics,
 } from '@goethe/core'
 import type { FastifyRequest } from 'fastify'
 import { parseEventTime } from './position.js'
@@ -29,7 +29,7 @@ export interface QueryConditions extends CommonConditions {
 
 /** The conditions of an entry of an append to several topics. */
 export interface EntryConditions extends CommonConditions {
-  unless?: { match?: EventQuery; in?: TopicSelector; after?: string }
+  unless?: { match?: EventQuery; in?: ReadTopics; after?: string }
   keepRecords?: boolean
 }
 

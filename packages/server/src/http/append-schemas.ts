@@ -52,8 +52,10 @@ const conflictingEvents = {
     },
     in: {
       ...object({ prefix: { type: 'string' } }, ['prefix']),
-      type: ['string', 'object'],
-      description: 'A topic, * for all, or {"prefix": "order-"}. Default: the topic of the entry',
+      type: ['string', 'object', 'array'],
+      items: { type: 'string' },
+      description:
+        'A topic, a list of topics, * for all, or {"prefix": "order-"}. Default: the topic of the entry',
     },
     after: { ...idSchema, description: 'An id; only later events conflict. Default: all' },
   }),

@@ -20,6 +20,8 @@ import { answers, consumerParams, object, selectorProperties } from './schemas.j
 import {
   consumerParam,
   deliveriesSchema,
+  idleProperties,
+  idleSchema,
   leaveBody,
   nackBody,
   settledSchema,
@@ -27,6 +29,7 @@ import {
   tokensBody,
 } from './consumer-schemas.js'
 import { stoppingError } from './stopping.js'
+import { pollIdle } from '../consume/idle-poll.js'
 
 interface TakeQuery {
   max: number
@@ -66,6 +69,7 @@ export function consumerRoutes(app: FastifyInstance, context: ServerContext): vo
   app.addHook('onClose', () => consumers.close())
   takeRoutes(app, context, consumers)
   deliveryRoutes(app, context, consumers)
+  idleRoute(app, context)
 }
 
 function takeRoutes(
@@ -103,6 +107,32 @@ function takeRoutes(
       },
     },
     (request, reply) => take(context, consumers, request, reply, selectorOf(request.query)),
+  )
+}
+
+function idleRoute(app: FastifyInstance, { clock }: ServerContext): void {
+  app.post<{
+    Params: { consumer: string }
+    Querystring: TakeQuery & { topic?: string; prefix?: string; waitForRetries: boolean }
+  }>(
+    '/consumers/:consumer/idle',
+    {
+      schema: {
+        summary: 'Wait up to a second until a consumer has nothing to do',
+        tags,
+        params: consumerParam,
+        querystring: object({ ...selectorProperties, ...idleProperties }),
+        response: answers(idleSchema),
+      },
+    },
+    async (request, reply) => {
+      const { query, params } = request
+      const name = { topics: selectorOf(query), consumer: params.consumer }
+      const from = query.from === undefined ? undefined : startOf(query.from, clock.now())
+      const options = { from, match: matchOf(query), orderBy: query.orderBy }
+      const idle = await pollIdle(logOf(request), name, options, query.waitForRetries)
+      return sendJson(reply, toJson({ idle }))
+    },
   )
 }
 

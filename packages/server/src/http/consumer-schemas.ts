@@ -136,3 +136,21 @@ export const settledSchema = object({
     description: 'Tokens of deliveries that had ended: others get or got the events',
   },
 })
+
+/** The consumer as its programs take events, and what to wait for. */
+export const idleProperties = {
+  match: takeProperties.match,
+  type: takeProperties.type,
+  tag: takeProperties.tag,
+  orderBy: takeProperties.orderBy,
+  from: takeProperties.from,
+  waitForRetries: {
+    type: 'boolean',
+    default: false,
+    description: 'Also waits for the retries that are not due yet',
+  },
+}
+
+export const idleSchema = object({
+  idle: { type: 'boolean', description: 'False if the consumer was busy all the time; ask again' },
+})

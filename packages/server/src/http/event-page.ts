@@ -1,6 +1,6 @@
 /** Sends events as one page, which most clients load as a whole. */
 import { Readable } from 'node:stream'
-import { type LogEvent, type ReadOptions, type TopicSelector, isGoetheError } from '@goethe/core'
+import { type LogEvent, type ReadOptions, type ReadTopics, isGoetheError } from '@goethe/core'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { logOf } from './call.js'
@@ -13,7 +13,7 @@ const pageEventsMax = 10_000
 const pageBytesMax = 8 * 1024 * 1024
 
 interface Page {
-  readonly topics: TopicSelector
+  readonly topics: ReadTopics
   readonly options: ReadOptions
   readonly format: PageFormat
 }

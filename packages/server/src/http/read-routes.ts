@@ -2,11 +2,12 @@
 import { Readable } from 'node:stream'
 import {
   type Consistency,
-  GoetheError,
   type LogEvent,
   type Position,
   type ReadOptions,
+  type ReadTopics,
   type TopicSelector,
+  GoetheError,
 } from '@goethe/core'
 import { abortedError, nanoseconds } from '@goethe/core/contract'
 import { cloudEventType } from '@goethe/extensions/cloudevents'
@@ -22,7 +23,14 @@ import { sendPage } from './event-page.js'
 import { matchOf } from './match.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
 import { parseEventId, parsePosition, parseTime } from './position.js'
-import { answers, eventSchema, object, selectorProperties, topicParams } from './schemas.js'
+import {
+  answers,
+  eventSchema,
+  object,
+  repeated,
+  selectorProperties,
+  topicParams,
+} from './schemas.js'
 import { eventsPage, readProperties, seekQuery, ticketProperty } from './read-schemas.js'
 
 interface ReadQuery {
@@ -36,7 +44,7 @@ interface ReadQuery {
   follow?: boolean
   payload: PayloadFormat
   consistency: Consistency
-  topic?: string
+  topic?: string[]
   prefix?: string
 }
 
@@ -69,13 +77,18 @@ export function readRoutes(app: FastifyInstance, context: ServerContext): void {
     {
       config: { acceptsTicket: true },
       schema: {
-        summary: 'Read all topics, those with a prefix, or one, in the order of the log',
+        summary: 'Read all topics, those with a prefix, or some, in the order of the log',
         tags: ['events'],
-        querystring: object({ ...selectorProperties, ...readProperties, ...ticketProperty }),
+        querystring: object({
+          ...selectorProperties,
+          topic: repeated('One topic, or several'),
+          ...readProperties,
+          ...ticketProperty,
+        }),
         response: anyEvents,
       },
     },
-    (request, reply) => read(context, request, reply, selectorOf(request.query)),
+    (request, reply) => read(context, request, reply, topicsOf(request.query)),
   )
   app.get<{
     Params: { topic: string }
@@ -118,8 +131,19 @@ export function readRoutes(app: FastifyInstance, context: ServerContext): void {
   )
 }
 
+function topicsOf({ topic = [], prefix }: ReadQuery): ReadTopics {
+  const first = selectorOf({ topic: topic[0], prefix })
+  return topic.length > 1 ? topic : first
+}
+
 /** Returns the topics that a query selects: one, those with a prefix, or all. */
-export function selectorOf({ topic, prefix }: { topic?: string; prefix?: string }): TopicSelector {
+export function selectorOf({
+  topic,
+  prefix,
+}: {
+  topic?: string | undefined
+  prefix?: string | undefined
+}): TopicSelector {
   if (topic !== undefined && prefix !== undefined) {
     throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'topic' and 'prefix' cannot be combined")
   }
@@ -140,7 +164,7 @@ async function read(
   context: ServerContext,
   request: FastifyRequest<{ Querystring: ReadQuery }>,
   reply: FastifyReply,
-  topics: TopicSelector,
+  topics: ReadTopics,
 ): Promise<FastifyReply> {
   const { query } = request
   const format = formatOf(request)

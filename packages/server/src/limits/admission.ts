@@ -2,10 +2,11 @@
  * The limits that all services share: requests per identity, waiting readers per topic, and bytes
  * in flight.
  */
-import { type Clock, GoetheError, type TopicSelector } from '@goethe/core'
+import { type Clock, GoetheError, type ReadTopics } from '@goethe/core'
 import type { Config } from '../config/config.js'
 import { type Identity, everybody } from '../identity.js'
 import { RateLimit } from './rate-limit.js'
+import { isTopicList } from '@goethe/core/contract'
 
 /** Releases what was admitted. Further calls do nothing. */
 export type Release = () => void
@@ -56,7 +57,8 @@ export class Admission {
   }
 
   /** Admits a reader that waits for new events. Throws GOETHE_LIMIT if there are too many. */
-  tail(topics: TopicSelector): Release {
+  tail(topics: ReadTopics): Release {
+    if (isTopicList(topics)) return this.#tailOfEach(topics)
     const key = typeof topics === 'string' ? topics : `${topics.prefix}*`
     const max = this.#limits.tailsPerTopic
     const count = this.#tails.get(key) ?? 0
@@ -73,6 +75,21 @@ export class Admission {
       if (left === 0) this.#tails.delete(key)
       else this.#tails.set(key, left)
     })
+  }
+
+  /** A reader of a list counts in each topic; otherwise each new list would have a limit of its own. */
+  #tailOfEach(topics: readonly string[]): Release {
+    const releases: Release[] = []
+    const release = (): void => {
+      for (const one of releases) one()
+    }
+    try {
+      for (const topic of new Set(topics)) releases.push(this.tail(topic))
+    } catch (error) {
+      release()
+      throw error
+    }
+    return release
   }
 
   /** Admits the bytes of an append. Throws GOETHE_LIMIT if too many are in flight. */

@@ -10,10 +10,11 @@ import type {
   GoetheError,
   ImportOptions,
   LogStatus,
-  OwnErasureOptions,
   NewEvent,
+  OwnErasureOptions,
   Payload,
   ReadOptions,
+  ReadTopics,
   Receipt,
   TopicSelector,
   TransferResult,
@@ -103,7 +104,7 @@ export class ReopenableLog implements ServedLog {
   }
 
   read<Shape extends EventShape = never>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     options?: ReadOptions,
   ): BlockReader<EventOf<Shape>> {
     return this.#options.current().read<Shape>(topics, options)

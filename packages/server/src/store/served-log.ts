@@ -17,9 +17,10 @@ import type {
   OwnDelivery,
   OwnErasureOptions,
   OwnReplayOptions,
-  ReplayResult,
   Position,
   ReadOptions,
+  ReadTopics,
+  ReplayResult,
   TopicSelector,
 } from '@goethe/core'
 
@@ -33,7 +34,7 @@ export interface ServedLog extends EventLogApi {
   /** Like `EventLog.confirm`; linearizable reads wait for it. */
   confirm(): Promise<void>
   read<Shape extends EventShape = never>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     options?: ReadOptions,
   ): BlockReader<EventOf<Shape>>
   cursor(topics: TopicSelector, consumer: string, options?: ServedCursorOptions): ServedCursor

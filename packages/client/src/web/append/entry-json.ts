@@ -5,6 +5,7 @@ import {
   type CheckedConflict,
   type EventAttributes,
   base64,
+  topicsArgument,
 } from '@goethe/core/contract'
 import { textOfBytes } from '../payload.js'
 import { idText, itemsOf } from '../query.js'
@@ -51,10 +52,8 @@ function eventJson(payload: Uint8Array, attributes: EventAttributes | undefined)
 }
 
 function conflictJson({ selector, query, after }: CheckedConflict): object {
-  const { type } = selector
-  const all = type === 'prefix' && selector.prefix === ''
   return {
-    in: type === 'topic' ? selector.topic : all ? '*' : { prefix: selector.prefix },
+    in: topicsArgument(selector),
     after: String(after),
     ...(query !== undefined && { match: itemsOf(query) }),
   }

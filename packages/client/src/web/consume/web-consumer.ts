@@ -2,12 +2,19 @@
  * One instance of a consumer on a server. It takes events with requests that wait for them. While
  * the program handles events faster than they arrive, each request takes more of them ahead.
  */
-import { type ConsumerOptions, type Delivery, GoetheError, type TopicSelector } from '@goethe/core'
+import {
+  type AbortSignalLike,
+  type ConsumerOptions,
+  type Delivery,
+  type TopicSelector,
+  GoetheError,
+} from '@goethe/core'
 import {
   ConsumerShell,
   Serial,
   abortedError,
   checkConsumerOptions,
+  consumerClosedError,
   nameBytes,
   onAbort,
 } from '@goethe/core/contract'
@@ -19,6 +26,7 @@ import { type Query, type Requests, type WebRequest, pathPart } from '../request
 import { uniqueName } from '../unique-name.js'
 import { ActionSender, tokensMax } from './action-sender.js'
 import { type SendAction, WebDelivery } from './web-delivery.js'
+import { IdlePolls } from '../../idle-polls.js'
 
 /** The server waits for this long before it answers that there is no event. */
 const waitMs = 30_000
@@ -43,6 +51,8 @@ export class WebConsumer extends ConsumerShell {
   readonly #options: ConsumerOptions
   readonly #ackTimeoutMs: number
   readonly #request: WebRequest & { readonly query: Query }
+  readonly #idleRequest: WebRequest & { readonly query: Query }
+  readonly #idlePolls = new IdlePolls()
   readonly #instance = uniqueName()
   readonly #actions: ActionSender
   readonly #onEnd: () => void
@@ -86,17 +96,23 @@ export class WebConsumer extends ConsumerShell {
     this.#actions = new ActionSender(requests)
     const { signal, orderBy, ackTimeoutMs, retryDelayMs, retryDelayMsMax } = options
     const { maxAttempts, deadLetter } = options
+    const path = `/consumers/${pathPart(consumer)}`
+    const wanted = {
+      ...topicsQuery(checked.topics.selector),
+      match: matchText(checked.match),
+      from: positionText(checked.from),
+      orderBy,
+    }
+    this.#idleRequest = { method: 'POST', path: `${path}/idle`, query: wanted }
     this.#request = {
       method: 'POST',
-      path: `/consumers/${pathPart(consumer)}/take`,
+      path: `${path}/take`,
       query: {
-        ...topicsQuery(checked.topics.selector),
+        ...wanted,
         instance: this.#instance,
         maxInFlight: checked.maxInFlight,
         waitMs,
-        match: matchText(checked.match),
-        from: positionText(checked.from),
-        ...{ orderBy, ackTimeoutMs, retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter },
+        ...{ ackTimeoutMs, retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter },
       },
     }
     this.#stopAbort = signal && onAbort(signal, () => void this.end(abortedError(signal)))
@@ -112,6 +128,18 @@ export class WebConsumer extends ConsumerShell {
   protected async closeNow(): Promise<void> {
     this.#isClosed = true
     await this.#leave()
+  }
+
+  protected waitUntilIdle(
+    waitForRetries: boolean,
+    signal: AbortSignalLike | undefined,
+  ): Promise<void> {
+    const own = this.#options.signal
+    if (own?.aborted) return Promise.reject(abortedError(own))
+    const request = { ...this.#idleRequest, query: { ...this.#idleRequest.query, waitForRetries } }
+    return this.#idlePolls.wait(async (asking) => {
+      return (await this.#requests.call<{ idle: boolean }>(request, asking)).idle
+    }, signal)
   }
 
   /** Overlapping calls are answered one after the other. */
@@ -250,6 +278,7 @@ export class WebConsumer extends ConsumerShell {
   }
 
   async #tellEnd(): Promise<void> {
+    this.#idlePolls.end(this.#failure ?? consumerClosedError())
     this.#stopAbort?.()
     this.#stopReturn?.()
     this.#leaving.abort()

@@ -1,11 +1,11 @@
 import type { AbortSignalLike, Consistency } from '@goethe/core'
-import type { CheckedPosition, CheckedQuery, CheckedSelector } from '@goethe/core/contract'
+import type { CheckedPosition, CheckedQuery, CheckedTopics } from '@goethe/core/contract'
 import { idText, matchText, positionText, topicsQuery } from '../query.js'
 import type { Query } from '../requests.js'
 
 /** A read with checked arguments. */
 export interface ReadRequest {
-  readonly selector: CheckedSelector
+  readonly selector: CheckedTopics
   readonly from: CheckedPosition
   readonly to: bigint | undefined
   readonly match: CheckedQuery | undefined

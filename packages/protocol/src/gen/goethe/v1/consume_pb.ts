@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/consume.proto.
  */
 export const file_goethe_v1_consume: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxIrcBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEIoMDCgtDb25zdW1lT3BlbhINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhUKDW1heF9pbl9mbGlnaHQYBCABKA0SFgoOYWNrX3RpbWVvdXRfbXMYBSABKAQSFAoMbWF4X2F0dGVtcHRzGAYgASgEEhMKC2RlYWRfbGV0dGVyGAcgASgJEhAKCGluc3RhbmNlGAggASgJEhAKCHJlY2VpdmVkGAkgASgEEhMKC3RlbGxzX2JlZ3VuGAogASgIEhsKDnJldHJ5X2RlbGF5X21zGAsgASgESACIAQESHwoScmV0cnlfZGVsYXlfbXNfbWF4GAwgASgESAGIAQESIwoFbWF0Y2gYDSADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEhAKCG9yZGVyX2J5GA4gASgJQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IkkKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAlCCwoJX2RlbGF5X21zIp8BCg9Db25zdW1lUmVzcG9uc2USEAoIaW5zdGFuY2UYASABKAkSJwoKZGVsaXZlcmllcxgCIAMoCzITLmdvZXRoZS52MS5EZWxpdmVyeRIqCgtzZXR0bGVtZW50cxgDIAMoCzIVLmdvZXRoZS52MS5TZXR0bGVtZW50EhQKDGNvdW50c19iZWd1bhgEIAEoCBIPCgdzZWxlY3RzGAUgASgIIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0IjsKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBGIGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxIrcBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEIoMDCgtDb25zdW1lT3BlbhINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhUKDW1heF9pbl9mbGlnaHQYBCABKA0SFgoOYWNrX3RpbWVvdXRfbXMYBSABKAQSFAoMbWF4X2F0dGVtcHRzGAYgASgEEhMKC2RlYWRfbGV0dGVyGAcgASgJEhAKCGluc3RhbmNlGAggASgJEhAKCHJlY2VpdmVkGAkgASgEEhMKC3RlbGxzX2JlZ3VuGAogASgIEhsKDnJldHJ5X2RlbGF5X21zGAsgASgESACIAQESHwoScmV0cnlfZGVsYXlfbXNfbWF4GAwgASgESAGIAQESIwoFbWF0Y2gYDSADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEhAKCG9yZGVyX2J5GA4gASgJQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IkkKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAlCCwoJX2RlbGF5X21zIp8BCg9Db25zdW1lUmVzcG9uc2USEAoIaW5zdGFuY2UYASABKAkSJwoKZGVsaXZlcmllcxgCIAMoCzITLmdvZXRoZS52MS5EZWxpdmVyeRIqCgtzZXR0bGVtZW50cxgDIAMoCzIVLmdvZXRoZS52MS5TZXR0bGVtZW50EhQKDGNvdW50c19iZWd1bhgEIAEoCBIPCgdzZWxlY3RzGAUgASgIIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0IjsKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBCJYChJXYWl0Rm9ySWRsZVJlcXVlc3QSKAoIY29uc3VtZXIYASABKAsyFi5nb2V0aGUudjEuQ29uc3VtZU9wZW4SGAoQd2FpdF9mb3JfcmV0cmllcxgCIAEoCCIjChNXYWl0Rm9ySWRsZVJlc3BvbnNlEgwKBGlkbGUYASABKAhiBnByb3RvMw", [file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * The first message has `open`; every message may grant credit and settle deliveries. The last
@@ -444,4 +444,49 @@ export type ReplayDeadLettersResponse = Message<"goethe.v1.ReplayDeadLettersResp
  */
 export const ReplayDeadLettersResponseSchema: GenMessage<ReplayDeadLettersResponse> = /*@__PURE__*/
   messageDesc(file_goethe_v1_consume, 7);
+
+/**
+ * @generated from message goethe.v1.WaitForIdleRequest
+ */
+export type WaitForIdleRequest = Message<"goethe.v1.WaitForIdleRequest"> & {
+  /**
+   * The consumer, as its instances open it. `topic`, `consumer`, `from`, `match` and `order_by` count.
+   *
+   * @generated from field: goethe.v1.ConsumeOpen consumer = 1;
+   */
+  consumer?: ConsumeOpen | undefined;
+
+  /**
+   * Also waits for the retries that are not due yet.
+   *
+   * @generated from field: bool wait_for_retries = 2;
+   */
+  waitForRetries: boolean;
+};
+
+/**
+ * Describes the message goethe.v1.WaitForIdleRequest.
+ * Use `create(WaitForIdleRequestSchema)` to create a new message.
+ */
+export const WaitForIdleRequestSchema: GenMessage<WaitForIdleRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 8);
+
+/**
+ * @generated from message goethe.v1.WaitForIdleResponse
+ */
+export type WaitForIdleResponse = Message<"goethe.v1.WaitForIdleResponse"> & {
+  /**
+   * False if the consumer was busy all the time; ask again.
+   *
+   * @generated from field: bool idle = 1;
+   */
+  idle: boolean;
+};
+
+/**
+ * Describes the message goethe.v1.WaitForIdleResponse.
+ * Use `create(WaitForIdleResponseSchema)` to create a new message.
+ */
+export const WaitForIdleResponseSchema: GenMessage<WaitForIdleResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 9);
 

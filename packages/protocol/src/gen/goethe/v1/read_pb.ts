@@ -10,10 +10,11 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/read.proto.
  */
 export const file_goethe_v1_read: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb2V0aGUvdjEvcmVhZC5wcm90bxIJZ29ldGhlLnYxIjcKCFNlbGVjdG9yEg8KBXRvcGljGAEgASgJSAASEAoGcHJlZml4GAIgASgJSABCCAoGdG9waWNzIigKCVF1ZXJ5SXRlbRINCgV0eXBlcxgBIAMoCRIMCgR0YWdzGAIgAygJInYKCFBvc2l0aW9uEh8KBGVkZ2UYASABKA4yDy5nb2V0aGUudjEuRWRnZUgAEgwKAmlkGAIgASgGSAASEgoIc2VxdWVuY2UYAyABKARIABIPCgVhZnRlchgEIAEoBkgAEhAKBmN1cnNvchgFIAEoCUgAQgQKAmF0IqkCCgtSZWFkUmVxdWVzdBIjCgZ0b3BpY3MYASABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISIQoEZnJvbRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIPCgJ0bxgDIAEoBkgAiAEBEg8KB3JldmVyc2UYBCABKAgSEgoFbGltaXQYBSABKARIAYgBARIOCgZmb2xsb3cYBiABKAgSKwoLY29uc2lzdGVuY3kYByABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kSIwoFbWF0Y2gYCCADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEhIKCmF0dHJpYnV0ZXMYCSABKAgSFQoNbWVyZ2VkX2Jsb2NrcxgKIAEoCEIFCgNfdG9CCAoGX2xpbWl0Il8KDFJlYWRSZXNwb25zZRIlCgZibG9ja3MYASADKAsyFS5nb2V0aGUudjEuQmxvY2tSYW5nZRIYCgtiZWdhbl9hZnRlchgCIAEoBkgAiAEBQg4KDF9iZWdhbl9hZnRlciI5ChBSZWFkUGFnZXNSZXF1ZXN0EiUKBXBhZ2VzGAEgAygLMhYuZ29ldGhlLnYxLlBhZ2VSZXF1ZXN0IlEKC1BhZ2VSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIkCgRyZWFkGAIgASgLMhYuZ29ldGhlLnYxLlJlYWRSZXF1ZXN0EgwKBGxvYWQYAyABKAgiMwoRUmVhZFBhZ2VzUmVzcG9uc2USHgoFcGFnZXMYASADKAsyDy5nb2V0aGUudjEuUGFnZSJ0CgRQYWdlEg4KBm51bWJlchgBIAEoBBIlCgRyZWFkGAIgASgLMhcuZ29ldGhlLnYxLlJlYWRSZXNwb25zZRIMCgRtb3JlGAMgASgIEicKBmxvYWRlZBgEIAEoCzIXLmdvZXRoZS52MS5Mb2FkZWRFdmVudHMiYwoMTG9hZGVkRXZlbnRzEg0KBXRvcGljGAEgASgJEiQKBWJsb2NrGAIgASgLMhUuZ29ldGhlLnYxLkV2ZW50QmxvY2sSCwoDaWRzGAMgAygGEhEKCXNlcXVlbmNlcxgEIAMoBCJnCgpCbG9ja1JhbmdlEg0KBXRvcGljGAEgASgJEiQKBWJsb2NrGAIgASgLMhUuZ29ldGhlLnYxLkV2ZW50QmxvY2sSDAoEZnJvbRgDIAEoDRIPCgJ0bxgEIAEoDUgAiAEBQgUKA190byKqAQoKRXZlbnRCbG9jaxIQCghmaXJzdF9pZBgBIAEoBhIWCg5maXJzdF9zZXF1ZW5jZRgCIAEoBhINCgVjb3VudBgDIAEoBxIQCghjaGVja3N1bRgEIAEoBxIQCghwYXlsb2FkcxgFIAMoDBIuCgphdHRyaWJ1dGVzGAYgASgLMhouZ29ldGhlLnYxLkJsb2NrQXR0cmlidXRlcxIPCgdpZF9nYXBzGAcgAygEImIKD0Jsb2NrQXR0cmlidXRlcxINCgV0eXBlcxgBIAMoCRIMCgR0YWdzGAIgAygJEg8KB3R5cGVfb2YYAyADKA0SDwoHdGFnc19vZhgEIAMoDRIQCghtZXRhZGF0YRgFIAMoCSJzCgVFdmVudBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIQCghzZXF1ZW5jZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMEgwKBHR5cGUYBSABKAkSDAoEdGFncxgGIAMoCRIQCghtZXRhZGF0YRgHIAEoCSKVAQoLU2Vla1JlcXVlc3QSDQoFdG9waWMYASABKAkSJQoIcG9zaXRpb24YAiABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SIwoHbmVhcmVzdBgDIAEoDjISLmdvZXRoZS52MS5OZWFyZXN0EisKC2NvbnNpc3RlbmN5GAQgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5Ii8KDFNlZWtSZXNwb25zZRIfCgVldmVudBgBIAEoCzIQLmdvZXRoZS52MS5FdmVudCo6CgRFZGdlEhQKEEVER0VfVU5TUEVDSUZJRUQQABIOCgpFREdFX1NUQVJUEAESDAoIRURHRV9FTkQQAipfCgtDb25zaXN0ZW5jeRIbChdDT05TSVNURU5DWV9VTlNQRUNJRklFRBAAEhUKEUNPTlNJU1RFTkNZX0xPQ0FMEAESHAoYQ09OU0lTVEVOQ1lfTElORUFSSVpBQkxFEAIqXwoHTmVhcmVzdBIXChNORUFSRVNUX1VOU1BFQ0lGSUVEEAASEAoMTkVBUkVTVF9ORVhUEAESFAoQTkVBUkVTVF9QUkVWSU9VUxACEhMKD05FQVJFU1RfQ0xPU0VTVBADYgZwcm90bzM");
+  fileDesc("ChRnb2V0aGUvdjEvcmVhZC5wcm90bxIJZ29ldGhlLnYxIl0KCFNlbGVjdG9yEg8KBXRvcGljGAEgASgJSAASEAoGcHJlZml4GAIgASgJSAASJAoEbGlzdBgDIAEoCzIULmdvZXRoZS52MS5Ub3BpY0xpc3RIAEIICgZ0b3BpY3MiGwoJVG9waWNMaXN0Eg4KBnRvcGljcxgBIAMoCSIoCglRdWVyeUl0ZW0SDQoFdHlwZXMYASADKAkSDAoEdGFncxgCIAMoCSJ2CghQb3NpdGlvbhIfCgRlZGdlGAEgASgOMg8uZ29ldGhlLnYxLkVkZ2VIABIMCgJpZBgCIAEoBkgAEhIKCHNlcXVlbmNlGAMgASgESAASDwoFYWZ0ZXIYBCABKAZIABIQCgZjdXJzb3IYBSABKAlIAEIECgJhdCKpAgoLUmVhZFJlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEiEKBGZyb20YAiABKAsyEy5nb2V0aGUudjEuUG9zaXRpb24SDwoCdG8YAyABKAZIAIgBARIPCgdyZXZlcnNlGAQgASgIEhIKBWxpbWl0GAUgASgESAGIAQESDgoGZm9sbG93GAYgASgIEisKC2NvbnNpc3RlbmN5GAcgASgOMhYuZ29ldGhlLnYxLkNvbnNpc3RlbmN5EiMKBW1hdGNoGAggAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRISCgphdHRyaWJ1dGVzGAkgASgIEhUKDW1lcmdlZF9ibG9ja3MYCiABKAhCBQoDX3RvQggKBl9saW1pdCJfCgxSZWFkUmVzcG9uc2USJQoGYmxvY2tzGAEgAygLMhUuZ29ldGhlLnYxLkJsb2NrUmFuZ2USGAoLYmVnYW5fYWZ0ZXIYAiABKAZIAIgBAUIOCgxfYmVnYW5fYWZ0ZXIiOQoQUmVhZFBhZ2VzUmVxdWVzdBIlCgVwYWdlcxgBIAMoCzIWLmdvZXRoZS52MS5QYWdlUmVxdWVzdCJRCgtQYWdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSJAoEcmVhZBgCIAEoCzIWLmdvZXRoZS52MS5SZWFkUmVxdWVzdBIMCgRsb2FkGAMgASgIIjMKEVJlYWRQYWdlc1Jlc3BvbnNlEh4KBXBhZ2VzGAEgAygLMg8uZ29ldGhlLnYxLlBhZ2UidAoEUGFnZRIOCgZudW1iZXIYASABKAQSJQoEcmVhZBgCIAEoCzIXLmdvZXRoZS52MS5SZWFkUmVzcG9uc2USDAoEbW9yZRgDIAEoCBInCgZsb2FkZWQYBCABKAsyFy5nb2V0aGUudjEuTG9hZGVkRXZlbnRzImMKDExvYWRlZEV2ZW50cxINCgV0b3BpYxgBIAEoCRIkCgVibG9jaxgCIAEoCzIVLmdvZXRoZS52MS5FdmVudEJsb2NrEgsKA2lkcxgDIAMoBhIRCglzZXF1ZW5jZXMYBCADKAQiZwoKQmxvY2tSYW5nZRINCgV0b3BpYxgBIAEoCRIkCgVibG9jaxgCIAEoCzIVLmdvZXRoZS52MS5FdmVudEJsb2NrEgwKBGZyb20YAyABKA0SDwoCdG8YBCABKA1IAIgBAUIFCgNfdG8iqgEKCkV2ZW50QmxvY2sSEAoIZmlyc3RfaWQYASABKAYSFgoOZmlyc3Rfc2VxdWVuY2UYAiABKAYSDQoFY291bnQYAyABKAcSEAoIY2hlY2tzdW0YBCABKAcSEAoIcGF5bG9hZHMYBSADKAwSLgoKYXR0cmlidXRlcxgGIAEoCzIaLmdvZXRoZS52MS5CbG9ja0F0dHJpYnV0ZXMSDwoHaWRfZ2FwcxgHIAMoBCJiCg9CbG9ja0F0dHJpYnV0ZXMSDQoFdHlwZXMYASADKAkSDAoEdGFncxgCIAMoCRIPCgd0eXBlX29mGAMgAygNEg8KB3RhZ3Nfb2YYBCADKA0SEAoIbWV0YWRhdGEYBSADKAkicwoFRXZlbnQSDQoFdG9waWMYASABKAkSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHcGF5bG9hZBgEIAEoDBIMCgR0eXBlGAUgASgJEgwKBHRhZ3MYBiADKAkSEAoIbWV0YWRhdGEYByABKAkilQEKC1NlZWtSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEiUKCHBvc2l0aW9uGAIgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEiMKB25lYXJlc3QYAyABKA4yEi5nb2V0aGUudjEuTmVhcmVzdBIrCgtjb25zaXN0ZW5jeRgEIAEoDjIWLmdvZXRoZS52MS5Db25zaXN0ZW5jeSIvCgxTZWVrUmVzcG9uc2USHwoFZXZlbnQYASABKAsyEC5nb2V0aGUudjEuRXZlbnQqOgoERWRnZRIUChBFREdFX1VOU1BFQ0lGSUVEEAASDgoKRURHRV9TVEFSVBABEgwKCEVER0VfRU5EEAIqXwoLQ29uc2lzdGVuY3kSGwoXQ09OU0lTVEVOQ1lfVU5TUEVDSUZJRUQQABIVChFDT05TSVNURU5DWV9MT0NBTBABEhwKGENPTlNJU1RFTkNZX0xJTkVBUklaQUJMRRACKl8KB05lYXJlc3QSFwoTTkVBUkVTVF9VTlNQRUNJRklFRBAAEhAKDE5FQVJFU1RfTkVYVBABEhQKEE5FQVJFU1RfUFJFVklPVVMQAhITCg9ORUFSRVNUX0NMT1NFU1QQA2IGcHJvdG8z");
 
 /**
- * One topic, or all topics whose name starts with a prefix. The empty prefix selects all topics.
+ * One topic, a list of topics, or all topics whose name starts with a prefix. The empty prefix
+ * selects all topics.
  *
  * @generated from message goethe.v1.Selector
  */
@@ -33,6 +34,14 @@ export type Selector = Message<"goethe.v1.Selector"> & {
      */
     value: string;
     case: "prefix";
+  } | {
+    /**
+     * Only for reads and for the conditions of appends.
+     *
+     * @generated from field: goethe.v1.TopicList list = 3;
+     */
+    value: TopicList;
+    case: "list";
   } | { case: undefined; value?: undefined };
 };
 
@@ -42,6 +51,25 @@ export type Selector = Message<"goethe.v1.Selector"> & {
  */
 export const SelectorSchema: GenMessage<Selector> = /*@__PURE__*/
   messageDesc(file_goethe_v1_read, 0);
+
+/**
+ * @generated from message goethe.v1.TopicList
+ */
+export type TopicList = Message<"goethe.v1.TopicList"> & {
+  /**
+   * 1 to 100 names, with at most 4,000 bytes together.
+   *
+   * @generated from field: repeated string topics = 1;
+   */
+  topics: string[];
+};
+
+/**
+ * Describes the message goethe.v1.TopicList.
+ * Use `create(TopicListSchema)` to create a new message.
+ */
+export const TopicListSchema: GenMessage<TopicList> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_read, 1);
 
 /**
  * An event matches if its type is one of `types` and it has all of `tags`. It matches a query if it
@@ -70,7 +98,7 @@ export type QueryItem = Message<"goethe.v1.QueryItem"> & {
  * Use `create(QueryItemSchema)` to create a new message.
  */
 export const QueryItemSchema: GenMessage<QueryItem> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 1);
+  messageDesc(file_goethe_v1_read, 2);
 
 /**
  * A place in a topic or in the log. If no event is exactly there, a forward read starts with the
@@ -128,7 +156,7 @@ export type Position = Message<"goethe.v1.Position"> & {
  * Use `create(PositionSchema)` to create a new message.
  */
 export const PositionSchema: GenMessage<Position> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 2);
+  messageDesc(file_goethe_v1_read, 3);
 
 /**
  * @generated from message goethe.v1.ReadRequest
@@ -208,7 +236,7 @@ export type ReadRequest = Message<"goethe.v1.ReadRequest"> & {
  * Use `create(ReadRequestSchema)` to create a new message.
  */
 export const ReadRequestSchema: GenMessage<ReadRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 3);
+  messageDesc(file_goethe_v1_read, 4);
 
 /**
  * @generated from message goethe.v1.ReadResponse
@@ -235,7 +263,7 @@ export type ReadResponse = Message<"goethe.v1.ReadResponse"> & {
  * Use `create(ReadResponseSchema)` to create a new message.
  */
 export const ReadResponseSchema: GenMessage<ReadResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 4);
+  messageDesc(file_goethe_v1_read, 5);
 
 /**
  * @generated from message goethe.v1.ReadPagesRequest
@@ -252,7 +280,7 @@ export type ReadPagesRequest = Message<"goethe.v1.ReadPagesRequest"> & {
  * Use `create(ReadPagesRequestSchema)` to create a new message.
  */
 export const ReadPagesRequestSchema: GenMessage<ReadPagesRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 5);
+  messageDesc(file_goethe_v1_read, 6);
 
 /**
  * @generated from message goethe.v1.PageRequest
@@ -285,7 +313,7 @@ export type PageRequest = Message<"goethe.v1.PageRequest"> & {
  * Use `create(PageRequestSchema)` to create a new message.
  */
 export const PageRequestSchema: GenMessage<PageRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 6);
+  messageDesc(file_goethe_v1_read, 7);
 
 /**
  * @generated from message goethe.v1.ReadPagesResponse
@@ -302,7 +330,7 @@ export type ReadPagesResponse = Message<"goethe.v1.ReadPagesResponse"> & {
  * Use `create(ReadPagesResponseSchema)` to create a new message.
  */
 export const ReadPagesResponseSchema: GenMessage<ReadPagesResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 7);
+  messageDesc(file_goethe_v1_read, 8);
 
 /**
  * @generated from message goethe.v1.Page
@@ -343,7 +371,7 @@ export type Page = Message<"goethe.v1.Page"> & {
  * Use `create(PageSchema)` to create a new message.
  */
 export const PageSchema: GenMessage<Page> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 8);
+  messageDesc(file_goethe_v1_read, 9);
 
 /**
  * Events of one topic that need not be consecutive.
@@ -383,7 +411,7 @@ export type LoadedEvents = Message<"goethe.v1.LoadedEvents"> & {
  * Use `create(LoadedEventsSchema)` to create a new message.
  */
 export const LoadedEventsSchema: GenMessage<LoadedEvents> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 9);
+  messageDesc(file_goethe_v1_read, 10);
 
 /**
  * Some of the events of a block.
@@ -424,7 +452,7 @@ export type BlockRange = Message<"goethe.v1.BlockRange"> & {
  * Use `create(BlockRangeSchema)` to create a new message.
  */
 export const BlockRangeSchema: GenMessage<BlockRange> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 10);
+  messageDesc(file_goethe_v1_read, 11);
 
 /**
  * Consecutive events of one topic, as one append or group commit stored them.
@@ -484,7 +512,7 @@ export type EventBlock = Message<"goethe.v1.EventBlock"> & {
  * Use `create(EventBlockSchema)` to create a new message.
  */
 export const EventBlockSchema: GenMessage<EventBlock> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 11);
+  messageDesc(file_goethe_v1_read, 12);
 
 /**
  * The types, tags and metadata of the events of a block. A field is empty if no event has a value for
@@ -534,7 +562,7 @@ export type BlockAttributes = Message<"goethe.v1.BlockAttributes"> & {
  * Use `create(BlockAttributesSchema)` to create a new message.
  */
 export const BlockAttributesSchema: GenMessage<BlockAttributes> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 12);
+  messageDesc(file_goethe_v1_read, 13);
 
 /**
  * @generated from message goethe.v1.Event
@@ -587,7 +615,7 @@ export type Event = Message<"goethe.v1.Event"> & {
  * Use `create(EventSchema)` to create a new message.
  */
 export const EventSchema: GenMessage<Event> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 13);
+  messageDesc(file_goethe_v1_read, 14);
 
 /**
  * @generated from message goethe.v1.SeekRequest
@@ -621,7 +649,7 @@ export type SeekRequest = Message<"goethe.v1.SeekRequest"> & {
  * Use `create(SeekRequestSchema)` to create a new message.
  */
 export const SeekRequestSchema: GenMessage<SeekRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 14);
+  messageDesc(file_goethe_v1_read, 15);
 
 /**
  * @generated from message goethe.v1.SeekResponse
@@ -640,7 +668,7 @@ export type SeekResponse = Message<"goethe.v1.SeekResponse"> & {
  * Use `create(SeekResponseSchema)` to create a new message.
  */
 export const SeekResponseSchema: GenMessage<SeekResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_read, 15);
+  messageDesc(file_goethe_v1_read, 16);
 
 /**
  * @generated from enum goethe.v1.Edge

@@ -1,0 +1,38 @@
+/** The calls of `idle` of a consumer on a server. Each asks again until the server says yes. */
+import type { AbortSignalLike } from '@goethe/core'
+import { abortedError, onAbort } from '@goethe/core/contract'
+
+export class IdlePolls {
+  readonly #ending = new AbortController()
+
+  /** `ask` makes one request, which the signal ends. */
+  async wait(
+    ask: (signal: AbortSignalLike) => Promise<boolean>,
+    signal: AbortSignalLike | undefined,
+  ): Promise<void> {
+    const ended = this.#ending.signal
+    const asking = new AbortController()
+    const stop = (): void => {
+      asking.abort()
+    }
+    const stops = [onAbort(ended, stop), signal && onAbort(signal, stop)]
+    const assertGoingOn = (): void => {
+      if (ended.aborted) throw ended.reason as Error
+      if (signal?.aborted) throw abortedError(signal)
+    }
+    try {
+      do assertGoingOn()
+      while (!(await ask(asking.signal)))
+    } catch (error) {
+      assertGoingOn()
+      throw error
+    } finally {
+      for (const stopListening of stops) stopListening?.()
+    }
+  }
+
+  /** Rejects the present calls and all later ones. The first error counts. */
+  end(error: Error): void {
+    this.#ending.abort(error)
+  }
+}

@@ -1,0 +1,106 @@
+/** The wait until a consumer has nothing to do. */
+import type { RunOptions } from '../src/api/consumer-api.js'
+import { assertEqual, assertRejects, assertRejectsWithArgumentError } from './assert.js'
+import type { Suite } from './suite.js'
+import { abortController, appendTexts, eventsOf, iterate, nextOf, texts } from './support.js'
+
+const silent: RunOptions = { onError: () => undefined }
+
+export function consumerIdleTests({ group, test }: Suite): void {
+  group('consumer: idle', () => {
+    test('waits for the events, for those that handlers append, and for the acks', async ({
+      log,
+    }) => {
+      await log.append('jobs', [{ type: 'Job', payload: 'a' }, { type: 'Other' }])
+      const consumer = log.consumer('*', 'worker', { match: { types: ['Job'] } })
+      const seen: string[] = []
+      const run = consumer.run(async (event, { ack }) => {
+        const text = event.text()
+        if (text === 'aa') await ack()
+        if (text.length < 3) await log.append('more', { type: 'Job', payload: `${text}a` })
+        seen.push(text)
+      })
+      await consumer.idle()
+      assertEqual(seen, ['a', 'aa', 'aaa'])
+      assertEqual(await log.cursor('*', 'worker', { match: { types: ['Job'] } }).lag(), 0)
+      await consumer.close()
+      await run
+    })
+
+    test("tells when a consumer from 'end' has begun", async ({ log }) => {
+      await appendTexts(log, 'mails', 'old')
+      const consumer = log.consumer('mails', 'mailer', { from: 'end' })
+      const seen: string[] = []
+      const run = consumer.run((event) => void seen.push(event.text()))
+      await consumer.idle()
+      await appendTexts(log, 'mails', 'new')
+      await consumer.idle()
+      assertEqual(seen, ['new'])
+      await consumer.close()
+      await run
+    })
+
+    test('waits for what another instance holds', async ({ log }) => {
+      await appendTexts(log, 'mails', 'one')
+      const other = log.consumer('mails', 'mailer')
+      const delivery = await nextOf(iterate(other))
+      const consumer = log.consumer('mails', 'mailer')
+      const lag = consumer.idle().then(() => log.cursor('mails', 'mailer').lag())
+      for (let turn = 0; turn < 3; turn++) await appendTexts(log, 'other', 'turn')
+      await delivery.ack()
+      assertEqual(await lag, 0)
+      await Promise.all([consumer.close(), other.close()])
+    })
+
+    test('waits for retries that are due, and for the dead letter', async ({ log }) => {
+      await appendTexts(log, 'mails', 'bad')
+      const options = { maxAttempts: 3, deadLetter: 'dead', retryDelayMs: 0 }
+      const consumer = log.consumer('mails', 'mailer', options)
+      const run = consumer.run(() => Promise.reject(new Error('no address')), silent)
+      await consumer.idle()
+      assertEqual(texts(await eventsOf(log, 'dead')), ['bad'])
+      await log.replayDeadLetters('dead')
+      await consumer.idle()
+      assertEqual(texts(await eventsOf(log, 'dead')), ['bad', 'bad'])
+      await consumer.close()
+      await run
+    })
+
+    test(
+      'waits for a later retry only if it is told to',
+      { needs: ['clock'] },
+      async ({ log, clock }) => {
+        await appendTexts(log, 'mails', 'first', 'behind')
+        const consumer = log.consumer('mails', 'mailer', { orderBy: 'topic' })
+        const sent: string[] = []
+        const run = consumer.run(async (event, { attempt, nack }) => {
+          if (event.sequence === 1 && attempt < 3) await nack({ delayMs: 500 })
+          else sent.push(`${event.text()} ${attempt}`)
+        })
+        await consumer.idle()
+        const all = consumer.idle({ waitForRetries: true }).then(() => [...sent])
+        clock.advance(500)
+        await consumer.idle()
+        assertEqual(sent, [])
+        clock.advance(500)
+        assertEqual(await all, ['first 3', 'behind 1'])
+        await consumer.close()
+        await run
+      },
+    )
+
+    test('rejects when its signal fires or the consumer ends', async ({ log }) => {
+      await appendTexts(log, 'mails', 'one')
+      const consumer = log.consumer('mails', 'mailer')
+      await assertRejectsWithArgumentError(() => consumer.idle({ waitForRetries: 1 as never }))
+      const controller = abortController()
+      const aborted = assertRejects('GOETHE_ABORTED', consumer.idle({ signal: controller.signal }))
+      const closed = assertRejects('GOETHE_CLOSED', consumer.idle())
+      controller.abort()
+      await aborted
+      await consumer.close()
+      await closed
+      await assertRejects('GOETHE_CLOSED', consumer.idle())
+    })
+  })
+}
