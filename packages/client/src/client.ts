@@ -33,6 +33,8 @@ import type {
   ReplayOptions,
   ReplayResult,
   Retention,
+  ScheduleOptions,
+  ScheduledOptions,
   SeekOptions,
   TopicDescription,
   TopicSelector,
@@ -40,6 +42,7 @@ import type {
   TransferResult,
   TrimOptions,
   TrimResult,
+  WaitingEvent,
   VerifyOptions,
   VerifyStep,
 } from '@goethe/core'
@@ -52,6 +55,7 @@ import {
   checkRead,
   checkSignal,
   nameBytes,
+  optionsToSchedule,
   withJson,
   checkErasureOptions,
 } from '@goethe/core/contract'
@@ -162,6 +166,22 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     const parts = checkAppendAll(entries)
     this.#assertOpen()
     return this.#appendAll(parts, options.signal)
+  }
+
+  async schedule(
+    topic: string,
+    event: Payload | NewEvent,
+    options: ScheduleOptions,
+  ): Promise<void> {
+    await this.append(topic, [], optionsToSchedule(event, options))
+  }
+
+  async unschedule(topic: string, key: string): Promise<void> {
+    await this.append(topic, [], { unschedule: [{ key }] })
+  }
+
+  scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
+    return this.#operate('scheduled', [topics, options])
   }
 
   read<Shape extends EventShape = never>(

@@ -25,6 +25,7 @@ import { queryTests } from './queries.js'
 import { readTests } from './read.js'
 import { redactTests } from './redact.js'
 import { reindexTests } from './reindex.js'
+import { scheduleTests } from './schedule.js'
 import { seekTests } from './seek.js'
 import { severalTopicsTests } from './several-topics.js'
 import { type ConformanceOptions, Suite } from './suite.js'
@@ -59,6 +60,7 @@ const parts = [
   catalogTests,
   trimTests,
   redactTests,
+  scheduleTests,
   reindexTests,
   errorTests,
   callerTests,

@@ -4,7 +4,16 @@
  * arguments.
  */
 export { onAbort } from './api/abort-signal.js'
-export type { AppendPart, CheckedConflict } from './append/append-part.js'
+export type {
+  AppendPart,
+  CheckedConflict,
+  CheckedSchedule,
+  ScheduleChanges,
+  WaitingName,
+} from './append/append-part.js'
+export { bytesOfChanges, checkScheduleChanges, optionsToSchedule } from './append/schedule-check.js'
+export { checkScheduled } from './schedule/waiting-list.js'
+export { WaitingEvent } from './api/waiting-event.js'
 export { AppendReceipt } from './append/append-receipt.js'
 export { checkAppend, checkAppendAll } from './append/append-validator.js'
 export { checkBoolean, checkNumber, checkOptions, checkSignal } from './arguments/arguments.js'

@@ -9,6 +9,7 @@ import type {
   NewEvent,
   Payload,
   Receipt,
+  ScheduleOptions,
 } from './api/append-api.js'
 import type { ConsumerOptions } from './api/consumer-api.js'
 import type { CursorDescription } from './api/cursor-api.js'
@@ -42,6 +43,10 @@ import type {
   VerifyOptions,
   VerifyStep,
 } from './api/upkeep-api.js'
+import type { ScheduledOptions } from './api/schedule-api.js'
+import type { WaitingEvent } from './api/waiting-event.js'
+import { optionsToSchedule } from './append/schedule-check.js'
+import { listWaiting } from './schedule/waiting-list.js'
 import { checkOptions, checkSignal } from './arguments/arguments.js'
 import { checkConsistencyOptions } from './arguments/consistency.js'
 import { Consumer } from './consumer/consumer.js'
@@ -72,7 +77,7 @@ import { checkTopics, existingTopic, topicNames } from './read/topic-catalog.js'
 import { deletedTopics } from './store/deletion-notes.js'
 import { type OwnDeleteOptions, deleteTopic, trimTopic } from './upkeep/trim.js'
 import { verifyLog } from './upkeep/verify/verify.js'
-import { Work } from './append/work.js'
+import { Work, type WorkOptions } from './append/work.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<LogEventMap>
 
@@ -133,6 +138,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       retention.start()
       labelMerges.start()
       blockMerges.start()
+      this.#findWaiting()
     } else void committer.close(readOnly)
   }
 
@@ -151,7 +157,9 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       const refusal = access.refusal() ?? validator.refusal(parts)
       if (refusal !== undefined) throw refusal
       const bytes = validator.queueBytes(part)
-      const workOptions = signal === undefined ? undefined : { parts, bytes, signal }
+      let workOptions: WorkOptions | undefined = signal && { parts, bytes, signal }
+      if (part.changes !== undefined)
+        workOptions = this.#parts.scheduleWriter.work(parts, bytes, signal)
       const end = (outcome: Receipt[] | Promise<never>): void => {
         resolve(Array.isArray(outcome) ? outcome[0]! : outcome)
       }
@@ -167,7 +175,37 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const refusal = access.refusal() ?? validator.refusal(parts)
     if (refusal !== undefined) throw refusal
     const bytes = parts.reduce((sum, part) => sum + validator.queueBytes(part), 0)
-    return committer.commit({ parts, bytes, signal: options?.signal })
+    const signal = options?.signal
+    const schedules = parts.some(({ changes }) => changes !== undefined)
+    return committer.commit(
+      schedules ? this.#parts.scheduleWriter.work(parts, bytes, signal) : { parts, bytes, signal },
+    )
+  }
+
+  async schedule(
+    topic: string,
+    event: Payload | NewEvent,
+    options: ScheduleOptions,
+  ): Promise<void> {
+    await this.append(topic, [], optionsToSchedule(event, options))
+  }
+
+  async unschedule(topic: string, key: string): Promise<void> {
+    await this.append(topic, [], { unschedule: [{ key }] })
+  }
+
+  async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
+    this.#assertOpen()
+    return listWaiting(this.#parts.store, topics, options)
+  }
+
+  /**
+   * Resolves when the log has appended the waiting events that are due, unless it holds them. The log does that by
+   * itself; a test calls this after it has moved the clock.
+   */
+  async appendDue(): Promise<void> {
+    this.#assertWritable()
+    await this.#parts.dueTimer.appendDue()
   }
 
   read<Shape extends EventShape = never>(
@@ -315,7 +353,11 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     options: ImportOptions = {},
   ): Promise<TransferResult> {
     const { access, forImports } = this.#parts
-    return withJson(await access.whileImporting(() => importLog(forImports, source, options)))
+    try {
+      return withJson(await access.whileImporting(() => importLog(forImports, source, options)))
+    } finally {
+      this.#findWaiting()
+    }
   }
 
   /**
@@ -371,6 +413,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       this.#parts
     this.#parts.access.close()
     this.#parts.throttle.end()
+    await this.#parts.dueTimer.close()
     await retention.close()
     await labelMerges.close()
     await blockMerges.close()
@@ -389,6 +432,10 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async #confirmed<Result extends { count: number }>(result: Result): Promise<Result> {
     if (result.count === 0) await this.#parts.store.confirm()
     return result
+  }
+
+  #findWaiting(): void {
+    if (this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
   }
 
   #assertOpen(): void {

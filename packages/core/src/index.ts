@@ -8,6 +8,9 @@ export {
   unreachable,
 } from './errors.js'
 export { LogEvent, type Redaction } from './api/log-event.js'
+export type { WaitingEvent } from './api/waiting-event.js'
+export type { ScheduledOptions } from './api/schedule-api.js'
+export type { ScheduleClock } from './schedule/schedule-clock.js'
 export { systemClock } from './clock.js'
 export { escapeTopic } from './arguments/topic-escape.js'
 export type { Clock } from './clock.js'
@@ -47,6 +50,9 @@ export type {
   Payload,
   ProducerSequence,
   Receipt,
+  ScheduleEntry,
+  ScheduleOptions,
+  UnscheduleEntry,
 } from './api/append-api.js'
 export type {
   ConsumerApi,

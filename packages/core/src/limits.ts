@@ -370,3 +370,36 @@ export const listedTopicsMax = 100
 
 /** Bytes of the names in a list of topics. Percent-encoded, they must fit into the URL of a request. */
 export const listedTopicBytesMax = 4000
+
+/** A waiting event with its tags, metadata and condition. LevelDB rewrites it again and again while it waits. */
+export const waitingBytesMax = 256 * 1024
+
+/** Events that one append schedules and unschedules. Other appends wait while the log looks them up. */
+export const scheduleChangesMax = 10_000
+
+/** The latest time of a scheduled event, and its longest delay. Ids end in the year 2554. */
+export const scheduleTimeMsMax = Date.UTC(2500, 0, 1)
+export const scheduleDelayMsMax = 100 * 365 * 24 * 60 * 60_000
+
+/** Records of waiting events that an append reads at a time, to replace them. */
+export const waitingReadsMax = 256
+
+/** Due events of one commit, their bytes, and their conditions. Appends wait while the log reads them. */
+export const dueEventsMax = 1000
+export const dueBytesMax = 4 * 1024 * 1024
+export const dueConditionsMax = 100
+
+/** While events wait, the log looks at the clock this often, because the clock may jump. */
+export const dueCheckMs = 1000
+
+/** Delay before the log tries a due event again that damage has kept from being appended. */
+export const dueRetryMs = 60_000
+
+/** How long a restored log waits for a further export before it appends overdue events. */
+export const restoredHoldMs = 2000
+
+/** A page of waiting events ends after so many bytes, so that it fits into one message. */
+export const waitingPageBytesMax = 2 * 1024 * 1024
+
+/** So many waiting events of some topics are sorted in memory. More are searched among those of all topics. */
+export const sortedWaitingMax = 2000

@@ -28,6 +28,8 @@ import type { RedactContext } from './upkeep/erasure/redact.js'
 import { RemovedEvents } from './store/removed-events.js'
 import { RetentionSchedule } from './upkeep/retention-schedule.js'
 import { RetentionTime } from './upkeep/retention-time.js'
+import { DueTimer } from './schedule/due-timer.js'
+import { ScheduleWriter } from './schedule/schedule-writer.js'
 import { SpaceRecovery } from './upkeep/space-recovery.js'
 import type { Store } from './store/store.js'
 import { StoreFormat } from './store/store-format.js'
@@ -67,6 +69,8 @@ export class LogParts {
   readonly retention: RetentionSchedule
   readonly space: SpaceRecovery
   readonly erasures: Erasures
+  readonly dueTimer: DueTimer
+  readonly scheduleWriter: ScheduleWriter
   /** Counters since the log was opened. */
   readonly counts = { commits: 0, events: 0, bytes: 0, clockBehindMs: 0 }
   readonly #erased = new ErasedTopics()
@@ -149,6 +153,13 @@ export class LogParts {
       this.erasures.note(obligation)
     }
     this.retention = this.#newRetention(options.retentionIntervalMs)
+    this.dueTimer = this.#newDueTimer(options)
+    this.scheduleWriter = new ScheduleWriter({
+      store,
+      format,
+      time: options.scheduleClock,
+      timer: this.dueTimer,
+    })
   }
 
   /** The parts of the log that cursors use. */
@@ -174,6 +185,7 @@ export class LogParts {
       store: this.store,
       states: this.states,
       committer: this.committer,
+      format: this.format,
       rewrites: this.#rewrites,
       intervalNs: this.#intervalNs,
       packs: this.packs,
@@ -243,7 +255,8 @@ export class LogParts {
         counts.bytes += commit.bytes
         this.time.arrived(commit.lastId)
         if (emitter.listenerCount('append') > 0) {
-          for (const receipt of receipts) if (!receipt.repeated) emitter.emit('append', receipt)
+          for (const receipt of receipts)
+            if (!receipt.repeated && receipt.count > 0) emitter.emit('append', receipt)
         }
         if (emitter.listenerCount('commit') > 0) emitter.emit('commit', commit)
       },
@@ -314,6 +327,23 @@ export class LogParts {
       releaseReaders: () => {
         this.readers.release()
       },
+      onError: (error) => {
+        this.#emitError(error)
+      },
+    })
+  }
+
+  #newDueTimer({ clock, scheduleClock, holdScheduled }: CheckedOptions): DueTimer {
+    return new DueTimer({
+      store: this.store,
+      states: this.states,
+      committer: this.committer,
+      clock,
+      time: scheduleClock,
+      hold: holdScheduled,
+      findConflict: (conflict) => this.readers.firstConflict(conflict),
+      isWritable: () => this.access.refusal() === undefined,
+      isRestored: () => this.access.imported?.throughId === this.feed.lastId,
       onError: (error) => {
         this.#emitError(error)
       },

@@ -12,6 +12,7 @@ import {
   retentionIntervalMsDefault,
 } from './limits.js'
 import { describeValue } from './arguments/names.js'
+import type { ScheduleClock } from './schedule/schedule-clock.js'
 import type { KeepFormat } from './store/keep-format.js'
 
 /** Options for opening an EventLog. */
@@ -74,6 +75,13 @@ export interface EventLogOptions {
    * Default: false.
    */
   trustClock?: boolean | undefined
+  /**
+   * Leaves scheduled events waiting although they are due: always, or while the function returns true. For a copy
+   * of a log that further exports will follow. Default: false.
+   */
+  holdScheduled?: boolean | (() => boolean) | undefined
+  /** The time of scheduled events, for several machines that agree on it. Default: the time of `clock`. */
+  scheduleClock?: ScheduleClock | undefined
 }
 
 export interface CheckedOptions {
@@ -92,6 +100,8 @@ export interface CheckedOptions {
   clock: Clock
   retentionNow: () => bigint
   trustClock: boolean
+  holdScheduled: boolean | (() => boolean)
+  scheduleClock: ScheduleClock
 }
 
 /** Throws ArgumentError for an unknown option or an invalid value. */
@@ -110,6 +120,8 @@ export function checkLogOptions(options: EventLogOptions = {}): CheckedOptions {
     'clock',
     'retentionNow',
     'trustClock',
+    'holdScheduled',
+    'scheduleClock',
   ])
   checkOptions(options.index, ['interval'])
   const { durability = 'fsync', clock = systemClock() } = options
@@ -119,7 +131,7 @@ export function checkLogOptions(options: EventLogOptions = {}): CheckedOptions {
   if (typeof clock?.now !== 'function' || typeof clock.setTimer !== 'function') {
     throw new ArgumentError(`'clock' has now() and setTimer(); got ${describeValue(clock)}`)
   }
-  const { retentionNow } = options
+  const { retentionNow, holdScheduled: hold } = options
   if (retentionNow !== undefined && typeof retentionNow !== 'function') {
     throw new ArgumentError(`'retentionNow' is a function; got ${describeValue(retentionNow)}`)
   }
@@ -134,6 +146,8 @@ export function checkLogOptions(options: EventLogOptions = {}): CheckedOptions {
     keepFormat: options.keepFormat ?? (() => undefined),
     retentionNow: retentionNow ?? (() => clock.now()),
     trustClock: checkBoolean('trustClock', options.trustClock),
+    holdScheduled: typeof hold === 'function' ? hold : checkBoolean('holdScheduled', hold),
+    scheduleClock: checkScheduleClock(options.scheduleClock, clock),
     intervalMs: interval === undefined ? undefined : intervalMs(interval),
     eventBytesMax: checkNumber('eventBytesMax', options.eventBytesMax, {
       default: eventBytesMaxDefault,
@@ -156,6 +170,14 @@ export function checkLogOptions(options: EventLogOptions = {}): CheckedOptions {
     }),
     readOnly: checkReadOnly(options.readOnly),
   }
+}
+
+function checkScheduleClock(given: ScheduleClock | undefined, clock: Clock): ScheduleClock {
+  if (given === undefined) return { earliest: () => clock.now(), latest: () => clock.now() }
+  if (typeof given?.earliest === 'function' && typeof given.latest === 'function') return given
+  throw new ArgumentError(
+    `'scheduleClock' has earliest() and latest(); got ${describeValue(given)}`,
+  )
 }
 
 function checkReadOnly(readOnly: EventLogOptions['readOnly']): CheckedOptions['readOnly'] {

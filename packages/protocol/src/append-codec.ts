@@ -20,6 +20,7 @@ import {
   varintSize,
 } from './message-writer.js'
 import { newEventSize, readNewEvent, writeNewEvent } from './new-event-codec.js'
+import { changeFields, changesSize, readChange, writeChanges } from './schedule-codec.js'
 
 const fields = {
   appends: 0x0a,
@@ -33,6 +34,7 @@ const fields = {
     events: 0x3a,
     unless: 0x42,
     keepRecords: 0x48,
+    eventsWithSchedule: 0x62,
   },
   expect: { empty: 0x08, lastId: 0x11, lastSequence: 0x18, exists: 0x20 },
   producer: { id: 0x0a, sequence: 0x10, forgetEarlier: 0x18 },
@@ -58,8 +60,8 @@ export function appendToSend(part: AppendPart): SentAppend {
  * True if the events go into the field `events`. Servers that do not know types, tags, metadata and
  * `unless` then refuse the append, because they find no payloads.
  */
-export function hasNewEvents({ attributes, unless }: SentAppend): boolean {
-  return attributes !== undefined || unless !== undefined
+export function hasNewEvents({ attributes, unless, changes }: SentAppend): boolean {
+  return attributes !== undefined || unless !== undefined || changes !== undefined
 }
 
 /** Size in bytes of an AppendRequest as a field of an AppendStreamRequest. */
@@ -122,6 +124,7 @@ function requestSize(part: StreamedAppend): number {
   if (producer !== undefined) size += bytesFieldSize(producerSize(producer))
   if (time !== undefined) size += 9
   if (part.keepRecords) size += 2
+  if (part.changes !== undefined) size += changesSize(part.changes)
   for (const other of also ?? []) size += bytesFieldSize(requestSize(other))
   return size
 }
@@ -140,10 +143,11 @@ function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
   const { topic, payloads, attributes, expect, unless, producer, time, also } = part
   writer.textField(fields.request.topic, topic)
   if (hasNewEvents(part)) {
+    const field = part.changes ? fields.request.eventsWithSchedule : fields.request.events
     for (let index = 0; index < payloads.length; index++) {
       const payload = payloads[index]!
       const own = attributes?.[index]
-      writer.varint(fields.request.events).varint(newEventSize(payload, own))
+      writer.varint(field).varint(newEventSize(payload, own))
       writeNewEvent(writer, payload, own)
     }
   } else for (const payload of payloads) writer.bytesField(fields.request.payloads, payload)
@@ -163,6 +167,7 @@ function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
   }
   if (time !== undefined) writer.fixed64Field(fields.request.time, time)
   if (part.keepRecords) writer.varintField(fields.request.keepRecords, 1)
+  if (part.changes !== undefined) writeChanges(writer, part.changes)
   for (const other of also ?? []) {
     writer.varint(fields.request.also).varint(requestSize(other))
     writeRequest(writer, other)
@@ -185,6 +190,7 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
   const payloads: Uint8Array[] = []
   const also: SentAppend[] = []
   let described: (EventAttributes | undefined)[] | undefined
+  let withSchedule = 0
   const part: StreamedAppend = {
     topic: '',
     payloads,
@@ -219,7 +225,9 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
         reader.leave(outer)
         break
       }
+      case fields.request.eventsWithSchedule:
       case fields.request.events: {
+        if (tag !== fields.request.events) withSchedule++
         const { payload, attributes } = readNewEvent(reader)
         payloads.push(payload)
         ;(described ??= []).push(attributes)
@@ -228,10 +236,20 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
       case fields.request.unless:
         part.unless = readConflict(reader, part.unless)
         break
+      case changeFields.schedule:
+        ;(part.changes ??= { removed: [], added: [] }).added.push(readChange(reader))
+        break
+      case changeFields.unschedule: {
+        const { topic, key } = readChange(reader)
+        ;(part.changes ??= { removed: [], added: [] }).removed.push({ topic, key })
+        break
+      }
       default:
         reader.skip(tag)
     }
   }
+  if (part.changes !== undefined && withSchedule < payloads.length)
+    throw new MessageError(notWithSchedule)
   if (also.length > 0) part.also = also
   if (described !== undefined || part.unless !== undefined) {
     // An earlier server would append the payloads without the rest.
@@ -240,6 +258,9 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
   }
   return part
 }
+
+const notWithSchedule =
+  "An append with 'schedule' or 'unschedule' has all its events in 'events_with_schedule'"
 
 const notInEvents =
   "An append with 'events' or 'unless' has no 'payloads': all its events are in 'events'"

@@ -241,9 +241,9 @@ export function receiptFromMessage(message: ReceiptMessage): Receipt {
   return {
     topic,
     firstId,
-    lastId: firstId + BigInt(count) - 1n,
+    lastId: firstId + BigInt(Math.max(count - 1, 0)),
     firstSequence,
-    lastSequence: firstSequence + count - 1,
+    lastSequence: firstSequence + Math.max(count - 1, 0),
     count,
     durability: durabilityFromMessage(message.durability),
     repeated,

@@ -98,17 +98,22 @@ export function membersOfJson(text: string, onItem?: OnItem): Map<string, string
 }
 
 /**
- * Replaces the value of each member `name`, at any depth, with a string that contains the original
+ * Replaces the value of each member with such a name, at any depth, with a string that contains the original
  * text of the value: `{"a":1.0}` becomes `{"a":"1.0"}`. After `JSON.parse`, such a member is still
  * as it was written.
  */
-export function quoteJsonMembers(text: string, name: string, onItem?: OnItem): string {
+export function quoteJsonMembers(
+  text: string,
+  name: string | readonly string[],
+  onItem?: OnItem,
+): string {
+  const names = typeof name === 'string' ? [name] : name
   let quoted = ''
   let copied = 0
   for (let at = text.indexOf('"'); at !== -1; at = text.indexOf('"', at)) {
     const nameEnd = endOfString(text, at) + 1
     const colon = afterSpace(text, nameEnd)
-    if (text[colon] === ':' && JSON.parse(text.slice(at, nameEnd)) === name) {
+    if (text[colon] === ':' && names.includes(JSON.parse(text.slice(at, nameEnd)) as string)) {
       onItem?.()
       const start = afterSpace(text, colon + 1)
       at = endOfValue(text, start)

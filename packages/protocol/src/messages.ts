@@ -7,6 +7,7 @@ export * from './gen/goethe/v1/cursors_pb.js'
 export * from './gen/goethe/v1/error_pb.js'
 export * from './gen/goethe/v1/event_log_pb.js'
 export * from './gen/goethe/v1/read_pb.js'
+export * from './gen/goethe/v1/schedule_pb.js'
 export * from './gen/goethe/v1/transfer_pb.js'
 export {
   type Cursor as LegacyCursor,

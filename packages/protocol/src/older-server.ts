@@ -33,6 +33,8 @@ export function explainRefusal(
     return unknownToServer('lists of topics', who, error)
   }
   if (!message.endsWith(foundNoPayloads)) return error
+  if (appends.some(({ changes }) => changes !== undefined))
+    return unknownToServer('scheduled events', who, error)
   if (!appends.some(hasNewEvents)) return error
   return unknownToServer(
     "types, tags and metadata of events, nor the condition 'unless'",

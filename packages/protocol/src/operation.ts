@@ -6,6 +6,8 @@ import type { Method } from './service.js'
 type OtherMethod =
   | 'append'
   | 'appendAll'
+  | 'schedule'
+  | 'unschedule'
   | 'read'
   | 'cursor'
   | 'consumer'

@@ -48,6 +48,7 @@ import * as messages from './messages.js'
 import { notEmpty } from './not-empty.js'
 import { throwRedactError, unknownToServer } from './older-server.js'
 import { type Operation, type OperationName, operation } from './operation.js'
+import { scheduledOperation } from './scheduled-operation.js'
 import { eventLogMethods as methods } from './service.js'
 
 const table = {
@@ -166,6 +167,8 @@ const table = {
     },
     result: ({ cursors }) => cursors.map((cursor) => withJson(cursorFromMessage(cursor))),
   }),
+
+  scheduled: scheduledOperation,
 
   trim: operation('trim', methods.trimTopic, {
     kind: 'write',

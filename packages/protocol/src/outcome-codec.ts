@@ -194,7 +194,7 @@ function readReceipt(reader: MessageReader, depth = 0): StreamedReceipt {
     }
   }
   const lastId = firstId + BigInt(Math.max(count - 1, 0))
-  const lastSequence = firstSequence + count - 1
+  const lastSequence = firstSequence + Math.max(count - 1, 0)
   const receipt = {
     topic,
     firstId,

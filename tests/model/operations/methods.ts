@@ -29,6 +29,10 @@ export type Methods = [
     {
       append: 'append'
       appendAll: 'append'
+      schedule: 'append'
+      unschedule: 'append'
+      scheduled: 'append'
+      appendDue: 'append'
       read: 'read'
       seek: 'seek'
       cursor: 'cursor'

@@ -23,6 +23,14 @@ export function isOfOneEvent({ code }: GoetheError): boolean {
   return code === 'GOETHE_EVENT_TOO_LARGE' || code === 'GOETHE_INVALID_ARGUMENT'
 }
 
+/** True if the error may concern only one of the events that a group schedules: each names its own topics. */
+export function isOfOneChange(
+  { part }: { part: { changes?: unknown } },
+  { code }: GoetheError,
+): boolean {
+  return part.changes !== undefined && (code === 'GOETHE_FORBIDDEN' || code === 'GOETHE_FORMAT')
+}
+
 /**
  * True if the client may send an append again with another of its producers. The server lacks
  * earlier appends of this producer, for example after its log was restored from an older backup. So

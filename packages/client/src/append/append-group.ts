@@ -1,6 +1,11 @@
 /** An append as the client sends it: from one caller, or from several callers to one topic. */
 import { GoetheError } from '@goethe/core'
-import { AppendReceipt, type EventAttributes } from '@goethe/core/contract'
+import {
+  AppendReceipt,
+  type EventAttributes,
+  type ScheduleChanges,
+  bytesOfChanges,
+} from '@goethe/core/contract'
 import type { SentAppend, StreamedAppend, StreamedReceipt } from '@goethe/protocol'
 import { asThrown } from '../connection/failures.js'
 
@@ -35,10 +40,16 @@ const eventOverheadBytes = 64
 /** A text has at most three bytes for each of its characters. */
 const characterBytesMax = 3
 
-type Events = Pick<SentAppend, 'payloads' | 'attributes'>
+type Events = Pick<SentAppend, 'payloads' | 'attributes' | 'changes'>
 
 /** How many bytes the events of an append count for; at least as many as they have in a message. */
-export function bytesOf({ payloads, attributes, unless, also }: Events & StreamedAppend): number {
+export function bytesOf({
+  payloads,
+  attributes,
+  unless,
+  changes,
+  also,
+}: Events & StreamedAppend): number {
   let bytes = payloads.length * eventOverheadBytes
   for (const { length } of payloads) bytes += length
   for (const own of attributes ?? []) if (own !== undefined) bytes += characterBytesMax * own.size
@@ -46,6 +57,7 @@ export function bytesOf({ payloads, attributes, unless, also }: Events & Streame
     for (const { length } of [...types, ...tags])
       bytes += eventOverheadBytes + characterBytesMax * length
   }
+  if (changes !== undefined) bytes += characterBytesMax * bytesOfChanges(changes)
   for (const part of also ?? []) {
     bytes += bytesOf(part) + characterBytesMax * part.topic.length + eventOverheadBytes
   }
@@ -69,6 +81,8 @@ export class Group {
   }
   /** In the order of their payloads, including callers that no longer wait. */
   readonly #members: Member[] = []
+  /** What each caller schedules and unschedules, if the group does that. */
+  #changes: Map<Member, ScheduleChanges> | undefined
   readonly #counter: CallerCount
   readonly gathers: boolean
   bytes: number
@@ -96,6 +110,7 @@ export class Group {
   ) {
     this.lane = lane
     this.part = { ...part, payloads: [], attributes: undefined }
+    if (part.changes !== undefined) this.part.changes = { removed: [], added: [] }
     this.gathers = gathers
     this.deadline = deadline
     this.#counter = counter
@@ -110,7 +125,7 @@ export class Group {
     return this.#members.length
   }
 
-  add(member: Member, { payloads, attributes }: Events, bytes: number): void {
+  add(member: Member, { payloads, attributes, changes }: Events, bytes: number): void {
     member.group = this
     this.#members.push(member)
     const { part } = this
@@ -120,6 +135,10 @@ export class Group {
       for (let index = 0; index < payloads.length; index++) {
         part.attributes.push(attributes?.[index])
       }
+    }
+    if (changes !== undefined) {
+      ;(this.#changes ??= new Map()).set(member, changes)
+      join(part.changes!, changes)
     }
     this.bytes += bytes
     this.#waiting++
@@ -136,6 +155,10 @@ export class Group {
       this.part.payloads.splice(first, member.count)
       this.part.attributes?.splice(first, member.count)
       this.part.attributes = unlessAllAbsent(this.part.attributes)
+      if (this.#changes?.delete(member) === true) {
+        this.part.changes = { removed: [], added: [] }
+        for (const changes of this.#changes.values()) join(this.part.changes, changes)
+      }
     }
     this.#release(member)
     member.reject(error)
@@ -192,7 +215,8 @@ export class Group {
       const attributes = unlessAllAbsent(this.part.attributes?.slice(first, end))
       first = end
       if (!this.#release(member)) continue
-      const part = { ...this.part, payloads, attributes, producer: undefined }
+      const changes = this.#changes?.get(member)
+      const part = { ...this.part, payloads, attributes, changes, producer: undefined }
       const group = new Group(this.lane, part, false, this.deadline, this.#counter)
       group.add(member, part, bytesOf(part))
       alone.push(group)
@@ -208,6 +232,11 @@ export class Group {
     this.#counter.callers--
     return true
   }
+}
+
+function join(all: ScheduleChanges, { removed, added }: ScheduleChanges): void {
+  for (const name of removed) all.removed.push(name)
+  for (const entry of added) all.added.push(entry)
 }
 
 function unlessAllAbsent<Value>(values: Value[] | undefined): Value[] | undefined {

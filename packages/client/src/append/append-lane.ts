@@ -7,6 +7,7 @@
  * many producers as groups in flight. With a single producer, one refused group would make the
  * server refuse all later ones.
  */
+import type { ScheduleChanges } from '@goethe/core/contract'
 import type { StreamedAppend } from '@goethe/protocol'
 import {
   type CallerCount,
@@ -77,14 +78,15 @@ export class AppendLane implements Lane {
   }
 
   add(part: StreamedAppend, member: Member, bytes: number, deadline: number, max: number): void {
-    const { expect, unless, producer, time, keepRecords, also, payloads } = part
+    const { expect, unless, producer, time, keepRecords, also, payloads, changes } = part
     const plain = (expect ?? unless ?? producer ?? time ?? keepRecords ?? also) === undefined
-    const gathers = plain && bytes <= max
+    const gathers = plain && bytes <= max && (changes === undefined || payloads.length === 0)
     const last = this.#last
     if (
       gathers &&
       last?.gathers === true &&
       last.bytes + bytes <= max &&
+      mayFollow(last.part.changes, changes) &&
       last.part.payloads.length + payloads.length <= groupEventsMax &&
       deadline - last.deadline <= gatherMs
     ) {
@@ -128,4 +130,16 @@ export class AppendLane implements Lane {
       give(next)
     }
   }
+}
+
+/**
+ * Appends that only schedule or unschedule form groups of their own. The log removes before it adds, so no
+ * removal can follow an addition. The bytes of a group keep it within the log's limit for their number.
+ */
+function mayFollow(
+  earlier: ScheduleChanges | undefined,
+  next: ScheduleChanges | undefined,
+): boolean {
+  if (earlier === undefined || next === undefined) return earlier === next
+  return earlier.added.length === 0 || next.removed.length === 0
 }

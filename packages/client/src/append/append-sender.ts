@@ -15,6 +15,7 @@ import {
 import {
   answerLost,
   harmless,
+  isOfOneChange,
   isOfOneEvent,
   isProducerForgotten,
   neverSent,
@@ -291,7 +292,8 @@ export class AppendSender {
         this.#queue.split(group)
       } else {
         this.#queue.settle(group, harmless.has(error.code) ? 'refused' : 'unknown')
-        if (group.size > 1 && isOfOneEvent(error)) this.#queue.split(group)
+        if (group.size > 1 && (isOfOneEvent(error) || isOfOneChange(group, error)))
+          this.#queue.split(group)
         else if (group.sends > 1) group.reject(refusedAfterLostAnswer(error))
         else group.reject(explainRefusal(error, [group.part, ...(group.part.also ?? [])]))
       }

@@ -19,7 +19,7 @@ export function whyTooLarge({ bytes, part }: Group, max: number): GoetheError | 
   if (bytes > max && appendRequestSize(part) > max) return tooManyBytes(part, max)
   const costMax = costMaxOf(max)
   if (bytes * costPerByteMax <= costMax) return undefined
-  if (part.payloads.length <= fewEvents && (part.also ?? part.unless) === undefined)
+  if (part.payloads.length <= fewEvents && (part.also ?? part.unless ?? part.changes) === undefined)
     return undefined
   const { costOf, request } = eventLogMethods.appendStream
   const cost = costOf!(request.encode([part]), costMax)

@@ -27,12 +27,15 @@ import type {
   ReplayOptions,
   ReplayResult,
   Retention,
+  ScheduleOptions,
+  ScheduledOptions,
   SeekOptions,
   TopicDescription,
   TopicSelector,
   TopicsOptions,
   TrimOptions,
   TrimResult,
+  WaitingEvent,
 } from '@goethe/core'
 import {
   checkAppend,
@@ -47,12 +50,14 @@ import {
   checkRedact,
   checkReplay,
   checkRetention,
+  checkScheduled,
   checkSeek,
   checkSelector,
   checkSignal,
   checkTopics,
   intervalMs,
   nameBytes,
+  optionsToSchedule,
 } from '@goethe/core/contract'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError } from '../connection/error-kinds.js'
@@ -75,6 +80,7 @@ import {
   cursorOfJson,
   topicOfJson,
 } from './results.js'
+import { type WaitingJson, waitingOfJson } from './waiting-json.js'
 
 /** The part of `EventLogApi` that a client over HTTP has: all but whole copies and checks of the log. */
 export type WebLogApi = BasicLogApi
@@ -133,6 +139,25 @@ export class WebClient implements WebLogApi {
     } catch (error) {
       return Promise.reject(error as Error)
     }
+  }
+
+  async schedule(
+    topic: string,
+    event: Payload | NewEvent,
+    options: ScheduleOptions,
+  ): Promise<void> {
+    await this.append(topic, [], optionsToSchedule(event, options))
+  }
+
+  async unschedule(topic: string, key: string): Promise<void> {
+    await this.append(topic, [], { unschedule: [{ key }] })
+  }
+
+  async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
+    this.#assertOpen()
+    const query = { ...checkScheduled(topics, options), ...topicsQuery(checkSelector(topics)) }
+    const { events } = await this.#call<{ events: WaitingJson[] }>({ path: '/scheduled', query })
+    return events.map(waitingOfJson)
   }
 
   read<Shape extends EventShape = never>(

@@ -5,6 +5,7 @@ import type {
   NewEvent,
   Payload,
   Receipt,
+  ScheduleOptions,
 } from './append-api.js'
 import type { ConsumerApi, ConsumerOptions } from './consumer-api.js'
 import type { CursorApi, CursorDescription, CursorOptions, CursorsOptions } from './cursor-api.js'
@@ -21,6 +22,7 @@ import type {
   SeekOptions,
   TopicSelector,
 } from './read-api.js'
+import type { ScheduledOptions } from './schedule-api.js'
 import type {
   HistogramBucket,
   HistogramOptions,
@@ -41,6 +43,7 @@ import type {
   VerifyOptions,
   VerifyStep,
 } from './upkeep-api.js'
+import type { WaitingEvent } from './waiting-event.js'
 
 /**
  * The contract of an event log, embedded in this process or behind a server. Ids are `bigint` (UNIX
@@ -75,6 +78,22 @@ export interface EventLogApi {
    * the same topic. Receipts come in the order of the entries. Rejects as `append` does.
    */
   appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]>
+  /**
+   * Has the log append an event later: exactly once, never early, and after the events with an earlier time.
+   * Resolves once the waiting event is stored. It can have 256 KiB, with its tags, metadata and condition.
+   * Rejects as `append` does.
+   */
+  schedule(topic: string, event: Payload | NewEvent, options: ScheduleOptions): Promise<void>
+  /**
+   * Removes the waiting event with this key, if there is one. Once this resolves, the event was either appended
+   * before, or never will be. Rejects as `append` does.
+   */
+  unschedule(topic: string, key: string): Promise<void>
+  /**
+   * Lists the waiting events of one topic or of several, in the order of their times, one page at a time. An
+   * empty page is the end.
+   */
+  scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]>
   /**
    * Reads one topic, or several in the order of the log: a list, those with a prefix, or all. That
    * includes topics that are created later. Reads nothing until it is iterated; each iteration starts anew. A topic that does not
@@ -131,7 +150,8 @@ export interface EventLogApi {
   /**
    * Replaces the payload, the tags and the metadata of events by a mark that says when and why: the
    * event then has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences and
-   * types stay. The dead letters of these events are redacted too, in whichever topic.
+   * types stay. The dead letters of these events are redacted too, in whichever topic. Waiting events that
+   * match are removed.
    * Conditions no longer find an event by its tags, except for those of `keepTags`. The old bytes leave
    * the files in the background (see `waitForErasure`); earlier backups still have them.
    * Rejects as `append` does if the log takes no writes.
@@ -150,8 +170,8 @@ export interface EventLogApi {
    */
   setRetention(topic: string, retention: Retention | null): Promise<void>
   /**
-   * Deletes a topic with its events, cursors, producers and settings. Cursors over several topics
-   * stay. The next append creates a new topic that starts with sequence 1. Rejects as `trim` does, and
+   * Deletes a topic with its events, waiting events, cursors, producers and settings. Cursors over several
+   * topics stay. The next append creates a new topic that starts with sequence 1. Rejects as `trim` does, and
    * with GOETHE_CONFLICT while the topic has dead letters that went back and are not handled yet.
    *
    * The log redacts the dead letters of the events, and erases the old bytes as after `redact`.

@@ -74,6 +74,38 @@ export interface ConflictingEvents {
   readonly after?: bigint | undefined
 }
 
+/** When the log appends a scheduled event. It has either `at` or `delayMs`. */
+export interface ScheduleOptions {
+  /**
+   * Names the event within its topic while it waits, in 1 to 255 bytes. It replaces a waiting event with the
+   * same key.
+   */
+  readonly key: string
+  /** The time. An event whose time has passed is appended at once. */
+  readonly at?: Date | undefined
+  /** Milliseconds from the moment at which the log stores it, by the log's clock. */
+  readonly delayMs?: number | undefined
+  /**
+   * The log drops the event if there is such an event when it is due. The default of `in` is the topic of the
+   * scheduled event. Default: none.
+   */
+  readonly unless?: ConflictingEvents | undefined
+}
+
+/** An event that an append schedules. */
+export interface ScheduleEntry<Event = Payload | NewEvent> extends ScheduleOptions {
+  /** Default: the topic of the append. */
+  readonly topic?: string | undefined
+  readonly event: Event
+}
+
+/** A waiting event that an append removes. */
+export interface UnscheduleEntry {
+  /** Default: the topic of the append. */
+  readonly topic?: string | undefined
+  readonly key: string
+}
+
 /** Conditions of one append. */
 export interface AppendConditions {
   /**
@@ -101,6 +133,14 @@ export interface AppendConditions {
    * them as `copiedDeadLetter` and `copiedRedacted`, without any effect.
    */
   keepRecords?: boolean | undefined
+  /**
+   * Schedules events in the same atomic write, and only if the append happens; see `schedule` of the log. With
+   * this option or `unschedule`, the append may have no events: its receipt then has 0 for the count, the ids
+   * and the sequences. Default: none.
+   */
+  schedule?: readonly ScheduleEntry[] | undefined
+  /** Removes waiting events in the same atomic write, before `schedule` takes effect. Default: none. */
+  unschedule?: readonly UnscheduleEntry[] | undefined
 }
 
 export interface AppendOptions extends AppendConditions {

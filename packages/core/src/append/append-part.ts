@@ -1,4 +1,4 @@
-import type { Expectation, ProducerSequence } from '../api/append-api.js'
+import type { ConflictingEvents, Expectation, ProducerSequence } from '../api/append-api.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
 import type { CheckedTopics } from '../arguments/position.js'
 import type { EventAttributes } from '../api/event-attributes.js'
@@ -9,6 +9,28 @@ export interface CheckedConflict {
   /** Undefined for all events. */
   query: CheckedQuery | undefined
   after: bigint
+}
+
+/** What identifies a waiting event. */
+export interface WaitingName {
+  topic: string
+  key: string
+}
+
+/** An event to schedule. It has either `atMs` or `delayMs`. */
+export interface CheckedSchedule extends WaitingName {
+  payload: Uint8Array
+  attributes: EventAttributes | undefined
+  /** UNIX milliseconds. */
+  atMs: number | undefined
+  delayMs: number | undefined
+  unless: ConflictingEvents | undefined
+}
+
+/** What an append does to waiting events: it removes some, and then adds others. */
+export interface ScheduleChanges {
+  removed: WaitingName[]
+  added: CheckedSchedule[]
 }
 
 /** Events for one topic. They get one range of sequences, or none is appended. */
@@ -23,6 +45,8 @@ export interface AppendPart {
   /** UNIX nanoseconds. */
   time: bigint | undefined
   keepRecords?: true | undefined
+  /** A part with these may have no payloads. */
+  changes?: ScheduleChanges | undefined
 }
 
 /** Parts that are appended atomically. */

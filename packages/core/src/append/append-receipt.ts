@@ -21,9 +21,9 @@ export class AppendReceipt implements Receipt {
   ) {
     this.topic = topic
     this.firstId = firstId
-    this.lastId = count === 1 ? firstId : firstId + BigInt(count - 1)
+    this.lastId = count <= 1 ? firstId : firstId + BigInt(count - 1)
     this.firstSequence = firstSequence
-    this.lastSequence = firstSequence + count - 1
+    this.lastSequence = count === 0 ? firstSequence : firstSequence + count - 1
     this.count = count
     this.durability = durability
     this.repeated = repeated

@@ -1,23 +1,37 @@
 import type {
   AppendConditions,
   AppendEntry,
-  ConflictingEvents,
   Expectation,
   NewEvent,
   Payload,
   ProducerSequence,
 } from '../api/append-api.js'
 import { checkBoolean, checkOptions } from '../arguments/arguments.js'
-import { checkQuery } from '../arguments/event-query.js'
 import { type Clock, nanoseconds } from '../clock.js'
-import type { AppendPart, CheckedConflict } from './append-part.js'
+import type { AppendPart, ScheduleChanges } from './append-part.js'
+import { checkConflict } from './conflict-check.js'
 import { checkEvents } from './new-event.js'
+import { bytesOfChanges, checkScheduleChanges, scheduledBytes } from './schedule-check.js'
 import { ArgumentError, GoetheError } from '../errors.js'
-import { futureTimeMsMax, queueBytesPerPayload } from '../limits.js'
+import { futureTimeMsMax, queueBytesPerPayload, waitingBytesMax } from '../limits.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
-import { beyondAllIds, checkReadTopics } from '../arguments/position.js'
+import { atMostBeyond } from '../arguments/position.js'
 import type { StoreFormat } from '../store/store-format.js'
 import type { TopicStates } from '../state/topic-state.js'
+
+const conditionNames = [
+  'expect',
+  'unless',
+  'producer',
+  'time',
+  'keepRecords',
+  'schedule',
+  'unschedule',
+]
+const appendOptions = [...conditionNames, 'signal']
+const entryFields = ['topic', 'payloads', ...conditionNames]
+
+const noEvents = { payloads: [], attributes: undefined } as const
 
 /** Checks the arguments of an append and turns them into a part of a commit. */
 export class AppendValidator {
@@ -51,7 +65,9 @@ export class AppendValidator {
 
   /** The reason to refuse parts that are well-formed, if there is one. */
   refusal(parts: readonly AppendPart[]): GoetheError | undefined {
-    for (const { topic, payloads, attributes, time } of parts) {
+    for (const { topic, payloads, attributes, time, changes } of parts) {
+      const unfit = changes && this.#scheduleRefusal(changes)
+      if (unfit !== undefined) return unfit
       const kept = attributes && this.#format.refusal('attributes')
       if (kept !== undefined) return kept
       for (const { length } of payloads) {
@@ -65,11 +81,25 @@ export class AppendValidator {
   }
 
   /** The size of a part in the queue. */
-  queueBytes({ payloads, attributes }: AppendPart): number {
+  queueBytes({ payloads, attributes, changes }: AppendPart): number {
     let bytes = payloads.length * queueBytesPerPayload
     for (const payload of payloads) bytes += payload.length
     for (const own of attributes ?? []) if (own !== undefined) bytes += own.size
-    return bytes
+    return changes === undefined ? bytes : bytes + bytesOfChanges(changes)
+  }
+
+  #scheduleRefusal({ added }: ScheduleChanges): GoetheError | undefined {
+    for (const one of added) {
+      const { topic, payload, attributes } = one
+      const kept =
+        this.#format.refusal('schedules') ?? (attributes && this.#format.refusal('attributes'))
+      if (kept !== undefined) return kept
+      const bytes = scheduledBytes(one)
+      if (bytes > waitingBytesMax) return tooLargeToWait(topic, bytes)
+      if (payload.length > this.#eventBytesMax)
+        return tooLarge(topic, payload.length, this.#eventBytesMax)
+    }
+    return undefined
   }
 }
 
@@ -79,7 +109,12 @@ export function checkAppend(
   events: Payload | NewEvent | readonly (Payload | NewEvent)[],
   conditions: AppendConditions | undefined,
 ): AppendPart {
-  const { payloads, attributes } = checkEvents(events, conditions?.keepRecords)
+  const changes =
+    conditions?.schedule === undefined && conditions?.unschedule === undefined
+      ? undefined
+      : checkScheduleChanges(topic, conditions.schedule, conditions.unschedule)
+  const hasNone = changes !== undefined && Array.isArray(events) && events.length === 0
+  const { payloads, attributes } = hasNone ? noEvents : checkEvents(events, conditions?.keepRecords)
   if (conditions === undefined) {
     return {
       topic,
@@ -91,7 +126,7 @@ export function checkAppend(
       time: undefined,
     }
   }
-  checkOptions(conditions, ['expect', 'unless', 'producer', 'time', 'keepRecords', 'signal'])
+  checkOptions(conditions, appendOptions)
   const { expect, unless, producer, time, keepRecords } = conditions
   const part: AppendPart = {
     topic,
@@ -103,6 +138,7 @@ export function checkAppend(
     time: checkTime(time),
   }
   if (checkBoolean('keepRecords', keepRecords)) part.keepRecords = true
+  if (changes !== undefined) part.changes = changes
   return part
 }
 
@@ -112,15 +148,7 @@ export function checkAppendAll(entries: readonly AppendEntry[]): AppendPart[] {
     throw new ArgumentError(`appendAll() takes an array with at least one { topic, payloads }`)
   }
   const parts = (entries as AppendEntry[]).map((entry) => {
-    checkOptions(entry, [
-      'topic',
-      'payloads',
-      'expect',
-      'unless',
-      'producer',
-      'time',
-      'keepRecords',
-    ])
+    checkOptions(entry, entryFields)
     const { topic, payloads, ...conditions } = entry
     nameBytes('topic', topic)
     return checkAppend(topic, payloads, conditions)
@@ -140,15 +168,6 @@ function checkExpectation(expect: Expectation | undefined): Expectation | undefi
     `'expect' is 'empty', 'exists', the last event's id (bigint) or its sequence (number); got ` +
       describeValue(expect),
   )
-}
-
-function checkConflict(topic: string, conflict: ConflictingEvents): CheckedConflict {
-  checkOptions(conflict, ['match', 'in', 'after'])
-  const { match, in: topics = topic, after = 0n } = conflict
-  if (typeof after !== 'bigint' || after < 0n) {
-    throw new ArgumentError(`'after' is the id of an event (bigint); got ${describeValue(after)}`)
-  }
-  return { selector: checkReadTopics(topics), query: checkQuery(match), after: atMostBeyond(after) }
 }
 
 function checkProducer(producer: ProducerSequence | undefined): ProducerSequence | undefined {
@@ -175,13 +194,6 @@ function checkTime(time: Date | bigint | undefined): bigint | undefined {
   )
 }
 
-/**
- * Keeps an id that is too high invalid: cut to 64 bits for the network, it would become another id.
- */
-function atMostBeyond(id: bigint): bigint {
-  return id < beyondAllIds ? id : beyondAllIds
-}
-
 function describeDate(time: Date): string {
   return Number.isNaN(time.getTime()) ? 'Invalid Date' : time.toISOString()
 }
@@ -190,6 +202,15 @@ function tooLarge(topic: string, bytes: number, bytesMax: number): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_TOO_LARGE',
     `An event of ${bytes} bytes for topic '${topic}' is larger than eventBytesMax (${bytesMax})`,
+    { details: { topic } },
+  )
+}
+
+function tooLargeToWait(topic: string, bytes: number): GoetheError {
+  return new GoetheError(
+    'GOETHE_EVENT_TOO_LARGE',
+    `A scheduled event can have at most ${waitingBytesMax} bytes, with its tags, metadata and condition; ` +
+      `one for topic '${topic}' has ${bytes}`,
     { details: { topic } },
   )
 }

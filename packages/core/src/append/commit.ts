@@ -113,6 +113,8 @@ class Planner {
   #bytes = 0
   /** True if any event of the commit has attributes. */
   #described = false
+  /** True if a part has no events. The commit still writes the record of its producer. */
+  #hasEmptyPart = false
   /** The notes of imported dead letters. */
   #notes: StoreOperation[] | undefined
 
@@ -129,7 +131,7 @@ class Planner {
     const accepted = mapped(requests, (request) => this.#accept(request))
     this.#placeRun()
     return {
-      operations: this.#blocks.length === 0 ? [] : this.#operations(),
+      operations: this.#blocks.length === 0 && !this.#hasEmptyPart ? [] : this.#operations(),
       outcomes: mapped(accepted, (outcome) => this.#outcome(outcome)),
       lastId: this.#lastId,
       events: this.#events,
@@ -209,7 +211,11 @@ class Planner {
     const firstSequence = draft.plannedSequence + 1
     const placed: Placed = { part, firstId: 0n, firstSequence, count, repeated: false }
     draft.plannedSequence += count
-    if (part.time === undefined && !keepsPlace) {
+    if (count === 0) {
+      this.#hasEmptyPart = true
+      // The record of a producer expires by this id.
+      placed.firstId = this.#context.now > this.#lastId ? this.#context.now : this.#lastId
+    } else if (part.time === undefined && !keepsPlace) {
       if (this.#conditions?.mayForbid(part)) this.#placeRun()
       this.#conditions?.add(part)
       if (draft.run.length === 0) this.#run.push(draft)
@@ -366,6 +372,7 @@ class Planner {
 
   #receipt({ part, firstId, firstSequence, count, repeated }: Placed): Receipt {
     const { durability } = this.#context
+    if (count === 0) return new AppendReceipt(part.topic, 0n, 0, 0, durability, repeated)
     return new AppendReceipt(part.topic, firstId, firstSequence, count, durability, repeated)
   }
 

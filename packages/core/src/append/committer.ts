@@ -247,8 +247,9 @@ export class Committer {
     if (plan.events > 0) ages.noteCommit(plan.lastId, plan.blocks)
     for (let index = 0; index < works.length; index++) {
       const work = works[index]!
-      if (work.options?.operations === undefined || plan.outcomes[index] instanceof Error) continue
-      for (const operation of work.options.operations()) plan.operations.push(operation)
+      const outcome = plan.outcomes[index]!
+      if (work.options?.operations === undefined || outcome instanceof Error) continue
+      for (const operation of work.options.operations(outcome)) plan.operations.push(operation)
     }
     return plan
   }

@@ -67,7 +67,7 @@ export class Conflicts {
     // The condition of one part says nothing about the other parts.
     if (parts.length !== 1) return
     const { topic, unless, payloads, attributes } = parts[0]!
-    if (unless?.query === undefined || receipt!.repeated) return
+    if (unless?.query === undefined || receipt!.repeated || payloads.length === 0) return
     if (unless.selector.type !== 'topic' || unless.selector.topic !== topic) return
     const { firstId, firstSequence } = receipt!
     const events = mapped(payloads, (payload, at) => {

@@ -17,7 +17,7 @@ export interface WorkOptions extends AppendRequest {
   /** Reads what the work needs while no commit is in flight. A failure rejects only this work. */
   prepare?(): Promise<void>
   /** Returns the entries to write beside the events; called once, right before the write. */
-  operations?(): StoreOperation[]
+  operations?(receipts: readonly Receipt[]): StoreOperation[]
   /**
    * True if a power failure may undo the work, so that it need not wait for the disk. Called right
    * before the write. The commit waits for the disk unless all of its works are lazy.

@@ -8,6 +8,13 @@ import { listedTopicBytesMax, listedTopicsMax } from '../limits.js'
 /** Higher than every id. */
 export const beyondAllIds = 2n ** 64n - 1n
 
+/**
+ * Keeps an id that is too high invalid: cut to 64 bits for the network, it would become another id.
+ */
+export function atMostBeyond(id: bigint): bigint {
+  return id < beyondAllIds ? id : beyondAllIds
+}
+
 /** A position argument that passed the checks, but was perhaps not looked up yet. */
 export type CheckedPosition =
   | { type: 'start' }

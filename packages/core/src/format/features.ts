@@ -47,6 +47,13 @@ const table = {
     isExported: false,
     isOptional: true,
   },
+  schedules: {
+    bit: 16,
+    content: 'scheduled events',
+    isReplicated: true,
+    isExported: true,
+    isOptional: false,
+  },
 } as const
 
 /** The name of a feature of the stored format. */

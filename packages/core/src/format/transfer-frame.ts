@@ -8,6 +8,7 @@
  *     commit    id, number of blocks, for each: topic, bytes
  *     cursor    topic, consumer, the stored record
  *     producer  topic, producer id, the stored record
+ *     waiting   topic ':' key, the stored record
  *     end       number of events, number of payload bytes, last id, hash of the stored records
  */
 import { crc32 } from './crc32.js'
@@ -20,6 +21,7 @@ const frameTypes = {
   cursor: 4,
   producer: 5,
   end: 6,
+  waiting: 7,
 } as const
 export type FrameType = keyof typeof frameTypes
 

@@ -5,6 +5,7 @@ import { RecordReader, RecordWriter } from '../format/record.js'
 import { type IndexMeta, formatOperation, randomLogId } from '../store/meta.js'
 import { isPackEntry } from '../store/pack-entries.js'
 import { newFormat } from '../store/store-format.js'
+import { isScheduleEntry } from '../store/waiting-entries.js'
 import { isErasureEntry } from './erasure-notes.js'
 import type { Rebuild } from './rebuild.js'
 import { decodeRemnant, exists } from './remains.js'
@@ -34,6 +35,7 @@ export async function writeMeta(rebuild: Rebuild, format: number | undefined): P
   for await (const remnant of remains.scan(meta.range())) {
     const name = meta.text(remnant.key)
     if (!exists(remnant) || rebuilt.has(name) || isErasureEntry(name) || isPackEntry(name)) continue
+    if (isScheduleEntry(name)) continue
     const isIntact = (await entry(rebuild, name)) !== undefined
     if (isIntact) await target.put(remnant.key, await remnant.read())
     else report.unknown.push({ message: `The meta entry '${name}' is lost` })

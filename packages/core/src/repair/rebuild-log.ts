@@ -18,6 +18,7 @@ import type { RepairReport } from './repair-report.js'
 import { fillGaps } from './stand-ins.js'
 import { Survey } from './survey.js'
 import { rebuildTopic } from './topic-rebuild.js'
+import { copyWaiting } from './waiting-events.js'
 
 interface RebuildOptions {
   /** The empty database or sublevel for the new log. Its keys have the same prefix in the remains. */
@@ -54,6 +55,7 @@ export async function rebuildLog(remains: Remains, options: RebuildOptions): Pro
     await target.flush()
     await copyCursors(rebuild, gaps)
     await copyProducers(rebuild)
+    await copyWaiting(rebuild, survey.lastId)
     const index = await writeMeta(rebuild, format)
     await target.flush()
     await reindex(target.store, index)

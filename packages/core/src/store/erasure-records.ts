@@ -25,6 +25,16 @@ export interface EventSpan {
   readonly lastId: bigint
 }
 
+/** Stands for the records of the waiting events whose names start with a text. No topic has a colon. */
+export function waitingSpan(nameStart: string): EventSpan {
+  return { topic: `:${nameStart}`, firstId: 0n, lastId: 0n }
+}
+
+/** The reverse of `waitingSpan`; undefined for a span of events. */
+export function nameStartOfSpan({ topic }: EventSpan): string | undefined {
+  return topic.startsWith(':') ? topic.slice(1) : undefined
+}
+
 export interface Obligation {
   readonly key: Uint8Array
   /** The last id of the log when the obligation was stored. */

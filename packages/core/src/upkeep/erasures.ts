@@ -9,11 +9,18 @@ import type { Committer } from '../append/committer.js'
 import { beyondAllIds } from '../arguments/position.js'
 import type { Clock } from '../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
-import { closingErasureMs, compactionDelayMs, erasureRetryMsMax } from '../limits.js'
+import {
+  closingErasureMs,
+  compactionDelayMs,
+  erasureRetryMsMax,
+  labelBytesMax,
+  nameBytesMax,
+} from '../limits.js'
 import { closedError } from '../log-access.js'
 import {
   type EventSpan,
   type Obligation,
+  nameStartOfSpan,
   obligationEntry,
   obligationsPrefix,
   readObligation,
@@ -22,6 +29,7 @@ import { appendId, hexadecimalKey, within } from '../store/keyspace.js'
 import type { EmptyRange } from '../store/removed-events.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { StoreCompaction } from '../store/store-compaction.js'
+import { waitingKey } from '../store/waiting-entries.js'
 import { StepPauses } from './step-pauses.js'
 import { eraseFiles } from './erase-files.js'
 
@@ -216,15 +224,29 @@ export class Erasures {
 }
 
 /** The keys of the blocks with these events, and of the blocks of which they were merged. */
-function rangesOf({ keyspaces: { events } }: Store, { spans }: Obligation): EmptyRange[] {
-  if (spans === undefined) return [{ gte: events.prefix, lte: within(events.prefix).lt }]
-  return spans.map(({ topic, firstId, lastId }) => {
+function rangesOf(store: Store, { spans }: Obligation): EmptyRange[] {
+  const { events } = store.keyspaces
+  if (spans === undefined) {
+    return [{ gte: events.prefix, lte: within(events.prefix).lt }, rangeOfWaiting(store, '')]
+  }
+  return spans.map((span) => {
+    const nameStart = nameStartOfSpan(span)
+    if (nameStart !== undefined) return rangeOfWaiting(store, nameStart)
+    const { topic, firstId, lastId } = span
     const prefix = events.topicPrefix(topic)
     return {
       gte: appendId(prefix, firstId > 0n ? firstId - 1n : 0n),
       lte: appendId(prefix, lastId),
     }
   })
+}
+
+/** The end is as long as any name, so that a compaction can split the range between any two of them. */
+function rangeOfWaiting(store: Store, nameStart: string): EmptyRange {
+  const gte = waitingKey(store, nameStart)
+  const lte = new Uint8Array(gte.length + nameBytesMax + labelBytesMax).fill(0xff)
+  lte.set(gte)
+  return { gte, lte }
 }
 
 function erasureError(cause: unknown): GoetheError {

@@ -1,6 +1,6 @@
 /**
  * Writes a log as one stream of frames: the records of its topics, its commits in order, then the
- * cursors and producers. An incremental export leaves out only older commits; it has all records.
+ * cursors, producers and waiting events. An incremental export leaves out only older commits; it has all records.
  * If the store has snapshots, the export shows one moment.
  */
 import type { ByteSink, ExportOptions, TransferResult } from '../api/upkeep-api.js'
@@ -35,6 +35,7 @@ import { deletionFrames } from './exported-deletions.js'
 import { ExportMarks } from './export-marks.js'
 import { redactionsPrefix } from '../store/erasure-records.js'
 import { redactedSince } from './erasure/exported-redactions.js'
+import { nameOfKey, partsOfName, waitingRange } from '../store/waiting-entries.js'
 
 interface ExportedLog {
   logId: string
@@ -174,6 +175,7 @@ class Exporter {
         await this.#writeRecord(type, new RecordWriter().text(topic).text(name).bytes(value))
       }
     }
+    await this.#waiting()
     const end = new RecordWriter().number(this.#events).number(this.#bytes).id(lastId)
     await this.#write('end', end.number(this.#recordsHash))
     return { logId, events: this.#events, bytes: this.#bytes, lastId }
@@ -189,6 +191,16 @@ class Exporter {
     const range = this.#store.keyspaces.commits.range()
     const last = await this.#store.first(range, { reverse: true, snapshot })
     return last === undefined ? 0n : trailingId(last[0])
+  }
+
+  async #waiting(): Promise<void> {
+    for await (const [stored, value] of this.#scan(waitingRange(this.#store))) {
+      if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
+      const name = nameOfKey(this.#store, stored)
+      const { topic, key } = partsOfName(name)
+      if (!this.#isIntact(`the waiting event '${key}'`, topic, value)) continue
+      await this.#writeRecord('waiting', new RecordWriter().text(name).bytes(value))
+    }
   }
 
   /** Repeats the events of earlier exports that were redacted since. They do not count as exported. */

@@ -115,6 +115,7 @@ class Importer {
     if (type === 'commit') await this.#commit(into, reader)
     if (type === 'cursor') await records.cursor(reader.text(), reader.text(), reader.bytes())
     if (type === 'producer') await records.producer(reader.text(), reader.text(), reader.bytes())
+    if (type === 'waiting') await records.waiting.add(reader.text(), reader.bytes())
     await batch.writeIfFull()
   }
 

@@ -1,5 +1,5 @@
 /**
- * Makes the records of a log equal to those of an export: topics, consumers' cursors and producers.
+ * Makes the records of a log equal to those of an export: topics, consumers' cursors, producers, waiting events.
  * An export has all records, so the import removes all others from the log. It never restores
  * trimmed events or deleted topics: an export that still has them is older than the log.
  */
@@ -7,6 +7,7 @@ import type { Retention } from '../api/topic-api.js'
 import { decodeCursor, needsLogCursors } from '../format/cursor-entry.js'
 import { GoetheError } from '../errors.js'
 import type { ImportBatch } from './import-batch.js'
+import { WaitingImport } from './import-waiting.js'
 import { type Keyspace, compareBytes } from '../store/keyspace.js'
 import { ProducerResults } from '../format/producers.js'
 import type { Store } from '../store/store.js'
@@ -43,6 +44,7 @@ export class RecordsImport {
   readonly #deleted = new Set<string>()
   /** Payload bytes of topics so far; the log's own state does not have them during the import. */
   readonly topicBytes = new Map<string, number>()
+  readonly waiting: WaitingImport
 
   constructor(context: RecordsContext, batch: ImportBatch, range: ImportRange) {
     this.#context = context
@@ -52,6 +54,7 @@ export class RecordsImport {
     this.#topics = this.#storedIn(topics)
     this.#cursors = this.#storedIn(cursors)
     this.#producers = this.#storedIn(producers)
+    this.waiting = new WaitingImport(context.trim, batch)
   }
 
   async topic(topic: string, bytes: Uint8Array): Promise<void> {
@@ -101,10 +104,12 @@ export class RecordsImport {
     await this.endTopics()
     await this.#cursors.finish(this.#remove)
     await this.#producers.finish(this.#remove)
+    await this.waiting.end()
   }
 
   async close(): Promise<void> {
-    for (const stored of [this.#topics, this.#cursors, this.#producers]) await stored.close()
+    for (const stored of [this.#topics, this.#cursors, this.#producers, this.waiting])
+      await stored.close()
   }
 
   async #put(

@@ -1,5 +1,6 @@
 import type { Rewrites } from './rewrites.js'
 import type { Committer } from '../append/committer.js'
+import type { StoreFormat } from '../store/store-format.js'
 import type { HoldContext } from './trim-holds.js'
 import type { Packs } from './packs.js'
 import type { TrimThrottle } from './trim-throttle.js'
@@ -7,6 +8,7 @@ import type { Erasures } from './erasures.js'
 
 export interface TrimContext extends HoldContext {
   committer: Committer
+  format: StoreFormat
   rewrites: Rewrites
   erasures: Erasures
   packs: Packs

@@ -17,6 +17,7 @@ import { encodeTopicRecord } from '../format/topic-record.js'
 import { decoded } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
 import { bareLettersPrefix, lettersPrefix, redactionsPrefix } from '../store/erasure-records.js'
+import { hasWaiting, removeWaitingOf, waitingRemains } from './erasure/waiting-events.js'
 import type { TrimContext } from './trim-context.js'
 
 /** Removes the events with an id up to `throughId`, but none that a consumer holds. */
@@ -78,12 +79,14 @@ export async function deleteTopic(
   { lastId: expected }: OwnDeleteOptions = {},
   { keepsReplays = false, eraseCopies }: DeleteSteps = {},
 ): Promise<void> {
-  await existingTopic(context.states, topic)
+  const mayWait = (): boolean => context.format.has('schedules')
+  if (!mayWait() || !(await hasWaiting(context, topic))) await existingTopic(context.states, topic)
   let done = false
   while (!done) {
     const { lastId } = await context.states.load(topic)
     if (expected !== undefined && lastId !== expected) throw hasNewEvents(topic, lastId)
     await (keepsReplays ? trimUnlessReplayed : trimThrough)(context, topic, lastId)
+    if (mayWait()) await removeWaitingOf(context, topic)
     await eraseCopies?.(lastId)
     let operations: StoreOperation[] = []
     await context.committer.commit({
@@ -94,6 +97,7 @@ export async function deleteTopic(
         const state = await context.states.load(topic)
         done = state.lastId === lastId && state.trimmed.sequence === state.lastSequence
         operations = done ? await remains(context, state) : []
+        if (done && mayWait()) operations = operations.concat(await waitingRemains(context, topic))
       },
       operations: () => {
         if (done) context.forgetCursors(topic)

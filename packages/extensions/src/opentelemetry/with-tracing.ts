@@ -1,18 +1,21 @@
-import type { AppendEntry, BasicLogApi, NewEvent } from '@goethe/core'
+import type { AppendEntry, BasicLogApi, NewEvent, Payload } from '@goethe/core'
+import { mapScheduled } from '../scheduled-events.js'
 import { withMembers } from '../with-members.js'
 import { inSpan } from './in-span.js'
 import { withTraceContext } from './trace-context.js'
 
 /**
- * Returns the log with a span for each append. Its events carry the trace context of the span in
- * their metadata, to which `withEventSpan` links. All other methods are those of the log.
+ * Returns the log with a span for each append. Its events, also scheduled ones, carry the trace context of
+ * the span in their metadata, to which `withEventSpan` links. All other methods are those of the log.
  */
 export function withTracing<Log extends BasicLogApi>(log: Log): Log {
-  const methods: Pick<BasicLogApi, 'append' | 'appendAll'> = {
+  const methods: Pick<BasicLogApi, 'append' | 'appendAll' | 'schedule'> = {
     append: (topic, payloads, options) =>
       inAppendSpan([{ topic, payloads }], () =>
-        log.append(topic, withTraceContext(payloads), options),
+        log.append(topic, withTraceContext(payloads), mapScheduled(options, traced)),
       ),
+    schedule: (topic, event, options) =>
+      inAppendSpan([{ topic, payloads: event }], () => log.schedule(topic, traced(event), options)),
     appendAll(entries, options) {
       // The log refuses what is not an array of entries.
       if (!isArrayOfObjects(entries)) return log.appendAll(entries, options)
@@ -33,7 +36,11 @@ function inAppendSpan<Result>(
 }
 
 function withContext(entry: AppendEntry): AppendEntry {
-  return { ...entry, payloads: withTraceContext(entry.payloads) }
+  return { ...mapScheduled(entry, traced), payloads: withTraceContext(entry.payloads) }
+}
+
+function traced(event: Payload | NewEvent): Payload | NewEvent {
+  return withTraceContext(event) as Payload | NewEvent
 }
 
 function isArrayOfObjects(value: unknown): boolean {

@@ -1,5 +1,6 @@
-import type { Delivery, BasicLogApi, EventReader, LogEvent } from '@goethe/core'
+import type { Delivery, BasicLogApi, EventReader, LogEvent, NewEvent, Payload } from '@goethe/core'
 import { type NewEvents, mapEvents } from '../new-events.js'
+import { mapScheduled } from '../scheduled-events.js'
 import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
@@ -24,21 +25,23 @@ export function withSchemas<
   const schemas = new Map(
     Object.entries(definitions).map(([type, schema]) => [type, new EventSchema(type, schema)]),
   )
-  const checkedNew = (events: NewEvents): NewEvents =>
-    mapEvents(events, (event) => checkedNewEvent(schemas, event))
+  const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
+    checkedNewEvent(schemas, event)
+  const checkedNew = (events: NewEvents): NewEvents => mapEvents(events, checkedOne)
   const checked = (event: LogEvent): LogEvent => {
     if (strict && event.redacted !== undefined) return event
     const schema = schemas.get(event.type ?? '')
     return schema ? new CheckedEvent(event, schema) : event
   }
 
-  const methods: Pick<BasicLogApi, keyof CheckedMethods<Log, Schemas>> = {
+  const methods: Pick<BasicLogApi, keyof CheckedMethods<Log, Schemas> | 'schedule'> = {
     async append(topic, events, options) {
-      return log.append(topic, checkedNew(events), options)
+      return log.append(topic, checkedNew(events), mapScheduled(options, checkedOne))
     },
+    schedule: async (topic, event, options) => log.schedule(topic, checkedOne(event), options),
     async appendAll(entries, options) {
       const checkedEntries = entries.map((entry) => {
-        return { ...entry, payloads: checkedNew(entry.payloads) }
+        return { ...mapScheduled(entry, checkedOne), payloads: checkedNew(entry.payloads) }
       })
       return log.appendAll(checkedEntries, options)
     },

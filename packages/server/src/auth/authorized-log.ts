@@ -29,7 +29,10 @@ import {
   type RedactResult,
   type ReplayResult,
   type Retention,
+  type ScheduleOptions,
+  type ScheduledOptions,
   type SeekOptions,
+  type WaitingEvent,
   type TopicDescription,
   type TopicSelector,
   type TopicsOptions,
@@ -45,8 +48,10 @@ import {
   checkAppendAll,
   checkCursorTopics,
   checkReadTopics,
+  checkScheduleChanges,
   checkSelector,
   nameBytes,
+  optionsToSchedule,
 } from '@goethe/core/contract'
 import type { Grant, Identity, Right } from '../identity.js'
 import type {
@@ -107,6 +112,23 @@ class AuthorizedLog implements ServedLog {
       if (refusal !== undefined) return Promise.reject(refusal)
     }
     return this.#log.appendAll(entries, options)
+  }
+
+  async schedule(
+    topic: string,
+    event: Payload | NewEvent,
+    options: ScheduleOptions,
+  ): Promise<void> {
+    await this.append(topic, [], optionsToSchedule(event, options))
+  }
+
+  async unschedule(topic: string, key: string): Promise<void> {
+    await this.append(topic, [], { unschedule: [{ key }] })
+  }
+
+  async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
+    this.#checkSelector('read', checkSelector(topics))
+    return this.#log.scheduled(topics, options)
   }
 
   read<Shape extends EventShape = never>(
@@ -244,13 +266,24 @@ class AuthorizedLog implements ServedLog {
    * to read them. The log's own records have effects in other topics.
    */
   #appendRefusal(topic: string, conditions?: AppendConditions): GoetheError | undefined {
-    const refusal = this.#refusal('append', topic)
+    const refusal = this.#refusal('append', topic) ?? this.#scheduleRefusal(topic, conditions)
     if (conditions?.keepRecords && !allowsAll(this.#grants, 'admin', '')) {
       return refusal ?? recordsForbidden()
     }
     const unless = conditions?.unless
     if (refusal !== undefined || unless === undefined) return refusal
     return this.#selectorRefusal('read', checkReadTopics(unless?.in ?? topic))
+  }
+
+  /** Scheduling needs the rights of the later append. Nobody checks them when the event is due. */
+  #scheduleRefusal(ofAppend: string, conditions?: AppendConditions): GoetheError | undefined {
+    if (conditions?.schedule === undefined && conditions?.unschedule === undefined) return undefined
+    const changes = checkScheduleChanges(ofAppend, conditions.schedule, conditions.unschedule)
+    let refusal: GoetheError | undefined
+    for (const { topic } of changes?.removed ?? []) refusal ??= this.#refusal('append', topic)
+    for (const { topic, unless } of changes?.added ?? [])
+      refusal ??= this.#appendRefusal(topic, { unless })
+    return refusal
   }
 
   #refusal(right: Right, topic: string): GoetheError | undefined {

@@ -1,5 +1,5 @@
 /** Keeps callers from changing the topics in which the server has its own records. */
-import { GoetheError } from '@goethe/core'
+import { type AppendConditions, GoetheError } from '@goethe/core'
 import { isOwnTopic, ownTopicPrefix } from '@goethe/core/contract'
 import { isStreamRecord } from '@goethe/durable-streams'
 import { type ArgumentsOf, callOperation, operations } from '@goethe/protocol'
@@ -14,11 +14,16 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
     ...guardedWrites(log),
     append(topic, events, options) {
       if (isOwn(topic) && !options?.keepRecords) return Promise.reject(readOnly(topic))
-      return log.append(topic, events, options)
+      const scheduled = ownScheduled(topic, options)
+      return scheduled ? Promise.reject(readOnly(scheduled)) : log.append(topic, events, options)
     },
+    schedule: async (topic, event, options) => log.schedule(notOwn(topic), event, options),
+    unschedule: async (topic, key) => log.unschedule(notOwn(topic), key),
     appendAll(entries, options) {
       const own = entries.find(({ topic, keepRecords }) => isOwn(topic) && !keepRecords)
-      return own ? Promise.reject(readOnly(own.topic)) : log.appendAll(entries, options)
+      const topic =
+        own?.topic ?? entries.map((entry) => ownScheduled(entry.topic, entry)).find(Boolean)
+      return topic ? Promise.reject(readOnly(topic)) : log.appendAll(entries, options)
     },
     // A cursor there records when a stream was read, or would keep old records from being removed.
     cursor: (topics, consumer, options) => log.cursor(notOwn(topics), consumer, options),
@@ -57,6 +62,12 @@ function guardedWrites(log: ServedLog): Partial<ServedLog> {
       },
     ]),
   )
+}
+
+/** One of the server's own topics for which an append schedules an event. Not even an import may do that. */
+function ownScheduled(ofAppend: string, conditions?: AppendConditions): string | undefined {
+  if (!Array.isArray(conditions?.schedule)) return undefined
+  return conditions.schedule.map((entry) => entry?.topic ?? ofAppend).find(isOwn)
 }
 
 const linearizable = { consistency: 'linearizable' } as const

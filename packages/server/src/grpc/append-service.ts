@@ -1,6 +1,7 @@
 /** Append, AppendStream and AppendAll. */
 import type { ServerDuplexStream } from '@grpc/grpc-js'
 import {
+  type AppendConditions,
   type AppendEntry,
   GoetheError,
   type GoetheErrorCode,
@@ -8,7 +9,12 @@ import {
   type Payload,
   type Receipt,
 } from '@goethe/core'
-import { type EventAttributes, mapped } from '@goethe/core/contract'
+import {
+  type EventAttributes,
+  type ScheduleChanges,
+  bytesOfChanges,
+  mapped,
+} from '@goethe/core/contract'
 import {
   type AppendOutcome,
   type SentAppend,
@@ -217,6 +223,10 @@ function appendPart(
       .then(([receipt, ...others]) => ({ ...receipt!, also: others }))
   }
   const events = eventsOf(part)
+  if (part.changes !== undefined) {
+    const options = { expect, unless, producer, time, keepRecords, signal }
+    return log.append(topic, events, { ...options, ...optionsOf(part.changes) })
+  }
   if (signal !== undefined) {
     return log.append(topic, events, { expect, unless, producer, time, keepRecords, signal })
   }
@@ -227,17 +237,33 @@ function appendPart(
 }
 
 function entryOf(part: SentAppend): AppendEntry {
-  const { topic, expect, unless, producer, time, keepRecords } = part
-  return { topic, payloads: eventsOf(part), expect, unless, producer, time, keepRecords }
+  const { topic, expect, unless, producer, time, keepRecords, changes } = part
+  const entry = { topic, payloads: eventsOf(part), expect, unless, producer, time, keepRecords }
+  return changes === undefined ? entry : { ...entry, ...optionsOf(changes) }
+}
+
+function optionsOf({ removed, added }: ScheduleChanges): AppendConditions {
+  return {
+    unschedule: removed.map(({ topic, key }) => ({ topic: topic || undefined, key })),
+    schedule: added.map(({ topic, key, payload, attributes, atMs, delayMs, unless }) => ({
+      topic: topic || undefined,
+      key,
+      event: eventOf(payload, attributes),
+      at: atMs === undefined ? undefined : new Date(atMs),
+      delayMs,
+      unless,
+    })),
+  }
 }
 
 function eventsOf({ payloads, attributes }: SentAppend): readonly (Payload | NewEvent)[] {
   if (attributes === undefined) return payloads
-  return mapped(payloads, (payload, index) => {
-    const own = attributes[index]
-    if (own === undefined) return payload
-    return { payload, type: own.type, tags: own.tags, metadata: metadataOf(own) }
-  })
+  return mapped(payloads, (payload, index) => eventOf(payload, attributes[index]))
+}
+
+function eventOf(payload: Uint8Array, own: EventAttributes | undefined): Payload | NewEvent {
+  if (own === undefined) return payload
+  return { payload, type: own.type, tags: own.tags, metadata: metadataOf(own) }
 }
 
 function metadataOf(attributes: EventAttributes): object | undefined {
@@ -266,12 +292,12 @@ function sizeInFlight(parts: readonly StreamedAppend[], cost: number): number {
 }
 
 /** How many bytes an append counts for while it is in flight. */
-function bytesOf({ payloads, attributes, also }: StreamedAppend): number {
+function bytesOf({ payloads, attributes, changes, also }: StreamedAppend): number {
   let bytes = payloads.length * payloadOverheadBytes
   for (const { length } of payloads) bytes += length
   for (const own of attributes ?? []) if (own !== undefined) bytes += own.size
   for (const part of also ?? []) bytes += bytesOf(part)
-  return bytes
+  return changes === undefined ? bytes : bytes + bytesOfChanges(changes)
 }
 
 /** Counted for each payload, so that the limit bounds empty payloads too. */

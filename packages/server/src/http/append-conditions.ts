@@ -27,9 +27,16 @@ export interface QueryConditions extends CommonConditions {
   unlessAfter?: string
 }
 
+/** The condition `unless` in a body. */
+export interface ConflictJson {
+  match?: EventQuery
+  in?: ReadTopics
+  after?: string
+}
+
 /** The conditions of an entry of an append to several topics. */
 export interface EntryConditions extends CommonConditions {
-  unless?: { match?: EventQuery; in?: ReadTopics; after?: string }
+  unless?: ConflictJson
   keepRecords?: boolean
 }
 
@@ -48,9 +55,11 @@ export function conditionsOfEntry(
   now: bigint,
 ): AppendConditions {
   const common = { ...commonConditions(conditions, now), keepRecords }
-  if (unless === undefined) return common
-  const { after, ...events } = unless
-  return { ...common, unless: { ...events, ...(after !== undefined && { after: BigInt(after) }) } }
+  return unless === undefined ? common : { ...common, unless: conflictOfJson(unless) }
+}
+
+export function conflictOfJson({ after, ...events }: ConflictJson): ConflictingEvents {
+  return { ...events, ...(after !== undefined && { after: BigInt(after) }) }
 }
 
 function conflictOfQuery({

@@ -1,5 +1,5 @@
 /** Appends events: one event that is the whole body, or several events described in JSON. */
-import { GoetheError } from '@goethe/core'
+import { GoetheError, type UnscheduleEntry } from '@goethe/core'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
@@ -9,13 +9,13 @@ import {
   conditionsOfEntry,
   conditionsOfQuery,
 } from './append-conditions.js'
-import { type Spend, spenderOf } from './body-cost.js'
+import { spenderOf } from './body-cost.js'
 import { eventsOfBody } from './body-events.js'
-import { contentTypeOf } from './content-type.js'
-import { parseEntriesBody } from './entries-body.js'
+import { takeEntriesBodies } from './entries-body.js'
 import { checkedEvent, eventOfJson } from './event-input.js'
 import { receiptJson } from './event-json.js'
 import { type Events, announceCloudEvents, appendImplied } from './implied-attributes.js'
+import { type ScheduleJson, scheduleOfJson } from './schedule-input.js'
 import { answers, object, topicParams } from './schemas.js'
 import { appendAllBody, appendQuery, eventInput, receiptSchema } from './append-schemas.js'
 
@@ -24,6 +24,13 @@ interface AppendQuery extends QueryConditions {
   tag?: string[]
   raw?: boolean
   onlyData?: boolean
+}
+
+interface EntryJson extends EntryConditions {
+  topic: string
+  events: string[]
+  schedule?: ScheduleJson[]
+  unschedule?: UnscheduleEntry[]
 }
 
 /** The parser returns the body of an append to one topic as bytes, whatever its content type. */
@@ -81,18 +88,8 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
 
 /** The parser returns the events of the body as JSON texts. */
 export function appendAllRoutes(app: FastifyInstance, context: ServerContext): void {
-  const spenders = new WeakMap<FastifyRequest, Spend>()
-  app.removeContentTypeParser('application/json')
-  app.addContentTypeParser<Buffer>(
-    'application/json',
-    { parseAs: 'buffer' },
-    async (request: FastifyRequest, body: Buffer) => {
-      const spend = spenderOf(context, request, body)
-      spenders.set(request, spend)
-      return parseEntriesBody(body, contentTypeOf(request).charset, spend)
-    },
-  )
-  app.post<{ Body: { entries: ({ topic: string; events: string[] } & EntryConditions)[] } }>(
+  const spenderOfRequest = takeEntriesBodies(app, context)
+  app.post<{ Body: { entries: EntryJson[] } }>(
     '/append-all',
     {
       schema: {
@@ -105,14 +102,20 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
     },
     async (request, reply) => {
       const now = context.clock.now()
-      const spend = spenders.get(request)!
-      const entries = request.body.entries.map(({ topic, events, ...conditions }, entry) => ({
-        topic,
-        payloads: events.map((event, index) => {
-          return eventOfJson(event, `entries[${entry}].events[${index}]`, spend)
+      const spend = spenderOfRequest(request)
+      const entries = request.body.entries.map(
+        ({ topic, events, schedule, unschedule, ...conditions }, entry) => ({
+          topic,
+          payloads: events.map((event, index) => {
+            return eventOfJson(event, `entries[${entry}].events[${index}]`, spend)
+          }),
+          ...conditionsOfEntry(conditions, now),
+          schedule: schedule?.map((json, index) =>
+            scheduleOfJson(json, `entries[${entry}].schedule[${index}].event`, now, spend),
+          ),
+          unschedule,
         }),
-        ...conditionsOfEntry(conditions, now),
-      }))
+      )
       const receipts = await logOf(request).appendAll(entries, { signal: request.call.gone })
       return sendJson(reply, JSON.stringify({ receipts: receipts.map(receiptJson) }))
     },

@@ -42,7 +42,7 @@ export const eventInput = {
   minProperties: 1,
 }
 
-const conflictingEvents = {
+export const conflictingEvents = {
   ...object({
     match: {
       ...queryItem,
@@ -62,6 +62,25 @@ const conflictingEvents = {
   description: 'Appends only if there is no such event',
 }
 
+export const scheduleProperties = {
+  // `eventOfJson` validates it.
+  event: { description: 'An event as in an append, of at most 256 KiB' },
+  at: {
+    type: 'string',
+    description: 'When to append it: a date such as 2026-01-31T12:00Z, or an id',
+  },
+  delayMs: { type: 'number', minimum: 0, description: "Instead of 'at': milliseconds from now" },
+  unless: {
+    ...conflictingEvents,
+    description: 'Drops the event if there is such an event by then',
+  },
+}
+
+const nameProperties = {
+  topic: { type: 'string', description: 'Default: the topic of the entry' },
+  key: { type: 'string', description: 'Names the waiting event within its topic' },
+}
+
 export const appendAllBody = object(
   {
     entries: {
@@ -71,9 +90,24 @@ export const appendAllBody = object(
         {
           topic: { type: 'string' },
           // `eventOfJson` validates each event, so that the error names the invalid one.
-          events: { type: 'array', minItems: 1, items: {} },
+          events: {
+            type: 'array',
+            items: {},
+            description: 'May be empty beside schedule or unschedule',
+          },
           ...conditionProperties,
           unless: conflictingEvents,
+          schedule: {
+            type: 'array',
+            items: object({ ...nameProperties, ...scheduleProperties }, ['key', 'event']),
+            description:
+              'Events that the log appends later. Each replaces a waiting one with its key',
+          },
+          unschedule: {
+            type: 'array',
+            items: object(nameProperties, ['key']),
+            description: 'Waiting events to remove',
+          },
           keepRecords: {
             type: 'boolean',
             description: "For imports: the events keep the log's own records. Needs admin on *",

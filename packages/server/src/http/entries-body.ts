@@ -1,4 +1,4 @@
-/** Parses the body of an append to several topics. */
+/** Parses the body of an append to several topics, and that of a scheduled event. */
 import { itemCosts } from '@goethe/protocol'
 import {
   checkJsonText,
@@ -8,11 +8,33 @@ import {
   quoteJsonMembers,
   textOfBody,
 } from '@goethe/protocol/text'
-import type { Spend } from './body-cost.js'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { ServerContext } from '../server-context.js'
+import { type Spend, spenderOf } from './body-cost.js'
+import { contentTypeOf } from './content-type.js'
+
+/** Has the routes of `app` parse JSON in this way. Returns a function that finds what counts the cost of a request. */
+export function takeEntriesBodies(
+  app: FastifyInstance,
+  context: ServerContext,
+): (request: FastifyRequest) => Spend {
+  const spenders = new WeakMap<FastifyRequest, Spend>()
+  app.removeContentTypeParser('application/json')
+  app.addContentTypeParser<Buffer>(
+    'application/json',
+    { parseAs: 'buffer' },
+    async (request: FastifyRequest, body: Buffer) => {
+      const spend = spenderOf(context, request, body)
+      spenders.set(request, spend)
+      return parseEntriesBody(body, contentTypeOf(request).charset, spend)
+    },
+  )
+  return (request) => spenders.get(request)!
+}
 
 /**
- * Parses `{ "entries": [{ "topic": …, "events": […] }] }`. Each event stays the JSON text that the
- * client has sent, so that its numbers keep their digits. Throws GOETHE_INVALID_ARGUMENT.
+ * Parses `{ "entries": [{ "topic": …, "events": […] }] }`. Each event, also a scheduled one, stays
+ * the JSON text that the client has sent, so that its numbers keep their digits. Throws GOETHE_INVALID_ARGUMENT.
  */
 export function parseEntriesBody(
   body: Uint8Array,
@@ -21,7 +43,7 @@ export function parseEntriesBody(
 ): unknown {
   const text = textOfBody(body, 'The body', charset)
   checkJsonText(text, 'The body')
-  const quoted = quoteJsonMembers(text, 'events', () => spend(itemCosts.append))
+  const quoted = quoteJsonMembers(text, ['events', 'event'], () => spend(itemCosts.append))
   spend(itemCosts.described * countValues(quoted, 'The body'))
   const parsed = parseExactText(quoted, 'The body')
   const { entries } = (parsed ?? {}) as { entries?: unknown }

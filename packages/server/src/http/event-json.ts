@@ -17,9 +17,17 @@ export type PayloadFormat = 'text' | 'json' | 'base64'
  * `payloadBase64`.
  */
 export function eventJson(event: LogEvent, format: PayloadFormat): string {
-  const { topic, id, sequence, payload, attributes } = event
+  const { topic, id, sequence } = event
   const head = `"topic":${JSON.stringify(topic)},"id":"${id}","sequence":${sequence},"time":"${timeText(id)}"`
-  return `{${head},${attributeFields(attributes)}${payloadField(payload, format)}}`
+  return `{${head},${contentFields(event, format)}}`
+}
+
+/** The members of an object for the type, tags, metadata and payload of an event. */
+export function contentFields(
+  { attributes, payload }: Pick<LogEvent, 'attributes' | 'payload'>,
+  format: PayloadFormat,
+): string {
+  return attributeFields(attributes) + payloadField(payload, format)
 }
 
 /** Successive events often have the same second, and `toISOString` is the slowest part of an event. */

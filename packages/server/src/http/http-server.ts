@@ -31,6 +31,7 @@ import { buildLazyValidator } from './lazy-validation.js'
 import { readRoutes } from './read-routes.js'
 import { repeatParameters } from './repeated-parameters.js'
 import { stoppingError } from './stopping.js'
+import { scheduleRoutes, waitingRoutes } from './schedule-routes.js'
 import { statusRoutes } from './status-routes.js'
 import { ticketRoute } from './ticket-route.js'
 import { topicRoutes } from './topic-routes.js'
@@ -118,6 +119,7 @@ async function createApp(
       repeatParameters(api)
       readRoutes(api, context)
       topicRoutes(api, context)
+      waitingRoutes(api)
       cursorRoutes(api, context)
       consumerRoutes(api, context)
       statusRoutes(api, context)
@@ -129,6 +131,9 @@ async function createApp(
       })
       await api.register(async (entries) => {
         appendAllRoutes(entries, context)
+      })
+      await api.register(async (scheduled) => {
+        scheduleRoutes(scheduled, context)
       })
       await api.register((streams) => streamRoutes(streams, context))
     },

@@ -16,11 +16,13 @@ import type {
   ReadOptions,
   ReadTopics,
   Receipt,
+  ScheduleOptions,
   TopicSelector,
   TransferResult,
   VerifyOptions,
   VerifyStep,
 } from '@goethe/core'
+import { optionsToSchedule } from '@goethe/core/contract'
 import {
   type ArgumentsOf,
   type OperationName,
@@ -83,7 +85,9 @@ export class ReopenableLog implements ServedLog {
     events: Payload | NewEvent | readonly (Payload | NewEvent)[],
     options?: AppendOptions,
   ): Promise<Receipt> {
-    const refusal = this.#options.appendRefusal()
+    const refusal = onlyUnschedules(events, options)
+      ? this.#options.refusal()
+      : this.#options.appendRefusal()
     if (refusal !== undefined) return Promise.reject(refusal)
     return this.#options.current().append(topic, events, options)
   }
@@ -92,6 +96,18 @@ export class ReopenableLog implements ServedLog {
     const refusal = this.#options.appendRefusal()
     if (refusal !== undefined) return Promise.reject(refusal)
     return this.#options.current().appendAll(entries, options)
+  }
+
+  async schedule(
+    topic: string,
+    event: Payload | NewEvent,
+    options: ScheduleOptions,
+  ): Promise<void> {
+    await this.append(topic, [], optionsToSchedule(event, options))
+  }
+
+  async unschedule(topic: string, key: string): Promise<void> {
+    await this.append(topic, [], { unschedule: [{ key }] })
   }
 
   async importFrom(
@@ -164,4 +180,10 @@ export class ReopenableLog implements ServedLog {
     if (kind === 'read') return undefined
     return kind === 'write' ? this.#options.refusal() : this.#options.appendRefusal()
   }
+}
+
+/** Such an append adds no data, so a full disk does not stop it. */
+function onlyUnschedules(events: unknown, options: AppendOptions | undefined): boolean {
+  if (options?.unschedule === undefined || options.schedule?.length) return false
+  return Array.isArray(events) && events.length === 0
 }

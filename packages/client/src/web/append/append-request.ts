@@ -18,6 +18,7 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     attributes?.metadataJson === undefined &&
     first!.unless === undefined &&
     first!.keepRecords === undefined &&
+    first!.changes === undefined &&
     isPathPart(first!.topic)
   if (!isRaw) {
     const body = `{"entries":[${entries.map(entryJson).join(',')}]}`

@@ -72,8 +72,8 @@ export class AppendSender {
   }
 
   append(part: AppendPart, signal?: AbortSignalLike): Promise<Receipt> {
-    const { expect, unless, producer, keepRecords } = part
-    const gathers = (expect ?? unless ?? producer ?? keepRecords) === undefined
+    const { expect, unless, producer, keepRecords, changes } = part
+    const gathers = (expect ?? unless ?? producer ?? keepRecords ?? changes) === undefined
     return this.#add([part], gathers, signal, (receipts) => receipts[0]!)
   }
 

@@ -3,6 +3,7 @@ import type { Expectation } from '@goethe/core'
 import {
   type AppendPart,
   type CheckedConflict,
+  type CheckedSchedule,
   type EventAttributes,
   base64,
   topicsArgument,
@@ -23,9 +24,25 @@ export function entryJson(part: AppendPart): string {
     }),
     ...(time !== undefined && { time: idText(time) }),
     keepRecords,
+    unschedule: part.changes?.removed,
   })
   const events = payloads.map((payload, index) => eventJson(payload, attributes?.[index]))
-  return `${head.slice(0, -1)},"events":[${events.join(',')}]}`
+  const schedule = part.changes
+    ? `,"schedule":[${part.changes.added.map(scheduleJson).join(',')}]`
+    : ''
+  return `${head.slice(0, -1)},"events":[${events.join(',')}]${schedule}}`
+}
+
+function scheduleJson(entry: CheckedSchedule): string {
+  const { topic, key, payload, attributes, atMs, delayMs, unless } = entry
+  const head = JSON.stringify({
+    topic,
+    key,
+    at: atMs === undefined ? undefined : new Date(atMs),
+    delayMs,
+    unless: unless && { ...unless, after: String(unless.after) },
+  })
+  return `${head.slice(0, -1)},"event":${eventJson(payload, attributes)}}`
 }
 
 export function expectText(expect: Expectation): string {

@@ -23,6 +23,7 @@ import { checkBareLetters } from './bare-letters.js'
 import { noteEarlierLetters } from './earlier-letters.js'
 import { redactStored } from './redact-block.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
+import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
 
 export interface RedactContext extends TrimContext {
   /** See `ConsumerGroups.redact`. */
@@ -36,6 +37,9 @@ export async function redactEvents(
   options: RedactOptions,
 ): Promise<RedactResult> {
   const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
+  // These come first: one that the log appends meanwhile is then among the stored events.
+  const mayWait = context.format.has('schedules')
+  let count = mayWait ? await redactWaiting(context, topics, query, dryRun) : 0
   const throughId = context.lastId()
   const mark = redactionMark(dateOf(context.now()), reason)
   const isKept = (tag: string): boolean =>
@@ -45,7 +49,6 @@ export async function redactEvents(
       ? redactedEvent(event, mark, event.tags.filter(isKept))
       : undefined
   const everywhere = (afterId: bigint): Reader => context.read(checkSelector('*'), query, afterId)
-  let count = 0
   if (dryRun) {
     for await (const event of everywhere(0n)) if (redact(event) !== undefined) count++
     return { count }
@@ -62,6 +65,7 @@ export async function redactEvents(
     noteDamage,
   )
   await eraseTrimmedRemains(context, (topic) => selects(topics, topic))
+  if (context.format.has('schedules')) await eraseFormerWaiting(context, topics)
   if (damage !== undefined) throw damage
   return { count }
 }

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/append.proto.
  */
 export const file_goethe_v1_append: GenFile = /*@__PURE__*/
-  fileDesc("ChZnb2V0aGUvdjEvYXBwZW5kLnByb3RvEglnb2V0aGUudjEirAIKDUFwcGVuZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcGF5bG9hZHMYAiADKAwSJgoGZXhwZWN0GAMgASgLMhYuZ29ldGhlLnYxLkV4cGVjdGF0aW9uEiUKCHByb2R1Y2VyGAQgASgLMhMuZ29ldGhlLnYxLlByb2R1Y2VyEhEKBHRpbWUYBSABKAZIAIgBARImCgRhbHNvGAYgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QSIwoGZXZlbnRzGAcgAygLMhMuZ29ldGhlLnYxLk5ld0V2ZW50EiwKBnVubGVzcxgIIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIUCgxrZWVwX3JlY29yZHMYCSABKAhCBwoFX3RpbWUiSQoITmV3RXZlbnQSDwoHcGF5bG9hZBgBIAEoDBIMCgR0eXBlGAIgASgJEgwKBHRhZ3MYAyADKAkSEAoIbWV0YWRhdGEYBCABKAkibAoRQ29uZmxpY3RpbmdFdmVudHMSIwoFbWF0Y2gYASADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEiMKBnRvcGljcxgCIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchINCgVhZnRlchgDIAEoBiJjCgtFeHBlY3RhdGlvbhIPCgVlbXB0eRgBIAEoCEgAEhEKB2xhc3RfaWQYAiABKAZIABIXCg1sYXN0X3NlcXVlbmNlGAMgASgESAASDgoGZXhpc3RzGAQgASgIQgcKBXRvcGljIkAKCFByb2R1Y2VyEgoKAmlkGAEgASgJEhAKCHNlcXVlbmNlGAIgASgEEhYKDmZvcmdldF9lYXJsaWVyGAMgASgIIjUKDkFwcGVuZFJlc3BvbnNlEiMKB3JlY2VpcHQYASABKAsyEi5nb2V0aGUudjEuUmVjZWlwdCKwAQoHUmVjZWlwdBINCgV0b3BpYxgBIAEoCRIQCghmaXJzdF9pZBgCIAEoBhIWCg5maXJzdF9zZXF1ZW5jZRgDIAEoBBINCgVjb3VudBgEIAEoDRIpCgpkdXJhYmlsaXR5GAUgASgOMhUuZ29ldGhlLnYxLkR1cmFiaWxpdHkSEAoIcmVwZWF0ZWQYBiABKAgSIAoEYWxzbxgHIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0IkAKE0FwcGVuZFN0cmVhbVJlcXVlc3QSKQoHYXBwZW5kcxgBIAMoCzIYLmdvZXRoZS52MS5BcHBlbmRSZXF1ZXN0IkAKFEFwcGVuZFN0cmVhbVJlc3BvbnNlEigKB3Jlc3VsdHMYASADKAsyFy5nb2V0aGUudjEuQXBwZW5kUmVzdWx0ImIKDEFwcGVuZFJlc3VsdBIlCgdyZWNlaXB0GAEgASgLMhIuZ29ldGhlLnYxLlJlY2VpcHRIABIhCgVlcnJvchgCIAEoCzIQLmdvZXRoZS52MS5FcnJvckgAQggKBnJlc3VsdCI9ChBBcHBlbmRBbGxSZXF1ZXN0EikKB2VudHJpZXMYASADKAsyGC5nb2V0aGUudjEuQXBwZW5kUmVxdWVzdCI5ChFBcHBlbmRBbGxSZXNwb25zZRIkCghyZWNlaXB0cxgBIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0KmgKCkR1cmFiaWxpdHkSGgoWRFVSQUJJTElUWV9VTlNQRUNJRklFRBAAEhUKEURVUkFCSUxJVFlfTUVNT1JZEAESEQoNRFVSQUJJTElUWV9PUxACEhQKEERVUkFCSUxJVFlfRlNZTkMQA2IGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("ChZnb2V0aGUvdjEvYXBwZW5kLnByb3RvEglnb2V0aGUudjEiuwMKDUFwcGVuZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcGF5bG9hZHMYAiADKAwSJgoGZXhwZWN0GAMgASgLMhYuZ29ldGhlLnYxLkV4cGVjdGF0aW9uEiUKCHByb2R1Y2VyGAQgASgLMhMuZ29ldGhlLnYxLlByb2R1Y2VyEhEKBHRpbWUYBSABKAZIAIgBARImCgRhbHNvGAYgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QSIwoGZXZlbnRzGAcgAygLMhMuZ29ldGhlLnYxLk5ld0V2ZW50EiwKBnVubGVzcxgIIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIUCgxrZWVwX3JlY29yZHMYCSABKAgSKgoIc2NoZWR1bGUYCiADKAsyGC5nb2V0aGUudjEuU2NoZWR1bGVFbnRyeRIuCgp1bnNjaGVkdWxlGAsgAygLMhouZ29ldGhlLnYxLlVuc2NoZWR1bGVFbnRyeRIxChRldmVudHNfd2l0aF9zY2hlZHVsZRgMIAMoCzITLmdvZXRoZS52MS5OZXdFdmVudEIHCgVfdGltZSKqAQoNU2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkSIgoFZXZlbnQYAyABKAsyEy5nb2V0aGUudjEuTmV3RXZlbnQSDwoFYXRfbXMYBCABKARIABISCghkZWxheV9tcxgFIAEoBEgAEiwKBnVubGVzcxgGIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50c0IGCgR0aW1lIi0KD1Vuc2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkiSQoITmV3RXZlbnQSDwoHcGF5bG9hZBgBIAEoDBIMCgR0eXBlGAIgASgJEgwKBHRhZ3MYAyADKAkSEAoIbWV0YWRhdGEYBCABKAkibAoRQ29uZmxpY3RpbmdFdmVudHMSIwoFbWF0Y2gYASADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEiMKBnRvcGljcxgCIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchINCgVhZnRlchgDIAEoBiJjCgtFeHBlY3RhdGlvbhIPCgVlbXB0eRgBIAEoCEgAEhEKB2xhc3RfaWQYAiABKAZIABIXCg1sYXN0X3NlcXVlbmNlGAMgASgESAASDgoGZXhpc3RzGAQgASgIQgcKBXRvcGljIkAKCFByb2R1Y2VyEgoKAmlkGAEgASgJEhAKCHNlcXVlbmNlGAIgASgEEhYKDmZvcmdldF9lYXJsaWVyGAMgASgIIjUKDkFwcGVuZFJlc3BvbnNlEiMKB3JlY2VpcHQYASABKAsyEi5nb2V0aGUudjEuUmVjZWlwdCKwAQoHUmVjZWlwdBINCgV0b3BpYxgBIAEoCRIQCghmaXJzdF9pZBgCIAEoBhIWCg5maXJzdF9zZXF1ZW5jZRgDIAEoBBINCgVjb3VudBgEIAEoDRIpCgpkdXJhYmlsaXR5GAUgASgOMhUuZ29ldGhlLnYxLkR1cmFiaWxpdHkSEAoIcmVwZWF0ZWQYBiABKAgSIAoEYWxzbxgHIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0IkAKE0FwcGVuZFN0cmVhbVJlcXVlc3QSKQoHYXBwZW5kcxgBIAMoCzIYLmdvZXRoZS52MS5BcHBlbmRSZXF1ZXN0IkAKFEFwcGVuZFN0cmVhbVJlc3BvbnNlEigKB3Jlc3VsdHMYASADKAsyFy5nb2V0aGUudjEuQXBwZW5kUmVzdWx0ImIKDEFwcGVuZFJlc3VsdBIlCgdyZWNlaXB0GAEgASgLMhIuZ29ldGhlLnYxLlJlY2VpcHRIABIhCgVlcnJvchgCIAEoCzIQLmdvZXRoZS52MS5FcnJvckgAQggKBnJlc3VsdCI9ChBBcHBlbmRBbGxSZXF1ZXN0EikKB2VudHJpZXMYASADKAsyGC5nb2V0aGUudjEuQXBwZW5kUmVxdWVzdCI5ChFBcHBlbmRBbGxSZXNwb25zZRIkCghyZWNlaXB0cxgBIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0KmgKCkR1cmFiaWxpdHkSGgoWRFVSQUJJTElUWV9VTlNQRUNJRklFRBAAEhUKEURVUkFCSUxJVFlfTUVNT1JZEAESEQoNRFVSQUJJTElUWV9PUxACEhQKEERVUkFCSUxJVFlfRlNZTkMQA2IGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.AppendRequest
@@ -88,6 +88,28 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
    * @generated from field: bool keep_records = 9;
    */
   keepRecords: boolean;
+
+  /**
+   * Schedules events in the same atomic write.
+   *
+   * @generated from field: repeated goethe.v1.ScheduleEntry schedule = 10;
+   */
+  schedule: ScheduleEntry[];
+
+  /**
+   * Removes waiting events in the same atomic write, before `schedule` takes effect.
+   *
+   * @generated from field: repeated goethe.v1.UnscheduleEntry unschedule = 11;
+   */
+  unschedule: UnscheduleEntry[];
+
+  /**
+   * All events of an append with `schedule` or `unschedule`, instead of `payloads` and `events`. A
+   * server that does not know these fields thus refuses the append. There may be none.
+   *
+   * @generated from field: repeated goethe.v1.NewEvent events_with_schedule = 12;
+   */
+  eventsWithSchedule: NewEvent[];
 };
 
 /**
@@ -96,6 +118,93 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
  */
 export const AppendRequestSchema: GenMessage<AppendRequest> = /*@__PURE__*/
   messageDesc(file_goethe_v1_append, 0);
+
+/**
+ * An event that the log appends later, exactly once.
+ *
+ * @generated from message goethe.v1.ScheduleEntry
+ */
+export type ScheduleEntry = Message<"goethe.v1.ScheduleEntry"> & {
+  /**
+   * Empty: the topic of the append.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * 1 to 255 bytes without control characters. The event replaces a waiting one with the same key.
+   *
+   * @generated from field: string key = 2;
+   */
+  key: string;
+
+  /**
+   * At most 256 KiB, with `unless`.
+   *
+   * @generated from field: goethe.v1.NewEvent event = 3;
+   */
+  event?: NewEvent | undefined;
+
+  /**
+   * @generated from oneof goethe.v1.ScheduleEntry.time
+   */
+  time: {
+    /**
+     * UNIX milliseconds.
+     *
+     * @generated from field: uint64 at_ms = 4;
+     */
+    value: bigint;
+    case: "atMs";
+  } | {
+    /**
+     * From the moment at which the log stores it.
+     *
+     * @generated from field: uint64 delay_ms = 5;
+     */
+    value: bigint;
+    case: "delayMs";
+  } | { case: undefined; value?: undefined };
+
+  /**
+   * The log drops the event if there are such events when it is due. Their default topic is its own.
+   *
+   * @generated from field: goethe.v1.ConflictingEvents unless = 6;
+   */
+  unless?: ConflictingEvents | undefined;
+};
+
+/**
+ * Describes the message goethe.v1.ScheduleEntry.
+ * Use `create(ScheduleEntrySchema)` to create a new message.
+ */
+export const ScheduleEntrySchema: GenMessage<ScheduleEntry> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_append, 1);
+
+/**
+ * @generated from message goethe.v1.UnscheduleEntry
+ */
+export type UnscheduleEntry = Message<"goethe.v1.UnscheduleEntry"> & {
+  /**
+   * Empty: the topic of the append.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: string key = 2;
+   */
+  key: string;
+};
+
+/**
+ * Describes the message goethe.v1.UnscheduleEntry.
+ * Use `create(UnscheduleEntrySchema)` to create a new message.
+ */
+export const UnscheduleEntrySchema: GenMessage<UnscheduleEntry> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_append, 2);
 
 /**
  * @generated from message goethe.v1.NewEvent
@@ -133,7 +242,7 @@ export type NewEvent = Message<"goethe.v1.NewEvent"> & {
  * Use `create(NewEventSchema)` to create a new message.
  */
 export const NewEventSchema: GenMessage<NewEvent> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 1);
+  messageDesc(file_goethe_v1_append, 3);
 
 /**
  * Events that would have changed the decision behind an append.
@@ -168,7 +277,7 @@ export type ConflictingEvents = Message<"goethe.v1.ConflictingEvents"> & {
  * Use `create(ConflictingEventsSchema)` to create a new message.
  */
 export const ConflictingEventsSchema: GenMessage<ConflictingEvents> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 2);
+  messageDesc(file_goethe_v1_append, 4);
 
 /**
  * The state that a topic must be in for an append to happen (optimistic concurrency).
@@ -219,7 +328,7 @@ export type Expectation = Message<"goethe.v1.Expectation"> & {
  * Use `create(ExpectationSchema)` to create a new message.
  */
 export const ExpectationSchema: GenMessage<Expectation> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 3);
+  messageDesc(file_goethe_v1_append, 5);
 
 /**
  * Identifies an append of a producer to a topic.
@@ -255,7 +364,7 @@ export type Producer = Message<"goethe.v1.Producer"> & {
  * Use `create(ProducerSchema)` to create a new message.
  */
 export const ProducerSchema: GenMessage<Producer> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 4);
+  messageDesc(file_goethe_v1_append, 6);
 
 /**
  * @generated from message goethe.v1.AppendResponse
@@ -272,7 +381,7 @@ export type AppendResponse = Message<"goethe.v1.AppendResponse"> & {
  * Use `create(AppendResponseSchema)` to create a new message.
  */
 export const AppendResponseSchema: GenMessage<AppendResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 5);
+  messageDesc(file_goethe_v1_append, 7);
 
 /**
  * The acknowledgement of an append. Event i of it has the id `first_id + i` and the sequence
@@ -330,7 +439,7 @@ export type Receipt = Message<"goethe.v1.Receipt"> & {
  * Use `create(ReceiptSchema)` to create a new message.
  */
 export const ReceiptSchema: GenMessage<Receipt> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 6);
+  messageDesc(file_goethe_v1_append, 8);
 
 /**
  * @generated from message goethe.v1.AppendStreamRequest
@@ -349,7 +458,7 @@ export type AppendStreamRequest = Message<"goethe.v1.AppendStreamRequest"> & {
  * Use `create(AppendStreamRequestSchema)` to create a new message.
  */
 export const AppendStreamRequestSchema: GenMessage<AppendStreamRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 7);
+  messageDesc(file_goethe_v1_append, 9);
 
 /**
  * @generated from message goethe.v1.AppendStreamResponse
@@ -368,7 +477,7 @@ export type AppendStreamResponse = Message<"goethe.v1.AppendStreamResponse"> & {
  * Use `create(AppendStreamResponseSchema)` to create a new message.
  */
 export const AppendStreamResponseSchema: GenMessage<AppendStreamResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 8);
+  messageDesc(file_goethe_v1_append, 10);
 
 /**
  * @generated from message goethe.v1.AppendResult
@@ -397,7 +506,7 @@ export type AppendResult = Message<"goethe.v1.AppendResult"> & {
  * Use `create(AppendResultSchema)` to create a new message.
  */
 export const AppendResultSchema: GenMessage<AppendResult> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 9);
+  messageDesc(file_goethe_v1_append, 11);
 
 /**
  * @generated from message goethe.v1.AppendAllRequest
@@ -416,7 +525,7 @@ export type AppendAllRequest = Message<"goethe.v1.AppendAllRequest"> & {
  * Use `create(AppendAllRequestSchema)` to create a new message.
  */
 export const AppendAllRequestSchema: GenMessage<AppendAllRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 10);
+  messageDesc(file_goethe_v1_append, 12);
 
 /**
  * @generated from message goethe.v1.AppendAllResponse
@@ -435,7 +544,7 @@ export type AppendAllResponse = Message<"goethe.v1.AppendAllResponse"> & {
  * Use `create(AppendAllResponseSchema)` to create a new message.
  */
 export const AppendAllResponseSchema: GenMessage<AppendAllResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 11);
+  messageDesc(file_goethe_v1_append, 13);
 
 /**
  * How safe an acknowledged event is.

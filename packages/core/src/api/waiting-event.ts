@@ -1,0 +1,78 @@
+import type { ConflictingEvents } from './append-api.js'
+import type { EventAttributes } from './event-attributes.js'
+import { LogEvent } from './log-event.js'
+
+interface WaitingFields {
+  topic: string
+  key: string
+  at: Date
+  position: string
+  payload: Uint8Array
+  attributes: EventAttributes | undefined
+  unless: ConflictingEvents | undefined
+}
+
+/** An event that is scheduled and not appended yet. */
+export class WaitingEvent {
+  readonly topic: string
+  readonly key: string
+  /** The log appends it at this time, or as soon as it can afterwards. */
+  readonly at: Date
+  /** Its place in the list of waiting events, for the option `after`. */
+  readonly position: string
+  readonly type: string | undefined
+  readonly tags: readonly string[]
+  readonly payload: Uint8Array
+  readonly unless: ConflictingEvents | undefined
+  readonly #event: LogEvent
+
+  constructor({ topic, key, at, position, payload, attributes, unless }: WaitingFields) {
+    this.topic = topic
+    this.key = key
+    this.at = at
+    this.position = position
+    this.type = attributes?.type
+    this.tags = attributes?.tags ?? []
+    this.payload = payload
+    this.unless = unless
+    this.#event = new LogEvent(0n, 0, topic, payload, attributes)
+  }
+
+  /** What `type`, `tags` and `metadata` return, as the log stores it; undefined if it has none. */
+  get attributes(): EventAttributes | undefined {
+    return this.#event.attributes
+  }
+
+  get metadata(): LogEvent['metadata'] {
+    return this.#event.metadata
+  }
+
+  /** The payload parsed as JSON, as a stored event has it. */
+  get data(): unknown {
+    return this.#event.data
+  }
+
+  /** The payload as UTF-8 text. */
+  text(): string {
+    return this.#event.text()
+  }
+
+  /** What `JSON.stringify` writes. The HTTP API uses the same form. */
+  toJSON(): object {
+    const { topic, key, at, position, unless } = this
+    const { type, tags, metadata, payload, payloadBase64 } = this.#event.toJSON()
+    const condition = unless && { ...unless, after: String(unless.after) }
+    return {
+      topic,
+      key,
+      at,
+      position,
+      unless: condition,
+      type,
+      tags,
+      metadata,
+      payload,
+      payloadBase64,
+    }
+  }
+}

@@ -1,0 +1,130 @@
+/** Checks what an append schedules and unschedules. */
+import type {
+  AppendOptions,
+  ConflictingEvents,
+  NewEvent,
+  Payload,
+  ScheduleEntry,
+  ScheduleOptions,
+  UnscheduleEntry,
+} from '../api/append-api.js'
+import { checkOptions } from '../arguments/arguments.js'
+import { checkLabel } from '../arguments/event-label.js'
+import { describeValue, nameBytes } from '../arguments/names.js'
+import { topicsArgument } from '../arguments/position.js'
+import { ArgumentError } from '../errors.js'
+import {
+  queueBytesPerPayload,
+  scheduleChangesMax,
+  scheduleDelayMsMax,
+  scheduleTimeMsMax,
+} from '../limits.js'
+import type { CheckedSchedule, ScheduleChanges, WaitingName } from './append-part.js'
+import { checkConflict } from './conflict-check.js'
+import { checkEvents } from './new-event.js'
+
+/** The options of the append that does what `schedule` asks for. Throws ArgumentError for unknown options. */
+export function optionsToSchedule(
+  event: Payload | NewEvent,
+  options: ScheduleOptions,
+): AppendOptions {
+  checkOptions(options, ['key', 'at', 'delayMs', 'unless'])
+  return { schedule: [{ ...options, event }] }
+}
+
+/** Throws ArgumentError for wrong entries. Returns undefined if there are none. */
+export function checkScheduleChanges(
+  topic: string,
+  schedule: readonly ScheduleEntry[] = [],
+  unschedule: readonly UnscheduleEntry[] = [],
+): ScheduleChanges | undefined {
+  const count = countOf('schedule', schedule) + countOf('unschedule', unschedule)
+  if (count === 0) return undefined
+  if (count > scheduleChangesMax) {
+    throw new ArgumentError(
+      `An append can schedule and unschedule at most ${scheduleChangesMax} events; got ${count}`,
+    )
+  }
+  return {
+    removed: Array.from(unschedule, (entry) => checkName(topic, entry, ['topic', 'key'])),
+    added: Array.from(schedule, (entry) => checkEntry(topic, entry)),
+  }
+}
+
+/** Throws ArgumentError unless the value is the key of a waiting event. */
+export function checkScheduleKey(key: unknown): void {
+  checkLabel('The key of a scheduled event', key)
+}
+
+/** About how many bytes a waiting event takes. */
+export function scheduledBytes({ payload, attributes, unless }: CheckedSchedule): number {
+  const condition = unless === undefined ? 0 : JSON.stringify([unless.match, unless.in]).length
+  return payload.length + (attributes?.size ?? 0) + condition
+}
+
+/** The size of changes while they are in a queue or on their way. */
+export function bytesOfChanges({ removed, added }: ScheduleChanges): number {
+  let bytes = 0
+  for (const { topic, key } of [...removed, ...added]) {
+    bytes += queueBytesPerPayload + topic.length + key.length
+  }
+  return added.reduce((sum, one) => sum + scheduledBytes(one), bytes)
+}
+
+function countOf(name: string, entries: readonly unknown[]): number {
+  if (Array.isArray(entries)) return entries.length
+  throw new ArgumentError(`'${name}' is an array; got ${describeValue(entries)}`)
+}
+
+function checkName(ofAppend: string, entry: UnscheduleEntry, known: string[]): WaitingName {
+  checkOptions(entry ?? null, known)
+  const { topic, key } = entry
+  if (topic !== undefined) nameBytes('topic', topic)
+  checkScheduleKey(key)
+  return { topic: topic ?? ofAppend, key }
+}
+
+function checkEntry(ofAppend: string, entry: ScheduleEntry): CheckedSchedule {
+  const known = ['topic', 'event', 'key', 'at', 'delayMs', 'unless']
+  const { topic, key } = checkName(ofAppend, entry, known)
+  const { event, at, delayMs, unless } = entry
+  if ((at === undefined) === (delayMs === undefined)) {
+    throw new ArgumentError("A scheduled event has either 'at' or 'delayMs'")
+  }
+  // Within an array, an array of events is refused.
+  const { payloads, attributes } = checkEvents([event])
+  return {
+    topic,
+    key,
+    payload: payloads[0]!,
+    attributes: attributes?.[0],
+    atMs: at === undefined ? undefined : checkAt(at),
+    delayMs: delayMs === undefined ? undefined : checkDelay(delayMs),
+    unless: unless === undefined ? undefined : checkCondition(topic, unless),
+  }
+}
+
+function checkAt(at: Date): number {
+  const atMs = at instanceof Date ? at.getTime() : Number.NaN
+  if (atMs >= 0 && atMs <= scheduleTimeMsMax) return atMs
+  const got = at instanceof Date ? (at.toJSON() ?? 'Invalid Date') : describeValue(at)
+  throw new ArgumentError(`'at' is a Date from 1970 to 2500; got ${got}`)
+}
+
+function checkDelay(delayMs: number): number {
+  const isValid = typeof delayMs === 'number' && delayMs >= 0 && delayMs <= scheduleDelayMsMax
+  if (isValid) return Math.ceil(delayMs)
+  throw new ArgumentError(
+    `'delayMs' is a number from 0 to ${scheduleDelayMsMax}; got ${describeValue(delayMs)}`,
+  )
+}
+
+/** Returns a copy with all defaults, because the caller may change its own. */
+function checkCondition(topic: string, unless: ConflictingEvents): ConflictingEvents {
+  const { selector, query, after } = checkConflict(topic, unless)
+  const match = query?.items.map(({ types, tags }) => ({
+    ...(types !== undefined && { types: types.map(({ text }) => text) }),
+    ...(tags.length > 0 && { tags: tags.map(({ text }) => text) }),
+  }))
+  return { match, in: topicsArgument(selector), after }
+}

@@ -1,0 +1,134 @@
+/**
+ * Plans one commit that appends due events and deletes their entries. It runs while no other commit is in
+ * flight, so a condition is decided at the place where its event gets an id.
+ */
+import type { LogEvent } from '../api/log-event.js'
+import type { AppendPart, CheckedConflict } from '../append/append-part.js'
+import { checkConflict } from '../append/conflict-check.js'
+import { FreshEvents } from '../append/fresh-events.js'
+import type { Clock } from '../clock.js'
+import { type GoetheError, isGoetheError } from '../errors.js'
+import { decodeWaiting } from '../format/waiting-record.js'
+import { dueBytesMax, dueConditionsMax, dueEventsMax } from '../limits.js'
+import type { TopicStates } from '../state/topic-state.js'
+import type { Store, StoreOperation } from '../store/store.js'
+import { reading } from '../store/stored-entry.js'
+import {
+  type Due,
+  deleteWaiting,
+  dueKey,
+  dueRange,
+  partsOfName,
+  positionOf,
+  readDue,
+  waitingKey,
+} from '../store/waiting-entries.js'
+
+export interface DueContext {
+  store: Store
+  states: TopicStates
+  clock: Clock
+  /** Finds the first stored event that prevents an append. */
+  findConflict(conflict: CheckedConflict): Promise<LogEvent | undefined>
+}
+
+export class DueStep {
+  readonly parts: AppendPart[] = []
+  readonly operations: StoreOperation[] = []
+  /** The first event that the step leaves for later; undefined if there is none. */
+  next: Due | undefined
+  /** Why the step has passed over an event, which goes on waiting. */
+  damage: GoetheError | undefined
+  readonly #context: DueContext
+  /** Undefined before the first condition. */
+  #fresh: FreshEvents | undefined
+  #conditions = 0
+
+  constructor(context: DueContext) {
+    this.#context = context
+  }
+
+  /** Takes the first events from a position on whose time is not after `untilMs`. */
+  async plan(from: string, untilMs: number): Promise<void> {
+    const { store, clock } = this.#context
+    const dues = await this.#find(from, untilMs)
+    const keys = dues.map(({ name }) => waitingKey(store, name))
+    const records = await store.getMany(keys)
+    const now = clock.now()
+    for (const [index, due] of dues.entries()) {
+      if (this.#conditions === dueConditionsMax) {
+        this.next = due
+        return
+      }
+      try {
+        await this.#take(due, keys[index]!, records[index], now)
+      } catch (error) {
+        if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+        this.damage ??= error
+      }
+    }
+  }
+
+  async #find(from: string, untilMs: number): Promise<Due[]> {
+    const { store } = this.#context
+    const dues: Due[] = []
+    let bytes = 0
+    const range = dueRange(store, from)
+    for await (const entries of store.scan(range).batches()) {
+      for (const entry of entries) {
+        const due = readDue(store, entry)
+        if (due.atMs > untilMs || dues.length === dueEventsMax || bytes >= dueBytesMax) {
+          this.next = due
+          return dues
+        }
+        dues.push(due)
+        bytes += due.recordBytes
+      }
+    }
+    return dues
+  }
+
+  async #take(
+    due: Due,
+    key: Uint8Array,
+    bytes: Uint8Array | undefined,
+    now: bigint,
+  ): Promise<void> {
+    const { store, states } = this.#context
+    const { name, position } = due
+    const { topic } = partsOfName(name)
+    const record = bytes && reading('meta', key, topic, () => decodeWaiting(bytes))
+    if (record === undefined || positionOf(name, record) !== position) {
+      this.operations.push({ type: 'del', key: dueKey(store, position) })
+      return
+    }
+    const { atMs, payload, attributes, unless } = record
+    if (unless === undefined || !(await this.#isPrevented(checkConflict(topic, unless)))) {
+      if (states.loadNow(topic) === undefined) await states.load(topic)
+      // With a time of its own a part keeps its place, and a slow clock gives it no early id.
+      const at = BigInt(atMs) * 1_000_000n
+      const part = {
+        topic,
+        payloads: [payload],
+        attributes: attributes && [attributes],
+        expect: undefined,
+        producer: undefined,
+        time: at > now ? at : now,
+      }
+      this.parts.push(part)
+      this.#fresh?.add(part)
+    }
+    this.operations.push(...deleteWaiting(store, name, position))
+  }
+
+  async #isPrevented(conflict: CheckedConflict): Promise<boolean> {
+    this.#conditions++
+    if (this.#fresh === undefined) {
+      this.#fresh = new FreshEvents()
+      for (const part of this.parts) this.#fresh.add(part)
+    }
+    return (
+      (this.#fresh.find(conflict) ?? (await this.#context.findConflict(conflict))) !== undefined
+    )
+  }
+}

@@ -1,0 +1,115 @@
+/** Lists waiting events in the order in which the log will append them. */
+import type { TopicSelector } from '../api/read-api.js'
+import type { ScheduledOptions } from '../api/schedule-api.js'
+import { WaitingEvent } from '../api/waiting-event.js'
+import { checkScheduleKey } from '../append/schedule-check.js'
+import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
+import { checkConsistency } from '../arguments/consistency.js'
+import { describeValue } from '../arguments/names.js'
+import { checkSelector } from '../arguments/position.js'
+import { ArgumentError } from '../errors.js'
+import { decodeWaiting } from '../format/waiting-record.js'
+import { sortedWaitingMax, waitingPageBytesMax } from '../limits.js'
+import { type KeyRange, compareBytes } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import { reading } from '../store/stored-entry.js'
+import {
+  type Due,
+  dueAt,
+  dueKey,
+  dueRange,
+  nameOfKey,
+  nameStartOf,
+  partsOfName,
+  positionOf,
+  readDue,
+  waitingKey,
+  waitingRange,
+} from '../store/waiting-entries.js'
+
+/** Throws ArgumentError for wrong arguments. Returns the options with their defaults. */
+export function checkScheduled(
+  topics: TopicSelector,
+  options: ScheduledOptions = {},
+): ScheduledOptions & { limit: number } {
+  checkOptions(options, ['key', 'after', 'limit', 'consistency'])
+  const { type } = checkSelector(topics)
+  const { key, after, limit } = options
+  if (key !== undefined) checkScheduleKey(key)
+  if (key !== undefined && type !== 'topic') {
+    throw new ArgumentError("'key' names an event of one topic, not of several")
+  }
+  if (after !== undefined && (typeof after !== 'string' || !/^\d{30}:.{1,511}$/s.test(after))) {
+    throw new ArgumentError(
+      `'after' is the position of a waiting event; got ${describeValue(after)}`,
+    )
+  }
+  const consistency = checkConsistency(options.consistency)
+  return { key, after, limit: checkPageLimit(limit), consistency }
+}
+
+/** See `EventLog.scheduled`. */
+export async function listWaiting(
+  store: Store,
+  topics: TopicSelector,
+  options: ScheduledOptions | undefined,
+): Promise<WaitingEvent[]> {
+  const { key, after = '', limit, consistency } = checkScheduled(topics, options)
+  if (consistency === 'linearizable') await store.confirm()
+  const nameStart = nameStartOf(checkSelector(topics)) + (key ?? '')
+  const only = waitingKey(store, nameStart)
+  const range = key === undefined ? waitingRange(store, nameStart) : { gte: only, lte: only }
+  const isFew = key !== undefined || (nameStart !== '' && (await hasFew(store, range)))
+  const dues = isFew ? sorted(store, range, after) : inOrder(store, nameStart, after)
+  const events: WaitingEvent[] = []
+  let bytes = 0
+  for await (const due of dues) {
+    const event = await eventAt(store, due)
+    if (event === undefined) continue
+    bytes += due.recordBytes
+    if (events.push(event) === limit || bytes >= waitingPageBytesMax) break
+  }
+  return events
+}
+
+async function hasFew(store: Store, range: KeyRange): Promise<boolean> {
+  let count = 0
+  const scan = store.scan(range, { keysOnly: true, limit: sortedWaitingMax + 1 })
+  for await (const keys of scan.batches()) count += keys.length
+  return count <= sortedWaitingMax
+}
+
+/** Sorts the few events of some topics, which may be far apart among those of all topics. */
+async function* sorted(store: Store, range: KeyRange, after: string): AsyncGenerator<Due> {
+  const found: { key: Uint8Array; due: Due }[] = []
+  for await (const [key, value] of store.scan(range)) {
+    const name = nameOfKey(store, key)
+    const record = reading('meta', key, partsOfName(name).topic, () => decodeWaiting(value))
+    const position = positionOf(name, record)
+    found.push({ key: dueKey(store, position), due: dueAt(position, value.length) })
+  }
+  found.sort((one, other) => compareBytes(one.key, other.key))
+  const last = dueKey(store, after)
+  for (const { key, due } of found) if (compareBytes(key, last) > 0) yield due
+}
+
+async function* inOrder(store: Store, nameStart: string, after: string): AsyncGenerator<Due> {
+  for await (const entries of store.scan(dueRange(store, after)).batches()) {
+    for (const entry of entries) {
+      const due = readDue(store, entry)
+      if (due.name.startsWith(nameStart) && due.position !== after) yield due
+    }
+  }
+}
+
+/** Undefined if the event was appended, replaced or removed meanwhile. */
+async function eventAt(store: Store, { name, position }: Due): Promise<WaitingEvent | undefined> {
+  const key = waitingKey(store, name)
+  const bytes = await store.get(key)
+  if (bytes === undefined) return undefined
+  const parts = partsOfName(name)
+  // A copy, because a store in memory returns the bytes that it keeps.
+  const record = reading('meta', key, parts.topic, () => decodeWaiting(new Uint8Array(bytes)))
+  if (positionOf(name, record) !== position) return undefined
+  return new WaitingEvent({ ...parts, ...record, at: new Date(record.atMs), position })
+}

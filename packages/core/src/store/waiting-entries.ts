@@ -1,0 +1,119 @@
+/**
+ * The entries of the `meta` sublevel for scheduled events. Each waiting event has both:
+ *
+ *     'waiting:' topic ':' key                 its record
+ *     'due:' time order ':' topic ':' key      the size of that record
+ *
+ * Time and order are decimal digits of a fixed width, so the second kind is in the order of appending. The text
+ * after 'due:' is the event's position.
+ */
+import type { CheckedSelector } from '../arguments/position.js'
+import { RecordReader, RecordWriter } from '../format/record.js'
+import { type WaitingTime, decodeWaiting } from '../format/waiting-record.js'
+import { type KeyRange, type Keyspaces, within } from './keyspace.js'
+import type { StoreOperation } from './store.js'
+import type { StoreEntry } from './store-scan.js'
+import { decoded } from './stored-entry.js'
+
+type Keys = { readonly keyspaces: Keyspaces }
+
+const waitingStart = 'waiting:'
+const dueStart = 'due:'
+const timeDigits = 14
+const orderDigits = 16
+
+/** An entry of the second kind. */
+export interface Due {
+  readonly position: string
+  readonly atMs: number
+  /** Topic and key; see `waitingName`. */
+  readonly name: string
+  readonly recordBytes: number
+}
+
+/** Topic and key as one text. A topic has no colon. */
+export function waitingName(topic: string, key: string): string {
+  return `${topic}:${key}`
+}
+
+export function partsOfName(name: string): { topic: string; key: string } {
+  const at = name.indexOf(':')
+  return { topic: name.slice(0, at), key: name.slice(at + 1) }
+}
+
+/** What the names of the waiting events of these topics start with. */
+export function nameStartOf(selector: CheckedSelector): string {
+  return selector.type === 'topic' ? waitingName(selector.topic, '') : selector.prefix
+}
+
+export function waitingKey({ keyspaces }: Keys, name: string): Uint8Array {
+  return keyspaces.meta.key(waitingStart + name)
+}
+
+export function nameOfKey({ keyspaces }: Keys, key: Uint8Array): string {
+  return keyspaces.meta.text(key).slice(waitingStart.length)
+}
+
+/** The records whose names start with this text. */
+export function waitingRange(store: Keys, nameStart = ''): KeyRange {
+  return within(waitingKey(store, nameStart))
+}
+
+export function positionOf(name: string, { atMs, order }: WaitingTime): string {
+  const time = String(atMs).padStart(timeDigits, '0')
+  return `${time}${String(order).padStart(orderDigits, '0')}:${name}`
+}
+
+/** Undefined if the record is missing or damaged. */
+export function storedPosition(name: string, record: Uint8Array | undefined): string | undefined {
+  const read = record && decoded(() => decodeWaiting(record))
+  return read === undefined || read instanceof Error ? undefined : positionOf(name, read)
+}
+
+export function dueKey({ keyspaces }: Keys, position: string): Uint8Array {
+  return keyspaces.meta.key(dueStart + position)
+}
+
+/** The entries from a position on. */
+export function dueRange(store: Keys, from = ''): Required<Pick<KeyRange, 'gte' | 'lt'>> {
+  return { gte: dueKey(store, from), lt: within(dueKey(store, '')).lt }
+}
+
+export function readDue({ keyspaces }: Keys, [key, value]: StoreEntry): Due {
+  // The size only bounds memory, so a damaged one does no harm.
+  const size = decoded(() => new RecordReader(value).number())
+  return dueAt(keyspaces.meta.text(key).slice(dueStart.length), size instanceof Error ? 0 : size)
+}
+
+export function dueAt(position: string, recordBytes: number): Due {
+  const atMs = Number(position.slice(0, timeDigits)) || 0
+  return { position, atMs, name: position.slice(timeDigits + orderDigits + 1), recordBytes }
+}
+
+export function putWaiting(
+  store: Keys,
+  name: string,
+  position: string,
+  record: Uint8Array,
+): StoreOperation[] {
+  const size = new RecordWriter(16).number(record.length).seal()
+  return [
+    { type: 'put', key: waitingKey(store, name), value: record },
+    { type: 'put', key: dueKey(store, position), value: size },
+  ]
+}
+
+/** Without the position, the second entry stays until its time. It then names no record, and is dropped. */
+export function deleteWaiting(
+  store: Keys,
+  name: string,
+  position: string | undefined,
+): StoreOperation[] {
+  const record = { type: 'del', key: waitingKey(store, name) } as const
+  return position === undefined ? [record] : [record, { type: 'del', key: dueKey(store, position) }]
+}
+
+/** True for the name of a meta entry of either kind. */
+export function isScheduleEntry(name: string): boolean {
+  return name.startsWith(waitingStart) || name.startsWith(dueStart)
+}

@@ -1,0 +1,84 @@
+/** The operation that lists waiting events. */
+import { create } from '@bufbuild/protobuf'
+import type { ConflictingEvents } from '@goethe/core'
+import { WaitingEvent, checkQuery, checkScheduled } from '@goethe/core/contract'
+import { attributesOf } from './attribute-fields.js'
+import {
+  consistencyFromMessage,
+  consistencyToMessage,
+  readTopicsFromMessage,
+  selectorFromMessage,
+  selectorToMessage,
+} from './convert.js'
+import { queryFromMessage, queryToMessage } from './event-query.js'
+import * as messages from './messages.js'
+import { notEmpty } from './not-empty.js'
+import { operation } from './operation.js'
+import { eventLogMethods } from './service.js'
+
+export const scheduledOperation = operation('scheduled', eventLogMethods.listScheduled, {
+  kind: 'read',
+  request(topics, options) {
+    const { key = '', after = '', limit, consistency } = checkScheduled(topics, options)
+    return create(messages.ListScheduledRequestSchema, {
+      topics: selectorToMessage(topics),
+      key,
+      after,
+      limit,
+      consistency: consistencyToMessage(consistency),
+    })
+  },
+  async serve(log, { topics, key, after, limit, consistency }) {
+    const events = await log.scheduled(
+      notEmpty(selectorFromMessage(topics), 'Which topics to list'),
+      {
+        key: key || undefined,
+        after: after || undefined,
+        limit: limit || undefined,
+        consistency: consistencyFromMessage(consistency),
+      },
+    )
+    return create(messages.ListScheduledResponseSchema, { events: events.map(waitingToMessage) })
+  },
+  result: ({ events }) => events.map(waitingFromMessage),
+})
+
+function waitingToMessage(waiting: WaitingEvent): messages.WaitingEvent {
+  const { topic, key, at, position, payload, type = '', tags, attributes, unless } = waiting
+  return create(messages.WaitingEventSchema, {
+    topic,
+    key,
+    atMs: BigInt(at.getTime()),
+    position,
+    event: { payload, type, tags: [...tags], metadata: attributes?.metadataJson ?? '' },
+    ...(unless !== undefined && {
+      unless: {
+        match: queryToMessage(checkQuery(unless.match)),
+        topics: selectorToMessage(unless.in ?? topic),
+        after: unless.after ?? 0n,
+      },
+    }),
+  })
+}
+
+function waitingFromMessage(message: messages.WaitingEvent): WaitingEvent {
+  const { topic, key, atMs, position, event, unless } = message
+  const { payload, type, tags, metadata } = event ?? create(messages.NewEventSchema)
+  return new WaitingEvent({
+    topic,
+    key,
+    at: new Date(Number(atMs)),
+    position,
+    payload,
+    attributes: attributesOf(type, tags, metadata),
+    unless: unless && conditionFromMessage(unless),
+  })
+}
+
+function conditionFromMessage({
+  match,
+  topics,
+  after,
+}: messages.ConflictingEvents): ConflictingEvents {
+  return { match: queryFromMessage(match), in: readTopicsFromMessage(topics), after }
+}

@@ -1,0 +1,138 @@
+/** Schedules an event, removes a waiting one, and lists them. */
+import type { Consistency, WaitingEvent } from '@goethe/core'
+import type { FastifyInstance } from 'fastify'
+import type { ServerContext } from '../server-context.js'
+import { conflictingEvents, scheduleProperties } from './append-schemas.js'
+import { logOf, sendJson } from './call.js'
+import { takeEntriesBodies } from './entries-body.js'
+import { type PayloadFormat, contentFields, toJson } from './event-json.js'
+import { selectorOf } from './read-routes.js'
+import { type ScheduleJson, scheduleOfJson } from './schedule-input.js'
+import {
+  answers,
+  consistencyProperties,
+  eventAttributes,
+  object,
+  payloadProperty,
+  selectorProperties,
+} from './schemas.js'
+
+interface ListQuery {
+  topic?: string
+  prefix?: string
+  key?: string
+  after?: string
+  limit?: number
+  payload: PayloadFormat
+  consistency: Consistency
+}
+
+interface KeyParams {
+  topic: string
+  key: string
+}
+
+const tags = ['events']
+const path = '/topics/:topic/scheduled/:key'
+
+const keyParams = object(
+  {
+    topic: { type: 'string', description: 'The name of the topic, percent-encoded' },
+    key: { type: 'string', description: 'The key of the event, percent-encoded' },
+  },
+  ['topic', 'key'],
+)
+
+const listQuery = object({
+  ...selectorProperties,
+  key: { type: 'string', description: 'Only the event with this key; needs a topic' },
+  after: { type: 'string', description: 'The position of the last event of the previous page' },
+  limit: { type: 'integer', minimum: 1, maximum: 10_000 },
+  payload: payloadProperty,
+  ...consistencyProperties,
+})
+
+const waitingSchema = object(
+  {
+    topic: { type: 'string' },
+    key: { type: 'string' },
+    at: { type: 'string', format: 'date-time' },
+    position: { type: 'string', description: "The 'after' of the next page" },
+    unless: conflictingEvents,
+    ...eventAttributes,
+    payload: { type: 'string' },
+    payloadJson: {},
+    payloadBase64: { type: 'string' },
+  },
+  ['topic', 'key', 'at', 'position'],
+)
+
+export function waitingRoutes(app: FastifyInstance): void {
+  app.get<{ Querystring: ListQuery }>(
+    '/scheduled',
+    {
+      schema: {
+        summary: 'List waiting events in the order of their times',
+        description: 'An empty page is the end.',
+        tags,
+        querystring: listQuery,
+        response: answers(object({ events: { type: 'array', items: waitingSchema } })),
+      },
+    },
+    async (request, reply) => {
+      const { key, after, limit, payload, consistency } = request.query
+      const options = { key, after, limit, consistency }
+      const events = await logOf(request).scheduled(selectorOf(request.query), options)
+      const texts = events.map((event) => waitingJson(event, payload))
+      return sendJson(reply, `{"events":[${texts.join(',')}]}`)
+    },
+  )
+  app.delete<{ Params: KeyParams }>(
+    path,
+    {
+      schema: {
+        summary: 'Remove a waiting event, if there is one',
+        tags,
+        params: keyParams,
+        response: answers(object({})),
+      },
+    },
+    async (request, reply) => {
+      await logOf(request).unschedule(request.params.topic, request.params.key)
+      return sendJson(reply, '{}')
+    },
+  )
+}
+
+/** The parser returns the event of the body as a JSON text. */
+export function scheduleRoutes(app: FastifyInstance, context: ServerContext): void {
+  const spenderOf = takeEntriesBodies(app, context)
+  app.put<{ Params: KeyParams; Body: Omit<ScheduleJson, 'topic' | 'key'> }>(
+    path,
+    {
+      schema: {
+        summary: 'Schedule an event, or replace a waiting one',
+        description:
+          'A repeated request schedules the event again, even if the log has appended it meanwhile. ' +
+          'To retry safely, schedule with a producer in /append-all.',
+        tags,
+        params: keyParams,
+        body: object(scheduleProperties, ['event']),
+        response: answers(object({})),
+      },
+      config: { takesEvents: true },
+    },
+    async (request, reply) => {
+      const { topic, key } = request.params
+      const now = context.clock.now()
+      const entry = scheduleOfJson({ ...request.body, key }, 'event', now, spenderOf(request))
+      await logOf(request).append(topic, [], { schedule: [entry], signal: request.call.gone })
+      return sendJson(reply, '{}')
+    },
+  )
+}
+
+function waitingJson(event: WaitingEvent, format: PayloadFormat): string {
+  const { topic, key, at, position, unless } = event
+  return `${toJson({ topic, key, at, position, unless }).slice(0, -1)},${contentFields(event, format)}}`
+}
