@@ -2,6 +2,7 @@ import { EventLog, type EventLogOptions } from '@goethe/core'
 import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
 import { MemoryLevel } from 'memory-level'
 import { describe, it } from 'vitest'
+import { steadyClock } from '../../core/tests-support/steady-clock.js'
 import { TestServer } from '../tests-support/test-server.js'
 import { connect } from './index.js'
 
@@ -25,7 +26,8 @@ async function openOn(level: MemoryLevel, options: OpenOptions): Promise<OpenedL
     await log.close()
   }
   return {
-    log: connect(server.address),
+    // After a pause of the process, a consumer would give back what it has fetched ahead.
+    log: connect(server.address, { clock: steadyClock() }),
     remove,
     reopen: async (again) => {
       await remove()

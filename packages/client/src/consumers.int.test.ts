@@ -18,7 +18,7 @@ beforeEach(async () => {
   log = await memoryLog({ clock })
   server = await TestServer.start(log, {}, clock)
   proxy = await TcpProxy.start(server.address)
-  client = connect(proxy.address, { random: seededRandom(1) })
+  client = connect(proxy.address, { random: seededRandom(1), clock: steadyClock() })
 })
 
 afterEach(async () => {

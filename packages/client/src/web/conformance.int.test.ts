@@ -2,6 +2,7 @@ import { EventLog, type EventLogApi, type EventLogOptions } from '@goethe/core'
 import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
 import { MemoryLevel } from 'memory-level'
 import { describe, it } from 'vitest'
+import { steadyClock } from '../../../core/tests-support/steady-clock.js'
 import { WebServer } from '../../tests-support/web-server.js'
 import { connect } from './index.js'
 
@@ -23,7 +24,7 @@ async function openOn(level: MemoryLevel, options: OpenOptions): Promise<OpenedL
     await log.close()
   }
   return {
-    log: connect(server.url) as unknown as EventLogApi,
+    log: connect(server.url, { clock: steadyClock() }) as unknown as EventLogApi,
     remove,
     reopen: async (again) => {
       await remove()
