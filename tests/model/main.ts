@@ -18,7 +18,7 @@ const help = `npm run model -- [options]
   --way NAME       ${Object.keys(ways).join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
-  --without A,B    leaves out these operations of operations/index.ts, or exists, or keepTags
+  --without A,B    leaves out these operations of operations/index.ts, or command, exists, keepTags
   --checkout DIR   tests the packages of another installed clone`
 
 interface Report {

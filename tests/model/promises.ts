@@ -7,6 +7,7 @@ export const guarantees = [
   'One order',
   'Readers see stored events only',
   'No gap, no duplicate',
+  'Decisions miss no event',
   'Exactly once in a database',
   'Consumers keep order where they are told',
   'Events do not change',

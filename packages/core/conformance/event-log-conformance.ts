@@ -13,6 +13,7 @@ import { consumerOfSeveralTests } from './consumers-of-several.js'
 import { cursorTests } from './cursors.js'
 import { cursorOfSeveralTests } from './cursors-of-several.js'
 import { deadLetterTests } from './dead-letters.js'
+import { decideTests } from './decide.js'
 import { errorTests } from './errors.js'
 import { expectationTests } from './expectations.js'
 import { followTests } from './follow.js'
@@ -42,6 +43,7 @@ const parts = [
   importTimeTests,
   attributeTests,
   conditionTests,
+  decideTests,
   readTests,
   queryTests,
   severalTopicsTests,

@@ -11,6 +11,7 @@ export { LogEvent, type Redaction } from './api/log-event.js'
 export type { WaitingEvent } from './api/waiting-event.js'
 export type { ScheduledOptions } from './api/schedule-api.js'
 export type { ScheduleClock } from './schedule/schedule-clock.js'
+export { decide } from './decide/decide.js'
 export { systemClock } from './clock.js'
 export { escapeTopic } from './arguments/topic-escape.js'
 export type { Clock } from './clock.js'
@@ -64,6 +65,8 @@ export type {
   RunOptions,
 } from './api/consumer-api.js'
 export type { DeadLetterOrigin, ReplayOptions, ReplayResult } from './api/dead-letter-api.js'
+export type { DecideOptions, DecideResult, Decision, DecisionLog } from './api/decision-api.js'
+export type { EventTypeOf, NewEventOf, StoredEventOf } from './api/typed-log.js'
 export type {
   CursorApi,
   CursorDescription,

@@ -403,3 +403,12 @@ export const waitingPageBytesMax = 2 * 1024 * 1024
 
 /** So many waiting events of some topics are sorted in memory. More are searched among those of all topics. */
 export const sortedWaitingMax = 2000
+
+/**
+ * Attempts of one decision. Each lost attempt means that another decision was stored, so this is how many
+ * may overtake it: a busy process that is nearer to the log wins until its queue is empty.
+ */
+export const decisionAttemptsMaxDefault = 1000
+
+/** Time for the async callback of a decision. One that hangs would stop all decisions on its query. */
+export const decisionTimeoutMsDefault = 10_000

@@ -1,4 +1,4 @@
-import { type GoetheError, type Receipt, isGoetheError } from '@goethe/core'
+import { type GoetheError, type GoetheErrorCode, type Receipt, isGoetheError } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import { type Entry, judgeNotStored, judgeStored, judgeTurn } from '../history/decisions.js'
 import type { Append } from '../history/history.js'
@@ -84,7 +84,11 @@ function entryFor(world: World, topic: string, hasProducer: boolean): Entry {
   return entry
 }
 
-async function append(world: World, entries: readonly Entry[]): Promise<void> {
+/** Resolves to the receipts, or to the code of an error that may happen. */
+export async function append(
+  world: World,
+  entries: readonly Entry[],
+): Promise<Receipt[] | GoetheErrorCode> {
   const { history, round } = world
   const span = world.begin('append', ...entries)
   const call: Append = { span, entries, outcome: 'unknown', firstEvents: [] }
@@ -106,12 +110,14 @@ async function append(world: World, entries: readonly Entry[]): Promise<void> {
       if (call.firstEvents.length > 0 || round.hasFault) return
       judgeNotStored(history, call, answer)
     })
+    return answer
   } catch (error) {
     // The clock may have jumped back.
     const isEarly =
       isGoetheError(error, 'GOETHE_TIME_IN_FUTURE') && entries.some(({ time }) => time)
     if (!isEarly && !world.isInterruption(error)) throw error
     if (!unknownOutcomes.includes((error as GoetheError).code)) call.outcome = 'refused'
+    return (error as GoetheError).code
   }
 }
 

@@ -3,6 +3,7 @@ import type { World } from '../world.js'
 import { appendSome, decide, imitate } from './appends.js'
 import { Backups } from './backups.js'
 import { describe, histogram, listTopics, verify } from './catalog.js'
+import { runCommands } from './commands.js'
 import { Consumers } from './consumers.js'
 import { Cursors } from './cursors.js'
 import { waitForErasure } from './erasure.js'
@@ -25,9 +26,14 @@ export function featuresOf(world: World) {
   const consumers = new Consumers(world)
   const projections = new Projections(world)
   const backups = new Backups(world)
+  const usesCommand = (): boolean => !world.without.includes('command') && world.random.chance(0.4)
   const operations = {
     append: { weight: 20, effect: 'adds', run: () => appendSome(world) },
-    decide: { weight: 8, effect: 'adds', run: () => decide(world) },
+    decide: {
+      weight: 8,
+      effect: 'adds',
+      run: () => (usesCommand() ? runCommands(world) : decide(world)),
+    },
     imitate: { weight: 1, effect: 'adds', run: () => imitate(world) },
     read: { weight: 10, run: () => readSome(world) },
     load: { weight: 8, run: () => load(world) },

@@ -1,0 +1,72 @@
+import { manualClock } from '@goethe/core/testing'
+import { expect, it } from 'vitest'
+import { authorized } from '../../server/src/auth/authorized-log.js'
+import type { Grant } from '../../server/src/identity.js'
+import { Served } from '../tests-support/served.js'
+import { TestServer, memoryLog } from '../tests-support/test-server.js'
+import { connect, decide } from './index.js'
+
+const match = { tags: ['course:1'] }
+const seats = {
+  match,
+  initial: () => 0,
+  evolve: (count: number) => count + 1,
+  clock: manualClock(),
+}
+const book = (data: number) => ({ type: 'Booked', data, ...match })
+
+// Core's test of `decide` says why no timing can exceed the bound.
+it('contending commands of four clients take at most five attempts on average', async () => {
+  await using served = await Served.start()
+  const clients = [1, 2, 3, 4].map(() => served.connect({ deadlineMs: 600_000 }))
+  const commands = Array.from({ length: 40 }, (_, at) =>
+    decide(clients[at % 4]!, 'courses', seats, book),
+  )
+  const attempts = (await Promise.all(commands)).reduce((sum, one) => sum + one.attempts, 0)
+  expect(attempts).toBeLessThanOrEqual(200)
+  const stored = await served.log.read('courses').toArray()
+  expect(stored.map(({ data }) => data)).toEqual(commands.map((_, at) => at))
+})
+
+it.each([
+  [true, { status: 'fulfilled', value: { attempts: 1 } }],
+  [false, { status: 'rejected', reason: { code: 'GOETHE_OUTCOME_UNKNOWN' } }],
+])(
+  'a decision whose answer is lost is stored once (idempotent: %s)',
+  async (idempotent, outcome) => {
+    await using served = await Served.start()
+    served.log.once('append', () => served.proxy.cut())
+    const client = served.connect({ idempotent, deadlineMs: 600_000 })
+    expect(await Promise.allSettled([decide(client, 'courses', seats, book)])).toMatchObject([
+      outcome,
+    ])
+    expect((await served.log.describe('courses')).count).toBe(1)
+  },
+)
+
+it('a decision needs the rights to read its topics and to append to its own', async () => {
+  await using log = await memoryLog()
+  const grants: Grant[] = [
+    { topics: 'courses', rights: ['read', 'append'] },
+    { topics: 'rooms', rights: ['read'] },
+    { topics: 'mails', rights: ['append'] },
+  ]
+  const logFor = () => authorized(log, { name: 'office', grants })
+  const server = await TestServer.start(log, { context: { logFor } })
+  try {
+    await using client = connect(server.address, { deadlineMs: 600_000 })
+    await decide(client, 'courses', seats, book)
+    await decide(client, 'mails', { ...seats, in: 'courses' }, book)
+    for (const [topic, topics] of [
+      ['rooms', 'rooms'],
+      ['mails', 'mails'],
+      ['courses', '*'],
+    ] as const) {
+      const decided = decide(client, topic, { ...seats, in: topics }, book)
+      await expect(decided).rejects.toMatchObject({ code: 'GOETHE_FORBIDDEN' })
+    }
+    expect(await log.topics()).toEqual(['courses', 'mails'])
+  } finally {
+    await server.stop(0)
+  }
+})

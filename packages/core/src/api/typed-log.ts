@@ -1,0 +1,74 @@
+/** How functions that take any log learn the types of its events. Nothing here exists at run time. */
+import type { NewEvent, Payload } from './append-api.js'
+import type { LogEvent } from './log-event.js'
+import type { EventQuery } from './read-api.js'
+
+/** A log that knows its events, as `withSchemas` returns it. */
+export interface TypedLog<Type extends string, Stored, Appended> {
+  /** Only for the compiler. */
+  readonly '~events'?: { readonly type: Type; readonly stored: Stored; readonly appended: Appended }
+}
+
+type EventsOf<Log> = '~events' extends keyof Log
+  ? NonNullable<Log['~events']>
+  : { type: string; stored: LogEvent; appended: Payload | NewEvent }
+
+type Field<Value, Name extends string> = Value[Name & keyof Value]
+
+/** The types that the events of a log may have. */
+export type EventTypeOf<Log> =
+  Field<EventsOf<Log>, 'type'> extends infer Type extends string ? Type : never
+
+/** An event that a log appends; with `Type`, one of these types. */
+export type NewEventOf<Log, Type extends EventTypeOf<Log> = EventTypeOf<Log>> = OfType<
+  Field<EventsOf<Log>, 'appended'>,
+  Type
+>
+
+/** An event that a log returns; with `Type`, one of these types. */
+export type StoredEventOf<Log, Type extends EventTypeOf<Log> = EventTypeOf<Log>> = OfType<
+  Field<EventsOf<Log>, 'stored'>,
+  Type
+>
+
+/** Those of the events that a query may find. */
+export type Matching<Event, Match> = OfType<Event, MatchedTypes<ItemOf<Match>>>
+
+/** A query that names only these types. */
+export type QueryOf<Type extends string> = QueryItemOf<Type> | readonly QueryItemOf<Type>[]
+
+interface QueryItemOf<Type extends string> {
+  readonly types?: readonly Type[] | undefined
+  readonly tags?: readonly string[] | undefined
+}
+
+/**
+ * The type of a parameter from which the compiler infers `Match`, and which refuses a misspelt type. The
+ * first branch is only there for the inference.
+ */
+export type KnownQuery<Match, Type extends string> = [Match] extends [never]
+  ? Match
+  : QueryOf<AllowedTypes<Match, Type>>
+
+/** A query may have types that are any `string`, because the compiler cannot check these. */
+export type AllowedTypes<Match, Type extends string> =
+  string extends NamedTypes<ItemOf<Match>> ? string : Type
+
+/** What `Match` may be. */
+export type AnyQuery = EventQuery | undefined
+
+type ItemOf<Match> = Match extends readonly (infer Item)[] ? Item : Match
+
+type NamedTypes<Item> = Item extends unknown
+  ? Extract<Field<Item, 'types'>, readonly unknown[]>[number]
+  : never
+
+type MatchedTypes<Item> = Item extends { readonly types: readonly (infer Type)[] } ? Type : string
+
+type OfType<Event, Type> = string extends Type
+  ? Event
+  : Event extends { readonly type: infer Own }
+    ? [Own & Type] extends [never]
+      ? never
+      : Event
+    : Event

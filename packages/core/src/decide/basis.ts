@@ -1,0 +1,104 @@
+/** What a decision rests on: the state that its events give, and the condition that these are still all. */
+import type { AppendOptions } from '../api/append-api.js'
+import type { DecideOptions, DecisionLog } from '../api/decision-api.js'
+import type { LogEvent } from '../api/log-event.js'
+import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
+import { ArgumentError } from '../errors.js'
+
+export class Basis<State> {
+  readonly topics: ReadTopics
+  state!: State
+  /** True if the state has everything that was acknowledged before the decision began. */
+  isCurrent = false
+  /** The last event in the state. */
+  last: LogEvent | undefined
+  readonly #log: DecisionLog
+  readonly #topic: string
+  readonly #options: DecideOptions<State>
+  #count = 0
+  #redactedCount = 0
+  /** True if the state has an event of the topic that the decision appends to. */
+  #hasOwnEvent = false
+
+  constructor(log: DecisionLog, topic: string, options: DecideOptions<State>) {
+    this.topics = options.in === undefined ? topic : options.in
+    this.#log = log
+    this.#topic = topic
+    this.#options = options
+  }
+
+  /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. */
+  read(consistency?: Consistency, from?: bigint): EventReader {
+    const { match, signal } = this.#options
+    return this.#log.read(this.topics, { match, from, consistency, signal })
+  }
+
+  /** Makes a new state from all events. */
+  begin(events: readonly LogEvent[]): void {
+    this.state = checkState('initial', this.#options.initial())
+    this.last = undefined
+    this.#count = this.#redactedCount = 0
+    this.#hasOwnEvent = false
+    this.#add(events, 0)
+  }
+
+  /** Adds the events after the last one, as far as the nearest member has them. Resolves to false if none came. */
+  async catchUp(): Promise<boolean> {
+    const from = this.last?.id
+    const events = await this.read('local', from).toArray()
+    // The read begins with a known event. Without it, the history was removed, redacted or restored.
+    if (from !== undefined && events[0]?.id !== from) return this.confirm()
+    return this.#add(events, from === undefined ? 0 : 1)
+  }
+
+  /**
+   * Compares the state with what the leader has, and corrects it. Resolves to false if it was right. It reads all
+   * events, because a follower may also lack a trim or a redaction.
+   */
+  async confirm(): Promise<boolean> {
+    const events = await this.read('linearizable').toArray()
+    this.isCurrent = true
+    const known = events.slice(0, this.#count)
+    const isSame =
+      known.length === this.#count &&
+      known.at(-1)?.id === this.last?.id &&
+      known.filter(({ redacted }) => redacted !== undefined).length === this.#redactedCount
+    if (isSame) return this.#add(events, this.#count)
+    this.begin(events)
+    return true
+  }
+
+  /** Options with which the log refuses an append if the state is out of date. */
+  appendOptions(): AppendOptions {
+    const { match, signal } = this.#options
+    const after = this.last?.id
+    if (match === undefined && this.topics === this.#topic && after !== undefined) {
+      return { expect: after, signal }
+    }
+    // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
+    const expect = this.#hasOwnEvent ? 'exists' : undefined
+    return { expect, unless: { match, in: this.#options.in, after }, signal }
+  }
+
+  /** Returns false if there was no event to add. */
+  #add(events: readonly LogEvent[], first: number): boolean {
+    for (let at = first; at < events.length; at++) {
+      const event = events[at]!
+      this.state = checkState('evolve', this.#options.evolve(this.state, event))
+      this.#count++
+      if (event.redacted !== undefined) this.#redactedCount++
+      this.#hasOwnEvent ||= event.topic === this.#topic
+      this.last = event
+    }
+    return events.length > first
+  }
+}
+
+function checkState<State>(name: string, state: State): State {
+  if (!(state instanceof Promise)) return state
+  // Unhandled, its rejection would end the program.
+  state.catch(() => undefined)
+  throw new ArgumentError(
+    `'${name}' returns the state, not a promise; only the callback may be async`,
+  )
+}

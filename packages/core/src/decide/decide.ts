@@ -1,0 +1,189 @@
+import type { DecideOptions, DecideResult, Decision, DecisionLog } from '../api/decision-api.js'
+import type {
+  AnyQuery,
+  EventTypeOf,
+  KnownQuery,
+  Matching,
+  NewEventOf,
+  StoredEventOf,
+} from '../api/typed-log.js'
+import { systemClock } from '../clock.js'
+import { GoetheError, abortedError, isGoetheError } from '../errors.js'
+import { Basis } from './basis.js'
+import { type Answer, answerInTime } from './callback-answer.js'
+import { type DecisionLimits, checkDecide, eventsOfDecision } from './decision-arguments.js'
+import { keyOfContendedItem, keyOfQuery } from './turn-keys.js'
+import { Turns } from './turns.js'
+
+type Callback<State, Decided = Decision> = (state: State) => Decided | PromiseLike<Decided>
+
+/** Only in a conditional type does the compiler know the log in time to keep `type: 'Booked'` a literal. */
+type CallbackOn<Log, State> = Log extends unknown
+  ? Callback<State, Decision<NewEventOf<Log>>>
+  : never
+
+/**
+ * Runs a command: reads the events that match, folds them into a state, and appends to `topic` what the
+ * callback returns for that state. If another matching event was stored meanwhile, it adds the new events
+ * to the state and calls the callback again. So the callback must change nothing, not even the state.
+ *
+ * Decisions on the same query of one log wait for each other within a process. If the callback returns no
+ * events or throws, a linearizable read first confirms that its state was up to date.
+ *
+ * Rejects with the error of the callback, with GOETHE_CONFLICT after `attemptsMax` attempts, with
+ * GOETHE_LIMIT after `timeoutMs`, and as `read` and `append` do. It never repeats an append whose outcome
+ * is unknown.
+ */
+export function decide<Log extends DecisionLog, State, const Match extends AnyQuery = undefined>(
+  log: Log,
+  topic: string,
+  options: DecideOptions<
+    State,
+    Matching<StoredEventOf<Log>, Match>,
+    KnownQuery<Match, EventTypeOf<Log>>
+  >,
+  callback: CallbackOn<Log, State>,
+): Promise<DecideResult<State, NewEventOf<Log>>>
+export function decide<State>(
+  log: DecisionLog,
+  topic: string,
+  options: DecideOptions<State>,
+  callback: Callback<State>,
+): Promise<DecideResult<State>> {
+  try {
+    return new Command(log, topic, options, callback).run()
+  } catch (error) {
+    // Not an async function, which would cost more promises for each decision.
+    return Promise.reject(error as Error)
+  }
+}
+
+/** One call of `decide`. */
+class Command<State> {
+  readonly #log: DecisionLog
+  readonly #topic: string
+  readonly #options: DecideOptions<State>
+  readonly #callback: Callback<State>
+  readonly #limits: DecisionLimits
+  readonly #basis: Basis<State>
+  readonly #turns: Turns
+  #key = ''
+  /** The second turn that it has after a conflict. Nobody who has such a turn waits for another. */
+  #itemKey: string | undefined
+  /** True once the callback has thrown the error with which the command ends. */
+  #isRefused = false
+
+  constructor(
+    log: DecisionLog,
+    topic: string,
+    options: DecideOptions<State>,
+    callback: Callback<State>,
+  ) {
+    this.#limits = checkDecide(topic, options, callback)
+    this.#log = log
+    this.#topic = topic
+    this.#options = options
+    this.#callback = callback
+    this.#basis = new Basis(log, topic, options)
+    this.#turns = Turns.of(log)
+  }
+
+  async run(): Promise<DecideResult<State>> {
+    const basis = this.#basis
+    // This checks the query, and reads nothing yet.
+    const reader = basis.read()
+    this.#key = keyOfQuery(basis.topics, this.#options.match)
+    const turn = this.#turns.take(this.#key, this.#options.signal)
+    if (turn !== undefined) await turn
+    try {
+      basis.begin(await reader.toArray())
+      for (let attempts = 1; ; attempts++) {
+        const asked = this.#ask()
+        const answer = asked instanceof Promise ? await asked : asked
+        const events = 'value' in answer ? eventsOfDecision(answer.value) : []
+        if (events.length > 0) {
+          try {
+            const receipt = await this.#log.append(this.#topic, events, basis.appendOptions())
+            return { state: basis.state, events, receipt, attempts }
+          } catch (error) {
+            // Only this code proves that the append was not stored and that the state is out of date.
+            if (!isGoetheError(error, 'GOETHE_CONFLICT')) throw error
+            this.#checkAttempts(attempts, error)
+          }
+          await this.#prepareRetry()
+        } else if (basis.isCurrent || !(await basis.confirm())) {
+          if ('value' in answer) return { state: basis.state, events, receipt: undefined, attempts }
+          this.#isRefused = true
+          throw answer.error
+        } else this.#checkAttempts(attempts, 'error' in answer ? answer.error : undefined)
+      }
+    } catch (error) {
+      this.#shareOutage(error)
+      throw error
+    } finally {
+      this.#passItemTurn()
+      this.#turns.pass(this.#key)
+    }
+  }
+
+  #ask(): Answer<Decision> | Promise<Answer<Decision>> {
+    const { signal, clock } = this.#options
+    if (signal?.aborted) throw abortedError(signal)
+    let value: ReturnType<Callback<State>>
+    try {
+      value = this.#turns.call(this.#key, this.#callback, this.#basis.state)
+    } catch (error) {
+      return { error }
+    }
+    if (!isPromiseLike(value)) return { value }
+    return answerInTime(value, clock ?? systemClock(), this.#limits.timeoutMs, signal)
+  }
+
+  async #prepareRetry(): Promise<void> {
+    const basis = this.#basis
+    const { match, signal } = this.#options
+    // A local read is faster, and a slow retry would lose again. But a follower may lack the event.
+    if (!(await basis.catchUp())) await basis.confirm()
+    // Decisions on different queries that lose to the same events retry one after the other.
+    const key = basis.last && keyOfContendedItem(basis.topics, match, basis.last)
+    if (key === undefined || key === this.#itemKey) return
+    this.#passItemTurn()
+    const turn = this.#turns.take(key, signal)
+    if (turn !== undefined) await turn
+    this.#itemKey = key
+    if (turn !== undefined) await basis.catchUp()
+  }
+
+  #passItemTurn(): void {
+    if (this.#itemKey !== undefined) this.#turns.pass(this.#itemKey)
+    this.#itemKey = undefined
+  }
+
+  #checkAttempts(attempts: number, cause: unknown): void {
+    if (attempts < this.#limits.attemptsMax) return
+    throw new GoetheError(
+      'GOETHE_CONFLICT',
+      `The events of a decision for topic '${this.#topic}' changed during each of its attempts ` +
+        `(attemptsMax is ${attempts}); it appended nothing`,
+      { cause, details: { topic: this.#topic } },
+    )
+  }
+
+  /** Without a server, each waiting decision would wait for its own deadline, one after the other. */
+  #shareOutage(cause: unknown): void {
+    const isOutage =
+      isGoetheError(cause, 'GOETHE_UNAVAILABLE') || isGoetheError(cause, 'GOETHE_DEADLINE')
+    if (!isOutage || this.#isRefused) return
+    const error = new GoetheError(
+      'GOETHE_UNAVAILABLE',
+      `This decision appended nothing, because the one before it got no answer: ${(cause as Error).message}`,
+      { cause },
+    )
+    this.#turns.refuseWaiting(this.#key, error)
+    if (this.#itemKey !== undefined) this.#turns.refuseWaiting(this.#itemKey, error)
+  }
+}
+
+function isPromiseLike<Value>(value: Value | PromiseLike<Value>): value is PromiseLike<Value> {
+  return typeof (value as Partial<PromiseLike<Value>> | undefined)?.then === 'function'
+}

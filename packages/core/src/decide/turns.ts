@@ -1,0 +1,104 @@
+/**
+ * Lets the decisions of one process take turns. That only saves attempts: the condition of the append keeps
+ * them right, with or without a turn.
+ */
+import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
+import { ArgumentError, abortedError } from '../errors.js'
+
+interface Waiter {
+  resolve(): void
+  reject(error: Error): void
+}
+
+interface Queue {
+  /** True while the callback of the decision that has the turn is on the stack. */
+  isCalling: boolean
+  waiters: Set<Waiter> | undefined
+  /** A new iterator for each turn would pass over all deleted entries again. */
+  order: Iterator<Waiter, undefined> | undefined
+}
+
+// A property of the log reaches through the proxies of `withSchemas` and `withTracing`, and is the same for
+// two copies of this package.
+const turnsOfLog = Symbol.for('@goethe/core/decision-turns')
+
+/** The queues of one log. A queue exists only while a decision has its turn. */
+export class Turns {
+  readonly #queues = new Map<string, Queue>()
+
+  static of(log: object): Turns {
+    const known = (log as { [turnsOfLog]?: Turns })[turnsOfLog]
+    if (known !== undefined) return known
+    const turns = new Turns()
+    Reflect.defineProperty(log, turnsOfLog, { value: turns })
+    return turns
+  }
+
+  /** The number of queues. */
+  get size(): number {
+    return this.#queues.size
+  }
+
+  /** Returns undefined if the turn is free. The caller has the turn unless this throws or rejects. */
+  take(key: string, signal: AbortSignalLike | undefined): Promise<void> | undefined {
+    if (signal?.aborted) throw abortedError(signal)
+    const queue = this.#queues.get(key)
+    if (queue === undefined) {
+      this.#queues.set(key, { isCalling: false, waiters: undefined, order: undefined })
+      return undefined
+    }
+    if (queue.isCalling) {
+      throw new ArgumentError(
+        'The callback of decide() calls decide() on the same query, which would wait for itself; ' +
+          'return all events from one callback',
+      )
+    }
+    return waitIn((queue.waiters ??= new Set()), signal)
+  }
+
+  /** Calls the callback of the decision that has the turn. */
+  call<State, Result>(key: string, callback: (state: State) => Result, state: State): Result {
+    const queue = this.#queues.get(key)!
+    queue.isCalling = true
+    try {
+      return callback(state)
+    } finally {
+      queue.isCalling = false
+    }
+  }
+
+  /** Gives the turn to the decision that has waited longest. */
+  pass(key: string): void {
+    const queue = this.#queues.get(key)!
+    queue.order ??= queue.waiters?.values()
+    const next = queue.order?.next().value
+    if (next === undefined) this.#queues.delete(key)
+    else next.resolve()
+  }
+
+  /** Rejects the decisions that wait. */
+  refuseWaiting(key: string, error: Error): void {
+    for (const waiter of this.#queues.get(key)!.waiters ?? []) waiter.reject(error)
+  }
+}
+
+function waitIn(waiters: Set<Waiter>, signal: AbortSignalLike | undefined): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const leave = (): void => {
+      waiters.delete(waiter)
+      stopListening?.()
+    }
+    const waiter: Waiter = {
+      resolve() {
+        leave()
+        resolve()
+      },
+      reject(error) {
+        leave()
+        reject(error)
+      },
+    }
+    const stopListening = signal && onAbort(signal, () => waiter.reject(abortedError(signal)))
+    waiters.add(waiter)
+  })
+}

@@ -1,0 +1,75 @@
+// Not by its name, because the clone of `--checkout` may have no `decide`.
+import * as core from '@goethe/core'
+import type { AppendOptions, DecisionLog, LogEvent } from '@goethe/core'
+import { check } from '../check.js'
+import { type Question, judgeRead } from '../history/answers.js'
+import type { Content } from '../history/stored-event.js'
+import type { World } from '../world.js'
+import { append } from './appends.js'
+
+const promise = 'Decisions miss no event'
+
+/** Calls `decide` several times at once. The state of each is the list of its events. */
+export async function runCommands(world: World): Promise<void> {
+  const { random, choose } = world
+  const log = judgedLog(world)
+  const topic = choose.topic()
+  const question = {
+    topics: choose.maybe(0.4, () => choose.topics()) ?? topic,
+    match: choose.maybe(0.8, () => choose.query()),
+  }
+  const calls = Array.from({ length: random.int(1, 3) }, () =>
+    world.attempt('command', () => runCommand(world, log, topic, question)),
+  )
+  await Promise.all(calls)
+}
+
+async function runCommand(
+  world: World,
+  log: DecisionLog,
+  topic: string,
+  question: Question,
+): Promise<void> {
+  const { random, choose, history, round } = world
+  const appends = random.chance(0.6)
+  const span = world.begin('command', topic, question, { appends })
+  // A condition does not see removals that a follower lacks. A decision to append nothing must see them.
+  if (appends) await world.way.catchUp?.()
+  const options = {
+    in: question.topics,
+    match: question.match,
+    initial: (): LogEvent[] => [],
+    evolve: (events: LogEvent[], event: LogEvent) => [...events, event],
+    // No real time may decide what a seed does.
+    timeoutMs: 2 ** 31,
+  }
+  const { state, receipt } = await world.end(
+    span,
+    core.decide(log, topic, options, async () => {
+      await world.pause()
+      return appends ? [choose.content()] : []
+    }),
+  )
+  round.judges.push(() => {
+    judgeRead(promise, history, question, state, span)
+    if (receipt === undefined) return
+    const lastId = state.at(-1)?.id ?? 0n
+    const missed = history.events.find((event) => {
+      return event.id > lastId && event.id < receipt.firstId && event.staysIn(question, span)
+    })
+    check(promise, missed === undefined, receipt, 'was decided without', missed)
+  })
+}
+
+/** The history learns of each attempt, and judges it as any other append. */
+function judgedLog(world: World): DecisionLog {
+  return {
+    read: (topics, options) => world.log.read(topics, options),
+    async append(topic: string, payloads: readonly Content[], { expect, unless }: AppendOptions) {
+      const answer = await append(world, [{ topic, payloads, expect, unless }])
+      if (typeof answer === 'string')
+        throw new core.GoetheError(answer, 'The append of a command failed')
+      return answer[0]!
+    },
+  }
+}
