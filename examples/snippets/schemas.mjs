@@ -8,13 +8,16 @@ import { withSchemas } from 'goethe/schemas'
 import { z } from 'zod'
 
 const checked = withSchemas(log, {
-  OrderPlaced: z.object({ item: z.string(), copies: z.number().default(1) }),
-  OrderPaid: z.object({ cents: z.number().positive(), at: z.coerce.date() }),
+  OrderPlaced: {
+    schema: z.object({ order: z.number(), item: z.string(), copies: z.number().default(1) }),
+    tags: ({ order, item }) => [`order:${order}`, `item:${item}`],
+  },
+  OrderPaid: z.object({ cents: z.number().positive(), at: z.coerce.date() }), // no tags
 })
 
-await checked.append('orders', { type: 'OrderPlaced', data: { item: 'Faust' } })
-for await (const event of checked.read('orders')) {
-  if (event.type === 'OrderPlaced') console.log(event.data.copies) //=> 1
+await checked.append('orders', { type: 'OrderPlaced', data: { order: 17, item: 'Faust' } })
+for await (const { data, tags } of checked.read('orders', { match: { types: ['OrderPlaced'] } })) {
+  console.log(data.copies, tags) //=> 1 [ 'order:17', 'item:Faust' ]
 }
 
 try {

@@ -14,6 +14,7 @@ export type {
 export { bytesOfChanges, checkScheduleChanges, optionsToSchedule } from './append/schedule-check.js'
 export { checkScheduled } from './schedule/waiting-list.js'
 export { WaitingEvent } from './api/waiting-event.js'
+export type {
   AllowedTypes,
   AnyQuery,
   KnownQuery,
@@ -21,7 +22,6 @@ export { WaitingEvent } from './api/waiting-event.js'
   QueryOf,
   TypedLog,
 } from './api/typed-log.js'
-export type { AppendPart, CheckedConflict } from './append/append-part.js'
 export { AppendReceipt } from './append/append-receipt.js'
 export { checkAppend, checkAppendAll } from './append/append-validator.js'
 export { checkBoolean, checkNumber, checkOptions, checkSignal } from './arguments/arguments.js'

@@ -12,14 +12,14 @@ import type { ProjectionStore } from './projection-store.js'
 /** An event without its content. One that damage destroyed has `redacted.lost`, and no type. */
 export type RedactedEvent = LogEvent & { readonly data: undefined; readonly redacted: Redaction }
 
-export interface ProjectionOptions<Transaction> {
+export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQuery> {
   /** Where the read model and its position are stored. */
   store: ProjectionStore<Transaction>
   /**
    * Changes the read model in the given transaction. The events are in the order of the log, and the
    * same transaction stores their position. So each event counts exactly once.
    */
-  apply(events: readonly LogEvent[], transaction: Transaction): unknown
+  apply(events: readonly Event[], transaction: Transaction): unknown
   /**
    * Gets the redacted and the lost events in place of `apply`, in the same order and transaction.
    * Default: `apply` gets redacted events, which have no `data`, and `onError` hears of lost ones.
@@ -48,7 +48,7 @@ export interface ProjectionOptions<Transaction> {
    * Applies only the events that match. If you change the query, change the version too, unless
    * earlier events do not matter. Default: all events.
    */
-  match?: EventQuery | undefined
+  match?: Match | undefined
   /**
    * Called after each failed attempt of `run`, before the next one. If it throws, `run` ends with
    * that error. Also called, with 0 `attempts`, before the projection goes on without events that it

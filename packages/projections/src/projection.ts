@@ -1,14 +1,19 @@
 import {
   type AbortSignalLike,
   type BasicLogApi,
+  type EventTypeOf,
   GoetheError,
   type LogEvent,
   type ReadOptions,
+  type StoredEventOf,
   type ReadTopics,
   isGoetheError,
 } from '@goethe/core'
 import {
+  type AnyQuery,
   type CheckedTopics,
+  type KnownQuery,
+  type Matching,
   abortedError,
   checkOptions,
   checkRead,
@@ -37,7 +42,11 @@ export interface ProjectionRunOptions {
  * whatever fails. Several instances of a projection may run at once, also in several processes:
  * each event is applied by one of them.
  */
-export class Projection<Transaction> {
+export class Projection<
+  Transaction,
+  Log extends BasicLogApi = BasicLogApi,
+  const Match extends AnyQuery = AnyQuery,
+> {
   readonly #log: BasicLogApi
   readonly #topics: ReadTopics
   readonly #selector: CheckedTopics
@@ -48,6 +57,16 @@ export class Projection<Transaction> {
   readonly #closing = new AbortController()
   readonly #calls = new Set<Promise<void>>()
 
+  /** With a log of `withSchemas`, `apply` gets the events of the types in `match`. */
+  constructor(
+    log: Log,
+    topics: ReadTopics,
+    options: ProjectionOptions<
+      Transaction,
+      Matching<StoredEventOf<Log>, Match>,
+      KnownQuery<Match, EventTypeOf<Log>>
+    >,
+  )
   constructor(log: BasicLogApi, topics: ReadTopics, options: ProjectionOptions<Transaction>) {
     this.#options = checkProjection(options)
     this.#selector = checkRead(topics, { match: this.#options.match }).selector

@@ -11,8 +11,8 @@ declare class TextDecoder {
 const decoder = new TextDecoder()
 
 /**
- * Returns an event to append with the version of its schema. Throws ArgumentError if its type has no
- * schema, or its data does not match.
+ * Returns an event to append with its declared tags and the version of its schema. Throws ArgumentError if
+ * its type has no schema, or its data does not match.
  */
 export function checkedNewEvent(
   schemas: ReadonlyMap<string, EventSchema>,
@@ -27,13 +27,21 @@ export function checkedNewEvent(
     )
   }
   const subject = `The data of an event '${type}'`
+  let data: unknown
   try {
-    schema.validate(storedData(event as NewEvent, subject), subject)
+    data = schema.validate(storedData(event as NewEvent, subject), subject)
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error
     throw new ArgumentError(error.message, { cause: error })
   }
-  return withVersion(event as NewEvent, schema.version)
+  return withVersion(withTags(event as NewEvent, schema.tagsOf(data)), schema.version)
+}
+
+function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
+  const { tags = [] } = event
+  // The log refuses wrong tags, and describes what the program passed.
+  if (declared.length === 0 || !Array.isArray(tags)) return event
+  return { ...event, tags: [...new Set([...declared, ...(tags as string[])])] }
 }
 
 /** The version is that of the schema, also if the program copied the metadata of another event. */

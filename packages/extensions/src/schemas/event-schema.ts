@@ -17,23 +17,43 @@ export interface VersionedSchema<Schema extends StandardSchemaV1 = StandardSchem
   readonly upcasts: readonly Upcast[]
 }
 
+/** A schema whose events get their tags from their data. */
+export interface TaggedSchema<Schema extends StandardSchemaV1 = StandardSchemaV1> {
+  readonly schema: Schema
+  /** Returns the tags for the output of the schema. An append adds them to those that the event has. */
+  readonly tags: (data: never) => readonly string[]
+  /** As in `VersionedSchema`. Default: none. */
+  readonly upcasts?: readonly Upcast[] | undefined
+}
+
+/** What a program declares about one type of event. */
+export type SchemaDefinition = StandardSchemaV1 | VersionedSchema | TaggedSchema
+
 /** The schema of one type of event, with its versions. */
 export class EventSchema {
   readonly #type: string
   readonly #schema: StandardSchemaV1
   readonly #upcasts: readonly Upcast[]
+  readonly #tags: TaggedSchema['tags'] | undefined
 
   /** Throws ArgumentError for anything that is not a schema. */
-  constructor(type: string, definition: StandardSchemaV1 | VersionedSchema) {
-    const { schema, upcasts } = isSchema(definition)
+  constructor(type: string, definition: SchemaDefinition) {
+    const given: Partial<TaggedSchema> = isSchema(definition)
       ? { schema: definition, upcasts: [] }
-      : ((definition ?? {}) as Partial<VersionedSchema>)
+      : (definition ?? {})
+    const { schema, tags, upcasts = tags && [] } = given
     if (!isSchema(schema) || !Array.isArray(upcasts)) {
       throw new ArgumentError(
         `The schema of '${type}' is a Standard Schema, such as one of zod, valibot or arktype, or ` +
-          `{ schema, upcasts: [] }; got ${describeValue(definition)}`,
+          `{ schema } with tags or upcasts; got ${describeValue(definition)}`,
       )
     }
+    if (tags !== undefined && typeof tags !== 'function') {
+      throw new ArgumentError(
+        `'tags' of '${type}' is a function from data to tags; got ${describeValue(tags)}`,
+      )
+    }
+    this.#tags = tags
     this.#type = type
     this.#schema = schema
     this.#upcasts = upcasts as readonly Upcast[]
@@ -57,6 +77,16 @@ export class EventSchema {
     }
     if (result.issues) throw new SchemaError(subject, result.issues)
     return result.value
+  }
+
+  /** Returns the declared tags for the output of the schema. */
+  tagsOf(data: unknown): readonly string[] {
+    if (this.#tags === undefined) return []
+    const tags: unknown = this.#tags(data as never)
+    if (Array.isArray(tags)) return tags as readonly string[]
+    throw new ArgumentError(
+      `'tags' of '${this.#type}' returns an array of strings; got ${describeValue(tags)}`,
+    )
   }
 
   /** Returns the data of a stored event in its present version. Throws SchemaError if it is wrong. */

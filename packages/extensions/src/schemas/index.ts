@@ -1,6 +1,6 @@
 export { SchemaError } from './schema-error.js'
 export { withSchemas } from './with-schemas.js'
-export type { Upcast, VersionedSchema } from './event-schema.js'
+export type { TaggedSchema, Upcast, VersionedSchema } from './event-schema.js'
 export type {
   CheckedDelivery,
   CheckedNewEvent,

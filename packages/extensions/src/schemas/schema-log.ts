@@ -2,6 +2,7 @@ import type {
   AppendAllOptions,
   AppendEntry,
   AppendOptions,
+  ConflictingEvents,
   ConsumerApi,
   CursorApi,
   CursorReadOptions,
@@ -19,24 +20,55 @@ import type {
   RunOptions,
   SeekOptions,
   ReadTopics,
+  TopicSelector,
 } from '@goethe/core'
+import type {
+  AllowedTypes,
+  AnyQuery,
+  KnownQuery,
+  Matching,
+  QueryOf,
+  TypedLog,
+} from '@goethe/core/contract'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import type { VersionedSchema } from './event-schema.js'
+import type { SchemaDefinition } from './event-schema.js'
 
 /** The schemas of an application's events, by their types. */
-export type EventSchemas = Readonly<Record<string, StandardSchemaV1 | VersionedSchema>>
+export type EventSchemas = Readonly<Record<string, SchemaDefinition>>
 
-type SchemaOf<Definition> = Definition extends VersionedSchema<infer Schema> ? Schema : Definition
+/**
+ * Gives each function `tags` the type of its data. The compiler infers `Bare`, the schemas alone, before it
+ * looks at these functions.
+ */
+export type WithTypedTags<Bare> = {
+  readonly [Type in keyof Bare]: {
+    readonly schema?: Bare[Type]
+    tags?(data: OutputOf<Bare[Type]>): readonly string[]
+    readonly '~standard'?: unknown
+  }
+}
+
+type SchemaOf<Definition> = Definition extends {
+  readonly schema: infer Schema extends StandardSchemaV1
+}
+  ? Schema
+  : Definition
 type InputOf<Definition> = StandardSchemaV1.InferInput<SchemaOf<Definition> & StandardSchemaV1>
 type OutputOf<Definition> = StandardSchemaV1.InferOutput<SchemaOf<Definition> & StandardSchemaV1>
 
 /** An event to append: its data is the input of the schema of its type. */
-export type CheckedNewEvent<Schemas extends EventSchemas> = {
-  [Type in keyof Schemas & string]: Pick<NewEvent, 'tags' | 'metadata'> & {
+export type CheckedNewEvent<Schemas extends EventSchemas> = NewEvents<Schemas>[keyof Schemas &
+  string]
+
+// The compiler prints an alias with all schemas. So types that its messages show use this table directly.
+type NewEvents<Schemas extends EventSchemas> = {
+  [Type in keyof Schemas & string]: {
     readonly type: Type
     readonly data: InputOf<Schemas[Type]>
+    readonly tags?: NewEvent['tags']
+    readonly metadata?: NewEvent['metadata']
   }
-}[keyof Schemas & string]
+}
 
 /** The type and data of a stored event: its data is the output of the schema of its type. */
 export type CheckedShape<Schemas extends EventSchemas> = {
@@ -69,6 +101,35 @@ type Payloads<Schemas extends EventSchemas> =
   | CheckedNewEvent<Schemas>
   | readonly CheckedNewEvent<Schemas>[]
 
+type StoredEvent<Schemas extends EventSchemas, Strict extends boolean> = Strict extends true
+  ? LogEvent & StrictShape<Schemas>
+  : EventOf<CheckedShape<Schemas>>
+
+/** Options whose query is this one. */
+type WithMatch<Options, Match> = Omit<NonNullable<Options>, 'match'> & {
+  readonly match?: Match | undefined
+}
+
+/** Options of an append, or an entry of `appendAll`, whose condition names only these types. */
+type WithConditions<Options, Type extends string> = Omit<Options, 'unless'> & {
+  unless?: WithMatch<ConflictingEvents, QueryOf<Type>> | undefined
+}
+
+/** As `KnownQuery`, for options with a condition. Those of the plain type `Plain` pass as they are. */
+type KnownConditions<Given, Plain, Schemas extends EventSchemas> = [Given] extends [never]
+  ? Given
+  : WithConditions<Plain, AllowedTypes<MatchOf<Given>, keyof Schemas & string>>
+
+type MatchOf<Options> = Options extends {
+  readonly unless?: { readonly match?: infer Match } | undefined
+}
+  ? Match
+  : never
+
+type CheckedEntry<Schemas extends EventSchemas> = Omit<AppendEntry, 'payloads'> & {
+  payloads: Payloads<Schemas>
+}
+
 /** A delivery whose event is checked. */
 export type CheckedDelivery<Event> = Omit<Delivery, 'event'> & { readonly event: Event }
 
@@ -92,31 +153,44 @@ export interface CheckedMethods<
   Log extends BasicLogApi,
   Schemas extends EventSchemas,
   Strict extends boolean = false,
-  Event = Strict extends true ? LogEvent & StrictShape<Schemas> : EventOf<CheckedShape<Schemas>>,
-> {
-  /** As `append` of the log, but rejects with ArgumentError if an event does not match its schema. */
-  append(topic: string, events: Payloads<Schemas>, options?: AppendOptions): Promise<Receipt>
-  /** As `appendAll` of the log, but rejects as `append` does. */
-  appendAll(
-    entries: readonly (Omit<AppendEntry, 'payloads'> & { payloads: Payloads<Schemas> })[],
+  Event = StoredEvent<Schemas, Strict>,
+> extends TypedLog<keyof Schemas & string, Event, NewEvents<Schemas>[keyof Schemas & string]> {
+  /**
+   * As `append` of the log, but adds the declared tags, and rejects with ArgumentError if an event does not
+   * match its schema.
+   */
+  append<const Options extends AppendOptions = AppendOptions>(
+    topic: string,
+    events: Payloads<Schemas>,
+    options?: KnownConditions<Options, AppendOptions, Schemas>,
+  ): Promise<Receipt>
+  /** As `appendAll` of the log, with the tags and checks of `append`. */
+  appendAll<const Entry extends AppendEntry = AppendEntry>(
+    entries: readonly KnownConditions<Entry, CheckedEntry<Schemas>, Schemas>[],
     options?: AppendAllOptions,
   ): Promise<Receipt[]>
   /**
    * As `read` of the log. `data` of an event is the output of its schema, and throws SchemaError if
    * the stored data does not match. Events whose type has no schema come as they are.
    */
-  read<Shape extends EventShape = CheckedShape<Schemas>>(
+  read<Shape extends EventShape = CheckedShape<Schemas>, const Match extends AnyQuery = AnyQuery>(
     topics: ReadTopics,
-    options?: ReadOptions,
-  ): EventReader<Strict extends true ? Event : EventOf<Shape>>
+    options?: WithMatch<ReadOptions, KnownQuery<Match, keyof Schemas & string>>,
+  ): EventReader<Matching<Strict extends true ? Event : EventOf<Shape>, Match>>
   /** As `seek` of the log, with a checked event. */
   seek(topic: string, position: Position, options?: SeekOptions): Promise<Event | undefined>
   /** As `cursor` of the log, with checked events. */
-  cursor(...args: Parameters<Log['cursor']>): CheckedCursor<ReturnType<Log['cursor']>, Event>
+  cursor<const Match extends AnyQuery = AnyQuery>(
+    topics: TopicSelector,
+    consumer: string,
+    options?: WithMatch<Parameters<Log['cursor']>[2], KnownQuery<Match, keyof Schemas & string>>,
+  ): CheckedCursor<ReturnType<Log['cursor']>, Matching<Event, Match>>
   /** As `consumer` of the log, with checked events. */
-  consumer(
-    ...args: Parameters<Log['consumer']>
-  ): CheckedConsumer<ReturnType<Log['consumer']>, Event>
+  consumer<const Match extends AnyQuery = AnyQuery>(
+    topics: TopicSelector,
+    consumer: string,
+    options?: WithMatch<Parameters<Log['consumer']>[2], KnownQuery<Match, keyof Schemas & string>>,
+  ): CheckedConsumer<ReturnType<Log['consumer']>, Matching<Event, Match>>
 }
 
 /** A log whose events are checked, with all other methods of the log. */

@@ -4,26 +4,36 @@ import { mapScheduled } from '../scheduled-events.js'
 import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
-import { EventSchema } from './event-schema.js'
+import { EventSchema, type SchemaDefinition } from './event-schema.js'
 import { mappedIterator, mappedReader } from './mapped-reader.js'
-import type { CheckedMethods, EventSchemas, SchemaLog, SchemaOptions } from './schema-log.js'
+import type {
+  CheckedMethods,
+  EventSchemas,
+  SchemaLog,
+  SchemaOptions,
+  WithTypedTags,
+} from './schema-log.js'
 
 /**
  * Returns the log with checks: it appends only events that match the schema of their type, and
- * readers get the output of that schema as `data`. All other methods are those of the log, which
- * can still be used without checks.
+ * gives them their declared tags. Readers get the output of that schema as `data`. All other methods
+ * are those of the log, which can still be used without checks.
  */
 export function withSchemas<
   Log extends BasicLogApi,
   const Schemas extends EventSchemas,
   Strict extends boolean = false,
+  Bare = unknown,
 >(
   log: Log,
-  definitions: Schemas,
+  definitions: Schemas & WithTypedTags<Bare>,
   { strict }: SchemaOptions<Strict> = {},
 ): SchemaLog<Log, Schemas, Strict> {
   const schemas = new Map(
-    Object.entries(definitions).map(([type, schema]) => [type, new EventSchema(type, schema)]),
+    Object.entries<SchemaDefinition>(definitions).map(([type, schema]) => [
+      type,
+      new EventSchema(type, schema),
+    ]),
   )
   const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
     checkedNewEvent(schemas, event)
@@ -34,7 +44,7 @@ export function withSchemas<
     return schema ? new CheckedEvent(event, schema) : event
   }
 
-  const methods: Pick<BasicLogApi, keyof CheckedMethods<Log, Schemas> | 'schedule'> = {
+  const methods: Pick<BasicLogApi, keyof BasicLogApi & keyof CheckedMethods<Log, Schemas> | 'schedule'> = {
     async append(topic, events, options) {
       return log.append(topic, checkedNew(events), mapScheduled(options, checkedOne))
     },
