@@ -110,6 +110,24 @@ export function decideTests({ group, test }: Suite): void {
       assertEqual((await next).receipt?.lastSequence, 1)
     })
 
+    test('only the attempt that is stored schedules and unschedules', async ({ log }) => {
+      const later = (key: string) => ({ key, event: 'later', delayMs: 86_400_000 })
+      for (const [topic, events] of [
+        ['with', [booked]],
+        ['without', []],
+      ] as const) {
+        await log.append(topic, [], { schedule: [later('old0'), later('old1')] })
+        const { receipt } = await decide(log, topic, { match, ...count }, async (seats) => {
+          if (seats === 0) await log.append(topic, booked)
+          return { events, schedule: [later(`new${seats}`)], unschedule: [{ key: `old${seats}` }] }
+        })
+        const keys = (await log.scheduled(topic)).map(({ key }) => key).toSorted()
+        assertEqual([receipt?.count, keys], [events.length, ['new1', 'old0']], topic)
+      }
+      const nothing = await decide(log, 'with', count, () => ({ events: [], schedule: [] }))
+      assertEqual([nothing.state, nothing.receipt], [2, undefined])
+    })
+
     test('trimmed events do not count, also if none is left', async ({ log }) => {
       for (const [topic, options] of [
         ['a', {}],

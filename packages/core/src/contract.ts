@@ -19,8 +19,8 @@ export type {
   AnyQuery,
   KnownQuery,
   Matching,
-  QueryOf,
   TypedLog,
+  WithUnless,
 } from './api/typed-log.js'
 export { AppendReceipt } from './append/append-receipt.js'
 export { checkAppend, checkAppendAll } from './append/append-validator.js'

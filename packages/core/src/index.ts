@@ -65,7 +65,13 @@ export type {
   RunOptions,
 } from './api/consumer-api.js'
 export type { DeadLetterOrigin, ReplayOptions, ReplayResult } from './api/dead-letter-api.js'
-export type { DecideOptions, DecideResult, Decision, DecisionLog } from './api/decision-api.js'
+export type {
+  DecideOptions,
+  DecideResult,
+  DecidedWrite,
+  Decision,
+  DecisionLog,
+} from './api/decision-api.js'
 export type { EventTypeOf, NewEventOf, StoredEventOf } from './api/typed-log.js'
 export type {
   CursorApi,

@@ -1,9 +1,10 @@
 import type { Clock } from '../clock.js'
 import type { AbortSignalLike } from './abort-signal.js'
 import type { BasicLogApi } from './api.js'
-import type { NewEvent, Payload, Receipt } from './append-api.js'
+import type { NewEvent, Payload, Receipt, ScheduleEntry, UnscheduleEntry } from './append-api.js'
 import type { LogEvent } from './log-event.js'
 import type { EventQuery, ReadTopics } from './read-api.js'
+import type { WithUnless } from './typed-log.js'
 
 /** What `decide` needs of a log. */
 export type DecisionLog = Pick<BasicLogApi, 'read' | 'append'>
@@ -32,14 +33,27 @@ export interface DecideOptions<State, Event = LogEvent, Match = EventQuery> {
 }
 
 /** What the callback of `decide` returns: the events to append. An empty array appends nothing. */
-export type Decision<Event = Payload | NewEvent> = Event | readonly Event[]
+export type Decision<Event = Payload | NewEvent, Type extends string = string> =
+  | Event
+  | readonly Event[]
+  | DecidedWrite<Event, Type>
+
+/** A decision that also schedules or unschedules events, in the atomic write of its own events. */
+export interface DecidedWrite<Event = Payload | NewEvent, Type extends string = string> {
+  /** May be empty. */
+  readonly events: readonly Event[]
+  /** As the option of `append`. Default: none. */
+  readonly schedule?: readonly WithUnless<ScheduleEntry<Event>, Type>[] | undefined
+  /** As the option of `append`. Default: none. */
+  readonly unschedule?: readonly UnscheduleEntry[] | undefined
+}
 
 export interface DecideResult<State, Event = Payload | NewEvent> {
   /** The state that the last call of the callback got. It does not include `events`. */
   state: State
   /** The events that were appended, as the callback returned them. */
   events: readonly Event[]
-  /** Undefined if the decision was to append nothing. */
+  /** Undefined if the decision was to write nothing. */
   receipt: Receipt | undefined
   /** The number of calls of the callback. */
   attempts: number

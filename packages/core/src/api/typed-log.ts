@@ -1,5 +1,5 @@
 /** How functions that take any log learn the types of its events. Nothing here exists at run time. */
-import type { NewEvent, Payload } from './append-api.js'
+import type { ConflictingEvents, NewEvent, Payload } from './append-api.js'
 import type { LogEvent } from './log-event.js'
 import type { EventQuery } from './read-api.js'
 
@@ -35,11 +35,18 @@ export type StoredEventOf<Log, Type extends EventTypeOf<Log> = EventTypeOf<Log>>
 export type Matching<Event, Match> = OfType<Event, MatchedTypes<ItemOf<Match>>>
 
 /** A query that names only these types. */
-export type QueryOf<Type extends string> = QueryItemOf<Type> | readonly QueryItemOf<Type>[]
+type QueryOf<Type extends string> = QueryItemOf<Type> | readonly QueryItemOf<Type>[]
 
 interface QueryItemOf<Type extends string> {
   readonly types?: readonly Type[] | undefined
   readonly tags?: readonly string[] | undefined
+}
+
+/** Options whose condition `unless` names only these types. */
+export type WithUnless<Options, Type extends string> = Omit<Options, 'unless'> & {
+  readonly unless?:
+    | (Omit<ConflictingEvents, 'match'> & { readonly match?: QueryOf<Type> | undefined })
+    | undefined
 }
 
 /**

@@ -1,6 +1,6 @@
 /** What a decision rests on: the state that its events give, and the condition that these are still all. */
 import type { AppendOptions } from '../api/append-api.js'
-import type { DecideOptions, DecisionLog } from '../api/decision-api.js'
+import type { DecideOptions, DecidedWrite, DecisionLog } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
@@ -68,16 +68,16 @@ export class Basis<State> {
     return true
   }
 
-  /** Options with which the log refuses an append if the state is out of date. */
-  appendOptions(): AppendOptions {
+  /** Options with which the log refuses a write if the state is out of date. */
+  appendOptions({ schedule, unschedule }: DecidedWrite): AppendOptions {
     const { match, signal } = this.#options
     const after = this.last?.id
     if (match === undefined && this.topics === this.#topic && after !== undefined) {
-      return { expect: after, signal }
+      return { expect: after, schedule, unschedule, signal }
     }
     // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
     const expect = this.#hasOwnEvent ? 'exists' : undefined
-    return { expect, unless: { match, in: this.#options.in, after }, signal }
+    return { expect, unless: { match, in: this.#options.in, after }, schedule, unschedule, signal }
   }
 
   /** Returns false if there was no event to add. */

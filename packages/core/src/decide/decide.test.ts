@@ -281,6 +281,9 @@ describe('errors', () => {
     await expect(decide(log, 'a', seats, () => undefined as never)).rejects.toThrow(
       'or [] to append',
     )
+    for (const write of [{ schedule: [] }, { events: booked }, { events: [], shedule: [] }]) {
+      await expect(decide(log, 'a', seats, () => write as never)).rejects.toThrow(ArgumentError)
+    }
     await expect(decide(log, 'a', seats, () => 5 as never)).rejects.toThrow(ArgumentError)
   })
 })

@@ -11,7 +11,7 @@ import { systemClock } from '../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
 import { Basis } from './basis.js'
 import { type Answer, answerInTime } from './callback-answer.js'
-import { type DecisionLimits, checkDecide, eventsOfDecision } from './decision-arguments.js'
+import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.js'
 import { keyOfContendedItem, keyOfQuery } from './turn-keys.js'
 import { Turns } from './turns.js'
 
@@ -19,13 +19,15 @@ type Callback<State, Decided = Decision> = (state: State) => Decided | PromiseLi
 
 /** Only in a conditional type does the compiler know the log in time to keep `type: 'Booked'` a literal. */
 type CallbackOn<Log, State> = Log extends unknown
-  ? Callback<State, Decision<NewEventOf<Log>>>
+  ? Callback<State, Decision<NewEventOf<Log>, EventTypeOf<Log>>>
   : never
 
 /**
  * Runs a command: reads the events that match, folds them into a state, and appends to `topic` what the
  * callback returns for that state. If another matching event was stored meanwhile, it adds the new events
  * to the state and calls the callback again. So the callback must change nothing, not even the state.
+ *
+ * The callback may also return `{ events, schedule, unschedule }`, which become one atomic write.
  *
  * Decisions on the same query of one log wait for each other within a process. If the callback returns no
  * events or throws, a linearizable read first confirms that its state was up to date.
@@ -100,10 +102,11 @@ class Command<State> {
       for (let attempts = 1; ; attempts++) {
         const asked = this.#ask()
         const answer = asked instanceof Promise ? await asked : asked
-        const events = 'value' in answer ? eventsOfDecision(answer.value) : []
-        if (events.length > 0) {
+        const write = 'value' in answer ? writeOf(answer.value) : undefined
+        if (write !== undefined) {
+          const { events } = write
           try {
-            const receipt = await this.#log.append(this.#topic, events, basis.appendOptions())
+            const receipt = await this.#log.append(this.#topic, events, basis.appendOptions(write))
             return { state: basis.state, events, receipt, attempts }
           } catch (error) {
             // Only this code proves that the append was not stored and that the state is out of date.
@@ -112,7 +115,8 @@ class Command<State> {
           }
           await this.#prepareRetry()
         } else if (basis.isCurrent || !(await basis.confirm())) {
-          if ('value' in answer) return { state: basis.state, events, receipt: undefined, attempts }
+          if ('value' in answer)
+            return { state: basis.state, events: [], receipt: undefined, attempts }
           this.#isRefused = true
           throw answer.error
         } else this.#checkAttempts(attempts, 'error' in answer ? answer.error : undefined)

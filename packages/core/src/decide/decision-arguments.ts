@@ -1,5 +1,5 @@
 import type { NewEvent, Payload } from '../api/append-api.js'
-import type { DecideOptions, Decision } from '../api/decision-api.js'
+import type { DecideOptions, DecidedWrite, Decision } from '../api/decision-api.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { ArgumentError } from '../errors.js'
@@ -15,6 +15,7 @@ const optionNames = [
   'signal',
   'clock',
 ]
+const writeFields = ['events', 'schedule', 'unschedule']
 const attemptsBounds = { default: decisionAttemptsMaxDefault, min: 1 }
 const timeoutBounds = { default: decisionTimeoutMsDefault, min: 1 }
 
@@ -42,13 +43,27 @@ export function checkDecide<State>(
   }
 }
 
-/** Returns the events of what a callback has returned. The append checks each of them. */
-export function eventsOfDecision(decision: Decision): readonly (Payload | NewEvent)[] {
-  if (Array.isArray(decision)) return decision as readonly (Payload | NewEvent)[]
-  if (decision !== undefined && decision !== null) return [decision as Payload | NewEvent]
-  throw new ArgumentError(
-    `The callback of decide() returns events, or [] to append nothing; got ${describeValue(decision)}`,
-  )
+/** Returns what a decision writes, or undefined if that is nothing. The append checks the contents. */
+export function writeOf(decision: Decision): DecidedWrite | undefined {
+  if (decision === undefined || decision === null) {
+    throw new ArgumentError(
+      `The callback of decide() returns events, or [] to append nothing; got ${describeValue(decision)}`,
+    )
+  }
+  if (Array.isArray(decision)) return decision.length === 0 ? undefined : { events: decision }
+  const isWrite = typeof decision === 'object' && writeFields.some((name) => name in decision)
+  if (!isWrite) return { events: [decision as Payload | NewEvent] }
+  checkOptions(decision, writeFields)
+  const write = decision as DecidedWrite
+  const { events, schedule = [], unschedule = [] } = write
+  const count =
+    lengthOf('events', events) + lengthOf('schedule', schedule) + lengthOf('unschedule', unschedule)
+  return count === 0 ? undefined : write
+}
+
+function lengthOf(name: string, list: unknown): number {
+  if (Array.isArray(list)) return list.length
+  throw new ArgumentError(`'${name}' of a decision is an array; got ${describeValue(list)}`)
 }
 
 function checkFunction(name: string, value: unknown): void {

@@ -101,7 +101,9 @@ export class EventSchema {
   }
 
   #read(event: LogEvent): unknown {
-    const subject = `The event ${event.id} '${this.#type}' of topic '${event.topic}'`
+    // An event that waits for its time has no id yet.
+    const which = event.sequence === 0 ? 'waiting event' : `event ${event.id}`
+    const subject = `The ${which} '${this.#type}' of topic '${event.topic}'`
     const version = event.metadata?.['schemaVersion'] ?? 1
     if (!Number.isSafeInteger(version) || Number(version) < 1 || Number(version) > this.version) {
       const message = `version ${describeValue(version)} is unknown; the present one is ${this.version}`

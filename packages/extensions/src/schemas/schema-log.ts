@@ -2,7 +2,6 @@ import type {
   AppendAllOptions,
   AppendEntry,
   AppendOptions,
-  ConflictingEvents,
   ConsumerApi,
   CursorApi,
   CursorReadOptions,
@@ -13,22 +12,27 @@ import type {
   EventShape,
   LogEvent,
   NewEvent,
+  Payload,
   Position,
   ReadOptions,
   Receipt,
   Redaction,
   RunOptions,
+  ScheduleEntry,
+  ScheduleOptions,
+  ScheduledOptions,
   SeekOptions,
   ReadTopics,
   TopicSelector,
+  WaitingEvent,
 } from '@goethe/core'
 import type {
   AllowedTypes,
   AnyQuery,
   KnownQuery,
   Matching,
-  QueryOf,
   TypedLog,
+  WithUnless,
 } from '@goethe/core/contract'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { SchemaDefinition } from './event-schema.js'
@@ -110,20 +114,33 @@ type WithMatch<Options, Match> = Omit<NonNullable<Options>, 'match'> & {
   readonly match?: Match | undefined
 }
 
-/** Options of an append, or an entry of `appendAll`, whose condition names only these types. */
-type WithConditions<Options, Type extends string> = Omit<Options, 'unless'> & {
-  unless?: WithMatch<ConflictingEvents, QueryOf<Type>> | undefined
+/** Options of an append, or an entry of `appendAll`, with these types in conditions and these events in `schedule`. */
+type WithConditions<Options, Type extends string, Event> = WithUnless<
+  Omit<Options, 'schedule'>,
+  Type
+> & {
+  readonly schedule?: readonly WithUnless<ScheduleEntry<Event>, Type>[] | undefined
 }
 
-/** As `KnownQuery`, for options with a condition. Those of the plain type `Plain` pass as they are. */
+/** As `KnownQuery`, for the options of an append. A value of the type `AppendOptions` passes as it is. */
 type KnownConditions<Given, Plain, Schemas extends EventSchemas> = [Given] extends [never]
   ? Given
-  : WithConditions<Plain, AllowedTypes<MatchOf<Given>, keyof Schemas & string>>
+  : WithConditions<
+      Plain,
+      AllowedTypes<MatchOf<Given | ScheduledBy<Given>>, keyof Schemas & string>,
+      ScheduleEntry extends ScheduledBy<Given>
+        ? Payload | NewEvent
+        : NewEvents<Schemas>[keyof Schemas & string]
+    >
 
 type MatchOf<Options> = Options extends {
   readonly unless?: { readonly match?: infer Match } | undefined
 }
   ? Match
+  : never
+
+type ScheduledBy<Options> = Options extends unknown
+  ? Extract<Options['schedule' & keyof Options], readonly unknown[]>[number]
   : never
 
 type CheckedEntry<Schemas extends EventSchemas> = Omit<AppendEntry, 'payloads'> & {
@@ -169,6 +186,19 @@ export interface CheckedMethods<
     entries: readonly KnownConditions<Entry, CheckedEntry<Schemas>, Schemas>[],
     options?: AppendAllOptions,
   ): Promise<Receipt[]>
+  /** As `schedule` of the log, with the tags and checks of `append`. */
+  schedule<const Options extends ScheduleOptions = ScheduleOptions>(
+    topic: string,
+    event: CheckedNewEvent<Schemas>,
+    options: [Options] extends [never]
+      ? Options
+      : WithUnless<ScheduleOptions, AllowedTypes<MatchOf<Options>, keyof Schemas & string>>,
+  ): Promise<void>
+  /** As `scheduled` of the log, with checked events. */
+  scheduled(
+    topics: TopicSelector,
+    options?: ScheduledOptions,
+  ): Promise<(WaitingEvent & CheckedShape<Schemas>)[]>
   /**
    * As `read` of the log. `data` of an event is the output of its schema, and throws SchemaError if
    * the stored data does not match. Events whose type has no schema come as they are.

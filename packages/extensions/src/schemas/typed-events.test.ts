@@ -205,6 +205,50 @@ describe('a decision', () => {
   })
 })
 
+describe('a scheduled event', () => {
+  const later = { key: 'a', delayMs: 86_400_000 }
+
+  test('gets its tags, and is listed with the output of its schema', async () => {
+    await log.schedule(
+      'a',
+      { type: 'Opened', data: { course: 1 } },
+      { ...later, unless: { match: { types: ['Noted'] } } },
+    )
+    await log.append('b', [], {
+      schedule: [{ ...later, event: { type: 'Opened', data: { course: 1 } } }],
+    })
+    await log.appendAll([{ topic: 'c', payloads: booked, schedule: [{ ...later, event: opened }] }])
+    await decide(log, 'd', { initial: () => 0, evolve: () => 0 }, () => ({
+      events: [{ type: 'Noted', data: 'text' }],
+      schedule: [
+        {
+          ...later,
+          event: { type: 'Opened', data: { course: 1 } },
+          unless: { match: { types: ['Booked'] } },
+        },
+      ],
+    }))
+    const waiting = await log.scheduled('*')
+    const seen = waiting.map(
+      (event) => event.type === 'Opened' && [event.data.seats, ...event.tags],
+    )
+    expect(seen).toEqual(Array(4).fill([30, 'course:1', 'seats:30']))
+  })
+
+  test('with wrong data stores nothing', async () => {
+    const event = { type: 'Noted', data: 5 as never } as const
+    await expect(log.schedule('a', event, later)).rejects.toThrow(ArgumentError)
+    const write = { events: [booked], schedule: [{ ...later, event }] }
+    await expect(
+      decide(log, 'a', { initial: () => 0, evolve: () => 0 }, () => write),
+    ).rejects.toThrow(ArgumentError)
+    expect([await stored.topics(), await stored.scheduled('*')]).toEqual([[], []])
+    await stored.schedule('a', event, later)
+    const [waiting] = await log.scheduled('a')
+    expect(() => waiting!.data).toThrow("The waiting event 'Noted' of topic 'a' does not match")
+  })
+})
+
 test('a program can name the events of its log', () => {
   expectTypeOf<StoredEventOf<typeof log, 'Opened'>['data']>().toEqualTypeOf<{
     course: number
@@ -251,6 +295,22 @@ export async function misspelt(): Promise<void> {
   log.cursor('a', 'b', { match: { types: ['Boked'] } })
   // @ts-expect-error
   log.consumer('a', 'b', { match: { types: ['Boked'] } })
+  const later = { key: 'a', delayMs: 1 }
+  const wrong = { type: 'Boked', data: booked.data } as const
+  const unless = { match: { types: ['Boked'] } } as const
+  // @ts-expect-error
+  await log.schedule('a', wrong, later)
+  // @ts-expect-error
+  await log.schedule('a', booked, { ...later, unless })
+  // @ts-expect-error
+  await log.append('a', booked, { schedule: [{ ...later, event: wrong }] })
+  // @ts-expect-error
+  await log.append('a', booked, { schedule: [{ ...later, event: booked, unless }] })
+  // @ts-expect-error
+  await decide(log, 'a', fold, () => ({ events: [], schedule: [{ ...later, event: wrong }] }))
+  const entry = { ...later, event: booked, unless }
+  // @ts-expect-error
+  await decide(log, 'a', fold, () => ({ events: [], schedule: [entry] }))
   const store = levelStore(new MemoryLevel(), 'a')
   // @ts-expect-error
   await new Projection(log, 'a', { store, match: { types: ['Boked'] }, apply: () => 0 }).run()

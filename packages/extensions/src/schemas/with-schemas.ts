@@ -1,4 +1,11 @@
-import type { Delivery, BasicLogApi, EventReader, LogEvent, NewEvent, Payload } from '@goethe/core'
+import {
+  type BasicLogApi,
+  type Delivery,
+  type EventReader,
+  LogEvent,
+  type NewEvent,
+  type Payload,
+} from '@goethe/core'
 import { type NewEvents, mapEvents } from '../new-events.js'
 import { mapScheduled } from '../scheduled-events.js'
 import { withMembers } from '../with-members.js'
@@ -44,11 +51,23 @@ export function withSchemas<
     return schema ? new CheckedEvent(event, schema) : event
   }
 
-  const methods: Pick<BasicLogApi, keyof BasicLogApi & keyof CheckedMethods<Log, Schemas> | 'schedule'> = {
+  const methods: Pick<BasicLogApi, keyof BasicLogApi & keyof CheckedMethods<Log, Schemas>> = {
     async append(topic, events, options) {
       return log.append(topic, checkedNew(events), mapScheduled(options, checkedOne))
     },
     schedule: async (topic, event, options) => log.schedule(topic, checkedOne(event), options),
+    async scheduled(topics, options) {
+      return (await log.scheduled(topics, options)).map((waiting) => {
+        const event = checked(
+          new LogEvent(0n, 0, waiting.topic, waiting.payload, waiting.attributes),
+        )
+        return withMembers(waiting, {
+          get data() {
+            return event.data
+          },
+        })
+      })
+    },
     async appendAll(entries, options) {
       const checkedEntries = entries.map((entry) => {
         return { ...mapScheduled(entry, checkedOne), payloads: checkedNew(entry.payloads) }
