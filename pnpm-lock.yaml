@@ -71,6 +71,9 @@ importers:
       '@goethe/server':
         specifier: workspace:^
         version: link:../packages/server
+      '@goethe/shared':
+        specifier: workspace:^
+        version: link:../packages/shared
       '@goethe/store':
         specifier: workspace:^
         version: link:../packages/store
@@ -315,6 +318,9 @@ importers:
       '@goethe/server':
         specifier: workspace:^
         version: link:../server
+      '@goethe/shared':
+        specifier: workspace:^
+        version: link:../shared
       cli-progress:
         specifier: ^3.12.0
         version: 3.12.0
@@ -705,6 +711,25 @@ importers:
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
+
+  packages/shared:
+    dependencies:
+      '@goethe/client':
+        specifier: workspace:^
+        version: link:../client
+      '@goethe/core':
+        specifier: workspace:^
+        version: link:../core
+      '@goethe/server':
+        specifier: workspace:^
+        version: link:../server
+      '@goethe/store':
+        specifier: workspace:^
+        version: link:../store
+    devDependencies:
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
 
   packages/store:
     dependencies:

@@ -19,6 +19,7 @@ export {
   type RepairReport,
   SegmentLevel,
   type SegmentLevelOptions,
-  openLog,
 } from '@goethe/store'
+export type { SharedLog } from '@goethe/shared'
+export { openLog } from './open-log.js'
 export { repairLog } from '@goethe/cluster/repair'

@@ -5,7 +5,10 @@ import { packageConfig } from '../../scripts/package-config.mjs'
 const web = { web: 'src/web/index.ts' }
 
 // As a dependency typed-emitter would break the types of consumers with `nodenext`, and install rxjs.
-const index = packageConfig({ index: 'src/index.ts' }, { inlined: ['typed-emitter'], beside: web })
+const index = packageConfig(
+  { index: 'src/index.ts', local: 'src/local.ts' },
+  { inlined: ['typed-emitter'], beside: web },
+)
 const browser = packageConfig(web, { portable: true, declarations: false })
 
 export default (options: Options): Options[] => [

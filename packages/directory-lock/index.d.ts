@@ -34,9 +34,9 @@ export type DirectoryLockAttempt =
 /**
  * Locks a directory, and creates it if it does not exist. If the directory is locked already,
  * returns a refusal that names the holder. Works synchronously, and throws the errors of the file
- * system.
+ * system. A lock with another `name` is independent of the usual one.
  */
-export function lockDirectory(directory: string): DirectoryLockAttempt
+export function lockDirectory(directory: string, name?: string): DirectoryLockAttempt
 
 /**
  * Describes who probably holds the lock of a directory, such as "process 1234, started …: goethe

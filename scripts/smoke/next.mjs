@@ -13,7 +13,6 @@ const next = 'node_modules/next/dist/bin/next'
 export async function checkNext(project) {
   await install(project, packages)
   cpSync(join(root, 'examples/recipes/next'), project, { recursive: true })
-  cpSync(join(root, 'examples/recipes/open-log.mjs'), join(project, 'open-log.mjs'))
   const options = { cwd: project, env: { ...process.env, NEXT_TELEMETRY_DISABLED: '1' } }
 
   await run(process.execPath, [next, 'build'], options)
@@ -27,7 +26,7 @@ export async function checkNext(project) {
     assert.equal(appended.status, 201, server.output())
     const live = await fetch(`${origin}/orders/live`, { headers: { 'last-event-id': '0' } })
     assert.match(await (await fetch(`${origin}/`)).text(), /<li>Faust<\/li>/)
-    await assert.rejects(run(process.execPath, read, options), /GOETHE_LOCKED/)
+    assert.match(await run(process.execPath, read, options), /^Faust/)
     const sent = live.text().catch(String)
     await server.stop()
     // Windows has no SIGTERM, and ends the process at once.

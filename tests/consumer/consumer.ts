@@ -8,6 +8,7 @@ import * as testing from '@goethe/core/testing'
 import { Streams, Turns, createStream } from '@goethe/durable-streams'
 import { cloudEventOf } from '@goethe/extensions/cloudevents'
 import { BatchAppender, EventParser, openInput, recordsOf } from '@goethe/input'
+import { openSharedLog } from '@goethe/shared'
 import { MemoryLevel } from 'memory-level'
 
 assert.notEqual(Object.keys(conformance).length, 0)
@@ -52,6 +53,7 @@ await createStream(new Streams(log, () => 0n), new Turns(), {
 assert.equal((await log.seek('chat', 'end'))?.text(), 'Hello')
 
 await assert.rejects(repairLog('missing', { to: 'repaired' }), /There is no log/)
+await assert.rejects(openSharedLog('missing', { create: false }), /There is no log/)
 
 await log.close()
 await assert.rejects(

@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs'
 import { readFile, readdir, stat } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { Client, TlsOptions } from '@goethe/client'
 import {
   type EventLog,
@@ -9,6 +11,7 @@ import {
 } from '@goethe/core'
 import { featureFacts } from '@goethe/core/contract'
 import { unreadable } from '@goethe/input'
+import type { SharedLogOptions } from '@goethe/shared'
 import { exitCode } from './output/exit-code.js'
 import { Failure, messageOf } from './output/failure.js'
 import {
@@ -42,8 +45,32 @@ export async function withLog(
 }
 
 /** Opens the log at a place. Loads the necessary packages only now, because that takes time. */
-export function openLog(place: LogPlace, options: OpenOptions): Promise<EventLogApi> {
-  return place.type === 'server' ? openServer(place) : openDirectory(place.directory, options)
+export async function openLog(place: LogPlace, options: OpenOptions): Promise<EventLogApi> {
+  if (place.type === 'server') return openServer(place)
+  const { directory } = place
+  const { isShared } = await import('@goethe/server/store')
+  // Also while no application runs, so that one can start beside the command.
+  if (!isShared(directory)) return openDirectory(directory, options)
+  const { openSharedLog } = await import('@goethe/shared')
+  return openSharedLog(directory, await sharedOptions(directory, options)).catch((cause: unknown) =>
+    explainOpening(directory, options, cause),
+  )
+}
+
+/** The options with which a command shares a directory. */
+export async function sharedOptions(
+  directory: string,
+  { create }: OpenOptions,
+): Promise<SharedLogOptions> {
+  const { hasSegments } = await import('@goethe/server/store')
+  const isPlain = existsSync(join(directory, 'CURRENT')) && !(await hasSegments(directory))
+  return { create, adoptsOptions: true, keepFormat: keepPlain(() => isPlain) }
+}
+
+/** A log without segments belongs to another program, so it gets only features that a command needs. */
+function keepPlain(isPlain: () => boolean): KeepFormat {
+  return (feature) =>
+    isPlain() && featureFacts[feature].isOptional ? holdFormat()(feature) : undefined
 }
 
 export async function openDirectory(
@@ -51,32 +78,39 @@ export async function openDirectory(
   { create, upgrade }: OpenOptions & { upgrade?: boolean },
 ): Promise<EventLog> {
   const { openStore } = await import('@goethe/server/store')
-  // A log without segments belongs to another program, so it gets only features that a command needs.
   let isPlain = false
-  const keepFormat: KeepFormat = (feature) =>
-    isPlain && featureFacts[feature].isOptional ? holdFormat()(feature) : undefined
+  const keepFormat = keepPlain(() => isPlain)
   try {
     const log = await openStore(directory, { create, upgrade, keepFormat })
     isPlain = log.status().features?.includes('segments') === false
     return log
   } catch (cause) {
-    if (await isFile(directory)) {
-      throw new Failure(`${directory} is a file, but a log is a directory`, {
-        exitCode: exitCode.notFound,
-        cause,
-      })
-    }
-    const isThere = !isGoetheError(cause, 'GOETHE_INVALID_STORE')
-    if (create || isThere || cause.cause !== undefined) throw cause
-    throw new Failure(`${cause.message} (${cause.code})`, {
-      // Advises to create a log only if the directory is empty or does not exist.
-      ...((await isVacant(directory)) && {
-        advice: `Check the path. To create a new log, run \`goethe append TOPIC PAYLOAD --data ${directory}\``,
-      }),
+    return explainOpening(directory, { create }, cause)
+  }
+}
+
+/** Rejects with advice for a directory that could not be opened. */
+export async function explainOpening(
+  directory: string,
+  { create }: OpenOptions,
+  cause: unknown,
+): Promise<never> {
+  if (await isFile(directory)) {
+    throw new Failure(`${directory} is a file, but a log is a directory`, {
       exitCode: exitCode.notFound,
       cause,
     })
   }
+  const isThere = !isGoetheError(cause, 'GOETHE_INVALID_STORE')
+  if (create || isThere || cause.cause !== undefined) throw cause
+  throw new Failure(`${cause.message} (${cause.code})`, {
+    // Advises to create a log only if the directory is empty or does not exist.
+    ...((await isVacant(directory)) && {
+      advice: `Check the path. To create a new log, run \`goethe append TOPIC PAYLOAD --data ${directory}\``,
+    }),
+    exitCode: exitCode.notFound,
+    cause,
+  })
 }
 
 async function isFile(path: string): Promise<boolean> {

@@ -130,6 +130,11 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     })
   }
 
+  /** @internal True if an append that takes another way to the log would overtake no call. */
+  get isQuiet(): boolean {
+    return this.#sender.isIdle && !this.#connection.gate.closed
+  }
+
   /**
    * Appends one event or several; see `EventLogApi`. The client sends all appends of one turn of
    * the event loop together, and keeps many in flight; appends to one topic keep their order. An

@@ -68,7 +68,22 @@ export interface CommonOptions {
   random: () => number
 }
 
+/** A server on this machine that listens on a Unix socket or a named pipe. */
+export interface LocalServer {
+  /** Names the server in errors, as the subject of a sentence. */
+  readonly name: string
+  /** Resolves with the path for the next connection. If there is none, it waits a while and rejects. */
+  locate(): Promise<string>
+}
+
 export interface CheckedConnectOptions extends CommonOptions {
+  /** Takes the place of the addresses. */
+  local: LocalServer | undefined
+  /**
+   * The streams that calls share end after this time without a call, or up to twice as long. Until
+   * then, they keep the process alive.
+   */
+  idleMs: number
   tls: TlsOptions | undefined
   inFlightBytesMax: number
   messageBytesMax: number
@@ -89,6 +104,8 @@ export function checkConnectOptions(options: ConnectOptions = {}): CheckedConnec
   ])
   return {
     ...checkCommonOptions(options),
+    local: undefined,
+    idleMs: 10_000,
     tls: checkTls(options.tls),
     inFlightBytesMax: checkAmount(options, 'inFlightBytesMax', 16 * 1024 * 1024),
     messageBytesMax: checkAmount(options, 'messageBytesMax', 1024 * 1024 * 1024),

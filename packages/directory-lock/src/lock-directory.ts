@@ -21,11 +21,11 @@ const fileName = 'goethe.lock'
 /**
  * Locks a directory, and creates it if it does not exist. If the directory is locked already,
  * returns a refusal that names the holder. Works synchronously, and throws the errors of the file
- * system.
+ * system. A lock with another `name` is independent of the usual one.
  */
-export function lockDirectory(directory: string): DirectoryLockAttempt {
+export function lockDirectory(directory: string, name = fileName): DirectoryLockAttempt {
   mkdirSync(directory, { recursive: true })
-  return lockFile(directory, openLockFile(directory), true)
+  return lockFile(directory, openLockFile(directory, name), true)
 }
 
 /**
@@ -80,8 +80,8 @@ class HeldDirectory implements DirectoryLock {
   }
 }
 
-function openLockFile(directory: string): number {
-  const path = join(directory, fileName)
+function openLockFile(directory: string, name: string): number {
+  const path = join(directory, name)
   const isNew = statSync(path, { throwIfNoEntry: false }) === undefined
   const file = openSync(path, 'a+')
   if (isNew) giveToOwner(file, directory)

@@ -101,11 +101,21 @@ export async function startServer(
   }
 }
 
-async function start(
+/** All of a server but its listeners. */
+interface ServerParts {
+  readonly context: ServerContext
+  readonly store: LogStore
+  readonly tls: ServedTls | undefined
+  readonly auth: ServedAuth
+  /** What is added here stops before the log closes. */
+  readonly listeners: Pick<Listener, 'stop'>[]
+}
+
+export async function startParts(
   config: Config,
   dependencies: ServerDependencies & { clock: Clock; logger: Logger },
   steps: StepStack,
-): Promise<Server> {
+): Promise<ServerParts> {
   const { clock, logger } = dependencies
   // A program that passes its own `identify` may check certificates there, so the warnings may be
   // wrong.
@@ -164,11 +174,21 @@ async function start(
     observeCluster(metrics.registry, store.cluster, store.forwarded)
   }
   // The listeners stop at the same time, because each may need the whole deadline.
-  const listeners: Listener[] = []
+  const listeners: ServerParts['listeners'] = []
   steps.done('listeners', async (deadlineMs) => {
     stopping.abort()
     await Promise.all(listeners.map((listener) => listener.stop(deadlineMs)))
   })
+  return { context, store, tls, auth, listeners }
+}
+
+async function start(
+  config: Config,
+  dependencies: Parameters<typeof startParts>[1],
+  steps: StepStack,
+): Promise<Server> {
+  const { context, store, tls, auth, listeners } = await startParts(config, dependencies, steps)
+  const { logger, runningCalls } = context
   const http = await startHttp(context, tls)
   listeners.push(http)
   const grpc = await startGrpc(context, { tls })

@@ -3,7 +3,13 @@
  * the time of the whole package.
  */
 export { diskSpace } from './store/disk-space.js'
-export { openLog as openStore, replaceFile, syncDirectory } from '@goethe/store'
+export {
+  hasSegments,
+  isShared,
+  openLog as openStore,
+  replaceFile,
+  syncDirectory,
+} from '@goethe/store'
 export { repairLog } from '@goethe/cluster/repair'
 export type { DiskSpace } from './store/disk-space.js'
 export type { OpenLogOptions as StoreOptions } from '@goethe/store'

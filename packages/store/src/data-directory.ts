@@ -7,7 +7,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
 
-type DirectoryContent =
+export type DirectoryContent =
   /** Nothing, or files of an earlier start that ended before the log existed. */
   | { type: 'empty' }
   | { type: 'log' }
@@ -109,6 +109,7 @@ const memberNames: ReadonlySet<string> = new Set([
 function isOfLog(name: string): boolean {
   return (
     followsCurrent(name) ||
+    /^goethe\.(shared|[0-9a-f]+\.(sock|proof))$/.test(name) ||
     /^(LOCK|LOG|LOG\.old|lost|goethe\.(lock|pid)|MANIFEST-000001|\d+\.dbtmp)$/.test(name)
   )
 }

@@ -1,6 +1,7 @@
 export { checkMemberDirectory, hasSegments } from './data-directory.js'
 export { type LogDatabaseOptions, logDatabase } from './log-database.js'
 export { type OpenLogOptions, isDamage, openLog } from './open-log.js'
+export { type SharingLock, isShared, lockSharing } from './sharing-lock.js'
 export { PlainLevel } from './plain-level.js'
 export { SegmentLevel, type SegmentLevelOptions } from './segment-level.js'
 export { journalPrefix } from './journal-entries.js'

@@ -9,7 +9,12 @@ import {
 import { checkLogOptions, storedFeatures } from '@goethe/core/contract'
 import { beginAddingSegments, finishAddingSegments, isAddingSegments } from './add-segments.js'
 import { damageError } from './damage.js'
-import { checkLogDirectory, contentOf, hasSegments } from './data-directory.js'
+import {
+  type DirectoryContent,
+  checkLogDirectory,
+  contentOf,
+  hasSegments,
+} from './data-directory.js'
 import { logDatabase } from './log-database.js'
 import { PlainLevel } from './plain-level.js'
 
@@ -42,13 +47,9 @@ export async function openLog(
   const { keepFormat, readOnly } = checkLogOptions(options)
   const refusal = readOnly?.() ?? keepFormat('segments')
   if (upgrade && refusal !== undefined) throw refusal
-  if (create) await makeDirectory(directory)
-  const { type } = await contentOf(directory)
+  const type = await prepareDirectory(directory, create)
   // LevelDB itself would start an empty database and delete the remaining files.
   if (type === 'damaged-log') throw damaged(directory, 'its file CURRENT is missing')
-  // LevelDB would also create the directory, even if it must not create a database.
-  if (!create && (type === 'empty' || type === 'other')) throw noLog(directory)
-  await checkLogDirectory(directory)
   const isNew = type === 'empty'
   const isPlain = isNew ? refusal !== undefined : !(await hasSegments(directory))
   const creation = { createIfMissing: isNew }
@@ -74,6 +75,19 @@ export async function openLog(
   }
 }
 
+/** Rejects unless the directory has a log or may get one. Resolves with what it contains. */
+export async function prepareDirectory(
+  directory: string,
+  create: boolean,
+): Promise<DirectoryContent['type']> {
+  if (create) await makeDirectory(directory)
+  const { type } = await contentOf(directory)
+  // LevelDB would also create the directory, even if it must not create a database.
+  if (!create && (type === 'empty' || type === 'other')) throw noLog(directory)
+  await checkLogDirectory(directory)
+  return type
+}
+
 /** Decides whether a directory without segments gets them now, and prepares that. */
 async function movesToSegments(
   database: PlainLevel,
@@ -95,12 +109,15 @@ function noLog(directory: string): GoetheError {
   return new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${directory}`)
 }
 
+const unlessShared = 'unless every process opens it with `openLog(directory, { shared: true })`'
+
 /** Creates the error for a log that could not be opened, with its directory and the remedy. */
 function openingError(directory: string, cause: unknown): unknown {
   if (!isGoetheError(cause)) return cause
   if (isDamage(cause)) return damaged(directory, cause.message, cause)
   if (cause.code !== 'GOETHE_INVALID_STORE' && cause.code !== 'GOETHE_LOCKED') return cause
-  const message = cause.message.replace(/^The store/, `The log in ${directory}`)
+  const remedy = cause.code === 'GOETHE_LOCKED' ? `, ${unlessShared}` : ''
+  const message = cause.message.replace(/^The store/, `The log in ${directory}`) + remedy
   return message === cause.message ? cause : new GoetheError(cause.code, message, { cause })
 }
 

@@ -1,5 +1,8 @@
 import { spawn } from 'node:child_process'
 import { Command, InvalidArgumentError } from 'commander'
+import { fired } from '../fired.js'
+import { explainOpening, sharedOptions } from '../open-log.js'
+import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import type { Shell } from '../shell.js'
@@ -10,26 +13,60 @@ const defaultAddress = 'http://127.0.0.1:1338'
 const answerMs = 10_000
 
 export function openCommand(shell: Shell): Command {
-  const command = new Command('open')
-    .description('Show the log of a server in the browser.')
+  const command: Command = new Command('open')
+    .description('Show the log of a server or a directory in the browser.')
     .argument('[address]', 'HTTP address of the server', parseAddress, new URL(defaultAddress))
-    .action(async (address: URL) => {
-      await checkConsole(address)
-      await shell.output.line(address.href)
-      if (!(await openBrowser(address, shell.environment['BROWSER']))) {
-        await shell.notes.line('No browser could be started here: open the address yourself')
+    .option('-d, --data <directory>', 'log directory, in place of a server')
+    .action(async (address: URL, { data }: { data?: string }) => {
+      if (data === undefined) {
+        await checkConsole(address)
+        await show(shell, address)
+      } else if (command.args.length === 0) await showDirectory(shell, data)
+      else {
+        throw new Failure(
+          'Use either a directory or a server: --data and an address are both set',
+          {
+            advice: 'Remove one of them',
+            exitCode: exitCode.wrongUsage,
+          },
+        )
       }
     })
   return withManual(command, {
     details: [
       `The page shows topics, events, consumers and the cluster. It asks for an access token if the server
 needs one. The variable BROWSER chooses another program than the usual browser.`,
+      `With --data, the command serves the page on a free port of 127.0.0.1 until you press Ctrl-C. It works
+beside programs that have opened the directory with { shared: true }. Keep the printed link secret: it
+allows everything.`,
     ],
     examples: [
       ['goethe open', 'show the log of the server on this machine'],
       ['goethe open https://log.example.com:1338', 'show that of another server'],
+      ['goethe open --data my-log', 'show the log in a directory'],
     ],
   })
+}
+
+async function showDirectory(shell: Shell, directory: string): Promise<void> {
+  const { openConsolePort } = await import('@goethe/shared')
+  const options = { create: false }
+  const port = await openConsolePort(directory, await sharedOptions(directory, options)).catch(
+    (cause: unknown) => explainOpening(directory, options, cause),
+  )
+  try {
+    await show(shell, port.link, port.singleUseLink)
+    await shell.notes.line('The page works until you press Ctrl-C')
+    await fired(shell.signal)
+  } finally {
+    await port.close()
+  }
+}
+
+async function show(shell: Shell, printed: URL, opened = printed): Promise<void> {
+  await shell.output.line(printed.href)
+  if (await openBrowser(opened, shell.environment['BROWSER'])) return
+  await shell.notes.line('No browser could be started here: open the address yourself')
 }
 
 function parseAddress(text: string): URL {

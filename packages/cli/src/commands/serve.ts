@@ -3,6 +3,7 @@ import type { Config, Server } from '@goethe/server'
 import { Command } from 'commander'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
+import { fired } from '../fired.js'
 import { collectSeldom } from '../heap-growth.js'
 import { clientVariables } from '../log-place.js'
 import { withManual } from '../output/manual.js'
@@ -134,23 +135,6 @@ function reloadOnHangUp(
   let reloading = Promise.resolve()
   return onHangUp(() => {
     reloading = reloading.then(reload)
-  })
-}
-
-/**
- * Resolves when the signal fires. Stopping is the normal end of a server, so this does not reject.
- */
-function fired(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve()
-    else
-      signal.addEventListener(
-        'abort',
-        () => {
-          resolve()
-        },
-        { once: true },
-      )
   })
 }
 

@@ -1,7 +1,8 @@
 import { constants } from 'node:fs'
 import { access, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type EventLog, isGoetheError } from '@goethe/core'
+import { type EventLog, type EventLogApi, isGoetheError } from '@goethe/core'
+import { openLog } from '../open-log.js'
 import { formatDuration } from '../output/duration-text.js'
 import { messageOf } from '../output/failure.js'
 import { type Finding, bad, good, warning } from './finding.js'
@@ -69,18 +70,14 @@ async function* space(directory: string): AsyncGenerator<Finding> {
 }
 
 async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
-  const { openStore } = await import('@goethe/server/store')
+  const { isShared, openStore } = await import('@goethe/server/store')
   let log: EventLog
   try {
     log = await openStore(directory, { create: false })
   } catch (error) {
-    yield isGoetheError(error, 'GOETHE_LOCKED')
-      ? warning(
-          'lock',
-          `${messageOf(error)}.`,
-          'If that process is a Goethe server, use --server goethe://host:port. Otherwise, wait until it exits.',
-        )
-      : bad('opening', `${messageOf(error)}.`, adviceToOpen(error))
+    if (isGoetheError(error, 'GOETHE_LOCKED') && isShared(directory)) {
+      yield* throughOwner(directory, signal)
+    } else yield notOpened(error)
     return
   }
   try {
@@ -104,6 +101,37 @@ async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<F
   }
 }
 
+async function* throughOwner(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
+  let log: EventLogApi
+  try {
+    log = await openLog({ type: 'directory', directory }, { create: false })
+  } catch (error) {
+    yield notOpened(error)
+    return
+  }
+  try {
+    yield good('lock', 'Another process has the log open, and shares it.')
+    const [last] = await log
+      .read('*', { reverse: true, limit: 1 })
+      .toArray()
+      .catch(() => [])
+    if (last !== undefined) yield clock(last.id)
+    yield await sample(log, signal)
+  } finally {
+    await log.close()
+  }
+}
+
+function notOpened(error: unknown): Finding {
+  return isGoetheError(error, 'GOETHE_LOCKED')
+    ? warning(
+        'lock',
+        `${messageOf(error)}.`,
+        'If that process is a Goethe server, use --server goethe://host:port. Otherwise, wait until it exits.',
+      )
+    : bad('opening', `${messageOf(error)}.`, adviceToOpen(error))
+}
+
 function adviceToOpen(error: unknown): string {
   if (isGoetheError(error, 'GOETHE_FORMAT')) return 'Install a newer version of goethe.'
   if (isGoetheError(error, 'GOETHE_CORRUPT'))
@@ -122,7 +150,7 @@ function clock(lastId: bigint): Finding {
   )
 }
 
-async function sample(log: EventLog, signal: AbortSignal): Promise<Finding> {
+async function sample(log: EventLogApi, signal: AbortSignal): Promise<Finding> {
   // In a short log, both reads meet the same events.
   const read = new Set<bigint>()
   try {

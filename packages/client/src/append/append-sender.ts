@@ -93,6 +93,11 @@ export class AppendSender {
     })
   }
 
+  /** True if no caller waits for an answer. */
+  get isIdle(): boolean {
+    return this.#queue.callers === 0
+  }
+
   /** The stream, if it accepts appends. */
   get #stream(): AppendStream | undefined {
     return this.#lastStream?.usable === true ? this.#lastStream : undefined

@@ -31,12 +31,6 @@ interface AppendStreamEvents {
   isIdle(): boolean
 }
 
-/**
- * The stream ends after this time without an append, or up to twice as long; then the connection is
- * idle.
- */
-const idleMs = 10_000
-
 /** Time for the server to end the stream after it has answered everything. */
 const farewellMs = 1000
 
@@ -156,7 +150,7 @@ export class AppendStream {
         if (this.#events.isIdle() && this.#answeredAt === answeredAt) this.end('background')
         else this.#watchIdling()
       },
-      idleMs,
+      this.#options.idleMs,
       'background',
     )
   }

@@ -12,8 +12,9 @@ import { ConnectFailure } from './connect-failure.js'
 import { isThisMachine } from './local-address.js'
 import type { CheckedConnectOptions, TlsOptions } from '../options.js'
 
+/** With `options.local`, the address is the path of a socket. */
 export function grpcClient(address: string, options: CheckedConnectOptions): GrpcClient {
-  const { tls, messageBytesMax } = options
+  const { tls, messageBytesMax, local } = options
   const ip = tls?.serverName === undefined ? ipOf(address) : undefined
   const serverName = ip === undefined ? tls?.serverName : nameOfIp
   const channelOptions: ChannelOptions = {
@@ -27,14 +28,15 @@ export function grpcClient(address: string, options: CheckedConnectOptions): Grp
     'grpc.enable_retries': 0,
     'grpc.enable_channelz': 0,
     // grpc-js uses `http_proxy` and similar variables even for calls to this machine.
-    'grpc.enable_http_proxy': isThisMachine(hostOf(address)) ? 0 : 1,
+    'grpc.enable_http_proxy': local !== undefined || isThisMachine(hostOf(address)) ? 0 : 1,
     // Each client gets its own connection, so that a slow reader of one client does not block
     // another client.
     'grpc.use_local_subchannel_pool': 1,
     'grpc-node.flow_control_window': 4 * 1024 * 1024,
     ...(serverName !== undefined && { 'grpc.ssl_target_name_override': serverName }),
   }
-  return new GrpcClient(`dns:${address}`, channelCredentials(tls, ip), channelOptions)
+  const target = `${local === undefined ? 'dns' : 'unix'}:${address}`
+  return new GrpcClient(target, channelCredentials(tls, ip), channelOptions)
 }
 
 export function isReady(client: GrpcClient): boolean {

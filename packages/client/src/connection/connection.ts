@@ -13,7 +13,7 @@ import { connected, grpcClient, isReady, onLost } from './channel.js'
 import { ConnectFailure } from './connect-failure.js'
 import { closedError } from './failures.js'
 import { LeadSearch, lateMs } from './lead-search.js'
-import type { CheckedConnectOptions } from '../options.js'
+import type { CheckedConnectOptions, LocalServer } from '../options.js'
 import { ReadPages } from './read-pages.js'
 import { StreamPlaces } from './stream-places.js'
 import { assertGoingOn, before, deadlineOf, pause } from './waiting.js'
@@ -62,7 +62,8 @@ export class Connection implements CallContext {
     options: CheckedConnectOptions,
     events: ConnectionEvents,
   ) {
-    this.#addresses = addresses.map(formatAddress)
+    // A local server has one address, which each attempt to connect asks for.
+    this.#addresses = options.local === undefined ? addresses.map(formatAddress) : ['']
     this.options = options
     this.#events = events
   }
@@ -182,7 +183,7 @@ export class Connection implements CallContext {
    * the new leader.
    */
   late(client: GrpcClient): void {
-    if (this.#client !== client || this.closed) return
+    if (this.#client !== client || this.closed || this.options.local !== undefined) return
     const { address } = this
     // Asking the late server itself makes sense only if its name stands for several members.
     const others = this.#addresses.filter((other) => other !== address)
@@ -236,6 +237,7 @@ export class Connection implements CallContext {
         const rounds = this.#failures / this.#addresses.length
         await pause(this, backoffMs(rounds - 1, this.options.random))
       }
+      if (this.options.local !== undefined) await this.#locate(this.options.local)
       const { address } = this
       const client = grpcClient(address, this.options)
       const stopListening = this.onClose(() => {
@@ -260,6 +262,16 @@ export class Connection implements CallContext {
     } finally {
       this.#attempt = undefined
     }
+  }
+
+  async #locate(local: LocalServer): Promise<void> {
+    try {
+      this.#addresses[0] = await local.locate()
+    } catch (error) {
+      this.#lastFailure = new ConnectFailure((error as Error).message)
+      throw error
+    }
+    assertGoingOn(this)
   }
 
   /** Opens another connection to the current address. */
@@ -320,6 +332,11 @@ export class Connection implements CallContext {
   #unavailable(): GoetheError {
     const where = this.#addresses.map((address) => `goethe://${address}`).join(', ')
     const failure = this.#lastFailure ?? new ConnectFailure('no server answered in time')
-    return new GoetheError('GOETHE_UNAVAILABLE', failure.explain(where), { cause: failure })
+    const { local } = this.options
+    const message =
+      local === undefined
+        ? failure.explain(where)
+        : `${local.name} cannot be reached (${failure.message})`
+    return new GoetheError('GOETHE_UNAVAILABLE', message, { cause: failure })
   }
 }

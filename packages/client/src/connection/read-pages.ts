@@ -26,9 +26,6 @@ interface PageRequest {
 
 type PagesCall = ClientDuplexStream<messages.ReadPagesRequest, readonly ReadPage[]>
 
-/** An idle stream ends after this time, because it would keep the process alive. */
-const idleMs = 10_000
-
 export class ReadPages {
   readonly #connection: CallContext
   /** Connections to servers that do not know the method. */
@@ -207,7 +204,7 @@ class PageStream {
           this.#call.end()
         }
       },
-      idleMs,
+      this.#connection.options.idleMs,
       'background',
     )
   }

@@ -58,6 +58,10 @@ export function assertGoingOn(connection: CallContext, signal?: AbortSignalLike)
 
 /** Creates the error for a call that the server received but did not answer. */
 export function noAnswerError({ options, address }: CallContext): GoetheError {
+  if (options.local !== undefined) {
+    const message = `${options.local.name} did not answer within ${options.deadlineMs} ms`
+    return new GoetheError('GOETHE_DEADLINE', message)
+  }
   return new GoetheError(
     'GOETHE_DEADLINE',
     `The server at goethe://${address} did not answer within ${options.deadlineMs} ms (deadlineMs)`,

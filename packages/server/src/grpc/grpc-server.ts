@@ -1,4 +1,5 @@
 /** Serves the gRPC services on their port. */
+import type { Socket } from 'node:net'
 import {
   Server,
   ServerCredentials,
@@ -48,7 +49,24 @@ export async function startGrpc(
   context: ServerContext,
   { tls }: GrpcOptions = {},
 ): Promise<Listener> {
-  const { config, logger, clock } = context
+  const services = createGrpc(context)
+  // The listener has already decrypted TLS when it hands over a connection.
+  const listener = await GrpcListener.open(context, { tls, onConnection: services.accept })
+  const { address } = listener
+  context.logger.info(address, 'gRPC listens')
+  return { address, stop: (deadlineMs) => services.stop(deadlineMs, listener) }
+}
+
+/** The services without a port. */
+export interface GrpcServices {
+  /** Serves a connection that speaks HTTP/2 in plain text. */
+  readonly accept: (socket: Socket) => void
+  /** Waits for running calls, and ends those that still run at the deadline. */
+  stop(deadlineMs: number, listener?: GrpcListener): Promise<void>
+}
+
+export function createGrpc(context: ServerContext): GrpcServices {
+  const { config, clock } = context
   const server = new Server({
     ...serverOptions(config),
     interceptors: [flowControl(windowBytes), messageAdmission(context)],
@@ -63,14 +81,10 @@ export async function startGrpc(
   }
   addHealthService(server, context)
   addReflectionService(server, context)
-  // The listener has already decrypted TLS when it hands over a connection.
   const { injectConnection } = server.createConnectionInjector(ServerCredentials.createInsecure())
-  const listener = await GrpcListener.open(context, { tls, onConnection: injectConnection })
-  const { address } = listener
-  logger.info(address, 'gRPC listens')
   return {
-    address,
-    stop: async (deadlineMs) => {
+    accept: injectConnection,
+    stop: async (deadlineMs, listener) => {
       await stop(server, listener, deadlineMs, clock)
       await consumers.close()
     },
@@ -194,17 +208,16 @@ function serviceOf({ path }: { path: string }): string {
   return path.slice(1, path.lastIndexOf('/'))
 }
 
-/** Waits for running calls, and ends those that still run at the deadline. */
 async function stop(
   server: Server,
-  listener: GrpcListener,
+  listener: GrpcListener | undefined,
   deadlineMs: number,
   clock: ServerContext['clock'],
 ): Promise<void> {
-  const closed = listener.close()
+  const closed = listener?.close()
   const cancel = clock.setTimer(() => {
     server.forceShutdown()
-    listener.cutOff()
+    listener?.cutOff()
   }, deadlineMs)
   await new Promise<void>((resolve) => {
     server.tryShutdown(() => {

@@ -84,7 +84,8 @@ async function listen(app: FastifyInstance, host: string, port: number): Promise
   }
 }
 
-async function createApp(
+/** Creates the routes without a port. */
+export async function createApp(
   context: ServerContext,
   tls: ServedTls | undefined,
 ): Promise<FastifyInstance> {

@@ -1,0 +1,35 @@
+import type { EventLog } from '@goethe/core'
+import { checkBoolean } from '@goethe/core/contract'
+import type { SharedLog } from '@goethe/shared'
+import { type OpenLogOptions, openLog as openAlone } from '@goethe/store'
+
+/**
+ * Opens the log in a directory together with other processes that pass `shared: true`. One of them owns
+ * the directory, and the others reach it through a local socket. When the owner ends, another takes over.
+ * Rejects as without the option; with GOETHE_LOCKED only if the owner does not share or does not answer.
+ */
+export function openLog(
+  directory: string,
+  options: Omit<OpenLogOptions, 'readOnly'> & { shared: true },
+): Promise<SharedLog>
+/**
+ * Opens the log in a directory, and creates one if the directory is empty. Rejects as `EventLog.open` does,
+ * and with:
+ *
+ * - GOETHE_LOCKED if the log is already open, in this process or another one. See the option `shared`.
+ * - GOETHE_CORRUPT if the store is damaged.
+ * - GOETHE_INVALID_STORE if the store cannot be opened, if the directory has other contents, or if
+ *   it is empty and `create` is false.
+ */
+export function openLog(
+  directory: string,
+  options?: OpenLogOptions & { shared?: false | undefined },
+): Promise<EventLog>
+export async function openLog(
+  directory: string,
+  { shared, ...options }: OpenLogOptions & { shared?: boolean | undefined } = {},
+): Promise<EventLog | SharedLog> {
+  if (!checkBoolean('shared', shared)) return openAlone(directory, options)
+  const { openSharedLog } = await import('@goethe/shared')
+  return openSharedLog(directory, options)
+}

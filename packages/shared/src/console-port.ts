@@ -1,0 +1,88 @@
+/**
+ * Shows a shared log in a browser, which cannot use a socket: a port on the loopback address passes
+ * requests to the owner. Every user of the machine can reach the port, so it serves only browsers that have
+ * come through a secret link.
+ */
+import { createHash, timingSafeEqual } from 'node:crypto'
+import { once } from 'node:events'
+import { type IncomingMessage, type ServerResponse, createServer, request } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { pipeline } from 'node:stream'
+import type { SharedLogOptions } from './options.js'
+import { Participant } from './participant.js'
+import { ForwardingLog } from './shared-log.js'
+import { newToken } from './write-proofs.js'
+
+export interface ConsolePort extends AsyncDisposable {
+  /** Whoever has this link may do everything with the log. */
+  readonly link: URL
+  /** A link that works once. Use it in a command line, which other users can see. */
+  readonly singleUseLink: URL
+  close(): Promise<void>
+}
+
+/** Listens on a free port. Rejects as `openSharedLog` does. */
+export async function openConsolePort(
+  directory: string,
+  options: SharedLogOptions = {},
+): Promise<ConsolePort> {
+  const participant = await Participant.join(directory, options)
+  const log = await ForwardingLog.open(participant)
+  const key = newToken()
+  let singleUseKey: string | undefined = newToken()
+  const server = createServer((incoming, response) => {
+    const [, given] = /^\/\?key=([\w-]+)$/.exec(incoming.url!) ?? []
+    const isSingleUse = isSame(given, singleUseKey)
+    if (isSingleUse) singleUseKey = undefined
+    // Browsers do not tell the cookies of several ports apart.
+    const cookie = `goethe-${incoming.socket.localPort}=${key}`
+    if (isSingleUse || isSame(given, key)) {
+      const headers = { location: '/', 'set-cookie': `${cookie}; HttpOnly; SameSite=Strict` }
+      response.writeHead(303, headers).end()
+    } else if (incoming.headers.cookie?.split('; ').some((one) => isSame(one, cookie))) {
+      forward(participant, incoming, response).catch((error: unknown) => {
+        answer(response, 503, `The owner of the log does not answer: ${(error as Error).message}`)
+      })
+    } else answer(response, 403, 'Open the link that `goethe open` has printed')
+  })
+  const close = async (): Promise<void> => {
+    server.close()
+    server.closeAllConnections()
+    await log.close()
+  }
+  await once(server.listen(0, '127.0.0.1'), 'listening').catch(async (error: unknown) => {
+    await close()
+    throw error
+  })
+  const linkWith = (secret: string): URL =>
+    new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}/?key=${secret}`)
+  const links = { link: linkWith(key), singleUseLink: linkWith(singleUseKey) }
+  return { ...links, close, [Symbol.asyncDispose]: close }
+}
+
+async function forward(
+  participant: Participant,
+  incoming: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const socketPath = await participant.locate()
+  const { cookie: _, ...given } = incoming.headers
+  const headers = { ...given, authorization: `Bearer ${participant.token}`, connection: 'close' }
+  const { method, url: path } = incoming
+  const outgoing = request({ socketPath, method, path, headers, agent: false })
+  outgoing.on('error', () => undefined)
+  response.once('close', () => outgoing.destroy())
+  const [answered] = (await once(incoming.pipe(outgoing), 'response')) as [IncomingMessage]
+  response.writeHead(answered.statusCode!, answered.headers).flushHeaders()
+  pipeline(answered, response, () => undefined)
+}
+
+function answer(response: ServerResponse, status: number, text: string): void {
+  response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`)
+}
+
+function isSame(given: string | undefined, secret: string | undefined): boolean {
+  if (given === undefined || secret === undefined) return false
+  const hashOf = (text: string): Buffer => createHash('sha256').update(text).digest()
+  return timingSafeEqual(hashOf(given), hashOf(secret))
+}

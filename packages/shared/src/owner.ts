@@ -1,0 +1,141 @@
+/** The process that has the log open, and serves it to the others. */
+import { once } from 'node:events'
+import { type Socket, createServer } from 'node:net'
+import { join } from 'node:path'
+import { type EventLog, GoetheError } from '@goethe/core'
+import type { SocketServer, SocketServerOptions } from '@goethe/server'
+import { type SharingLock, lockSharing, openLog } from '@goethe/store'
+import { inBackground } from './keep-alive.js'
+import { type SharedLogOptions, checkSharedOptions } from './options.js'
+import { type SocketPaths, newSocketName, publishSocket, socketNames } from './socket-files.js'
+import { warn } from './warn.js'
+import { ProvenTokens, removeIfAllowed } from './write-proofs.js'
+
+/** How long a closing owner waits for other processes to take their answers. */
+const answersMs = 2000
+
+/** How an HTTP/2 connection begins (RFC 9113, 3.4). */
+const preface = 'PRI'
+
+export class Owner {
+  readonly log: EventLog
+  readonly socketName = newSocketName()
+  readonly #lock: SharingLock
+  readonly #served: Omit<SocketServerOptions, 'admits'>
+  readonly #listener = createServer((socket) => this.#accept(socket)).unref()
+  /** Other processes keep a connection on which they send nothing. Its end tells them to take over. */
+  readonly #silent = new Set<Socket>()
+  readonly #speaking = new Set<Socket>()
+  #tokens: ProvenTokens | undefined
+  #server: Promise<SocketServer> | undefined
+  #closing: Promise<void> | undefined
+
+  private constructor(
+    log: EventLog,
+    lock: SharingLock,
+    served: Omit<SocketServerOptions, 'admits'>,
+  ) {
+    this.log = log
+    this.#lock = lock
+    this.#served = served
+  }
+
+  /**
+   * Resolves with undefined if another process that shares the log owns it, or is about to. Rejects as
+   * `openLog` does.
+   */
+  static async open(
+    directory: string,
+    paths: SocketPaths,
+    options: SharedLogOptions,
+  ): Promise<Owner | undefined> {
+    const { adoptsOptions: _, ...ofStore } = options
+    const lock = await lockSharing(directory, { create: options.create ?? true })
+    if (lock === undefined) return undefined
+    let owner: Owner | undefined
+    try {
+      const checked = checkSharedOptions(options)
+      const clock = inBackground(checked.clock)
+      const log = await openLog(directory, { ...ofStore, clock })
+      owner = new Owner(log, lock, { directory, clock, eventBytesMax: checked.eventBytesMax })
+      await owner.#listen(paths)
+      return owner
+    } catch (error) {
+      await owner?.close().catch(() => undefined)
+      lock.release()
+      throw error
+    }
+  }
+
+  /** Closes the log at once, and lets another process take over. Idempotent. */
+  close(): Promise<void> {
+    this.#closing ??= this.#close()
+    return this.#closing
+  }
+
+  async #listen(paths: SocketPaths): Promise<void> {
+    const { directory } = this.#served
+    try {
+      for (const stale of socketNames(directory)) removeIfAllowed(join(directory, stale))
+      this.#tokens = new ProvenTokens(directory)
+      // Without `exclusive`, the primary process of `node:cluster` would listen for its worker.
+      this.#listener.listen({ path: paths.pathOf(this.socketName), exclusive: true })
+      await once(this.#listener, 'listening')
+      publishSocket(directory, this.socketName)
+    } catch (cause) {
+      const message = `The log in ${directory} cannot be shared, because it gets no socket: ${(cause as Error).message}`
+      throw new GoetheError('GOETHE_INVALID_STORE', message, { cause })
+    }
+    // A connection that the system cannot accept is tried again by its client.
+    this.#listener.on('error', () => undefined)
+  }
+
+  #accept(socket: Socket): void {
+    socket.unref()
+    socket.on('error', () => undefined)
+    socket.once('close', () => this.#silent.delete(socket) || this.#speaking.delete(socket))
+    this.#silent.add(socket)
+    const onReadable = (): void => {
+      const first = socket.read(preface.length) as Buffer | null
+      if (first === null) return
+      socket.off('readable', onReadable)
+      socket.unshift(first)
+      this.#silent.delete(socket)
+      this.#speaking.add(socket)
+      this.#serve(socket, first.toString() === preface).catch((error: unknown) => {
+        socket.destroy()
+        const message = `Other processes cannot use the log in ${this.#served.directory}: ${(error as Error).message}`
+        warn(message)
+      })
+    }
+    socket.on('readable', onReadable)
+  }
+
+  async #serve(socket: Socket, isGrpc: boolean): Promise<void> {
+    // A process that is alone never loads the server.
+    const server = await (this.#server ??= this.#startServer())
+    if (this.#closing !== undefined || socket.destroyed) socket.destroy()
+    else if (isGrpc) server.acceptGrpc(socket)
+    else await server.acceptHttp(socket)
+  }
+
+  async #startServer(): Promise<SocketServer> {
+    const { serveSockets } = await import('@goethe/server')
+    const admits = (token: string): boolean => this.#tokens!.admits(token)
+    return serveSockets(this.log, { ...this.#served, admits })
+  }
+
+  async #close(): Promise<void> {
+    this.#listener.close()
+    removeIfAllowed(join(this.#served.directory, this.socketName))
+    for (const socket of this.#silent) socket.destroy()
+    const stopped = this.#server?.then((server) => server.stop(answersMs)).catch(() => undefined)
+    try {
+      await this.log.close()
+    } finally {
+      this.#lock.release()
+      await stopped
+      for (const socket of this.#speaking) socket.destroy()
+    }
+  }
+}

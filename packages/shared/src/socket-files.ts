@@ -1,0 +1,94 @@
+/**
+ * The socket of the owner. It is always in the directory of the log, so only those who may write there can
+ * put one in its place. Each owner has a new name, so a name never leads to a later owner. On Windows, an
+ * empty file of that name stands for a named pipe.
+ */
+import { randomBytes } from 'node:crypto'
+import {
+  chmodSync,
+  closeSync,
+  existsSync,
+  lchownSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { join } from 'node:path'
+
+const isWindows = process.platform === 'win32'
+
+/** macOS has 104 bytes for the path of a socket, and Linux 108. Node.js cuts off a longer one. */
+const pathBytesMax = 100
+
+export function newSocketName(): string {
+  return `goethe.${randomBytes(8).toString('hex')}.sock`
+}
+
+export function socketNames(directory: string): string[] {
+  return readdirSync(directory).filter((name) => /^goethe\.[0-9a-f]{16}\.sock$/.test(name))
+}
+
+/** Lets other processes find a socket that listens, and lets those connect who may write the directory. */
+export function publishSocket(directory: string, name: string): void {
+  const path = join(directory, name)
+  if (isWindows) return writeFileSync(path, '')
+  const { uid, gid, mode } = statSync(directory)
+  // Only root may give a file away. Other users may choose one of their groups.
+  const hasGroup = changeOwner(path, uid, gid) || changeOwner(path, -1, gid)
+  const ofGroup = hasGroup && (mode & 0o030) === 0o030 ? 0o060 : 0
+  const ofOthers = (mode & 0o003) === 0o003 ? 0o066 : 0
+  chmodSync(path, 0o600 | ofGroup | ofOthers)
+}
+
+function changeOwner(path: string, uid: number, gid: number): boolean {
+  try {
+    lchownSync(path, uid, gid)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Gives the sockets of a directory paths that are short enough. */
+export class SocketPaths {
+  readonly #directory: string
+  readonly #hasProc: boolean
+  #shortcut: { readonly path: string; remove(): void } | undefined
+
+  constructor(directory: string, hasProc = existsSync('/proc/self/fd')) {
+    this.#directory = directory
+    this.#hasProc = hasProc
+  }
+
+  /** The path is valid in this process until `close`. */
+  pathOf(name: string): string {
+    if (isWindows) return `\\\\.\\pipe\\${name}`
+    const path = join(this.#directory, name)
+    // grpc-js reads the path as a URI, which cannot have a line break.
+    if (Buffer.byteLength(path) <= pathBytesMax && /^.+$/.test(path)) return path
+    this.#shortcut ??= this.#hasProc ? this.#descriptor() : this.#link()
+    return join(this.#shortcut.path, name)
+  }
+
+  close(): void {
+    this.#shortcut?.remove()
+    this.#shortcut = undefined
+  }
+
+  #descriptor(): { path: string; remove(): void } {
+    const file = openSync(this.#directory, 'r')
+    return { path: `/proc/self/fd/${file}`, remove: () => closeSync(file) }
+  }
+
+  #link(): { path: string; remove(): void } {
+    // The folder is new and private, so no other user can replace the link. TMPDIR may be too long.
+    const folder = mkdtempSync('/tmp/goethe-')
+    const path = join(folder, 'log')
+    symlinkSync(this.#directory, path)
+    return { path, remove: () => rmSync(folder, { recursive: true, force: true }) }
+  }
+}

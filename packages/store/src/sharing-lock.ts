@@ -1,0 +1,37 @@
+/**
+ * The lock by which processes that share a log choose its owner. The owner takes it before it opens the
+ * log. So a process that gets this lock but finds the log open knows that the holder does not share.
+ */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { GoetheError } from '@goethe/core'
+import { lockDirectory } from '@goethe/directory-lock'
+import { prepareDirectory } from './open-log.js'
+
+const fileName = 'goethe.shared'
+
+export interface SharingLock {
+  release(): void
+}
+
+/** True if a process has ever shared the log in this directory. */
+export function isShared(directory: string): boolean {
+  return existsSync(join(directory, fileName))
+}
+
+/**
+ * Resolves with undefined if another holder has the lock. Rejects with GOETHE_INVALID_STORE as `openLog`
+ * does, and then leaves no file in the directory.
+ */
+export async function lockSharing(
+  directory: string,
+  { create }: { create: boolean },
+): Promise<SharingLock | undefined> {
+  if (!isShared(directory)) await prepareDirectory(directory, create)
+  try {
+    return lockDirectory(directory, fileName).lock
+  } catch (cause) {
+    const message = `The log in ${directory} could not be opened: ${(cause as Error).message}`
+    throw new GoetheError('GOETHE_INVALID_STORE', message, { cause })
+  }
+}
