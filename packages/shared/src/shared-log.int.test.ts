@@ -3,6 +3,7 @@ import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { connect } from '@goethe/client'
 import { ArgumentError, type EventLogApi } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
 import { SegmentLevel, lockSharing, openLog } from '@goethe/store'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { SharedDirectory } from '../tests-support/shared-directory.js'
@@ -87,6 +88,29 @@ describe('when the owner closes its log', () => {
       expect((await consumer.next()).value.event.text()).toBe('Egmont')
       await cursor.commit({ id: lastId, sequence: 2 })
     }
+  })
+
+  it('the next owner appends what was scheduled', async () => {
+    await using directory = await SharedDirectory.create()
+    const clock = manualClock()
+    const [first, second] = [await directory.open({ clock }), await directory.open({ clock })]
+    await first.schedule('orders', 'Faust', { key: 'kept', delayMs: 1000 })
+    await second.schedule('orders', 'Egmont', { key: 'dropped', delayMs: 1000 })
+    await second.unschedule('orders', 'dropped')
+    await first.close()
+    const handled: string[] = []
+    const consumer = second.consumer('orders', 'billing')
+    const running = consumer.run((event) => handled.push(event.text()))
+    await consumer.idle()
+    expect(handled).toEqual([])
+    clock.advance(1000)
+    await second
+      .read(['orders', 'books'], { follow: true, limit: 1 })
+      [Symbol.asyncIterator]()
+      .next()
+    await consumer.idle()
+    expect(handled).toEqual(['Faust'])
+    await Promise.all([consumer.close(), running])
   })
 
   it('a client that closes at the same time still stores its appends', async () => {

@@ -7,7 +7,7 @@ export function filesIn(directory: string): [path: string, bytes: Buffer][] {
     const path = join(directory, entry.name)
     if (entry.isDirectory()) return filesIn(path)
     // Closing a locked file would release the lock.
-    if (/lock/i.test(entry.name)) return []
+    if (/lock/i.test(entry.name) || entry.isSocket()) return []
     return unlessGone<[string, Buffer]>(() => [[path, readFileSync(path)]])
   })
 }

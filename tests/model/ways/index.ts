@@ -2,6 +2,7 @@ import { FollowerWay } from './follower.js'
 import { MemoryWay } from './memory.js'
 import { SegmentsWay } from './segments.js'
 import { ServedWay } from './served.js'
+import { SharedWay } from './shared.js'
 import type { Way, WayOptions } from './way.js'
 
 export const ways = {
@@ -10,11 +11,12 @@ export const ways = {
   grpc: (options) => new ServedWay('grpc', options),
   http: (options) => new ServedWay('http', options),
   follower: (options) => new FollowerWay(options),
+  shared: (options) => new SharedWay(options),
 } satisfies Record<string, (options: WayOptions) => Way>
 
 export type WayName = keyof typeof ways
 
-/** Of fifty seeds, one takes each of the slow ways. */
+/** Of fifty seeds, one takes each of the slow ways. Only `--way` chooses 'shared'. */
 export function wayOf(seed: number): WayName {
   return (Object.keys(ways) as WayName[])[(seed % 50) / 10] ?? 'memory'
 }
