@@ -22,7 +22,8 @@ describe.each(['owner', 'client'] as const)('a shared log as the %s', (role) => 
     open: async (options) => openIn(await SharedDirectory.create(), options),
   })
   const sample = collected.tests.filter((_, at) => at % oneOf === 0)
-  it.each(sample.map(({ title, run }) => [title, run] as const))('%s', (_title, run) => run())
+  // oxlint-disable-next-line vitest/expect-expect, vitest/valid-title -- the suite has both
+  for (const { title, run } of sample) it(title, run)
 
   async function openIn(directory: SharedDirectory, options: OpenOptions): Promise<OpenedLog> {
     const owner = await directory.open(options)

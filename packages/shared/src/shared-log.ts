@@ -17,7 +17,14 @@ export interface SharedLog extends EventLogApi {
 }
 
 /** Methods of an embedded log that are not part of `EventLogApi`, or that the class below has itself. */
-const notForwarded = new Set(['constructor', 'close', 'confirm', 'enforceRetention', 'status'])
+const notForwarded = new Set([
+  'constructor',
+  'appendDue',
+  'close',
+  'confirm',
+  'enforceRetention',
+  'status',
+])
 
 // oxlint-disable-next-line typescript/no-unsafe-declaration-merging -- the static block defines them
 export interface ForwardingLog extends Omit<EventLogApi, 'close' | typeof Symbol.asyncDispose> {}
