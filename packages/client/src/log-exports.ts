@@ -1,5 +1,5 @@
-/** Errors, functions and types that programs use with a client, so that one import is enough. */
-export { ArgumentError, GoetheError, LogEvent, decide, isGoetheError } from '@goethe/core'
+/** Errors and types that programs use with a client, so that one import is enough. */
+export { ArgumentError, GoetheError, LogEvent, isGoetheError } from '@goethe/core'
 export type {
   AbortSignalLike,
   AppendAllOptions,
@@ -15,9 +15,6 @@ export type {
   CursorOptions,
   CursorPosition,
   CursorReadOptions,
-  DecideOptions,
-  DecideResult,
-  Decision,
   Delivery,
   Durability,
   EventLogApi,
