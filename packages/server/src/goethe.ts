@@ -293,7 +293,7 @@ async function startStore(
   store = await (config.cluster.mode === 'none'
     ? ServedStore.open({
         ...shared,
-        open: openLog ?? (() => openConfigured(config, clock, logger)),
+        open: openLog ?? (() => openConfigured(config, clock, logger, guard)),
       })
     : openClustered(config, clock, { ...shared, admission }))
   const opened = store
@@ -305,10 +305,15 @@ async function startStore(
   return { store, guard }
 }
 
-async function openConfigured(config: Config, clock: Clock, logger: Logger): Promise<EventLog> {
+async function openConfigured(
+  config: Config,
+  clock: Clock,
+  logger: Logger,
+  guard: DiskGuard,
+): Promise<EventLog> {
   const { data, durability } = config
   const log = await openStore(data, {
-    ...logOptionsOf(config, clock),
+    ...logOptionsOf(config, clock, guard),
     durability,
     reserveBytes: config.disk.reserveBytes,
   })
@@ -339,18 +344,20 @@ async function openClustered(
     retryDelayMs: electionRetryMs,
     forward: config.cluster.forward,
     fewestInSync: fewestInSync(config.cluster),
-    logOptions: logOptionsOf(config, clock),
+    logOptions: logOptionsOf(config, clock, guard),
     open: (listener, features) => openMember({ config, clock, logger, listener, features, guard }),
   })
 }
 
-function logOptionsOf(config: Config, clock: Clock): EventLogOptions {
+function logOptionsOf(config: Config, clock: Clock, guard: DiskGuard): EventLogOptions {
   const { index, eventBytesMax, queueBytesMax, trustClock } = config
   return {
     index,
     eventBytesMax,
     queueBytesMax,
     trustClock,
+    // Due events are appends, so they must leave the reserve of the disk alone.
+    holdScheduled: config.holdScheduled === true || (() => guard.reason !== undefined),
     clock,
     keepFormat: keepFormatOf(config),
   }

@@ -7,7 +7,7 @@ import {
   StaticDiscovery,
   memberDatabaseIn,
 } from '@goethe/cluster'
-import { GoetheError, type KeepFormat, systemClock } from '@goethe/core'
+import { type Clock, GoetheError, type KeepFormat, systemClock } from '@goethe/core'
 import { expect, vi } from 'vitest'
 import { freePorts } from '../../cluster/tests-support/free-ports.js'
 import { ClusteredStore, type ClusteredStoreOptions } from '../src/cluster/clustered-store.js'
@@ -25,6 +25,8 @@ interface ClusteredStoresOptions {
   readonly namedLeader?: string
   /** Holds the format of the members' files. */
   readonly keep?: KeepFormat
+  /** Default: each member has the clock of the machine. */
+  readonly clockOf?: (name: string) => Clock
 }
 
 // `tickMsMax` keeps members from suspecting each other when the process was paused, because all of
@@ -72,8 +74,9 @@ export class ClusteredStores implements AsyncDisposable {
     name: string,
     port: number,
     peers: string[],
-    { forward = true, bytesMax = Infinity, namedLeader, keep }: ClusteredStoresOptions,
+    { forward = true, bytesMax = Infinity, namedLeader, keep, clockOf }: ClusteredStoresOptions,
   ): Promise<void> {
+    const clock = clockOf?.(name) ?? systemClock()
     const open = async (listener: ReplicaListener): Promise<ClusterMember> => {
       const member = await ClusterMember.open({
         directory: this.directoryOf(name),
@@ -92,6 +95,7 @@ export class ClusteredStores implements AsyncDisposable {
         discovery: new StaticDiscovery(peers),
         listener,
         times,
+        clock,
         shortOfRoom: () => (this.full.has(name) ? 'its disk has 1 MiB free' : undefined),
         onProblem: () => undefined,
       })
@@ -100,7 +104,7 @@ export class ClusteredStores implements AsyncDisposable {
     }
     const store = await ClusteredStore.open({
       open,
-      logOptions: {},
+      logOptions: { clock },
       guard: this.#guardOf(name),
       admission: {
         bytes: (count) => {
@@ -111,7 +115,7 @@ export class ClusteredStores implements AsyncDisposable {
       },
       forward,
       logger: silent,
-      clock: systemClock(),
+      clock,
       retryDelayMs: 100,
     })
     this.stores.set(name, store)

@@ -19,6 +19,7 @@ import type { AppliedStore } from '../applied-store.js'
 import type { ClusterMember } from '../cluster-member.js'
 import type { ReplicaListener } from '../member/replica-listener.js'
 import { ReplicatedLevel, type Replication } from '../replicated-level.js'
+import { AgreedClock } from './agreed-clock.js'
 import { checkCopy } from './check-copy.js'
 import { whyKeepFormat } from './common-format.js'
 import { MajorityClock } from './majority-clock.js'
@@ -297,6 +298,10 @@ export class MemberLog {
       const log = await EventLog.open(level, {
         ...logOptions,
         retentionNow: () => time.now(),
+        scheduleClock: new AgreedClock(clock, () => {
+          const { members, replica } = member.status
+          return { members: members.members, inSyncCount: replica.inSync.length }
+        }),
         keepFormat: (feature) => {
           const { members, replica } = member.status
           return whyKeepFormat(members.members, feature, replica.inSync)

@@ -16,6 +16,8 @@ interface Case {
   needs: readonly Need[]
 }
 
+const due = { key: 'k', delayMs: 1 }
+
 /**
  * Every method with the rights that it requires. The test of the names fails if a method of
  * ServedLog is missing here.
@@ -65,6 +67,47 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
         ['read', '**'],
       ],
     },
+  ],
+  schedule: (a, b) => [
+    { call: (log) => log.schedule(a, payload, due), needs: [['append', a]] },
+    {
+      call: (log) => log.schedule(a, payload, { ...due, unless: {} }),
+      needs: [
+        ['append', a],
+        ['read', a],
+      ],
+    },
+    {
+      call: (log) => log.schedule(a, payload, { ...due, unless: { in: [b] } }),
+      needs: [
+        ['append', a],
+        ['read', b],
+      ],
+    },
+    {
+      call: (log) =>
+        log.append(a, payload, { schedule: [{ ...due, topic: b, event: payload, unless: {} }] }),
+      needs: [
+        ['append', a],
+        ['append', b],
+        ['read', b],
+      ],
+    },
+  ],
+  unschedule: (a, b) => [
+    { call: (log) => log.unschedule(a, 'k'), needs: [['append', a]] },
+    {
+      call: (log) =>
+        log.appendAll([{ topic: a, payloads: [], unschedule: [{ topic: b, key: 'k' }] }]),
+      needs: [
+        ['append', a],
+        ['append', b],
+      ],
+    },
+  ],
+  scheduled: (a) => [
+    { call: (log) => log.scheduled(a), needs: [['read', a]] },
+    { call: (log) => log.scheduled({ prefix: a }), needs: [['read', `${a}**`]] },
   ],
   read: (a) => [
     { call: (log) => log.read(a), needs: [['read', a]] },

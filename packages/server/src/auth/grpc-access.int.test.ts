@@ -72,6 +72,9 @@ const questions: Record<string, ReturnType<typeof needs>> = {
       follow: true,
     }),
   ]),
+  listScheduled: needs('read', (topic) => [
+    create(m.ListScheduledRequestSchema, { topics: selectorToMessage(topic) }),
+  ]),
   seek: needs('read', (topic) => [create(m.SeekRequestSchema, { topic, position: start })]),
   openCursor: needs('consume', (topic) => [
     create(m.OpenCursorRequestSchema, { topic, consumer: 'reader' }),

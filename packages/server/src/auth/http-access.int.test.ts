@@ -74,6 +74,13 @@ const routes: Record<string, ReturnType<typeof needs>> = {
       },
     ],
   ]),
+  'GET /v1/scheduled': needs('read', (topic) => [['GET', `/v1/scheduled?topic=${topic}`]]),
+  'PUT /v1/topics/{topic}/scheduled/{key}': needs('append', (topic) => [
+    ['PUT', `/v1/topics/${topic}/scheduled/k`, { event: events[0], at: '2400-01-01' }],
+  ]),
+  'DELETE /v1/topics/{topic}/scheduled/{key}': needs('append', (topic) => [
+    ['DELETE', `/v1/topics/${topic}/scheduled/k`],
+  ]),
   'GET /v1/topics/{topic}': needs('read', (topic) => [['GET', `/v1/topics/${topic}`]]),
   'DELETE /v1/topics/{topic}': needs('admin', (topic) => [['DELETE', `/v1/topics/${topic}`]]),
   'GET /v1/topics/{topic}/histogram': needs('read', (topic) => [

@@ -111,6 +111,12 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
     'Retention by age trusts the system clock at once when it jumps ahead by more than a minute. If off, it does so only after a day, because a wrong clock would remove new events.',
   ],
   [
+    'holdScheduled',
+    { type: 'switch' },
+    false,
+    'Leaves scheduled events waiting although they are due. For a standby into which you restore incremental backups.',
+  ],
+  [
     'format.hold',
     { type: 'switch' },
     false,

@@ -9,6 +9,7 @@ export interface Config {
   eventBytesMax: number
   queueBytesMax: number
   trustClock: boolean
+  holdScheduled?: boolean
   format?: { hold: boolean; allow: readonly LogFeature[] }
   grpc: { host: string; port: number }
   http: {
