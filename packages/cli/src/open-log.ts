@@ -81,7 +81,8 @@ export async function openDirectory(
   let isPlain = false
   const keepFormat = keepPlain(() => isPlain)
   try {
-    const log = await openStore(directory, { create, upgrade, keepFormat })
+    // A command must not append due events to a copy that further backups will follow.
+    const log = await openStore(directory, { create, upgrade, keepFormat, holdScheduled: true })
     isPlain = log.status().features?.includes('segments') === false
     return log
   } catch (cause) {

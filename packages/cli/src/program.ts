@@ -18,6 +18,7 @@ import { readCommand } from './commands/read.js'
 import { repairCommand } from './commands/repair.js'
 import { restoreCommand } from './commands/restore.js'
 import { retentionCommand } from './commands/retention.js'
+import { scheduledCommand } from './commands/scheduled.js'
 import { seekCommand } from './commands/seek.js'
 import { serveCommand } from './commands/serve.js'
 import { tokenCommand } from './commands/token.js'
@@ -71,6 +72,7 @@ and --json override this. NO_COLOR turns colours off.`,
       readCommand(shell),
       consumeCommand(shell),
       deadLettersCommand(shell),
+      scheduledCommand(shell),
     ],
     'Inspect:': [
       topicsCommand(shell),

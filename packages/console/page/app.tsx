@@ -5,6 +5,7 @@ import { ConsumerList } from './consumers/consumer-list.js'
 import { Empty, Problem } from './parts/notice.js'
 import { linkTo, route } from './parts/route.js'
 import { chooseZone, zone, zones } from './parts/time.js'
+import { WaitingList } from './scheduled/waiting-list.js'
 import { type Caller, caller } from './server/rights.js'
 import { call } from './server/request.js'
 import { token } from './server/token.js'
@@ -18,6 +19,7 @@ const places = [
   { name: 'topics', title: 'Topics' },
   { name: 'events', title: 'All events' },
   { name: 'consumers', title: 'Consumers' },
+  { name: 'scheduled', title: 'Scheduled' },
   { name: 'cluster', title: 'Cluster' },
 ] as const
 
@@ -77,6 +79,8 @@ function Place(): JSX.Element {
       )
     case 'consumers':
       return <ConsumerList />
+    case 'scheduled':
+      return <WaitingList />
     case 'cluster':
       return <ClusterPage />
     default:

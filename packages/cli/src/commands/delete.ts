@@ -1,4 +1,4 @@
-import type { CursorApi, EventLogApi } from '@goethe/core'
+import { type CursorApi, type EventLogApi, isGoetheError } from '@goethe/core'
 import type { Command } from 'commander'
 import { confirm } from '../confirm.js'
 import { exitCode } from '../output/exit-code.js'
@@ -65,7 +65,11 @@ async function deleteTopic(
   options: Options,
 ): Promise<void> {
   const name = escapeControls(topic)
-  const description = await ifAllowed(log.describe(topic))
+  const description = await ifAllowed(log.describe(topic)).catch(async (error: unknown) => {
+    const isMissing = isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')
+    if (isMissing && (await hasWaitingEvents(log, topic))) return undefined
+    throw error
+  })
   const events = description === undefined ? 'all its events' : plural(description.count, 'event')
   await shell.notes.line(
     description?.first === undefined
@@ -73,9 +77,16 @@ async function deleteTopic(
       : `This removes ${name} with ${events}, from ${formatTime(description.first.time)} to ` +
           `${formatTime(description.last.time)}, its consumers and settings.`,
   )
+  if (await hasWaitingEvents(log, topic))
+    await shell.notes.line('It also removes the waiting events of the topic.')
   await confirm(shell, `Remove ${name} with ${events} for good?`, options)
   await log.deleteTopic(topic)
   await awaitErasure(shell, log, options)
+}
+
+/** Only for the announcement, so no right to read, damage and an earlier server do not stop the deletion. */
+async function hasWaitingEvents(log: EventLogApi, topic: string): Promise<boolean> {
+  return (await log.scheduled(topic, { limit: 1 }).catch(() => [])).length > 0
 }
 
 async function deleteConsumer(shell: Shell, cursor: CursorApi, options: Options): Promise<void> {

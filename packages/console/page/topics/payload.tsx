@@ -6,7 +6,10 @@ import { indented } from './json-text.js'
 const previewLength = 300
 
 /** The beginning of a payload, on one line. */
-export function previewOf({ payload, payloadBase64 = '' }: StoredEvent): string {
+export function previewOf({
+  payload,
+  payloadBase64 = '',
+}: Pick<StoredEvent, 'payload' | 'payloadBase64'>): string {
   if (payload === undefined) return hexOf(bytesOf(payloadBase64).subarray(0, 32))
   return payload.slice(0, previewLength)
 }

@@ -1,0 +1,112 @@
+import type { EventLogApi, WaitingEvent } from '@goethe/core'
+import type { Command } from 'commander'
+import { parseCount } from '../arguments/quantity.js'
+import { formatTime } from '../arguments/time.js'
+import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { withLog } from '../open-log.js'
+import { exitCode } from '../output/exit-code.js'
+import { Failure } from '../output/failure.js'
+import { withManual } from '../output/manual.js'
+import { escapeControls, showPayload } from '../output/payload.js'
+import { tableLines } from '../output/table.js'
+import type { Shell } from '../shell.js'
+
+interface Options extends LogCommandOptions {
+  key?: string
+  limit?: number
+  remove?: true
+}
+
+/** The rows of a table without --limit. A table is in memory as a whole, and a log may have millions. */
+const rowsDefault = 100
+const pageMax = 1000
+const previewLength = 60
+
+export function scheduledCommand(shell: Shell): Command {
+  const command = logCommand(
+    'scheduled',
+    'List the events that wait for their time, or remove one.',
+  )
+    .argument('[topic]', 'list only the events of this topic')
+    .option('-k, --key <key>', 'only the event with this key; needs a topic')
+    .option(
+      '-n, --limit <number>',
+      `at most this many; default for a table: ${rowsDefault}`,
+      parseCount,
+    )
+    .option('--remove', 'remove the event with --key, so that the log never appends it')
+    .action(async (topic: string | undefined, options: Options) => {
+      const { key, remove } = options
+      if ((remove && key === undefined) || (key !== undefined && topic === undefined)) {
+        const message = key === undefined ? '--remove needs --key' : '--key needs a topic'
+        throw new Failure(message, { exitCode: exitCode.wrongUsage })
+      }
+      await withLog(shell, options, { create: false }, async (log) => {
+        if (!remove) return list(shell, log, topic ?? '*', options)
+        await log.unschedule(topic!, key!)
+        if (isJson(options, shell.output)) return shell.output.json({ topic, key, waiting: false })
+        await shell.output.line(`no event waits as ${escapeControls(key!)} now`)
+      })
+    })
+  return withManual(command, {
+    details: [
+      `Programs schedule events, and the log appends each when it is due. The list starts with the next
+one. UNLESS says whether the event has a condition, which --json prints. Only a server or an
+application appends due events: those of a directory wait while nothing else has it open.`,
+    ],
+    examples: [
+      ['goethe scheduled', 'list the next events of all topics'],
+      ['goethe scheduled orders --key expire-17 --remove', 'remove one event'],
+    ],
+  })
+}
+
+async function list(
+  shell: Shell,
+  log: EventLogApi,
+  topics: string,
+  options: Options,
+): Promise<void> {
+  const { output, notes } = shell
+  if (isJson(options, output)) {
+    for await (const event of waiting(log, topics, options)) await output.json(event.toJSON())
+    return
+  }
+  const { key, limit = rowsDefault } = options
+  const events: WaitingEvent[] = []
+  for await (const event of waiting(log, topics, { key, limit: limit + 1 })) events.push(event)
+  if (events.length === 0) return notes.line('no waiting events')
+  await output.lines(tableLines(events.slice(0, limit), columns, output.colors))
+  if (events.length > limit) await notes.line('More events wait; --limit or --json lists them')
+}
+
+async function* waiting(
+  log: EventLogApi,
+  topics: string,
+  { key, limit = Infinity }: { key?: string | undefined; limit?: number },
+): AsyncGenerator<WaitingEvent> {
+  let after: string | undefined
+  for (let left = limit; left > 0;) {
+    const page = await log.scheduled(topics, { key, after, limit: Math.min(left, pageMax) })
+    if (page.length === 0) return
+    yield* page
+    left -= page.length
+    after = page.at(-1)!.position
+  }
+}
+
+function previewOf({ payload }: WaitingEvent): string {
+  const characters = Array.from(showPayload(payload))
+  return (
+    characters.slice(0, previewLength).join('') + (characters.length > previewLength ? '…' : '')
+  )
+}
+
+const columns = [
+  { title: 'DUE', cell: ({ at }: WaitingEvent) => formatTime(at) },
+  { title: 'TOPIC', cell: ({ topic }: WaitingEvent) => escapeControls(topic) },
+  { title: 'KEY', cell: ({ key }: WaitingEvent) => escapeControls(key) },
+  { title: 'TYPE', cell: ({ type = '' }: WaitingEvent) => escapeControls(type) },
+  { title: 'UNLESS', cell: ({ unless }: WaitingEvent) => (unless === undefined ? 'no' : 'yes') },
+  { title: 'PAYLOAD', cell: previewOf },
+]

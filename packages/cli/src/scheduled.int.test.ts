@@ -1,0 +1,38 @@
+import { join } from 'node:path'
+import { openStore } from '@goethe/server/store'
+import { beforeEach, expect, test } from 'vitest'
+import { jsonLines, runGoethe } from '../tests-support/run-goethe.js'
+import { temporaryFolder } from '../tests-support/temporary-folder.js'
+
+let data: string
+
+beforeEach(async () => {
+  const { folder, remove } = await temporaryFolder()
+  data = join(folder, 'log')
+  await using log = await openStore(data, { holdScheduled: true })
+  const expired = { type: 'Expired', data: { order: 17 } }
+  await log.schedule('orders', expired, { key: 'expire', at: new Date('2400-01-01'), unless: {} })
+  await log.schedule('mails', 'late', { key: 'overdue', at: new Date(0) })
+  return remove
+})
+
+const goethe = (...args: string[]) => runGoethe([...args, '--data', data])
+const keys = async (...args: string[]) =>
+  jsonLines((await goethe('scheduled', ...args, '--json')).stdout).map(({ key }) => key)
+
+test('lists the waiting events, and leaves an overdue one in its directory', async () => {
+  const { stdout, stderr } = await goethe('scheduled', '--text', '--limit', '1')
+  expect(stdout).toMatch(/^DUE +TOPIC +KEY +TYPE +UNLESS +PAYLOAD\n.* mails +overdue +no +late\n$/)
+  expect(stderr).toContain('More events wait')
+  expect([await keys(), await keys('orders')]).toEqual([['overdue', 'expire'], ['expire']])
+})
+
+test('removes one event, or all with their topic', async () => {
+  expect(await goethe('scheduled', 'orders', '--remove')).toMatchObject({ code: 2 })
+  expect(await goethe('scheduled', 'orders', '--key', 'expire', '--remove')).toMatchObject({
+    code: 0,
+  })
+  expect(await keys()).toEqual(['overdue'])
+  expect((await goethe('delete', 'mails', '--yes')).stderr).toContain('the waiting events')
+  expect(await keys()).toEqual([])
+})

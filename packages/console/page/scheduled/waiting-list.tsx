@@ -1,0 +1,143 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { Dialog } from '../parts/dialog.js'
+import { Empty, Problem } from '../parts/notice.js'
+import { changeQuery, linkTo, route } from '../parts/route.js'
+import { agoText, timeText, zone } from '../parts/time.js'
+import { useAnswer } from '../parts/use-answer.js'
+import { pathOf } from '../server/path.js'
+import { call } from '../server/request.js'
+import { may } from '../server/rights.js'
+import { previewOf } from '../topics/payload.js'
+import { type Waiting, conditionText } from './waiting.js'
+
+const pageSize = 50
+const refreshMs = 2000
+
+/** The events that wait for their time, the next one first. */
+export function WaitingList(): JSX.Element {
+  zone.use()
+  const { topic, after } = route.use().query
+  const isAllowed = topic !== undefined || may('read', '*')
+  const { result, problem, reload } = useAnswer<{ events: Waiting[] }>(
+    isAllowed ? pathOf(['v1', 'scheduled'], { topic, after, limit: pageSize }) : undefined,
+    { everyMs: refreshMs },
+  )
+  const events = result?.events ?? []
+  const [removing, setRemoving] = useState<Waiting>()
+  return (
+    <main>
+      <header class="title">
+        <h1>Scheduled</h1>
+        <input
+          type="search"
+          aria-label="Topic"
+          placeholder="Name of a topic"
+          key={topic}
+          defaultValue={topic ?? ''}
+          onChange={(event) => {
+            changeQuery({ topic: event.currentTarget.value, after: undefined })
+          }}
+        />
+      </header>
+      <Problem text={problem} />
+      {!isAllowed && <Empty>Enter the name of a topic that you may read.</Empty>}
+      {result !== undefined && events.length === 0 && (
+        <Empty>{after === undefined ? 'No event waits.' : 'No later event waits.'}</Empty>
+      )}
+      {events.length > 0 && <WaitingTable events={events} onRemove={setRemoving} />}
+      <p class="actions">
+        {after !== undefined && <a href={linkTo(['scheduled'], { topic })}>Next events</a>}
+        {events.length > 0 && (events.length === pageSize || isLarge(events)) && (
+          <a href={linkTo(['scheduled'], { topic, after: events.at(-1)!.position })}>
+            Later events
+          </a>
+        )}
+      </p>
+      {removing && (
+        <Dialog
+          title="Remove the waiting event?"
+          action="Remove"
+          onAction={async () => {
+            const parts = ['v1', 'topics', removing.topic, 'scheduled', removing.key]
+            await call(pathOf(parts), { method: 'DELETE' })
+            reload()
+          }}
+          onClose={() => {
+            setRemoving(undefined)
+          }}
+        >
+          <p>
+            The log will not append <b>{removing.key}</b> to <b>{removing.topic}</b>.
+          </p>
+        </Dialog>
+      )}
+    </main>
+  )
+}
+
+/** The server ends a page of large events early. */
+function isLarge(events: readonly Waiting[]): boolean {
+  return JSON.stringify(events).length > 500_000
+}
+
+interface TableProps {
+  readonly events: readonly Waiting[]
+  readonly onRemove: (event: Waiting) => void
+}
+
+function WaitingTable({ events, onRemove }: TableProps): JSX.Element {
+  return (
+    <table>
+      <caption class="hidden">Waiting events</caption>
+      <thead>
+        <tr>
+          <th scope="col">Due</th>
+          <th scope="col">Topic</th>
+          <th scope="col">Key</th>
+          <th scope="col">Type and tags</th>
+          <th scope="col">Unless</th>
+          <th scope="col">Payload</th>
+          <th scope="col">
+            <span class="hidden">Actions</span>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {events.map((event) => (
+          <tr key={event.position}>
+            <td class="time">
+              {timeText(event.at)}
+              <br />
+              {agoText(event.at)}
+            </td>
+            <td class="name">
+              <a href={linkTo(['scheduled'], { topic: event.topic })}>{event.topic}</a>
+            </td>
+            <td class="name">{event.key}</td>
+            <td class="labels">
+              {event.type !== undefined && <b>{event.type}</b>}
+              {event.tags?.map((tag) => (
+                <span key={tag}>{tag}</span>
+              ))}
+            </td>
+            <td class="name">{conditionText(event)}</td>
+            <td class="preview">{previewOf(event)}</td>
+            <td>
+              {may('append', event.topic) && (
+                <button
+                  type="button"
+                  onClick={() => {
+                    onRemove(event)
+                  }}
+                >
+                  Remove
+                </button>
+              )}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
