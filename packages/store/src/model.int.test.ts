@@ -1,6 +1,7 @@
-import { cp, readdir, stat } from 'node:fs/promises'
+import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { copyAtOnce } from '../../core/tests-support/copy-at-once.js'
 import type { Random } from '../../core/tests-support/random.js'
 import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
@@ -85,7 +86,7 @@ it(
           await check()
           // All writes are in the files of the system, but the store was not closed.
           const copy = `${path}.`
-          await copyOnceQuiet(path, copy)
+          await copyAtOnce(path, copy)
           await level.close()
           path = copy
           level = await open(path)
@@ -100,16 +101,3 @@ it(
     })
   },
 )
-
-/** Copies the files, and again if the store has removed one meanwhile. */
-async function copyOnceQuiet(from: string, to: string): Promise<void> {
-  const names = async () => (await readdir(from, { recursive: true })).join()
-  for (;;) {
-    const before = await names()
-    const copied = await cp(from, to, { recursive: true }).then(
-      () => true,
-      () => false,
-    )
-    if (copied && before === (await names())) return
-  }
-}

@@ -1,8 +1,9 @@
 /** Copies the files of an open store as a loss of power would leave them, and opens the copy. */
-import { cp, readFile, readdir, rm, stat, truncate, writeFile } from 'node:fs/promises'
+import { readFile, readdir, rm, stat, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EventLog } from '@goethe/core'
 import { describe, expect, it } from 'vitest'
+import { copyAtOnce } from '../../core/tests-support/copy-at-once.js'
 import { problemsOf } from '../../core/tests-support/problems.js'
 import type { Random } from '../../core/tests-support/random.js'
 import { assertForSeeds, randomTimeout } from '../../core/tests-support/seeds.js'
@@ -30,28 +31,6 @@ async function stored(log: EventLog): Promise<Acknowledged> {
   const found = none()
   for await (const event of log.read('*')) found.get(event.topic)!.push(event.text())
   return found
-}
-
-/** Copies a folder as it was at one moment: again, if a file has changed meanwhile. */
-async function copyAtOnce(from: string, to: string): Promise<void> {
-  const look = async (): Promise<string> => {
-    const names = await readdir(from, { recursive: true })
-    const states = names.map(async (name) => {
-      const { size, mtimeMs } = await stat(join(from, name))
-      return `${name} ${size} ${mtimeMs}`
-    })
-    return (await Promise.all(states)).join()
-  }
-  for (;;) {
-    await rm(to, { recursive: true, force: true })
-    try {
-      const before = await look()
-      await cp(from, to, { recursive: true })
-      if ((await look()) === before) return
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
-    }
-  }
 }
 
 /** LevelDB never syncs its log, so any part of it may be left. */

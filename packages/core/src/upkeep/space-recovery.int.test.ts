@@ -1,8 +1,9 @@
 import { randomFillSync } from 'node:crypto'
-import { cpSync, readFileSync, readdirSync, statSync } from 'node:fs'
+import { readFileSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { beforeEach, expect, it } from 'vitest'
+import { copyAtOnce } from '../../tests-support/copy-at-once.js'
 import { type TempFolder, tempFolder } from '../../tests-support/temp-folder.js'
 import { EventLog } from '../index.js'
 import { type ManualClock, manualClock } from '../testing.js'
@@ -106,7 +107,7 @@ it('what was removed before a crash is found a minute after the log is opened', 
   await log.trim('trimmed', { before: 190 })
   await log.deleteTopic('deleted')
   const copy = join(folder.path, 'copy')
-  cpSync(directory, copy, { recursive: true })
+  await copyAtOnce(directory, copy)
   await log.close()
   const again = await open(copy)
   expect(sizeOf(copy)).toBeGreaterThan(24)

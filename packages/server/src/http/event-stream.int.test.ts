@@ -130,15 +130,8 @@ test('a quiet stream has heartbeats', async () => {
   await using quiet = await startTestServer({ clock, flags: { keepaliveTimeMs: '30s' } })
   await using source = await TestEventSource.open(`${quiet.url}/v1/topics/a/events`)
   await source.next()
-  const heartbeat = source.next()
-  for (let waiting = true; waiting;) {
-    clock.advance(30_000)
-    waiting = await Promise.race([
-      heartbeat.then(() => false),
-      new Promise<boolean>((resolve) => setImmediate(resolve, true)),
-    ])
-  }
-  expect((await heartbeat)?.comment).toBe('heartbeat')
+  clock.advance(30_000)
+  expect((await source.next())?.comment).toBe('heartbeat')
 })
 
 test('one more reader than limits.tailsPerTopic is refused with a retry delay', async () => {
