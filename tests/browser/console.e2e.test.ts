@@ -114,12 +114,15 @@ describe.skipIf(!hasChromium)('the console', () => {
     await open('topics/live')
     await button('Live').click()
     await page.getByText('Waiting for the next event').waitFor()
-    await expect
-      .poll(async () => {
-        await log.append('live', 'first')
-        return page.locator('.events .preview').first().textContent({ timeout: 1000 })
-      })
-      .toBe('first')
+    // The page gets only the events that are appended after it has connected.
+    let count = 0
+    const newest = async () => (await page.locator('.events .preview').allTextContents())[0]
+    const appendAndLook = async () => {
+      await log.append('live', `event ${++count}`)
+      return newest()
+    }
+    await expect.poll(appendAndLook, { interval: 300 }).toMatch(/^event /)
+    await expect.poll(newest).toBe(`event ${count}`)
     await button('Pause').click()
     await log.append('live', ['second', 'third'])
     await page.getByText('2 new events since the pause').waitFor()

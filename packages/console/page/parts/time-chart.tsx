@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import UPlot from 'uplot'
 import { countText } from './quantity.js'
 import { zone } from './time.js'
@@ -30,7 +30,8 @@ export function TimeChart(props: TimeChartProps): JSX.Element {
   // The chart is made once for its points, but calls the newest functions.
   const newest = useRef(props)
   newest.current = props
-  useEffect(() => {
+  // Not after the next paint: until then a click would meet the chart of the earlier points.
+  useLayoutEffect(() => {
     const parent = place.current!
     const data: UPlot.AlignedData = [
       points.map(({ time }) => time),
