@@ -1,12 +1,13 @@
 // Injects real faults of processes, networks, disks and clocks into a cluster. They are random, and
 // depend on a seed.
 import { expect, test } from 'vitest'
+import { firstSeed } from '../../packages/core/tests-support/seeds.js'
 import { whatIsMissing } from './machine.js'
 import { runNemesis } from './run.js'
 
 const missing = await whatIsMissing()
 const minutes = Number(process.env.NEMESIS_MINUTES ?? 0.2)
-const seed = Number(process.env.NEMESIS_SEED ?? Math.trunc(Math.random() * 1e6))
+const seed = Number(process.env.NEMESIS_SEED ?? firstSeed() % 1e6)
 const isLong = minutes > 1
 
 test.skipIf(missing !== undefined)(

@@ -6,7 +6,7 @@
  * slowly, or send only some packets slowly, so that later ones overtake them. This does not use
  * netem, which can do all of it, because not every kernel has it.
  */
-import { randomBytes } from 'node:crypto'
+import { networkInterfaces } from 'node:os'
 import { run } from './command.js'
 import { networkPrefix } from './leftovers.js'
 
@@ -26,11 +26,10 @@ export class Network implements AsyncDisposable {
   #copies: readonly Cut[] = []
 
   private constructor(names: readonly string[]) {
-    const third = randomBytes(1)[0]!
+    const subnet = freeSubnet()
     this.#names = names
-    // Addresses that are reserved for benchmarks of networks (RFC 2544).
     this.addresses = new Map(
-      [...names, clients].map((name, index) => [name, `198.18.${third}.${index + 1}`]),
+      [...names, clients].map((name, index) => [name, `${subnet}${index + 1}`]),
     )
   }
 
@@ -208,3 +207,16 @@ table netdev copies {
 /** The name of the host that this process is on. */
 export const clients = 'clients'
 const hub = 'hub'
+
+/**
+ * Returns the prefix of addresses that no other run uses, from those that are reserved for
+ * benchmarks of networks (RFC 2544). Runs that start together begin the search at different places.
+ */
+function freeSubnet(): string {
+  const used = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? [])
+  for (let tried = 0; tried < 256; tried++) {
+    const subnet = `198.18.${(process.pid + tried) % 256}.`
+    if (!used.some(({ address }) => address.startsWith(subnet))) return subnet
+  }
+  throw new Error('All subnets of 198.18.0.0/16 are in use')
+}
