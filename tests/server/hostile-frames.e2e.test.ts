@@ -46,7 +46,12 @@ describe('random bytes', () => {
       socket.end(Buffer.concat([preface, randomBytes(100 + round * 1000)]))
       await closed(socket)
     }
-    expect(await target.metric('goethe_connections{protocol="grpc"}')).toBe(1)
+    // Only the well-behaved client stays. It connects again if it has answered a ping too late.
+    const connections = async (): Promise<number> => {
+      await target.client.topics()
+      return target.metric('goethe_connections{protocol="grpc"}')
+    }
+    await expect.poll(connections).toBe(1)
   })
 })
 

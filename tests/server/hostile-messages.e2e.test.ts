@@ -116,7 +116,7 @@ describe('messages of clients with all rights', () => {
       Array.from({ length: 200 }, () => caller.ask('Append', bomb, { 'grpc-encoding': 'gzip' })),
     )
     for (const { status: code } of ends) expect([status.invalid, status.exhausted]).toContain(code)
-    expect(await target.metric('goethe_in_flight_bytes')).toBe(0)
+    await expect.poll(() => target.metric('goethe_in_flight_bytes')).toBe(0)
   })
 
   test('that expand beyond the limit for messages are refused', async () => {
