@@ -1,5 +1,4 @@
-import type { ConsumerApi, EventLogApi, EventOf } from 'goethe/core'
-import { type OrderEvent, topic } from './events.js'
+import { type ShopLog, topic } from './events.js'
 
 export interface Mail {
   to: string
@@ -9,36 +8,19 @@ export interface Mail {
 }
 
 /**
- * Sends mails about orders. Several programs may do so at once: each event goes to one of them. If
- * a mail fails five times, its event goes to the topic `mails-failed`.
+ * Sends mails about orders, until `consumer` is closed. Several programs may do so at once: each event
+ * goes to one of them. If a mail fails five times, its event goes to the topic `mails-failed`.
  */
-export class Mailer {
-  readonly #consumer: ConsumerApi
-  readonly #send: (mail: Mail) => Promise<void>
-
-  constructor(log: EventLogApi, send: (mail: Mail) => Promise<void>) {
-    this.#send = send
-    this.#consumer = log.consumer(topic, 'mailer', {
-      match: { types: ['OrderPlaced', 'OrderPaid'] },
-      orderBy: 'order', // The second mail about an order waits until the first one is sent.
-      maxAttempts: 5,
-      deadLetter: 'mails-failed',
-    })
-  }
-
-  /** Sends mails until `close` is called. */
-  run(): Promise<void> {
-    return this.#consumer.run(({ id, type, data }: EventOf<OrderEvent>) =>
-      this.#send({
-        to: data.customer,
-        subject: type === 'OrderPaid' ? 'Thank you' : `Please pay ${data.cents} cents`,
-        messageId: `${id}@shop.example`,
-      }),
-    )
-  }
-
-  /** Lets `run` finish the mail that it is sending. */
-  close(): Promise<void> {
-    return this.#consumer.close()
-  }
+export function startMailer(log: ShopLog, send: (mail: Mail) => unknown) {
+  const consumer = log.consumer(topic, 'mailer', {
+    match: { types: ['OrderPlaced', 'OrderPaid'] },
+    orderBy: 'order', // The second mail about an order waits until the first one is sent.
+    maxAttempts: 5,
+    deadLetter: 'mails-failed',
+  })
+  const running = consumer.run(({ id, type, data }) => {
+    const subject = type === 'OrderPaid' ? 'Thank you' : `Please pay ${data.cents} cents`
+    return send({ to: data.customer, subject, messageId: `${id}@shop.example` })
+  })
+  return { consumer, running }
 }

@@ -1,6 +1,5 @@
-import type { EventLogApi } from 'goethe/core'
 import { Projection, type ProjectionStore } from 'goethe/projections'
-import { type Order, type StoredEvent, topic } from './events.js'
+import { type Order, type ShopLog, topic } from './events.js'
 
 /** An order as customers see it. */
 export interface ListedOrder extends Order {
@@ -23,16 +22,15 @@ const statuses = { OrderPlaced: 'placed', OrderPaid: 'paid', OrderCancelled: 'ca
 
 /** Keeps the list of orders up to date with the log. */
 export function listOrders<Transaction>(
-  log: EventLogApi,
+  log: ShopLog,
   table: OrderTable<Transaction>,
 ): Projection<Transaction> {
   return new Projection(log, topic, {
     store: table.store,
-    match: { types: Object.keys(statuses) },
+    match: { types: ['OrderPlaced', 'OrderPaid', 'OrderCancelled'] },
     create: (transaction) => table.create(transaction),
-    async apply(events: readonly StoredEvent[], transaction) {
+    async apply(events, transaction) {
       for (const { type, data } of events) {
-        if (type === 'CopiesArrived') continue
         await table.put({ ...data, status: statuses[type] }, transaction)
       }
     },

@@ -1,59 +1,73 @@
-import { type EventLogApi, type EventQuery, isGoetheError } from 'goethe/core'
-import { cancel, pay, place } from './decisions.js'
-import {
-  type Order,
-  type OrderEvent,
-  type ShopEvent,
-  itemTag,
-  orderTag,
-  tagged,
-  topic,
-} from './events.js'
+// The commands of the shop, with its rules.
+import { type StoredEventOf, decide } from 'goethe/core'
+import { type Copies, type Order, type ShopLog, topic } from './events.js'
 
-/** The commands of the shop. They reject with Refused if a rule does not allow them. */
-export class Shop {
-  readonly #log: EventLogApi
+/** Thrown when a rule does not allow a command. */
+export class Refused extends Error {}
 
-  constructor(log: EventLogApi) {
-    this.#log = log
-  }
+export async function addCopies(log: ShopLog, data: Copies): Promise<void> {
+  await log.append(topic, { type: 'CopiesArrived', data })
+}
 
-  /** Adds copies of an item. From now on, each copy costs this much. */
-  async addCopies(item: string, copies: number, cents: number): Promise<void> {
-    await this.#log.append(topic, tagged({ type: 'CopiesArrived', data: { item, copies, cents } }))
-  }
+/** Decides on all events of the item, because its orders share the copies, and on those of the order. */
+export async function place(log: ShopLog, wanted: Omit<Order, 'cents'>): Promise<Order> {
+  const { id, item, copies } = wanted
+  const tags = [`order:${id}`]
+  const priced = (cents: number): Order => ({ ...wanted, cents: copies * cents })
+  const { state } = await decide(
+    log,
+    topic,
+    {
+      match: [{ tags }, { tags: [`item:${item}`] }],
+      initial: () => ({ left: 0, cents: 0, isPlaced: false }),
+      evolve(stock, { type, data }) {
+        if (type === 'CopiesArrived') stock.cents = data.cents
+        else if (data.id === id) stock.isPlaced = true
+        if (type === 'CopiesArrived' || type === 'OrderCancelled') stock.left += data.copies
+        if (type === 'OrderPlaced') stock.left -= data.copies
+        return stock
+      },
+    },
+    ({ left, cents, isPlaced }) => {
+      if (isPlaced) throw new Refused(`Order ${id} was placed before`)
+      if (left < copies) throw new Refused(`Copies of ${item} that are left: ${left}`)
+      const data = priced(cents)
+      // The log cancels the order after a day, unless it has ended by then.
+      const event = { type: 'OrderCancelled', data } as const
+      const unless = { match: { types: ['OrderPaid', 'OrderCancelled'], tags } } as const
+      const schedule = [{ key: `expire-${id}`, event, delayMs: 86_400_000, unless }]
+      return { events: [{ type: 'OrderPlaced', data }], schedule }
+    },
+  )
+  return priced(state.cents)
+}
 
-  place(order: Omit<Order, 'cents'>): Promise<Order> {
-    const match = [{ tags: [orderTag(order.id)] }, { tags: [itemTag(order.item)] }]
-    return this.#decide(match, (events) => place(events, order))
-  }
+export async function pay(log: ShopLog, id: string, cents: number): Promise<Order> {
+  const { state } = await decide(log, topic, lastEventOf(id), (last) => {
+    const data = unpaid(id, last)
+    if (cents !== data.cents) throw new Refused(`Order ${id} costs ${data.cents} cents`)
+    return { type: 'OrderPaid', data }
+  })
+  return unpaid(id, state)
+}
 
-  pay(id: string, cents: number): Promise<Order> {
-    return this.#decide({ tags: [orderTag(id)] }, (events) => pay(events, id, cents))
-  }
+export async function cancel(log: ShopLog, id: string): Promise<Order> {
+  const { state } = await decide(log, topic, lastEventOf(id), (last) => {
+    return { type: 'OrderCancelled', data: unpaid(id, last) }
+  })
+  return unpaid(id, state)
+}
 
-  cancel(id: string): Promise<Order> {
-    return this.#decide({ tags: [orderTag(id)] }, (events) => cancel(events, id))
-  }
+type Last = StoredEventOf<ShopLog> | undefined
 
-  /**
-   * Reads the events that match, and appends what `decide` makes of them. If another event that
-   * matches was faster, the log refuses the append, and the shop decides again. The read is
-   * linearizable, because a member of a cluster may be behind, and a decision would be out of date.
-   */
-  async #decide(match: EventQuery, decide: (events: ShopEvent[]) => OrderEvent): Promise<Order> {
-    for (;;) {
-      const read = this.#log.read<ShopEvent>(topic, { match, consistency: 'linearizable' })
-      const events = await read.toArray()
-      const event = decide(events)
-      try {
-        await this.#log.append(topic, tagged(event), {
-          unless: { match, after: events.at(-1)?.id },
-        })
-        return event.data
-      } catch (error) {
-        if (!isGoetheError(error, 'GOETHE_CONFLICT')) throw error
-      }
-    }
-  }
+/** The last event of an order says what state it is in. */
+function lastEventOf(id: string) {
+  const match = { tags: [`order:${id}`] }
+  return { match, initial: (): Last => undefined, evolve: (_: Last, event: Last) => event }
+}
+
+function unpaid(id: string, last: Last): Order {
+  if (last?.type === 'OrderPlaced') return last.data
+  if (last === undefined) throw new Refused(`There is no order ${id}`)
+  throw new Refused(`Order ${id} is ${last.type === 'OrderPaid' ? 'paid' : 'cancelled'}`)
 }
