@@ -141,6 +141,8 @@ describe.skipIf(!hasChromium)('the console', () => {
     }
     await open('consumers?consumer=mails%3Amailer')
     await page.getByRole('cell', { name: 'The address does not exist' }).waitFor()
+    const counts = page.getByRole('row', { name: /^mailer/ }).locator('.number')
+    expect(await counts.allTextContents()).toEqual(['0', '0', '0', '1'])
     await page.getByRole('link', { name: 'mails-failed' }).click()
     await button('Give all back').click()
     await page.getByText('handle them again').waitFor()
@@ -151,6 +153,16 @@ describe.skipIf(!hasChromium)('the console', () => {
       await ack()
       break
     }
+  })
+
+  test('shows a projection with its lag and its last error', async () => {
+    const { firstId: id } = await log.append('sold', ['one', 'two'])
+    const error = { message: 'No price', attempts: 3, event: { topic: 'sold', id, sequence: 1 } }
+    await log.reportProjection('sold', 'sales', { version: 1, state: 'retrying', error })
+    await open('projections')
+    await page.getByRole('row', { name: /^sales sold 1 Retrying 2/ }).waitFor()
+    await page.getByText('No price').waitFor()
+    await page.getByRole('link', { name: 'sold #1' }).waitFor()
   })
 
   test('says what a trim and a deletion remove before they do', async () => {

@@ -22,6 +22,7 @@ const pictures = [
   { name: 'topic', place: 'topics/fastify%2Ffastify' },
   { name: 'topic-dark', place: 'topics/fastify%2Ffastify', scheme: 'dark' },
   { name: 'consumers', place: 'consumers?consumer=mails%3Amailer' },
+  { name: 'projections', place: 'projections' },
   { name: 'narrow', place: 'topics/mails', width: 400 },
 ]
 
@@ -62,6 +63,23 @@ async function fill(log) {
     else await ack()
     if (++count === 24) break
   }
+  for await (const { event, ack, nack } of log.consumer('mails', 'printer')) {
+    await (event.sequence % 9 === 0 ? nack({ delayMs: 3_600_000 }) : ack())
+    if (event.sequence === 30) break
+  }
+  const { id, sequence, topic } = /** @type {import('@goethe/client').LogEvent} */ (
+    await log.seek('mails', 22)
+  )
+  const message = 'error: duplicate key value violates unique constraint "invoices_pkey"'
+  const error = { message, attempts: 7, event: { topic, id, sequence } }
+  await log.reportProjection('mails', 'invoices', {
+    version: 2,
+    lastId: id - 1n,
+    state: 'retrying',
+    error,
+  })
+  const { lastId } = await log.status()
+  await log.reportProjection('*', 'authors', { version: 1, lastId, state: 'ok' })
 }
 
 async function take() {

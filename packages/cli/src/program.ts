@@ -14,6 +14,7 @@ import { exportCommand } from './commands/export.js'
 import { histogramCommand } from './commands/histogram.js'
 import { importCommand } from './commands/import.js'
 import { openCommand } from './commands/open.js'
+import { projectionsCommand } from './commands/projections.js'
 import { readCommand } from './commands/read.js'
 import { repairCommand } from './commands/repair.js'
 import { restoreCommand } from './commands/restore.js'
@@ -80,6 +81,7 @@ and --json override this. NO_COLOR turns colours off.`,
       histogramCommand(shell),
       seekCommand(shell),
       cursorsCommand(shell),
+      projectionsCommand(shell),
     ],
     'Retention and removal:': [
       retentionCommand(shell),

@@ -25,6 +25,8 @@ import type {
   NewEvent,
   Payload,
   Position,
+  ProjectionDescription,
+  ProjectionReport,
   ReadOptions,
   ReadTopics,
   Receipt,
@@ -32,6 +34,7 @@ import type {
   RedactResult,
   ReplayOptions,
   ReplayResult,
+  ReportOptions,
   Retention,
   ScheduleOptions,
   ScheduledOptions,
@@ -42,9 +45,9 @@ import type {
   TransferResult,
   TrimOptions,
   TrimResult,
-  WaitingEvent,
   VerifyOptions,
   VerifyStep,
+  WaitingEvent,
 } from '@goethe/core'
 import {
   type AppendPart,
@@ -245,6 +248,22 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     return this.#operate('trim', [topic, options])
   }
 
+  projections(): Promise<ProjectionDescription[]> {
+    return this.#operate('projections', []).catch(throwProjectionsError)
+  }
+
+  reportProjection(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options?: ReportOptions,
+  ): Promise<void> {
+    const send: Send = (method, request) => this.#call(method, request, options?.signal)
+    return this.#operate('reportProjection', [topics, name, report, options], send).catch(
+      throwProjectionsError,
+    )
+  }
+
   replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult> {
     // A replay may take long, so `close` cancels it.
     return this.#operate('replayDeadLetters', [topic, options], (method, request) =>
@@ -365,4 +384,8 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   #assertOpen(): void {
     if (this.#closing !== undefined) throw closedError()
   }
+}
+
+function throwProjectionsError(error: unknown): never {
+  throw isUnknownMethod(error) ? unknownToServer('the list of projections') : error
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { ClusterPage } from './cluster/cluster-page.js'
 import { ConsumerList } from './consumers/consumer-list.js'
+import { ProjectionList } from './consumers/projection-list.js'
 import { Empty, Problem } from './parts/notice.js'
 import { linkTo, route } from './parts/route.js'
 import { chooseZone, zone, zones } from './parts/time.js'
@@ -20,6 +21,7 @@ const places = [
   { name: 'events', title: 'All events' },
   { name: 'consumers', title: 'Consumers' },
   { name: 'scheduled', title: 'Scheduled' },
+  { name: 'projections', title: 'Projections' },
   { name: 'cluster', title: 'Cluster' },
 ] as const
 
@@ -81,6 +83,8 @@ function Place(): JSX.Element {
       return <ConsumerList />
     case 'scheduled':
       return <WaitingList />
+    case 'projections':
+      return <ProjectionList />
     case 'cluster':
       return <ClusterPage />
     default:

@@ -55,13 +55,14 @@ export function consumerIdleTests({ group, test }: Suite): void {
     test('waits for retries that are due, and for the dead letter', async ({ log }) => {
       await appendTexts(log, 'mails', 'bad')
       const options = { maxAttempts: 3, deadLetter: 'dead', retryDelayMs: 0 }
-      const consumer = log.consumer('mails', 'mailer', options)
+      const consumer = log.consumer('*', 'mailer', options)
       const run = consumer.run(() => Promise.reject(new Error('no address')), silent)
       await consumer.idle()
       assertEqual(texts(await eventsOf(log, 'dead')), ['bad'])
       await log.replayDeadLetters('dead')
       await consumer.idle()
       assertEqual(texts(await eventsOf(log, 'dead')), ['bad', 'bad'])
+      assertEqual(await log.cursor('*', 'mailer').lag(), 0)
       await consumer.close()
       await run
     })

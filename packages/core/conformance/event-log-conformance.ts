@@ -16,12 +16,14 @@ import { deadLetterTests } from './dead-letters.js'
 import { decideTests } from './decide.js'
 import { errorTests } from './errors.js'
 import { expectationTests } from './expectations.js'
+import { failedWorkTests } from './failed-work.js'
 import { followTests } from './follow.js'
 import { importTimeTests } from './import-time.js'
 import { jsonTests } from './json.js'
 import { lifecycleTests } from './lifecycle.js'
 import { ownEventTests } from './own-events.js'
 import { producerTests } from './producers.js'
+import { projectionReportTests } from './projection-reports.js'
 import { queryTests } from './queries.js'
 import { readTests } from './read.js'
 import { redactTests } from './redact.js'
@@ -59,6 +61,8 @@ const parts = [
   consumerRunTests,
   consumerIdleTests,
   deadLetterTests,
+  failedWorkTests,
+  projectionReportTests,
   catalogTests,
   trimTests,
   redactTests,

@@ -78,6 +78,12 @@ import { deletedTopics } from './store/deletion-notes.js'
 import { type OwnDeleteOptions, deleteTopic, trimTopic } from './upkeep/trim.js'
 import { verifyLog } from './upkeep/verify/verify.js'
 import { Work, type WorkOptions } from './append/work.js'
+import type {
+  ProjectionDescription,
+  ProjectionReport,
+  ReportOptions,
+} from './api/projection-api.js'
+import { describeProjections } from './cursor/projection-list.js'
 
 const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<LogEventMap>
 
@@ -270,7 +276,24 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async cursors(options: OwnCursorsOptions = {}): Promise<CursorDescription[]> {
     this.#assertOpen()
-    return (await listCursors(this.#parts.forCursors, options)).map(withJson)
+    const { forCursors, letters } = this.#parts
+    return (await listCursors(forCursors, () => letters.count(), options)).map(withJson)
+  }
+
+  async projections(): Promise<ProjectionDescription[]> {
+    this.#assertOpen()
+    const { forCursors, reports } = this.#parts
+    return (await describeProjections(forCursors, await reports.all())).map(withJson)
+  }
+
+  async reportProjection(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options?: ReportOptions,
+  ): Promise<void> {
+    this.#assertWritable()
+    await this.#parts.reports.store(topics, name, report, options)
   }
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {
@@ -332,6 +355,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     })
     this.#parts.retention.note(topic, null)
     this.emit('delete', topic)
+    // A projection may have reported an error during the deletion.
+    await this.#parts.reports.eraseMessages({ type: 'topic', topic })
   }
 
   verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {

@@ -83,6 +83,14 @@ export type {
   EventReference,
 } from './api/cursor-api.js'
 export type {
+  FailedEvent,
+  ProjectionDescription,
+  ProjectionError,
+  ProjectionReport,
+  ProjectionState,
+  ReportOptions,
+} from './api/projection-api.js'
+export type {
   Consistency,
   ConsistencyOptions,
   EventOf,

@@ -412,3 +412,18 @@ export const decisionAttemptsMaxDefault = 1000
 
 /** Time for the async callback of a decision. One that hangs would stop all decisions on its query. */
 export const decisionTimeoutMsDefault = 10_000
+
+/** Projections that a log lists. One answer has all of them, and each redaction looks at each. */
+export const projectionsMax = 1000
+
+/** Characters of the name of a projection, which each of its reports stores. */
+export const projectionNameMax = 255
+
+/** While an update runs two versions of a projection, the lower one reports only after so much silence. */
+export const lowerVersionMs = 60_000
+
+/** Events that a list reads for one count. The console asks for the list every few seconds. */
+export const countedEventsMax = 10_000
+
+/** Events of a dead-letter topic that the log counts. It reads them again after each trim or replay. */
+export const countedLettersMax = 100_000

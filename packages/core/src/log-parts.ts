@@ -42,6 +42,8 @@ import { TrimmedTopics } from './read/trimmed-topics.js'
 import { TopicDescriptions } from './read/topic-descriptions.js'
 import { ErasedTopics } from './state/erased-topics.js'
 import { Erasures } from './upkeep/erasures.js'
+import { ProjectionReports } from './cursor/projection-reports.js'
+import { LetterCounts } from './consumer/letter-counts.js'
 
 export class LogParts {
   readonly store: Store
@@ -69,6 +71,8 @@ export class LogParts {
   readonly retention: RetentionSchedule
   readonly space: SpaceRecovery
   readonly erasures: Erasures
+  readonly reports: ProjectionReports
+  readonly letters: LetterCounts
   readonly dueTimer: DueTimer
   readonly scheduleWriter: ScheduleWriter
   /** Counters since the log was opened. */
@@ -152,6 +156,8 @@ export class LogParts {
     this.feed.onObligation = (obligation) => {
       this.erasures.note(obligation)
     }
+    this.reports = this.#newReports()
+    this.letters = new LetterCounts(this.forCursors)
     this.retention = this.#newRetention(options.retentionIntervalMs)
     this.dueTimer = this.#newDueTimer(options)
     this.scheduleWriter = new ScheduleWriter({
@@ -204,6 +210,7 @@ export class LogParts {
   get forRedactions(): RedactContext {
     return {
       ...this.forTrims,
+      eraseMessages: (topics) => this.reports.eraseMessages(topics),
       redactHeld: (redact, topics) => {
         this.groups.redact(redact, topics)
       },
@@ -347,6 +354,17 @@ export class LogParts {
       onError: (error) => {
         this.#emitError(error)
       },
+    })
+  }
+
+  #newReports(): ProjectionReports {
+    return new ProjectionReports({
+      store: this.store,
+      format: this.format,
+      committer: this.committer,
+      clock: this.#clock,
+      readOne: (topic, id) => this.readers.readOne(topic, id),
+      oblige: (spans) => this.erasures.oblige(spans),
     })
   }
 

@@ -28,6 +28,11 @@ export class Attempts {
     this.#options = options
   }
 
+  /** The number of the present attempt since the last success, and the events that it applies. */
+  get present(): { attempts: number; events: readonly LogEvent[] } {
+    return { attempts: this.#failed + 1, events: this.#events }
+  }
+
   /** How many of these events the next transaction applies. */
   sizeFor([first]: readonly LogEvent[]): number {
     return first !== undefined && first.id <= this.#singlyThrough ? 1 : transactionEventsMax

@@ -2,11 +2,12 @@ import {
   type AbortSignalLike,
   type BasicLogApi,
   type EventTypeOf,
-  GoetheError,
   type LogEvent,
+  type ProjectionState,
   type ReadOptions,
   type StoredEventOf,
   type ReadTopics,
+  GoetheError,
   isGoetheError,
 } from '@goethe/core'
 import {
@@ -30,6 +31,7 @@ import {
   checkProjection,
 } from './projection-options.js'
 import { ReadModel, type Standing } from './read-model.js'
+import { Reporter } from './reporter.js'
 
 export interface ProjectionRunOptions {
   /** Ends the call with GOETHE_ABORTED, after the transaction in progress. */
@@ -54,6 +56,9 @@ export class Projection<
   readonly #model: ReadModel<Transaction>
   readonly #history: LogHistory
   readonly #continuity: Continuity
+  readonly #reporter: Reporter
+  /** Number of calls of `run` that have not ended. */
+  #runs = 0
   readonly #closing = new AbortController()
   readonly #calls = new Set<Promise<void>>()
 
@@ -68,10 +73,16 @@ export class Projection<
     >,
   )
   constructor(log: BasicLogApi, topics: ReadTopics, options: ProjectionOptions<Transaction>) {
-    this.#options = checkProjection(options)
+    const checked = checkProjection(options)
+    const onError: typeof checked.onError = (error, failure) => {
+      if (failure.attempts === 0) this.#reporter.failed(error, 0, [])
+      checked.onError(error, failure)
+    }
+    this.#options = { ...checked, onError }
     this.#selector = checkRead(topics, { match: this.#options.match }).selector
     this.#log = log
     this.#topics = this.#selector.type === 'list' ? this.#selector.topics : topics
+    this.#reporter = new Reporter(log, this.#topics, { ...checked, name: checked.store.name })
     this.#model = new ReadModel(this.#options)
     this.#history = new LogHistory(log, this.#topics)
     this.#continuity = new Continuity({
@@ -90,16 +101,11 @@ export class Projection<
    */
   async run(options: ProjectionRunOptions = {}): Promise<void> {
     await this.#call(options, async (signal) => {
-      const attempts = new Attempts(this.#options)
-      while (!this.#closing.signal.aborted) {
-        try {
-          const standing = await this.#applyStored(signal, attempts)
-          await this.#applyAfter(standing, { follow: true, signal }, attempts)
-        } catch (error) {
-          if (this.#closing.signal.aborted) return
-          if (signal.aborted || isGoetheError(error, 'GOETHE_CLOSED')) throw error
-          await attempts.waitAfter(error, signal)
-        }
+      this.#runs++
+      try {
+        await this.#follow(signal)
+      } finally {
+        if (--this.#runs === 0) this.#reporter.stopped()
       }
     })
   }
@@ -110,10 +116,16 @@ export class Projection<
    */
   async catchUp(options: ProjectionRunOptions = {}): Promise<void> {
     await this.#call(options, async (signal) => {
+      const attempts = new Attempts(this.#options)
       try {
-        await this.#applyStored(signal, new Attempts(this.#options))
+        await this.#applyStored(signal, attempts)
       } catch (error) {
-        throw this.#closing.signal.aborted ? closedError(this.#options.store.name) : error
+        if (this.#closing.signal.aborted) throw closedError(this.#options.store.name)
+        // A running instance meets the same error, and knows more about it.
+        if (!signal.aborted && this.#runs === 0) this.#report(error, attempts, 'failed')
+        throw error
+      } finally {
+        if (this.#runs === 0) this.#reporter.flush()
       }
     })
   }
@@ -150,10 +162,30 @@ export class Projection<
   async close(): Promise<void> {
     this.#closing.abort()
     await Promise.allSettled(this.#calls)
+    await this.#reporter.close()
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close()
+  }
+
+  async #follow(signal: AbortSignal): Promise<void> {
+    const attempts = new Attempts(this.#options)
+    while (!this.#closing.signal.aborted) {
+      try {
+        const standing = await this.#applyStored(signal, attempts)
+        await this.#applyAfter(standing, { follow: true, signal }, attempts)
+      } catch (error) {
+        if (this.#closing.signal.aborted) return
+        if (signal.aborted || isGoetheError(error, 'GOETHE_CLOSED')) throw error
+        this.#report(error, attempts, 'retrying')
+        await attempts.waitAfter(error, signal)
+      }
+    }
+  }
+
+  #report(error: unknown, { present }: Attempts, state: ProjectionState): void {
+    this.#reporter.failed(error, present.attempts, present.events, state)
   }
 
   /** The id of the last applied event. Rejects if it is no place in this log. */
@@ -168,6 +200,7 @@ export class Projection<
   async #applyStored(signal: AbortSignal, attempts: Attempts): Promise<Standing> {
     const options = { consistency: 'linearizable', signal } as const
     let standing = await this.#model.begin(this.#history)
+    this.#reporter.stands(standing.progress.lastId)
     // The former version may get ahead during each read.
     for (let mayPublish = false; ; mayPublish = true) {
       const { shownId } = standing
@@ -175,7 +208,9 @@ export class Projection<
       await this.#continuity.check(standing.progress, [])
       if (shownId !== undefined)
         standing = await this.#model.publish(standing.progress.lastId, shownId)
-      if (standing.shownId === undefined) return standing
+      if (standing.shownId !== undefined) continue
+      this.#reporter.applied(standing.progress.lastId)
+      return standing
     }
   }
 
@@ -201,6 +236,7 @@ export class Projection<
         standing = await attempts.with(events, () =>
           this.#model.apply(batch, standing.progress.lastId),
         )
+        this.#reporter.applied(standing.progress.lastId)
       }
     }
     return standing

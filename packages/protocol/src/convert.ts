@@ -295,11 +295,15 @@ export function cursorToMessage(cursor: CursorDescription): CursorDescriptionMes
     acknowledgedAhead: BigInt(acknowledgedAhead),
     inFlight: BigInt(inFlight),
     retrying: BigInt(retrying),
+    failed: BigInt(cursor.failed ?? 0),
+    lastDeadLetterTopic: cursor.lastDeadLetter?.topic ?? '',
+    lastDeadLetterSequence: BigInt(cursor.lastDeadLetter?.sequence ?? 0),
   })
 }
 
 export function cursorFromMessage(message: CursorDescriptionMessage): CursorDescription {
   const { topic, consumer, position, lag, hold, acknowledgedAhead, inFlight, retrying } = message
+  const { failed, lastDeadLetterTopic, lastDeadLetterSequence } = message
   return {
     ...cursorPositionFromMessage(position ?? create(CursorPositionSchema)),
     topic,
@@ -309,6 +313,10 @@ export function cursorFromMessage(message: CursorDescriptionMessage): CursorDesc
     acknowledgedAhead: Number(acknowledgedAhead),
     ...(inFlight > 0n && { inFlight: Number(inFlight) }),
     ...(retrying > 0n && { retrying: Number(retrying) }),
+    ...(failed > 0n && { failed: Number(failed) }),
+    ...(lastDeadLetterTopic !== '' && {
+      lastDeadLetter: { topic: lastDeadLetterTopic, sequence: Number(lastDeadLetterSequence) },
+    }),
   }
 }
 

@@ -50,6 +50,7 @@ import { throwRedactError, unknownToServer } from './older-server.js'
 import { type Operation, type OperationName, operation } from './operation.js'
 import { scheduledOperation } from './scheduled-operation.js'
 import { eventLogMethods as methods } from './service.js'
+import { projectionOperations } from './projection-operations.js'
 
 const table = {
   seek: operation('seek', methods.seek, {
@@ -169,6 +170,8 @@ const table = {
   }),
 
   scheduled: scheduledOperation,
+
+  ...projectionOperations,
 
   trim: operation('trim', methods.trimTopic, {
     kind: 'write',

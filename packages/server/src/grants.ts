@@ -1,5 +1,5 @@
 /** Evaluates grants. Their patterns are a topic name, or a prefix followed by `*`. */
-import { type CheckedSelector, nameBytes } from '@goethe/core/contract'
+import { type CheckedTopics, nameBytes } from '@goethe/core/contract'
 import type { Grant, Right } from './identity.js'
 
 /** The topics that a pattern matches. */
@@ -25,8 +25,9 @@ export function allowsAll(grants: readonly Grant[], right: Right, prefix: string
 export function allowsSelector(
   grants: readonly Grant[],
   right: Right,
-  selector: CheckedSelector,
+  selector: CheckedTopics,
 ): boolean {
+  if (selector.type === 'list') return selector.topics.every((name) => allows(grants, right, name))
   return selector.type === 'topic'
     ? allows(grants, right, selector.topic)
     : allowsAll(grants, right, selector.prefix)

@@ -62,6 +62,19 @@ describe.each<[string, (path: string) => Database]>([
     expect((await again.seek('people', 'start'))!.text()).toBe('stays')
   })
 
+  it('reaches the error messages of projections, also replaced ones', async () => {
+    const before = await filled()
+    for (const message of [`${secret} has no address`, 'The database is down']) {
+      const error = { message, attempts: 1 }
+      await before.reportProjection('people', 'list', { version: 1, state: 'failed', error })
+    }
+    await before.close()
+    await using log = await open()
+    await log.redact('people', erasure)
+    await log.waitForErasure()
+    expect(filesWith(directory, secret)).toEqual([])
+  })
+
   it('does not wait for idle readers, and these lose nothing', async () => {
     await (await filled()).close()
     await using log = await open()

@@ -38,6 +38,8 @@ export type Methods = [
       cursor: 'cursor'
       cursors: 'cursor'
       consumer: 'consume'
+      projections: 'catchUp'
+      reportProjection: 'catchUp'
       replayDeadLetters: 'replay'
       topics: 'topics'
       describe: 'describe'

@@ -1,15 +1,22 @@
 /** A read model that lists the events that were applied to it. Any other fold follows from that list. */
-import { type EventLog, type EventLogApi, type LogEvent, isGoetheError } from '@goethe/core'
+import {
+  type EventLog,
+  type EventLogApi,
+  type LogEvent,
+  type ProjectionDescription,
+  isGoetheError,
+} from '@goethe/core'
 import { type LevelTransaction, Projection, levelStore } from '@goethe/projections'
 import { steadyLevel } from '../../../packages/core/tests-support/unsteady-level.js'
 import { check } from '../check.js'
-import { judgeRead } from '../history/answers.js'
+import { judgeCount, judgeRead } from '../history/answers.js'
 import { type Span, isBefore, mayBeBefore } from '../history/span.js'
 import { type Selection, selects } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 
 const promise = 'Exactly once in a database'
-const failure = new Error('The transaction fails')
+/** Errors often quote the data. */
+class Failure extends Error {}
 /** How a projection says that it lacks events. */
 const gap = 'GOETHE_EVENT_NOT_FOUND'
 
@@ -66,11 +73,13 @@ export class Projections {
         events: await model.events(),
         lag: await projection.lag(),
         lagMs: await projection.lagMs(),
+        listed: await world.log.projections(),
       }
     }
     const answer = await world.end(span, orCode(call(), gap))
     if (answer === gap) return this.#noteGap(model)
     model.built ??= span
+    world.round.judges.push(() => this.#judgeList(answer.listed, span))
     world.round.judges.push(() =>
       this.#judge(model, answer.events, answer.lag + answer.lagMs, span),
     )
@@ -110,6 +119,18 @@ export class Projections {
     check('Counts equal the events', lag === 0 || mayLag, 'the projection lags', span)
   }
 
+  /** Reports may be late, but the lag must fit the position that the list names. */
+  #judgeList(listed: readonly ProjectionDescription[], span: Span): void {
+    const { history } = this.world
+    check('Counts equal the events', listed.length <= 1, 'one projection is listed twice', span)
+    // Without a query, a projection has to pass dead letters too.
+    const selection = { ...this.#selection, withoutCopies: this.#selection.match !== undefined }
+    for (const { lastId, lag, isLagPartial } of listed) {
+      const ahead = history.events.filter(({ id }) => id > lastId)
+      if (!isLagPartial) judgeCount('the listed lag', lag, ahead, selection, span)
+    }
+  }
+
   /** Checks that events were removed. The next instance builds a new read model. */
   #noteGap(model: ReadModel): void {
     const { history, round } = this.world
@@ -133,12 +154,12 @@ export class Projections {
       async apply(events, transaction) {
         await model.apply(events, transaction)
         await world.pause(0.3)
-        if (world.random.chance(failures)) throw failure
+        if (world.random.chance(failures)) throw new Failure(events[0]!.text())
       },
       onError: (error, { attempts }) => {
         if (isGoetheError(error, gap)) this.#noteGap(model)
         // Without attempts it is a warning.
-        if (error !== failure && attempts > 0) throw error
+        if (!(error instanceof Failure) && attempts > 0) throw error
       },
     })
   }

@@ -1,4 +1,4 @@
-import type { CursorDescription } from '@goethe/core'
+import type { CursorDescription, EventLogApi } from '@goethe/core'
 import type { Command } from 'commander'
 import { cursorPages } from '../cursor-pages.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
@@ -6,10 +6,11 @@ import { withManual } from '../output/manual.js'
 import { checkListedTopic } from '../arguments/named-topic.js'
 import { withLog } from '../open-log.js'
 import { escapeControls } from '../output/payload.js'
-import { formatCount } from '../output/quantity-text.js'
+import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { tableLines } from '../output/table.js'
 import { formatTime } from '../arguments/time.js'
+import { originOf } from '@goethe/core/contract'
 
 export function cursorsCommand(shell: Shell): Command {
   const command = logCommand('cursors', 'List the consumers with their positions and lag.')
@@ -24,6 +25,9 @@ export function cursorsCommand(shell: Shell): Command {
           for (const cursor of cursors) await output.json(cursor)
         } else if (cursors.length > 0) {
           await output.lines(tableLines(cursors, columns, output.colors))
+          for (const cursor of cursors) {
+            if (cursor.lastDeadLetter) await notes.line(await failureText(log, cursor))
+          }
         } else {
           const of = topic === undefined ? '' : ` of ${escapeControls(topic)}`
           await notes.line(`no consumers${of} yet`)
@@ -35,7 +39,10 @@ export function cursorsCommand(shell: Shell): Command {
       `POSITION is the last committed event, LAG the number of events after it that are not processed yet,
 and AHEAD the number of acknowledged events after it. HOLDS says whether trim and retention keep the
 events that the consumer has not processed. goethe seek moves a consumer; goethe delete TOPIC
---consumer NAME deletes it.`,
+--consumer NAME deletes it.
+
+DELAYED events wait for a retry, and count as lag. FAILED events were given up: they are dead letters,
+and come again only after goethe dead-letters --replay. goethe projections lists the projections.`,
     ],
     examples: [
       ['goethe cursors', 'list all consumers'],
@@ -44,11 +51,31 @@ events that the consumer has not processed. goethe seek moves a consumer; goethe
   })
 }
 
+/** Says why a consumer gave up its last event, and where the others are. */
+async function failureText(log: EventLogApi, cursor: CursorDescription): Promise<string> {
+  const { consumer, failed = 0 } = cursor
+  const { topic, sequence } = cursor.lastDeadLetter!
+  const letter = await log.seek(topic, sequence)
+  const error = letter && originOf(letter)?.error
+  const reason = typeof error === 'string' ? ` Last error: ${error}` : ''
+  return escapeControls(`${consumer} gave up ${plural(failed, 'event')}, now in ${topic}.${reason}`)
+}
+
 const columns = [
   { title: 'TOPIC', cell: ({ topic }: CursorDescription) => escapeControls(topic) },
   { title: 'CONSUMER', cell: ({ consumer }: CursorDescription) => escapeControls(consumer) },
   { title: 'POSITION', cell: ({ sequence }: CursorDescription) => `#${sequence}`, right: true },
   { title: 'LAG', cell: ({ lag }: CursorDescription) => formatCount(lag), right: true },
+  {
+    title: 'DELAYED',
+    cell: ({ retrying = 0 }: CursorDescription) => formatCount(retrying),
+    right: true,
+  },
+  {
+    title: 'FAILED',
+    cell: ({ failed = 0 }: CursorDescription) => formatCount(failed),
+    right: true,
+  },
   {
     title: 'AHEAD',
     cell: ({ acknowledgedAhead }: CursorDescription) => formatCount(acknowledgedAhead),

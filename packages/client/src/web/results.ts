@@ -1,5 +1,12 @@
 /** Results as the HTTP API sends them: ids are text, and times are dates in ISO 8601. */
-import type { CursorDescription, EventPlace, HistogramBucket, TopicDescription } from '@goethe/core'
+import type {
+  CursorDescription,
+  EventPlace,
+  HistogramBucket,
+  ProjectionDescription,
+  ProjectionError,
+  TopicDescription,
+} from '@goethe/core'
 import { withJson } from '@goethe/core/contract'
 
 /** JSON has no bigint and no Date. */
@@ -11,6 +18,7 @@ type InJson<Value> = Value extends bigint | Date
 
 export type TopicJson = InJson<TopicDescription>
 export type CursorJson = InJson<CursorDescription>
+export type ProjectionJson = InJson<ProjectionDescription>
 export type BucketJson = InJson<HistogramBucket>
 
 export function topicOfJson({ createdAt, first, last, ...others }: TopicJson): TopicDescription {
@@ -24,6 +32,24 @@ export function topicOfJson({ createdAt, first, last, ...others }: TopicJson): T
 
 export function cursorOfJson({ id, updatedAt, ...others }: CursorJson): CursorDescription {
   return withJson({ ...others, id: BigInt(id), updatedAt: new Date(updatedAt) })
+}
+
+export function projectionOfJson(json: ProjectionJson): ProjectionDescription {
+  const { lastId, updatedAt, lastError, ...others } = json
+  return withJson({
+    ...others,
+    lastId: BigInt(lastId),
+    updatedAt: new Date(updatedAt),
+    ...(lastError && { lastError: errorOfJson(lastError) }),
+  })
+}
+
+function errorOfJson({ at, event, ...others }: InJson<ProjectionError>): ProjectionError {
+  return {
+    ...others,
+    at: new Date(at),
+    ...(event && { event: { ...event, id: BigInt(event.id) } }),
+  }
 }
 
 export function bucketOfJson({ start, ...others }: BucketJson): HistogramBucket {

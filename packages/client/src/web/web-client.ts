@@ -19,6 +19,8 @@ import type {
   NewEvent,
   Payload,
   Position,
+  ProjectionDescription,
+  ProjectionReport,
   ReadOptions,
   ReadTopics,
   Receipt,
@@ -26,6 +28,7 @@ import type {
   RedactResult,
   ReplayOptions,
   ReplayResult,
+  ReportOptions,
   Retention,
   ScheduleOptions,
   ScheduledOptions,
@@ -49,6 +52,7 @@ import {
   checkRead,
   checkRedact,
   checkReplay,
+  checkReport,
   checkRetention,
   checkScheduled,
   checkSeek,
@@ -58,6 +62,8 @@ import {
   intervalMs,
   nameBytes,
   optionsToSchedule,
+  topicsArgument,
+  withJson,
 } from '@goethe/core/contract'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError } from '../connection/error-kinds.js'
@@ -75,9 +81,11 @@ import { type Query, Requests, type WebRequest, pathPart } from './requests.js'
 import {
   type BucketJson,
   type CursorJson,
+  type ProjectionJson,
   type TopicJson,
   bucketOfJson,
   cursorOfJson,
+  projectionOfJson,
   topicOfJson,
 } from './results.js'
 import { type WaitingJson, waitingOfJson } from './waiting-json.js'
@@ -257,6 +265,28 @@ export class WebClient implements WebLogApi {
     const before = positionText(checkPosition(options?.before, true))
     const { count, throughSequence, heldBy } = await this.#post<TrimResult>(path, { before })
     return { count, throughSequence, heldBy }
+  }
+
+  async projections(): Promise<ProjectionDescription[]> {
+    this.#assertOpen()
+    const answer = await this.#call<{ projections: ProjectionJson[] }>({ path: '/projections' })
+    return answer.projections.map(projectionOfJson)
+  }
+
+  async reportProjection(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options?: ReportOptions,
+  ): Promise<void> {
+    this.#assertOpen()
+    const { selector, checked } = checkReport(topics, name, report, options)
+    const body = withJson({
+      topics: topicsArgument(selector),
+      name,
+      ...(checked && { report: { ...checked, match: checked.match && itemsOf(checked.match) } }),
+    })
+    await this.#post('/projections/report', body, options?.signal)
   }
 
   async replayDeadLetters(topic: string, options: ReplayOptions = {}): Promise<ReplayResult> {

@@ -45,7 +45,8 @@ export function ConsumerList(): JSX.Element {
               <th scope="col">Topics</th>
               <th scope="col">Behind</th>
               <th scope="col">In flight</th>
-              <th scope="col">Retries</th>
+              <th scope="col">Delayed</th>
+              <th scope="col">Failed</th>
               <th scope="col">Last progress</th>
               <th scope="col">
                 <span class="hidden">Actions</span>
@@ -56,6 +57,7 @@ export function ConsumerList(): JSX.Element {
             {cursors.map((cursor) => {
               const key = keyOf(cursor)
               const isOpen = open === key
+              const { inFlight = 0, retrying = 0, failed = 0 } = cursor
               return [
                 <tr key={key}>
                   <th scope="row">
@@ -68,8 +70,13 @@ export function ConsumerList(): JSX.Element {
                   </th>
                   <td class="name">{topicsLink(cursor.topic)}</td>
                   <td class="number">{countText(cursor.lag)}</td>
-                  <td class="number">{countText(cursor.inFlight ?? 0)}</td>
-                  <td class="number">{countText(cursor.retrying ?? 0)}</td>
+                  <td class="number">{countText(inFlight - retrying)}</td>
+                  <td class="number">
+                    <Count count={retrying} look="delayed" />
+                  </td>
+                  <td class="number">
+                    <Count count={failed} look="failed" />
+                  </td>
                   <td>{hasMoved(cursor) && agoText(cursor.updatedAt)}</td>
                   <td>
                     {may('consume', cursor.topic) && (
@@ -86,7 +93,7 @@ export function ConsumerList(): JSX.Element {
                 </tr>,
                 isOpen && (
                   <tr key={`${key} details`}>
-                    <td colSpan={7}>
+                    <td colSpan={8}>
                       <ConsumerDetails cursor={cursor} lags={lags.get(key) ?? []} />
                     </td>
                   </tr>
@@ -95,6 +102,12 @@ export function ConsumerList(): JSX.Element {
             })}
           </tbody>
         </table>
+      )}
+      {cursors.length > 0 && (
+        <p class="quiet">
+          Delayed events wait for a retry. Failed events were given up: they stay in a dead-letter
+          topic until you give them back.
+        </p>
       )}
       {moving && (
         <MoveDialog
@@ -109,6 +122,10 @@ export function ConsumerList(): JSX.Element {
   )
 }
 
+function Count({ count, look }: { count: number; look: 'delayed' | 'failed' }): JSX.Element {
+  return <span class={count > 0 ? `badge ${look}` : ''}>{countText(count)}</span>
+}
+
 interface Lag {
   readonly time: number
   readonly value: number
@@ -116,7 +133,6 @@ interface Lag {
 
 function ConsumerDetails({ cursor, lags }: { cursor: Cursor; lags: readonly Lag[] }): JSX.Element {
   const { id, sequence, updatedAt, hold, acknowledgedAhead, lag } = cursor
-  const { inFlight = 0, retrying = 0 } = cursor
   const points = useMemo(() => [...lags], [lags.length])
   return (
     <div class="details">
@@ -128,10 +144,6 @@ function ConsumerDetails({ cursor, lags }: { cursor: Cursor; lags: readonly Lag[
         </dd>
         <dt>Last progress</dt>
         <dd>{hasMoved(cursor) ? timeText(updatedAt) : 'none'}</dd>
-        <dt>In flight</dt>
-        <dd>
-          {plural(inFlight, 'event')}, of which {countText(retrying)} wait for another attempt
-        </dd>
         <dt>Handled ahead</dt>
         <dd>{plural(acknowledgedAhead, 'event')} after the position</dd>
         <dt>Holds events</dt>

@@ -5,16 +5,21 @@ import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor, EventPage } from '../server/answers.js'
 import { originOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
-import { may } from '../server/rights.js'
 
-/** The newest events are searched for dead letters: the log does not know where a consumer puts them. */
-const searchedMax = 1000
+/** Other consumers may use the same dead-letter topic. */
+const searchedMax = 100
 const shownMax = 5
 
 /** What a consumer has given up lately, with the reasons. */
-export function GivenUp({ cursor: { topic, consumer } }: { cursor: Cursor }): JSX.Element | null {
+export function GivenUp({ cursor }: { cursor: Cursor }): JSX.Element | null {
+  const { topic, consumer, failed = 0, lastDeadLetter: last } = cursor
   const { result } = useAnswer<EventPage>(
-    may('read', '*') ? pathOf(['v1', 'events'], { reverse: true, limit: searchedMax }) : undefined,
+    last &&
+      pathOf(['v1', 'topics', last.topic, 'events'], {
+        from: `seq:${last.sequence}`,
+        reverse: true,
+        limit: searchedMax,
+      }),
   )
   const letters = (result?.events ?? []).flatMap((event) => {
     const origin = originOf(event)
@@ -33,7 +38,7 @@ export function GivenUp({ cursor: { topic, consumer } }: { cursor: Cursor }): JS
         </tr>
       </thead>
       <tbody>
-        {letters.slice(0, shownMax).map(({ event, origin }) => (
+        {letters.slice(0, Math.min(failed, shownMax)).map(({ event, origin }) => (
           <tr key={event.id}>
             <td class="time">{timeText(event.time)}</td>
             <td class="name">

@@ -55,6 +55,25 @@ export interface Cursor {
   readonly acknowledgedAhead: number
   readonly inFlight?: number
   readonly retrying?: number
+  readonly failed?: number
+  readonly lastDeadLetter?: { readonly topic: string; readonly sequence: number }
+}
+
+export interface Projection {
+  readonly name: string
+  readonly topics: string | readonly string[] | { readonly prefix: string }
+  readonly version: number
+  readonly state: 'ok' | 'retrying' | 'failed'
+  readonly lag: number
+  readonly isLagPartial: boolean
+  readonly lagMs: number
+  readonly updatedAt: string
+  readonly lastError?: {
+    readonly at: string
+    readonly attempts: number
+    readonly message?: string
+    readonly event?: { readonly topic: string; readonly id: string; readonly sequence: number }
+  }
 }
 
 /** What the metadata of a dead letter says about its event. */

@@ -44,6 +44,7 @@ import type {
   VerifyStep,
 } from './upkeep-api.js'
 import type { WaitingEvent } from './waiting-event.js'
+import type { ProjectionDescription, ProjectionReport, ReportOptions } from './projection-api.js'
 
 /**
  * The contract of an event log, embedded in this process or behind a server. Ids are `bigint` (UNIX
@@ -140,6 +141,20 @@ export interface EventLogApi {
    * Lists the cursors of all topics, or of one, in the order of their names, one page at a time.
    */
   cursors(options?: CursorsOptions): Promise<CursorDescription[]>
+  /** Lists the projections that have reported, in the order of their names, with their lag. */
+  projections(): Promise<ProjectionDescription[]>
+  /**
+   * Notes how a projection stands; null removes it from the list. `Projection` calls this by itself.
+   * A projection is known by its topics and its name. For a minute after a report, the log ignores
+   * those of lower versions. A power failure may undo the last report. Rejects with GOETHE_LIMIT
+   * beyond 1,000 projections, and as `append` does if the log takes no writes.
+   */
+  reportProjection(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options?: ReportOptions,
+  ): Promise<void>
   /**
    * Removes a topic's events before an id, a sequence or a time, except events that a cursor with
    * `hold` has not passed, and dead letters that went back and are not handled yet.

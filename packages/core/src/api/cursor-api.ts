@@ -109,4 +109,11 @@ export interface CursorDescription extends CursorPosition {
   inFlight?: number
   /** Those of them that wait for their next delivery; missing if none. */
   retrying?: number
+  /**
+   * Events that the consumer gave up: its dead letters that did not go back. They do not count as lag.
+   * The log may leave out those before the newest 100,000 events of their topic. Missing if none.
+   */
+  failed?: number
+  /** Where the newest of them is. Missing for callers that may not read that topic. */
+  lastDeadLetter?: { topic: string; sequence: number }
 }

@@ -141,6 +141,10 @@ export function checkReadTopics(topics: ReadTopics): CheckedTopics {
   return { type: 'list', topics: [...names], matches: (topic) => names.has(topic) }
 }
 
+export function readsTopic(topics: CheckedTopics, topic: string): boolean {
+  return topics.type === 'topic' ? topics.topic === topic : topics.matches(topic)
+}
+
 export function isTopicList(topics: ReadTopics): topics is readonly string[] {
   return Array.isArray(topics)
 }

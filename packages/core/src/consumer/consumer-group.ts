@@ -312,8 +312,10 @@ export class ConsumerGroup {
     // Only now, because the source may have found an event that was postponed before a restart.
     const isDelayed = waitForRetries && this.#unsettled.retryCount > 0
     if (!(await isDrained) || isDelayed) return false
+    // Events that the group has passed over count as lag until that is stored.
+    const stored = cursor.hasPassed && !cursor.isOver ? cursor.storeAttempts() : cursor.lastWrite
     // A failure ends the group, unless the cursor was moved.
-    await cursor.lastWrite?.catch(() => undefined)
+    await stored?.catch(() => undefined)
     return !cursor.isOver
   }
 

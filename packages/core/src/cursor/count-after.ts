@@ -1,5 +1,5 @@
 /** Counts the events of several topics after an id, without reading all of them. */
-import type { CheckedSelector } from '../arguments/position.js'
+import type { CheckedSelector, CheckedTopics } from '../arguments/position.js'
 import { lagCommitsMax } from '../limits.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
@@ -13,16 +13,25 @@ type Several = CheckedSelector & { type: 'prefix' }
 export async function countAfter(
   store: Store,
   states: TopicStates,
-  selector: Several,
+  selector: CheckedTopics,
   id: bigint,
 ): Promise<number> {
   let count = 0
-  const topics = (await topicsAfter(store, selector, id)) ?? allTopics(store, selector)
-  for await (const topic of topics) {
+  for await (const topic of await topicsToCount(store, selector, id)) {
     const state = await states.load(topic)
     if (state.lastId > id) count += await countInTopic(store, state, id)
   }
   return count
+}
+
+async function topicsToCount(
+  store: Store,
+  selector: CheckedTopics,
+  id: bigint,
+): Promise<Iterable<string> | AsyncIterable<string>> {
+  if (selector.type === 'topic') return [selector.topic]
+  if (selector.type === 'list') return selector.topics
+  return (await topicsAfter(store, selector, id)) ?? allTopics(store, selector)
 }
 
 /**

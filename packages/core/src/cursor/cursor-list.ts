@@ -6,8 +6,10 @@ import { decodeCursor } from '../format/cursor-entry.js'
 import { type KeyRange, compareBytes, within } from '../store/keyspace.js'
 import { nameBytes } from '../arguments/names.js'
 import { reading } from '../store/stored-entry.js'
-import { type TrackContext, lagOf } from './track.js'
+import { lagOf } from './track.js'
 import { trackOf } from './track-of.js'
+import type { CursorContext } from './cursor.js'
+import { countDelayed } from './delayed-events.js'
 
 /** Options that only an embedded log has. */
 export interface OwnCursorsOptions extends CursorsOptions {
@@ -20,9 +22,16 @@ export interface OwnCursorsOptions extends CursorsOptions {
   over?: string | undefined
 }
 
+/** What each consumer has given up, by the name of its topics and its own, with a colon between them. */
+export type FailedWork = ReadonlyMap<
+  string,
+  Required<Pick<CursorDescription, 'failed' | 'lastDeadLetter'>>
+>
+
 /** Cursors in the order of their topics and consumers. */
 export async function listCursors(
-  context: TrackContext,
+  context: CursorContext,
+  failedWork: () => Promise<FailedWork>,
   { prefix = '', over, ...options }: OwnCursorsOptions = {},
 ): Promise<CursorDescription[]> {
   const { topic, after, limit } = checkCursors(options)
@@ -45,9 +54,13 @@ export async function listCursors(
     const { topic: of, name } = cursors.names(key)
     // Names of several topics start with '*', as those of single topics may.
     if (topic === undefined ? prefix !== '' && isOverSeveral(of) : of !== topic) continue
-    const track = trackOf(context, checkCursorTopics(of))
+    const topics = checkCursorTopics(of)
+    const track = trackOf(context, topics)
     const record = reading('cursors', key, of, () => decodeCursor(of, value))
-    const { inFlight, retrying } = track.delivered(record)
+    if (record.report !== undefined) continue
+    const delivered = track.delivered(record)
+    const retrying = delivered.retrying + (await countDelayed(context, topics, name, record))
+    const inFlight = Math.max(delivered.inFlight, retrying)
     found.push({
       topic: of,
       consumer: name,
@@ -62,7 +75,9 @@ export async function listCursors(
     })
     if (found.length === limit) break
   }
-  return found
+  if (found.length === 0) return found
+  const failed = await failedWork()
+  return found.map((cursor) => ({ ...cursor, ...failed.get(`${cursor.topic}:${cursor.consumer}`) }))
 }
 
 /** Throws ArgumentError for invalid options of `cursors`. */

@@ -25,7 +25,7 @@ import type { StoredReplays } from '../format/replay-record.js'
 import { newCursor } from '../format/cursor-entry.js'
 import { checkSession } from './cursor-session.js'
 import { GoetheError } from '../errors.js'
-import { type CheckedPosition, type CheckedSelector, checkPosition } from '../arguments/position.js'
+import { type CheckedPosition, type CheckedTopics, checkPosition } from '../arguments/position.js'
 import type { StoreOperation } from '../store/store.js'
 import { type Track, type TrackContext, lagOf } from './track.js'
 import { trackOf } from './track-of.js'
@@ -36,7 +36,7 @@ export interface CursorContext extends PlacementContext, TrackContext {
   clock: Clock
   /** Reads forward. Each iteration calls `begin` to get its start. */
   readFrom(
-    topics: CheckedSelector,
+    topics: CheckedTopics,
     begin: () => Promise<CheckedPosition>,
     options: Omit<CursorReadOptions, 'from'> & { match?: CheckedQuery | undefined },
   ): EventReader

@@ -57,9 +57,9 @@ export class LogTrack implements Track {
 
   delivered({ ahead }: CursorRecord): { inFlight: number; retrying: number } {
     const spans = ahead?.spans ?? []
-    const retrying = spans.filter(({ delayMs }) => delayMs > 0).length
     const isDelivered = spans.some(({ attempts }) => (attempts ?? 0) > 0)
-    return { inFlight: isDelivered ? (ahead?.open ?? 0) : 0, retrying }
+    // `countDelayed` counts the events in spans.
+    return { inFlight: isDelivered ? (ahead?.open ?? 0) : 0, retrying: 0 }
   }
 
   acknowledgedAhead({ ahead }: CursorRecord): number {

@@ -5,6 +5,7 @@ import { RecordReader, RecordWriter } from './record.js'
 import { type StoredReplays, readReplays, writeReplays } from './replay-record.js'
 import type { SequenceRange } from './sequence-ranges.js'
 import type { WorkAhead } from './work-ahead.js'
+import type { StoredReport } from './projection-record.js'
 
 /** The stored state of a consumer's cursor. */
 export interface CursorRecord {
@@ -40,6 +41,8 @@ export interface CursorRecord {
   replays?: readonly StoredReplays[] | undefined
   /** The queries of its readers; undefined if they may want all events. */
   queries?: readonly StoredQuery[] | undefined
+  /** Only in a record over all topics that stands for a projection, and for no cursor. */
+  report?: StoredReport | undefined
 }
 
 export const newCursorRecord: CursorRecord = {

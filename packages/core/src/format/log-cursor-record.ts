@@ -3,6 +3,7 @@ import { type CursorRecord, newCursorRecord } from './cursor-record.js'
 import { RecordReader, RecordWriter } from './record.js'
 import { readReplays, writeReplays } from './replay-record.js'
 import { noWorkAhead, readWorkAhead, writeWorkAhead } from './work-ahead.js'
+import { readReport, writeReport } from './projection-record.js'
 
 /** The state of a new cursor over several topics. */
 export const newLogCursorRecord: CursorRecord = { ...newCursorRecord, ahead: noWorkAhead }
@@ -15,9 +16,12 @@ export function encodeLogCursorRecord(record: CursorRecord): Uint8Array {
     .number(record.session)
     .number(record.hold ? 1 : 0)
   writeWorkAhead(writer, record.ahead ?? noWorkAhead)
-  const { replays, queries } = record
+  const { replays, report } = record
+  // Each optional field needs those before it.
+  const queries = record.queries ?? (report && [])
   if (replays !== undefined || queries !== undefined) writeReplays(writer, replays ?? [])
   if (queries !== undefined) writeQueries(writer, queries)
+  if (report !== undefined) writeReport(writer, report)
   return writer.seal()
 }
 
@@ -35,5 +39,6 @@ export function decodeLogCursorRecord(bytes: Uint8Array): CursorRecord {
   }
   if (record.replays?.length === 0) record.replays = undefined
   if (!reader.ended) record.queries = readQueries(reader)
+  if (!reader.ended) record.report = readReport(reader)
   return record
 }

@@ -169,7 +169,7 @@ export class Readers {
 
   /** Reads forward. Each iteration calls `begin` to get its start. */
   readFrom(
-    selector: CheckedSelector,
+    selector: CheckedTopics,
     begin: () => Promise<CheckedPosition>,
     { match, signal, onCaughtUp, ...options }: ForwardOptions,
   ): Reader {

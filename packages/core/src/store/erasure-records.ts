@@ -4,6 +4,7 @@
  *     'erasure:' id, random text      an obligation: old bytes of these events may be in the files
  *     'redacted:' topic ':' id        a block that was redacted, for incremental exports
  *     'letters:' topic ':' topic      the second topic has dead letters of the first one
+ *     'letters::' topic               the topic has dead letters of a deleted topic
  *     'bare:' topic ':' topic         some of these lack their origin
  */
 import type { EventAttributes } from '../api/event-attributes.js'
@@ -11,7 +12,7 @@ import { originsOf } from '../format/dead-letter-origin.js'
 import { uint64BigEndian } from '../format/fixed-integers.js'
 import { RecordReader, RecordWriter, idBytes } from '../format/record.js'
 import { bytesOfText, textOfBytes } from '../text/utf8.js'
-import { appendId, compareBytes, trailingId } from './keyspace.js'
+import { appendId, compareBytes, trailingId, within } from './keyspace.js'
 import { randomLogId } from './meta.js'
 import type { Store, StoreOperation } from './store.js'
 import type { StoreEntry } from './store-scan.js'
@@ -119,7 +120,28 @@ export function lettersPrefix({ keyspaces }: Store, topic: string): Uint8Array {
   return keyspaces.meta.key(`letters:${topic}:`)
 }
 
-/** The same for dead letters that were stored without their origins. */
+/** The topics that have had dead letters of one topic, or of any. */
+export async function letterHolders(store: Store, of?: string): Promise<Set<string>> {
+  const prefix = store.keyspaces.meta.key('letters:')
+  const range = within(of === undefined ? prefix : lettersPrefix(store, of))
+  const holders = new Set<string>()
+  for await (const [key] of store.scan(range, { keysOnly: true })) {
+    const names = textOfBytes(key, prefix.length, key.length)
+    holders.add(names.slice(names.indexOf(':') + 1))
+  }
+  return holders
+}
+
+/** Keeps the holders of a topic's dead letters known, because these outlive the topic and its notes. */
+export async function holderNotes(store: Store, deleted: string): Promise<StoreOperation[]> {
+  return Array.from(await letterHolders(store, deleted), (holder) => ({
+    type: 'put',
+    key: store.keyspaces.meta.key(`letters::${holder}`),
+    value: new RecordWriter().seal(),
+  }))
+}
+
+/** As `lettersPrefix`, for dead letters that were stored without their origins. */
 export function bareLettersPrefix({ keyspaces }: Store, topic: string): Uint8Array {
   return keyspaces.meta.key(`bare:${topic}:`)
 }

@@ -32,6 +32,7 @@ import { StoreCompaction } from '../store/store-compaction.js'
 import { waitingKey } from '../store/waiting-entries.js'
 import { StepPauses } from './step-pauses.js'
 import { eraseFiles } from './erase-files.js'
+import { reportsRange, reportsSpan } from '../store/projection-keys.js'
 
 /** Options of `waitForErasure` that only an embedded log has. */
 export interface OwnErasureOptions extends ErasureOptions {
@@ -226,10 +227,17 @@ export class Erasures {
 /** The keys of the blocks with these events, and of the blocks of which they were merged. */
 function rangesOf(store: Store, { spans }: Obligation): EmptyRange[] {
   const { events } = store.keyspaces
+  const { gte, lt } = reportsRange(store)
+  const reports = { gte, lte: lt }
   if (spans === undefined) {
-    return [{ gte: events.prefix, lte: within(events.prefix).lt }, rangeOfWaiting(store, '')]
+    return [
+      { gte: events.prefix, lte: within(events.prefix).lt },
+      rangeOfWaiting(store, ''),
+      reports,
+    ]
   }
   return spans.map((span) => {
+    if (span.topic === reportsSpan.topic) return reports
     const nameStart = nameStartOfSpan(span)
     if (nameStart !== undefined) return rangeOfWaiting(store, nameStart)
     const { topic, firstId, lastId } = span

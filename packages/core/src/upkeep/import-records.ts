@@ -17,6 +17,7 @@ import { type TopicRecord, decodeTopicRecord, encodeTopicRecord } from '../forma
 import type { TopicStates } from '../state/topic-state.js'
 import { deleteTopic, trimThrough } from './trim.js'
 import type { TrimContext } from './trim-context.js'
+import { isReportKey, reportsSpan } from '../store/projection-keys.js'
 
 export interface RecordsContext {
   store: Store
@@ -122,6 +123,14 @@ export class RecordsImport {
     const value = await stored.passTo(key, this.#remove)
     if (value !== undefined && compareBytes(value, bytes) === 0) return
     this.#batch.add({ type: 'put', key, value: bytes.slice() }, key.length + bytes.length)
+    if (value !== undefined) this.#eraseReport(key)
+  }
+
+  /** The exported log may have erased the error message in a report that this log had. */
+  #eraseReport(key: Uint8Array): void {
+    const { store, trim } = this.#context
+    if (!isReportKey(store, key)) return
+    for (const operation of trim.erasures.oblige([reportsSpan])) this.#batch.add(operation, 0)
   }
 
   /**
@@ -156,5 +165,6 @@ export class RecordsImport {
 
   readonly #remove = (key: Uint8Array): void => {
     this.#batch.add({ type: 'del', key }, key.length)
+    this.#eraseReport(key)
   }
 }

@@ -16,7 +16,12 @@ import { existingTopic } from '../read/topic-catalog.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
 import { decoded } from '../store/stored-entry.js'
 import type { TopicState } from '../state/topic-state.js'
-import { bareLettersPrefix, lettersPrefix, redactionsPrefix } from '../store/erasure-records.js'
+import {
+  bareLettersPrefix,
+  holderNotes,
+  lettersPrefix,
+  redactionsPrefix,
+} from '../store/erasure-records.js'
 import { hasWaiting, removeWaitingOf, waitingRemains } from './erasure/waiting-events.js'
 import type { TrimContext } from './trim-context.js'
 
@@ -221,6 +226,7 @@ async function remains(
   }
   return [
     ...operations,
+    ...(await holderNotes(store, state.topic)),
     ...(await noteDeletion(store, state, lastId())),
     ...erasures.oblige([{ topic: state.topic, firstId: 0n, lastId: lastId() }]),
   ]

@@ -40,6 +40,14 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
       ],
     },
     {
+      call: (log) => log.append(a, payload, { unless: { in: [a, b] } }),
+      needs: [
+        ['append', a],
+        ['read', a],
+        ['read', b],
+      ],
+    },
+    {
       call: (log) => log.append(a, payload, { unless: { in: { prefix: b } } }),
       needs: [
         ['append', a],
@@ -109,10 +117,17 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
     { call: (log) => log.scheduled(a), needs: [['read', a]] },
     { call: (log) => log.scheduled({ prefix: a }), needs: [['read', `${a}**`]] },
   ],
-  read: (a) => [
+  read: (a, b) => [
     { call: (log) => log.read(a), needs: [['read', a]] },
     { call: (log) => log.read(a, { from: 5, follow: true }), needs: [['read', a]] },
     { call: (log) => log.read({ prefix: a }), needs: [['read', `${a}**`]] },
+    {
+      call: (log) => log.read([a, b]),
+      needs: [
+        ['read', a],
+        ['read', b],
+      ],
+    },
     { call: (log) => log.read('*'), needs: [['read', '**']] },
     { call: (log) => log.read({ prefix: '' }), needs: [['read', '**']] },
     {
@@ -188,7 +203,10 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
 }
 
 /** These lists are never refused, but shortened; see visible-lists.int.test.ts. */
-const listing = ['topics', 'cursors']
+const listing = ['topics', 'cursors', 'projections']
+
+/** `consume` or `admin` is enough; see visible-work.int.test.ts. */
+const withEitherRight = ['reportProjection']
 
 async function* nothing(): AsyncGenerator<Uint8Array> {}
 
@@ -248,7 +266,7 @@ describe('a log restricted to the rights of an identity', () => {
     const methods = Reflect.ownKeys(ReopenableLog.prototype)
       .filter((name) => name !== 'constructor' && name !== 'id' && name !== 'operate')
       .map(String)
-    expect([...Object.keys(cases), ...listing].sort()).toEqual(methods.sort())
+    expect([...Object.keys(cases), ...listing, ...withEitherRight].sort()).toEqual(methods.sort())
     const own = Reflect.ownKeys(
       Object.getPrototypeOf(authorized(recordingLog().log, { name: '', grants: [] })),
     )

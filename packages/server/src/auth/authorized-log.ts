@@ -22,17 +22,19 @@ import {
   type OwnReplayOptions,
   type Payload,
   type Position,
+  type ProjectionDescription,
+  type ProjectionReport,
   type ReadOptions,
   type ReadTopics,
   type Receipt,
   type RedactOptions,
   type RedactResult,
   type ReplayResult,
+  type ReportOptions,
   type Retention,
   type ScheduleOptions,
   type ScheduledOptions,
   type SeekOptions,
-  type WaitingEvent,
   type TopicDescription,
   type TopicSelector,
   type TopicsOptions,
@@ -41,6 +43,7 @@ import {
   type TrimResult,
   type VerifyOptions,
   type VerifyStep,
+  type WaitingEvent,
   GoetheError,
 } from '@goethe/core'
 import {
@@ -61,8 +64,9 @@ import type {
   ServedCursorOptions,
   ServedLog,
 } from '../store/served-log.js'
-import { allows, allowsAll, allowsSelector, patternsOf } from '../grants.js'
+import { allows, allowsAll, allowsSomewhere, patternsOf } from '../grants.js'
 import { cursorsWithin, topicsWithin } from './visible-lists.js'
+import { seesWork, visibleCursor, visibleProjections } from './visible-work.js'
 
 const allRights: readonly Right[] = ['read', 'append', 'consume', 'admin']
 
@@ -177,12 +181,30 @@ class AuthorizedLog implements ServedLog {
     return this.#log.histogram(topics, options)
   }
 
-  async cursors({ topic, ...options }: OwnCursorsOptions = {}): Promise<CursorDescription[]> {
+  async cursors(options: OwnCursorsOptions = {}): Promise<CursorDescription[]> {
+    return (await this.#cursors(options)).map((cursor) => visibleCursor(this.#grants, cursor))
+  }
+
+  async projections(): Promise<ProjectionDescription[]> {
+    if (!seesCursors.some((right) => allowsSomewhere(this.#grants, right))) return []
+    return visibleProjections(this.#grants, await this.#log.projections())
+  }
+
+  async reportProjection(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options?: ReportOptions,
+  ): Promise<void> {
+    this.#checkWork(checkReadTopics(topics))
+    return this.#log.reportProjection(topics, name, report, options)
+  }
+
+  async #cursors({ topic, ...options }: OwnCursorsOptions): Promise<CursorDescription[]> {
     if (topic === undefined) {
       return cursorsWithin(this.#log, patternsOf(this.#grants, seesCursors), options)
     }
-    const { selector } = checkCursorTopics(topic)
-    if (!allowsSelector(this.#grants, 'admin', selector)) this.#checkSelector('consume', selector)
+    this.#checkWork(checkCursorTopics(topic).selector)
     return this.#log.cursors({ topic, ...options })
   }
 
@@ -302,6 +324,10 @@ class AuthorizedLog implements ServedLog {
 
   #allRefusal(right: Right, prefix: string): GoetheError | undefined {
     return allowsAll(this.#grants, right, prefix) ? undefined : forbidden(right, `${prefix}*`)
+  }
+
+  #checkWork(topics: CheckedTopics): void {
+    if (!seesWork(this.#grants, topics)) this.#checkSelector('consume', topics)
   }
 
   #checkSelector(right: Right, selector: CheckedTopics): void {

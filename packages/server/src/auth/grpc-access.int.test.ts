@@ -91,6 +91,14 @@ const questions: Record<string, ReturnType<typeof needs>> = {
   deleteCursor: needs('consume', (topic) => [
     create(m.DeleteCursorRequestSchema, { topic, consumer: 'reader' }),
   ]),
+  waitForIdle: needs('consume', (topic) => [
+    create(m.WaitForIdleRequestSchema, {
+      consumer: { topic, consumer: 'waiter', from: positionToMessage('end') },
+    }),
+  ]),
+  reportProjection: needs('consume', (topic) => [
+    create(m.ReportProjectionRequestSchema, { topics: selectorToMessage(topic), name: 'list' }),
+  ]),
   listCursors: needs('consume', (topic) => [create(m.ListCursorsRequestSchema, { topic })]),
   describeTopic: needs('read', (topic) => [create(m.DescribeTopicRequestSchema, { topic })]),
   histogram: needs('read', (topic) => [
@@ -138,7 +146,14 @@ const whole: Record<string, unknown> = {
 }
 
 /** These are never refused: lists are shortened, and the status names no topic. */
-const open = ['describeCluster', 'readPages', 'listTopics', 'status', 'waitForErasure']
+const open = [
+  'listProjections',
+  'describeCluster',
+  'readPages',
+  'listTopics',
+  'status',
+  'waitForErasure',
+]
 
 /** These need no token, and show nothing of the log. */
 const anonymous = [
@@ -330,7 +345,9 @@ describe('the rights of methods', () => {
       await own.server.server.log.append(`orders-${name}`, 'x')
       const [message] = about(`orders-${name}`)
       // Administrators see cursors too, because these can keep events from being trimmed.
-      expect(await isAllowed(name, message, tokenWithout(right))).toBe(name === 'listCursors')
+      expect(await isAllowed(name, message, tokenWithout(right))).toBe(
+        ['listCursors', 'reportProjection'].includes(name),
+      )
       expect(await isAllowed(name, message, tokenWithNothing)).toBe(false)
       expect(await isAllowed(name, message, tokenWithOnly(right))).toBe(true)
     },

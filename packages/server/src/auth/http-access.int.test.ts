@@ -56,6 +56,7 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   ]),
   'GET /v1/events': needs('read', (topic) => [
     ['GET', `/v1/events?topic=${topic}`],
+    ['GET', `/v1/events?topic=orders-1&topic=${topic}`],
     ['GET', `/v1/events?topic=${topic}`, undefined, sse],
   ]),
   'POST /v1/tickets': needs('read', (topic) => [['POST', '/v1/tickets', { topic }]]),
@@ -109,6 +110,12 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/consumers/{consumer}/take': needs('consume', (topic) => [
     ['POST', `/v1/consumers/reader/take?topic=${topic}`],
   ]),
+  'POST /v1/consumers/{consumer}/idle': needs('consume', (topic) => [
+    ['POST', `/v1/consumers/waiter/idle?topic=${topic}&from=end`],
+  ]),
+  'POST /v1/projections/report': needs('consume', (topic) => [
+    ['POST', '/v1/projections/report', { topics: topic, name: 'list' }],
+  ]),
   'GET /v1/cursors': needs('consume', (topic) => [['GET', `/v1/cursors?topic=${topic}`]]),
   'GET /v1/topics/{topic}/cursors/{consumer}': needs('consume', (topic) => [
     ['GET', `/v1/topics/${topic}/cursors/reader`],
@@ -151,6 +158,7 @@ const routes: Record<string, ReturnType<typeof needs>> = {
  * others are unknown to the caller.
  */
 const open = [
+  'GET /v1/projections',
   'GET /metrics',
   'GET /cluster',
   'GET /v1/topics',
@@ -347,7 +355,8 @@ describe('the rights of routes', () => {
       await own.server.server.log.append(topic, 'x')
       const [question] = about(topic) as [Question]
       // Administrators see cursors too, because these can keep events from being trimmed.
-      expect(await isAllowed(question, tokenWithout(right))).toBe(route === 'GET /v1/cursors')
+      const isForAdmins = route === 'GET /v1/cursors' || route === 'POST /v1/projections/report'
+      expect(await isAllowed(question, tokenWithout(right))).toBe(isForAdmins)
       expect(await isAllowed(question, tokenWithNothing)).toBe(false)
       expect(await isAllowed(question, tokenWithOnly(right))).toBe(true)
     },

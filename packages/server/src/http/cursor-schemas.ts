@@ -50,5 +50,7 @@ export const cursorSchema = object({
   acknowledgedAhead: count,
   inFlight: count,
   retrying: count,
+  failed: count,
+  lastDeadLetter: object({ topic: { type: 'string' }, sequence: count }),
   session: count,
 })

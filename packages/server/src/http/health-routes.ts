@@ -1,7 +1,7 @@
 /** Routes for monitoring: whether the server is alive, whether it is ready, and its metrics. */
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { isAuthRequired } from '../config/config-auth.js'
-import type { Identity } from '../identity.js'
+import { type Identity, everybody } from '../identity.js'
 import { withMemberNumbers } from '../observe/member-numbers.js'
 import { isOperator } from '../served-cluster.js'
 import type { ServerContext } from '../server-context.js'
@@ -9,6 +9,9 @@ import { servesReads } from '../store/log-store.js'
 import { storeReason } from '../store/store-reason.js'
 import { identifyCallers, identityOf, presentsCredential, sendJson } from './call.js'
 import { isForeignHost } from './host.js'
+import { type Work, workMetrics } from '../observe/work-metrics.js'
+import { seesWork } from '../auth/visible-work.js'
+import { isGoetheError } from '@goethe/core'
 
 export interface Readiness {
   ready: boolean
@@ -59,13 +62,31 @@ export function healthRoutes(app: FastifyInstance, context: ServerContext): void
 /** Serves the metrics to every identified caller, or to everybody with `http.publicMetrics`. */
 export async function metricsRoute(app: FastifyInstance, context: ServerContext): Promise<void> {
   if (!context.config.http.publicMetrics) identifyCallers(app, context)
+  let listing: Promise<Work> | undefined
   app.get('/metrics', hide, async (request, reply) => {
     const { registry } = context.metrics
     const identity = request.call.identity ?? (await knownOf(request, context))
-    const metrics = await registry.metrics()
+    const totals = await registry.metrics()
+    // Scrapers that ask at the same time share the reads.
+    listing ??= listWork(context).finally(() => (listing = undefined))
+    const work = await workMetrics(await listing, (topics) =>
+      seesWork(identity?.grants ?? [], topics),
+    )
     const seesMembers = identity !== undefined && isOperator(identity)
-    return reply.type(registry.contentType).send(seesMembers ? metrics : withMemberNumbers(metrics))
+    const metrics = seesMembers ? totals : withMemberNumbers(totals)
+    return reply.type(registry.contentType).send(`${metrics}\n${work}`)
   })
+}
+
+/** Lists nothing while the log cannot be read: the other metrics tell why. */
+async function listWork(context: ServerContext): Promise<Work> {
+  try {
+    const log = context.logFor(everybody)
+    return { cursors: await log.cursors(), projections: await log.projections() }
+  } catch (error) {
+    if (isGoetheError(error)) return { cursors: [], projections: [] }
+    throw error
+  }
 }
 
 /**

@@ -38,6 +38,7 @@ import { topicRoutes } from './topic-routes.js'
 import { discardUnreadBodies } from './unread-bodies.js'
 import { streamRoutes } from './streams/stream-routes.js'
 import swagger from '@fastify/swagger'
+import { projectionRoutes } from './projection-routes.js'
 
 /** Names have at most 255 bytes, and each may be encoded as %xx. */
 const paramLengthMax = 255 * 3
@@ -123,6 +124,7 @@ export async function createApp(
       waitingRoutes(api)
       cursorRoutes(api, context)
       consumerRoutes(api, context)
+      projectionRoutes(api)
       statusRoutes(api, context)
       callerRoute(api)
       ticketRoute(api, context)

@@ -45,6 +45,15 @@ test('waiting readers are counted by topic, and released only once', () => {
   expect(() => limited.tail('a')).toThrow('limits.tailsPerTopic')
 })
 
+test('a reader of a list counts in each topic, unless it is refused', () => {
+  const limited = admission({ limitsTailsPerTopic: 1 })
+  const release = limited.tail(['a', 'b', 'a'])
+  expect(() => limited.tail(['c', 'b'])).toThrow("new events of 'b'")
+  limited.tail('c')
+  release()
+  limited.tail(['a', 'b'])
+})
+
 test('the bytes in flight are limited in total', () => {
   const limited = admission({ limitsInFlightBytes: '64MiB' })
   const release = limited.bytes(64 * 1024 * 1024)

@@ -8,7 +8,7 @@ import type { TopicSelector } from '../../api/read-api.js'
 import type { RedactOptions, RedactResult } from '../../api/upkeep-api.js'
 import { checkRedact } from '../../arguments/erasure-options.js'
 import { matchesEvent } from '../../arguments/event-match.js'
-import { checkSelector, selects } from '../../arguments/position.js'
+import { type CheckedSelector, checkSelector, selects } from '../../arguments/position.js'
 import { dateOf } from '../../clock.js'
 import { isGoetheError } from '../../errors.js'
 import { originsOf } from '../../format/dead-letter-origin.js'
@@ -26,6 +26,8 @@ import { eraseTrimmedRemains } from './trimmed-remains.js'
 import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
 
 export interface RedactContext extends TrimContext {
+  /** See `ProjectionReports.eraseMessages`. */
+  eraseMessages(topics: CheckedSelector): Promise<void>
   /** See `ConsumerGroups.redact`. */
   redactHeld(redact: Redactor, topics?: readonly string[]): void
 }
@@ -64,6 +66,7 @@ export async function redactEvents(
   count += await redactCopies(context, redact, throughId, (afterId) => [everywhere(afterId)]).catch(
     noteDamage,
   )
+  await context.eraseMessages(checkSelector(topics))
   await eraseTrimmedRemains(context, (topic) => selects(topics, topic))
   if (context.format.has('schedules')) await eraseFormerWaiting(context, topics)
   if (damage !== undefined) throw damage
@@ -82,6 +85,7 @@ export async function redactLettersOf(
     stemsFrom(event, topic, throughId) ? redactedEvent(event, mark, []) : undefined
   await redactHeld(context, redact, [topic])
   await checkBareLetters(context, topic)
+  await context.eraseMessages({ type: 'topic', topic })
   await noteEarlierLetters(context)
   const prefix = lettersPrefix(store, topic)
   const holders = new Set<string>()

@@ -1,0 +1,111 @@
+import type { JSX } from 'preact'
+import { Empty, Problem } from '../parts/notice.js'
+import { countText, plural } from '../parts/quantity.js'
+import { linkTo } from '../parts/route.js'
+import { agoText, timeText, zone } from '../parts/time.js'
+import { useAnswer } from '../parts/use-answer.js'
+import type { Projection } from '../server/answers.js'
+
+const refreshMs = 2000
+
+const states = {
+  ok: { text: 'OK', look: '' },
+  retrying: { text: 'Retrying', look: 'badge delayed' },
+  failed: { text: 'Failed', look: 'badge failed' },
+}
+
+/** How far each projection is behind, and what went wrong last. */
+export function ProjectionList(): JSX.Element {
+  zone.use()
+  const { result, problem } = useAnswer<{ projections: Projection[] }>('v1/projections', {
+    everyMs: refreshMs,
+  })
+  const projections = result?.projections ?? []
+  return (
+    <main>
+      <header class="title">
+        <h1>Projections</h1>
+      </header>
+      <Problem text={problem} />
+      {result !== undefined && projections.length === 0 && (
+        <Empty>No projection has reported yet.</Empty>
+      )}
+      {projections.length > 0 && (
+        <table class="projections">
+          <caption class="hidden">Projections</caption>
+          <thead>
+            <tr>
+              <th scope="col">Projection</th>
+              <th scope="col">Topics</th>
+              <th scope="col">Version</th>
+              <th scope="col">State</th>
+              <th scope="col">Behind</th>
+              <th scope="col">Last report</th>
+            </tr>
+          </thead>
+          {projections.map((projection) => (
+            <Rows key={JSON.stringify([projection.name, projection.topics])} {...projection} />
+          ))}
+        </table>
+      )}
+    </main>
+  )
+}
+
+function Rows(projection: Projection): JSX.Element {
+  const { name, topics, version, state, lag, isLagPartial, lagMs, updatedAt } = projection
+  return (
+    <tbody>
+      <tr class={projection.lastError && 'continued'}>
+        <th scope="row">{name}</th>
+        <td class="name">{topicsOf(topics)}</td>
+        <td class="number">{version}</td>
+        <td>
+          <span class={states[state].look}>{states[state].text}</span>
+        </td>
+        <td>
+          {countText(lag)}
+          {isLagPartial && '+'}
+          {lagMs >= 1000 && <span class="quiet"> oldest {agoText(new Date(0), lagMs)}</span>}
+        </td>
+        <td>{agoText(updatedAt)}</td>
+      </tr>
+      <LastError {...projection} />
+    </tbody>
+  )
+}
+
+function LastError({ lastError, state }: Projection): JSX.Element | null {
+  if (lastError === undefined) return null
+  const { at, attempts, event, message } = lastError
+  return (
+    <tr>
+      <td colSpan={6} class="last-error">
+        <div class="quiet">
+          Last error, {timeText(at)}
+          {attempts > 1 && `, after ${plural(attempts, 'attempt')}`}
+          {event && ', at '}
+          {event && (
+            <a href={linkTo(['topics', event.topic], { from: event.id, order: 'oldest' })}>
+              {event.topic} #{event.sequence}
+            </a>
+          )}
+        </div>
+        <div class={state === 'ok' ? 'quiet' : ''}>
+          {message ?? 'The message is erased, or you may not read these topics.'}
+        </div>
+      </td>
+    </tr>
+  )
+}
+
+function topicsOf(topics: Projection['topics']): (JSX.Element | string)[] | string {
+  if (topics === '*') return 'all topics'
+  if (typeof topics === 'object' && 'prefix' in topics) return `${topics.prefix}*`
+  return [topics].flat().flatMap((topic, at) => [
+    at > 0 ? ', ' : '',
+    <a key={topic} href={linkTo(['topics', topic])}>
+      {topic}
+    </a>,
+  ])
+}

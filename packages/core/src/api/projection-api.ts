@@ -1,0 +1,74 @@
+import type { AbortSignalLike } from './abort-signal.js'
+import type { EventQuery, ReadTopics } from './read-api.js'
+
+/**
+ * - 'ok': its last attempt has worked.
+ * - 'retrying': its last attempt has failed, and it waits for the next one.
+ * - 'failed': its last attempt has failed, and it makes no other by itself.
+ */
+export type ProjectionState = 'ok' | 'retrying' | 'failed'
+
+/** The event that a projection could not apply. */
+export interface FailedEvent {
+  readonly topic: string
+  readonly id: bigint
+  readonly sequence: number
+}
+
+/** What a projection tells the log about itself. Its own database has the position that counts. */
+export interface ProjectionReport {
+  /** The version of the read model, 1 or higher. */
+  readonly version: number
+  /** The id of the last applied event; 0n before the first. Default: as in the earlier report. */
+  readonly lastId?: bigint | undefined
+  readonly state: ProjectionState
+  /** The events that it applies. Default: all. */
+  readonly match?: EventQuery | undefined
+  /** Default: the log keeps the error of an earlier report. */
+  readonly error?:
+    | {
+        /** The log keeps the first 1,000 characters. */
+        readonly message: string
+        /** Failed attempts in a row; 0 if the projection went on. */
+        readonly attempts: number
+        readonly event?: FailedEvent | undefined
+      }
+    | undefined
+}
+
+export interface ReportOptions {
+  /** Ends the call with GOETHE_ABORTED. */
+  signal?: AbortSignalLike | undefined
+}
+
+/** A projection as it has last reported. */
+export interface ProjectionDescription {
+  name: string
+  topics: ReadTopics
+  version: number
+  /** The id of the last applied event; 0n before the first. */
+  lastId: bigint
+  state: ProjectionState
+  /** Number of events that are not applied yet. */
+  lag: number
+  /** True if there may be more: with a query, the log looks at 10,000 events at most. */
+  isLagPartial: boolean
+  /** Age of the oldest of them in milliseconds; 0 if there is none. */
+  lagMs: number
+  /** The time of the last report. */
+  updatedAt: Date
+  /** Stays after the projection has recovered. */
+  lastError?: ProjectionError
+}
+
+export interface ProjectionError {
+  at: Date
+  /** Failed attempts in a row; 0 if the projection went on. */
+  attempts: number
+  /**
+   * It may quote events. So it is missing after a redaction or a deletion in the topics, and for
+   * callers that may not read them.
+   */
+  message?: string
+  event?: FailedEvent
+}

@@ -1,0 +1,77 @@
+import type { FailedEvent, ProjectionReport, ReportOptions } from '../api/projection-api.js'
+import type { ReadTopics } from '../api/read-api.js'
+import { ArgumentError } from '../errors.js'
+import { errorTextMax, projectionNameMax } from '../limits.js'
+import { checkNumber, checkOptions, checkSignal } from './arguments.js'
+import { type CheckedQuery, checkQuery } from './event-query.js'
+import { describeValue, nameBytes } from './names.js'
+import { type CheckedTopics, beyondAllIds, checkReadTopics, readsTopic } from './position.js'
+
+export const projectionStates = ['ok', 'retrying', 'failed'] as const
+
+export interface CheckedReport extends Omit<ProjectionReport, 'match'> {
+  readonly match: CheckedQuery | undefined
+}
+
+/** Throws ArgumentError for wrong arguments of `reportProjection`. */
+export function checkReport(
+  topics: ReadTopics,
+  name: string,
+  report: ProjectionReport | null,
+  options?: ReportOptions,
+): { selector: CheckedTopics; checked: CheckedReport | null } {
+  const selector = checkReadTopics(topics)
+  if (typeof name !== 'string' || name === '' || name.length > projectionNameMax) {
+    throw new ArgumentError(
+      `The name of a projection has 1 to ${projectionNameMax} characters; got ${describeValue(name)}`,
+    )
+  }
+  checkOptions(options, ['signal'])
+  checkSignal(options?.signal)
+  if (report === null) return { selector, checked: null }
+  checkOptions(report, ['version', 'lastId', 'state', 'match', 'error'])
+  if (!projectionStates.includes(report?.state)) {
+    const got = describeValue(report?.state)
+    throw new ArgumentError(`'state' is 'ok', 'retrying' or 'failed'; got ${got}`)
+  }
+  const checked = {
+    version: checkNumber('version', report.version, { default: 1, min: 1 }),
+    lastId: report.lastId === undefined ? undefined : checkId('lastId', report.lastId),
+    state: report.state,
+    match: checkQuery(report.match),
+    error: report.error === undefined ? undefined : checkError(selector, report.error),
+  }
+  return { selector, checked }
+}
+
+type ReportedError = NonNullable<ProjectionReport['error']>
+
+function checkError(selector: CheckedTopics, error: ReportedError): ReportedError {
+  checkOptions(error, ['message', 'attempts', 'event'])
+  if (typeof error?.message !== 'string') {
+    throw new ArgumentError(`'message' is a text; got ${describeValue(error?.message)}`)
+  }
+  return {
+    message: error.message.slice(0, errorTextMax),
+    attempts: checkNumber('attempts', error.attempts, { default: 0, min: 0 }),
+    event: error.event === undefined ? undefined : checkEvent(selector, error.event),
+  }
+}
+
+function checkEvent(selector: CheckedTopics, event: FailedEvent): FailedEvent {
+  nameBytes('topic', event?.topic)
+  const { topic, id, sequence } = event
+  if (!readsTopic(selector, topic)) {
+    throw new ArgumentError(`The projection does not read '${topic}', the topic of its 'event'`)
+  }
+  return {
+    topic,
+    id: checkId('id', id),
+    sequence: checkNumber('sequence', sequence, { default: 0, min: 0 }),
+  }
+}
+
+function checkId(name: string, id: unknown): bigint {
+  if (typeof id === 'bigint' && id >= 0n && id < beyondAllIds) return id
+  throw new ArgumentError(`'${name}' is the id of an event (bigint); got ${describeValue(id)}`)
+}

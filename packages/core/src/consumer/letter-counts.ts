@@ -1,0 +1,106 @@
+/**
+ * Counts the dead letters that did not go back, by consumer. The dead-letter topics are the only source,
+ * so the counts follow trims, restores and replicas. It reads each topic once, and then its new events.
+ */
+import type { CursorContext } from '../cursor/cursor.js'
+import type { FailedWork } from '../cursor/cursor-list.js'
+import { isGoetheError } from '../errors.js'
+import { newCursorRecord } from '../format/cursor-record.js'
+import { originOf, topicsOf } from '../format/dead-letter-origin.js'
+import { SequenceRanges } from '../format/sequence-ranges.js'
+import { countedLettersMax } from '../limits.js'
+import { Serial } from '../serial.js'
+import { letterHolders } from '../store/erasure-records.js'
+import { replayConsumer } from './replay-dead-letters.js'
+
+interface Count {
+  readonly count: number
+  readonly topic: string
+  readonly lastId: bigint
+  readonly lastSequence: number
+}
+
+/** The counts of one dead-letter topic. */
+interface Tally {
+  /** Changes when earlier events count differently: after a trim, a deletion or a replay. */
+  readonly basis: string
+  throughSequence: number
+  readonly counts: Map<string, Count>
+}
+
+export class LetterCounts {
+  readonly #context: CursorContext
+  readonly #serial = new Serial()
+  #tallies = new Map<string, Tally>()
+
+  constructor(context: CursorContext) {
+    this.#context = context
+  }
+
+  count(): Promise<FailedWork> {
+    return this.#serial.run(async () => {
+      const tallies = new Map<string, Tally>()
+      for (const topic of await letterHolders(this.#context.store)) {
+        try {
+          await this.#update(topic, tallies)
+        } catch (error) {
+          // Damage in a dead-letter topic must not hide the consumers.
+          if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+        }
+      }
+      this.#tallies = tallies
+      return sumOf(tallies.values())
+    })
+  }
+
+  async #update(topic: string, tallies: Map<string, Tally>): Promise<void> {
+    const { states, cursors, readFrom } = this.#context
+    const { record, trimmed, lastSequence } = await states.load(topic)
+    if (record === undefined) return
+    const noted = (await cursors.read(topic, replayConsumer)) ?? newCursorRecord
+    const wentBack = noted.acknowledged.reduce((sum, { from, to }) => sum + to - from + 1, 0)
+    const basis = [
+      record.createdId,
+      trimmed.sequence,
+      noted.sequence,
+      noted.session,
+      wentBack,
+    ].join()
+    const known = this.#tallies.get(topic)
+    const tally: Tally =
+      known?.basis === basis ? known : { basis, throughSequence: 0, counts: new Map() }
+    tallies.set(topic, tally)
+    const passed = [tally.throughSequence, noted.sequence, trimmed.sequence]
+    const after = Math.max(...passed, lastSequence - countedLettersMax)
+    if (after >= lastSequence) return
+    const returned = new SequenceRanges(noted.acknowledged)
+    const begin = () => Promise.resolve({ type: 'sequence', sequence: after + 1 } as const)
+    for await (const event of readFrom({ type: 'topic', topic }, begin, {})) {
+      const { id, sequence } = event
+      if (sequence > lastSequence) break
+      tally.throughSequence = sequence
+      const origin = originOf(event)
+      if (origin === undefined || returned.has(sequence)) continue
+      const name = `${topicsOf(origin)}:${origin.consumer}`
+      const count = (tally.counts.get(name)?.count ?? 0) + 1
+      tally.counts.set(name, { count, topic, lastId: id, lastSequence: sequence })
+    }
+  }
+}
+
+function sumOf(tallies: Iterable<Tally>): FailedWork {
+  const sums = new Map<string, Count>()
+  for (const { counts } of tallies) {
+    for (const [name, one] of counts) {
+      const other = sums.get(name)
+      const newer = other !== undefined && other.lastId > one.lastId ? other : one
+      sums.set(name, { ...newer, count: one.count + (other?.count ?? 0) })
+    }
+  }
+  return new Map(
+    Array.from(sums, ([name, { count, topic, lastSequence }]) => [
+      name,
+      { failed: count, lastDeadLetter: { topic, sequence: lastSequence } },
+    ]),
+  )
+}

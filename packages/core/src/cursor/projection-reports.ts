@@ -1,0 +1,197 @@
+/**
+ * Stores what projections report. An error message may quote events, so redactions and deletions erase
+ * it. Once a record has had a message, each later one has a message too, until an erasure removes all.
+ */
+import type { LogEvent } from '../api/log-event.js'
+import type { FailedEvent, ProjectionReport, ReportOptions } from '../api/projection-api.js'
+import type { ReadTopics } from '../api/read-api.js'
+import type { Committer } from '../append/committer.js'
+import {
+  type CheckedSelector,
+  type CheckedTopics,
+  checkReadTopics,
+  readsTopic,
+  topicsArgument,
+} from '../arguments/position.js'
+import { type CheckedReport, checkReport } from '../arguments/projection-report.js'
+import type { Clock } from '../clock.js'
+import { GoetheError, isGoetheError } from '../errors.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import {
+  decodeLogCursorRecord,
+  encodeLogCursorRecord,
+  newLogCursorRecord,
+} from '../format/log-cursor-record.js'
+import type { StoredError, StoredReport } from '../format/projection-record.js'
+import { isRedacted } from '../format/redaction-mark.js'
+import { lowerVersionMs, projectionsMax, queueBytesPerPayload } from '../limits.js'
+import type { EventSpan } from '../store/erasure-records.js'
+import { isReportKey, reportKey, reportsRange, reportsSpan } from '../store/projection-keys.js'
+import type { Store, StoreOperation } from '../store/store.js'
+import type { StoreFormat } from '../store/store-format.js'
+import { decoded } from '../store/stored-entry.js'
+import { HashedQuery } from './hashed-query.js'
+
+interface ReportsContext {
+  store: Store
+  format: StoreFormat
+  committer: Committer
+  clock: Clock
+  readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
+  /** See `Erasures.oblige`. */
+  oblige(spans: readonly EventSpan[]): StoreOperation[]
+}
+
+export interface ReportEntry {
+  readonly key: Uint8Array
+  readonly updatedAt: bigint
+  readonly report: StoredReport
+}
+
+export class ProjectionReports {
+  readonly #context: ReportsContext
+
+  constructor(context: ReportsContext) {
+    this.#context = context
+  }
+
+  /** Leaves out damaged reports: the next report of their projection replaces them. */
+  async all(): Promise<ReportEntry[]> {
+    const { store } = this.#context
+    const entries: ReportEntry[] = []
+    for await (const [key, value] of store.scan(reportsRange(store))) {
+      const entry = isReportKey(store, key) ? entryOf(key, value) : undefined
+      if (entry !== undefined) entries.push(entry)
+    }
+    return entries
+  }
+
+  /** See `EventLog.reportProjection`. */
+  async store(
+    topics: ReadTopics,
+    name: string,
+    report: ProjectionReport | null,
+    options?: ReportOptions,
+  ): Promise<void> {
+    const { selector, checked } = checkReport(topics, name, report, options)
+    const { format, committer } = this.#context
+    const refusal = checked === null ? undefined : format.refusal('attributes')
+    if (refusal !== undefined) throw refusal
+    let operations: StoreOperation[] = []
+    await committer.commit({
+      parts: [],
+      bytes: queueBytesPerPayload,
+      signal: options?.signal,
+      // Another report of the same commit would not know of the message.
+      alone: checked === null || checked.error !== undefined,
+      prepare: async () => {
+        operations = await this.#plan(sorted(selector), name, checked)
+      },
+      operations: () =>
+        checked === null ? operations : [...format.add('attributes'), ...operations],
+      isLazy: () => checked !== null,
+    })
+  }
+
+  /** Erases the messages of the projections that read these topics, and those about events that are gone. */
+  async eraseMessages(erased: CheckedSelector): Promise<void> {
+    const withMessages = async (): Promise<ReportEntry[]> =>
+      (await this.all()).filter(({ report }) => report.error?.message !== undefined)
+    if ((await withMessages()).length === 0) return
+    await this.#context.committer.change(async () => {
+      const operations = this.#context.oblige([reportsSpan])
+      for (const { key, updatedAt, report } of await withMessages()) {
+        const error = report.error!
+        if (overlap(checkReadTopics(report.topics), erased) || (await this.#isGone(error.event))) {
+          operations.push(
+            put(key, updatedAt, { ...report, error: { ...error, message: undefined } }),
+          )
+        }
+      }
+      return operations
+    })
+  }
+
+  async #plan(
+    topics: ReadTopics,
+    name: string,
+    checked: CheckedReport | null,
+  ): Promise<StoreOperation[]> {
+    const { store, clock, oblige } = this.#context
+    const key = reportKey(store, JSON.stringify(topics), name)
+    const value = await store.get(key)
+    const before = value && entryOf(key, value)
+    if (before !== undefined) checkSame(before.report, topics, name)
+    if (checked === null) {
+      const hasMessage = before?.report.error?.message !== undefined
+      return [{ type: 'del', key }, ...(hasMessage ? oblige([reportsSpan]) : [])]
+    }
+    if (value === undefined && (await this.all()).length >= projectionsMax) {
+      throw new GoetheError(
+        'GOETHE_LIMIT',
+        `The log lists ${projectionsMax} projections already; remove those that no longer run`,
+      )
+    }
+    const { version, lastId = before?.report.lastId ?? 0n, state, match } = checked
+    const now = clock.now()
+    const isLower = before !== undefined && version < before.report.version
+    if (isLower && now - before.updatedAt < BigInt(lowerVersionMs) * 1_000_000n) return []
+    const error = checked.error ? await this.#storedError(checked.error, now) : before?.report.error
+    const query = HashedQuery.of(match).text
+    return [put(key, now, { name, topics, version, lastId, state, query, error })]
+  }
+
+  /** The projection may have read the event before its redaction. */
+  async #storedError(
+    { message, attempts, event }: NonNullable<CheckedReport['error']>,
+    at: bigint,
+  ): Promise<StoredError> {
+    const isGone = await this.#isGone(event)
+    return { at, attempts, event, message: isGone ? goneMessage : message }
+  }
+
+  async #isGone(event: FailedEvent | undefined): Promise<boolean> {
+    if (event === undefined) return false
+    try {
+      const stored = await this.#context.readOne(event.topic, event.id)
+      return stored === undefined || isRedacted(stored.attributes)
+    } catch (error) {
+      if (isGoetheError(error, 'GOETHE_CORRUPT')) return true
+      throw error
+    }
+  }
+}
+
+const goneMessage = 'The event is redacted or removed, so the log keeps no message about it'
+
+function entryOf(key: Uint8Array, value: Uint8Array): ReportEntry | undefined {
+  const record = decoded(() => decodeLogCursorRecord(value))
+  if (record instanceof Error || record.report === undefined) return undefined
+  return { key, updatedAt: record.updatedAt, report: record.report }
+}
+
+function put(key: Uint8Array, updatedAt: bigint, report: StoredReport): StoreOperation {
+  const record: CursorRecord = { ...newLogCursorRecord, updatedAt, report }
+  return { type: 'put', key, value: encodeLogCursorRecord(record) }
+}
+
+/** The order of a list does not change a projection. */
+function sorted(selector: CheckedTopics): ReadTopics {
+  return selector.type === 'list' ? [...selector.topics].sort() : topicsArgument(selector)
+}
+
+/** A report must not replace that of another projection with the same hashes. */
+function checkSame(stored: StoredReport, topics: ReadTopics, name: string): void {
+  if (stored.name === name && JSON.stringify(stored.topics) === JSON.stringify(topics)) return
+  throw new GoetheError(
+    'GOETHE_CONFLICT',
+    `The log cannot tell projection '${name}' from another one; give it another name`,
+  )
+}
+
+function overlap(read: CheckedTopics, erased: CheckedSelector): boolean {
+  if (read.type === 'topic') return readsTopic(erased, read.topic)
+  if (read.type === 'list') return read.topics.some((topic) => readsTopic(erased, topic))
+  if (erased.type === 'topic') return read.matches(erased.topic)
+  return read.matches(erased.prefix) || erased.matches(read.prefix)
+}

@@ -1,0 +1,35 @@
+/** What a caller sees of consumers and projections. */
+import type { CursorDescription, ProjectionDescription } from '@goethe/core'
+import { type CheckedTopics, checkReadTopics } from '@goethe/core/contract'
+import { allows, allowsSelector } from '../grants.js'
+import type { Grant } from '../identity.js'
+
+/** Whether the caller sees the consumers and projections of these topics. */
+export function seesWork(grants: readonly Grant[], topics: CheckedTopics): boolean {
+  return allowsSelector(grants, 'consume', topics) || allowsSelector(grants, 'admin', topics)
+}
+
+/** The name of a dead-letter topic is only for those who may read it. */
+export function visibleCursor(
+  grants: readonly Grant[],
+  cursor: CursorDescription,
+): CursorDescription {
+  const { lastDeadLetter, ...others } = cursor
+  const isHidden = lastDeadLetter !== undefined && !allows(grants, 'read', lastDeadLetter.topic)
+  return isHidden ? others : cursor
+}
+
+/** An error message may quote events, so it is only for those who may read them. */
+export function visibleProjections(
+  grants: readonly Grant[],
+  projections: readonly ProjectionDescription[],
+): ProjectionDescription[] {
+  return projections.flatMap((projection) => {
+    const topics = checkReadTopics(projection.topics)
+    if (!seesWork(grants, topics)) return []
+    if (!projection.lastError || allowsSelector(grants, 'read', topics)) return projection
+    const lastError = { ...projection.lastError }
+    delete lastError.message
+    return { ...projection, lastError }
+  })
+}

@@ -1,0 +1,108 @@
+/**
+ * The metrics of consumers and projections. Names are only for callers that may list them: what the
+ * others have is in one series with empty labels, so that every scraper can raise an alarm.
+ */
+import type { CursorDescription, ProjectionDescription } from '@goethe/core'
+import {
+  type CheckedTopics,
+  checkCursorTopics,
+  checkReadTopics,
+  replayConsumer,
+} from '@goethe/core/contract'
+import { Gauge, Registry } from 'prom-client'
+
+export interface Work {
+  readonly cursors: readonly CursorDescription[]
+  readonly projections: readonly ProjectionDescription[]
+}
+
+interface Measure<Item> {
+  readonly name: string
+  readonly help: string
+  readonly of: (item: Item) => number
+  /** Joins the values of one series. Default: the sum. */
+  readonly join?: (one: number, other: number) => number
+}
+
+const ofConsumers: Measure<CursorDescription>[] = [
+  { name: 'lag_events', help: 'Events that a consumer has not handled.', of: ({ lag }) => lag },
+  {
+    name: 'delayed_events',
+    help: 'Events of a consumer that wait for a retry.',
+    of: ({ retrying = 0 }) => retrying,
+  },
+  {
+    name: 'failed_events',
+    help: 'Events that a consumer gave up: its dead letters that did not go back.',
+    of: ({ failed = 0 }) => failed,
+  },
+]
+
+const ofProjections: Measure<ProjectionDescription>[] = [
+  { name: 'lag_events', help: 'Events that a projection has not applied.', of: ({ lag }) => lag },
+  {
+    name: 'lag_seconds',
+    help: 'Age of the oldest event that a projection has not applied.',
+    of: ({ lagMs }) => lagMs / 1000,
+    join: Math.max,
+  },
+  {
+    name: 'retrying',
+    help: '1 for a projection that waits for a retry.',
+    of: ({ state }) => Number(state === 'retrying'),
+  },
+  {
+    name: 'failed',
+    help: '1 for a projection that has stopped after an error.',
+    of: ({ state }) => Number(state === 'failed'),
+  },
+  {
+    name: 'last_error_seconds',
+    help: 'The time of the last error of a projection, in UNIX seconds; 0 if it had none.',
+    of: ({ lastError }) => (lastError?.at.getTime() ?? 0) / 1000,
+    join: Math.max,
+  },
+]
+
+/** Returns the metrics as text. `sees` tells whether the caller may list the work on these topics. */
+export function workMetrics(
+  { cursors, projections }: Work,
+  sees: (topics: CheckedTopics) => boolean,
+): Promise<string> {
+  const registry = new Registry()
+  const add = <Item>(
+    kind: string,
+    measures: readonly Measure<Item>[],
+    items: readonly Item[],
+    nameOf: (item: Item) => readonly [CheckedTopics, string],
+  ): void => {
+    const labels = items.map(nameOf).map(([topics, name]) => {
+      return JSON.stringify(sees(topics) ? [topicsLabel(topics), name] : ['', ''])
+    })
+    for (const { name, help, of, join = (one: number, other: number) => one + other } of measures) {
+      const values = new Map<string, number>()
+      labels.forEach((key, at) => values.set(key, join(values.get(key) ?? 0, of(items[at]!))))
+      const labelNames = ['topics', kind]
+      const gauge = new Gauge({
+        name: `goethe_${kind}_${name}`,
+        help,
+        labelNames,
+        registers: [registry],
+      })
+      for (const [key, value] of values) gauge.labels(...(JSON.parse(key) as string[])).set(value)
+    }
+  }
+  // That cursor notes which dead letters went back, so its lag is not work that waits.
+  const consumers = cursors.filter(({ consumer }) => consumer !== replayConsumer)
+  add('consumer', ofConsumers, consumers, (one) => [
+    checkCursorTopics(one.topic).selector,
+    one.consumer,
+  ])
+  add('projection', ofProjections, projections, (one) => [checkReadTopics(one.topics), one.name])
+  return registry.metrics()
+}
+
+function topicsLabel(topics: CheckedTopics): string {
+  if (topics.type === 'topic') return topics.topic
+  return topics.type === 'list' ? topics.topics.join(',') : `${topics.prefix}*`
+}
