@@ -1,5 +1,5 @@
 import type { ClusterMember, ClusterStatus } from '@goethe/client'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { TestServer, memoryLog } from '../../client/tests-support/test-server.js'
 import type { ServedCluster } from '../../server/src/served-cluster.js'
 import { jsonLines, runGoethe } from '../tests-support/run-goethe.js'
@@ -121,12 +121,14 @@ describe('goethe cluster', () => {
   })
 
   test('handover prints the new leader', async () => {
+    using _stopped = vi.spyOn(performance, 'now').mockReturnValue(0)
     const { stdout } = await goethe('handover', '--text')
     expect(stdout).toMatch(/^goethe-0 transferred leadership to goethe-1 in \d+ ms\.\n$/)
     expect(cluster.asked).toEqual(['hand over 3'])
   })
 
   test('handover accepts the name of the next leader', async () => {
+    using _stopped = vi.spyOn(performance, 'now').mockReturnValue(0)
     const { stdout } = await goethe('handover', '--to', 'goethe-2', '--text')
     expect(stdout).toMatch(/^goethe-0 transferred leadership to goethe-2 in \d+ ms\.\n$/)
     expect(cluster.asked).toEqual(['hand over 3 to goethe-2'])
