@@ -34,7 +34,6 @@ import type {
   TypedLog,
   WithUnless,
 } from '@goethe/core/contract'
-import type { StandardSchemaV1 } from '@standard-schema/spec'
 import type { SchemaDefinition } from './event-schema.js'
 
 /** The schemas of an application's events, by their types. */
@@ -45,20 +44,24 @@ export type EventSchemas = Readonly<Record<string, SchemaDefinition>>
  * looks at these functions.
  */
 export type WithTypedTags<Bare> = {
-  readonly [Type in keyof Bare]: {
-    readonly schema?: Bare[Type]
-    tags?(data: OutputOf<Bare[Type]>): readonly string[]
-    readonly '~standard'?: unknown
-  }
+  readonly [Type in keyof Bare]: Bare[Type] extends { readonly '~standard': unknown }
+    ? { readonly schema?: Bare[Type]; tags?(data: OutputOf<Bare[Type]>): readonly string[] }
+    : unknown
 }
 
-type SchemaOf<Definition> = Definition extends {
-  readonly schema: infer Schema extends StandardSchemaV1
+// These look at `types` alone. TypeScript 5 gives up on comparing a whole schema of arktype.
+type StandardOf<Definition> = Definition extends { readonly '~standard': infer Standard }
+  ? Standard
+  : Definition extends { readonly schema: { readonly '~standard': infer Standard } }
+    ? Standard
+    : unknown
+type DataOf<Standard, Side extends 'input' | 'output'> = Standard extends {
+  readonly types?: Readonly<Record<Side, infer Data>> | undefined
 }
-  ? Schema
-  : Definition
-type InputOf<Definition> = StandardSchemaV1.InferInput<SchemaOf<Definition> & StandardSchemaV1>
-type OutputOf<Definition> = StandardSchemaV1.InferOutput<SchemaOf<Definition> & StandardSchemaV1>
+  ? Data
+  : unknown
+type InputOf<Definition> = DataOf<StandardOf<Definition>, 'input'>
+type OutputOf<Definition> = DataOf<StandardOf<Definition>, 'output'>
 
 /** An event to append: its data is the input of the schema of its type. */
 export type CheckedNewEvent<Schemas extends EventSchemas> = NewEvents<Schemas>[keyof Schemas &
