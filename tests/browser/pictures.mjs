@@ -78,6 +78,13 @@ async function fill(log) {
     state: 'retrying',
     error,
   })
+  const down = { message: 'Error: connect ECONNREFUSED 127.0.0.1:5432', attempts: 1 }
+  await log.reportProjection(['mails', 'mails-failed'], 'mail-stats', {
+    version: 1,
+    lastId: id,
+    state: 'failed',
+    error: down,
+  })
   const { lastId } = await log.status()
   await log.reportProjection('*', 'authors', { version: 1, lastId, state: 'ok' })
 }

@@ -20,8 +20,8 @@ const places = [
   { name: 'topics', title: 'Topics' },
   { name: 'events', title: 'All events' },
   { name: 'consumers', title: 'Consumers' },
-  { name: 'scheduled', title: 'Scheduled' },
   { name: 'projections', title: 'Projections' },
+  { name: 'scheduled', title: 'Scheduled' },
   { name: 'cluster', title: 'Cluster' },
 ] as const
 

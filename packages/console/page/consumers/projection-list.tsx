@@ -66,7 +66,7 @@ function Rows(projection: Projection): JSX.Element {
         <td>
           {countText(lag)}
           {isLagPartial && '+'}
-          {lagMs >= 1000 && <span class="quiet"> oldest {agoText(new Date(0), lagMs)}</span>}
+          {lagMs >= 1000 && <span class="quiet"> (oldest: {agoText(new Date(0), lagMs)})</span>}
         </td>
         <td>{agoText(updatedAt)}</td>
       </tr>

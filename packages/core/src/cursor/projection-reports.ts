@@ -50,6 +50,8 @@ export interface ReportEntry {
 
 export class ProjectionReports {
   readonly #context: ReportsContext
+  /** The first reports of projections that are being written. They count for the limit. */
+  readonly #arriving = new Set<CheckedReport | null>()
 
   constructor(context: ReportsContext) {
     this.#context = context
@@ -78,7 +80,7 @@ export class ProjectionReports {
     const refusal = checked === null ? undefined : format.refusal('attributes')
     if (refusal !== undefined) throw refusal
     let operations: StoreOperation[] = []
-    await committer.commit({
+    const stored = committer.commit({
       parts: [],
       bytes: queueBytesPerPayload,
       signal: options?.signal,
@@ -91,6 +93,7 @@ export class ProjectionReports {
         checked === null ? operations : [...format.add('attributes'), ...operations],
       isLazy: () => checked !== null,
     })
+    await stored.finally(() => this.#arriving.delete(checked))
   }
 
   /** Erases the messages of the projections that read these topics, and those about events that are gone. */
@@ -126,12 +129,7 @@ export class ProjectionReports {
       const hasMessage = before?.report.error?.message !== undefined
       return [{ type: 'del', key }, ...(hasMessage ? oblige([reportsSpan]) : [])]
     }
-    if (value === undefined && (await this.all()).length >= projectionsMax) {
-      throw new GoetheError(
-        'GOETHE_LIMIT',
-        `The log lists ${projectionsMax} projections already; remove those that no longer run`,
-      )
-    }
+    if (value === undefined) await this.#admit(checked)
     const { version, lastId = before?.report.lastId ?? 0n, state, match } = checked
     const now = clock.now()
     const isLower = before !== undefined && version < before.report.version
@@ -139,6 +137,17 @@ export class ProjectionReports {
     const error = checked.error ? await this.#storedError(checked.error, now) : before?.report.error
     const query = HashedQuery.of(match).text
     return [put(key, now, { name, topics, version, lastId, state, query, error })]
+  }
+
+  async #admit(report: CheckedReport): Promise<void> {
+    const { length } = await this.all()
+    if (length + this.#arriving.size >= projectionsMax) {
+      throw new GoetheError(
+        'GOETHE_LIMIT',
+        `The log lists ${projectionsMax} projections already; remove those that no longer run`,
+      )
+    }
+    this.#arriving.add(report)
   }
 
   /** The projection may have read the event before its redaction. */

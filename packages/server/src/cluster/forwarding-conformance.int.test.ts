@@ -26,7 +26,7 @@ const needsOwnLog = /a time of its own|a position between events|before a time|G
 
 const cases = collected.tests.filter(
   ({ title }) =>
-    /^a follower > (append|expect|producer|unless|condition|decide|attrib|cursor|trim|delete|redact)/.test(
+    /^a follower > (append|expect|producer|unless|condition|decide|attrib|cursor|trim|delete|redact|projections|a list of topics)/.test(
       title,
     ) && !needsOwnLog.test(title),
 )
@@ -43,6 +43,8 @@ function followerLog(): EventLogApi {
     for (const topic of await leading.topics({ limit: 10_000 })) await leading.deleteTopic(topic)
     for (const { topic, consumer } of await leading.cursors())
       await leading.cursor(topic, consumer).delete()
+    for (const { topics, name } of await leading.projections())
+      await leading.reportProjection(topics, name, null)
     await log.confirm()
   }
   return new Proxy(log, {

@@ -47,4 +47,7 @@ test('a member that does not lead names the leader, which has the consumers', as
   const acks = { tokens: [delivery!.token] }
   expect(await post(followers[0]!, '/v1/deliveries/ack', acks)).toMatchObject(refused)
   expect((await post(leader, '/v1/deliveries/ack', acks)).json).toEqual({ count: 1, expired: [] })
+  const idle = '/v1/consumers/mailer/idle?topic=mails'
+  expect(await post(followers[0]!, idle)).toMatchObject(refused)
+  await expect.poll(async () => (await post(leader, idle)).json).toEqual({ idle: true })
 })
