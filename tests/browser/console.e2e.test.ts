@@ -142,7 +142,8 @@ describe.skipIf(!hasChromium)('the console', () => {
     await open('consumers?consumer=mails%3Amailer')
     await page.getByRole('cell', { name: 'The address does not exist' }).waitFor()
     const counts = page.getByRole('row', { name: /^mailer/ }).locator('.number')
-    expect(await counts.allTextContents()).toEqual(['0', '0', '0', '1'])
+    const shown = () => counts.allTextContents()
+    await expect.poll(shown, { timeout: waitMs }).toEqual(['0', '0', '0', '1'])
     await page.getByRole('link', { name: 'mails-failed' }).click()
     await button('Give all back').click()
     await page.getByText('handle them again').waitFor()
@@ -163,6 +164,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await page.getByRole('row', { name: /^sales sold 1 Retrying 2/ }).waitFor()
     await page.getByText('No price').waitFor()
     await page.getByRole('link', { name: 'sold #1' }).waitFor()
+    expect(problems).toEqual([])
   })
 
   test('says what a trim and a deletion remove before they do', async () => {
