@@ -10,23 +10,29 @@ import { root } from '../../scripts/run.mjs'
 const project = process.env.GOETHE_TEST_PROJECT
 const native = ['classic-level', 'fs-native-extensions']
 
-test.each(['cjs', 'esm'] as const)('a bundle as %s opens a log with its lock', async (format) => {
-  const code = await bundle(
-    `import { openLog } from 'goethe'
+test.each(['cjs', 'esm'] as const)(
+  'a bundle as %s opens a log with its lock, and shares it',
+  async (format) => {
+    const code = await bundle(
+      `import { openLog } from 'goethe'
      openLog('my-log').then(async (log) => {
        console.log((await log.append('orders', 'Faust')).durability)
        await log.close()
+       await openLog('my-log', { shared: true })
+       const client = await openLog('my-log', { shared: true })
+       console.log(client.isOwner, (await client.seek('orders', 'end')).text())
      })`,
-    { platform: 'node', format, external: native },
-  )
-  // The native packages are installed above this folder.
-  const cwd = mkdtempSync(join(project ?? root, 'node_modules/.bundle-'))
-  onTestFinished(() => rmSync(cwd, { recursive: true }))
-  const file = format === 'cjs' ? 'program.cjs' : 'program.mjs'
-  writeFileSync(join(cwd, file), code)
-  const printed = await promisify(execFile)(process.execPath, [file], { cwd })
-  expect(printed).toEqual({ stdout: 'fsync\n', stderr: '' })
-})
+      { platform: 'node', format, external: native },
+    )
+    // The native packages are installed above this folder.
+    const cwd = mkdtempSync(join(project ?? root, 'node_modules/.bundle-'))
+    onTestFinished(() => rmSync(cwd, { recursive: true }))
+    const file = format === 'cjs' ? 'program.cjs' : 'program.mjs'
+    writeFileSync(join(cwd, file), code)
+    const printed = await promisify(execFile)(process.execPath, [file], { cwd })
+    expect(printed).toEqual({ stdout: 'fsync\nfalse Faust\n', stderr: '' })
+  },
+)
 
 test.each([
   ['goethe', 'EventLog'],

@@ -37,7 +37,7 @@ export async function openConsolePort(
     // Browsers do not tell the cookies of several ports apart.
     const cookie = `goethe-${incoming.socket.localPort}=${key}`
     if (isSingleUse || isSame(given, key)) {
-      const headers = { location: '/', 'set-cookie': `${cookie}; HttpOnly; SameSite=Strict` }
+      const headers = { location: '/', 'set-cookie': `${cookie}; HttpOnly; SameSite=Lax` }
       response.writeHead(303, headers).end()
     } else if (incoming.headers.cookie?.split('; ').some((one) => isSame(one, cookie))) {
       forward(participant, incoming, response).catch((error: unknown) => {

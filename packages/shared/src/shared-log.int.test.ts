@@ -122,18 +122,22 @@ describe('when the owner closes its log', () => {
     expect(await textsOf(alone)).toEqual(['Faust'])
   })
 
-  it('a directory that was removed does not come back as an empty log', async () => {
-    await using directory = await SharedDirectory.create()
-    const first = await directory.open()
-    const second = await Participant.join(directory.path, {})
-    const warnings = muteWarnings()
-    await rm(directory.path, { recursive: true })
-    await first.close().catch(() => undefined)
-    await expect.poll(() => second.locate().catch(String)).toMatch(/^Error: .*(no log|ENOENT)/)
-    await second.close()
-    expect(String(warnings.mock.calls)).toContain('cannot take over')
-    expect(existsSync(directory.path)).toBe(false)
-  })
+  // Windows cannot remove open files.
+  it.runIf(process.platform !== 'win32')(
+    'a directory that was removed does not come back as an empty log',
+    async () => {
+      await using directory = await SharedDirectory.create()
+      const first = await directory.open()
+      const second = await Participant.join(directory.path, {})
+      const warnings = muteWarnings()
+      await rm(directory.path, { recursive: true })
+      await first.close().catch(() => undefined)
+      await expect.poll(() => second.locate().catch(String)).toMatch(/^Error: .*(no log|ENOENT)/)
+      await second.close()
+      expect(String(warnings.mock.calls)).toContain('cannot take over')
+      expect(existsSync(directory.path)).toBe(false)
+    },
+  )
 })
 
 it('is opened again after a failed write', async () => {
