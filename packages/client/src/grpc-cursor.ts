@@ -40,7 +40,8 @@ export function grpcCursor(connection: Connection, cursor: CheckedCursor): Curso
   }
   return {
     ...cursorWrites(cursor, send),
-    keepsOrder: true,
+    // The owner of a shared log changes often, and a retry would fail behind a later commit.
+    keepsOrder: connection.options.local === undefined,
     assertOpen: () => assertGoingOn(connection),
     read(begin, { limit, follow, signal }) {
       const bounds = { reverse: false, limit, match, to: undefined }

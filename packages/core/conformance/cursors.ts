@@ -95,7 +95,11 @@ export function cursorTests({ group, test }: Suite): void {
       await log.append(topic, numbered('o', 20))
       const cursor = log.cursor(topic, 'mailer')
       const events = await cursor.read().toArray()
-      await Promise.all(events.map((event) => cursor.commit(event)))
+      // The log has to look up a reference, but not an event that it has returned.
+      const references = events.map(({ id, sequence }, at) =>
+        at % 2 ? events[at]! : { id, sequence },
+      )
+      await Promise.all(references.map((reference) => cursor.commit(reference)))
       assertEqual((await cursor.position())?.sequence, 20)
     })
 

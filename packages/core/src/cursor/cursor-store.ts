@@ -68,6 +68,8 @@ export class CursorStore {
    * session.
    */
   readonly #deletedSessions = new Map<string, number>()
+  /** Resolves when the lookups for the commits of a cursor have ended. */
+  readonly #lookups = new Map<string, Promise<unknown>>()
   #holds = 0
 
   constructor(store: Store, format: StoreFormat, committer: Committer) {
@@ -87,6 +89,19 @@ export class CursorStore {
     const bytes = await this.#store.get(key)
     const record = bytes && reading('cursors', key, topic, () => decodeCursor(topic, bytes))
     return record && withIds(this.#store, topic, record)
+  }
+
+  /**
+   * Settles as the lookup for a commit does, but after the earlier ones of this cursor. A store may answer
+   * reads in any order, and a commit that came too late would be refused.
+   */
+  async inTurn<Found>(topic: string, consumer: string, lookup: Promise<Found>): Promise<Found> {
+    const name = `${topic}:${consumer}`
+    const turn = Promise.allSettled([this.#lookups.get(name), lookup]).then(() => undefined)
+    this.#lookups.set(name, turn)
+    await turn
+    if (this.#lookups.get(name) === turn) this.#lookups.delete(name)
+    return lookup
   }
 
   /**

@@ -119,7 +119,8 @@ export class Cursor implements CursorApi {
     const { id, sequence } = checkReference(event, this.topic)
     const operations = (options.operations ?? []).map(storeOperation)
     if (operations.length > 0) await this.#validate(operations)
-    const checkExists = await this.#track.find(event)
+    const { cursors } = this.#context
+    const checkExists = await cursors.inTurn(this.topic, this.consumer, this.#track.find(event))
     const again = operations.length === 0
     const change = (record: CursorRecord): CursorRecord => {
       checkExists()
@@ -134,7 +135,6 @@ export class Cursor implements CursorApi {
       const updatedAt = this.#context.clock.now()
       return { ...this.#track.moved(record, { id, sequence }), updatedAt, session, ...holding }
     }
-    const { cursors } = this.#context
     const isOwner = this.#session !== undefined
     await cursors.change(this.topic, this.consumer, change, { operations })
     if (!isOwner) cursors.tell(this.topic, this.consumer, 'taken')
