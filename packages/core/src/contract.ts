@@ -14,14 +14,6 @@ export type {
 export { bytesOfChanges, checkScheduleChanges, optionsToSchedule } from './append/schedule-check.js'
 export { checkScheduled } from './schedule/waiting-list.js'
 export { WaitingEvent } from './api/waiting-event.js'
-export type {
-  AllowedTypes,
-  AnyQuery,
-  KnownQuery,
-  Matching,
-  TypedLog,
-  WithUnless,
-} from './api/typed-log.js'
 export { AppendReceipt } from './append/append-receipt.js'
 export { checkAppend, checkAppendAll } from './append/append-validator.js'
 export { checkBoolean, checkNumber, checkOptions, checkSignal } from './arguments/arguments.js'

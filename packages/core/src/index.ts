@@ -72,7 +72,17 @@ export type {
   Decision,
   DecisionLog,
 } from './api/decision-api.js'
-export type { EventTypeOf, NewEventOf, StoredEventOf } from './api/typed-log.js'
+export type {
+  AllowedTypes,
+  AnyQuery,
+  EventTypeOf,
+  KnownQuery,
+  Matching,
+  NewEventOf,
+  StoredEventOf,
+  TypedLog,
+  WithUnless,
+} from './api/typed-log.js'
 export type {
   CursorApi,
   CursorDescription,

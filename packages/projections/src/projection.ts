@@ -1,8 +1,11 @@
 import {
   type AbortSignalLike,
+  type AnyQuery,
   type BasicLogApi,
   type EventTypeOf,
+  type KnownQuery,
   type LogEvent,
+  type Matching,
   type ProjectionState,
   type ReadOptions,
   type StoredEventOf,
@@ -11,10 +14,7 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import {
-  type AnyQuery,
   type CheckedTopics,
-  type KnownQuery,
-  type Matching,
   abortedError,
   checkOptions,
   checkRead,

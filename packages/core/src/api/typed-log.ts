@@ -61,7 +61,7 @@ export type KnownQuery<Match, Type extends string> = [Match] extends [never]
 export type AllowedTypes<Match, Type extends string> =
   string extends NamedTypes<ItemOf<Match>> ? string : Type
 
-/** What `Match` may be. */
+/** A query, or none. */
 export type AnyQuery = EventQuery | undefined
 
 type ItemOf<Match> = Match extends readonly (infer Item)[] ? Item : Match

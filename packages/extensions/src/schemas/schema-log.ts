@@ -1,20 +1,25 @@
 import type {
+  AllowedTypes,
+  AnyQuery,
   AppendAllOptions,
   AppendEntry,
   AppendOptions,
+  BasicLogApi,
   ConsumerApi,
   CursorApi,
   CursorReadOptions,
   Delivery,
-  BasicLogApi,
   EventOf,
   EventReader,
   EventShape,
+  KnownQuery,
   LogEvent,
+  Matching,
   NewEvent,
   Payload,
   Position,
   ReadOptions,
+  ReadTopics,
   Receipt,
   Redaction,
   RunOptions,
@@ -22,18 +27,11 @@ import type {
   ScheduleOptions,
   ScheduledOptions,
   SeekOptions,
-  ReadTopics,
   TopicSelector,
-  WaitingEvent,
-} from '@goethe/core'
-import type {
-  AllowedTypes,
-  AnyQuery,
-  KnownQuery,
-  Matching,
   TypedLog,
+  WaitingEvent,
   WithUnless,
-} from '@goethe/core/contract'
+} from '@goethe/core'
 import type { SchemaDefinition } from './event-schema.js'
 
 /** The schemas of an application's events, by their types. */
