@@ -1,5 +1,5 @@
 import { type FastifyInstance, type FastifyRequest, fastify } from 'fastify'
-import { ZodError } from 'zod'
+import { ZodError, prettifyError } from 'zod'
 import { Copies, Order, type ShopLog } from './events.js'
 import type { OrderTable } from './order-list.js'
 import { Refused, addCopies, cancel, pay, place } from './shop.js'
@@ -8,7 +8,7 @@ import { Refused, addCopies, cancel, pay, place } from './shop.js'
 export function createApi(log: ShopLog, table: OrderTable<unknown>): FastifyInstance {
   const app = fastify({ logger: { level: 'error' } })
   app.setErrorHandler((error, _request, reply) => {
-    if (error instanceof ZodError) reply.code(400)
+    if (error instanceof ZodError) return reply.code(400).send({ message: prettifyError(error) })
     if (error instanceof Refused) reply.code(409)
     return reply.send(error)
   })
