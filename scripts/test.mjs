@@ -64,6 +64,7 @@ const onOtherNode = [
   'server/src/grpc',
   'server/src/http',
   'server/src/tls',
+  'tests/sharing',
 ]
 
 /**

@@ -64,7 +64,7 @@ export async function sharedOptions(
 ): Promise<SharedLogOptions> {
   const { hasSegments } = await import('@goethe/server/store')
   const isPlain = existsSync(join(directory, 'CURRENT')) && !(await hasSegments(directory))
-  return { create, adoptsOptions: true, keepFormat: keepPlain(() => isPlain) }
+  return { create, isTool: true, keepFormat: keepPlain(() => isPlain) }
 }
 
 /** A log without segments belongs to another program, so it gets only features that a command needs. */

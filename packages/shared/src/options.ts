@@ -6,15 +6,15 @@ import type { OpenLogOptions } from '@goethe/store'
 
 export interface SharedLogOptions extends Omit<OpenLogOptions, 'readOnly'> {
   /**
-   * For tools beside an application: accepts the options of any owner, and keeps them when this process
-   * takes over. Default: false.
+   * True for a tool beside an application. It accepts the options of any owner, and keeps them when it takes
+   * over. While no other process has the log open, it leaves scheduled events waiting. Default: false.
    */
-  adoptsOptions?: boolean | undefined
+  isTool?: boolean | undefined
 }
 
 /** Checks the options also in a process that may never open the store. Throws ArgumentError. */
 export function checkSharedOptions(options: SharedLogOptions): ReturnType<typeof checkLogOptions> {
-  const { create: _c, upgrade: _u, reserveBytes: _r, adoptsOptions: _a, ...ofLog } = options
+  const { create: _c, upgrade: _u, reserveBytes: _r, isTool: _t, ...ofLog } = options
   const checked = checkLogOptions(ofLog)
   if (checked.readOnly === undefined) return checked
   throw new ArgumentError(
@@ -25,7 +25,7 @@ export function checkSharedOptions(options: SharedLogOptions): ReturnType<typeof
 /** Returns the options with which a process takes over from this owner. */
 export function inheritedOptions(options: SharedLogOptions, owner: ServerStatus): SharedLogOptions {
   const durability = owner.durability === 'os' ? 'os' : 'fsync'
-  if (options.adoptsOptions) return { ...options, durability, eventBytesMax: owner.eventBytesMax }
+  if (options.isTool) return { ...options, durability, eventBytesMax: owner.eventBytesMax }
   // Other processes may rely on the fsync.
   return durability === 'fsync' ? { ...options, durability } : options
 }
@@ -33,7 +33,7 @@ export function inheritedOptions(options: SharedLogOptions, owner: ServerStatus)
 /** Names each option in which the owner does not give this process what it has asked for. */
 export function unmetOptions(options: SharedLogOptions, owner: ServerStatus): Map<string, string> {
   const unmet = new Map<string, string>()
-  if (options.adoptsOptions) return unmet
+  if (options.isTool) return unmet
   const { durability, eventBytesMax, intervalMs } = checkSharedOptions(options)
   if (durability === 'fsync' && owner.durability === 'os') {
     unmet.set('durability', "'os' there and 'fsync' here")

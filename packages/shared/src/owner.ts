@@ -49,14 +49,16 @@ export class Owner {
     paths: SocketPaths,
     options: SharedLogOptions,
   ): Promise<Owner | undefined> {
-    const { adoptsOptions: _, ...ofStore } = options
+    const { isTool, ...ofStore } = options
     const lock = await lockSharing(directory, { create: options.create ?? true })
     if (lock === undefined) return undefined
     let owner: Owner | undefined
     try {
       const checked = checkSharedOptions(options)
       const clock = inBackground(checked.clock)
-      const log = await openLog(directory, { ...ofStore, clock })
+      const isAlone = (): boolean => owner === undefined || owner.#silent.size === 0
+      const holdScheduled = isTool ? isAlone : options.holdScheduled
+      const log = await openLog(directory, { ...ofStore, clock, holdScheduled })
       owner = new Owner(log, lock, { directory, clock, eventBytesMax: checked.eventBytesMax })
       await owner.#listen(paths)
       return owner

@@ -181,6 +181,22 @@ it('removes what killed processes have left', async () => {
   expect(names.filter((name) => left.includes(name) || name.endsWith('.proof'))).toEqual([])
 })
 
+it('a tool appends scheduled events only while another process has the log open', async () => {
+  await using directory = await SharedDirectory.create()
+  const clock = manualClock()
+  const tool = await directory.open({ clock, isTool: true })
+  await tool.schedule('orders', 'Faust', { key: 'due', delayMs: 1000 })
+  const scheduledLater = async (): Promise<unknown[]> => {
+    clock.advance(1000)
+    await tool.append('books', 'Egmont')
+    return tool.scheduled('orders')
+  }
+  for (let round = 0; round < 3; round++) expect(await scheduledLater()).toHaveLength(1)
+  await directory.open()
+  await expect.poll(scheduledLater).toEqual([])
+  expect(await textsOf(tool)).toEqual(['Faust'])
+})
+
 describe('refuses', () => {
   const impatient = { lockedMs: 0, silentMs: 0 }
 
@@ -257,7 +273,7 @@ describe('options that differ', () => {
   it('a tool keeps those of the owner when it takes over', async () => {
     await using directory = await SharedDirectory.create()
     const first = await directory.open({ durability: 'os', eventBytesMax: 5 })
-    const tool = await directory.open({ adoptsOptions: true })
+    const tool = await directory.open({ isTool: true })
     await first.close()
     expect(await tool.append('orders', 'Faust')).toMatchObject({ durability: 'os' })
     await expect(tool.append('orders', 'Egmont')).rejects.toMatchObject({
