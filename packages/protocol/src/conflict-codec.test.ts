@@ -6,7 +6,14 @@ import { AppendRequestSchema } from './gen/goethe/v1/append_pb.js'
 import { explainRefusal } from './older-server.js'
 
 const unless = { match: undefined, in: ['a', 'b'], after: 0n }
-const append: SentAppend = { topic: 'c', payloads: [Uint8Array.of(1)], unless }
+const append: SentAppend = {
+  topic: 'c',
+  payloads: [Uint8Array.of(1)],
+  unless,
+  expect: undefined,
+  producer: undefined,
+  time: undefined,
+}
 
 test('a list of topics in a condition means the same to both codecs', () => {
   const bytes = encodeAppend(append)
