@@ -318,7 +318,9 @@ describe('a cluster over real connections', () => {
     await using cluster = await TestCluster.start(folder.path)
     const [first, leader] = await cluster.leader()
     const inSync = () => leader.status.replica.inSync.map(({ member }) => member)
-    await expect.poll(inSync).toEqual(names)
+    // Each member prefers the server that it knows to be in sync.
+    for (const one of cluster.members.values())
+      await expect.poll(() => one.status.replica.inSync.map(({ member }) => member)).toEqual(names)
     const name = names.find((one) => one !== first)!
     const member = cluster.members.get(name)!
     const { connects } = member.counters.peers.get(first)!
@@ -339,14 +341,14 @@ describe('a cluster over real connections', () => {
       const sentence = new RegExp(
         `^(${others.join('|')}) at 127\\.0\\.0\\.1:\\d+: it refuses this member: Another server calls itself ${name}, and is`,
       )
-      expect(double.status.replica.problem).toMatch(sentence)
+      await expect.poll(() => double.status.replica.problem).toMatch(sentence)
       await expect
         .poll(() => double.status.members.get(name)!.report)
         .toMatchObject({ health: 'unhealthy', reason: expect.stringMatching(sentence) })
       // Each of its four connections reports the problem once.
-      expect(told.filter((problem) => sentence.test(problem))).toHaveLength(4)
-      const lines = cluster.problems.filter((problem) => problem.includes('calls itself'))
-      expect(lines).toHaveLength(2)
+      await expect.poll(() => told.filter((problem) => sentence.test(problem))).toHaveLength(4)
+      const lines = () => cluster.problems.filter((problem) => problem.includes('calls itself'))
+      await expect.poll(lines).toHaveLength(2)
       expect(member.counters.peers.get(first)!.connects).toBe(connects)
       expect(inSync()).toEqual(names)
       const log = await logOf(leader)
