@@ -48,6 +48,9 @@ function valueProblems(objects: readonly KubernetesObject[]): string[] {
   })
 }
 
+/** The files that the compiler has parsed, by their paths. */
+const declarations = new Map<string, ts.SourceFile | undefined>()
+
 /**
  * Finds unknown fields, which an API server would drop or refuse. Uses the TypeScript compiler,
  * because an object literal may only have the fields of its type.
@@ -64,14 +67,18 @@ function fieldProblems(objects: readonly KubernetesObject[]): string[] {
     skipLibCheck: true,
     module: ts.ModuleKind.NodeNext,
     target: ts.ScriptTarget.ES2022,
+    lib: ['lib.es2022.d.ts'],
     types: [],
   }
   const host = ts.createCompilerHost(options)
   const { fileExists, getSourceFile } = host
   const source = ts.createSourceFile(path, lines.join('\n'), ts.ScriptTarget.ES2022)
   host.fileExists = (name) => name === path || fileExists(name)
-  host.getSourceFile = (name, ...more) =>
-    name === path ? source : getSourceFile.call(host, name, ...more)
+  host.getSourceFile = (name, ...more) => {
+    if (name === path) return source
+    if (!declarations.has(name)) declarations.set(name, getSourceFile.call(host, name, ...more))
+    return declarations.get(name)
+  }
   const program = ts.createProgram([path], options, host)
   return ts.getPreEmitDiagnostics(program).map(({ messageText, start = 0 }) => {
     const line = source.getLineAndCharacterOfPosition(start).line

@@ -115,7 +115,9 @@ function difference(actual: unknown, expected: unknown, path: string): string | 
 
 /** True when two byte arrays hold the same bytes. */
 function sameBytes(first: Uint8Array, second: Uint8Array): boolean {
-  return first.length === second.length && first.every((byte, at) => byte === second[at])
+  if (first.length !== second.length) return false
+  for (let at = 0; at < first.length; at++) if (first[at] !== second[at]) return false
+  return true
 }
 
 function isObject(value: unknown): value is object {

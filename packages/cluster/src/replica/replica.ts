@@ -59,17 +59,9 @@ export class Replica {
 
   /** The current state, for people and monitoring. */
   get status(): ReplicaStatus {
-    return {
-      ...statusOf(
-        this.#context,
-        this.#roles.takeover,
-        this.#roles.leader,
-        this.#roles.follower,
-        this.#roles.halted,
-      ),
-      caughtUp: this.#caughtUp.value,
-      mayRecover: this.#roles.mayRecover,
-    }
+    const { takeover, leader, follower, halted, mayRecover } = this.#roles
+    const status = statusOf(this.#context, takeover, leader, follower, halted)
+    return Object.assign(status, { caughtUp: this.#caughtUp.value, mayRecover })
   }
 
   #step(input: Input): void {

@@ -10,7 +10,9 @@ const pieceLength = 3 * 4096
 export function base64(bytes: Uint8Array): string {
   let text = ''
   for (let at = 0; at < bytes.length; at += pieceLength) {
-    text += btoa(String.fromCharCode(...bytes.subarray(at, at + pieceLength)))
+    // To spread the bytes would call an iterator for each.
+    const piece = bytes.subarray(at, at + pieceLength)
+    text += btoa(Reflect.apply(String.fromCharCode, undefined, piece) as string)
   }
   return text
 }
