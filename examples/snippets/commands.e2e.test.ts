@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type RunningServer, runServer } from './running-server.js'
 
 const root = new URL('../../', import.meta.url)
-const goethe = fileURLToPath(new URL('packages/cli/dist/main.js', root))
+const goethe = fileURLToPath(new URL('bundle/dist/main.js', root))
 
 /** The test runs the commands on each of these pages in order, as a reader would. */
 const pages = ['README.md', 'docs/api.md', 'docs/cloudevents.md', 'docs/durable-streams.md']

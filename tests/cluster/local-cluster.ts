@@ -111,7 +111,7 @@ export class LocalCluster implements AsyncDisposable {
     const { data, grpcPort, httpPort } = this.#place(name)
     await mkdir(data, { recursive: true })
     const args = await this.#arguments(name, options)
-    const server = await startServerProcess({ from: 'goethe', data, grpcPort, httpPort, args })
+    const server = await startServerProcess({ data, grpcPort, httpPort, args })
     this.#servers.set(name, server)
     return this.get(name)
   }

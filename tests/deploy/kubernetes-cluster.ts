@@ -154,7 +154,7 @@ export class KubernetesCluster implements AsyncDisposable {
       ['--cluster-member', name, '--cluster-address', `127.0.0.1:${grpcPort}`],
       ['--cluster-peer-host', '127.0.0.1', '--cluster-peer-port', String(peerPort)],
     ].flat()
-    const server = await startServerProcess({ from: 'goethe', data, grpcPort, httpPort, args })
+    const server = await startServerProcess({ data, grpcPort, httpPort, args })
     this.#servers.set(name, server)
   }
 

@@ -6,13 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
-import { fileURLToPath } from 'node:url'
+import { bundledMain } from '../../packages/cli/tests-support/goethe-process.js'
 import { freePort } from '../../packages/cluster/tests-support/free-ports.js'
-
-const commands = {
-  '@goethe/cli': fileURLToPath(new URL('../../packages/cli/dist/main.js', import.meta.url)),
-  goethe: fileURLToPath(new URL('../../bundle/dist/main.js', import.meta.url)),
-}
 
 export interface Address {
   readonly host: string
@@ -26,8 +21,6 @@ export interface ProcessEnd {
 }
 
 export interface ServerProcessOptions {
-  /** The package with the command. Default: `@goethe/cli`. The bundled `goethe` starts sooner. */
-  from?: keyof typeof commands
   /** Default: a new folder, which is removed when the server is disposed. */
   data?: string
   /** Default: a free port, which no other test takes after the server has ended. */
@@ -70,7 +63,6 @@ export interface ServerProcess extends AsyncDisposable {
 
 /** Starts a server, and resolves once it is ready. The caller must dispose it. */
 export async function startServerProcess({
-  from = '@goethe/cli',
   data,
   grpcPort,
   httpPort,
@@ -82,11 +74,14 @@ export async function startServerProcess({
     ['--grpc-port', String(grpcPort ?? (await freePort()))],
     ['--http-port', String(httpPort ?? (await freePort()))],
   ].flat()
-  const main = commands[from]
-  const child = spawn(process.execPath, [main, 'serve', '--data', folder, ...ports, ...args], {
-    env: { ...process.env, ...environment },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  })
+  const child = spawn(
+    process.execPath,
+    [bundledMain, 'serve', '--data', folder, ...ports, ...args],
+    {
+      env: { ...process.env, ...environment },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    },
+  )
   const output = new ProcessOutput(child)
   const dispose = async (): Promise<void> => {
     child.kill('SIGKILL')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { openStore } from '@goethe/server'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { resultOf, startGoethe } from '../tests-support/goethe-process.js'
+import { resultOf, startCli } from '../tests-support/goethe-process.js'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
 
 describe('the built program', () => {
@@ -98,6 +98,6 @@ describe('the built program', () => {
   }
 
   function start(...args: string[]) {
-    return startGoethe(args, { GOETHE_DATA: data })
+    return startCli(args, { GOETHE_DATA: data })
   }
 })

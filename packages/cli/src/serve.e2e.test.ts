@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { hashToken, newToken } from '@goethe/server'
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
-import { resultOf, startGoethe } from '../tests-support/goethe-process.js'
+import { resultOf, startCli } from '../tests-support/goethe-process.js'
 import { runGoethe } from '../tests-support/run-goethe.js'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
 
@@ -20,21 +20,21 @@ beforeEach(async () => {
 })
 
 test('a server starts, serves other processes, and stops', async () => {
-  const server = startGoethe(['serve', '--data', data, ...anyPorts])
+  const server = startCli(['serve', '--data', data, ...anyPorts])
   const environment = { GOETHE_SERVER: await addressOf(server) }
 
-  const appended = await resultOf(startGoethe(['append', 'orders', 'Faust'], environment))
+  const appended = await resultOf(startCli(['append', 'orders', 'Faust'], environment))
   expect(JSON.parse(appended.stdout)).toMatchObject({ topic: 'orders', durability: 'fsync' })
 
-  const reading = startGoethe(['read', 'orders', '--follow', '--payloads'], environment)
+  const reading = startCli(['read', 'orders', '--follow', '--payloads'], environment)
   await once(reading.stdout, 'data')
   reading.kill('SIGINT')
   expect(await resultOf(reading)).toMatchObject({ code: 130, stderr: '' })
 
-  const doctor = await resultOf(startGoethe(['doctor', '--text'], environment))
+  const doctor = await resultOf(startCli(['doctor', '--text'], environment))
   expect(doctor).toMatchObject({ code: 0, stderr: '' })
 
-  const other = await resultOf(startGoethe(['serve', '--data', data, ...anyPorts]))
+  const other = await resultOf(startCli(['serve', '--data', data, ...anyPorts]))
   expect(other.code).toBe(1)
   expect(other.stderr).toContain('is already open')
   if (existsSync('/proc/locks')) expect(other.stderr).toContain(`(process ${server.pid}, `)
@@ -53,7 +53,7 @@ test('on SIGHUP, a server applies the tokens in its changed configuration', asyn
     return writeFile(config, JSON.stringify({ auth: { tokens } }))
   }
   await known(one)
-  const server = startGoethe(['serve', '--data', data, '--config', config, ...anyPorts])
+  const server = startCli(['serve', '--data', data, '--config', config, ...anyPorts])
   onTestFinished(() => {
     server.kill('SIGKILL')
     return remove()

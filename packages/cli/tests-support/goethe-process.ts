@@ -4,15 +4,14 @@ import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import type { RunResult } from './run-goethe.js'
 
-const main = fileURLToPath(new URL('../dist/main.js', import.meta.url))
+/** The command of the bundled package `goethe`. Users install this one, and it starts sooner. */
+export const bundledMain = fileURLToPath(new URL('../../../bundle/dist/main.js', import.meta.url))
 
-/** Starts the built `goethe`, as users run it. */
-export function startGoethe(
-  args: readonly string[],
-  environment: Readonly<Record<string, string>> = {},
-): ChildProcessWithoutNullStreams {
-  return spawn(process.execPath, [main, ...args], { env: { ...process.env, ...environment } })
-}
+/** Starts the command of the package `goethe`, as users run it. */
+export const startGoethe = starterOf(bundledMain)
+
+/** Starts the command of the package `@goethe/cli`. */
+export const startCli = starterOf(fileURLToPath(new URL('../dist/main.js', import.meta.url)))
 
 /** Passes input to a process, and waits until it has ended. */
 export async function resultOf(
@@ -30,4 +29,12 @@ export async function resultOf(
     once(child, 'close'),
   ])
   return { code: code as number, stdout, stderr }
+}
+
+function starterOf(main: string) {
+  return (
+    args: readonly string[],
+    environment: Readonly<Record<string, string>> = {},
+  ): ChildProcessWithoutNullStreams =>
+    spawn(process.execPath, [main, ...args], { env: { ...process.env, ...environment } })
 }
