@@ -89,7 +89,14 @@ export default defineConfig({
     ],
     // Many tests wait for a server, a browser or an election, and would leave a core idle.
     maxWorkers: availableParallelism() + 3,
+    // Little of what a test creates outlives it, and the other workers keep the other cores busy.
+    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'],
     setupFiles: ['packages/core/tests-support/set-up.ts'],
+    // Each process that a test starts would read these certificates first. Only npm needs them.
+    env: {
+      NODE_EXTRA_CA_CERTS: '',
+      GOETHE_TEST_CERTIFICATES_FOR_NPM: process.env['NODE_EXTRA_CA_CERTS'] ?? '',
+    },
     passWithNoTests: false,
     // Loading what is tested anew for each file took half as long as the tests themselves.
     isolate: false,

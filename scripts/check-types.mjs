@@ -1,8 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { releasedFiles } from './releases.mjs'
 import { runTool } from './run.mjs'
 import { members } from './set-up.mjs'
+
+// Each checker computes the types that it needs for itself, so four need twice the CPU time of one.
+const checkers = availableParallelism() > 4 ? '4' : '1'
 
 /**
  * Runs tsc on the projects of the workspace, and throws with the errors of all of them. Programs that
@@ -16,7 +20,11 @@ export async function checkTypes() {
   /** @type {string[]} */
   const errors = []
   for (const project of projects) {
-    const checked = runTool('typescript-7/bin/tsc', ['--project', project])
+    const checked = runTool(
+      'typescript-7/bin/tsc',
+      ['--project', project, '--checkers', checkers],
+      { yielding: true },
+    )
     await checked.catch((error) => errors.push(error.message))
   }
   if (errors.length > 0) throw new Error(errors.join('\n'))

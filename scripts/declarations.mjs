@@ -23,7 +23,15 @@ export async function writeDeclarations(folder, entries, { inlined = [], paths =
   /** @param {string} source */
   const declarationOf = (source) => join(modules, source.replace(/\.ts$/, '.d.ts'))
   try {
-    const emit = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--noCheck']
+    const emit = [
+      '--noEmit',
+      'false',
+      '--declaration',
+      '--emitDeclarationOnly',
+      '--noCheck',
+      '--checkers',
+      '1',
+    ]
     await runTool('typescript-7/bin/tsc', [...emit, '--rootDir', root, '--outDir', modules], {
       cwd: folder,
     })

@@ -15,7 +15,9 @@ import { packages } from './set-up.mjs'
 test('a dry run packs every package, and publishes none', async () => {
   const registry = await startRegistry()
   const options = ['--dry-run', '--no-smoke', `--registry=${registry.url}`]
-  const printed = await run('npm', ['run', 'release', '--', ...options])
+  const NODE_EXTRA_CA_CERTS = process.env['GOETHE_TEST_CERTIFICATES_FOR_NPM']
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS }
+  const printed = await run('npm', ['run', 'release', '--', ...options], { env })
   const named = [...printed.matchAll(/^(\S+) would be published/gm)].map(([, spec]) => spec)
   const all = [...packages().map((one) => one.manifest), manifest]
   expect(new Set(named)).toEqual(new Set(all.map(({ name, version }) => `${name}@${version}`)))

@@ -20,6 +20,7 @@ const { describeCounts, runTests } = await import('./run-tests.mjs')
 const { setUpTools } = await import('./set-up.mjs')
 const { setUpForTests } = await import('./set-up-for-tests.mjs')
 const { seconds, step } = await import('./step.mjs')
+const { startThriftyProcesses } = await import('./thrifty-processes.mjs')
 
 const isCi = process.env.CI === 'true'
 
@@ -72,9 +73,9 @@ const onOtherNode = [
  * step with `ownJob` runs only if `--only` names it, as its job in .github/workflows/test.yml does. A
  * step with `onSources` needs no built packages.
  *
- * Steps with `beside` run first, at the same time: each mostly uses one core, and needs nothing but
- * the built packages. The longest come first, so that no core is idle at the end. The other steps
- * run in this order.
+ * Steps with `beside` start first, at the same time: each mostly uses one core, and needs nothing but
+ * the built packages. The other steps run in this order. In CI they do not wait for those with
+ * `beside`, which then use the time in which tests wait for a server or an election.
  *
  * @type {Record<string, { title: string, work: () => Promise<string>, beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, onSources?: boolean }>}
  */
@@ -169,20 +170,22 @@ const times = []
 // A developer's machine may lack something that a test needs. In CI, every test must run.
 const skipsFail = isCi
 
+startThriftyProcesses()
 const reports = chosen.every((name) => checks[name]?.onSources)
   ? [await setUpTools()]
   : await setUpForTests(filters)
 if (reports.every(({ result }) => result === 'ok')) {
   const works = Object.entries(checks).filter(([name]) => chosen.includes(name))
   const beside = works.filter(([, check]) => check.beside)
-  reports.push(
-    ...(await inParallel(beside, ([name, { title, work }]) =>
-      step(name, title, work, { loud: true }),
-    )),
+  const besideReports = inParallel(beside, ([name, { title, work }]) =>
+    step(name, title, work, { loud: true }),
   )
-  for (const [name, check] of works.filter(([, { beside }]) => !beside)) {
-    reports.push(await step(name, check.title, check.work, check))
+  if (!isCi) await besideReports
+  const others = []
+  for (const [name, { title, work, loud = isCi }] of works.filter(([, { beside }]) => !beside)) {
+    others.push(await step(name, title, work, { loud }))
   }
+  reports.push(...(await besideReports), ...others)
 }
 summarize()
 
@@ -209,7 +212,7 @@ function readArguments(args) {
  * @param {string[]} args
  */
 async function tool(file, ...args) {
-  await runTool(file, args)
+  await runTool(file, args, { yielding: true })
   return ''
 }
 

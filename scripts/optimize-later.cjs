@@ -1,0 +1,13 @@
+// For `node --require`: lets V8 optimize only the functions that run very often. Tests run much code a
+// few thousand times, and to optimize all of it took a third of their CPU time.
+
+// After a change of its flags, V8 rejects the compiled code of Node's own modules. So a process loads
+// them first.
+const startMs = 1000
+
+// Later versions of Node.js lack the flag.
+if (process.versions.node.startsWith('20.')) {
+  setTimeout(() => {
+    require('node:v8').setFlagsFromString('--interrupt-budget=400000')
+  }, startMs).unref()
+}
