@@ -113,6 +113,23 @@ function timeTests({ test }: Suite): void {
     },
   )
 
+  test(
+    'a consumer is idle only when it has handled what is due',
+    withClock,
+    async ({ log, clock }) => {
+      const seen: string[] = []
+      const consumer = log.consumer('a', 'worker')
+      const run = consumer.run((event) => void seen.push(event.text()))
+      await log.schedule('a', 'due', { key: 'k', delayMs: dayMs })
+      await consumer.idle()
+      clock.advance(dayMs)
+      await consumer.idle()
+      assertEqual(seen, ['due'])
+      await consumer.close()
+      await run
+    },
+  )
+
   test('refuses wrong arguments and large events', async ({ log }) => {
     const wrong = [
       undefined,

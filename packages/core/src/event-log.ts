@@ -417,6 +417,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       clockBehindMs: counts.clockBehindMs,
       retentionHeldMs: retention.heldMs,
       pendingErasures: this.#parts.erasures.pending,
+      scheduledOverdueMs: this.#parts.dueTimer.overdueMs,
     })
   }
 

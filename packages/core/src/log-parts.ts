@@ -307,7 +307,7 @@ export class LogParts {
         const begin = (): Promise<CheckedPosition> => Promise.resolve({ type: 'id', id: id + 1n })
         return (await readers.readFrom(topics, begin, { match, limit: 1 }).toArray()).length > 0
       },
-      confirm: () => this.store.confirm(),
+      confirm: () => this.store.confirm().then(() => this.dueTimer.settle()),
       readFrom: (topic, id) => readers.read(topic, { from: id }),
       readOne: (topic, id) => readers.readOne(topic, id),
       placeCursor: (topics, consumer, position, placement) =>

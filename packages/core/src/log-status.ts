@@ -39,4 +39,6 @@ export interface LogStatus {
   retentionHeldMs: number
   /** Steps of redactions and deletions whose old bytes may still be in the files of this store. */
   pendingErasures: number
+  /** How many milliseconds the next scheduled event is overdue; 0 on a follower. */
+  scheduledOverdueMs?: number
 }

@@ -48,7 +48,8 @@ export function readChange(reader: MessageReader): CheckedSchedule {
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.topic) entry.topic = reader.string()
     else if (tag === fields.key) entry.key = reader.string()
-    else if (tag === fields.event) Object.assign(entry, readNewEvent(reader))
+    else if (tag === fields.event)
+      ({ payload: entry.payload, attributes: entry.attributes } = readNewEvent(reader))
     else if (tag === fields.at) [entry.atMs, entry.delayMs] = [reader.varint(), undefined]
     else if (tag === fields.delay) [entry.atMs, entry.delayMs] = [undefined, reader.varint()]
     else if (tag === fields.unless)

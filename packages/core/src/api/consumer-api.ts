@@ -75,9 +75,9 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
   /**
    * Resolves once the consumer has had nothing to do at some moment after the call: each event of its
    * topics is acknowledged, is a dead letter, or waits for a retry that is not due, and that is stored.
-   * This covers what handlers append to these topics, and all instances with this name. It handles no
-   * event itself, so it waits until somebody does; do not await it in a handler. Rejects with
-   * GOETHE_CLOSED when this instance is closed, and as the loop over the consumer does.
+   * This covers what handlers append to these topics, scheduled events that are due at the call, and all
+   * instances with this name. It handles no event itself, so it waits until somebody does; do not await it
+   * in a handler. Rejects with GOETHE_CLOSED when this instance is closed, and as the loop over the consumer does.
    */
   idle(options?: IdleOptions): Promise<void>
   /**

@@ -19,17 +19,23 @@ import {
   scheduleDelayMsMax,
   scheduleTimeMsMax,
 } from '../limits.js'
+import { mapped } from '../mapped.js'
 import type { CheckedSchedule, ScheduleChanges, WaitingName } from './append-part.js'
 import { checkConflict } from './conflict-check.js'
 import { checkEvents } from './new-event.js'
+
+const scheduleOptions = ['key', 'at', 'delayMs', 'unless']
+const entryFields = ['topic', 'event', ...scheduleOptions]
+const nameFields = ['topic', 'key']
 
 /** The options of the append that does what `schedule` asks for. Throws ArgumentError for unknown options. */
 export function optionsToSchedule(
   event: Payload | NewEvent,
   options: ScheduleOptions,
 ): AppendOptions {
-  checkOptions(options, ['key', 'at', 'delayMs', 'unless'])
-  return { schedule: [{ ...options, event }] }
+  checkOptions(options ?? null, scheduleOptions)
+  const { key, at, delayMs, unless } = options
+  return { schedule: [{ event, key, at, delayMs, unless }] }
 }
 
 /** Throws ArgumentError for wrong entries. Returns undefined if there are none. */
@@ -46,8 +52,8 @@ export function checkScheduleChanges(
     )
   }
   return {
-    removed: Array.from(unschedule, (entry) => checkName(topic, entry, ['topic', 'key'])),
-    added: Array.from(schedule, (entry) => checkEntry(topic, entry)),
+    removed: mapped(unschedule, (entry) => checkName(topic, entry, nameFields)),
+    added: mapped(schedule, (entry) => checkEntry(topic, entry)),
   }
 }
 
@@ -65,10 +71,13 @@ export function scheduledBytes({ payload, attributes, unless }: CheckedSchedule)
 /** The size of changes while they are in a queue or on their way. */
 export function bytesOfChanges({ removed, added }: ScheduleChanges): number {
   let bytes = 0
-  for (const { topic, key } of [...removed, ...added]) {
-    bytes += queueBytesPerPayload + topic.length + key.length
-  }
-  return added.reduce((sum, one) => sum + scheduledBytes(one), bytes)
+  for (const name of removed) bytes += bytesOfName(name)
+  for (const one of added) bytes += bytesOfName(one) + scheduledBytes(one)
+  return bytes
+}
+
+function bytesOfName({ topic, key }: WaitingName): number {
+  return queueBytesPerPayload + topic.length + key.length
 }
 
 function countOf(name: string, entries: readonly unknown[]): number {
@@ -79,14 +88,13 @@ function countOf(name: string, entries: readonly unknown[]): number {
 function checkName(ofAppend: string, entry: UnscheduleEntry, known: string[]): WaitingName {
   checkOptions(entry ?? null, known)
   const { topic, key } = entry
-  if (topic !== undefined) nameBytes('topic', topic)
+  if (topic !== undefined && topic !== ofAppend) nameBytes('topic', topic)
   checkScheduleKey(key)
   return { topic: topic ?? ofAppend, key }
 }
 
 function checkEntry(ofAppend: string, entry: ScheduleEntry): CheckedSchedule {
-  const known = ['topic', 'event', 'key', 'at', 'delayMs', 'unless']
-  const { topic, key } = checkName(ofAppend, entry, known)
+  const { topic, key } = checkName(ofAppend, entry, entryFields)
   const { event, at, delayMs, unless } = entry
   if ((at === undefined) === (delayMs === undefined)) {
     throw new ArgumentError("A scheduled event has either 'at' or 'delayMs'")

@@ -35,7 +35,7 @@ import { IdleWaits } from './idle-waits.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 
 export interface GroupContext extends GroupCursorContext, DeliverySourceContext {
-  /** See `EventLog.confirm`. */
+  /** Like `EventLog.confirm`, and also waits for the scheduled events that are due. */
   confirm(): Promise<void>
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */
   onFull(held: number, retries: number): void

@@ -4,7 +4,12 @@
  */
 import type { ConflictingEvents } from '../api/append-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
-import { RecordReader, RecordWriter } from './record.js'
+import { putText } from '../text/utf8.js'
+import type { BytePool } from './byte-pool.js'
+import { crc32Of } from './crc32.js'
+import { putUint32LittleEndian } from './fixed-integers.js'
+import { RecordReader } from './record.js'
+import { putVarint, varintBytes } from './varint.js'
 
 export interface WaitingTime {
   /** UNIX milliseconds. */
@@ -21,18 +26,29 @@ export interface WaitingContent {
 
 export interface WaitingRecord extends WaitingTime, WaitingContent {}
 
+/** Writes the fields as a RecordWriter would, whose allocations would take most of the time of scheduling. */
 export function encodeWaiting(
+  pool: BytePool,
   { atMs, order }: WaitingTime,
   { payload, attributes, unless }: WaitingContent,
 ): Uint8Array {
   const condition = unless ? JSON.stringify({ ...unless, after: String(unless.after ?? 0n) }) : ''
-  const tags = attributes?.tags ?? []
-  const writer = new RecordWriter(48 + payload.length + (attributes?.size ?? 0) + condition.length)
-  writer.number(atMs).number(order).bytes(payload)
-  writer.text(attributes?.type ?? '').number(tags.length)
-  for (const tag of tags) writer.text(tag)
-  writer.text(attributes?.metadataJson ?? '').text(condition)
-  return writer.seal()
+  pool.reserve(64 + payload.length + 3 * ((attributes?.size ?? 0) + condition.length))
+  const { bytes } = pool
+  let at = putVarint(bytes, putVarint(bytes, pool.at, atMs), order)
+  at = putVarint(bytes, at, payload.length)
+  bytes.set(payload, at)
+  at = putSizedText(bytes, at + payload.length, attributes?.type ?? '')
+  at = putVarint(bytes, at, attributes?.tags.length ?? 0)
+  if (attributes !== undefined) for (const tag of attributes.tags) at = putSizedText(bytes, at, tag)
+  at = putSizedText(bytes, at, attributes?.metadataJson ?? '')
+  return sealed(pool, putSizedText(bytes, at, condition))
+}
+
+/** A record with one number. */
+export function encodeSize(pool: BytePool, size: number): Uint8Array {
+  pool.reserve(12)
+  return sealed(pool, putVarint(pool.bytes, pool.at, size))
 }
 
 /** The payload is a view of the bytes. Throws RecordError if they are damaged. */
@@ -54,4 +70,17 @@ function conditionOf(json: string): ConflictingEvents | undefined {
   if (json === '') return undefined
   const stored = JSON.parse(json) as Omit<ConflictingEvents, 'after'> & { after: string }
   return { match: stored.match, in: stored.in, after: BigInt(stored.after) }
+}
+
+/** Returns the offset after the text. Its length is known only once it is written, and mostly takes one byte. */
+function putSizedText(bytes: Uint8Array, at: number, text: string): number {
+  const end = putText(bytes, at + 1, text)
+  const length = end - at - 1
+  if (length >= 0x80) bytes.copyWithin(at + varintBytes(length), at + 1, end)
+  return putVarint(bytes, at, length) + length
+}
+
+function sealed(pool: BytePool, end: number): Uint8Array {
+  putUint32LittleEndian(pool.bytes, end, crc32Of(pool.bytes, pool.at, end))
+  return pool.take(end + 4)
 }

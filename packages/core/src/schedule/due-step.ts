@@ -8,6 +8,7 @@ import { checkConflict } from '../append/conflict-check.js'
 import { FreshEvents } from '../append/fresh-events.js'
 import type { Clock } from '../clock.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
+import type { BytePool } from '../format/byte-pool.js'
 import { decodeWaiting } from '../format/waiting-record.js'
 import { dueBytesMax, dueConditionsMax, dueEventsMax } from '../limits.js'
 import type { TopicStates } from '../state/topic-state.js'
@@ -19,6 +20,7 @@ import {
   dueKey,
   dueRange,
   partsOfName,
+  poolFor,
   positionOf,
   readDue,
   waitingKey,
@@ -43,16 +45,18 @@ export class DueStep {
   /** Undefined before the first condition. */
   #fresh: FreshEvents | undefined
   #conditions = 0
+  readonly #pool: BytePool
 
   constructor(context: DueContext) {
     this.#context = context
+    this.#pool = poolFor(context.store)
   }
 
   /** Takes the first events from a position on whose time is not after `untilMs`. */
   async plan(from: string, untilMs: number): Promise<void> {
     const { store, clock } = this.#context
     const dues = await this.#find(from, untilMs)
-    const keys = dues.map(({ name }) => waitingKey(store, name))
+    const keys = dues.map(({ name }) => waitingKey(store, name, this.#pool))
     const records = await store.getMany(keys)
     const now = clock.now()
     for (const [index, due] of dues.entries()) {
@@ -118,7 +122,7 @@ export class DueStep {
       this.parts.push(part)
       this.#fresh?.add(part)
     }
-    this.operations.push(...deleteWaiting(store, name, position))
+    this.operations.push(...deleteWaiting(store, name, position, this.#pool))
   }
 
   async #isPrevented(conflict: CheckedConflict): Promise<boolean> {

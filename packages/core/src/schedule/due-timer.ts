@@ -45,6 +45,12 @@ export class DueTimer {
     this.#elapsedMs = elapsedMsOf(context.clock)
   }
 
+  /** How long the first waiting event has been due, by the local clock; 0 if the log appends none anyway. */
+  get overdueMs(): number {
+    if (this.#context.hold === true) return 0
+    return Math.max(0, Number(this.#context.clock.now() / 1_000_000n) - this.#nextMs)
+  }
+
   /** Looks for the first waiting event, in the background. Call it when the log opens, and after an import. */
   start(): void {
     const atMs = Number(this.#context.clock.now() / 1_000_000n)
@@ -76,6 +82,12 @@ export class DueTimer {
     await this.#context.committer.change(async () => [])
     this.#wake()
     await this.#running
+  }
+
+  /** Like `appendDue`, but costs nothing unless an event is due. Failures are reported as errors of the log. */
+  async settle(): Promise<void> {
+    if (this.#nextMs !== Infinity) this.#wake()
+    await this.#running?.catch(() => undefined)
   }
 
   /** Call it when the log takes no more writes. Resolves when the current step has ended. */

@@ -64,6 +64,8 @@ export function obligationEntry(
 
 /** Undefined for any other entry. */
 export function readObligation(store: Store, [key, value]: StoreEntry): Obligation | undefined {
+  // This sees each entry of each waiting event, so it first looks at one letter.
+  if (key[store.keyspaces.meta.prefix.length] !== 'e'.charCodeAt(0)) return undefined
   const prefix = obligationsPrefix(store)
   if (compareBytes(key.subarray(0, prefix.length), prefix) !== 0) return undefined
   const atId = uint64BigEndian(key, prefix.length)

@@ -8,10 +8,12 @@
  * after 'due:' is the event's position.
  */
 import type { CheckedSelector } from '../arguments/position.js'
-import { RecordReader, RecordWriter } from '../format/record.js'
-import { type WaitingTime, decodeWaiting } from '../format/waiting-record.js'
+import { BytePool } from '../format/byte-pool.js'
+import { RecordReader } from '../format/record.js'
+import { type WaitingTime, decodeWaiting, encodeSize } from '../format/waiting-record.js'
+import { putText } from '../text/utf8.js'
 import { type KeyRange, type Keyspaces, within } from './keyspace.js'
-import type { StoreOperation } from './store.js'
+import type { Store, StoreOperation } from './store.js'
 import type { StoreEntry } from './store-scan.js'
 import { decoded } from './stored-entry.js'
 
@@ -31,6 +33,11 @@ export interface Due {
   readonly recordBytes: number
 }
 
+/** LevelDB copies what it gets, so its entries can share memory. */
+export function poolFor({ root }: Store): BytePool {
+  return new BytePool(root.supports.createIfMissing === true)
+}
+
 /** Topic and key as one text. A topic has no colon. */
 export function waitingName(topic: string, key: string): string {
   return `${topic}:${key}`
@@ -46,8 +53,8 @@ export function nameStartOf(selector: CheckedSelector): string {
   return selector.type === 'topic' ? waitingName(selector.topic, '') : selector.prefix
 }
 
-export function waitingKey({ keyspaces }: Keys, name: string): Uint8Array {
-  return keyspaces.meta.key(waitingStart + name)
+export function waitingKey(store: Keys, name: string, pool?: BytePool): Uint8Array {
+  return keyOf(store, waitingStart, name, pool)
 }
 
 export function nameOfKey({ keyspaces }: Keys, key: Uint8Array): string {
@@ -70,8 +77,8 @@ export function storedPosition(name: string, record: Uint8Array | undefined): st
   return read === undefined || read instanceof Error ? undefined : positionOf(name, read)
 }
 
-export function dueKey({ keyspaces }: Keys, position: string): Uint8Array {
-  return keyspaces.meta.key(dueStart + position)
+export function dueKey(store: Keys, position: string, pool?: BytePool): Uint8Array {
+  return keyOf(store, dueStart, position, pool)
 }
 
 /** The entries from a position on. */
@@ -95,11 +102,11 @@ export function putWaiting(
   name: string,
   position: string,
   record: Uint8Array,
+  pool = new BytePool(false),
 ): StoreOperation[] {
-  const size = new RecordWriter(16).number(record.length).seal()
   return [
-    { type: 'put', key: waitingKey(store, name), value: record },
-    { type: 'put', key: dueKey(store, position), value: size },
+    { type: 'put', key: waitingKey(store, name, pool), value: record },
+    { type: 'put', key: dueKey(store, position, pool), value: encodeSize(pool, record.length) },
   ]
 }
 
@@ -108,12 +115,24 @@ export function deleteWaiting(
   store: Keys,
   name: string,
   position: string | undefined,
+  pool?: BytePool,
 ): StoreOperation[] {
-  const record = { type: 'del', key: waitingKey(store, name) } as const
-  return position === undefined ? [record] : [record, { type: 'del', key: dueKey(store, position) }]
+  const record = { type: 'del', key: waitingKey(store, name, pool) } as const
+  return position === undefined
+    ? [record]
+    : [record, { type: 'del', key: dueKey(store, position, pool) }]
 }
 
 /** True for the name of a meta entry of either kind. */
 export function isScheduleEntry(name: string): boolean {
   return name.startsWith(waitingStart) || name.startsWith(dueStart)
+}
+
+function keyOf({ keyspaces }: Keys, start: string, rest: string, pool?: BytePool): Uint8Array {
+  if (pool === undefined) return keyspaces.meta.key(start + rest)
+  const { prefix } = keyspaces.meta
+  pool.reserve(prefix.length + start.length + 3 * rest.length)
+  const { bytes, at } = pool
+  bytes.set(prefix, at)
+  return pool.take(putText(bytes, putText(bytes, at + prefix.length, start), rest))
 }

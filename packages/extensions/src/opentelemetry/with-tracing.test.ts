@@ -46,6 +46,18 @@ function traceparentOf(span: ReadableSpan | undefined): string {
 }
 
 describe('an append', () => {
+  test('gives its context to the events that it schedules', async () => {
+    const at = new Date('2400-01-01')
+    const entry = (key: string) => ({ event: placed, key, at })
+    await log.schedule('orders', placed, { key: '1', at })
+    await log.append('orders', placed, { schedule: [entry('2')] })
+    await log.appendAll([{ topic: 'orders', payloads: [], schedule: [entry('3')] }])
+    const waiting = await log.scheduled('orders')
+    expect(waiting.map(({ metadata }) => metadata?.['traceparent'])).toEqual(
+      spans().map(traceparentOf),
+    )
+  })
+
   test('is a span whose context the event carries', async () => {
     await log.append('orders', { ...placed, metadata: { user: 'lotte', traceparent: 'old' } })
     const [span] = spans()

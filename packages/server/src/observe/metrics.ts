@@ -239,6 +239,10 @@ export class Metrics {
       'Steps of redactions and deletions whose old bytes may still be in the files.',
       () => status()?.pendingErasures,
     )
+    gauge('log_scheduled_overdue_seconds', 'How long the next scheduled event is overdue.', () => {
+      const current = status()
+      return current && (current.scheduledOverdueMs ?? 0) / 1000
+    })
     gauge('in_flight_bytes', 'Bytes of appends that were received but not answered.', () => {
       return sources.inFlightBytes()
     })

@@ -7,6 +7,7 @@ import {
   type AppendPart,
   type AppendReceipt,
   abortedError,
+  bytesOfChanges,
   onAbort,
   rejectionAtCaller,
 } from '@goethe/core/contract'
@@ -72,8 +73,9 @@ export class AppendSender {
   }
 
   append(part: AppendPart, signal?: AbortSignalLike): Promise<Receipt> {
-    const { expect, unless, producer, keepRecords, changes } = part
-    const gathers = (expect ?? unless ?? producer ?? keepRecords ?? changes) === undefined
+    const { expect, unless, producer, keepRecords } = part
+    const gathers =
+      (expect ?? unless ?? producer ?? keepRecords) === undefined && kindOf(part) !== 'mixed'
     return this.#add([part], gathers, signal, (receipts) => receipts[0]!)
   }
 
@@ -155,9 +157,9 @@ export class AppendSender {
       if (isNext && (first === undefined || mayJoin(call, first, { bytes, events, times }))) {
         taken.push(call)
         bytes += call.bytes
-        for (const { payloads, time } of call.parts) {
-          events += payloads.length
-          if (time !== undefined) times++
+        for (const part of call.parts) {
+          events += eventsOf(part)
+          if (part.time !== undefined) times++
         }
         this.#listening.get(call)?.()
         if (!call.gathers) {
@@ -248,15 +250,34 @@ function mayJoin(
     gathers &&
     first.gathers &&
     size.bytes + bytes <= batchBytesMax &&
-    size.events + parts[0]!.payloads.length <= batchEventsMax &&
+    kindOf(parts[0]!) === kindOf(first.parts[0]!) &&
+    size.events + eventsOf(parts[0]!) <= batchEventsMax &&
     (parts[0]!.time === undefined || size.times < batchTimesMax) &&
     deadline - first.deadline <= gatherMs
   )
 }
 
+/** Only appends of one kind share a request, because the log unschedules before it schedules. */
+function kindOf({
+  payloads,
+  time,
+  changes,
+}: AppendPart): 'events' | 'schedule' | 'unschedule' | 'mixed' {
+  if (changes === undefined) return 'events'
+  if (payloads.length > 0 || time !== undefined) return 'mixed'
+  if (changes.removed.length === 0) return 'schedule'
+  return changes.added.length === 0 ? 'unschedule' : 'mixed'
+}
+
+/** A change of the schedule costs the server as much as several events. */
+function eventsOf({ payloads, changes }: AppendPart): number {
+  return payloads.length + (changes ? 4 * (changes.added.length + changes.removed.length) : 0)
+}
+
 function bytesOf(parts: readonly AppendPart[]): number {
   let bytes = 0
-  for (const { payloads, attributes } of parts) {
+  for (const { payloads, attributes, changes } of parts) {
+    if (changes !== undefined) bytes += bytesOfChanges(changes)
     for (const { length } of payloads) bytes += length
     for (const own of attributes ?? []) bytes += own?.size ?? 0
   }

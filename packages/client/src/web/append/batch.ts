@@ -124,5 +124,9 @@ function joined(parts: readonly AppendPart[]): AppendPart {
     attributes: hasAttributes
       ? parts.flatMap(({ payloads, attributes }) => attributes ?? payloads.map(() => undefined))
       : undefined,
+    changes: parts[0]!.changes && {
+      removed: parts.flatMap(({ changes }) => changes!.removed),
+      added: parts.flatMap(({ changes }) => changes!.added),
+    },
   }
 }

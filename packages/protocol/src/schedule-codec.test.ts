@@ -1,0 +1,74 @@
+import { create, fromBinary, toBinary } from '@bufbuild/protobuf'
+import { GoetheError } from '@goethe/core'
+import { checkAppend } from '@goethe/core/contract'
+import { expect, it } from 'vitest'
+import { cutsOf, expectDecision } from '../tests-support/damage.js'
+import { appendToSend, decodeAppend, encodeAppend } from './append-codec.js'
+import { AppendRequestSchema } from './gen/goethe/v1/append_pb.js'
+import { MessageError } from './message-reader.js'
+import { explainRefusal } from './older-server.js'
+
+const payload = Uint8Array.of(1)
+
+const sent = appendToSend(
+  checkAppend('a', payload, {
+    schedule: [
+      { key: 'ä', event: { type: 'Due', tags: ['t'], payload }, at: new Date(0) },
+      {
+        topic: 'b',
+        key: 'k',
+        event: payload,
+        delayMs: 2 ** 40,
+        unless: { match: { tags: ['t'] }, after: 7n },
+      },
+    ],
+    unschedule: [{ key: 'old' }],
+  }),
+)
+
+const message = create(AppendRequestSchema, {
+  topic: 'a',
+  eventsWithSchedule: [{ payload }],
+  schedule: [
+    {
+      topic: 'a',
+      key: 'ä',
+      event: { type: 'Due', tags: ['t'], payload },
+      time: { case: 'atMs', value: 0n },
+    },
+    {
+      topic: 'b',
+      key: 'k',
+      event: { payload },
+      time: { case: 'delayMs', value: 2n ** 40n },
+      unless: {
+        match: [{ tags: ['t'] }],
+        topics: { topics: { case: 'topic', value: 'b' } },
+        after: 7n,
+      },
+    },
+  ],
+  unschedule: [{ topic: 'a', key: 'old' }],
+})
+
+it('an append that schedules is the same by hand and with protobuf-es', () => {
+  const bytes = encodeAppend(sent)
+  expect(fromBinary(AppendRequestSchema, bytes)).toEqual(message)
+  expect(decodeAppend(toBinary(AppendRequestSchema, message))).toEqual(sent)
+  for (const length of cutsOf(bytes)) expectDecision(decodeAppend, bytes.subarray(0, length))
+})
+
+it('it is refused if an earlier server would store its events without the rest', () => {
+  for (const events of [{ payloads: [payload] }, { events: message.eventsWithSchedule }]) {
+    const bytes = toBinary(AppendRequestSchema, { ...message, eventsWithSchedule: [], ...events })
+    expect(() => decodeAppend(bytes)).toThrow(MessageError)
+  }
+})
+
+it('the refusal of an earlier server says what it lacks', () => {
+  const refusal = new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    'An append needs at least one event; got an empty array',
+  )
+  expect(explainRefusal(refusal, [sent]).message).toContain('does not know scheduled events')
+})
