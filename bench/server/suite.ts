@@ -42,7 +42,7 @@ export async function prepareServers(
   return { ...versions, ...servers }
 }
 
-async function redisVersion(): Promise<string> {
+export async function redisVersion(): Promise<string> {
   const text = await runCommand('redis-server', ['--version'])
   return /v=(\S+)/.exec(text)?.[1] ?? text.trim()
 }

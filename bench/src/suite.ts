@@ -3,7 +3,16 @@ import type { Scenario } from './scenario'
 /** The scenarios that one run of the benchmark measures. */
 export interface Suite {
   /** The name that selects the suite after `npm run bench --`. The first suite is the default. */
-  name: 'embedded' | 'server' | 'cluster' | 'events' | 'everyday' | 'earlier' | 'size' | 'large'
+  name:
+    | 'embedded'
+    | 'server'
+    | 'cluster'
+    | 'events'
+    | 'everyday'
+    | 'schedule'
+    | 'earlier'
+    | 'size'
+    | 'large'
   /** A sentence for --help. */
   description: string
   /** The scenarios, in the order in which they run. */

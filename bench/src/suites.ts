@@ -2,6 +2,7 @@ import { clusterSuite } from '../cluster/suite'
 import { earlierSuite } from '../earlier/suite'
 import { eventsSuite } from '../events/suite'
 import { everydaySuite } from '../everyday/suite'
+import { scheduleSuite } from '../schedule/suite'
 import { serverSuite } from '../server/suite'
 import { largeSuite, sizeSuite } from '../size/suite'
 import { embeddedSuite } from './embedded-suite'
@@ -14,6 +15,7 @@ export const suites: readonly Suite[] = [
   clusterSuite,
   eventsSuite,
   everydaySuite,
+  scheduleSuite,
   earlierSuite,
   sizeSuite,
   largeSuite,
