@@ -23,6 +23,7 @@ const pages = [
   'docs/events.md',
   'docs/event-sourcing.md',
   'docs/projections.md',
+  'docs/schedule.md',
   'docs/sharing.md',
 ].map((path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'))
 

@@ -1,0 +1,24 @@
+import { EventLog } from 'goethe/core'
+import { MemoryLevel } from 'memory-level'
+
+const log = await EventLog.open(new MemoryLevel())
+
+//#region
+const tags = ['order:17']
+await log.schedule(
+  'orders',
+  { type: 'OrderExpired', tags },
+  {
+    key: 'expire-17',
+    delayMs: 86_400_000, // or at: new Date(…)
+    unless: { match: { types: ['OrderPaid'], tags } }, // checked when it is due
+  },
+)
+
+const [waiting] = await log.scheduled('orders')
+console.log(waiting.key, waiting.type) //=> expire-17 OrderExpired
+
+await log.unschedule('orders', 'expire-17')
+//#endregion
+
+await log.close()
