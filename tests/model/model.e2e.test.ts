@@ -45,9 +45,14 @@ it.each([
  *     39       copied metadata hides an event from a condition
  *     10, 57   a read model is ahead of its log; a consumer has no lag, and has never handled an event
  *
- * That release lacks `waitForErasure`, `exists`, `keepTags` and `decide` (`command`), and `scribble` would find
+ * That release lacks `waitForErasure`, `exists`, `keepTags`, `schedule` and `decide` (`command`), and `scribble` would find
  * its fault before these.
  */
 it('the seeds pass that find the faults of an earlier release', async () => {
-  await assertPasses(68, 'memory', '--without', 'scribble,waitForErasure,exists,keepTags,command')
+  await assertPasses(
+    68,
+    'memory',
+    '--without',
+    'scribble,waitForErasure,exists,keepTags,command,schedule',
+  )
 })

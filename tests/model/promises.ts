@@ -12,6 +12,7 @@ export const guarantees = [
   'Consumers keep order where they are told',
   'Events do not change',
   'Erasure is finished',
+  'Scheduled events come once',
   'Damage is reported',
   'Memory is bounded',
   'Retries are safe',
@@ -44,6 +45,7 @@ export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
   'Readers see committed events only': 'Readers see stored events only',
   'Unknown outcomes have their own code': 'Unknown outcomes have their own codes',
   'No single clock removes events': 'packages/cluster/src/log/majority-clock.test.ts',
+  'No single clock appends a scheduled event': 'packages/server/src/cluster/scheduled.int.test.ts',
   'The cluster works without Kubernetes or etcd': 'tests/cluster/fail-over.e2e.test.ts',
   'Strangers are refused': 'tests/cluster/joining.e2e.test.ts',
 }

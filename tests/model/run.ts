@@ -18,7 +18,7 @@ type NamedOperation = Operation & { readonly name: string }
 
 export async function run(world: World): Promise<void> {
   const { random, way, without } = world
-  const { operations, consumers, projections, backups } = featuresOf(world)
+  const { operations, consumers, projections, backups, schedules } = featuresOf(world)
   // Each seed leaves some operations out and favours others, so that rare pairs meet often.
   const mix = Object.entries<Operation>(operations).flatMap(([name, operation]) => {
     const factor = name === 'append' ? 1 : random.pick([0, 1, 1, 3])
@@ -28,9 +28,11 @@ export async function run(world: World): Promise<void> {
   await way.reopen('empty')
   await inRound(world, 3, () => Promise.all([1, 2, 3].map(operations.append.run)))
   for (let rounds = random.chance(0.05) ? 12 : 4; rounds > 0; rounds--) {
-    await inRound(world, random.pick([1, 2, 4, 6]), () => callAtRandom(world, mix))
+    const work = () => schedules.during(() => callAtRandom(world, mix))
+    await inRound(world, random.pick([1, 2, 4, 6]), work)
     if (random.chance(0.03)) await inRound(world, 1, () => backups.replaceLog())
   }
+  await inRound(world, 1, () => schedules.during(() => schedules.finish()))
   await inRound(world, 1, async () => {
     await way.reopen()
     if (backups.copy !== undefined) await projections.tryOn(backups.copy)

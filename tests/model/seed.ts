@@ -37,12 +37,15 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
       index: { interval: random.pick([undefined, undefined, '1m', '15m', '1d', '1w'] as const) },
     }
     trace('open', sizes)
-    return { ...sizes, clock, retentionIntervalMs: 1e12 }
+    const hold = !options.without.includes('schedule') && {
+      holdScheduled: () => world.holdsScheduled,
+    }
+    return { ...sizes, ...hold, clock, retentionIntervalMs: 1e12 }
   }
   trace('limits', shrinkLimits(options.seed))
   const way = ways[options.way]({ random, logOptions })
   const over = new AbortController()
-  const world = new World(random, clock, way, options.without, trace, over.signal)
+  const world: World = new World(random, clock, way, options.without, trace, over.signal)
   const running = run(world).then(() => way.close())
   try {
     await Promise.race([running, keepTime(world, () => lastTraced), uncaught(over.signal)])

@@ -43,6 +43,8 @@ export class World {
   readonly history: History
   readonly choose: Choices
   round = new Round(0)
+  /** True while the log must leave due events waiting. */
+  holdsScheduled = true
   /** What has not ended yet, for the report of a seed that hangs. */
   readonly running = new Set<unknown[]>()
   readonly #busy = new Set<unknown>()

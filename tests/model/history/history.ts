@@ -5,6 +5,7 @@
  */
 import type { DeadLetterOrigin, LogEvent, Receipt } from '@goethe/core'
 import { check } from '../check.js'
+import { type ScheduledEvent, dueTopic } from './scheduled-event.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from './span.js'
 import { type Content, StoredEvent, looksRedacted } from './stored-event.js'
 
@@ -28,6 +29,7 @@ export interface Change {
 export class History {
   readonly events: StoredEvent[] = []
   readonly appends: Append[] = []
+  readonly scheduled: ScheduledEvent[] = []
   readonly removals: Change[] = []
   readonly redactions: Change[] = []
   readonly deletions: { readonly topic: string; readonly span: Span; isDone: boolean }[] = []
@@ -69,7 +71,9 @@ export class History {
     for (const append of this.appends) {
       if (isBefore(this.#lastScan, append.span)) this.#addAppend(append, all, scan)
     }
-    for (const event of all) if (!this.#byId.has(event.id)) this.#addDeadLetter(event, scan)
+    const others = all.filter(({ id }) => !this.#byId.has(id))
+    for (const event of others) if (event.topic === dueTopic) this.#addScheduled(event, scan)
+    for (const event of others) if (event.topic !== dueTopic) this.#addDeadLetter(event, scan)
     const added = this.events.splice(count).sort((one, other) => Number(one.id - other.id))
     for (const event of added) this.#putLast(event)
 
@@ -107,6 +111,18 @@ export class History {
       for (const event of events) this.#add(event)
       return events[0]!
     })
+  }
+
+  #addScheduled(event: LogEvent, scan: Span): void {
+    const scheduled = this.scheduled.find(({ content }) => content.type === event.type)
+    const isOpen = scheduled !== undefined && scheduled.state !== 'over' && !scheduled.appended
+    check('Scheduled events come once', isOpen, event, 'was not waiting')
+    const begun = Math.max(this.#lastScan.begun, scheduled.call.span.begun)
+    scheduled.appended = new StoredEvent(event, scheduled.content, {
+      begun,
+      ended: scan.begun - 0.5,
+    })
+    this.#add(scheduled.appended)
   }
 
   #addDeadLetter(letter: LogEvent, scan: Span): void {

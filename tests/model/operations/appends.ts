@@ -46,7 +46,7 @@ export async function imitate(world: World): Promise<void> {
   await append(world, [{ topic: choose.topic(), payloads: [{ ...choose.content(), metadata }] }])
 }
 
-function entryFor(world: World, topic: string, hasProducer: boolean): Entry {
+export function entryFor(world: World, topic: string, hasProducer: boolean): Entry {
   const { random, choose, history, clock } = world
   const entry: Entry = { topic, payloads: choose.contents() }
   const calls = history.appends.filter(({ outcome }) => outcome !== 'refused')

@@ -102,7 +102,9 @@ export class Backups {
   }
 
   #openCopy(): Promise<EventLog> {
-    return EventLog.open(this.#level, { clock: this.world.clock, retentionIntervalMs: 1e12 })
+    const { clock, without } = this.world
+    const hold = !without.includes('schedule') && { holdScheduled: true }
+    return EventLog.open(this.#level, { ...hold, clock, retentionIntervalMs: 1e12 })
   }
 
   async #dropCopy(): Promise<void> {
@@ -112,8 +114,10 @@ export class Backups {
   }
 }
 
-/** The topics and the cursors, as plain values. */
+/** The topics, the cursors and the waiting events, as plain values. */
 async function stateOf(log: EventLogApi): Promise<unknown[]> {
   const topics = await Promise.all((await log.topics()).map((topic) => log.describe(topic)))
-  return JSON.parse(JSON.stringify([...topics, ...(await log.cursors())])) as unknown[]
+  // An earlier release has no waiting events.
+  const waiting = (await log.scheduled?.('*')) ?? []
+  return JSON.parse(JSON.stringify([...topics, ...(await log.cursors()), ...waiting])) as unknown[]
 }

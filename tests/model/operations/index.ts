@@ -10,6 +10,7 @@ import { waitForErasure } from './erasure.js'
 import { Projections } from './projections.js'
 import { follow, load, readSome, scribble, seek } from './reads.js'
 import { Removals } from './removals.js'
+import { Schedules } from './schedules.js'
 
 export interface Operation {
   /** How often callers choose it. */
@@ -27,6 +28,8 @@ export function featuresOf(world: World) {
   const projections = new Projections(world)
   const backups = new Backups(world)
   const usesCommand = (): boolean => !world.without.includes('command') && world.random.chance(0.4)
+  const schedules = new Schedules(world)
+  const ifScheduling = (weight: number): number => (world.without.includes('schedule') ? 0 : weight)
   const operations = {
     append: { weight: 20, effect: 'adds', run: () => appendSome(world) },
     decide: {
@@ -64,7 +67,15 @@ export function featuresOf(world: World) {
       run: () => removals.deleteTopic(),
     },
     backUp: { weight: 2, run: () => world.alone(backups, () => backups.backUp()) },
+    schedule: { weight: 8, effect: 'adds', run: () => schedules.change() },
+    scheduled: { weight: ifScheduling(2), run: () => schedules.list() },
+    appendDue: { weight: ifScheduling(3), run: () => schedules.appendDue() },
+    deleteWaiting: {
+      weight: ifScheduling(1),
+      effect: 'removes',
+      run: () => schedules.deleteTopic(),
+    },
     moveClock: { weight: 4, run: () => world.moveClock() },
   } satisfies Record<string, Operation>
-  return { operations, consumers, projections, backups }
+  return { operations, consumers, projections, backups, schedules }
 }

@@ -147,7 +147,9 @@ export class Removals {
         ({ stored, redacted, removed }) =>
           isBefore(stored, span) && redacted.begun === span.begun && !mayBeBefore(removed, span),
       )
-      check(promise, certain.length <= count && count <= own.length, span, count, { certain, own })
+      // The call also counts the waiting events that it removes.
+      const most = own.length + history.scheduled.filter(({ state }) => state !== 'over').length
+      check(promise, certain.length <= count && count <= most, span, count, { certain, own })
     })
   }
 
