@@ -28,7 +28,11 @@ function compared(
       name,
       async run(run) {
         const scheduler = await start(run.directory)
-        return measure(scheduler, run).finally(() => scheduler.close())
+        try {
+          return await measure(scheduler, run)
+        } finally {
+          await scheduler.close()
+        }
       },
     })),
     goals: [{ ours: goetheServer.name, theirs: bullMqKinds.map(({ name }) => name), atLeast: 2 }],

@@ -58,7 +58,7 @@ it('an append that schedules is the same by hand and with protobuf-es', () => {
   for (const length of cutsOf(bytes)) expectDecision(decodeAppend, bytes.subarray(0, length))
 })
 
-it('it is refused if an earlier server would store its events without the rest', () => {
+it('such an append is refused if an earlier server would store its events without the rest', () => {
   for (const events of [{ payloads: [payload] }, { events: message.eventsWithSchedule }]) {
     const bytes = toBinary(AppendRequestSchema, { ...message, eventsWithSchedule: [], ...events })
     expect(() => decodeAppend(bytes)).toThrow(MessageError)
