@@ -167,6 +167,25 @@ describe.skipIf(!hasChromium)('the console', () => {
     expect(problems).toEqual([])
   })
 
+  test('lists waiting events by their times, and removes one', async () => {
+    const tags = ['order:17']
+    const unless = { match: { types: ['OrderPaid'], tags } }
+    const expired = { type: 'OrderExpired', tags, data: { order: 17, reason: 'not paid' } }
+    await log.schedule('orders', expired, { key: 'expire/17', delayMs: 86_400_000, unless })
+    await log.schedule('reminders', 'Pay your order', { key: 'remind-17', delayMs: 3_600_000 })
+    await open('scheduled')
+    await page.getByText('OrderPaid with order:17').waitFor()
+    const rows = page.locator('main tbody tr')
+    expect(await rows.first().textContent()).toContain('remind-17')
+    await page.getByRole('link', { name: 'orders', exact: true }).click()
+    await page.getByText('remind-17').waitFor({ state: 'detached' })
+    await button('Remove').click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
+    await page.getByText('No event waits.').waitFor()
+    expect((await log.scheduled('*')).map(({ key }) => key)).toEqual(['remind-17'])
+    expect(problems).toEqual([])
+  })
+
   test('says what a trim and a deletion remove before they do', async () => {
     for (const text of ['one', 'two', 'three']) await log.append('old', text)
     const [, second] = await log.read('old').toArray()
@@ -258,7 +277,14 @@ describe.skipIf(!hasChromium)('the console', () => {
     await page.close()
     page = await newPage({ colorScheme })
     await log.cursor('google/leveldb', 'backup').seek('start')
-    for (const place of ['topics', 'topics/google%2Fleveldb', 'events', 'consumers', 'cluster']) {
+    for (const place of [
+      'topics',
+      'topics/google%2Fleveldb',
+      'events',
+      'consumers',
+      'scheduled',
+      'cluster',
+    ]) {
       await open(place)
       await page.locator('main table tbody tr, main .empty').first().waitFor()
       if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source)

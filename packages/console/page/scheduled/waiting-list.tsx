@@ -88,7 +88,7 @@ interface TableProps {
 
 function WaitingTable({ events, onRemove }: TableProps): JSX.Element {
   return (
-    <table>
+    <table class="waiting">
       <caption class="hidden">Waiting events</caption>
       <thead>
         <tr>
