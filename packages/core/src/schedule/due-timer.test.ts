@@ -159,6 +159,15 @@ test('a damaged waiting event is reported, holds up no other, and can be replace
   expect(await appendedTexts(log)).toEqual(['1', '3', 'again'])
 })
 
+test('verify reports a waiting event that would never become due', async () => {
+  const database = new MemoryLevel()
+  await using log = await EventLog.open(database, { clock: manualClock() })
+  await log.append('a', [], { schedule: entries(1) })
+  expect(await problemsOf(log)).toEqual([])
+  await database.clear({ gte: '!meta!due:', lt: '!meta!due;' })
+  expect(JSON.stringify(await problemsOf(log))).toContain("The waiting event '1' lacks")
+})
+
 test('a topic with many waiting events is listed in pages, and deleted', async () => {
   await using log = await setUp().open()
   await log.schedule('b', 'other', { key: 'other', delayMs: 2 })

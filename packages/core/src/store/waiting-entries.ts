@@ -57,6 +57,10 @@ export function waitingKey(store: Keys, name: string, pool?: BytePool): Uint8Arr
   return keyOf(store, waitingStart, name, pool)
 }
 
+export function isWaitingKey({ keyspaces }: Keys, metaKey: Uint8Array): boolean {
+  return keyspaces.meta.text(metaKey).startsWith(waitingStart)
+}
+
 export function nameOfKey({ keyspaces }: Keys, key: Uint8Array): string {
   return keyspaces.meta.text(key).slice(waitingStart.length)
 }

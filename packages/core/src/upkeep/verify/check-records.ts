@@ -7,8 +7,15 @@ import {
   decodeSection,
   readKey,
 } from '../../labels/label-records.js'
-import { type VerifyReads, problem } from './verify-reads.js'
+import { type Problem, type VerifyReads, problem } from './verify-reads.js'
 import { decoded } from '../../store/stored-entry.js'
+import {
+  dueKey,
+  isWaitingKey,
+  nameOfKey,
+  partsOfName,
+  storedPosition,
+} from '../../store/waiting-entries.js'
 import { RecordReader } from '../../format/record.js'
 
 /** Checks that the index of types and tags can be read. */
@@ -32,7 +39,8 @@ export async function* checkRecords(reads: VerifyReads): AsyncGenerator<VerifySt
   const { meta, topics, producers } = reads.keyspaces
   yield* reads.each(meta, 'records', async ([key, value]) => {
     const record = decoded(() => new RecordReader(value))
-    if (!(record instanceof Error)) return []
+    if (!(record instanceof Error))
+      return isWaitingKey(reads, key) ? checkDue(reads, key, value) : []
     return [problem('meta', undefined, key, `The record cannot be read: ${record.message}`)]
   })
   yield* reads.each(topics, 'records', async ([key, value]) => {
@@ -48,4 +56,18 @@ export async function* checkRecords(reads: VerifyReads): AsyncGenerator<VerifySt
     const message = `The results of producer '${name}' cannot be read: ${results.message}`
     return [problem('producers', topic, key, message)]
   })
+}
+
+/** Without its second entry, a waiting event would never become due. */
+async function checkDue(
+  reads: VerifyReads,
+  key: Uint8Array,
+  record: Uint8Array,
+): Promise<Problem[]> {
+  if (!reads.isOneMoment) return []
+  const name = nameOfKey(reads, key)
+  const position = storedPosition(name, record)
+  if (position !== undefined && (await reads.get(dueKey(reads, position))) !== undefined) return []
+  const { topic, key: own } = partsOfName(name)
+  return [problem('meta', topic, key, `The waiting event '${own}' lacks the entry of its time`)]
 }
