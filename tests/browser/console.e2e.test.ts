@@ -163,7 +163,8 @@ describe.skipIf(!hasChromium)('the console', () => {
     await open('projections')
     await page.getByRole('row', { name: /^sales sold 1 Retrying 2/ }).waitFor()
     await page.getByText('No price').waitFor()
-    await page.getByRole('link', { name: 'sold #1' }).waitFor()
+    const link = page.getByRole('link', { name: 'sold #1' })
+    expect(await link.getAttribute('href')).toContain(`from=${id}`)
     expect(problems).toEqual([])
   })
 

@@ -50,6 +50,7 @@ test('a running projection reports the event at which it fails, and its recovery
   await untilListed({ state: 'ok', lag: 0, lastError })
   await projection.close()
   await running
+  expect(await listed()).toMatchObject({ state: 'ok' })
 })
 
 test('a projection that is closed while it waits for a retry has failed', async () => {
