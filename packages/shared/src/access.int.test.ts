@@ -40,6 +40,8 @@ describe.runIf(!isWindows)('the socket', () => {
     await directory.open()
     const { mode } = await stat(join(directory.path, socketNames(directory.path)[0]!))
     expect((mode & 0o777).toString(8)).toBe(ofSocket)
+    // The same users can take over.
+    expect((await stat(join(directory.path, 'LOCK'))).mode & 0o222).toBe(mode & 0o222)
   })
 
   it('stays in a long directory without /proc, through a link in a private folder', async () => {

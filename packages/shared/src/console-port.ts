@@ -6,8 +6,9 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import { type IncomingMessage, type ServerResponse, createServer, request } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { type AddressInfo, type Socket, connect } from 'node:net'
 import { pipeline } from 'node:stream'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { SharedLogOptions } from './options.js'
 import { Participant } from './participant.js'
 import { ForwardingLog } from './shared-log.js'
@@ -20,6 +21,9 @@ export interface ConsolePort extends AsyncDisposable {
   readonly singleUseLink: URL
   close(): Promise<void>
 }
+
+const ownerWaitMs = 30_000
+const retryMs = 50
 
 /** Listens on a free port. Rejects as `openSharedLog` does. */
 export async function openConsolePort(
@@ -65,16 +69,30 @@ async function forward(
   incoming: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const socketPath = await participant.locate()
+  const socket = await connectToOwner(participant, response)
+  if (response.destroyed) return void socket.destroy()
   const { cookie: _, ...given } = incoming.headers
   const headers = { ...given, authorization: `Bearer ${participant.token}`, connection: 'close' }
   const { method, url: path } = incoming
-  const outgoing = request({ socketPath, method, path, headers, agent: false })
+  const outgoing = request({ createConnection: () => socket, method, path, headers })
   outgoing.on('error', () => undefined)
   response.once('close', () => outgoing.destroy())
   const [answered] = (await once(incoming.pipe(outgoing), 'response')) as [IncomingMessage]
   response.writeHead(answered.statusCode!, answered.headers).flushHeaders()
   pipeline(answered, response, () => undefined)
+}
+
+/** Waits for a change of the owner, as the calls of a log do. */
+async function connectToOwner(participant: Participant, response: ServerResponse): Promise<Socket> {
+  for (const endMs = performance.now() + ownerWaitMs; ; await sleep(retryMs)) {
+    try {
+      const socket = connect(await participant.locate())
+      await once(socket, 'connect')
+      return socket
+    } catch (error) {
+      if (response.destroyed || performance.now() >= endMs) throw error
+    }
+  }
 }
 
 function answer(response: ServerResponse, status: number, text: string): void {

@@ -8,6 +8,7 @@ import { type Socket, connect } from 'node:net'
 import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { GoetheError, isGoetheError } from '@goethe/core'
+import { isShared } from '@goethe/store'
 import { type SharedLogOptions, checkSharedOptions } from './options.js'
 import { Owner } from './owner.js'
 import { SocketPaths, socketNames } from './socket-files.js'
@@ -118,7 +119,9 @@ export class Participant {
     let lockedSinceMs: number | undefined
     for (; ; await sleep(attemptMs)) {
       try {
-        if (await this.#attempt(true)) return
+        // Root first waits for the service, which may be changing its owner just now.
+        const yields = isShared(this.directory) && !mayTakeOver(this.directory)
+        if (await this.#attempt(!yields || performance.now() - beganMs >= lockedMs)) return
       } catch (error) {
         if (!isGoetheError(error, 'GOETHE_LOCKED')) throw error
         lockedSinceMs ??= performance.now()

@@ -133,8 +133,8 @@ describe('when the owner closes its log', () => {
       await rm(directory.path, { recursive: true })
       await first.close().catch(() => undefined)
       await expect.poll(() => second.locate().catch(String)).toMatch(/^Error: .*(no log|ENOENT)/)
+      await expect.poll(() => String(warnings.mock.calls)).toContain('cannot take over')
       await second.close()
-      expect(String(warnings.mock.calls)).toContain('cannot take over')
       expect(existsSync(directory.path)).toBe(false)
     },
   )

@@ -9,6 +9,7 @@ import {
   closeSync,
   existsSync,
   lchownSync,
+  lstatSync,
   mkdtempSync,
   openSync,
   readdirSync,
@@ -36,12 +37,24 @@ export function socketNames(directory: string): string[] {
 export function publishSocket(directory: string, name: string): void {
   const path = join(directory, name)
   if (isWindows) return writeFileSync(path, '')
+  admitWriters(directory, path)
+  try {
+    // LevelDB lets only its creator write this file, so no other user could take over.
+    admitWriters(directory, join(directory, 'LOCK'), 0o644)
+  } catch {
+    // The file belongs to another user.
+  }
+}
+
+function admitWriters(directory: string, path: string, modeMin = 0o600): void {
+  // `chmod` would follow a link out of the directory.
+  if (lstatSync(path).isSymbolicLink()) return
   const { uid, gid, mode } = statSync(directory)
   // Only root may give a file away. Other users may choose one of their groups.
   const hasGroup = changeOwner(path, uid, gid) || changeOwner(path, -1, gid)
   const ofGroup = hasGroup && (mode & 0o030) === 0o030 ? 0o060 : 0
   const ofOthers = (mode & 0o003) === 0o003 ? 0o066 : 0
-  chmodSync(path, 0o600 | ofGroup | ofOthers)
+  chmodSync(path, modeMin | ofGroup | ofOthers)
 }
 
 function changeOwner(path: string, uid: number, gid: number): boolean {
