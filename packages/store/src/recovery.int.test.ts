@@ -161,6 +161,19 @@ it('stops at a damaged table that it checks in the background, and does not open
   await expect(level.open()).rejects.toMatchObject({ cause: corrupt })
 })
 
+it('checks a table of waiting events in the background, so that the opening need not wait', async () => {
+  const written = new SegmentLevel(path)
+  for (const key of ['a', 'b']) await written.put(`!meta!waiting:orders:${key}`, key.repeat(9))
+  await written.close()
+  const table = readdirSync(path).find((name) => name.endsWith('.ldb'))!
+  for (const offset of [30, 31]) flip(join(path, table), offset)
+  const level = new SegmentLevel(path)
+  await once(level, 'damage')
+  await expect(level.get('!meta!waiting:orders:a')).rejects.toMatchObject(corrupt)
+  await level.close()
+  await expect(level.open()).rejects.toMatchObject({ cause: corrupt })
+})
+
 it('corrects one flipped bit of such a table at the next opening', async () => {
   using warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
   await using level = await stoppedByTable([30])

@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { truncate } from 'node:fs/promises'
 import { basename, join } from 'node:path'
+import { waitingPrefixes } from '@goethe/core/contract'
 import { damageError, missing } from './damage.js'
 import {
   type LevelFiles,
@@ -12,6 +13,7 @@ import {
   checkTables,
   listLevelFiles,
 } from './leveldb/check-files.js'
+import type { ListedTable } from './leveldb/manifest.js'
 import { markBytes } from './pointer.js'
 import { cutToEnd, findEnd } from './replay.js'
 import { Segments } from './segments.js'
@@ -23,7 +25,7 @@ export interface Recovered {
   readonly segments: Segments
   /** The place behind the last group. LevelDB must get those from the checkpoint to here again. */
   readonly end: Position
-  /** True if the store has so many tables that the older ones were not checked. */
+  /** True if some tables were not checked: the older ones of very many, or those of waiting events. */
   readonly hasUnchecked: boolean
   /** LevelDB forgets these when it opens. */
   readonly splits: LevelFiles['splits']
@@ -48,7 +50,8 @@ export async function recover(location: string, checkedTableBytes: number): Prom
     if (state.isClean && ending.position.group > state.flushed.group) throw outdated(location)
     let bytes = 0
     const tables = files.tables.filter(
-      (table) => (bytes += table.bytes) <= checkedTableBytes || state.mustCheck,
+      (table) =>
+        state.mustCheck || (!hasOnlyWaiting(table) && (bytes += table.bytes) <= checkedTableBytes),
     )
     await checkTables({ ...files, tables })
     await cutToEnd(segments, ending)
@@ -64,6 +67,15 @@ export async function recover(location: string, checkedTableBytes: number): Prom
     await segments.close()
     throw error
   }
+}
+
+/** A log may have millions of scheduled events, and its opening must not wait for them. */
+function hasOnlyWaiting({ smallest, largest }: ListedTable): boolean {
+  return waitingPrefixes.some((prefix) => {
+    const at = smallest.indexOf(prefix)
+    const end = at + prefix.length
+    return at >= 0 && smallest.subarray(0, end).equals(largest.subarray(0, end))
+  })
 }
 
 function checkState(location: string, state: StoreState | undefined, reached: Reached): void {

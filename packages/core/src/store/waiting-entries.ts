@@ -24,6 +24,9 @@ const dueStart = 'due:'
 const timeDigits = 14
 const orderDigits = 16
 
+/** What the keys of both kinds begin with, after the prefix of the log. */
+export const waitingPrefixes: readonly string[] = [`!meta!${waitingStart}`, `!meta!${dueStart}`]
+
 /** An entry of the second kind. */
 export interface Due {
   readonly position: string
