@@ -20,7 +20,12 @@ export default (options: Options): Options[] => [
     noExternal: [/^@goethe\/core/],
     minify: 'terser',
     // The names of functions and classes stay, for stack traces and consoles.
-    terserOptions: { module: false, compress: false, keep_classnames: true, keep_fnames: true },
+    terserOptions: {
+      module: false,
+      compress: { toplevel: true, inline: false, reduce_funcs: false },
+      keep_classnames: true,
+      keep_fnames: true,
+    },
     esbuildOptions: (build) => {
       // The sources, so that this build needs no other one before it.
       const noDirectories = new URL('../directory-lock/src/no-directories.ts', import.meta.url)
