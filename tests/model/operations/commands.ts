@@ -54,8 +54,10 @@ async function runCommand(
     judgeRead(promise, history, question, state, span)
     if (receipt === undefined) return
     const lastId = state.at(-1)?.id ?? 0n
+    // A condition does not count dead letters of events in its own topics.
+    const forbidden = { ...question, withoutCopies: true }
     const missed = history.events.find((event) => {
-      return event.id > lastId && event.id < receipt.firstId && event.staysIn(question, span)
+      return event.id > lastId && event.id < receipt.firstId && event.staysIn(forbidden, span)
     })
     check(promise, missed === undefined, receipt, 'was decided without', missed)
   })

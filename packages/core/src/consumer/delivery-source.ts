@@ -110,7 +110,7 @@ export class DeliverySource {
   async isDrained(cursor: GroupCursor): Promise<boolean> {
     const next = this.next(cursor)
     if (next !== undefined) this.putBack(next)
-    if (next !== undefined || this.#preparing) return false
+    if (next !== undefined || this.#preparing || cursor.progress.countsUnread) return false
     return !(await this.#context.hasAfter(this.#topics.selector, this.#readId, this.#match))
   }
 

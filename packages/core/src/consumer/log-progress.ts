@@ -39,6 +39,10 @@ export class LogProgress implements Progress {
     return this.#countsTooMany
   }
 
+  get countsUnread(): boolean {
+    return this.#unread > 0
+  }
+
   read({ topic, id }: LogEvent): Task | undefined {
     const after = this.#readId < this.#storedId ? this.#skipToSpanOf(id) : this.#readId
     const state = this.#spans.at(id)

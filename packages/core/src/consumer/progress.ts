@@ -37,6 +37,8 @@ export interface TaskProgress {
 export interface Progress extends TaskProgress {
   /** True if the stored record counts attempts that the program never received. */
   readonly countsTooMany: boolean
+  /** True while the record counts events that were not read again yet. A trim may have removed them. */
+  readonly countsUnread?: boolean
   /** Records that an event was read; returns undefined if it was settled before. */
   read(event: LogEvent): Task | undefined
   /**
