@@ -10,6 +10,7 @@ import {
   type ReadOptions,
   type StoredEventOf,
   type ReadTopics,
+  type TypedLog,
   GoetheError,
   isGoetheError,
 } from '@goethe/core'
@@ -62,6 +63,11 @@ export class Projection<
   readonly #closing = new AbortController()
   readonly #calls = new Set<Promise<void>>()
 
+  constructor(
+    log: BasicLogApi & { readonly '~events'?: undefined },
+    topics: ReadTopics,
+    options: ProjectionOptions<Transaction>,
+  )
   /** With a log of `withSchemas`, `apply` gets the events of the types in `match`. */
   constructor(
     log: Log,
@@ -71,6 +77,12 @@ export class Projection<
       Matching<StoredEventOf<Log>, Match>,
       KnownQuery<Match, EventTypeOf<Log>>
     >,
+  )
+  /** If the log also has events without a schema, `match` may name these, and `apply` gets plain events. */
+  constructor(
+    log: BasicLogApi & TypedLog<string, unknown, unknown, false>,
+    topics: ReadTopics,
+    options: ProjectionOptions<Transaction>,
   )
   constructor(log: BasicLogApi, topics: ReadTopics, options: ProjectionOptions<Transaction>) {
     const checked = checkProjection(options)

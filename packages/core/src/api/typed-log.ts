@@ -3,10 +3,18 @@ import type { ConflictingEvents, NewEvent, Payload } from './append-api.js'
 import type { LogEvent } from './log-event.js'
 import type { EventQuery } from './read-api.js'
 
-/** A log that knows its events, as `withSchemas` returns it. */
-export interface TypedLog<Type extends string, Stored, Appended> {
+/**
+ * A log that knows its events, as `withSchemas` returns it. `IsClosed` is true if no query may name other
+ * types.
+ */
+export interface TypedLog<Type extends string, Stored, Appended, IsClosed = boolean> {
   /** Only for the compiler. */
-  readonly '~events'?: { readonly type: Type; readonly stored: Stored; readonly appended: Appended }
+  readonly '~events'?: {
+    readonly type: Type
+    readonly stored: Stored
+    readonly appended: Appended
+    readonly isClosed: IsClosed
+  }
 }
 
 type EventsOf<Log> = '~events' extends keyof Log
@@ -31,8 +39,13 @@ export type StoredEventOf<Log, Type extends EventTypeOf<Log> = EventTypeOf<Log>>
   Type
 >
 
-/** Those of the events that a query may find. */
-export type Matching<Event, Match> = OfType<Event, MatchedTypes<ItemOf<Match>>>
+/** Those of the events that a query may find. A query with a type that is not `Known` narrows nothing. */
+export type Matching<Event, Match, Known = string> = OfType<
+  Event,
+  IfKnown<MatchedTypes<ItemOf<Match>>, Known>
+>
+
+type IfKnown<Type, Known> = string extends Type ? string : [Type] extends [Known] ? Type : string
 
 /** A query that names only these types. */
 type QueryOf<Type extends string> = QueryItemOf<Type> | readonly QueryItemOf<Type>[]

@@ -97,7 +97,8 @@ export type StrictShape<Schemas extends EventSchemas> =
 export interface SchemaOptions<Strict extends boolean = boolean> {
   /**
    * Redacted and lost events never have data, and the types make a program check `event.redacted`
-   * before it uses `data`. Default: false.
+   * before it uses `data`. A query cannot name a type without a schema, even if no event declares `tags`.
+   * Default: false.
    */
   readonly strict?: Strict | undefined
 }
@@ -109,6 +110,17 @@ type Payloads<Schemas extends EventSchemas> =
 type StoredEvent<Schemas extends EventSchemas, Strict extends boolean> = Strict extends true
   ? LogEvent & StrictShape<Schemas>
   : EventOf<CheckedShape<Schemas>>
+
+/** Without `tags` and `strict`, a program may also query the events that it appends without a schema. */
+type IsClosed<Schemas, Strict> = Strict extends true
+  ? true
+  : [Extract<Schemas[keyof Schemas], { readonly tags: unknown }>] extends [never]
+    ? false
+    : true
+
+/** The types that reads and the conditions of appends may name. */
+type QueryType<Schemas, Strict> =
+  IsClosed<Schemas, Strict> extends true ? keyof Schemas & string : string
 
 /** Options whose query is this one. */
 type WithMatch<Options, Match> = Omit<NonNullable<Options>, 'match'> & {
@@ -124,11 +136,11 @@ type WithConditions<Options, Type extends string, Event> = WithUnless<
 }
 
 /** As `KnownQuery`, for the options of an append. A value of the type `AppendOptions` passes as it is. */
-type KnownConditions<Given, Plain, Schemas extends EventSchemas> = [Given] extends [never]
+type KnownConditions<Given, Plain, Schemas extends EventSchemas, Strict> = [Given] extends [never]
   ? Given
   : WithConditions<
       Plain,
-      AllowedTypes<MatchOf<Given | ScheduledBy<Given>>, keyof Schemas & string>,
+      AllowedTypes<MatchOf<Given | ScheduledBy<Given>>, QueryType<Schemas, Strict>>,
       ScheduleEntry extends ScheduledBy<Given>
         ? Payload | NewEvent
         : NewEvents<Schemas>[keyof Schemas & string]
@@ -172,7 +184,12 @@ export interface CheckedMethods<
   Schemas extends EventSchemas,
   Strict extends boolean = false,
   Event = StoredEvent<Schemas, Strict>,
-> extends TypedLog<keyof Schemas & string, Event, NewEvents<Schemas>[keyof Schemas & string]> {
+> extends TypedLog<
+  keyof Schemas & string,
+  Event,
+  NewEvents<Schemas>[keyof Schemas & string],
+  IsClosed<Schemas, Strict>
+> {
   /**
    * As `append` of the log, but adds the declared tags, and rejects with ArgumentError if an event does not
    * match its schema.
@@ -180,11 +197,11 @@ export interface CheckedMethods<
   append<const Options extends AppendOptions = AppendOptions>(
     topic: string,
     events: Payloads<Schemas>,
-    options?: KnownConditions<Options, AppendOptions, Schemas>,
+    options?: KnownConditions<Options, AppendOptions, Schemas, Strict>,
   ): Promise<Receipt>
   /** As `appendAll` of the log, with the tags and checks of `append`. */
   appendAll<const Entry extends AppendEntry = AppendEntry>(
-    entries: readonly KnownConditions<Entry, CheckedEntry<Schemas>, Schemas>[],
+    entries: readonly KnownConditions<Entry, CheckedEntry<Schemas>, Schemas, Strict>[],
     options?: AppendAllOptions,
   ): Promise<Receipt[]>
   /** As `schedule` of the log, with the tags and checks of `append`. */
@@ -206,22 +223,28 @@ export interface CheckedMethods<
    */
   read<Shape extends EventShape = CheckedShape<Schemas>, const Match extends AnyQuery = AnyQuery>(
     topics: ReadTopics,
-    options?: WithMatch<ReadOptions, KnownQuery<Match, keyof Schemas & string>>,
-  ): EventReader<Matching<Strict extends true ? Event : EventOf<Shape>, Match>>
+    options?: WithMatch<ReadOptions, KnownQuery<Match, QueryType<Schemas, Strict>>>,
+  ): EventReader<Matching<Strict extends true ? Event : EventOf<Shape>, Match, keyof Schemas>>
   /** As `seek` of the log, with a checked event. */
   seek(topic: string, position: Position, options?: SeekOptions): Promise<Event | undefined>
   /** As `cursor` of the log, with checked events. */
   cursor<const Match extends AnyQuery = AnyQuery>(
     topics: TopicSelector,
     consumer: string,
-    options?: WithMatch<Parameters<Log['cursor']>[2], KnownQuery<Match, keyof Schemas & string>>,
-  ): CheckedCursor<ReturnType<Log['cursor']>, Matching<Event, Match>>
+    options?: WithMatch<
+      Parameters<Log['cursor']>[2],
+      KnownQuery<Match, QueryType<Schemas, Strict>>
+    >,
+  ): CheckedCursor<ReturnType<Log['cursor']>, Matching<Event, Match, keyof Schemas>>
   /** As `consumer` of the log, with checked events. */
   consumer<const Match extends AnyQuery = AnyQuery>(
     topics: TopicSelector,
     consumer: string,
-    options?: WithMatch<Parameters<Log['consumer']>[2], KnownQuery<Match, keyof Schemas & string>>,
-  ): CheckedConsumer<ReturnType<Log['consumer']>, Matching<Event, Match>>
+    options?: WithMatch<
+      Parameters<Log['consumer']>[2],
+      KnownQuery<Match, QueryType<Schemas, Strict>>
+    >,
+  ): CheckedConsumer<ReturnType<Log['consumer']>, Matching<Event, Match, keyof Schemas>>
 }
 
 /** A log whose events are checked, with all other methods of the log. */

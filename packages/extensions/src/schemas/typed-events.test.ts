@@ -272,6 +272,14 @@ test('a typed log is still a log, also in generic code', () => {
 /** The type check fails if one of these lines compiles. */
 export async function misspelt(): Promise<void> {
   const fold = { initial: () => 0, evolve: () => 0 }
+  // Without declared tags, only `strict` keeps other types out of a read.
+  const bare = withSchemas(stored, { Noted: z.string() })
+  bare.read('a', { match: { types: ['Other'] } })
+  const strict = withSchemas(stored, { Noted: z.string() }, { strict: true })
+  // @ts-expect-error
+  strict.read('a', { match: { types: ['Notd'] } })
+  // @ts-expect-error
+  await decide(bare, 'a', { ...fold, match: { types: ['Notd'] } }, () => [])
   // @ts-expect-error
   await log.append('a', { type: 'Boked', data: booked.data })
   // @ts-expect-error

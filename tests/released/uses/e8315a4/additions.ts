@@ -1,4 +1,4 @@
-import type { EventLogApi } from '@goethe/core'
+import type { EventLogApi, EventOf, LogEvent } from '@goethe/core'
 import { getGoetheEventStore } from '@goethe/emmett'
 import { toEventStream } from '@goethe/extensions/event-stream'
 import { withEventSpan, withTracing } from '@goethe/extensions/opentelemetry'
@@ -30,6 +30,43 @@ export async function extend(log: EventLogApi): Promise<ReadableStream> {
   await store.appendToStream('order-1', [{ type: 'Placed', data: {} }])
   await store.consumer().start()
   return toEventStream(log.read('orders', { follow: true }), { heartbeatMs: 1 })
+}
+
+/** The program appends `Closed` to the log itself, without a schema. */
+export async function mix(log: EventLogApi, level: LevelDatabase): Promise<void> {
+  type Closed = { type: 'Closed'; data: { by: string } }
+  const checked = withSchemas(log, { Placed: placed })
+  const event = { type: 'Placed', data: { total: 1 } } as const
+  await checked.append('orders', event, { unless: { match: { types: ['Closed'] } } })
+  await checked.appendAll([
+    { topic: 'orders', payloads: event, unless: { match: { types: ['Closed'] } } },
+  ])
+  for await (const { id } of checked.read('orders', { match: { types: ['Closed'] } })) id.toString()
+  for await (const { data } of checked.read<Closed>('orders', { match: { types: ['Closed'] } }))
+    data.by.trim()
+  checked.cursor('orders', 'a', { match: { types: ['Closed'] } })
+  await checked
+    .consumer('orders', 'b', { match: { types: ['Placed', 'Closed'] } })
+    .run(({ data }) => data.total)
+  withTracing(checked)
+  const store = levelStore(level, 'closed')
+  await new Projection(checked, 'orders', {
+    store,
+    match: { types: ['Closed'] },
+    apply: (events) => events.filter(({ type }) => type === 'Closed'),
+  }).run()
+  await new Projection(checked, 'orders', { store, apply(_events: EventOf<Closed>[]) {} }).run()
+  await new Projection(checked, 'orders', { store, apply(_events: LogEvent[]) {} }).run()
+}
+
+export function projectAny<Log extends EventLogApi>(log: Log, level: LevelDatabase): Promise<void> {
+  const store = levelStore(level, 'any')
+  void new Projection(log, '*', { store, apply: (events) => events.map(({ id }) => id) }).run()
+  return new Projection(log, '*', {
+    store,
+    match: { types: ['Placed'] },
+    apply: (events, transaction) => transaction.put('last', events[0]!.topic),
+  }).run()
 }
 
 export async function project(
