@@ -48,6 +48,13 @@ test.each([
   expect(exported[name]).toBeTypeOf('function')
 })
 
+test('a page that decides gets no embedded log', async () => {
+  const options = { platform: 'browser', minify: true } as const
+  const code = await bundle(`export { decide } from 'goethe/core'`, options)
+  expect(code).toContain('attemptsMax')
+  expect(code.length).toBeLessThan(60_000)
+})
+
 const heavyParts = ['from "classic-level"', 'SegmentLevel = class', 'function startServer']
 
 test.each([

@@ -189,7 +189,9 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
-    return this.#operate('scheduled', [topics, options])
+    return this.#operate('scheduled', [topics, options]).catch((error: unknown) => {
+      throw isUnknownMethod(error) ? unknownToServer('scheduled events') : error
+    })
   }
 
   read<Shape extends EventShape = never>(

@@ -54,6 +54,10 @@ describe('with a server that does not know types, tags, metadata and conditions'
     expect(await log.topics()).toEqual([])
   })
 
+  it('a read of a list of topics says so too', async () => {
+    await expect(client.read(['a', 'b']).toArray()).rejects.toThrow(/lists of topics: upgrade it/)
+  })
+
   it('plain events of the same moment are appended in order', async () => {
     const appends = ['1', { tags: ['a'] }, '2', { payload: 'plain as well' }].map((event) =>
       client.append('t', event),
@@ -111,6 +115,7 @@ it('a consumer or a cursor with a query says that such a server must be upgraded
   await expect(deliveries.next()).rejects.toThrow(/earlier version of Goethe.* upgrade it/)
   await expect(client.cursor('t', 'reader', { match }).lag()).rejects.toThrow(/upgrade it/)
   expect(await client.cursor('t', 'reader').lag()).toBe(2)
+  await expect(client.scheduled('t')).rejects.toThrow(/scheduled events: upgrade it/)
   await client.close()
   server.forceShutdown()
 })

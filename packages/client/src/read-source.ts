@@ -18,6 +18,7 @@ import {
   consistencyToMessage,
   create,
   eventLogMethods,
+  explainReadRefusal,
   messages,
   positionToMessage,
   queryToMessage,
@@ -257,7 +258,8 @@ export class ReadSource implements RangeSource {
     if (this.#ended) return
     if (this.#isLate) throw noAnswerError(this.#connection)
     // A server that was never reached gets only the time of the first connection, and no retries.
-    if (!isPassing(error) || !this.#connection.everConnected) throw asThrown(error)
+    if (!isPassing(error) || !this.#connection.everConnected)
+      throw asThrown(explainReadRefusal(error, this.#request.topics))
     if (this.#client !== undefined && isDisconnect(error)) {
       this.#connection.failed(this.#client, error)
     }

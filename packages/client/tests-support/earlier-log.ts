@@ -10,7 +10,7 @@ import {
   type NewEvent,
   type Payload,
   type ReadOptions,
-  type TopicSelector,
+  type ReadTopics,
 } from '@goethe/core'
 
 type Events = Payload | NewEvent | readonly (Payload | NewEvent)[]
@@ -25,7 +25,8 @@ export function earlierLog(log: EventLog): EventLog {
       for (const entry of entries) assertPayloads(entry.payloads, entry)
       return log.appendAll(entries)
     },
-    read(topics: TopicSelector, options: ReadOptions = {}) {
+    read(topics: ReadTopics, options: ReadOptions = {}) {
+      if (Array.isArray(topics)) throw new ArgumentError('Which topics to read is missing')
       return log.read(topics, { ...options, match: undefined })
     },
   })

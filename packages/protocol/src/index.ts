@@ -72,7 +72,7 @@ export { endingReadsHeader, messageBytesHeader, streamsHeader } from './headers.
 export type { AppendOutcome, StreamedReceipt } from './outcome-codec.js'
 export type { ReadPage } from './page-codec.js'
 export type { ReadMessage } from './read-codec.js'
-export { explainRefusal, unknownToServer } from './older-server.js'
+export { explainReadRefusal, explainRefusal, unknownToServer } from './older-server.js'
 export { Reflection } from './reflection.js'
 export {
   type CursorName,

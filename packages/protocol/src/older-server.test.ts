@@ -31,7 +31,9 @@ describe('the refusal of an append', () => {
   it("says so too if the server has skipped 'exists'", () => {
     const message = "Topic 'orders' was expected at event 0, but it is empty"
     const conflict = new GoetheError('GOETHE_CONFLICT', message, { details: { topic: 'orders' } })
-    expect(explainRefusal(conflict, [{ ...plain, expect: 'exists' }]).message).toMatch(/upgrade it/)
+    expect(explainRefusal(conflict, [{ ...plain, expect: 'exists' }]).message).toMatch(
+      /decide.*upgrade it/,
+    )
     expect(explainRefusal(conflict, [{ ...plain, expect: 0n }])).toBe(conflict)
   })
 

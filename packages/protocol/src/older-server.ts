@@ -1,5 +1,5 @@
 /** Errors for requests that a server of an earlier version does not know. */
-import { GoetheError } from '@goethe/core'
+import { GoetheError, type ReadTopics } from '@goethe/core'
 import { type SentAppend, hasNewEvents } from './append-codec.js'
 
 /** The end of the refusal of each version that does not know the field `events`. */
@@ -26,7 +26,8 @@ export function explainRefusal(
     const isSkipped = appends.some(
       ({ topic, expect }) => topic === details.topic && expect === 'exists',
     )
-    return isSkipped ? unknownToServer("the expectation 'exists'", who, error) : error
+    const what = "the expectation 'exists', which decide() uses too"
+    return isSkipped ? unknownToServer(what, who, error) : error
   }
   if (code !== 'GOETHE_INVALID_ARGUMENT') return error
   if (message.endsWith(foundNoTopic) && appends.some(({ unless }) => Array.isArray(unless?.in))) {
@@ -41,6 +42,12 @@ export function explainRefusal(
     who,
     error,
   )
+}
+
+/** Returns the error to report for a refused read. An earlier version skips a list of topics. */
+export function explainReadRefusal(error: GoetheError, topics: ReadTopics): GoetheError {
+  const isSkipped = Array.isArray(topics) && error.message === 'Which topics to read is missing'
+  return isSkipped ? unknownToServer('lists of topics', undefined, error) : error
 }
 
 /** Throws the error of a checked redaction. An earlier version misses the reason in one with settings. */

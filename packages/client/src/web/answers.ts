@@ -84,9 +84,15 @@ function isPassingStatus(status: number): boolean {
   return status >= 500 || status === 408 || status === 429
 }
 
+/** How an earlier server refuses a path, a field or a value that it does not know. */
+const unknownToServer =
+  /^There is no \w+ \/v1\/|^The (body|query) at .*(unknown|expect is|be string)/
+
 /** Creates the error that a server describes. */
 export function errorOfProblem({ code, message, details = {} }: Problem): GoetheError {
   const { firstId, lastId, ...others } = details
+  if (unknownToServer.test(message))
+    message += '. Upgrade the server if it is older than this client'
   return new GoetheError(code, message, {
     details: {
       ...others,

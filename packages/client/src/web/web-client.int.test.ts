@@ -122,6 +122,22 @@ test('calls that follow each other share a connection', async () => {
   expect(proxy.accepted).toBeLessThan(4)
 })
 
+test.each([
+  ["The body at entries.0 has an unknown field 'unschedule'", true],
+  ['The body at entries.0.expect is invalid: The last event of the topic must be this', true],
+  ['The body at entries.0.unless.in must be string,object', true],
+  ['The query at topic must be string', true],
+  ['There is no GET /v1/projections; /openapi.json lists all paths', true],
+  ['A type has at most 255 bytes', false],
+])('the refusal "%s" points to an earlier server: %s', async (message, isOfVersion) => {
+  const refuse = async () =>
+    Response.json({ code: 'GOETHE_INVALID_ARGUMENT', message }, { status: 400 })
+  const hint = isOfVersion ? '. Upgrade the server if it is older than this client' : ''
+  await expect(client({ fetch: refuse }).append('t', '1')).rejects.toMatchObject({
+    message: message + hint,
+  })
+})
+
 describe('a server that cannot be reached', () => {
   test('is reported at once, and an append to it as not done', async () => {
     const own = client({}, `http://127.0.0.1:${await freePort()}`)
