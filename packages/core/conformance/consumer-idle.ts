@@ -40,18 +40,6 @@ export function consumerIdleTests({ group, test }: Suite): void {
       await run
     })
 
-    test('leaves no lag for an open event that a trim has removed', async ({ log }) => {
-      await appendTexts(log, 'mails', 'one')
-      const first = log.consumer('*', 'mailer')
-      await (await nextOf(iterate(first))).nack({ delayMs: 3_600_000 })
-      await first.close()
-      await log.trim('mails', { before: 2 })
-      const consumer = log.consumer('*', 'mailer')
-      await consumer.idle()
-      assertEqual(await log.cursor('*', 'mailer').lag(), 0)
-      await consumer.close()
-    })
-
     test('waits for what another instance holds', async ({ log }) => {
       await appendTexts(log, 'mails', 'one')
       const other = log.consumer('mails', 'mailer')

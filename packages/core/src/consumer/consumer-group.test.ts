@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { FaultyLevel } from '../../tests-support/faulty-level.js'
 import { EventLog } from '../index.js'
 
@@ -39,4 +39,28 @@ it('does not take the cursor after it was closed, which would fence the next ins
   await Promise.all([consumer.take(1), consumer.close()])
   await setImmediate()
   expect(await log.cursors()).toEqual([])
+})
+
+it('is not idle while its cursor counts an open event that a trim has removed', async () => {
+  const level = new MemoryLevel()
+  await using log = await EventLog.open(level, { recentBytesMax: 0 })
+  const topics = { prefix: 'mails' }
+  await log.append('mails', ['sent', 'delayed'])
+  const first = log.consumer(topics, 'mailer')
+  const [sent, delayed] = await first.take(2)
+  await Promise.all([sent!.ack(), delayed!.nack({ delayMs: 3_600_000 })])
+  await first.close()
+  await log.trim('mails', { before: 3 })
+  await log.append('other', 'Faust')
+  // The consumer's reader opens the first iterator, and is slower than the search for further events.
+  const iterator = level.iterator.bind(level)
+  vi.spyOn(level, 'iterator').mockImplementationOnce((options) => {
+    const slow = iterator(options)
+    const nextv = slow.nextv.bind(slow)
+    slow.nextv = (size: number) => setImmediate().then(() => nextv(size))
+    return slow
+  })
+  await using consumer = log.consumer(topics, 'mailer')
+  await consumer.idle()
+  expect(await log.cursor(topics, 'mailer').lag()).toBe(0)
 })
