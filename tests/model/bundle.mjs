@@ -20,11 +20,18 @@ export function bundleModel(checkout) {
 function packagesOf(checkout) {
   return {
     name: 'packages-of-checkout',
-    setup({ onResolve }) {
+    setup({ onResolve, onLoad }) {
       onResolve({ filter: /^(\.\.\/)+packages\// }, ({ path, resolveDir }) => {
         const other = join(checkout, relative(root, join(resolveDir, path))).replace(/js$/, 'ts')
         return existsSync(other) ? { path: other } : undefined
       })
+      // The ways that need a package which the clone lacks cannot run on it.
+      onResolve({ filter: /^@goethe\/[\w-]+$/ }, ({ path }) => {
+        const name = path.slice('@goethe/'.length)
+        if (existsSync(join(checkout, 'packages', name))) return undefined
+        return { path, namespace: 'lacking' }
+      })
+      onLoad({ filter: /./, namespace: 'lacking' }, () => ({ contents: 'module.exports = {}' }))
     },
   }
 }

@@ -17,6 +17,7 @@ export class Choices {
   constructor(
     private readonly random: Random,
     private readonly history: History,
+    private readonly usesLists: boolean,
   ) {
     const others = random.shuffle(['a.b', 'ab', 'b', 'ä\u{1F40E}', 'z'.repeat(255)])
     this.topicNames = ['a', ...others.slice(0, random.pick([0, 1, 1, 2, 2, 5]))]
@@ -39,7 +40,7 @@ export class Choices {
   /** Topics for a read or a condition, which may also be a list. */
   readTopics(): ReadTopics {
     const { random } = this
-    if (random.chance(0.85)) return this.topics()
+    if (!this.usesLists || random.chance(0.85)) return this.topics()
     return [this.topic(), random.pick([this.topic(), this.topic(), deadLetterTopic])]
   }
 

@@ -18,7 +18,8 @@ const help = `npm run model -- [options]
   --way NAME       ${Object.keys(ways).join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
-  --without A,B    leaves out these operations of operations/index.ts, or command, exists, keepTags
+  --without A,B    leaves out these operations of operations/index.ts, or command, exists, idle,
+                   keepTags, lists, reports
   --checkout DIR   tests the packages of another installed clone`
 
 interface Report {

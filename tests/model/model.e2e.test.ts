@@ -40,19 +40,14 @@ it.each([
  * With `--checkout` of release e8315a4 and the same `--without`, these seeds fail. A change of the operations
  * changes the seeds, so find them again then.
  *
- *     68       an event stands behind the one that its condition forbids
- *     8, 18    a reader gets redacted content, and a dead letter keeps it
- *     39       copied metadata hides an event from a condition
- *     10, 57   a read model is ahead of its log; a consumer has no lag, and has never handled an event
+ *     99       an event stands behind the one that its condition forbids
+ *     34, 3    a reader gets redacted content, and a dead letter keeps it
+ *     10       copied metadata hides an event from a query
+ *     33, 2    a read model is ahead of its log; a consumer has no lag, and has never handled an event
  *
- * That release lacks `waitForErasure`, `exists`, `keepTags`, `schedule` and `decide` (`command`), and `scribble` would find
- * its fault before these.
+ * `scribble` would find its fault before these, and that release lacks the other things that are left out.
  */
 it('the seeds pass that find the faults of an earlier release', async () => {
-  await assertPasses(
-    68,
-    'memory',
-    '--without',
-    'scribble,waitForErasure,exists,keepTags,command,schedule',
-  )
+  const without = 'scribble,waitForErasure,exists,keepTags,command,schedule,lists,idle,reports'
+  await assertPasses(99, 'memory', '--without', without)
 })

@@ -61,7 +61,7 @@ export class World {
   ) {
     const keepsTags = random.chance(0.3) && !without.includes('keepTags')
     this.history = new History(keepsTags ? ['course'] : [])
-    this.choose = new Choices(random, this.history)
+    this.choose = new Choices(random, this.history, !without.includes('lists'))
   }
 
   get log(): EventLogApi {

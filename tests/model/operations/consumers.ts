@@ -99,18 +99,25 @@ export class Consumers {
       const { topics, name, wide: match } = work.consumer
       const stop = this.#instance(work, { match, ackTimeoutMs: 3_600_000 }, async () => 'ack')
       const cursor = this.#log.cursor(topics, name, { match })
-      const { orderBy } = work.consumer
-      await using watcher = this.#log.consumer(topics, name, { match, orderBy })
-      let isIdle = false
-      void world.attempt(`${name} is idle`, async () => {
-        await watcher.idle({ waitForRetries: true })
-        checkEqual('Counts equal the events', `the lag of idle ${name}`, await cursor.lag(), 0)
-        isIdle = true
-      })
-      await world.until(`${name} is idle`, () => isIdle)
+      if (world.without.includes('idle'))
+        await world.until(`${name} has no lag`, async () => (await cursor.lag()) === 0)
+      else await this.#untilIdle(work, () => cursor.lag())
       await stop()
       world.round.judges.push(() => work.judgeDone())
     }
+  }
+
+  async #untilIdle({ consumer }: Work, lag: () => Promise<number>): Promise<void> {
+    const { world } = this
+    const { topics, name, wide: match, orderBy } = consumer
+    await using watcher = this.#log.consumer(topics, name, { match, orderBy })
+    let isIdle = false
+    void world.attempt(`${name} is idle`, async () => {
+      await watcher.idle({ waitForRetries: true })
+      checkEqual('Counts equal the events', `the lag of idle ${name}`, await lag(), 0)
+      isIdle = true
+    })
+    await world.until(`${name} is idle`, () => isIdle)
   }
 
   /** Runs an instance, by `run` or in a loop. Returns a function that ends it. */

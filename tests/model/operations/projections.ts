@@ -73,7 +73,7 @@ export class Projections {
         events: await model.events(),
         lag: await projection.lag(),
         lagMs: await projection.lagMs(),
-        listed: await world.log.projections(),
+        listed: world.without.includes('reports') ? [] : await world.log.projections(),
       }
     }
     const answer = await world.end(span, orCode(call(), gap))
