@@ -47,6 +47,9 @@ importers:
 
   bundle:
     devDependencies:
+      '@goethe/bucket':
+        specifier: workspace:^
+        version: link:../packages/bucket
       '@goethe/cli':
         specifier: workspace:^
         version: link:../packages/cli
@@ -303,6 +306,25 @@ importers:
       memory-level:
         specifier: 3.1.0
         version: 3.1.0
+
+  packages/bucket:
+    dependencies:
+      '@goethe/core':
+        specifier: workspace:^
+        version: link:../core
+      '@goethe/store':
+        specifier: workspace:^
+        version: link:../store
+      aws4:
+        specifier: ^1.13.2
+        version: 1.13.2
+    devDependencies:
+      '@types/aws4':
+        specifier: 1.11.6
+        version: 1.11.6
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
 
   packages/cli:
     dependencies:
@@ -2103,6 +2125,9 @@ packages:
   '@types/async-retry@1.4.9':
     resolution: {integrity: sha512-s1ciZQJzRh3708X/m3vPExr5KJlzlZJvXsKpbtE2luqNcbROr64qU+3KpJsYHqWMeaxI839OvXf9PrUSw1Xtyg==}
 
+  '@types/aws4@1.11.6':
+    resolution: {integrity: sha512-5CnVUkHNyLGpD9AnOcK66YyP0qvIh6nhJJoeK8zSl5YKikUcUbdB7SlHevUYVqicgeh6j5AJa1qa/h08dSZHoA==}
+
   '@types/better-sqlite3@9.6.0':
     resolution: {integrity: sha512-ZEEwBSgMu7GYJOynoagg5X9JbxfL6dTJDsgViJIqh67jV44kyOr9RXfmFjLK5rzC4MWssP06t9hu/JwGDnUbCg==}
 
@@ -2447,6 +2472,9 @@ packages:
 
   avvio@9.3.1:
     resolution: {integrity: sha512-QyTKW61/qlba+cUQBm/sT9X8lri4UdomqSDwCnrnj1IvLVDRRiXRkz4CgBRWB+/cmfC7SK5WQc8T1vSdGvaUcQ==}
+
+  aws4@1.13.2:
+    resolution: {integrity: sha512-lHe62zvbTB5eEABUVi/AwVh0ZKY9rMMDhmm+eeyuuUQbQ3+J+fONVQOZyj+DdrvD4BY33uYniyRJ4UJIaSKAfw==}
 
   axe-core@4.14.1:
     resolution: {integrity: sha512-FHfa+lmNjQZfJz1q8wKqIDwC6DExcHt/pkjNQb09a3NPjCKg2rhu5qb2S4r76ASyFNNtuFooJpZe37OgudVGtQ==}
@@ -5555,6 +5583,10 @@ snapshots:
     dependencies:
       '@types/retry': 0.12.5
 
+  '@types/aws4@1.11.6':
+    dependencies:
+      '@types/node': 20.19.43
+
   '@types/better-sqlite3@9.6.0':
     dependencies:
       '@types/node': 20.19.43
@@ -5866,6 +5898,8 @@ snapshots:
     dependencies:
       '@fastify/error': 4.2.1
       fastq: 1.20.3
+
+  aws4@1.13.2: {}
 
   axe-core@4.14.1: {}
 

@@ -130,3 +130,4 @@ export type { LostEvents, RepairNote, RepairReport } from './repair/repair-repor
 export { writtenOncePrefixes } from './store/keyspace.js'
 export { checkReport, projectionStates } from './arguments/projection-report.js'
 export { textOfError } from './consumer/dead-letter.js'
+export { logIdOfEntry, obligationForBlocks } from './store/copied-entries.js'

@@ -18,11 +18,13 @@ export const errorCodes = {
     'No answer came before the deadline, so the outcome is unknown; appends with a producer are safe to retry.',
   GOETHE_DELIVERY_EXPIRED:
     'The delivery timed out or its consumer closed; the event is redelivered.',
+  GOETHE_DIVERGED:
+    'The directory and its bucket each have writes that the other lacks; choose which one to keep.',
   GOETHE_EVENT_NOT_FOUND:
     'The topic does not have this event; commit only events that you read from it.',
   GOETHE_EVENT_TOO_LARGE:
     'The payload is larger than eventBytesMax; store it elsewhere and append a reference.',
-  GOETHE_FENCED: 'Another reader took over this cursor; to take it back, read again.',
+  GOETHE_FENCED: 'Another reader took over this cursor, or another writer took over the bucket of the log.',
   GOETHE_FORBIDDEN:
     'This identity does not have the required right; ask the operator of the server for it.',
   GOETHE_FORMAT: 'The store has a format that this version does not support; upgrade Goethe.',

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'events'
 import type TypedEmitter from 'typed-emitter'
 import type { EventLogApi } from './api/api.js'
+import type { LogBucket } from './api/bucket-api.js'
 import type {
   AppendAllOptions,
   AppendConditions,
@@ -399,13 +400,14 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   /** State and counters of the log, for metrics. */
   status(): LogStatus {
     const { store, access, feed, committer, recent, retention, counts } = this.#parts
+    const bucket = this.bucket?.status()
     return withJson({
       id: this.id,
       lastId: feed.lastId,
       durability: store.durability,
       indexIntervalMs: this.#indexIntervalMs,
       features: this.#parts.format.features,
-      writable: access.refusal() === undefined,
+      writable: access.refusal() === undefined && bucket?.role !== 'stopped',
       commits: counts.commits,
       appendedEvents: counts.events,
       appendedBytes: counts.bytes,
@@ -417,7 +419,13 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       clockBehindMs: counts.clockBehindMs,
       retentionHeldMs: retention.heldMs,
       pendingErasures: this.#parts.erasures.pending,
+      ...(bucket && { bucket }),
     })
+  }
+
+  /** The bucket of a log that was opened with one. */
+  get bucket(): LogBucket | undefined {
+    return this.#parts.store.root.bucket
   }
 
   /**

@@ -1,5 +1,6 @@
 import type { LogFeature } from './format/features.js'
 import type { SegmentSpace } from './store/database.js'
+import type { BucketStatus } from './api/bucket-api.js'
 import type { Durability } from './api/append-api.js'
 
 /** State and counters of a log; counters start at 0 when it opens. */
@@ -39,4 +40,6 @@ export interface LogStatus {
   retentionHeldMs: number
   /** Steps of redactions and deletions whose old bytes may still be in the files of this store. */
   pendingErasures: number
+  /** Only a log with a bucket has this. */
+  bucket?: BucketStatus
 }

@@ -1,4 +1,7 @@
-export { checkMemberDirectory, hasSegments } from './data-directory.js'
+export { checkMemberDirectory, contentOf, hasSegments } from './data-directory.js'
+export type { Hold } from './hold.js'
+export type { Position, Turn } from './store-state.js'
+export type { WriteOperation } from './writer.js'
 export { type LogDatabaseOptions, logDatabase } from './log-database.js'
 export { type OpenLogOptions, isDamage, openLog } from './open-log.js'
 export { type SharingLock, isShared, lockSharing } from './sharing-lock.js'

@@ -1,7 +1,8 @@
 /** Puts the parts of a store together. */
-import type { GoetheError } from '@goethe/core'
+import { GoetheError } from '@goethe/core'
 import { ClassicLevel } from 'classic-level'
 import { damageError } from './damage.js'
+import { HeldGroups } from './held-groups.js'
 import type { Index } from './index-writer.js'
 import { JournalEntries } from './journal-entries.js'
 import { lostKeys } from './lost-keys.js'
@@ -27,6 +28,8 @@ export interface StoreSettings extends Pick<
   readonly journalPrefix: string
   readonly reserveBytes: number
   readonly checkedTableBytes: number
+  /** True if the caller takes care of the hold. */
+  readonly ownsHold: boolean
   onDamage(error: GoetheError): void
 }
 
@@ -49,10 +52,18 @@ const comparedSegments = 3
 /** The caller has locked the directory. */
 export async function openStore(
   location: string,
-  { journalPrefix, checkedTableBytes, onDamage, ...settings }: StoreSettings,
+  { journalPrefix, checkedTableBytes, ownsHold, onDamage, ...settings }: StoreSettings,
   { createIfMissing, errorIfExists }: OpenFlags,
 ): Promise<OpenStore> {
   const { state, segments, end, hasUnchecked, splits } = await recover(location, checkedTableBytes)
+  if (state.hold?.isIncomplete && !ownsHold) {
+    await segments.close()
+    throw new GoetheError(
+      'GOETHE_INVALID_STORE',
+      `The directory ${location} contains an unfinished restore from a bucket: run the restore ` +
+        'again, or open the log with its bucket',
+    )
+  }
   // LevelDB opens by itself in the next turn, so it must not exist before.
   const index: Index = new ClassicLevel(location, { ...views, writeBufferSize })
   const pointers = new Pointers(state.mark)
@@ -67,6 +78,7 @@ export async function openStore(
     segments,
     pointers,
     journal,
+    held: new HeldGroups(state.hold, end, ownsHold),
     watermark: new Watermark(location, reached),
     ...settings,
   }

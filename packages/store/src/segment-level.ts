@@ -12,6 +12,7 @@ import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from './busy-loop.js'
 import { compress, uncompress } from './compression.js'
 import { type FileProblem, damageError } from './damage.js'
+import { Hold } from './hold.js'
 import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
 import { lockLevel } from './level-lock.js'
 import {
@@ -55,6 +56,8 @@ export interface SegmentLevelOptions {
   journalPrefix?: string | undefined
   /** True if the caller keeps the directory to this process, so that the database need not. */
   isLocked?: boolean | undefined
+  /** @internal True if the caller moves the hold of the directory. */
+  ownsHold?: boolean | undefined
 }
 
 type Bytes = Uint8Array
@@ -83,6 +86,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly #keyCopy = new OutsideHeap()
   #parts: OpenStore | undefined
   #damage: GoetheError | undefined
+  #divert: ((operations: readonly WriteOperation[]) => Promise<void>) | undefined
   #unlock: () => void = () => undefined
 
   constructor(
@@ -95,6 +99,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       reserveBytes = 0,
       checkedTableBytes = 256 * 1024 * 1024,
       isLocked = false,
+      ownsHold = false,
       ...options
     }: SegmentLevelOptions = {},
   ) {
@@ -121,6 +126,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       journalPrefix,
       reserveBytes,
       checkedTableBytes,
+      ownsHold,
       onDamage: (error) => this.#noteDamage(error),
     }
     this.#isLocked = isLocked
@@ -140,6 +146,16 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   /** The first damage that the database has met since it opened. It also emits that as `damage`. */
   get damage(): GoetheError | undefined {
     return this.#damage
+  }
+
+  /** @internal Returns the means to copy the writes of the open database to another place. */
+  hold(): Hold {
+    return new Hold(this.#opened, this.#settings.writtenOnce)
+  }
+
+  /** @internal Hands all further batches to a function, which stores them through the hold or rejects. */
+  divert(write: (operations: readonly WriteOperation[]) => Promise<void>): void {
+    this.#divert = write
   }
 
   async _open(flags: OpenFlags): Promise<void> {
@@ -294,6 +310,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
    * waiting, or has failed: the caller must then write the same operations with `batch`, in the same turn.
    */
   writeNow(operations: ByteOperations, sync: boolean): boolean {
+    if (this.#divert !== undefined) return false
     const written = this.status === 'open' ? writeOperations(this, operations) : undefined
     if (written === undefined || !this.#opened.writer.writeInline(written, sync)) return false
     reportWrite(this, written)
@@ -399,9 +416,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   #write(operations: readonly WriteOperation[], options: WriteOptions): Promise<void> {
-    return operations.length === 0
-      ? Promise.resolve()
-      : this.#opened.writer.write(operations, options)
+    if (operations.length === 0) return Promise.resolve()
+    return this.#divert?.(operations) ?? this.#opened.writer.write(operations, options)
   }
 }
 

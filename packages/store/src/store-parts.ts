@@ -1,3 +1,4 @@
+import type { HeldGroups } from './held-groups.js'
 import type { Index } from './index-writer.js'
 import type { JournalEntries } from './journal-entries.js'
 import type { Pointers } from './pointer.js'
@@ -14,6 +15,7 @@ export interface StoreParts {
   readonly pointers: Pointers
   readonly values: ValueReader
   readonly journal: JournalEntries
+  readonly held: HeldGroups
   readonly watermark: Watermark
   readonly writer: Writer
   readonly splitKeys: SplitKeys

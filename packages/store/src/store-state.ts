@@ -36,6 +36,28 @@ export interface SegmentFacts {
   readonly hasUnused: boolean
 }
 
+/** One opening that has copied groups to a bucket. */
+export interface Turn {
+  readonly token: string
+  /** Where the store ended when it opened the next time. Later groups belong to other turns. */
+  readonly end?: Position
+}
+
+/** See `hold.ts`. */
+export interface HoldState {
+  /** The groups behind this place stay as they were written. */
+  readonly position: Position
+  /** When the position was stored, in UNIX milliseconds. */
+  readonly movedAt: number
+  /** True if the store has given up these groups. */
+  readonly isLapsed?: boolean | undefined
+  /** True while a restore is unfinished. */
+  readonly isIncomplete?: boolean | undefined
+  readonly turns: readonly Turn[]
+  /** What the owner of the hold remembers, as JSON. */
+  readonly note: unknown
+}
+
 export interface StoreState {
   /** See `pointer.ts`. */
   readonly mark: Uint8Array
@@ -55,11 +77,13 @@ export interface StoreState {
   readonly mustCount?: true | undefined
   /** True if a table was damaged, so that the next opening checks all of them first. */
   readonly mustCheck?: true | undefined
+  readonly hold?: HoldState | undefined
   readonly segments: readonly SegmentFacts[]
 }
 
 export const stateName = 'state'
-const format = 1
+/** Earlier versions know only the first format. They would erase and free what a hold keeps. */
+const formats = { plain: 1, held: 2 }
 
 /** Undefined if an earlier version has made the checkpoint: it keeps an old proof as it is. */
 export function provenLog({ proof, flushed }: StoreState): number | undefined {
@@ -76,10 +100,10 @@ export async function readState(directory: string): Promise<StoreState | undefin
     throw damageError(`${path} is damaged: its checksum does not match`)
   }
   const found = JSON.parse(json) as Omit<StoreState, 'mark'> & { format: number; mark: string }
-  if (found.format !== format) {
+  if (found.format !== formats.plain && found.format !== formats.held) {
     throw new GoetheError(
       'GOETHE_FORMAT',
-      `${path} has format ${found.format}, but this version of Goethe reads format ${format}`,
+      `${path} has format ${found.format}, but this version of Goethe reads formats 1 and 2`,
     )
   }
   const { format: _, mark, ...others } = found
@@ -88,6 +112,7 @@ export async function readState(directory: string): Promise<StoreState | undefin
 
 /** Resolves when the new content is durable. */
 export async function writeState(directory: string, state: StoreState): Promise<void> {
+  const format = state.hold === undefined ? formats.plain : formats.held
   const content = { format, ...state, mark: Buffer.from(state.mark).toString('hex') }
   const path = join(directory, stateName)
   const fresh = `${path}.new`

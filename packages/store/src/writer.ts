@@ -11,6 +11,7 @@
 import { GoetheError } from '@goethe/core'
 import { mapped } from '@goethe/core/contract'
 import { type EncodedGroup, type Operation, type StoredOperation, encodeGroup } from './group.js'
+import type { HeldGroups } from './held-groups.js'
 import { type Index, IndexWriter } from './index-writer.js'
 import type { IndexEntry, PendingEntries } from './pending-entries.js'
 import type { Place, Pointers } from './pointer.js'
@@ -39,6 +40,7 @@ export interface WriterOptions {
   readonly pointers: Pointers
   readonly index: Index
   readonly journal: JournalEntries
+  readonly held: HeldGroups
   readonly watermark: Watermark
   /** Values of this size and larger ones stay in the segments. */
   readonly largeBytes: number
@@ -182,11 +184,12 @@ export class Writer {
     this.#noteDurable(group)
   }
 
-  /** Resolves with the first segment that the journal needs, or else with the current one. */
+  /** Resolves with the first segment that the journal or a hold needs, or else with the current one. */
   firstNeeded(): Promise<number> {
-    const { index, pointers, segments } = this.#options
+    const { index, pointers, segments, held } = this.#options
     return this.exclusively(async () => {
-      return (await this.#journal.firstSegment(index, pointers)) ?? segments.current?.number ?? 0
+      const first = await this.#journal.firstSegment(index, pointers)
+      return Math.min(first ?? segments.current?.number ?? 0, held.firstSegment)
     })
   }
 

@@ -18,6 +18,7 @@ export function writeFailure(cause: unknown): GoetheError {
 /** Codes that concern every write, not only the one that failed. */
 const ofWholeStore: ReadonlySet<GoetheErrorCode> = new Set([
   'GOETHE_CLOSED',
+  'GOETHE_FENCED',
   'GOETHE_NOT_LEADER',
   'GOETHE_READ_ONLY',
   'GOETHE_UNAVAILABLE',

@@ -80,6 +80,12 @@ export class Recent {
     this.#wake(blocks, ordinal)
   }
 
+  /** Sends the readers to the store, because these topics have new events that form no single commit. */
+  skip(topics: readonly { topic: string }[]): void {
+    this.clear()
+    this.#wake(topics, this.#firstOrdinal++)
+  }
+
   /** Drops all commits, because events have changed. Readers that need them return to the store. */
   clear(): void {
     this.#dropTo(0, 0)
@@ -153,7 +159,7 @@ export class Recent {
     }
   }
 
-  #wake(blocks: readonly Block[], ordinal: number): void {
+  #wake(blocks: readonly { topic: string }[], ordinal: number): void {
     for (const { topic } of blocks) {
       const waiters = this.#topicWaiters.get(topic)
       if (waiters !== undefined) {

@@ -44,7 +44,8 @@ interface WriteFeedContext {
 export class WriteFeed {
   readonly #context: WriteFeedContext
   readonly #listener = (operations: WrittenOperation[]): void => {
-    this.#onWrite(operations)
+    if (operations[0]?.isResult === true) this.#onResult(operations)
+    else this.#onWrite(operations)
   }
   /** Gets the bytes of new blocks back. Whoever keeps a block or a view of it must set `isShared`. */
   readonly memory: BlockMemory
@@ -77,6 +78,36 @@ export class WriteFeed {
 
   close(): void {
     this.#context.store.root.off('write', this.#listener)
+  }
+
+  /** In the result of several batches, a block may have old and new events, and a topic may have begun anew. */
+  #onResult(operations: WrittenOperation[]): void {
+    const { store, states, recent } = this.#context
+    const { events, topics } = store.keyspaces
+    const grown = new Map<string, Block>()
+    const others: WrittenOperation[] = []
+    for (const operation of operations) {
+      const key = operation.encodedKey as Uint8Array
+      const value = operation.encodedValue as Uint8Array | undefined
+      if (value !== undefined && events.owns(key)) {
+        const topic = events.topic(key)
+        if (trailingId(key) > this.lastId) grown.set(topic, new Block(topic, value))
+        this.#rewritten(key, value)
+        continue
+      }
+      others.push(operation)
+      const state = value && topics.owns(key) ? states.peek(topics.text(key)) : undefined
+      if (state?.record !== undefined && state.record.createdId !== decodeTopicRecord(value!).createdId)
+        state.forget()
+    }
+    this.#onWrite(others)
+    for (const [topic, { lastId, lastSequence }] of grown) {
+      if (lastId > this.lastId) this.lastId = lastId
+      const state = states.peek(topic)
+      if (state === undefined) states.invalidate(topic)
+      else Object.assign(state, { lastId, lastSequence })
+    }
+    if (grown.size > 0) recent.skip([...grown.values()])
   }
 
   #onWrite(operations: WrittenOperation[]): void {

@@ -4,6 +4,7 @@
  * structural and declare only the members that the log calls, so that a store fits with any types
  * of keys and values and any copy of abstract-level.
  */
+import type { LogBucket } from '../api/bucket-api.js'
 import type { GoetheError } from '../errors.js'
 
 /** The disk space of a database that keeps large values in segments. */
@@ -27,6 +28,8 @@ export interface Database {
   readonly space?: SegmentSpace | undefined
   /** Added by Goethe: true if a database that supports segments has found none. */
   readonly lacksSegments?: boolean | undefined
+  /** Added by Goethe: only a database that is copied to a bucket, or follows one, has this. */
+  readonly bucket?: LogBucket | undefined
   /** Does nothing if the database is open. */
   open(): Promise<void>
   close(): Promise<void>
@@ -219,6 +222,8 @@ export interface WrittenOperation {
   encodedValue?: unknown
   /** Added by Goethe: true if neither the database nor another listener keeps the memory of the value. */
   isReleased?: boolean | undefined
+  /** Added by Goethe: true if the write has only the result of several batches, in the order of the keys. */
+  isResult?: boolean | undefined
 }
 
 /**

@@ -44,12 +44,12 @@ export interface Obligation {
   readonly spans: readonly EventSpan[] | undefined
 }
 
-export function obligationsPrefix({ keyspaces }: Store): Uint8Array {
+export function obligationsPrefix({ keyspaces }: Pick<Store, 'keyspaces'>): Uint8Array {
   return keyspaces.meta.key('erasure:')
 }
 
 export function obligationEntry(
-  store: Store,
+  store: Pick<Store, 'keyspaces'>,
   atId: bigint,
   spans: readonly EventSpan[],
 ): StoreEntry {

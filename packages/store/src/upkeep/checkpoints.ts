@@ -75,10 +75,11 @@ export class Checkpoints {
   }
 
   async #write(changes: Partial<StoreState>): Promise<void> {
-    const { segments } = this.#parts
-    const state = { ...this.#state, ...changes }
+    const { segments, held } = this.#parts
+    const state = { ...this.#state, ...changes, hold: held.next }
     state.segments = state.segments.filter(({ number }) => segments.has(number))
     await writeState(segments.directory, state)
     this.#state = state
+    held.noteStored(state.hold)
   }
 }

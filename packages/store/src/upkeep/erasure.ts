@@ -24,7 +24,7 @@ export async function erase(
   parts: StoreParts,
   { checkpoints, signal, before = Infinity, release, reclaim }: ErasureOptions,
 ): Promise<number | undefined> {
-  const { index, segments, writer } = parts
+  const { index, segments, writer, held } = parts
   const readersLeft = segments.readers.left()
   const { due, ...moment } = await writer.afterWrites(() => ({
     snapshot: index.snapshot(),
@@ -38,6 +38,11 @@ export async function erase(
   try {
     const last = due.reduce((most, { segment }) => Math.max(most, segment.number), 0)
     if (last === segments.current?.number) await writer.rotate()
+    if (held.firstSegment <= last) {
+      if (held.isOwned) await held.catchUp()
+      // Nobody copies the groups now. The bucket gets a checkpoint instead.
+      else if (release !== undefined && held.lapse()) await checkpoints.store()
+    }
     if (last > 0 && (await writer.firstNeeded()) <= last) await release?.()
     await readersLeft
     const needed = await writer.firstNeeded()

@@ -5,6 +5,7 @@
  * freeing space needs little of it.
  */
 import { statfs } from 'node:fs/promises'
+import { copyMark } from '../held-groups.js'
 import { type PlacedValue, usedAmong, usedIn, valuesIn } from '../large-values.js'
 import type { Segment } from '../segment.js'
 import type { StoreParts } from '../store-parts.js'
@@ -45,13 +46,16 @@ export class Reclaim {
 
   /** Frees some segments. Resolves with 'later' if copies must wait for room, or for readers that keep freed files. */
   async step(occasion: Occasion): Promise<'more' | 'done' | 'later'> {
-    const { segments, writer, segmentBytes, reserveBytes } = this.#parts
+    const { segments, writer, held, segmentBytes, reserveBytes } = this.#parts
     const forget = (): Promise<void> => this.#checkpoints.store()
     if (segments.hasLeftovers) await segments.remove([], forget)
     const freeBytes = await freeBytesIn(segments.directory)
     const isShort =
       occasion === 'short' ||
       freeBytes < Math.max(roomSegmentsMin * segmentBytes, reservesMin * reserveBytes)
+    const isFull = freeBytes < Math.max(2 * segmentBytes, reservesMin * reserveBytes)
+    const isDue = held.isOverdue(segments.current?.number ?? 0, isFull || occasion === 'short')
+    if (isDue && held.lapse()) await forget()
     if (isShort && this.#isWasteful(segments.current)) await writer.rotate()
     else if (occasion === 'quiet' && (await this.#isWorthEnding())) await writer.rotate()
     const chosen = this.#choose(await writer.firstNeeded(), isShort ? 'short' : occasion)
@@ -135,7 +139,7 @@ export class Reclaim {
 
   /** Writes those of the values again that are still in use. Resolves with false if one is damaged. */
   async #move(candidates: readonly PlacedValue[]): Promise<boolean> {
-    const { values, writer, splitKeys } = this.#parts
+    const { values, writer, splitKeys, held } = this.#parts
     const isMoved = await writer.exclusively(async () => {
       const used = await usedAmong(this.#parts, candidates)
       if (await splitKeys.arePending()) return undefined
@@ -145,7 +149,7 @@ export class Reclaim {
           ? []
           : ({ type: 'put', key, value, checksum, replaces: true } as const)
       })
-      if (puts.length > 0) await writer.writeNow(puts)
+      if (puts.length > 0) await writer.writeNow(held.next ? [copyMark, ...puts] : puts)
       return puts.length === used.length
     })
     return isMoved ?? splitKeys.mend().then(() => this.#move(candidates))

@@ -1,0 +1,235 @@
+/** A directory as the target of a chain. It tells from its hold whether it continues the chain, or has left it. */
+import { randomUUID } from 'node:crypto'
+import { GoetheError } from '@goethe/core'
+import { logIdOfEntry, obligationForBlocks } from '@goethe/core/contract'
+import type { Hold, Position, Turn, WriteOperation } from '@goethe/store'
+import { Changes, type Operation, isDerived, textOfKey } from '../format/changes.js'
+import type { Link } from '../format/link.js'
+import { unusable } from '../objects/object-store.js'
+import type { Reached, Target } from '../reading/chain-reader.js'
+import type { Shipped, Source } from '../writing/source.js'
+import type { BucketLevel } from './bucket-level.js'
+import { type Difference, differences } from './differences.js'
+
+/** What the directory remembers in its hold. */
+export interface Note extends Shipped {
+  readonly url: string
+  /** True while the entries are a mix of two states. */
+  readonly isMixed?: boolean
+}
+
+const readBytesMax = 8 * 1024 * 1024
+const turnsMax = 8
+
+/** An open replica takes a checkpoint in one batch, of at most this size. */
+const liveBytesMax = 256 * 1024 * 1024
+
+export class HeldDirectory implements Target {
+  readonly hold: Hold
+  /** True once a log reads from the database. */
+  isLive = false
+  needsCheckpoint = false
+  /** The bucket has the directory's own writes up to here. */
+  position!: Position
+  readonly #level: BucketLevel
+  readonly #url: string
+  #logId: string | undefined
+  /** True once it is certain that the bucket has all writes of the directory. */
+  #isFollowing = false
+  #mayHavePacks = true
+
+  constructor(level: BucketLevel, url: string) {
+    this.#level = level
+    this.#url = url
+    this.hold = level.hold()
+  }
+
+  get note(): Note | undefined {
+    return this.hold.state?.note as Note | undefined
+  }
+
+  async logId(): Promise<string | undefined> {
+    const value = this.#logId ? undefined : await this.#level.get(Buffer.from('!meta!log'))
+    return (this.#logId ??= value && logIdOfEntry(value))
+  }
+
+  /** Begins a hold. With `isIncomplete`, no log opens the directory before `remember`. */
+  async join(isIncomplete: boolean): Promise<void> {
+    const needsCheckpoint = !isIncomplete && (await this.logId()) !== undefined
+    const note: Note = { url: this.#url, reached: undefined, needsCheckpoint }
+    await this.hold.take(note, isIncomplete)
+  }
+
+  /** Reads the hold. Resolves with how far the directory has followed the chain. */
+  async load(): Promise<Reached | undefined> {
+    const { position, isLapsed, isIncomplete } = this.hold.state!
+    const { reached, needsCheckpoint, isMixed } = this.note!
+    this.position = position
+    this.needsCheckpoint = needsCheckpoint || isLapsed === true
+    this.#isFollowing = isIncomplete === true
+    if (isMixed) return undefined
+    await this.logId()
+    const received = JSON.parse((await this.hold.receipt()) ?? 'null') as Reached | null
+    if (received === null || reached === undefined) return received ?? reached
+    return (received.gap - reached.gap || received.link.number - reached.link.number) > 0 ? received : reached
+  }
+
+  /** Stores how far the directory has come, which ends a restore. */
+  async remember(reached: Reached | undefined, turns = this.hold.state!.turns): Promise<void> {
+    if (this.#isFollowing) this.position = await this.hold.end()
+    const { position, needsCheckpoint } = this
+    const note: Note = { url: this.#url, reached, needsCheckpoint }
+    await this.hold.change({ position, note, turns, isIncomplete: undefined })
+  }
+
+  /** Resolves with the token of a new turn, which is durable before any link names it. */
+  async beginTurn(reached: Reached | undefined): Promise<string> {
+    const token = randomUUID()
+    await this.remember(reached, [...this.hold.state!.turns.slice(1 - turnsMax), { token }])
+    return token
+  }
+
+  /** True if an earlier opening of this directory has written the link. */
+  hasWritten(link: Link): boolean {
+    const end = this.#turnOf(link)?.end
+    return end !== undefined && ((link.position as Position | undefined)?.group ?? 0) <= end.group
+  }
+
+  adopts(link: Link): boolean {
+    if (link.log !== undefined && this.#logId !== undefined && link.log !== this.#logId)
+      throw anotherLog(this.#url)
+    if (this.#isFollowing || !this.hasWritten(link)) return false
+    if (link.kind !== 'data') return this.needsCheckpoint
+    if (link.position === undefined) return false
+    this.position = link.position as Position
+    // Data follows a gap only when its checkpoint is complete.
+    if (link.gap > (this.note!.reached?.gap ?? 0)) this.needsCheckpoint = this.hold.state!.isLapsed === true
+    return true
+  }
+
+  /**
+   * Rejects with GOETHE_DIVERGED if the directory has writes that the bucket lacks. `link` is the next one. If the
+   * directory is a copy that was taken while its writes were being shipped, that link has them.
+   */
+  async follow(link?: Link): Promise<void> {
+    if (this.#isFollowing) return
+    const covered = link?.position === undefined ? undefined : this.#turnOf(link)?.end
+    let position: Position | undefined =
+      covered !== undefined && covered.group > this.position.group ? covered : this.position
+    const changes = new Changes()
+    const end = await this.hold.end()
+    do position = await this.hold.read(position, end, readBytesMax, (batch) => changes.add(batch))
+    while (position !== undefined && position !== end && changes.isEmpty)
+    if (this.needsCheckpoint || position === undefined || !changes.isEmpty) throw diverged(this.#level.location, this.#url)
+    this.#isFollowing = true
+  }
+
+  async apply(operations: readonly Operation[], reached: Reached, link: Link): Promise<void> {
+    await this.follow(link)
+    const batch: WriteOperation[] = await this.#packDeletions()
+    for (const operation of operations) {
+      if (isErasureEnd(operation)) continue
+      batch.push(this.hold.mayBeLarge(operation.key) ? { ...operation, replaces: true } : operation)
+    }
+    await this.#write(batch, reached)
+  }
+
+  async replace(parts: AsyncIterable<readonly Operation[]>, reached: Reached | undefined): Promise<void> {
+    await this.follow()
+    const mixed: Note = { url: this.#url, reached: undefined, needsCheckpoint: false, isMixed: true }
+    if (!this.isLive) await this.hold.change({ note: mixed, isIncomplete: true })
+    const snapshot = await this.hold.snapshot()
+    const gathered: Difference[] = []
+    let bytes = 0
+    try {
+      for await (const some of differences(snapshot.entries(), parts)) {
+        const kept = some.filter((operation) => !isErasureEnd(operation))
+        if (!this.isLive) await this.#write(withObligation(kept), undefined)
+        for (const one of this.isLive ? kept : []) {
+          // A view would keep its whole part in memory.
+          gathered.push(one.type === 'put' ? { ...one, value: Buffer.from(one.value) } : one)
+          bytes += one.key.length + (one.type === 'put' ? one.value.length : 0)
+        }
+        if (bytes <= liveBytesMax) continue
+        const message = `The replica is too far behind the bucket ${this.#url}: close it and open it again`
+        throw new GoetheError('GOETHE_LIMIT', message)
+      }
+    } finally {
+      await snapshot.close()
+    }
+    this.#mayHavePacks = false
+    await this.#write(withObligation(gathered), reached)
+    if (!this.isLive) await this.hold.change({ note: { ...mixed, isMixed: false, reached } })
+  }
+
+  /** The directory as the source of a shipper. */
+  source(): Source<Position> {
+    const { hold } = this
+    const noteOf = (shipped: Shipped): Note => ({ url: this.#url, ...shipped })
+    return {
+      logId: () => this.logId(),
+      end: () => hold.end(),
+      read: (after, through, bytesMax, take) => hold.read(after, through, bytesMax, take),
+      snapshot: (renewed) => hold.snapshot(renewed && noteOf(renewed)),
+      hold: (position, shipped) => hold.change({ position, note: noteOf(shipped) }),
+      release: () => hold.lapse(),
+      bytesAfter: (position) => hold.bytesAfter(position),
+      bytes: () => hold.bytes(),
+    }
+  }
+
+  #turnOf({ writer }: Link): Turn | undefined {
+    return this.hold.state!.turns.find(({ token }) => token === writer)
+  }
+
+  async #write(batch: readonly WriteOperation[], reached: Reached | undefined): Promise<void> {
+    // LevelDB takes one batch while the next one is decoded.
+    await this.hold.settled()
+    await this.hold.write(batch, JSON.stringify(reached ?? null))
+    if (!this.isLive || batch.length === 0) return
+    const written = batch.map((one) => {
+      const encodedValue = one.type === 'put' ? one.value : undefined
+      return { type: one.type, encodedKey: one.key, encodedValue, isResult: true }
+    })
+    this.#level.emit('write', written)
+  }
+
+  /** Links do not delete the packs of this directory, which would then keep redacted events. */
+  async #packDeletions(): Promise<WriteOperation[]> {
+    if (!this.#mayHavePacks) return []
+    const deletions: WriteOperation[] = []
+    for (const start of ['!meta!pack', '!meta!repack']) {
+      const range = { gte: Buffer.from(start), lt: Buffer.from(`${start}~`) }
+      for (const key of await this.#level.keys(range).all())
+        if (isDerived(textOfKey(key))) deletions.push({ type: 'del', key, replaces: true })
+    }
+    this.#mayHavePacks = false
+    return deletions
+  }
+}
+
+/** Each directory erases its own files, and only then deletes the obligation to do so. */
+function isErasureEnd({ type, key }: Operation): boolean {
+  return type === 'del' && textOfKey(key).startsWith('!meta!erasure:')
+}
+
+/** The obligations between two checkpoints are unknown, so the log erases all that was replaced. */
+function withObligation(batch: Difference[]): Difference[] {
+  const replaced = batch.filter(({ replaces }) => replaces).map(({ key }) => key)
+  if (replaced.length === 0) return batch
+  const [key, value] = obligationForBlocks(replaced.filter((one) => textOfKey(one).startsWith('!events!')))
+  return [...batch, { type: 'put', key, value, replaces: false }]
+}
+
+export function anotherLog(url: string): GoetheError {
+  return unusable(url, 'it has another log; give each log a prefix of its own')
+}
+
+export function diverged(directory: string, url: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_DIVERGED',
+    `The log in ${directory} may have writes that the bucket ${url} lacks, and does not continue the ` +
+      "bucket's history. Both are unchanged. To keep the bucket, use an empty directory. To keep the " +
+      'directory, use a new prefix',
+  )
+}

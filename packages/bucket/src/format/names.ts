@@ -1,0 +1,17 @@
+/** The names of the objects. Numbers have 16 digits, so that names sort in their order. */
+
+const digits = (number: number): string => String(number).padStart(16, '0')
+
+export const names = {
+  link: (number: number) => `chain/${digits(number)}`,
+  claim: (number: number) => `claims/${digits(number)}`,
+  roll: (first: number, last: number) => `rolls/${digits(first)}-${digits(last)}`,
+  checkpoint: (number: number) => `checkpoints/${digits(number)}`,
+  part: (number: number, index: number) => `parts/${digits(number)}-${digits(index)}`,
+  knock: 'knock',
+}
+
+/** The first number in a name, or with `place` 1 the second. NaN for a foreign name. */
+export function numberIn(name: string, place = 0): number {
+  return Number(/^[a-z]+\/(\d{16})(?:-(\d{16}))?$/.exec(name)?.[place + 1])
+}

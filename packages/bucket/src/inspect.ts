@@ -1,0 +1,132 @@
+/** Looks at a bucket without a log. Both functions only read from it. */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { GoetheError, isGoetheError, systemClock } from '@goethe/core'
+import { openLog } from '@goethe/store'
+import { type Link, decodeRoll, getCheckpoint, getLink } from './format/link.js'
+import { names, numberIn } from './format/names.js'
+import type { Bucket } from './objects/bucket.js'
+import { unusable } from './objects/object-store.js'
+import { type BucketOptions, bucketSettings } from './options.js'
+import { ahead } from './reading/ahead.js'
+import { checkpointNumbers, earliestTime, firstLink, partsOf } from './reading/checkpoints.js'
+import { type RestoreOptions, type RestoreResult, restoreLog } from './restore.js'
+
+export interface BucketDescription {
+  url: string
+  logId: string | undefined
+  /** Undefined until the bucket has a complete copy. */
+  restorableFrom: Date | undefined
+  lastWrite: Date
+  /** False while a writer runs, and after one has ended without closing. */
+  isReleased: boolean
+  /** True if the log has writes that the bucket lacks until a checkpoint is complete. */
+  endsAtGap: boolean
+  checkpoints: number
+  objects: number
+  bytes: number
+}
+
+export async function describeBucket(place: string | BucketOptions): Promise<BucketDescription> {
+  const { bucket } = bucketSettings(place, systemClock())
+  try {
+    if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
+    const counts = { objects: 0, bytes: 0 }
+    let last = 1
+    for await (const objects of bucket.pages('')) {
+      for (const { name, bytes } of objects) {
+        counts.objects++
+        counts.bytes += bytes
+        if (name.startsWith('chain/')) last = numberIn(name) || last
+      }
+    }
+    const link = await existingLink(bucket, last)
+    const checkpoints = await checkpointNumbers(bucket)
+    const earliest = await earliestTime(bucket)
+    return {
+      url: bucket.url,
+      logId: link.log,
+      restorableFrom: earliest === undefined ? undefined : new Date(earliest),
+      lastWrite: new Date(link.time),
+      isReleased: link.kind === 'released',
+      endsAtGap: link.gap > (checkpoints.at(-1) ?? 0),
+      checkpoints: checkpoints.length,
+      ...counts,
+    }
+  } finally {
+    bucket.end()
+  }
+}
+
+export interface CheckOptions extends Pick<RestoreOptions, 'onProgress' | 'clock'> {
+  /** Where the check creates its temporary directory. Default: the system's place for those. */
+  within?: string | undefined
+}
+
+/**
+ * Restores the log into a temporary directory and verifies it. Then checks the hash of every object that a restore
+ * to an earlier time needs. Rejects with GOETHE_CORRUPT at the first damage.
+ */
+export async function checkBucket(
+  place: string | BucketOptions,
+  { within = tmpdir(), onProgress, clock = systemClock() }: CheckOptions = {},
+): Promise<RestoreResult> {
+  const directory = await mkdtemp(join(within, 'goethe-check-'))
+  const { bucket } = bucketSettings(place, clock)
+  try {
+    const result = await restoreLog(place, directory, { independent: true, onProgress, clock })
+    await using log = await openLog(directory, { readOnly: true })
+    for await (const step of log.verify()) {
+      if (step.type !== 'problem') continue
+      throw new GoetheError('GOETHE_CORRUPT', `The log in the bucket ${bucket.url} is damaged: ${step.message}`)
+    }
+    await checkHistory(bucket)
+    return result
+  } finally {
+    bucket.end()
+    await rm(directory, { recursive: true, force: true })
+  }
+}
+
+async function checkHistory(bucket: Bucket): Promise<void> {
+  const numbers = await checkpointNumbers(bucket)
+  try {
+    for (const number of numbers) {
+      const checkpoint = await getCheckpoint(bucket, number)
+      if (checkpoint === undefined) throw bucket.damage(names.checkpoint(number), 'is missing')
+      for await (const _ of partsOf(bucket, checkpoint));
+    }
+    await checkLinks(bucket, numbers[0] ?? 1)
+    for (const { name } of await bucket.list('rolls/')) {
+      const bytes = await bucket.get(name)
+      if (bytes !== undefined) decodeRoll(bucket, name, bytes)
+    }
+  } catch (error) {
+    const isCollected = isGoetheError(error, 'GOETHE_CORRUPT') && (await checkpointNumbers(bucket))[0] !== numbers[0]
+    if (!isCollected) throw error
+    await checkHistory(bucket)
+  }
+}
+
+async function checkLinks(bucket: Bucket, first: number): Promise<void> {
+  let before = await existingLink(bucket, first)
+  for await (const objects of bucket.pages('chain/', names.link(first))) {
+    const downloads = objects
+      .filter(({ name }) => numberIn(name) > 0)
+      .map(({ name, bytes }) => ({ bytes, run: () => existingLink(bucket, numberIn(name)) }))
+    for await (const link of ahead(downloads)) {
+      // The listing may lack a link that was created meanwhile.
+      while (before.number + 1 < link.number) before = await existingLink(bucket, before.number + 1)
+      if (link.previous !== before.hash)
+        throw bucket.damage(names.link(link.number), 'does not follow the link before it')
+      before = link
+    }
+  }
+}
+
+async function existingLink(bucket: Bucket, number: number): Promise<Link> {
+  const loaded = await getLink(bucket, number)
+  if (loaded === undefined) throw bucket.damage(names.link(number), 'is missing')
+  return loaded.link
+}

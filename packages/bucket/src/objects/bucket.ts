@@ -1,0 +1,115 @@
+/** Adds to an object store what every user of it needs: retries, and an end to all waiting. */
+import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
+import { backoffMs } from '@goethe/core/contract'
+import { type ListedObject, type Listing, type ObjectStore, unavailable } from './object-store.js'
+
+/** The pauses between these attempts take about ten seconds. */
+const attemptsMax = 8
+const pauseMsMax = 4000
+
+export class Bucket {
+  readonly url: string
+  readonly clock: Clock
+  readonly #objects: ObjectStore
+  readonly #waiting = new Set<(error: GoetheError) => void>()
+  #ended: GoetheError | undefined
+
+  constructor(objects: ObjectStore, clock: Clock) {
+    this.url = objects.url
+    this.#objects = objects
+    this.clock = clock
+  }
+
+  /** The time of this machine, in UNIX milliseconds. */
+  now(): number {
+    return Number(this.clock.now() / 1_000_000n)
+  }
+
+  get(name: string): Promise<Buffer | undefined> {
+    return this.#retried(() => this.#objects.get(name))
+  }
+
+  /** Resolves with false if the object exists with other bytes. Equal ones stem from an attempt whose answer was lost. */
+  create(name: string, bytes: Uint8Array): Promise<boolean> {
+    return this.#retried(async () => {
+      if (await this.#objects.create(name, bytes)) return true
+      const found = await this.#objects.get(name)
+      if (found === undefined) throw unavailable(this.url, `${name} came and went`)
+      return found.equals(bytes)
+    })
+  }
+
+  put(name: string, bytes: Uint8Array): Promise<void> {
+    return this.#retried(() => this.#objects.put(name, bytes))
+  }
+
+  async delete(names: readonly string[]): Promise<void> {
+    for (let at = 0; at < names.length; at += 16) {
+      const some = names.slice(at, at + 16)
+      await Promise.all(some.map((name) => this.#retried(() => this.#objects.delete(name))))
+    }
+  }
+
+  page(folder: string, after?: string): Promise<Listing> {
+    return this.#retried(() => this.#objects.list(folder, after))
+  }
+
+  async *pages(folder: string, after?: string): AsyncGenerator<readonly ListedObject[], void> {
+    for (;;) {
+      const { objects, hasMore } = await this.page(folder, after)
+      yield objects
+      if (!hasMore) return
+      after = objects.at(-1)!.name
+    }
+  }
+
+  async list(folder: string, after?: string): Promise<ListedObject[]> {
+    const all: ListedObject[] = []
+    for await (const objects of this.pages(folder, after)) all.push(...objects)
+    return all
+  }
+
+  async pause(ms: number): Promise<void> {
+    let cancel: (() => void) | undefined
+    await this.#unlessEnded(
+      () => new Promise<void>((resolve) => (cancel = this.clock.setTimer(resolve, ms))),
+    ).finally(() => cancel?.())
+  }
+
+  /** Rejects all calls in progress, and all later ones. */
+  end(reason = new GoetheError('GOETHE_CLOSED', 'The log is closed')): void {
+    this.#ended ??= reason
+    for (const reject of this.#waiting) reject(this.#ended)
+    this.#objects.close?.()
+  }
+
+  /** Creates the error for an object that is missing or wrong. */
+  damage(name: string, what: string): GoetheError {
+    return new GoetheError(
+      'GOETHE_CORRUPT',
+      `The bucket ${this.url} is damaged: ${name} ${what}. Restore to an earlier time, or copy an ` +
+        'intact directory to a new prefix',
+    )
+  }
+
+  async #retried<Result>(attempt: () => Promise<Result>): Promise<Result> {
+    for (let failures = 0; ; failures++) {
+      try {
+        return await this.#unlessEnded(attempt)
+      } catch (error) {
+        if (!isGoetheError(error, 'GOETHE_UNAVAILABLE') || failures + 1 >= attemptsMax) throw error
+        await this.pause(backoffMs(failures, Math.random, pauseMsMax, 100))
+      }
+    }
+  }
+
+  #unlessEnded<Result>(work: () => Promise<Result>): Promise<Result> {
+    if (this.#ended !== undefined) return Promise.reject(this.#ended)
+    return new Promise((resolve, reject) => {
+      this.#waiting.add(reject)
+      void work()
+        .then(resolve, reject)
+        .finally(() => this.#waiting.delete(reject))
+    })
+  }
+}

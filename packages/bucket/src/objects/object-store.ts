@@ -1,0 +1,45 @@
+import { GoetheError } from '@goethe/core'
+
+/** An object in a listing. Times are UNIX milliseconds of the bucket's clock. */
+export interface ListedObject {
+  readonly name: string
+  readonly bytes: number
+  readonly time: number
+}
+
+export interface Listing {
+  /** In the order of their names. */
+  readonly objects: readonly ListedObject[]
+  readonly hasMore: boolean
+  /** The time of the bucket's clock. */
+  readonly now: number
+}
+
+/**
+ * The objects below one prefix. Each call is one attempt. It rejects with GOETHE_UNAVAILABLE if another attempt
+ * may succeed; a write may then have happened, or may still happen.
+ */
+export interface ObjectStore {
+  /** Names the place in errors. It has no credentials. */
+  readonly url: string
+  /** Resolves with undefined only if the bucket exists, and says that the object does not. */
+  get(name: string): Promise<Buffer | undefined>
+  /** Resolves with false if the object exists. */
+  create(name: string, bytes: Uint8Array): Promise<boolean>
+  put(name: string, bytes: Uint8Array): Promise<void>
+  delete(name: string): Promise<void>
+  /** One page of the objects in a folder, such as `chain/`, whose names follow `after`. */
+  list(folder: string, after?: string): Promise<Listing>
+  /** Ends the requests in progress. */
+  close?(): void
+}
+
+export const pageObjectsMax = 1000
+
+export function unavailable(url: string, reason: string): GoetheError {
+  return new GoetheError('GOETHE_UNAVAILABLE', `The bucket ${url} is unavailable: ${reason}`)
+}
+
+export function unusable(url: string, reason: string): GoetheError {
+  return new GoetheError('GOETHE_INVALID_STORE', `The bucket ${url} cannot be used: ${reason}`)
+}

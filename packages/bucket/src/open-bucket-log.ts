@@ -1,0 +1,176 @@
+import { ArgumentError, EventLog, GoetheError, type LogBucket } from '@goethe/core'
+import { checkLogOptions } from '@goethe/core/contract'
+import type { OpenLogOptions, Position } from '@goethe/store'
+import type { BucketLevel } from './directory/bucket-level.js'
+import { HeldDirectory, anotherLog, diverged } from './directory/held-directory.js'
+import { openDirectory } from './directory/open-directory.js'
+import { type Link, getLink } from './format/link.js'
+import { names } from './format/names.js'
+import type { Bucket } from './objects/bucket.js'
+import { unusable } from './objects/object-store.js'
+import { type BucketOptions, type BucketSettings, bucketSettings } from './options.js'
+import { ChainReader, type RestoreProgress } from './reading/chain-reader.js'
+import { firstLink, newestCheckpoint } from './reading/checkpoints.js'
+import { Replica } from './reading/replica.js'
+import { claim } from './writing/claim.js'
+import { Shipper } from './writing/shipper.js'
+
+/** Options for opening a directory as a log with a bucket. */
+export interface BucketLogOptions extends Omit<OpenLogOptions, 'durability'> {
+  /** The bucket, or only its `url`. */
+  bucket: string | BucketOptions
+  /** With 'bucket', the log acknowledges a write when the bucket and the disk have it. Default: 'fsync'. */
+  durability?: OpenLogOptions['durability'] | 'bucket'
+  /** Called while the opening downloads what the directory lacks. */
+  onRestore?: ((progress: RestoreProgress) => void) | undefined
+  /** @internal */
+  segmentBytes?: number | undefined
+}
+
+/** A log that has a bucket. */
+export type BucketLog = EventLog & { readonly bucket: LogBucket }
+
+/** Opens the log in a directory, after it has got what only the bucket has. With `readOnly` it is a replica. */
+export async function openBucketLog(
+  directory: string,
+  {
+    bucket: place,
+    durability,
+    create = true,
+    upgrade,
+    reserveBytes,
+    segmentBytes,
+    onRestore,
+    ...others
+  }: BucketLogOptions,
+): Promise<BucketLog> {
+  const options = { ...others, durability: durability === 'bucket' ? 'fsync' : durability } as const
+  const { clock, readOnly, keepFormat } = checkLogOptions(options)
+  const settings = bucketSettings(place, clock)
+  if (readOnly && settings.takeOver) throw new ArgumentError("A replica cannot have 'takeOver'")
+  const refusal = keepFormat('segments')
+  if (refusal !== undefined) throw refusal
+  const { bucket } = settings
+  let level: BucketLevel | undefined
+  let running: Shipper<Position> | Replica | undefined
+  try {
+    const first = await firstLink(bucket)
+    if (first === undefined && readOnly) throw unusable(bucket.url, 'it has no log')
+    level = await openDirectory(directory, { upgrade, reserveBytes, segmentBytes })
+    const held = new HeldDirectory(level, bucket.url)
+    const mustExist = !create || readOnly !== undefined
+    const reader = await caughtUp(bucket, held, { directory, first, mustExist, onRestore })
+    running = readOnly
+      ? await beginReplica(settings, level, held, reader)
+      : await beginWriter(settings, level, held, reader, durability === 'bucket')
+    level.bucket = running
+    const isNew = (await held.logId()) === undefined
+    const log = await EventLog.open(level, options)
+    running.onError = (error) => {
+      if (log.listenerCount('error') > 0) log.emit('error', error)
+      else process.emitWarning(error.message, { code: error.code })
+    }
+    try {
+      if (isNew) await running.flush()
+      await running.start()
+    } catch (error) {
+      bucket.end()
+      await log.close().catch(() => undefined)
+      throw error
+    }
+    return log as BucketLog
+  } catch (error) {
+    bucket.end()
+    await level?.close().catch(() => undefined)
+    throw error
+  }
+}
+
+interface Opening {
+  readonly directory: string
+  readonly first: Link | undefined
+  readonly mustExist: boolean
+  readonly onRestore: BucketLogOptions['onRestore']
+}
+
+async function caughtUp(
+  bucket: Bucket,
+  held: HeldDirectory,
+  { directory, first, mustExist, onRestore }: Opening,
+): Promise<ChainReader> {
+  const { note } = held
+  const isIncomplete = held.hold.state?.isIncomplete === true
+  const logId = isIncomplete ? undefined : await held.logId()
+  if (first === undefined) {
+    if (note?.url === bucket.url && (note.reached || isIncomplete))
+      throw bucket.damage(names.link(1), 'is missing, and so is all that the log has shipped')
+    if (isIncomplete || (mustExist && logId === undefined)) throw unusable(bucket.url, 'it has no log')
+    if (note?.url !== bucket.url) await held.join(false)
+  } else if (note === undefined && logId === undefined) await held.join(true)
+  else if (note === undefined || (note.reached?.link.chain ?? first.chain) !== first.chain) {
+    const isSame = logId !== undefined && logId === (await logIdIn(bucket, first))
+    throw isSame ? diverged(directory, bucket.url) : anotherLog(bucket.url)
+  }
+  const reached = await held.load()
+  // A directory that has a log may have written the first links, and needs no checkpoint to begin with.
+  const isAuthor = reached === undefined && first !== undefined && held.hasWritten(first) && !isIncomplete
+  if (first !== undefined) held.adopts(first)
+  const reader = new ChainReader(bucket, held, {
+    reached: isAuthor ? { link: first, gap: 0 } : reached,
+    onProgress: onRestore,
+  })
+  if (first === undefined) return reader
+  await reader.checkReached()
+  await reader.catchUp()
+  if ((await held.logId()) === undefined && (mustExist || first.log !== undefined))
+    throw unusable(bucket.url, 'it has no complete copy of a log yet')
+  return reader
+}
+
+async function logIdIn(bucket: Bucket, first: Link): Promise<string | undefined> {
+  const known = first.log ?? (await newestCheckpoint(bucket))?.link.log
+  return known ?? (await getLink(bucket, 3))?.link.log ?? (await getLink(bucket, 2))?.link.log
+}
+
+async function beginReplica(
+  settings: BucketSettings,
+  level: BucketLevel,
+  held: HeldDirectory,
+  reader: ChainReader,
+): Promise<Replica> {
+  const remember = (): Promise<void> => held.remember(reader.reached)
+  await held.follow()
+  await remember()
+  held.isLive = true
+  level.becomeReplica()
+  // Erasure deletes keys of this copy alone.
+  level.divert((operations) => held.hold.write(operations))
+  held.hold.onWaiting(() => held.hold.moveToEnd().catch(() => undefined))
+  return new Replica(settings, reader, remember)
+}
+
+async function beginWriter(
+  settings: BucketSettings,
+  level: BucketLevel,
+  held: HeldDirectory,
+  reader: ChainReader,
+  acknowledges: boolean,
+): Promise<Shipper<Position>> {
+  const chain = await claim(settings, reader, {
+    token: await held.beginTurn(reader.reached),
+    logId: await held.logId(),
+    needsCheckpoint: () => held.needsCheckpoint,
+    succeeds: (link) => held.hasWritten(link),
+  })
+  await held.remember(chain.reached)
+  const shipper = new Shipper(settings, chain, held.source(), held)
+  shipper.onStop = ({ code, message }) =>
+    level.divert(() => Promise.reject(new GoetheError(code, message)))
+  held.hold.onWaiting(() => shipper.flush().catch(() => undefined))
+  if (!acknowledges) return shipper
+  await shipper.flush()
+  level.divert(
+    shipper.writeAhead((operations, reached) => held.hold.write(operations, JSON.stringify(reached), true)),
+  )
+  return shipper
+}

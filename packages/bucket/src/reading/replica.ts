@@ -1,0 +1,92 @@
+/** Keeps a read-only log at the end of the chain. */
+import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
+import { Serial } from '@goethe/core/contract'
+import { Jobs } from '../jobs.js'
+import type { BucketSettings } from '../options.js'
+import type { ChainReader } from './chain-reader.js'
+import { earliestTime } from './checkpoints.js'
+
+/** Only a listing shows that the next link was collected, or lost. */
+const listingMs = 60_000
+
+export class Replica implements LogBucket {
+  onError: (error: GoetheError) => void = () => undefined
+  readonly #settings: BucketSettings
+  readonly #reader: ChainReader
+  readonly #remember: () => Promise<void>
+  readonly #jobs: Jobs
+  readonly #turns = new Serial()
+  #completeAt: number
+  #listedAt: number
+  #restorableFrom: number | undefined
+  #stopped: GoetheError | undefined
+  #isClosed = false
+
+  /** `reader` has caught up. `remember` stores how far it has come. */
+  constructor(settings: BucketSettings, reader: ChainReader, remember: () => Promise<void>) {
+    this.#settings = settings
+    this.#reader = reader
+    this.#remember = remember
+    this.#jobs = new Jobs(settings.bucket.clock)
+    this.#jobs.onError = (error) => this.onError(error)
+    this.#listedAt = this.#completeAt = settings.bucket.now()
+  }
+
+  async start(): Promise<void> {
+    const { bucket, intervalMs } = this.#settings
+    this.#restorableFrom = await earliestTime(bucket)
+    const follow = (): Promise<void> => this.#follow(Math.abs(bucket.now() - this.#listedAt) >= listingMs)
+    this.#jobs.repeat('follow', intervalMs, follow)
+  }
+
+  flush(): Promise<void> {
+    return this.#jobs.run('follow', () => this.#follow(true))
+  }
+
+  purge(): Promise<void> {
+    return Promise.reject(new GoetheError('GOETHE_READ_ONLY', 'Only the writer of a bucket can purge it'))
+  }
+
+  status(): BucketStatus {
+    const { bucket } = this.#settings
+    const error = this.#stopped ?? this.#jobs.error
+    return {
+      url: bucket.url,
+      role: this.#stopped || this.#isClosed ? 'stopped' : 'replica',
+      acknowledges: false,
+      behindMs: Math.max(bucket.now() - this.#completeAt, 0),
+      behindBytes: 0,
+      restorableFrom: this.#restorableFrom === undefined ? undefined : new Date(this.#restorableFrom),
+      error: error && { code: error.code, message: error.message },
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#jobs.stop()
+    this.#settings.bucket.end()
+    await this.#turns.settled()
+  }
+
+  #follow(lists: boolean): Promise<void> {
+    const { bucket } = this.#settings
+    return this.#turns.run(async () => {
+      if (this.#stopped !== undefined) throw this.#stopped
+      const begun = bucket.now()
+      const before = this.#reader.reached
+      try {
+        if (lists) await this.#reader.checkReached()
+        await (lists ? this.#reader.catchUp() : this.#reader.follow())
+      } catch (error) {
+        if (isGoetheError(error, 'GOETHE_LIMIT')) this.#stopped = error
+        throw error
+      }
+      if (this.#reader.reached !== before) await this.#remember()
+      const { link, gap } = this.#reader.reached!
+      if (link.gap === gap) this.#completeAt = begun
+      if (!lists) return
+      this.#restorableFrom = await earliestTime(bucket)
+      this.#listedAt = begun
+    })
+  }
+}

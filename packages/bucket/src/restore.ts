@@ -1,0 +1,59 @@
+import { type Clock, GoetheError, systemClock } from '@goethe/core'
+import { HeldDirectory } from './directory/held-directory.js'
+import { openDirectory } from './directory/open-directory.js'
+import { unusable } from './objects/object-store.js'
+import { type BucketOptions, bucketSettings } from './options.js'
+import { ChainReader, type RestoreProgress } from './reading/chain-reader.js'
+import { firstLink } from './reading/checkpoints.js'
+
+export interface RestoreOptions {
+  /** Restores the log as it was at this time, or up to one `interval` before. Default: the latest state. */
+  at?: Date | undefined
+  /**
+   * Whether the directory forgets the bucket, so that it needs a new prefix. Otherwise `openLog` can continue
+   * the bucket from it. Default: false, but always true with `at`.
+   */
+  independent?: boolean | undefined
+  onProgress?: ((progress: RestoreProgress) => void) | undefined
+  clock?: Clock | undefined
+}
+
+export interface RestoreResult {
+  logId: string
+  /** The time of the last link that was restored. */
+  time: Date
+  /** True if the log had later writes, which the bucket lacks because their checkpoint is unfinished. */
+  endsAtGap: boolean
+}
+
+/**
+ * Copies the log in a bucket to an empty directory, or to one with an unfinished restore. It only reads from the
+ * bucket, so the writer may be running.
+ */
+export async function restoreLog(
+  place: string | BucketOptions,
+  directory: string,
+  { at, independent, onProgress, clock = systemClock() }: RestoreOptions = {},
+): Promise<RestoreResult> {
+  if (at !== undefined && !(at instanceof Date && at.getTime() >= 0))
+    throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'at' is a valid Date")
+  const { bucket } = bucketSettings(place, clock)
+  try {
+    if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
+    await using level = await openDirectory(directory, {})
+    const held = new HeldDirectory(level, bucket.url)
+    if (!held.hold.state?.isIncomplete && (await level.keys({ limit: 1 }).all()).length > 0)
+      throw new GoetheError('GOETHE_NOT_EMPTY', `The directory ${directory} has a log already`)
+    await held.join(true)
+    await held.load()
+    const reader = new ChainReader(bucket, held, { at: at?.getTime(), onProgress })
+    await reader.catchUp()
+    const logId = await held.logId()
+    if (logId === undefined) throw unusable(bucket.url, 'it has no complete copy of a log at that time')
+    await (at !== undefined || independent ? held.hold.drop() : held.remember(reader.reached))
+    const { link, gap } = reader.reached!
+    return { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
+  } finally {
+    bucket.end()
+  }
+}

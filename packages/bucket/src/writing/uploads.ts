@@ -1,0 +1,213 @@
+/** Turns the writes of a source into links and checkpoints. */
+import { GoetheError, isGoetheError } from '@goethe/core'
+import { Serial } from '@goethe/core/contract'
+import { Changes } from '../format/changes.js'
+import type { Link } from '../format/link.js'
+import type { BucketSettings } from '../options.js'
+import type { Reached } from '../reading/chain-reader.js'
+import type { ChainWriter, Draft } from './chain-writer.js'
+import type { Shipped, Snapshot, Source } from './source.js'
+import { writeCheckpoint } from './write-checkpoint.js'
+
+/** Where a writer begins. */
+export interface Start<Position> {
+  /** The chain has the batches up to here, unless it needs a checkpoint. */
+  readonly position: Position
+  readonly needsCheckpoint: boolean
+}
+
+export class Uploads<Position> {
+  needsCheckpoint: boolean
+  /** Called with the link of each complete checkpoint. */
+  onCheckpoint: (link: Link) => void = () => undefined
+  readonly #settings: BucketSettings
+  readonly #chain: ChainWriter
+  readonly #source: Source<Position>
+  /** Those who move the position take turns. */
+  readonly #turns = new Serial()
+  #position: Position
+  /** The bucket has all writes before this time. */
+  #completeAt: number
+  #held = ''
+  #isReleased = false
+
+  constructor(settings: BucketSettings, chain: ChainWriter, source: Source<Position>, start: Start<Position>) {
+    this.#settings = settings
+    this.#chain = chain
+    this.#source = source
+    this.#position = start.position
+    const { link, gap } = chain.reached!
+    this.needsCheckpoint = start.needsCheckpoint || link.gap > gap
+    this.#completeAt = settings.bucket.now()
+  }
+
+  get behind(): { behindMs: number; behindBytes: number } {
+    const behindBytes = this.#source.bytesAfter(this.#position)
+    const isBehind = behindBytes > 0 || this.needsCheckpoint
+    const behindMs = isBehind ? Math.max(this.#settings.bucket.now() - this.#completeAt, 0) : 0
+    return { behindMs, behindBytes }
+  }
+
+  /** Resolves when the bucket has all earlier writes. */
+  flush(): Promise<void> {
+    return this.#turns.run(async () => {
+      try {
+        await this.#flush()
+      } catch (error) {
+        throw await this.#afterFailure(error)
+      }
+    })
+  }
+
+  /** Creates a link with changes that the source lacks, and then has `apply` write them there. */
+  writeAhead(take: () => Changes, apply: (reached: Reached) => Promise<void>): Promise<void> {
+    return this.#turns.run(async () => {
+      if (this.needsCheckpoint) await this.#flush()
+      const changes = take()
+      let reached = this.#chain.reached!
+      const onStored = (): void => void (reached = this.#chain.reached!)
+      if (!changes.isEmpty) await this.#append({ kind: 'data', content: await changes.encode(), onStored })
+      await apply(reached)
+    })
+  }
+
+  /** Takes a checkpoint. Links continue during its upload. */
+  async checkpoint(): Promise<Link> {
+    let snapshot: Snapshot<Position> | undefined
+    try {
+      const link = await this.#turns.run(async () => {
+        for (;;) {
+          await this.#flush()
+          snapshot = await this.#source.snapshot()
+          const time = this.#settings.bucket.now()
+          if (await this.#shipThrough(snapshot.position, time)) {
+            const begun = await this.#append({ kind: 'checkpoint', time })
+            // After a collection, a source that remembers less could not find its way.
+            await this.#hold()
+            return begun
+          }
+          await snapshot.close()
+          snapshot = undefined
+        }
+      })
+      await this.#upload(link, snapshot!)
+      return link
+    } finally {
+      await snapshot?.close()
+    }
+  }
+
+  /** Ends the turn of this writer. The source takes no more writes. */
+  release(answers?: string): Promise<void> {
+    return this.#turns.run(async () => {
+      await this.#flush()
+      await this.#append({ kind: 'released', answers })
+      this.#isReleased = true
+      await this.#hold()
+    })
+  }
+
+  /** Resolves with true if the bucket lacks no write. Sends no request. */
+  isComplete(): Promise<boolean> {
+    return this.#turns.run(async () => {
+      if (this.needsCheckpoint) return false
+      const changes = new Changes()
+      const end = await this.#source.end()
+      let position: Position | undefined = this.#position
+      do position = await this.#read(position, end, changes)
+      while (position !== undefined && position !== end && changes.isEmpty)
+      return position !== undefined && changes.isEmpty
+    })
+  }
+
+  settled(): Promise<void> {
+    return this.#turns.settled()
+  }
+
+  async #flush(): Promise<void> {
+    await this.#chain.settle()
+    for (;;) {
+      if (this.needsCheckpoint) await this.#bridgeGap()
+      const begun = this.#settings.bucket.now()
+      const end = await this.#source.end()
+      if (!(await this.#shipThrough(end, this.#settings.bucket.now()))) continue
+      this.#completeAt = begun
+      return this.#hold()
+    }
+  }
+
+  /** Resolves with false if the source no longer has the batches. */
+  async #shipThrough(end: Position, time: number): Promise<boolean> {
+    for (;;) {
+      const changes = new Changes()
+      const position = await this.#read(this.#position, end, changes)
+      if (position === undefined) {
+        this.needsCheckpoint = true
+        return false
+      }
+      const onStored = (): void => void (this.#position = position)
+      if (changes.isEmpty) onStored()
+      else await this.#append({ kind: 'data', time, position, content: await changes.encode(), onStored })
+      if (position === end) return true
+    }
+  }
+
+  /** A damaged batch may have been replaced since. If it was not, the checkpoint reports the damage. */
+  async #read(after: Position, end: Position, changes: Changes): Promise<Position | undefined> {
+    try {
+      const take = (operations: Parameters<Changes['add']>[0]): void => changes.add(operations)
+      return await this.#source.read(after, end, this.#settings.objectBytes, take)
+    } catch (error) {
+      if (isGoetheError(error, 'GOETHE_CORRUPT')) return undefined
+      throw error
+    }
+  }
+
+  /** Ships nothing else meanwhile, so restores end before the gap until its checkpoint is complete. */
+  async #bridgeGap(): Promise<void> {
+    const snapshot = await this.#source.snapshot(this.#shipped)
+    const { position } = snapshot
+    this.#position = position
+    this.#held = ''
+    try {
+      await this.#upload(await this.#append({ kind: 'checkpoint', opensGap: true }), snapshot)
+    } catch (error) {
+      await this.#source.release()
+      throw error
+    } finally {
+      await snapshot.close()
+    }
+    // This link tells that the checkpoint exists, so that a restore notices its loss.
+    const onStored = (): void => void (this.needsCheckpoint = false)
+    await this.#append({ kind: 'data', position, onStored })
+  }
+
+  async #upload(link: Link, snapshot: Snapshot<Position>): Promise<void> {
+    await writeCheckpoint(this.#settings.bucket, link, snapshot, this.#settings.objectBytes)
+    this.#chain.weight = Math.max(this.#chain.weight - link.weight, 0)
+    this.onCheckpoint(link)
+  }
+
+  async #append(draft: Draft): Promise<Link> {
+    if (this.#isReleased) throw new GoetheError('GOETHE_CLOSED', 'The log has released its bucket')
+    this.#chain.logId ??= await this.#source.logId()
+    return this.#chain.append(draft)
+  }
+
+  get #shipped(): Shipped {
+    return { reached: this.#chain.reached, needsCheckpoint: this.needsCheckpoint }
+  }
+
+  async #hold(): Promise<void> {
+    const held = JSON.stringify([this.#position, this.#chain.reached!.link.number])
+    if (held !== this.#held) await this.#source.hold(this.#position, this.#shipped)
+    this.#held = held
+  }
+
+  async #afterFailure(error: unknown): Promise<unknown> {
+    if (this.behind.behindMs <= this.#settings.holdMs || !isGoetheError(error)) return error
+    await this.#source.release()
+    const message = `${error.message}. The log no longer keeps its writes for the bucket, which will get a full copy`
+    return new GoetheError(error.code, message, { cause: error })
+  }
+}

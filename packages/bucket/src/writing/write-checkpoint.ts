@@ -1,0 +1,52 @@
+import { Changes } from '../format/changes.js'
+import { type Checkpoint, type Link, seal } from '../format/link.js'
+import { names } from '../format/names.js'
+import type { Bucket } from '../objects/bucket.js'
+import type { Snapshot } from './source.js'
+
+const uploadsMax = 2
+
+/** Uploads the entries behind a link. The checkpoint counts once its last object exists. */
+export async function writeCheckpoint(
+  bucket: Bucket,
+  link: Link,
+  snapshot: Snapshot<unknown>,
+  partBytes: number,
+): Promise<void> {
+  const parts: string[] = []
+  const uploads: Promise<void>[] = []
+  let bytes = 0
+  const create = async (name: string, content: Buffer): Promise<void> => {
+    if (!(await bucket.create(name, content))) throw bucket.damage(name, 'has another author')
+  }
+  const upload = async (changes: Changes): Promise<void> => {
+    const index = parts.push('') - 1
+    const { body } = await changes.encode()
+    const sealed = seal({ index }, body)
+    parts[index] = sealed.hash
+    bytes += body.length
+    await create(names.part(link.number, index), sealed.bytes)
+  }
+  try {
+    let changes = new Changes()
+    let size = 0
+    for await (const entries of snapshot.entries()) {
+      changes.add(entries.map(([key, value]) => ({ type: 'put', key, value })))
+      for (const [key, value] of entries) size += key.length + value.length
+      if (size < partBytes) continue
+      if (uploads.length >= uploadsMax) await uploads.shift()
+      uploads.push(upload(changes))
+      uploads.at(-1)!.catch(() => undefined)
+      changes = new Changes()
+      size = 0
+    }
+    await Promise.all(changes.isEmpty ? uploads : [...uploads, upload(changes)])
+  } catch (error) {
+    await Promise.allSettled(uploads)
+    // The next collection deletes what this leaves.
+    await bucket.delete(parts.map((_, index) => names.part(link.number, index))).catch(() => undefined)
+    throw error
+  }
+  const checkpoint: Checkpoint = { link, parts, bytes }
+  await create(names.checkpoint(link.number), seal(checkpoint).bytes)
+}
