@@ -23,3 +23,10 @@ export {
 export type { SharedLog } from '@goethe/shared'
 export { openLog } from './open-log.js'
 export { repairLog } from '@goethe/cluster/repair'
+export type {
+  BucketCredentials,
+  BucketLog,
+  BucketLogOptions,
+  BucketOptions,
+  RestoreProgress,
+} from '@goethe/bucket'

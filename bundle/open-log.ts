@@ -1,8 +1,21 @@
-import type { EventLog } from '@goethe/core'
+import type { BucketLog, BucketLogOptions } from '@goethe/bucket'
+import { ArgumentError, type EventLog } from '@goethe/core'
 import { checkBoolean } from '@goethe/core/contract'
 import type { SharedLog } from '@goethe/shared'
 import { type OpenLogOptions, openLog as openAlone } from '@goethe/store'
 
+/**
+ * Opens the log in a directory, and copies its writes to a bucket. It first downloads what the directory lacks.
+ * With `readOnly`, the log is a replica that follows the bucket. Rejects as without the option, and with:
+ *
+ * - GOETHE_LOCKED if another log writes to the bucket. See the option `takeOver`.
+ * - GOETHE_DIVERGED if the directory and the bucket each have writes that the other lacks.
+ * - GOETHE_UNAVAILABLE, GOETHE_UNAUTHENTICATED or GOETHE_FORBIDDEN if the bucket does not answer, or refuses.
+ */
+export function openLog(
+  directory: string,
+  options: BucketLogOptions & { shared?: false | undefined },
+): Promise<BucketLog>
 /**
  * Opens the log in a directory together with other processes that pass `shared: true`. One of them owns
  * the directory, and the others reach it through a local socket. When the owner ends, another takes over.
@@ -27,8 +40,17 @@ export function openLog(
 ): Promise<EventLog>
 export async function openLog(
   directory: string,
-  { shared, ...options }: OpenLogOptions & { shared?: boolean | undefined } = {},
+  { shared, bucket, ...others }: Partial<BucketLogOptions> & { shared?: boolean | undefined } = {},
 ): Promise<EventLog | SharedLog> {
+  if (bucket !== undefined) {
+    if (checkBoolean('shared', shared))
+      throw new ArgumentError("A log with 'bucket' cannot be 'shared'")
+    const { openBucketLog } = await import('@goethe/bucket')
+    return openBucketLog(directory, { ...others, bucket })
+  }
+  if (others.durability === 'bucket')
+    throw new ArgumentError("This 'durability' needs the option 'bucket'")
+  const options = others as OpenLogOptions
   if (!checkBoolean('shared', shared)) return openAlone(directory, options)
   const { openSharedLog } = await import('@goethe/shared')
   return openSharedLog(directory, options)

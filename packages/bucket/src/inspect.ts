@@ -79,7 +79,10 @@ export async function checkBucket(
     await using log = await openLog(directory, { readOnly: true })
     for await (const step of log.verify()) {
       if (step.type !== 'problem') continue
-      throw new GoetheError('GOETHE_CORRUPT', `The log in the bucket ${bucket.url} is damaged: ${step.message}`)
+      throw new GoetheError(
+        'GOETHE_CORRUPT',
+        `The log in the bucket ${bucket.url} is damaged: ${step.message}`,
+      )
     }
     await checkHistory(bucket)
     return result
@@ -103,7 +106,8 @@ async function checkHistory(bucket: Bucket): Promise<void> {
       if (bytes !== undefined) decodeRoll(bucket, name, bytes)
     }
   } catch (error) {
-    const isCollected = isGoetheError(error, 'GOETHE_CORRUPT') && (await checkpointNumbers(bucket))[0] !== numbers[0]
+    const isCollected =
+      isGoetheError(error, 'GOETHE_CORRUPT') && (await checkpointNumbers(bucket))[0] !== numbers[0]
     if (!isCollected) throw error
     await checkHistory(bucket)
   }

@@ -104,7 +104,8 @@ async function caughtUp(
   if (first === undefined) {
     if (note?.url === bucket.url && (note.reached || isIncomplete))
       throw bucket.damage(names.link(1), 'is missing, and so is all that the log has shipped')
-    if (isIncomplete || (mustExist && logId === undefined)) throw unusable(bucket.url, 'it has no log')
+    if (isIncomplete || (mustExist && logId === undefined))
+      throw unusable(bucket.url, 'it has no log')
     if (note?.url !== bucket.url) await held.join(false)
   } else if (note === undefined && logId === undefined) await held.join(true)
   else if (note === undefined || (note.reached?.link.chain ?? first.chain) !== first.chain) {
@@ -113,7 +114,8 @@ async function caughtUp(
   }
   const reached = await held.load()
   // A directory that has a log may have written the first links, and needs no checkpoint to begin with.
-  const isAuthor = reached === undefined && first !== undefined && held.hasWritten(first) && !isIncomplete
+  const isAuthor =
+    reached === undefined && first !== undefined && held.hasWritten(first) && !isIncomplete
   if (first !== undefined) held.adopts(first)
   const reader = new ChainReader(bucket, held, {
     reached: isAuthor ? { link: first, gap: 0 } : reached,
@@ -170,7 +172,9 @@ async function beginWriter(
   if (!acknowledges) return shipper
   await shipper.flush()
   level.divert(
-    shipper.writeAhead((operations, reached) => held.hold.write(operations, JSON.stringify(reached), true)),
+    shipper.writeAhead((operations, reached) =>
+      held.hold.write(operations, JSON.stringify(reached), true),
+    ),
   )
   return shipper
 }

@@ -16,7 +16,10 @@ export interface BucketOptions {
   /** Default: AWS_REGION, AWS_DEFAULT_REGION, or 'us-east-1'. */
   region?: string | undefined
   /** Default: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN. */
-  credentials?: BucketCredentials | (() => BucketCredentials | Promise<BucketCredentials>) | undefined
+  credentials?:
+    | BucketCredentials
+    | (() => BucketCredentials | Promise<BucketCredentials>)
+    | undefined
   /** Time between two uploads, or two looks of a replica; in milliseconds or as text. Default: '1s'. */
   interval?: number | string | undefined
   /** How far back restores reach. Default: '7d'. */
@@ -56,7 +59,10 @@ export interface BucketSettings extends Limits {
 export function bucketSettings(given: string | BucketOptions, clock: Clock): BucketSettings {
   const options = typeof given === 'string' ? { url: given } : given
   const known = ['url', 'endpoint', 'region', 'credentials', 'interval', 'history', 'takeOver']
-  checkOptions(options, options?.objects || options?.limits ? [...known, 'objects', 'limits'] : known)
+  checkOptions(
+    options,
+    options?.objects || options?.limits ? [...known, 'objects', 'limits'] : known,
+  )
   return {
     ...limits,
     ...options.limits,
@@ -109,7 +115,9 @@ function objectsAt({ url, endpoint, region, credentials }: BucketOptions): Objec
 function baseAt(endpoint: string, name: string): URL {
   const base = URL.canParse(endpoint) ? new URL(endpoint) : undefined
   if (!base || !/^https?:$/.test(base.protocol) || base.username || base.password || base.search) {
-    throw new ArgumentError("'endpoint' is an address such as 'https://host:9000', without credentials")
+    throw new ArgumentError(
+      "'endpoint' is an address such as 'https://host:9000', without credentials",
+    )
   }
   base.pathname = `${base.pathname.replace(/\/$/, '')}/${name}`
   return base

@@ -49,7 +49,8 @@ export async function restoreLog(
     const reader = new ChainReader(bucket, held, { at: at?.getTime(), onProgress })
     await reader.catchUp()
     const logId = await held.logId()
-    if (logId === undefined) throw unusable(bucket.url, 'it has no complete copy of a log at that time')
+    if (logId === undefined)
+      throw unusable(bucket.url, 'it has no complete copy of a log at that time')
     await (at !== undefined || independent ? held.hold.drop() : held.remember(reader.reached))
     const { link, gap } = reader.reached!
     return { logId, time: new Date(link.time), endsAtGap: link.gap > gap }

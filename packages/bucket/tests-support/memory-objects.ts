@@ -81,7 +81,10 @@ export class MemoryObjects {
       url,
       requests: [],
       fault: () => undefined,
-      get: (name) => send('get', name, () => objects.has(name) ? Buffer.from(objects.get(name)!.bytes) : undefined),
+      get: (name) =>
+        send('get', name, () =>
+          objects.has(name) ? Buffer.from(objects.get(name)!.bytes) : undefined,
+        ),
       put: (name, bytes) => send('put', name, () => store(name, bytes)),
       delete: (name) => send('delete', name, () => void objects.delete(name)),
       create: (name, bytes) =>

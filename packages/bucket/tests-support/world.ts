@@ -1,6 +1,6 @@
 /** Logs in temporary directories that share a bucket in memory, and a manual clock. */
-import { cpSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { type Clock, type EventLog, GoetheError } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { logDatabase } from '@goethe/store'
@@ -41,7 +41,11 @@ export async function newWorld() {
     logs.find((one) => one.log === log)!.connection.fault = () => killed
     await log.close().catch(() => undefined)
   }
+  const killAll = async (): Promise<void> => {
+    for (const { log } of logs) await kill(log)
+  }
   return {
+    killAll,
     time,
     clock,
     memory,
@@ -51,10 +55,9 @@ export async function newWorld() {
     async open(name: string, { bucket, connection = memory.connect(), ...options }: Opening = {}) {
       const settings = { clock, ...options, bucket: { ...place(connection), ...bucket } }
       const log = await openBucketLog(path(name), settings)
-      const errors: GoetheError[] = []
-      log.on('error', (error) => errors.push(error))
+      log.on('error', () => undefined)
       logs.push({ log, connection })
-      return Object.assign(log, { connection, errors })
+      return Object.assign(log, { connection })
     },
     /** Resolves with the new directory. */
     async restore({ connection, ...options }: RestoreOptions & { connection?: Connection } = {}) {
@@ -62,7 +65,7 @@ export async function newWorld() {
       await restoreLog(place(connection), directory, { clock, ...options })
       return directory
     },
-    copy: (from: string, to: string) => cpSync(path(from), path(to), { recursive: true }),
+    url: (name: string) => pathToFileURL(path(name)).href,
     /** The objects that contain a text, also in compressed form. */
     async objectsWith(text: string): Promise<string[]> {
       const found: string[] = []
@@ -76,7 +79,7 @@ export async function newWorld() {
       return found
     },
     async [Symbol.asyncDispose]() {
-      for (const { log } of logs) await kill(log)
+      await killAll()
       await folder[Symbol.asyncDispose]()
     },
   }

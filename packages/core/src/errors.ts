@@ -24,7 +24,8 @@ export const errorCodes = {
     'The topic does not have this event; commit only events that you read from it.',
   GOETHE_EVENT_TOO_LARGE:
     'The payload is larger than eventBytesMax; store it elsewhere and append a reference.',
-  GOETHE_FENCED: 'Another reader took over this cursor, or another writer took over the bucket of the log.',
+  GOETHE_FENCED:
+    'Another reader took over this cursor, or another writer took over the bucket of the log.',
   GOETHE_FORBIDDEN:
     'This identity does not have the required right; ask the operator of the server for it.',
   GOETHE_FORMAT: 'The store has a format that this version does not support; upgrade Goethe.',

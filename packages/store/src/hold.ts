@@ -65,7 +65,13 @@ export class Hold {
   async take(note: unknown, isIncomplete: boolean): Promise<void> {
     // Only a store with a segment has a `state`.
     await this.#store.writer.write([copyMark, { type: 'del', key: receiptKey }], { sync: true })
-    this.#store.held.next = { position: await this.end(), movedAt: 0, turns: [], note, isIncomplete }
+    this.#store.held.next = {
+      position: await this.end(),
+      movedAt: 0,
+      turns: [],
+      note,
+      isIncomplete,
+    }
     await this.change({})
   }
 
@@ -159,7 +165,11 @@ export class Hold {
       while (position.group < through.group && bytes < bytesMax && !held.next!.isLapsed) {
         const segment = segments.find(position.segment)
         if (segment === undefined || position.segment > through.segment) {
-          throw damageAt({ path: segments.pathOf(position.segment) }, position, 'groups are missing')
+          throw damageAt(
+            { path: segments.pathOf(position.segment) },
+            position,
+            'groups are missing',
+          )
         }
         const end = segment.number === through.segment ? through.offset : segment.end
         if (position.offset >= end) {
@@ -193,7 +203,11 @@ export class Hold {
   }
 
   /** Writes a batch that `read` skips. The same batch stores the `receipt`, which says where it came from. */
-  async write(operations: readonly WriteOperation[], receipt?: string, sync = false): Promise<void> {
+  async write(
+    operations: readonly WriteOperation[],
+    receipt?: string,
+    sync = false,
+  ): Promise<void> {
     const batch: WriteOperation[] = [copyMark, ...operations]
     if (receipt !== undefined)
       batch.push({ type: 'put', key: receiptKey, value: Buffer.from(receipt) })

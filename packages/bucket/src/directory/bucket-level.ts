@@ -20,7 +20,8 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
   }
 
   confirm(): Promise<void> {
-    const message = 'A replica may lack the latest events, so it cannot read linearizably: ask the writer'
+    const message =
+      'A replica may lack the latest events, so it cannot read linearizably: ask the writer'
     return Promise.reject(new GoetheError('GOETHE_READ_ONLY', message))
   }
 

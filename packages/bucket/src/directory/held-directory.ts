@@ -71,7 +71,9 @@ export class HeldDirectory implements Target {
     await this.logId()
     const received = JSON.parse((await this.hold.receipt()) ?? 'null') as Reached | null
     if (received === null || reached === undefined) return received ?? reached
-    return (received.gap - reached.gap || received.link.number - reached.link.number) > 0 ? received : reached
+    return (received.gap - reached.gap || received.link.number - reached.link.number) > 0
+      ? received
+      : reached
   }
 
   /** Stores how far the directory has come, which ends a restore. */
@@ -103,7 +105,8 @@ export class HeldDirectory implements Target {
     if (link.position === undefined) return false
     this.position = link.position as Position
     // Data follows a gap only when its checkpoint is complete.
-    if (link.gap > (this.note!.reached?.gap ?? 0)) this.needsCheckpoint = this.hold.state!.isLapsed === true
+    if (link.gap > (this.note!.reached?.gap ?? 0))
+      this.needsCheckpoint = this.hold.state!.isLapsed === true
     return true
   }
 
@@ -120,7 +123,8 @@ export class HeldDirectory implements Target {
     const end = await this.hold.end()
     do position = await this.hold.read(position, end, readBytesMax, (batch) => changes.add(batch))
     while (position !== undefined && position !== end && changes.isEmpty)
-    if (this.needsCheckpoint || position === undefined || !changes.isEmpty) throw diverged(this.#level.location, this.#url)
+    if (this.needsCheckpoint || position === undefined || !changes.isEmpty)
+      throw diverged(this.#level.location, this.#url)
     this.#isFollowing = true
   }
 
@@ -134,9 +138,17 @@ export class HeldDirectory implements Target {
     await this.#write(batch, reached)
   }
 
-  async replace(parts: AsyncIterable<readonly Operation[]>, reached: Reached | undefined): Promise<void> {
+  async replace(
+    parts: AsyncIterable<readonly Operation[]>,
+    reached: Reached | undefined,
+  ): Promise<void> {
     await this.follow()
-    const mixed: Note = { url: this.#url, reached: undefined, needsCheckpoint: false, isMixed: true }
+    const mixed: Note = {
+      url: this.#url,
+      reached: undefined,
+      needsCheckpoint: false,
+      isMixed: true,
+    }
     if (!this.isLive) await this.hold.change({ note: mixed, isIncomplete: true })
     const snapshot = await this.hold.snapshot()
     const gathered: Difference[] = []
@@ -217,7 +229,9 @@ function isErasureEnd({ type, key }: Operation): boolean {
 function withObligation(batch: Difference[]): Difference[] {
   const replaced = batch.filter(({ replaces }) => replaces).map(({ key }) => key)
   if (replaced.length === 0) return batch
-  const [key, value] = obligationForBlocks(replaced.filter((one) => textOfKey(one).startsWith('!events!')))
+  const [key, value] = obligationForBlocks(
+    replaced.filter((one) => textOfKey(one).startsWith('!events!')),
+  )
   return [...batch, { type: 'put', key, value, replaces: false }]
 }
 

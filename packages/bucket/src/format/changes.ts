@@ -64,7 +64,10 @@ export class Changes {
     const plain = Buffer.concat([keys.subarray(0, at), ...values])
     const bytes = plain.length
     if (bytes <= inlineBytesMax) return { body: gzipSync(plain), bytes }
-    const options = { level: bytes <= thoroughBytesMax ? 4 : 1, chunkSize: Math.max(bytes >> 1, 1024) }
+    const options = {
+      level: bytes <= thoroughBytesMax ? 4 : 1,
+      chunkSize: Math.max(bytes >> 1, 1024),
+    }
     return { body: await promisify(gzip)(plain, options), bytes }
   }
 }

@@ -93,16 +93,24 @@ export async function getLink(bucket: Bucket, number: number): Promise<LoadedLin
   return bytes && decodeLink(bucket, number, bytes)
 }
 
-export async function getCheckpoint(bucket: Bucket, number: number): Promise<Checkpoint | undefined> {
+export async function getCheckpoint(
+  bucket: Bucket,
+  number: number,
+): Promise<Checkpoint | undefined> {
   const name = names.checkpoint(number)
   const bytes = await bucket.get(name)
   const checkpoint = bytes && unseal<Checkpoint>(bucket, name, bytes).header
-  if (checkpoint && checkpoint.link.number !== number) throw bucket.damage(name, 'has another number')
+  if (checkpoint && checkpoint.link.number !== number)
+    throw bucket.damage(name, 'has another number')
   return checkpoint
 }
 
 /** Resolves with the body. Rejects with GOETHE_CORRUPT. */
-export async function getPart(bucket: Bucket, { link, parts }: Checkpoint, index: number): Promise<Buffer> {
+export async function getPart(
+  bucket: Bucket,
+  { link, parts }: Checkpoint,
+  index: number,
+): Promise<Buffer> {
   const name = names.part(link.number, index)
   const bytes = await bucket.get(name)
   if (bytes === undefined) throw bucket.damage(name, 'is missing')

@@ -110,7 +110,8 @@ export class S3Objects implements ObjectStore {
     if (status >= 500 || [408, 409, 429].includes(status) || code === 'RequestTimeout')
       throw unavailable(this.url, told)
     if (code === 'NoSuchBucket') throw unusable(this.url, 'it does not exist; create it first')
-    if (code === 'RequestTimeTooSkewed') throw unusable(this.url, `${told}; set this machine's clock`)
+    if (code === 'RequestTimeTooSkewed')
+      throw unusable(this.url, `${told}; set this machine's clock`)
     if (status === 401 || status === 403 || /Token/.test(code)) {
       this.#credentials = undefined
       throw new GoetheError(
@@ -141,7 +142,9 @@ export class S3Objects implements ObjectStore {
     if (this.#isClosed) throw unavailable(this.url, 'the log has closed')
     return new Promise((resolve, reject) => {
       const fail = ({ code }: NodeJS.ErrnoException): void => {
-        reject(unavailable(this.url, `the request to ${base.origin} failed (${code ?? 'no answer'})`))
+        reject(
+          unavailable(this.url, `the request to ${base.origin} failed (${code ?? 'no answer'})`),
+        )
       }
       const { path, headers } = signed
       const options = { method, path, headers, agent: this.#agent, timeout: silenceMs }
@@ -152,7 +155,11 @@ export class S3Objects implements ObjectStore {
         answer.on('end', () => {
           // A server that refuses a write may not have read its body.
           if (answer.statusCode! >= 300 && body !== undefined) sent.destroy()
-          resolve({ status: answer.statusCode!, headers: answer.headers, body: Buffer.concat(chunks) })
+          resolve({
+            status: answer.statusCode!,
+            headers: answer.headers,
+            body: Buffer.concat(chunks),
+          })
         })
       })
       sent.on('timeout', () => sent.destroy(new Error('timeout')))

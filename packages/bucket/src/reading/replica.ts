@@ -35,7 +35,8 @@ export class Replica implements LogBucket {
   async start(): Promise<void> {
     const { bucket, intervalMs } = this.#settings
     this.#restorableFrom = await earliestTime(bucket)
-    const follow = (): Promise<void> => this.#follow(Math.abs(bucket.now() - this.#listedAt) >= listingMs)
+    const follow = (): Promise<void> =>
+      this.#follow(Math.abs(bucket.now() - this.#listedAt) >= listingMs)
     this.#jobs.repeat('follow', intervalMs, follow)
   }
 
@@ -44,7 +45,9 @@ export class Replica implements LogBucket {
   }
 
   purge(): Promise<void> {
-    return Promise.reject(new GoetheError('GOETHE_READ_ONLY', 'Only the writer of a bucket can purge it'))
+    return Promise.reject(
+      new GoetheError('GOETHE_READ_ONLY', 'Only the writer of a bucket can purge it'),
+    )
   }
 
   status(): BucketStatus {
@@ -56,7 +59,8 @@ export class Replica implements LogBucket {
       acknowledges: false,
       behindMs: Math.max(bucket.now() - this.#completeAt, 0),
       behindBytes: 0,
-      restorableFrom: this.#restorableFrom === undefined ? undefined : new Date(this.#restorableFrom),
+      restorableFrom:
+        this.#restorableFrom === undefined ? undefined : new Date(this.#restorableFrom),
       error: error && { code: error.code, message: error.message },
     }
   }

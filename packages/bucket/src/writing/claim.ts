@@ -76,14 +76,18 @@ async function knock(
   const before = reader.reached!.link
   const request: Knock = { id: randomUUID(), to: before.writer, takeOver }
   let isRefused = false
-  reader.onLink = ({ kind, answers }) => (isRefused ||= kind === 'staying' && answers === request.id)
+  reader.onLink = ({ kind, answers }) =>
+    (isRefused ||= kind === 'staying' && answers === request.id)
   await bucket.put(names.knock, seal(request).bytes)
   const stepMs = knockMs / 8
   for (let waitedMs = 0; waitedMs < silenceMs; waitedMs += stepMs) {
     await bucket.pause(stepMs)
     await reader.follow()
     if (isRefused) {
-      throw locked(bucket, takeOver ? 'retry when its checkpoint is complete' : 'stop it, or pass `takeOver`')
+      throw locked(
+        bucket,
+        takeOver ? 'retry when its checkpoint is complete' : 'stop it, or pass `takeOver`',
+      )
     }
     const { kind, writer } = reader.reached!.link
     if (kind === 'released') return true
@@ -93,5 +97,8 @@ async function knock(
 }
 
 function locked(bucket: Bucket, advice: string): GoetheError {
-  return new GoetheError('GOETHE_LOCKED', `Another log writes to the bucket ${bucket.url}: ${advice}`)
+  return new GoetheError(
+    'GOETHE_LOCKED',
+    `Another log writes to the bucket ${bucket.url}: ${advice}`,
+  )
 }

@@ -15,7 +15,9 @@ export async function collect(bucket: Bucket, base: ListedObject): Promise<void>
     for await (const objects of bucket.pages(folder)) {
       const garbage = objects
         .map(({ name }) => name)
-        .filter((name) => numberIn(name) < first && !(folder === 'chain/' && claims.has(numberIn(name))))
+        .filter(
+          (name) => numberIn(name) < first && !(folder === 'chain/' && claims.has(numberIn(name))),
+        )
       if (garbage.length > 0 && !isVerified) {
         await verify(bucket, first)
         isVerified = true

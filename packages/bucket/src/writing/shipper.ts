@@ -42,7 +42,12 @@ export class Shipper<Position> implements LogBucket {
   #gathered: { batches: (readonly Operation[])[]; written: Promise<void> } | undefined
   #unwritten: GoetheError | undefined
 
-  constructor(settings: BucketSettings, chain: ChainWriter, source: Source<Position>, start: Start<Position>) {
+  constructor(
+    settings: BucketSettings,
+    chain: ChainWriter,
+    source: Source<Position>,
+    start: Start<Position>,
+  ) {
     this.#settings = settings
     this.#chain = chain
     this.#source = source
@@ -80,7 +85,8 @@ export class Shipper<Position> implements LogBucket {
       const { number } = await this.#uploads.checkpoint()
       const checkpoints = await this.#settings.bucket.list('checkpoints/')
       const base = checkpoints.find(({ name }) => numberIn(name) === number)
-      if (base === undefined) throw this.#settings.bucket.damage(names.checkpoint(number), 'is missing')
+      if (base === undefined)
+        throw this.#settings.bucket.damage(names.checkpoint(number), 'is missing')
       await this.#collect(base)
     })
   }
@@ -93,7 +99,8 @@ export class Shipper<Position> implements LogBucket {
       role: this.#stopped === undefined ? 'writer' : 'stopped',
       acknowledges,
       ...(acknowledges ? { behindMs: 0, behindBytes: 0 } : this.#uploads.behind),
-      restorableFrom: this.#restorableFrom === undefined ? undefined : new Date(this.#restorableFrom),
+      restorableFrom:
+        this.#restorableFrom === undefined ? undefined : new Date(this.#restorableFrom),
       error: error && { code: error.code, message: error.message },
     }
   }

@@ -31,7 +31,12 @@ export class Uploads<Position> {
   #held = ''
   #isReleased = false
 
-  constructor(settings: BucketSettings, chain: ChainWriter, source: Source<Position>, start: Start<Position>) {
+  constructor(
+    settings: BucketSettings,
+    chain: ChainWriter,
+    source: Source<Position>,
+    start: Start<Position>,
+  ) {
     this.#settings = settings
     this.#chain = chain
     this.#source = source
@@ -66,7 +71,8 @@ export class Uploads<Position> {
       const changes = take()
       let reached = this.#chain.reached!
       const onStored = (): void => void (reached = this.#chain.reached!)
-      if (!changes.isEmpty) await this.#append({ kind: 'data', content: await changes.encode(), onStored })
+      if (!changes.isEmpty)
+        await this.#append({ kind: 'data', content: await changes.encode(), onStored })
       await apply(reached)
     })
   }
@@ -147,7 +153,14 @@ export class Uploads<Position> {
       }
       const onStored = (): void => void (this.#position = position)
       if (changes.isEmpty) onStored()
-      else await this.#append({ kind: 'data', time, position, content: await changes.encode(), onStored })
+      else
+        await this.#append({
+          kind: 'data',
+          time,
+          position,
+          content: await changes.encode(),
+          onStored,
+        })
       if (position === end) return true
     }
   }

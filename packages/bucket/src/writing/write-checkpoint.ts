@@ -44,7 +44,9 @@ export async function writeCheckpoint(
   } catch (error) {
     await Promise.allSettled(uploads)
     // The next collection deletes what this leaves.
-    await bucket.delete(parts.map((_, index) => names.part(link.number, index))).catch(() => undefined)
+    await bucket
+      .delete(parts.map((_, index) => names.part(link.number, index)))
+      .catch(() => undefined)
     throw error
   }
   const checkpoint: Checkpoint = { link, parts, bytes }

@@ -97,7 +97,10 @@ export class WriteFeed {
       }
       others.push(operation)
       const state = value && topics.owns(key) ? states.peek(topics.text(key)) : undefined
-      if (state?.record !== undefined && state.record.createdId !== decodeTopicRecord(value!).createdId)
+      if (
+        state?.record !== undefined &&
+        state.record.createdId !== decodeTopicRecord(value!).createdId
+      )
         state.forget()
     }
     this.#onWrite(others)
