@@ -149,12 +149,12 @@ export class S3Objects implements ObjectStore {
       const { path, headers } = signed
       const options = { method, path, headers, agent: this.#agent, timeout: silenceMs }
       const sent = this.#transport.request(base, options, (answer) => {
+        // A server that refuses a write may not have read its body, and then drops the connection.
+        if (answer.statusCode! >= 300 && body !== undefined) sent.shouldKeepAlive = false
         const chunks: Buffer[] = []
         answer.on('data', (chunk: Buffer) => chunks.push(chunk))
         answer.on('error', fail)
         answer.on('end', () => {
-          // A server that refuses a write may not have read its body.
-          if (answer.statusCode! >= 300 && body !== undefined) sent.destroy()
           resolve({
             status: answer.statusCode!,
             headers: answer.headers,
