@@ -30,6 +30,8 @@ export class Uploads<Position> {
   #completeAt: number
   #held = ''
   #isReleased = false
+  /** True while the bucket may have a link that the source lacks. The source must not remember it as reached. */
+  #isAhead = false
 
   constructor(
     settings: BucketSettings,
@@ -69,11 +71,13 @@ export class Uploads<Position> {
     return this.#turns.run(async () => {
       if (this.needsCheckpoint) await this.#flush()
       const changes = take()
+      this.#isAhead = true
       let reached = this.#chain.reached!
       const onStored = (): void => void (reached = this.#chain.reached!)
       if (!changes.isEmpty)
         await this.#append({ kind: 'data', content: await changes.encode(), onStored })
       await apply(reached)
+      this.#isAhead = false
     })
   }
 
@@ -131,6 +135,7 @@ export class Uploads<Position> {
   }
 
   async #flush(): Promise<void> {
+    if (this.#isAhead) throw new GoetheError('GOETHE_WRITE_FAILED', 'An earlier write has failed')
     await this.#chain.settle()
     for (;;) {
       if (this.needsCheckpoint) await this.#bridgeGap()
