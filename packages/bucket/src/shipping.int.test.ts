@@ -229,12 +229,12 @@ test('a replica wakes its readers, finds tags, follows a new beginning of a topi
 
 test('a directory is a bucket', async () => {
   await using world = await newWorld()
-  const bucket = { url: world.url('bucket'), objects: undefined }
+  const bucket = { url: world.url('bucket') }
   const log = await world.open('one', { bucket })
   await log.append('t', 'a')
   await log.bucket.purge()
   await log.close()
   expect(await textsOf(await world.open('two', { bucket }))).toEqual(['a'])
-  const missing = { url: world.url('no/bucket'), objects: undefined }
+  const missing = { url: world.url('no/bucket') }
   await expect(world.open('three', { bucket: missing })).rejects.toThrow('does not exist')
 })

@@ -20,7 +20,7 @@ function knocking(world: World, options: Opening) {
       hasKnocked = false
       world.time.advance(2000)
       const last = (): string =>
-        `${world.memory.objects.get(world.memory.names('chain/').at(-1)!)!.bytes}`
+        world.memory.objects.get(world.memory.names('chain/').at(-1)!)!.bytes.toString()
       await world.memory.until(() => last().includes('"answers"'))
     }
     hasKnocked ||= method === 'put'

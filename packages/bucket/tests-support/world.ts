@@ -53,7 +53,11 @@ export async function newWorld() {
     place,
     kill,
     async open(name: string, { bucket, connection = memory.connect(), ...options }: Opening = {}) {
-      const settings = { clock, ...options, bucket: { ...place(connection), ...bucket } }
+      const settings = {
+        clock,
+        ...options,
+        bucket: { url: '', ...(bucket?.url === undefined && place(connection)), ...bucket },
+      }
       const log = await openBucketLog(path(name), settings)
       log.on('error', () => undefined)
       logs.push({ log, connection })

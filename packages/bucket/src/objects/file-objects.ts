@@ -76,10 +76,12 @@ export class FileObjects implements ObjectStore {
       await this.#makeFolder(dirname(path))
       try {
         const file = await open(fresh, 'wx')
-        await file
-          .writeFile(bytes)
-          .then(() => file.datasync())
-          .finally(() => file.close())
+        try {
+          await file.writeFile(bytes)
+          await file.datasync()
+        } finally {
+          await file.close()
+        }
         const isNew = await unlessExists(publish(fresh, path))
         await syncDirectory(dirname(path))
         return isNew
