@@ -328,6 +328,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@goethe/bucket':
+        specifier: workspace:^
+        version: link:../bucket
       '@goethe/client':
         specifier: workspace:^
         version: link:../client
@@ -654,6 +657,9 @@ importers:
       '@fastify/swagger':
         specifier: ^9.9.3
         version: 9.9.3
+      '@goethe/bucket':
+        specifier: workspace:^
+        version: link:../bucket
       '@goethe/cluster':
         specifier: workspace:^
         version: link:../cluster

@@ -11,6 +11,7 @@ const headings: Record<string, string> = {
   eventBytesMax: 'Storage:',
   queueBytesMax: 'Storage:',
   disk: 'Storage:',
+  bucket: 'Bucket:',
   grpc: 'Network:',
   http: 'Network:',
   legacy: 'Network:',

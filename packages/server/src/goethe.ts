@@ -21,6 +21,7 @@ import { guardOwnTopics } from './auth/own-topics-guard.js'
 import { RunningCalls } from './auth/running-calls.js'
 import { Tickets } from './auth/tickets.js'
 import { memberSecrets } from './cluster/member-security.js'
+import { bucketOptionsOf } from './config/bucket-options.js'
 import { fewestInSync } from './config/cluster-check.js'
 import type { Config } from './config/config.js'
 import { configWarnings } from './config/config-check.js'
@@ -312,11 +313,14 @@ async function openConfigured(
   guard: DiskGuard,
 ): Promise<EventLog> {
   const { data, durability } = config
-  const log = await openStore(data, {
-    ...logOptionsOf(config, clock, guard),
-    durability,
-    reserveBytes: config.disk.reserveBytes,
-  })
+  const options = { ...logOptionsOf(config, clock, guard), reserveBytes: config.disk.reserveBytes }
+  const bucket = bucketOptionsOf(config)
+  if (bucket !== undefined) {
+    const { openBucketLog } = await import('@goethe/bucket')
+    const readOnly = config.bucket?.replica
+    return openBucketLog(data, { ...options, durability, bucket, readOnly })
+  }
+  const log = await openStore(data, { ...options, durability: durability as 'fsync' | 'os' })
   if (log.status().segments === undefined) {
     logger.info(
       { data },

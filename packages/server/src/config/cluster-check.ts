@@ -9,7 +9,7 @@ export function clusterProblems(config: Config): string[] {
   if (cluster.mode === 'none') return []
   return [
     ...acquaintanceProblems(config),
-    ...(durability === 'fsync'
+    ...(durability !== 'os'
       ? []
       : [
           'durability is os, but a cluster needs fsync: its members acknowledge only writes on disk',

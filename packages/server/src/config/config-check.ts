@@ -1,6 +1,7 @@
 /** Checks that the settings of a configuration fit together. Each value is already valid. */
 import { textOfSize } from '@goethe/core/contract'
 import { authProblems } from './auth-check.js'
+import { bucketProblems } from './bucket-check.js'
 import { clusterProblems } from './cluster-check.js'
 import type { Config } from './config.js'
 import { isAuthRequired } from './config-auth.js'
@@ -15,6 +16,7 @@ export function configProblems(config: Config): string[] {
     ...portProblems(config),
     ...sizeProblems(config),
     ...formatProblems(config),
+    ...bucketProblems(config),
     ...clusterProblems(config),
   ]
 }

@@ -48,6 +48,8 @@ const file = (what: string, example = '/etc/goethe/tls.pem'): Kind => ({
   schema: pathSchema,
 })
 const text = (expected: string): Kind => ({ type: 'text', expected })
+/** It has no schema, because a refusal by one repeats the value, which may have a password. */
+const url = (expected: string): Kind => ({ type: 'text', expected, placeholder: 'url' })
 const address = (expected: string): Kind => ({
   type: 'text',
   expected,
@@ -87,9 +89,9 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
   ],
   [
     'durability',
-    { type: 'choice', of: ['fsync', 'os'] },
+    { type: 'choice', of: ['fsync', 'os', 'bucket'] },
     'fsync',
-    'When the server acknowledges an append: after it is on disk (fsync), or after the operating system has it (os). With os, a power failure can lose acknowledged events.',
+    'When the server acknowledges an append: after it is on disk (fsync), after the operating system has it (os), or after the bucket and the disk have it (bucket). With os, a power failure can lose acknowledged events.',
   ],
   [
     'index.interval',
@@ -131,6 +133,48 @@ const rows: readonly (readonly [string, Kind, unknown, string, (readonly string[
     },
     [],
     'Features that the log may get although its format is held. Default: none.',
+  ],
+  [
+    'bucket.url',
+    url('s3://BUCKET/PREFIX or file:///DIRECTORY'),
+    undefined,
+    'Copies the log to s3://BUCKET/PREFIX or file:///DIRECTORY, and restores an empty directory from there. The credentials come from AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN.',
+  ],
+  [
+    'bucket.endpoint',
+    url('an address such as https://host:9000'),
+    undefined,
+    'Server of the bucket. Default: AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, or Amazon S3.',
+  ],
+  [
+    'bucket.region',
+    text('a region such as eu-central-1'),
+    undefined,
+    'Region of the bucket. Default: AWS_REGION, AWS_DEFAULT_REGION, or us-east-1.',
+  ],
+  [
+    'bucket.intervalMs',
+    duration(10, hour),
+    second,
+    'Time between two uploads to the bucket, or two looks of a replica.',
+  ],
+  [
+    'bucket.historyMs',
+    duration(second, 3660 * 24 * hour),
+    7 * 24 * hour,
+    'How far back restores from the bucket reach.',
+  ],
+  [
+    'bucket.takeOver',
+    { type: 'switch' },
+    false,
+    'Asks a running writer of the bucket to hand it over and stop, as in a rolling deployment.',
+  ],
+  [
+    'bucket.replica',
+    { type: 'switch' },
+    false,
+    'Follows the bucket and serves only reads, while another server writes to it.',
   ],
   ['grpc.host', host, '127.0.0.1', 'Address on which the gRPC server listens.'],
   ['grpc.port', port, 1337, 'Port of the gRPC server.'],
@@ -490,7 +534,7 @@ export function settings(): Setting[] {
 
 /** `--cluster etcd` is shorter than `--cluster-mode etcd`. */
 function nameOf(key: string): string {
-  return key === 'cluster.mode' ? 'cluster' : key
+  return key === 'cluster.mode' || key === 'bucket.url' ? key.split('.')[0]! : key
 }
 
 function kebab(key: string): string {

@@ -4,13 +4,22 @@ import type { AuthConfig } from './config-auth.js'
 /** The configuration of a server; `settings()` describes each setting. */
 export interface Config {
   data: string
-  durability: 'fsync' | 'os'
+  durability: 'fsync' | 'os' | 'bucket'
   index: { interval: Interval | undefined }
   eventBytesMax: number
   queueBytesMax: number
   trustClock: boolean
   holdScheduled?: boolean
   format?: { hold: boolean; allow: readonly LogFeature[] }
+  bucket?: {
+    url: string | undefined
+    endpoint: string | undefined
+    region: string | undefined
+    intervalMs: number
+    historyMs: number
+    takeOver: boolean
+    replica: boolean
+  }
   grpc: { host: string; port: number }
   http: {
     host: string
@@ -79,5 +88,7 @@ export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal' |
 
 /** The value of a setting by its key. */
 export function valueOf(config: Config, key: string): unknown {
-  return key.split('.').reduce<unknown>((at, part) => (at as Record<string, unknown>)[part], config)
+  return key
+    .split('.')
+    .reduce<unknown>((at, part) => (at as Record<string, unknown> | undefined)?.[part], config)
 }

@@ -1,0 +1,30 @@
+import type { Config } from './config.js'
+
+/** No sentence repeats an address, because it may have a password. */
+export function bucketProblems({ bucket, durability, cluster }: Config): string[] {
+  if (bucket?.url === undefined) {
+    const idle = {
+      'durability is bucket': durability === 'bucket',
+      'bucket.endpoint is set': bucket?.endpoint !== undefined,
+      'bucket.region is set': bucket?.region !== undefined,
+      'bucket.takeOver is set': bucket?.takeOver === true,
+      'bucket.replica is set': bucket?.replica === true,
+    }
+    return thatHold(idle).map((what) => `${what} without bucket.url: name the bucket too`)
+  }
+  const { url, endpoint, takeOver, replica } = bucket
+  const credentials = 'Credentials belong in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY'
+  return thatHold({
+    [`bucket.url should be s3://BUCKET/PREFIX or file:///DIRECTORY. ${credentials}`]:
+      !/^(s3:\/\/\w[\w./=+-]*|file:\/\/\/.+)$/.test(url),
+    [`bucket.endpoint should be an address such as https://host:9000. ${credentials}`]:
+      endpoint !== undefined && !/^https?:\/\/[^@?#\s]+$/.test(endpoint),
+    'bucket.replica and bucket.takeOver are both set, but a replica never writes: remove one':
+      replica && takeOver,
+    'bucket.url is set, but a member of a cluster cannot have a bucket': cluster.mode !== 'none',
+  })
+}
+
+function thatHold(sentences: Record<string, boolean>): string[] {
+  return Object.keys(sentences).filter((sentence) => sentences[sentence])
+}
