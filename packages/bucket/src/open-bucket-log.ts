@@ -1,7 +1,8 @@
-import { ArgumentError, EventLog, GoetheError, type LogBucket } from '@goethe/core'
+import { ArgumentError, EventLog, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import { checkLogOptions } from '@goethe/core/contract'
-import type { OpenLogOptions, Position } from '@goethe/store'
+import { type OpenLogOptions, type Position, hasSegments } from '@goethe/store'
 import type { BucketLevel } from './directory/bucket-level.js'
+import { shipBeforeExit } from './before-exit.js'
 import { HeldDirectory, anotherLog, diverged } from './directory/held-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { type Link, getLink } from './format/link.js'
@@ -78,12 +79,22 @@ export async function openBucketLog(
       await log.close().catch(() => undefined)
       throw error
     }
+    if (!readOnly) level.onClose = shipBeforeExit(running)
     return log as BucketLog
   } catch (error) {
     bucket.end()
     await level?.close().catch(() => undefined)
-    throw error
+    throw isGoetheError(error, 'GOETHE_UNAVAILABLE') ? await withAdvice(error, directory) : error
   }
+}
+
+/** Only the bucket knows whether another writer has continued the log, so the application must take that risk. */
+async function withAdvice(cause: GoetheError, directory: string): Promise<GoetheError> {
+  if (!(await hasSegments(directory).catch(() => false))) return cause
+  const advice =
+    'If no other writer has used the bucket, you can open the directory without the option `bucket`; ' +
+    'its writes follow at the next opening with it'
+  return new GoetheError(cause.code, `${cause.message}. ${advice}`, { cause })
 }
 
 interface Opening {

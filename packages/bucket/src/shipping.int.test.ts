@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { openLog } from '@goethe/store'
+import { GoetheError } from '@goethe/core'
+import { openLog, repairLog } from '@goethe/store'
 import { expect, test } from 'vitest'
 import { filesWith } from '../../store/tests-support/files-with.js'
 import { entriesIn, killed, newWorld, textsOf } from '../tests-support/world.js'
@@ -180,12 +181,89 @@ test("with durability 'bucket', appends share an upload, and nobody sees them be
   await Promise.all(Array.from({ length: 1000 }, (_, at) => log.append('t', `${at}`)))
   expect(world.memory.names('chain/').length - before).toBeLessThanOrEqual(2)
   log.connection.fault = () => 'lost'
-  await expect(log.append('t', 'doubtful')).rejects.toMatchObject({
-    code: 'GOETHE_OUTCOME_UNKNOWN',
-  })
+  const doubtful = log.append('t', 'doubtful').catch((error: unknown) => error)
+  await new Promise((resolve) => log.once('error', resolve))
   expect(await textsOf(log)).toHaveLength(1000)
-  await world.kill(log)
+  const closed = log.close()
+  world.time.advance(30_000)
+  expect(await doubtful).toMatchObject({ code: 'GOETHE_OUTCOME_UNKNOWN' })
+  await closed
   expect((await textsOf(await world.open('one'))).at(-1)).toBe('doubtful')
+})
+
+test.each(['refused', 'lost', new GoetheError('GOETHE_UNAUTHENTICATED', 'expired')] as const)(
+  "with durability 'bucket', appends wait while requests are %s, and then go on",
+  async (fault) => {
+    await using world = await newWorld()
+    const log = await world.open('one', { durability: 'bucket' })
+    log.connection.fault = () => fault
+    const first = log.append('t', 'a')
+    await new Promise((resolve) => log.once('error', resolve))
+    expect(log.status().bucket).toMatchObject({ role: 'writer', error: {} })
+    const second = log.append('t', 'b')
+    log.connection.fault = () => undefined
+    await Promise.all([first, second])
+    expect(log.status().bucket!.error).toBeUndefined()
+    await world.kill(log)
+    expect(await textsOf(await world.open('two'))).toEqual(['a', 'b'])
+  },
+)
+
+test('a program that ends without closing its log ships its last writes', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one')
+  await log.append('t', 'a')
+  const links = world.memory.names('chain/').length
+  process.emit('beforeExit', 0)
+  await world.memory.until(() => world.memory.names('chain/').length > links)
+  await world.kill(log)
+  expect(await textsOf(await world.open('two'))).toEqual(['a'])
+})
+
+test('during an outage a directory opens without its bucket, and ships later', async () => {
+  await using world = await newWorld()
+  await (await world.open('one')).close()
+  const connection = world.memory.connect()
+  connection.fault = () => 'refused'
+  await expect(world.open('one', { connection })).rejects.toThrow('without the option')
+  await expect(world.open('two', { connection })).rejects.toThrow(/refused$/)
+  const alone = await openLog(world.path('one'), { create: false })
+  await alone.append('t', 'a')
+  await alone.close()
+  await (await world.open('one')).close()
+  expect(await textsOf(await world.open('two'))).toEqual(['a'])
+})
+
+test('a repaired log cannot continue its bucket, and joins a new one', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one', { durability: 'bucket' })
+  await log.append('t', ['a', 'b'])
+  await log.close()
+  await repairLog(world.path('one'), { to: world.path('two') })
+  const before = world.memory.names()
+  await expect(world.open('two')).rejects.toThrow('prefix')
+  expect(world.memory.names()).toEqual(before)
+  const bucket = { url: world.url('bucket') }
+  await (await world.open('two', { bucket })).close()
+  expect(await textsOf(await world.open('three', { bucket }))).toEqual(['a', 'b'])
+})
+
+test('scheduled events outlive the disk, come once, and leave the bucket when redacted', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one', { durability: 'bucket' })
+  await log.schedule('t', 'due', { key: 'due', delayMs: 60_000 })
+  await log.schedule('people', secret, { key: 'secret', delayMs: 60_000 })
+  await world.kill(log)
+  const next = await world.open('two', { durability: 'bucket' })
+  await next.redact('people', redaction)
+  await next.bucket.purge()
+  expect(await world.objectsWith('Gretchen')).toEqual([])
+  world.time.advance(60_000)
+  await next.appendDue()
+  await world.kill(next)
+  const last = await world.open('three')
+  await last.appendDue()
+  expect((await textsOf(last)).filter((text) => text !== '')).toEqual(['due'])
 })
 
 test('a replica wakes its readers, finds tags, follows a new beginning of a topic, and erases', async () => {

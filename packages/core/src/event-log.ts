@@ -445,6 +445,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const { retention, groups, committer, recent, feed, space, store, labelMerges, blockMerges } =
       this.#parts
     this.#parts.access.close()
+    store.root.beginClose?.()
     this.#parts.throttle.end()
     await this.#parts.dueTimer.close()
     await retention.close()

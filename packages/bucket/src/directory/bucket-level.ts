@@ -4,9 +4,10 @@ import { SegmentLevel, type SegmentLevelOptions } from '@goethe/store'
 
 /** The database of a log with a bucket. */
 export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
-  bucket: (LogBucket & { close(): Promise<void> }) | undefined
+  bucket: (LogBucket & { beginClose?(): void; close(): Promise<void> }) | undefined
   /** With this, the log erases its own files although it is read-only. */
   declare localCopy?: { database: BucketLevel; prefix: Uint8Array }
+  onClose: () => void = () => undefined
   #hasClosedBucket = false
 
   constructor(directory: string, options: SegmentLevelOptions) {
@@ -25,10 +26,15 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
     return Promise.reject(new GoetheError('GOETHE_READ_ONLY', message))
   }
 
+  beginClose(): void {
+    this.bucket?.beginClose?.()
+  }
+
   /** Also closes the files if the bucket lacks writes, and then rejects. */
   override async close(): Promise<void> {
     const isFirst = !this.#hasClosedBucket
     this.#hasClosedBucket = true
+    this.onClose()
     try {
       if (isFirst) await this.bucket?.close()
     } finally {

@@ -124,9 +124,10 @@ export class ChainReader {
 
   async #begin(): Promise<Checkpoint | undefined> {
     const checkpoint = await newestCheckpoint(this.#bucket, 1, this.#at)
-    if (checkpoint !== undefined || this.#at === Infinity) return checkpoint
+    if (checkpoint !== undefined) return checkpoint
     const earliest = await earliestTime(this.#bucket)
     if (earliest === undefined || earliest <= this.#at) {
+      // The chain begins with nothing, but the copy may have the remains of an unfinished restore.
       await this.#target.replace(this.#decoded([]), undefined)
       return undefined
     }

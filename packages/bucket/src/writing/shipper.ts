@@ -18,6 +18,9 @@ import { type Start, Uploads } from './uploads.js'
 const upkeepMsMax = 3_600_000
 /** The first upkeep comes this soon, and so does the next checkpoint after one has failed. */
 const soonMs = 60_000
+/** A write that waits for the bucket tries again after these errors. */
+const passingCodes = ['GOETHE_UNAVAILABLE', 'GOETHE_UNAUTHENTICATED', 'GOETHE_FORBIDDEN']
+const retryMs = 1000
 
 export class Shipper<Position> implements LogBucket {
   /** Called once, when the source must refuse all further writes with this error. */
@@ -34,6 +37,7 @@ export class Shipper<Position> implements LogBucket {
   #stopped: GoetheError | undefined
   #releasing: Promise<void> | undefined
   #closing: Promise<void> | undefined
+  #cancelDeadline: (() => void) | undefined
   #answered: string | undefined
   #restorableFrom: number | undefined
   #checkpointAfter = 0
@@ -120,6 +124,17 @@ export class Shipper<Position> implements LogBucket {
     }
   }
 
+  /** From now on, the bucket has `closeMs` for all that is left. */
+  beginClose(): void {
+    const { bucket, closeMs } = this.#settings
+    const advice = this.#ahead
+      ? ''
+      : '. They are in the directory, and follow when the log opens again'
+    const message = `The bucket ${bucket.url} did not get the last writes in time${advice}`
+    const end = (): void => bucket.end(new GoetheError('GOETHE_UNAVAILABLE', message))
+    this.#cancelDeadline ??= bucket.clock.setTimer(end, closeMs)
+  }
+
   /** Ships the rest and releases the bucket. Rejects if the bucket lacks writes. */
   close(): Promise<void> {
     return (this.#closing ??= this.#close())
@@ -145,7 +160,8 @@ export class Shipper<Position> implements LogBucket {
       return changes
     }
     const apply = (reached: Reached): Promise<void> => this.#ahead!(batches.flat(), reached)
-    const written = this.#uploads.writeAhead(take, apply).catch((cause: unknown) => {
+    const persist = (work: () => Promise<void>): Promise<void> => this.#persist(work)
+    const written = this.#uploads.writeAhead(take, apply, persist).catch((cause: unknown) => {
       const error = asGoetheError(cause)
       // The source lacks a link that the bucket may have, so nothing may follow it.
       this.#unwritten ??= error
@@ -157,21 +173,33 @@ export class Shipper<Position> implements LogBucket {
     return { batches, written }
   }
 
+  /** A failed write would stop the log for good, so this waits out an outage, and reports it meanwhile. */
+  async #persist(work: () => Promise<void>): Promise<void> {
+    const mayPass = (error: unknown): boolean => passingCodes.includes(asGoetheError(error).code)
+    const attempt = (): Promise<void> =>
+      work().catch((error: unknown) => {
+        if (!mayPass(error)) this.#fail(asGoetheError(error))
+        throw error
+      })
+    for (;;) {
+      try {
+        return await this.#jobs.run('write', attempt)
+      } catch (error) {
+        if (!mayPass(error)) throw error
+        await this.#settings.bucket.pause(retryMs)
+      }
+    }
+  }
+
   async #close(): Promise<void> {
-    const { bucket, closeMs } = this.#settings
-    const late = new GoetheError(
-      'GOETHE_UNAVAILABLE',
-      `The bucket ${bucket.url} did not get the last writes in time. They are in the directory, and ` +
-        'follow when the log opens again',
-    )
-    const cancel = bucket.clock.setTimer(() => bucket.end(late), closeMs)
+    this.beginClose()
     try {
       if (this.#releasing === undefined && this.#stopped !== undefined) throw this.#stopped
       await this.#release(new GoetheError('GOETHE_CLOSED', 'The log is closed'))
     } catch (error) {
       if (!(await this.#uploads.isComplete().catch(() => false))) throw asGoetheError(error)
     } finally {
-      cancel()
+      this.#cancelDeadline!()
       await this.abandon()
     }
   }

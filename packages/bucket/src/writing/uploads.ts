@@ -66,16 +66,32 @@ export class Uploads<Position> {
     })
   }
 
-  /** Creates a link with changes that the source lacks, and then has `apply` write them there. */
-  writeAhead(take: () => Changes, apply: (reached: Reached) => Promise<void>): Promise<void> {
+  /**
+   * Creates a link with changes that the source lacks, and then has `apply` write them there. `persist` may repeat
+   * the work that it gets.
+   */
+  writeAhead(
+    take: () => Changes,
+    apply: (reached: Reached) => Promise<void>,
+    persist: (work: () => Promise<void>) => Promise<void>,
+  ): Promise<void> {
     return this.#turns.run(async () => {
-      if (this.needsCheckpoint) await this.#flush()
+      if (this.needsCheckpoint) await persist(() => this.#flush())
       const changes = take()
       this.#isAhead = true
       let reached = this.#chain.reached!
-      const onStored = (): void => void (reached = this.#chain.reached!)
-      if (!changes.isEmpty)
-        await this.#append({ kind: 'data', content: await changes.encode(), onStored })
+      if (!changes.isEmpty) {
+        let isStored = false
+        const onStored = (): void => {
+          isStored = true
+          reached = this.#chain.reached!
+        }
+        const content = await changes.encode()
+        await persist(async () => {
+          await this.#chain.settle()
+          if (!isStored) await this.#append({ kind: 'data', content, onStored })
+        })
+      }
       await apply(reached)
       this.#isAhead = false
     })

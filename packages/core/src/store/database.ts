@@ -30,6 +30,8 @@ export interface Database {
   readonly lacksSegments?: boolean | undefined
   /** Added by Goethe: only a database that is copied to a bucket, or follows one, has this. */
   readonly bucket?: LogBucket | undefined
+  /** Added by Goethe: the log is about to wait for its last writes, so none may wait without an end. */
+  beginClose?(): void
   /** Does nothing if the database is open. */
   open(): Promise<void>
   close(): Promise<void>
