@@ -24,6 +24,7 @@ const pages = [
   'docs/event-sourcing.md',
   'docs/projections.md',
   'docs/sharing.md',
+  'docs/bucket.md',
 ].map((path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'))
 
 describe.each(files)('%s', (name) => {

@@ -36,6 +36,15 @@ config:
     # Less than terminationGracePeriodSeconds.
     deadlineMs: 20s
 
+# For a copy of the log in object storage, which config.bucket.url turns on: docs/bucket.md.
+bucket:
+  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  secretName: ''
+  # Where the server of the bucket listens. The NetworkPolicy lets the members connect there.
+  ports: [443]
+  # How long a member may take to start, which includes a restore from the bucket.
+  startSeconds: 3600
+
 terminationGracePeriodSeconds: 60
 
 storage:

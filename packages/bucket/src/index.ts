@@ -1,6 +1,7 @@
 export {
   type BucketDescription,
   type CheckOptions,
+  bucketWarnings,
   checkBucket,
   describeBucket,
 } from './inspect.js'
@@ -8,6 +9,7 @@ export type { BucketCredentials } from './objects/s3-objects.js'
 export { type BucketLog, type BucketLogOptions, openBucketLog } from './open-bucket-log.js'
 export { type BucketOptions, type BucketSettings, bucketSettings } from './options.js'
 export { type RestoreOptions, type RestoreResult, restoreLog } from './restore.js'
+export type { BucketCallOptions } from './with-bucket.js'
 
 // For a source of writes other than a directory.
 export type { Operation } from './format/changes.js'

@@ -1,17 +1,18 @@
-/** Looks at a bucket without a log. Both functions only read from it. */
+/** Looks at a bucket without a log. These functions only read from it. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { GoetheError, isGoetheError, systemClock } from '@goethe/core'
+import { GoetheError, isGoetheError } from '@goethe/core'
 import { openLog } from '@goethe/store'
 import { type Link, decodeRoll, getCheckpoint, getLink } from './format/link.js'
 import { names, numberIn } from './format/names.js'
 import type { Bucket } from './objects/bucket.js'
 import { unusable } from './objects/object-store.js'
-import { type BucketOptions, bucketSettings } from './options.js'
+import type { BucketOptions } from './options.js'
 import { ahead } from './reading/ahead.js'
 import { checkpointNumbers, earliestTime, firstLink, partsOf } from './reading/checkpoints.js'
 import { type RestoreOptions, type RestoreResult, restoreLog } from './restore.js'
+import { type BucketCallOptions, withBucket } from './with-bucket.js'
 
 export interface BucketDescription {
   url: string
@@ -28,9 +29,26 @@ export interface BucketDescription {
   bytes: number
 }
 
-export async function describeBucket(place: string | BucketOptions): Promise<BucketDescription> {
-  const { bucket } = bucketSettings(place, systemClock())
-  try {
+/**
+ * Resolves with a sentence for each setting of the bucket that harms a log: versioning, object locks and expiry
+ * rules. Rejects if the bucket cannot be listed.
+ */
+export function bucketWarnings(
+  place: string | BucketOptions,
+  call: BucketCallOptions = {},
+): Promise<string[]> {
+  return withBucket(place, call, async (bucket) => {
+    await bucket.page('scratch/')
+    return bucket.warnings()
+  })
+}
+
+/** Lists all objects of the log. */
+export function describeBucket(
+  place: string | BucketOptions,
+  call: BucketCallOptions = {},
+): Promise<BucketDescription> {
+  return withBucket(place, call, async (bucket) => {
     if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
     const counts = { objects: 0, bytes: 0 }
     let last = 1
@@ -54,12 +72,10 @@ export async function describeBucket(place: string | BucketOptions): Promise<Buc
       checkpoints: checkpoints.length,
       ...counts,
     }
-  } finally {
-    bucket.end()
-  }
+  })
 }
 
-export interface CheckOptions extends Pick<RestoreOptions, 'onProgress' | 'clock'> {
+export interface CheckOptions extends Pick<RestoreOptions, 'onProgress' | 'signal' | 'clock'> {
   /** Where the check creates its temporary directory. Default: the system's place for those. */
   within?: string | undefined
 }
@@ -70,24 +86,24 @@ export interface CheckOptions extends Pick<RestoreOptions, 'onProgress' | 'clock
  */
 export async function checkBucket(
   place: string | BucketOptions,
-  { within = tmpdir(), onProgress, clock = systemClock() }: CheckOptions = {},
+  { within = tmpdir(), onProgress, ...call }: CheckOptions = {},
 ): Promise<RestoreResult> {
   const directory = await mkdtemp(join(within, 'goethe-check-'))
-  const { bucket } = bucketSettings(place, clock)
   try {
-    const result = await restoreLog(place, directory, { independent: true, onProgress, clock })
-    await using log = await openLog(directory, { readOnly: true })
-    for await (const step of log.verify()) {
-      if (step.type !== 'problem') continue
-      throw new GoetheError(
-        'GOETHE_CORRUPT',
-        `The log in the bucket ${bucket.url} is damaged: ${step.message}`,
-      )
-    }
-    await checkHistory(bucket)
+    const result = await restoreLog(place, directory, { independent: true, onProgress, ...call })
+    await withBucket(place, call, async (bucket) => {
+      await using log = await openLog(directory, { readOnly: true })
+      for await (const step of log.verify({ signal: call.signal })) {
+        if (step.type !== 'problem') continue
+        throw new GoetheError(
+          'GOETHE_CORRUPT',
+          `The log in the bucket ${bucket.url} is damaged: ${step.message}`,
+        )
+      }
+      await checkHistory(bucket)
+    })
     return result
   } finally {
-    bucket.end()
     await rm(directory, { recursive: true, force: true })
   }
 }

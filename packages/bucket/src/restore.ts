@@ -1,12 +1,13 @@
-import { type Clock, GoetheError, systemClock } from '@goethe/core'
+import { GoetheError } from '@goethe/core'
 import { HeldDirectory } from './directory/held-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { unusable } from './objects/object-store.js'
-import { type BucketOptions, bucketSettings } from './options.js'
+import type { BucketOptions } from './options.js'
 import { ChainReader, type RestoreProgress } from './reading/chain-reader.js'
 import { firstLink } from './reading/checkpoints.js'
+import { type BucketCallOptions, withBucket } from './with-bucket.js'
 
-export interface RestoreOptions {
+export interface RestoreOptions extends BucketCallOptions {
   /** Restores the log as it was at this time, or up to one `interval` before. Default: the latest state. */
   at?: Date | undefined
   /**
@@ -15,7 +16,6 @@ export interface RestoreOptions {
    */
   independent?: boolean | undefined
   onProgress?: ((progress: RestoreProgress) => void) | undefined
-  clock?: Clock | undefined
 }
 
 export interface RestoreResult {
@@ -33,12 +33,11 @@ export interface RestoreResult {
 export async function restoreLog(
   place: string | BucketOptions,
   directory: string,
-  { at, independent, onProgress, clock = systemClock() }: RestoreOptions = {},
+  { at, independent, onProgress, ...call }: RestoreOptions = {},
 ): Promise<RestoreResult> {
   if (at !== undefined && !(at instanceof Date && at.getTime() >= 0))
     throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'at' is a valid Date")
-  const { bucket } = bucketSettings(place, clock)
-  try {
+  return withBucket(place, call, async (bucket) => {
     if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
     await using level = await openDirectory(directory, {})
     const held = new HeldDirectory(level, bucket.url)
@@ -54,7 +53,5 @@ export async function restoreLog(
     await (at !== undefined || independent ? held.hold.drop() : held.remember(reader.reached))
     const { link, gap } = reader.reached!
     return { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
-  } finally {
-    bucket.end()
-  }
+  })
 }

@@ -2,6 +2,7 @@ import { Command } from 'commander'
 import { appendCommand } from './commands/append.js'
 import { backupCommand } from './commands/backup.js'
 import { benchCommand } from './commands/bench.js'
+import { bucketCommand } from './commands/bucket.js'
 import { clusterCommand } from './commands/cluster.js'
 import { completionCommand } from './commands/completion.js'
 import { consumeCommand } from './commands/consume.js'
@@ -92,6 +93,7 @@ and --json override this. NO_COLOR turns colours off.`,
     'Backup and transfer:': [
       backupCommand(shell),
       restoreCommand(shell),
+      bucketCommand(shell),
       exportCommand(shell),
       importCommand(shell),
     ],

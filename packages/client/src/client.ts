@@ -324,6 +324,19 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   /**
+   * Erases removed events from the bucket of the server now, and with them all earlier restore points. Needs the
+   * right `admin` on `*`. It uploads the whole log, so a large one needs a longer `deadlineMs`.
+   */
+  async purgeBucket({ signal }: Pick<AppendOptions, 'signal'> = {}): Promise<void> {
+    this.#assertOpen()
+    await this.#call(methods.purgeBucket, create(messages.PurgeBucketRequestSchema), signal).catch(
+      (error: unknown) => {
+        throw isUnknownMethod(error) ? unknownToServer('buckets') : error
+      },
+    )
+  }
+
+  /**
    * Waits for the appends in flight, ends readers and consumers with GOETHE_CLOSED, and
    * disconnects. Idempotent.
    */

@@ -1,4 +1,4 @@
-import type { Durability } from '@goethe/core'
+import type { BucketStatus, Durability, GoetheErrorCode } from '@goethe/core'
 import { durabilityFromMessage, type messages } from '@goethe/protocol'
 
 /** Status of a server and its log. */
@@ -22,6 +22,11 @@ export interface ServerStatus {
   messageBytesMax: number
   /** Steps of redactions and deletions whose old bytes may still be in the files of this server. */
   pendingErasures: number
+  /**
+   * Only a log with a bucket has this. `warnings` name settings of the bucket that harm the log. They, `url` and the
+   * details of `error` need the right `admin` on `*`.
+   */
+  bucket?: BucketStatus & { warnings: string[] }
 }
 
 export function statusFromMessage(message: messages.StatusResponse): ServerStatus {
@@ -38,5 +43,22 @@ export function statusFromMessage(message: messages.StatusResponse): ServerStatu
     eventBytesMax: Number(message.eventBytesMax),
     messageBytesMax: Number(message.messageBytesMax),
     pendingErasures: Number(message.pendingErasures),
+    ...(message.bucket && { bucket: bucketFromMessage(message.bucket) }),
+  }
+}
+
+function bucketFromMessage(message: messages.BucketStatus): NonNullable<ServerStatus['bucket']> {
+  const { url, role, acknowledges, restorableFrom, errorCode, errorMessage, warnings } = message
+  return {
+    url,
+    role: role as BucketStatus['role'],
+    acknowledges,
+    behindMs: Number(message.behindMs),
+    behindBytes: Number(message.behindBytes),
+    restorableFrom:
+      restorableFrom === undefined ? undefined : new Date(Number(restorableFrom / 1_000_000n)),
+    error:
+      errorCode === '' ? undefined : { code: errorCode as GoetheErrorCode, message: errorMessage },
+    warnings,
   }
 }

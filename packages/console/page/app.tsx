@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { ClusterPage } from './cluster/cluster-page.js'
 import { ConsumerList } from './consumers/consumer-list.js'
 import { ProjectionList } from './consumers/projection-list.js'
+import { BucketNotice } from './parts/bucket-notice.js'
 import { Empty, Problem } from './parts/notice.js'
 import { linkTo, route } from './parts/route.js'
 import { chooseZone, zone, zones } from './parts/time.js'
@@ -61,6 +62,7 @@ export function App(): JSX.Element {
         )}
       </header>
       {isTokenWanted ? <Login /> : <Problem text={problem} />}
+      {!isTokenWanted && user !== undefined && <BucketNotice />}
       {!isTokenWanted && user !== undefined && <Place />}
     </>
   )

@@ -26,6 +26,7 @@ import { fewestInSync } from './config/cluster-check.js'
 import type { Config } from './config/config.js'
 import { configWarnings } from './config/config-check.js'
 import { Connections, type ConnectionsOptions } from './limits/connections.js'
+import { type BucketOpener, bucketOpener, warnOfBucket } from './store/configured-bucket.js'
 import { DiskGuard } from './store/disk-guard.js'
 import { type DiskSpace, diskSpace } from './store/disk-space.js'
 import { startGrpc } from './grpc/grpc-server.js'
@@ -69,6 +70,11 @@ export interface Server extends AsyncDisposable {
   /** Direct access to the log, for programs that embed a server. */
   readonly log: ServedLog
   readonly storeState: StoreState
+  /**
+   * Resolves when the server has stopped. It does that by itself if another writer takes its bucket. The value is the
+   * error for such an end, or for a bucket that lacks the last writes; a handover under `bucket.takeOver` is none.
+   */
+  readonly stopped: Promise<Error | undefined>
   /**
    * Replaces the `auth` settings with those of another configuration, and ends the streams of
    * callers that lose a right. All other settings apply only after a restart. Throws ConfigError
@@ -141,6 +147,10 @@ export async function startParts(
   const stopping = new AbortController()
   // Every open stream listens to this signal, so Node.js must not warn of many listeners.
   setMaxListeners(0, stopping.signal)
+  const bucket = bucketOptionsOf(config)
+  const bucketWarnings: string[] = []
+  if (bucket !== undefined)
+    void warnOfBucket(bucket, bucketWarnings, { signal: stopping.signal, clock, logger })
   const context: ServerContext = {
     config,
     clock,
@@ -159,11 +169,14 @@ export async function startParts(
     storeState: () => store.state,
     refusal: () => store.refusal,
     cluster: store.cluster,
+    bucket: () => store.log.bucket,
+    bucketWarnings,
     stopping: stopping.signal,
   }
   metrics.observe({
     status: () => (store.isReadable ? store.log.status() : undefined),
     writable: () => store.state.type === 'open',
+    hasBucket: bucket !== undefined,
     disk: () => ({
       freeBytes: guard.freeBytes,
       totalBytes: guard.totalBytes,
@@ -201,13 +214,28 @@ async function start(
   }
   const addresses = { grpc: grpc.address, http: http.address }
   logger.info({ grpc: grpc.address, http: http.address, data: config.data }, 'Goethe is ready')
-  let stopped: Promise<void> | undefined
+  let stopping: Promise<void> | undefined
+  let onStopped: (failure: Error | undefined) => void
+  const stopped = new Promise<Error | undefined>((resolve) => (onStopped = resolve))
+  let failure: Error | undefined
   const stop: Server['stop'] = ({ deadlineMs = config.shutdown.deadlineMs } = {}) => {
-    stopped ??= steps.undo(deadlineMs).then(() => {
+    stopping ??= steps.undo(deadlineMs).then(async () => {
+      // The step has closed the log. This only asks how that ended.
+      if (config.bucket?.url !== undefined)
+        await store.close(0).catch((error: Error) => (failure = error))
       logger.info('Goethe has stopped')
+      onStopped(failure)
     })
-    return stopped
+    return stopping
   }
+  void store.fenced?.then((reason) => {
+    if (stopping !== undefined) return undefined
+    if (config.bucket?.takeOver !== true || reason.code === 'GOETHE_DIVERGED') failure = reason
+    if (config.bucket?.takeOver !== true) return stop()
+    logger.info('The server ends in a minute, because a restart would take the bucket back')
+    const cancel = context.clock.setTimer(() => void stop(), handedOverMs)
+    return stopped.then(cancel)
+  })
   return {
     addresses,
     logger,
@@ -215,6 +243,7 @@ async function start(
     get storeState() {
       return store.state
     },
+    stopped,
     reload: (changed) => {
       auth.reload(changed)
       void runningCalls.recheck()
@@ -244,6 +273,9 @@ function startConnections(
 }
 
 const handOverMsMin = 2000
+
+/** Time in which a rolling deployment removes the server that has handed its bucket over. */
+const handedOverMs = 60_000
 
 /**
  * Retry delay that the server tells callers while no member leads. It is short, because a cluster
@@ -294,7 +326,7 @@ async function startStore(
   store = await (config.cluster.mode === 'none'
     ? ServedStore.open({
         ...shared,
-        open: openLog ?? (() => openConfigured(config, clock, logger, guard)),
+        ...(openLog ? { open: openLog } : openerOf(config, clock, logger, guard)),
       })
     : openClustered(config, clock, { ...shared, admission }))
   const opened = store
@@ -306,6 +338,24 @@ async function startStore(
   return { store, guard }
 }
 
+function openerOf(
+  config: Config,
+  clock: Clock,
+  logger: Logger,
+  guard: DiskGuard,
+): BucketOpener | Pick<BucketOpener, 'open'> {
+  const bucket = bucketOptionsOf(config)
+  if (bucket === undefined) return { open: () => openConfigured(config, clock, logger, guard) }
+  const options = {
+    ...logOptionsOf(config, clock, guard),
+    bucket,
+    durability: config.durability,
+    readOnly: config.bucket?.replica,
+    reserveBytes: config.disk.reserveBytes,
+  }
+  return bucketOpener(config.data, options, clock, logger)
+}
+
 async function openConfigured(
   config: Config,
   clock: Clock,
@@ -313,14 +363,11 @@ async function openConfigured(
   guard: DiskGuard,
 ): Promise<EventLog> {
   const { data, durability } = config
-  const options = { ...logOptionsOf(config, clock, guard), reserveBytes: config.disk.reserveBytes }
-  const bucket = bucketOptionsOf(config)
-  if (bucket !== undefined) {
-    const { openBucketLog } = await import('@goethe/bucket')
-    const readOnly = config.bucket?.replica
-    return openBucketLog(data, { ...options, durability, bucket, readOnly })
-  }
-  const log = await openStore(data, { ...options, durability: durability as 'fsync' | 'os' })
+  const log = await openStore(data, {
+    ...logOptionsOf(config, clock, guard),
+    durability: durability === 'bucket' ? 'fsync' : durability,
+    reserveBytes: config.disk.reserveBytes,
+  })
   if (log.status().segments === undefined) {
     logger.info(
       { data },

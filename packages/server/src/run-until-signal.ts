@@ -15,10 +15,11 @@ export interface SignalSource {
 
 /**
  * Stops the server on SIGINT or SIGTERM, and resolves once it has stopped. A second signal ends the
- * process at once; that loses no acknowledged event, because those are on the disk.
+ * process at once; that loses no acknowledged event, because those are on the disk. It also ends if the
+ * server stops by itself, and rejects with the error of `server.stopped`.
  */
 export async function runUntilSignal(
-  server: Pick<Server, 'stop' | 'logger'>,
+  server: Pick<Server, 'stop' | 'logger'> & Partial<Pick<Server, 'stopped'>>,
   source: SignalSource = process,
 ): Promise<void> {
   const numbers = { ...signals, ...(process.platform === 'win32' && windowsSignals) }
@@ -33,9 +34,12 @@ export async function runUntilSignal(
   })
   for (const signal of Object.keys(numbers) as Signal[]) source.on(signal, listener!)
   try {
-    const signal = await arrived
-    server.logger.info({ signal }, 'Goethe stops; another signal ends it at once')
+    const signal = await Promise.race([arrived, ...(server.stopped ? [server.stopped] : [])])
+    if (typeof signal === 'string')
+      server.logger.info({ signal }, 'Goethe stops; another signal ends it at once')
     await server.stop()
+    const failure = await server.stopped
+    if (failure !== undefined) throw failure
   } finally {
     for (const signal of Object.keys(numbers) as Signal[]) source.off(signal, listener!)
   }

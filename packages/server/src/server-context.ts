@@ -1,4 +1,4 @@
-import type { Clock, GoetheError } from '@goethe/core'
+import type { Clock, GoetheError, LogBucket } from '@goethe/core'
 import type { Admission } from './limits/admission.js'
 import type { RunningCalls } from './auth/running-calls.js'
 import type { Tickets } from './auth/tickets.js'
@@ -36,6 +36,10 @@ export interface ServerContext {
   refusal(): GoetheError | undefined
   /** The cluster that this server is a member of, if any. */
   readonly cluster?: ServedCluster | undefined
+  /** The bucket of the current log, if it has one. */
+  bucket?(): LogBucket | undefined
+  /** The harmful settings that the bucket had when the server started. */
+  readonly bucketWarnings?: readonly string[] | undefined
   /** Fires when the server starts to stop: streams end, and new requests are refused. */
   readonly stopping: AbortSignal
 }

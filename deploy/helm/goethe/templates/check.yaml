@@ -5,3 +5,6 @@
 {{- if and (not .Values.insecure) (or (not .Values.tls.secretName) (not .Values.members.tlsSecretName) (not .Values.config.auth)) }}
 {{- fail "The server would not start: set tls.secretName, members.tlsSecretName and config.auth, or say insecure: true where something else sees to who reaches it" }}
 {{- end }}
+{{- if and (hasPrefix "file:" (dig "bucket" "url" "" .Values.config)) (not .Values.extraVolumeMounts) }}
+{{- fail "config.bucket.url names a directory, but the members share none: use s3://BUCKET/PREFIX, or add extraVolumeMounts" }}
+{{- end }}

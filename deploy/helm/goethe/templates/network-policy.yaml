@@ -64,6 +64,13 @@ spec:
           protocol: UDP
         - port: 53
           protocol: TCP
+    {{- if dig "bucket" "url" "" .Values.config }}
+    # The server of the bucket.
+    - ports:
+        {{- range .Values.bucket.ports }}
+        - port: {{ . }}
+        {{- end }}
+    {{- end }}
     # The API server, which no selector can name.
     - ports:
         {{- range .Values.networkPolicy.apiServerPorts }}

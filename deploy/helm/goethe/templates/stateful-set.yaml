@@ -119,6 +119,11 @@ spec:
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+          {{- with .Values.bucket.secretName }}
+          envFrom:
+            - secretRef:
+                name: {{ . }}
+          {{- end }}
           ports:
             - name: grpc
               containerPort: 1337
@@ -134,7 +139,11 @@ spec:
               scheme: {{ $scheme }}
             periodSeconds: 2
             timeoutSeconds: 5
+            {{- if dig "bucket" "url" "" .Values.config }}
+            failureThreshold: {{ div (int .Values.bucket.startSeconds) 2 }}
+            {{- else }}
             failureThreshold: 150
+            {{- end }}
           livenessProbe:
             httpGet:
               path: /livez

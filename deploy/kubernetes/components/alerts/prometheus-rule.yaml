@@ -86,3 +86,27 @@ spec:
           annotations:
             summary: The clock of {{ $labels.pod }} is behind the last event.
             action: Check the time synchronisation of the nodes.
+        - alert: GoetheBucketFails
+          expr: goethe_bucket_failing > 0
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: The requests of {{ $labels.pod }} to its bucket fail.
+            action: Run `goethe bucket status`. It names the cause.
+        - alert: GoetheBucketIsBehind
+          expr: goethe_bucket_behind_seconds > 60
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The log of {{ $labels.pod }} and its bucket are more than a minute apart.
+            action: Run `goethe doctor`, and check the bandwidth to the bucket.
+        - alert: GoetheBucketHasNoCopy
+          expr: goethe_bucket_restorable_from_seconds == 0
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: The bucket of {{ $labels.job }} has no complete copy of the log.
+            action: Look at the log of the server, and check the bandwidth to the bucket.

@@ -69,6 +69,10 @@ export class Bucket {
     return all
   }
 
+  warnings(): Promise<string[]> {
+    return this.#retried(async () => (await this.#objects.warnings?.()) ?? [])
+  }
+
   async pause(ms: number): Promise<void> {
     let cancel: (() => void) | undefined
     await this.#unlessEnded(

@@ -30,6 +30,8 @@ export interface ObjectStore {
   delete(name: string): Promise<void>
   /** One page of the objects in a folder, such as `chain/`, whose names follow `after`. */
   list(folder: string, after?: string): Promise<Listing>
+  /** A sentence for each setting of the bucket that harms a log, or that cannot be read. */
+  warnings?(): Promise<string[]>
   /** Ends the requests in progress. */
   close?(): void
 }

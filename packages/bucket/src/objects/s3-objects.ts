@@ -7,6 +7,7 @@ import http from 'node:http'
 import https from 'node:https'
 import { GoetheError } from '@goethe/core'
 import aws4 from 'aws4'
+import { harmfulSettings } from './harmful-settings.js'
 import { type Listing, type ObjectStore, unavailable, unusable } from './object-store.js'
 
 export interface BucketCredentials {
@@ -90,6 +91,22 @@ export class S3Objects implements ObjectStore {
     if (hasMore && objects.length === 0) throw unavailable(this.url, 'a listing was cut short')
     // Without a date, no object counts as old.
     return { objects, hasMore, now: Date.parse(headers.date ?? '') || 0 }
+  }
+
+  async warnings(): Promise<string[]> {
+    const warnings: string[] = []
+    const unread: string[] = []
+    for (const { query, name, isHarmful, harm } of harmfulSettings) {
+      const { status, body } = await this.#send('GET', `/?${query}=`)
+      if (status === 200 && isHarmful(body.toString(), this.#place.prefix))
+        warnings.push(`The bucket ${this.url} has ${name}, ${harm}`)
+      else if (status !== 200 && status !== 404) unread.push(name)
+    }
+    if (unread.length === 0) return warnings
+    return [
+      ...warnings,
+      `The bucket ${this.url} does not tell whether it has ${unread.join(' or ')}`,
+    ]
   }
 
   close(): void {

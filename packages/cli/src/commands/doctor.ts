@@ -1,4 +1,6 @@
 import type { Command } from 'commander'
+import { type BucketPlaceOptions, bucketOf, withBucketOptions } from '../bucket-place.js'
+import { examineBucket } from '../doctor/doctor-bucket.js'
 import { examineDirectory } from '../doctor/doctor-directory.js'
 import { examineServer } from '../doctor/doctor-server.js'
 import { Failure } from '../output/failure.js'
@@ -11,11 +13,19 @@ import { plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { version } from '../version.js'
 
+interface Options extends LogCommandOptions, BucketPlaceOptions {
+  bucket?: string
+}
+
 const nodeMin = [20, 19] as const
 
 export function doctorCommand(shell: Shell): Command {
-  const command = logCommand('doctor', 'Diagnose problems and suggest fixes.').action(
-    async (options: LogCommandOptions) => {
+  const command = logCommand('doctor', 'Diagnose problems and suggest fixes.')
+    .option(
+      '--bucket <url>',
+      'check this bucket; a log is then checked only with --data or --server',
+    )
+    .action(async (options: Options) => {
       const { output } = shell
       const json = isJson(options, output)
       let problems = 0
@@ -24,14 +34,14 @@ export function doctorCommand(shell: Shell): Command {
         await (json ? output.json(finding) : output.lines(linesOf(finding, output.colors)))
       }
       if (problems > 0) throw new Failure(`${plural(problems, 'problem')} found`)
-    },
-  )
-  return withManual(command, {
+    })
+  return withManual(withBucketOptions(command), {
     details: [
       `For a directory, the command checks whether it exists, permissions, free disk space, the process that
 has it open, the storage format, and the first and last events. For a server, it checks the
 connection, encryption, the token, the clock and the version. It changes nothing. If it finds a
 problem, the exit code is 1; warnings (!) do not count.`,
+      `For a bucket, and for a server with one, it also warns of versioning, object locks and expiry rules.`,
     ],
     examples: [
       ['goethe doctor --data my-log', 'check a directory'],
@@ -41,8 +51,12 @@ problem, the exit code is 1; warnings (!) do not count.`,
   })
 }
 
-async function* findings(shell: Shell, options: LogCommandOptions): AsyncGenerator<Finding> {
+async function* findings(shell: Shell, options: Options): AsyncGenerator<Finding> {
   yield node(process.versions.node)
+  if (options.bucket !== undefined) {
+    yield* examineBucket(bucketOf(options.bucket, options, shell.environment), shell.signal)
+    if (options.data === undefined && options.server === undefined) return
+  }
   const place = placeOf(options, shell.environment)
   if (place.type === 'directory') yield* examineDirectory(place.directory, shell.signal)
   else yield* examineServer(place, version)

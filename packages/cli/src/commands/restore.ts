@@ -8,7 +8,9 @@ import {
 } from '@goethe/core'
 import { openInput } from '@goethe/input'
 import type { Command } from 'commander'
+import { idOrTimeParser } from '../arguments/position.js'
 import { backupChain, backupsAmong } from '../backup-name.js'
+import { credentialsHelp, isBucketUrl, withBucketOptions } from '../bucket-place.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
@@ -17,31 +19,50 @@ import { withLog } from '../open-log.js'
 import { Progress } from '../output/progress.js'
 import { formatSize, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
+import { type RestoreOptions, restoreBucket } from './restore-bucket.js'
 
 export function restoreCommand(shell: Shell): Command {
-  const command = logCommand('restore', 'Restore backups into a new log.')
+  const command = logCommand('restore', 'Restore backups or a bucket into a new log.')
     .argument(
       '<source...>',
-      'backup files from oldest to newest, a directory of backups, or - for standard input',
+      'backup files from oldest to newest, a directory of backups, - for standard input, or a bucket',
     )
-    .action(async (sources: string[], options: LogCommandOptions) => {
+    .option(
+      '--at <time>',
+      'restore a bucket as it was at this time, such as -2h or 2026-05-03T12:00Z',
+      idOrTimeParser(),
+    )
+    .option('--independent', 'make a copy of a bucket that needs a new prefix, as --at does')
+    .action(async (sources: string[], options: RestoreOptions) => {
+      if (sources.some(isBucketUrl)) return restoreBucket(shell, sources, options)
+      if (options.at !== undefined || options.independent) {
+        throw new Failure('--at and --independent need a bucket, such as s3://company/orders', {
+          exitCode: exitCode.wrongUsage,
+        })
+      }
       const files = await filesOf(sources)
       await withLog(shell, options, { create: true }, async (log) => {
         for (const file of files) await restore(shell, log, file, options)
       })
     })
-  return withManual(command, {
+  return withManual(withBucketOptions(command), {
     details: [
       `The log must be new, or contain only the previous backups. The command restores events with their
 ids and sequences, retention and consumers. If it is interrupted, run the same command again: it
 continues where it stopped. Until a backup is restored completely, the log rejects appends. The
 command unpacks gzip files.`,
+      `${credentialsHelp} The command only reads the bucket, so its
+writer may be running.`,
     ],
     examples: [
       ['goethe restore orders.backup --data new-log', 'restore one file'],
       [
         'goethe restore /backups/orders --data new-log',
         'restore a full backup and the incremental ones after it',
+      ],
+      [
+        'goethe restore s3://company/orders --at -2h --data new-log',
+        'restore the state of two hours ago',
       ],
       [
         'ssh vault "cat log.gz" | goethe restore - --data new-log',

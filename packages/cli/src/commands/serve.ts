@@ -1,6 +1,7 @@
 import { isGoetheError } from '@goethe/core'
 import type { Config, Server } from '@goethe/server'
 import { Command } from 'commander'
+import { bucketFailure, isAboutBucket } from '../bucket-place.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
 import { fired } from '../fired.js'
@@ -50,7 +51,9 @@ authentication, or --insecure if a proxy in front of it provides both.
 On SIGHUP, the server reads its configuration again and applies the settings under auth.
 
 On Ctrl-C or SIGTERM, the server accepts no new requests, finishes the current ones, and exits with
-code 0. It logs to standard output, one JSON object per line.`,
+code 0. It logs to standard output, one JSON object per line.
+
+With --bucket, it exits with code 1 if the bucket lacks its last writes, or another writer takes it.`,
     ],
     examples: [
       ['goethe serve --data my-log', 'start a server for programs on this machine'],
@@ -96,6 +99,7 @@ async function serve(
   try {
     running = await server.startServer(config, { logger })
   } catch (error) {
+    if (isAboutBucket(error)) throw bucketFailure(error)
     throw isGoetheError(error, 'GOETHE_LOCKED') ? locked(error) : explained(server, error)
   }
   // On a terminal, SIGHUP means that the terminal was closed.
@@ -105,12 +109,14 @@ async function serve(
     // advice.
     const isForPeople = notes.isTerminal || environment['npm_lifecycle_event'] === 'start'
     if (isForPeople) await notes.lines(serveBanner(config, running.addresses, command))
-    await fired(signal)
-    logger.info('Goethe stops; another signal ends it at once')
+    await Promise.race([fired(signal), running.stopped])
+    if (signal.aborted) logger.info('Goethe stops; another signal ends it at once')
   } finally {
     await running.stop()
     endReloads?.()
   }
+  const failure = await running.stopped
+  if (failure !== undefined) throw bucketFailure(failure)
 }
 
 /** Reads the configuration again on each SIGHUP. If it is invalid, the server keeps the old one. */

@@ -1,6 +1,7 @@
 import { connect as connectTcp } from 'node:net'
 import type { Client, ServerStatus } from '@goethe/client'
 import { isGoetheError } from '@goethe/core'
+import { bucketFindings } from './doctor-bucket.js'
 import { clusterFindings, clusterOf, followerFinding } from './doctor-cluster.js'
 import { durabilityText } from '../output/durability-text.js'
 import { formatDuration } from '../output/duration-text.js'
@@ -43,6 +44,7 @@ export async function* examineServer(
     const cluster = await clusterOf(client)
     yield versions(status.status, ownVersion)
     yield followerFinding(status.status, cluster) ?? appends(status.status)
+    yield* bucketFindings(status.status)
     yield clocks(status.clockDifferenceMs)
     yield* clusterFindings(cluster)
     yield encryption(place, host)
@@ -130,12 +132,14 @@ function versions({ version }: ServerStatus, ownVersion: string): Finding {
       )
 }
 
-function appends({ logId, durability, writable, reason }: ServerStatus): Finding {
+function appends({ logId, durability, writable, reason, bucket }: ServerStatus): Finding {
+  if (bucket?.role === 'replica')
+    return good('log', `The log ${logId} is a replica, which serves only reads.`)
+  const complete = bucket?.acknowledges
+    ? 'in the bucket and on disk (durability bucket)'
+    : durabilityText[durability]
   return writable
-    ? good(
-        'log',
-        `The log ${logId} accepts appends; an append is complete once it is ${durabilityText[durability]}.`,
-      )
+    ? good('log', `The log ${logId} accepts appends; an append is complete once it is ${complete}.`)
     : warning(
         'log',
         `The log ${logId} rejects appends: ${reason}.`,

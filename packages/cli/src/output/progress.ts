@@ -19,7 +19,7 @@ interface ProgressOptions {
  */
 export class Progress {
   readonly #bar: SingleBar | undefined
-  readonly #options: ProgressOptions
+  #options: ProgressOptions
   readonly #start = performance.now()
 
   constructor({ notes }: { readonly notes: Output }, options: ProgressOptions) {
@@ -43,7 +43,11 @@ export class Progress {
     this.#bar.start(total ?? 0, 0, this.#texts(0))
   }
 
-  update(done: number): void {
+  update(done: number, total?: number): void {
+    if (total !== undefined) {
+      this.#options = { ...this.#options, total }
+      this.#bar?.setTotal(total)
+    }
     this.#bar?.update(done, this.#texts(done))
   }
 

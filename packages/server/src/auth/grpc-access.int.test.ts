@@ -138,6 +138,7 @@ const whole: Record<string, unknown> = {
   verify: create(m.VerifyRequestSchema),
   export: create(m.ExportRequestSchema),
   import: create(m.ImportRequestSchema),
+  purgeBucket: create(m.PurgeBucketRequestSchema),
   handOver: create(m.HandOverRequestSchema),
   removeMember: create(m.RemoveMemberRequestSchema),
   addMember: create(m.AddMemberRequestSchema),

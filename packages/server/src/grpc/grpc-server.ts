@@ -35,7 +35,7 @@ import { read } from './read-service.js'
 import { readPages } from './page-service.js'
 import { addReflectionService } from './reflection-service.js'
 import { StreamedConsumers } from './streamed-consumers.js'
-import { exportLog, importLog, status, verify } from './transfer-service.js'
+import { exportLog, importLog, purge, status, verify } from './transfer-service.js'
 import { unaryServices } from './unary-services.js'
 
 /** Options that only gRPC needs. */
@@ -181,6 +181,7 @@ function eventLogService(context: ServerContext, consumers: StreamedConsumers): 
     unary(method, ({ log }, request) => serve(log, request))
   }
   unary(methods.status, status)
+  unary(methods.purgeBucket, purge)
   stream(methods.appendStream, appendStream)
   // Read takes one message, but the caller can end the request later to stop reading; see `read`.
   stream({ ...methods.read, requestStream: true }, read)

@@ -1,4 +1,4 @@
-/** Verify, Export, Import and Status. */
+/** Verify, Export, Import, Status and PurgeBucket. */
 import type { ServerDuplexStream, ServerWritableStream } from '@grpc/grpc-js'
 import type { GoetheError, TransferProgress } from '@goethe/core'
 import {
@@ -10,6 +10,7 @@ import {
   progressToMessage,
   verifyToMessage,
 } from '@goethe/protocol'
+import { purgeBucket, visibleBucket } from '../served-bucket.js'
 import { storeReason } from '../store/store-reason.js'
 import { version } from '../version.js'
 import type { Call } from './grpc-call.js'
@@ -77,7 +78,9 @@ export async function importLog(
 }
 
 export async function status({ log, context, identity }: Call): Promise<messages.StatusResponse> {
-  const { id, lastId, durability, indexIntervalMs, writable, pendingErasures } = log.status()
+  const ofLog = log.status()
+  const { id, lastId, durability, indexIntervalMs, writable, pendingErasures } = ofLog
+  const bucket = visibleBucket(ofLog, context, identity)
   const state = context.storeState()
   return create(messages.StatusResponseSchema, {
     logId: id,
@@ -91,5 +94,27 @@ export async function status({ log, context, identity }: Call): Promise<messages
     eventBytesMax: BigInt(context.config.eventBytesMax),
     messageBytesMax: BigInt(context.config.limits.messageBytesMax),
     pendingErasures: BigInt(pendingErasures),
+    ...(bucket && { bucket: bucketToMessage(bucket) }),
   })
+}
+
+function bucketToMessage({
+  behindMs,
+  behindBytes,
+  restorableFrom,
+  error,
+  ...same
+}: NonNullable<ReturnType<typeof visibleBucket>>): messages.BucketStatus {
+  return create(messages.BucketStatusSchema, {
+    ...same,
+    behindMs: BigInt(Math.max(Math.round(behindMs), 0)),
+    behindBytes: BigInt(Math.max(Math.round(behindBytes), 0)),
+    ...(restorableFrom && { restorableFrom: BigInt(restorableFrom.getTime()) * 1_000_000n }),
+    ...(error && { errorCode: error.code, errorMessage: error.message }),
+  })
+}
+
+export async function purge({ context, identity }: Call): Promise<messages.PurgeBucketResponse> {
+  await purgeBucket(context, identity)
+  return create(messages.PurgeBucketResponseSchema)
 }

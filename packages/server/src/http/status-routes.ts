@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify'
+import { visibleBucket } from '../served-bucket.js'
 import type { ServerContext } from '../server-context.js'
 import { storeReason } from '../store/store-reason.js'
 import { logOf, sendJson } from './call.js'
@@ -19,6 +20,11 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
             id: { type: 'string', format: 'uuid' },
             lastId: idSchema,
             writable: { type: 'boolean' },
+            bucket: {
+              type: 'object',
+              description: 'How the log and its bucket differ, if it has one',
+              additionalProperties: true,
+            },
             store: {
               type: 'object',
               properties: { type: { type: 'string' }, reason: { type: 'string' } },
@@ -33,7 +39,8 @@ export function statusRoutes(app: FastifyInstance, context: ServerContext): void
       const state = context.storeState()
       const reason = storeReason(state, request.call.identity)
       const store = { type: state.type, ...(reason !== undefined && { reason }) }
-      return sendJson(reply, toJson({ ...status, store }))
+      const bucket = visibleBucket(status, context, request.call.identity)
+      return sendJson(reply, toJson({ ...status, store, bucket }))
     },
   )
 }

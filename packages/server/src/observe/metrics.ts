@@ -9,6 +9,7 @@ interface MetricsSources {
   /** Returns undefined while there is no log. */
   status(): LogStatus | undefined
   writable(): boolean
+  hasBucket?: boolean
   disk(): { freeBytes: number | undefined; totalBytes: number | undefined; reserveBytes: number }
   inFlightBytes(): number
 }
@@ -238,6 +239,36 @@ export class Metrics {
       'log_pending_erasures',
       'Steps of redactions and deletions whose old bytes may still be in the files.',
       () => status()?.pendingErasures,
+    )
+    gauge(
+      'bucket_failing',
+      '1 while requests to the bucket fail, or the log cannot be opened with it.',
+      () => {
+        if (sources.hasBucket !== true) return undefined
+        const current = status()
+        return Number(current === undefined || current.bucket?.error !== undefined)
+      },
+    )
+    gauge(
+      'bucket_behind_seconds',
+      'Age of the oldest write that the bucket lacks. For a replica, the time since it had all.',
+      () => {
+        const bucket = status()?.bucket
+        return bucket && bucket.behindMs / 1000
+      },
+    )
+    gauge(
+      'bucket_behind_bytes',
+      'Bytes of the writes that the bucket lacks.',
+      () => status()?.bucket?.behindBytes,
+    )
+    gauge(
+      'bucket_restorable_from_seconds',
+      'The earliest time of a restore, in UNIX seconds; 0 until the bucket has a complete copy.',
+      () => {
+        const bucket = status()?.bucket
+        return bucket && (bucket.restorableFrom?.getTime() ?? 0) / 1000
+      },
     )
     gauge('in_flight_bytes', 'Bytes of appends that were received but not answered.', () => {
       return sources.inFlightBytes()

@@ -9,6 +9,7 @@ import type {
   ExportOptions,
   GoetheError,
   ImportOptions,
+  LogBucket,
   LogStatus,
   NewEvent,
   OwnErasureOptions,
@@ -78,6 +79,10 @@ export class ReopenableLog implements ServedLog {
 
   get id(): string {
     return this.#options.id()
+  }
+
+  get bucket(): LogBucket | undefined {
+    return this.#options.current().bucket
   }
 
   append(

@@ -10,6 +10,7 @@ import type {
   EventReader,
   EventReference,
   EventShape,
+  LogBucket,
   LogEvent,
   LogStatus,
   OwnCursorsOptions,
@@ -30,6 +31,8 @@ import type {
  */
 export interface ServedLog extends EventLogApi {
   readonly id: string
+  /** A log that is restricted to the rights of a caller lacks this. */
+  readonly bucket?: LogBucket | undefined
   status(): LogStatus
   /** Like `EventLog.confirm`; linearizable reads wait for it. */
   confirm(): Promise<void>

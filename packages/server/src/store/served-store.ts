@@ -4,6 +4,7 @@
  * log then end with GOETHE_CLOSED, and clients continue to read from the new one.
  */
 import { type Commit, type EventLog, GoetheError, isGoetheError } from '@goethe/core'
+import { hasSuccessor } from './configured-bucket.js'
 import type { DiskGuard } from './disk-guard.js'
 import { warnOfHeldRetention } from './held-retention.js'
 import type { Logger } from '../observe/log-writer.js'
@@ -16,6 +17,8 @@ import type { ServedLog } from './served-log.js'
 interface ServedStoreOptions {
   /** Opens the log: at the start, and again after a failure. */
   open(): Promise<EventLog>
+  /** Rejects while the bucket does not answer. Until it does, the failed log stays open for its readers. */
+  reach?(signal: AbortSignal): Promise<unknown>
   guard: Pick<DiskGuard, 'canReopen' | 'reason' | 'refusal'>
   logger: Logger
   /** The retry delay in refusals while the log is not available. */
@@ -23,10 +26,19 @@ interface ServedStoreOptions {
   onCommit?(commit: Commit): void
 }
 
+const successorRetryMs = 200
+const replicaReason = 'This server is a replica of a bucket, so it takes no writes; ask the writer'
+
 export class ServedStore implements LogStore {
   /** Always passes calls to the current log. */
   readonly log: ServedLog
+  readonly fenced: Promise<GoetheError>
   readonly #options: ServedStoreOptions
+  readonly #isReplica: boolean
+  readonly #ending = new AbortController()
+  #onFenced!: (reason: GoetheError) => void
+  #isFenced = false
+  #hasBucketFailed = false
   #current: EventLog | undefined
   #failure: GoetheError | undefined
   #reopening: Promise<void> | undefined
@@ -34,6 +46,8 @@ export class ServedStore implements LogStore {
 
   private constructor(options: ServedStoreOptions, opened: EventLog) {
     this.#options = options
+    this.fenced = new Promise((resolve) => (this.#onFenced = resolve))
+    this.#isReplica = opened.bucket?.status().role === 'replica'
     this.#use(opened)
     this.log = new ReopenableLog({
       id: () => opened.id,
@@ -61,10 +75,11 @@ export class ServedStore implements LogStore {
   get state(): StoreState {
     if (this.#closing !== undefined) return { type: 'closed' }
     if (this.#failure !== undefined) {
-      const type = this.#current !== undefined && isDamage(this.#failure) ? 'read-only' : 'failed'
+      const isWaiting = isDamage(this.#failure) || (this.#hasBucketStopped() && !this.#isFenced)
+      const type = this.#current !== undefined && isWaiting ? 'read-only' : 'failed'
       return { type, reason: this.#failureReason(this.#failure), cause: causeOf(this.#failure) }
     }
-    const { reason } = this.#options.guard
+    const reason = this.#isReplica ? replicaReason : this.#options.guard.reason
     return reason === undefined ? { type: 'open' } : { type: 'read-only', reason }
   }
 
@@ -73,7 +88,15 @@ export class ServedStore implements LogStore {
    * damaged. Call this periodically.
    */
   async recover(): Promise<void> {
-    if (this.#failure === undefined || this.#closing !== undefined) return
+    if (
+      this.#hasBucketFailed &&
+      this.#current?.bucket?.status().error === undefined &&
+      this.#failure === undefined
+    ) {
+      this.#hasBucketFailed = false
+      this.#options.logger.info('The bucket works again')
+    }
+    if (this.#failure === undefined || this.#closing !== undefined || this.#isFenced) return
     if (!this.#options.guard.canReopen) return
     if (this.#current !== undefined && isDamage(this.#failure)) return
     this.#reopening ??= this.#reopen().finally(() => {
@@ -89,6 +112,7 @@ export class ServedStore implements LogStore {
   }
 
   async #close(): Promise<void> {
+    this.#ending.abort()
     await this.#reopening
     const log = this.#current
     this.#current = undefined
@@ -96,7 +120,13 @@ export class ServedStore implements LogStore {
   }
 
   async #reopen(): Promise<void> {
-    const { open, logger } = this.#options
+    const { open, reach, logger } = this.#options
+    try {
+      if (reach !== undefined) await reach(this.#ending.signal)
+    } catch (error) {
+      if (this.#closing === undefined) logger.error({ error }, 'The server waits for its bucket')
+      return
+    }
     const before = this.#current
     this.#current = undefined
     try {
@@ -107,17 +137,53 @@ export class ServedStore implements LogStore {
     try {
       this.#use(await open())
       this.#failure = undefined
-      logger.info('The log was opened again and accepts appends')
+      logger.info(`The log was opened again${this.#isReplica ? '' : ' and accepts appends'}`)
     } catch (error) {
       this.#failure = asGoetheError(error)
-      logger.error({ error }, 'The log could not be opened again')
+      if (hasSuccessor(error)) this.#fence(this.#failure)
+      else logger.error({ error }, 'The log could not be opened again')
     }
+  }
+
+  #fence(error: GoetheError): void {
+    if (this.#isFenced) return
+    this.#isFenced = true
+    this.#failure = error
+    this.#options.logger.error(
+      { error },
+      'Another writer has the bucket: this server takes no more writes',
+    )
+    this.#onFenced(error)
+  }
+
+  #hasBucketStopped(): boolean {
+    return this.#current?.bucket?.status().role === 'stopped'
+  }
+
+  /** Returns false if the error is not about the bucket. */
+  #onBucketError(log: EventLog, error: Error): boolean {
+    const { logger } = this.#options
+    const status = log.bucket?.status()
+    if (status?.error === undefined || this.#current !== log || this.#closing !== undefined)
+      return false
+    const { code, message } = status.error
+    if (status.role !== 'stopped') {
+      if (message !== error.message) return false
+      this.#hasBucketFailed = true
+      logger.error({ error }, 'A request to the bucket failed; the server tries again')
+    } else if (code === 'GOETHE_FENCED') this.#fence(new GoetheError(code, message))
+    else if (this.#failure === undefined) {
+      this.#failure = new GoetheError(code, message)
+      logger.error({ error }, 'The log has lost its bucket until it is opened again')
+    }
+    return true
   }
 
   #use(log: EventLog): void {
     const { logger, onCommit } = this.#options
     this.#current = log
     log.on('error', (error) => {
+      if (this.#onBucketError(log, error)) return
       if (!isGoetheError(error, 'GOETHE_WRITE_FAILED') || this.#current !== log) {
         logger.error({ error }, 'A maintenance task of the log failed')
         return
@@ -150,7 +216,13 @@ export class ServedStore implements LogStore {
    * Returns why the log accepts no writes at all. A write that gets this error was not executed.
    */
   #refusal(): GoetheError | undefined {
+    if (this.#isReplica) return new GoetheError('GOETHE_READ_ONLY', replicaReason)
     if (this.#failure === undefined || this.#closing !== undefined) return undefined
+    // Clients retry this, and so reach the successor.
+    if (this.#isFenced) {
+      const details = { retryDelayMs: successorRetryMs }
+      return new GoetheError('GOETHE_UNAVAILABLE', this.#failureReason(this.#failure), { details })
+    }
     return new GoetheError('GOETHE_READ_ONLY', this.#failureReason(this.#failure), {
       cause: this.#failure,
       details: { retryDelayMs: this.#options.retryDelayMs },
@@ -159,6 +231,9 @@ export class ServedStore implements LogStore {
 
   #failureReason(failure: GoetheError): string {
     const { guard } = this.#options
+    if (this.#isFenced) return 'Another writer has taken over the bucket, so this server stops'
+    if (this.#hasBucketStopped() && guard.canReopen)
+      return 'The log has lost its bucket; the server opens it again when the bucket answers'
     if (this.#current !== undefined && isDamage(failure)) {
       return (
         'The store is damaged, so the log is read-only; `goethe repair` copies what is intact ' +

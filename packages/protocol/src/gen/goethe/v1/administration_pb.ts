@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/administration.proto.
  */
 export const file_goethe_v1_administration: GenFile = /*@__PURE__*/
-  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSKdAQoRTGlzdFRvcGljc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBWFmdGVyGAIgASgJEg0KBWxpbWl0GAMgASgNEhoKDXRyaW1tZWRfYWZ0ZXIYBCABKAZIAIgBARIaCg1kZWxldGVkX2FmdGVyGAUgASgGSAGIAQFCEAoOX3RyaW1tZWRfYWZ0ZXJCEAoOX2RlbGV0ZWRfYWZ0ZXIiOgoSTGlzdFRvcGljc1Jlc3BvbnNlEg4KBnRvcGljcxgBIAMoCRIUCgxvbmx5X3RyaW1tZWQYAiABKAgiUgoURGVzY3JpYmVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSKwoLY29uc2lzdGVuY3kYAiABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kizwEKFURlc2NyaWJlVG9waWNSZXNwb25zZRINCgV0b3BpYxgBIAEoCRIVCg1jcmVhdGVkX2F0X21zGAIgASgEEiQKBWZpcnN0GAMgASgLMhUuZ29ldGhlLnYxLkV2ZW50UGxhY2USIwoEbGFzdBgEIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEg0KBWNvdW50GAUgASgEEg0KBWJ5dGVzGAYgASgEEicKCXJldGVudGlvbhgHIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24iKgoKRXZlbnRQbGFjZRIKCgJpZBgBIAEoBhIQCghzZXF1ZW5jZRgCIAEoBCJnCglSZXRlbnRpb24SEwoGYWdlX21zGAEgASgESACIAQESEgoFYnl0ZXMYAiABKARIAYgBARISCgVjb3VudBgDIAEoBEgCiAEBQgkKB19hZ2VfbXNCCAoGX2J5dGVzQggKBl9jb3VudCJ9ChBIaXN0b2dyYW1SZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIRCgRmcm9tGAIgASgGSACIAQESDwoCdG8YAyABKAZIAYgBARIQCghpbnRlcnZhbBgEIAEoCUIHCgVfZnJvbUIFCgNfdG8iQAoRSGlzdG9ncmFtUmVzcG9uc2USKwoHYnVja2V0cxgBIAMoCzIaLmdvZXRoZS52MS5IaXN0b2dyYW1CdWNrZXQiQQoPSGlzdG9ncmFtQnVja2V0EhAKCHN0YXJ0X21zGAEgASgDEg0KBWNvdW50GAIgASgEEg0KBWJ5dGVzGAMgASgEIk0KE1NldFJldGVudGlvblJlcXVlc3QSDQoFdG9waWMYASABKAkSJwoJcmV0ZW50aW9uGAIgASgLMhQuZ29ldGhlLnYxLlJldGVudGlvbiIWChRTZXRSZXRlbnRpb25SZXNwb25zZSJGChBUcmltVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEiMKBmJlZm9yZRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbiJNChFUcmltVG9waWNSZXNwb25zZRINCgVjb3VudBgBIAEoBBIYChB0aHJvdWdoX3NlcXVlbmNlGAIgASgEEg8KB2hlbGRfYnkYAyABKAkinAEKE1JlZGFjdEV2ZW50c1JlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEiMKBW1hdGNoGAIgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIOCgZyZWFzb24YAyABKAkSKwoIc2V0dGluZ3MYBCABKAsyGS5nb2V0aGUudjEuUmVkYWN0U2V0dGluZ3MiRAoOUmVkYWN0U2V0dGluZ3MSDgoGcmVhc29uGAEgASgJEhEKCWtlZXBfdGFncxgCIAMoCRIPCgdkcnlfcnVuGAMgASgIIiUKFFJlZGFjdEV2ZW50c1Jlc3BvbnNlEg0KBWNvdW50GAEgASgEIiYKFVdhaXRGb3JFcmFzdXJlUmVxdWVzdBINCgV1cF90bxgBIAEoBiI3ChZXYWl0Rm9yRXJhc3VyZVJlc3BvbnNlEg4KBmVyYXNlZBgBIAEoCBINCgV1cF90bxgCIAEoBiIjChJEZWxldGVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkiFQoTRGVsZXRlVG9waWNSZXNwb25zZSIPCg1WZXJpZnlSZXF1ZXN0InQKDlZlcmlmeVJlc3BvbnNlEi0KCHByb2dyZXNzGAEgASgLMhkuZ29ldGhlLnYxLlZlcmlmeVByb2dyZXNzSAASKwoHcHJvYmxlbRgCIAEoCzIYLmdvZXRoZS52MS5WZXJpZnlQcm9ibGVtSABCBgoEc3RlcCIwCg5WZXJpZnlQcm9ncmVzcxINCgVwaGFzZRgBIAEoCRIPCgdjaGVja2VkGAIgASgEInkKDVZlcmlmeVByb2JsZW0SEAoIa2V5c3BhY2UYASABKAkSEgoFdG9waWMYAiABKAlIAIgBARILCgNrZXkYAyABKAkSDwoHbWVzc2FnZRgEIAEoCRIRCgRmaWxlGAUgASgJSAGIAQFCCAoGX3RvcGljQgcKBV9maWxlIg8KDVN0YXR1c1JlcXVlc3QihQIKDlN0YXR1c1Jlc3BvbnNlEg4KBmxvZ19pZBgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEg8KB2xhc3RfaWQYAyABKAYSKQoKZHVyYWJpbGl0eRgEIAEoDjIVLmdvZXRoZS52MS5EdXJhYmlsaXR5EhkKEWluZGV4X2ludGVydmFsX21zGAUgASgEEhAKCHdyaXRhYmxlGAYgASgIEg4KBnJlYXNvbhgHIAEoCRILCgNub3cYCCABKAYSFwoPZXZlbnRfYnl0ZXNfbWF4GAkgASgEEhkKEW1lc3NhZ2VfYnl0ZXNfbWF4GAogASgEEhgKEHBlbmRpbmdfZXJhc3VyZXMYCyABKARiBnByb3RvMw", [file_goethe_v1_append, file_goethe_v1_read]);
+  fileDesc("Ch5nb2V0aGUvdjEvYWRtaW5pc3RyYXRpb24ucHJvdG8SCWdvZXRoZS52MSKdAQoRTGlzdFRvcGljc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBWFmdGVyGAIgASgJEg0KBWxpbWl0GAMgASgNEhoKDXRyaW1tZWRfYWZ0ZXIYBCABKAZIAIgBARIaCg1kZWxldGVkX2FmdGVyGAUgASgGSAGIAQFCEAoOX3RyaW1tZWRfYWZ0ZXJCEAoOX2RlbGV0ZWRfYWZ0ZXIiOgoSTGlzdFRvcGljc1Jlc3BvbnNlEg4KBnRvcGljcxgBIAMoCRIUCgxvbmx5X3RyaW1tZWQYAiABKAgiUgoURGVzY3JpYmVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkSKwoLY29uc2lzdGVuY3kYAiABKA4yFi5nb2V0aGUudjEuQ29uc2lzdGVuY3kizwEKFURlc2NyaWJlVG9waWNSZXNwb25zZRINCgV0b3BpYxgBIAEoCRIVCg1jcmVhdGVkX2F0X21zGAIgASgEEiQKBWZpcnN0GAMgASgLMhUuZ29ldGhlLnYxLkV2ZW50UGxhY2USIwoEbGFzdBgEIAEoCzIVLmdvZXRoZS52MS5FdmVudFBsYWNlEg0KBWNvdW50GAUgASgEEg0KBWJ5dGVzGAYgASgEEicKCXJldGVudGlvbhgHIAEoCzIULmdvZXRoZS52MS5SZXRlbnRpb24iKgoKRXZlbnRQbGFjZRIKCgJpZBgBIAEoBhIQCghzZXF1ZW5jZRgCIAEoBCJnCglSZXRlbnRpb24SEwoGYWdlX21zGAEgASgESACIAQESEgoFYnl0ZXMYAiABKARIAYgBARISCgVjb3VudBgDIAEoBEgCiAEBQgkKB19hZ2VfbXNCCAoGX2J5dGVzQggKBl9jb3VudCJ9ChBIaXN0b2dyYW1SZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIRCgRmcm9tGAIgASgGSACIAQESDwoCdG8YAyABKAZIAYgBARIQCghpbnRlcnZhbBgEIAEoCUIHCgVfZnJvbUIFCgNfdG8iQAoRSGlzdG9ncmFtUmVzcG9uc2USKwoHYnVja2V0cxgBIAMoCzIaLmdvZXRoZS52MS5IaXN0b2dyYW1CdWNrZXQiQQoPSGlzdG9ncmFtQnVja2V0EhAKCHN0YXJ0X21zGAEgASgDEg0KBWNvdW50GAIgASgEEg0KBWJ5dGVzGAMgASgEIk0KE1NldFJldGVudGlvblJlcXVlc3QSDQoFdG9waWMYASABKAkSJwoJcmV0ZW50aW9uGAIgASgLMhQuZ29ldGhlLnYxLlJldGVudGlvbiIWChRTZXRSZXRlbnRpb25SZXNwb25zZSJGChBUcmltVG9waWNSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEiMKBmJlZm9yZRgCIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbiJNChFUcmltVG9waWNSZXNwb25zZRINCgVjb3VudBgBIAEoBBIYChB0aHJvdWdoX3NlcXVlbmNlGAIgASgEEg8KB2hlbGRfYnkYAyABKAkinAEKE1JlZGFjdEV2ZW50c1JlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEiMKBW1hdGNoGAIgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIOCgZyZWFzb24YAyABKAkSKwoIc2V0dGluZ3MYBCABKAsyGS5nb2V0aGUudjEuUmVkYWN0U2V0dGluZ3MiRAoOUmVkYWN0U2V0dGluZ3MSDgoGcmVhc29uGAEgASgJEhEKCWtlZXBfdGFncxgCIAMoCRIPCgdkcnlfcnVuGAMgASgIIiUKFFJlZGFjdEV2ZW50c1Jlc3BvbnNlEg0KBWNvdW50GAEgASgEIiYKFVdhaXRGb3JFcmFzdXJlUmVxdWVzdBINCgV1cF90bxgBIAEoBiI3ChZXYWl0Rm9yRXJhc3VyZVJlc3BvbnNlEg4KBmVyYXNlZBgBIAEoCBINCgV1cF90bxgCIAEoBiIjChJEZWxldGVUb3BpY1JlcXVlc3QSDQoFdG9waWMYASABKAkiFQoTRGVsZXRlVG9waWNSZXNwb25zZSIPCg1WZXJpZnlSZXF1ZXN0InQKDlZlcmlmeVJlc3BvbnNlEi0KCHByb2dyZXNzGAEgASgLMhkuZ29ldGhlLnYxLlZlcmlmeVByb2dyZXNzSAASKwoHcHJvYmxlbRgCIAEoCzIYLmdvZXRoZS52MS5WZXJpZnlQcm9ibGVtSABCBgoEc3RlcCIwCg5WZXJpZnlQcm9ncmVzcxINCgVwaGFzZRgBIAEoCRIPCgdjaGVja2VkGAIgASgEInkKDVZlcmlmeVByb2JsZW0SEAoIa2V5c3BhY2UYASABKAkSEgoFdG9waWMYAiABKAlIAIgBARILCgNrZXkYAyABKAkSDwoHbWVzc2FnZRgEIAEoCRIRCgRmaWxlGAUgASgJSAGIAQFCCAoGX3RvcGljQgcKBV9maWxlIg8KDVN0YXR1c1JlcXVlc3QirgIKDlN0YXR1c1Jlc3BvbnNlEg4KBmxvZ19pZBgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEg8KB2xhc3RfaWQYAyABKAYSKQoKZHVyYWJpbGl0eRgEIAEoDjIVLmdvZXRoZS52MS5EdXJhYmlsaXR5EhkKEWluZGV4X2ludGVydmFsX21zGAUgASgEEhAKCHdyaXRhYmxlGAYgASgIEg4KBnJlYXNvbhgHIAEoCRILCgNub3cYCCABKAYSFwoPZXZlbnRfYnl0ZXNfbWF4GAkgASgEEhkKEW1lc3NhZ2VfYnl0ZXNfbWF4GAogASgEEhgKEHBlbmRpbmdfZXJhc3VyZXMYCyABKAQSJwoGYnVja2V0GAwgASgLMhcuZ29ldGhlLnYxLkJ1Y2tldFN0YXR1cyLXAQoMQnVja2V0U3RhdHVzEgsKA3VybBgBIAEoCRIMCgRyb2xlGAIgASgJEhQKDGFja25vd2xlZGdlcxgDIAEoCBIRCgliZWhpbmRfbXMYBCABKAQSFAoMYmVoaW5kX2J5dGVzGAUgASgEEhwKD3Jlc3RvcmFibGVfZnJvbRgGIAEoBkgAiAEBEhIKCmVycm9yX2NvZGUYByABKAkSFQoNZXJyb3JfbWVzc2FnZRgIIAEoCRIQCgh3YXJuaW5ncxgJIAMoCUISChBfcmVzdG9yYWJsZV9mcm9tIhQKElB1cmdlQnVja2V0UmVxdWVzdCIVChNQdXJnZUJ1Y2tldFJlc3BvbnNlYgZwcm90bzM", [file_goethe_v1_append, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.ListTopicsRequest
@@ -779,6 +779,13 @@ export type StatusResponse = Message<"goethe.v1.StatusResponse"> & {
    * @generated from field: uint64 pending_erasures = 11;
    */
   pendingErasures: bigint;
+
+  /**
+   * Only a log with a bucket has this.
+   *
+   * @generated from field: goethe.v1.BucketStatus bucket = 12;
+   */
+  bucket?: BucketStatus | undefined;
 };
 
 /**
@@ -787,4 +794,107 @@ export type StatusResponse = Message<"goethe.v1.StatusResponse"> & {
  */
 export const StatusResponseSchema: GenMessage<StatusResponse> = /*@__PURE__*/
   messageDesc(file_goethe_v1_administration, 25);
+
+/**
+ * How a log and its bucket differ.
+ *
+ * @generated from message goethe.v1.BucketStatus
+ */
+export type BucketStatus = Message<"goethe.v1.BucketStatus"> & {
+  /**
+   * Empty without the right `admin` on `*`.
+   *
+   * @generated from field: string url = 1;
+   */
+  url: string;
+
+  /**
+   * 'writer', 'replica', or 'stopped' if the log takes no more writes.
+   *
+   * @generated from field: string role = 2;
+   */
+  role: string;
+
+  /**
+   * True if the log acknowledges a write only when the bucket has it.
+   *
+   * @generated from field: bool acknowledges = 3;
+   */
+  acknowledges: boolean;
+
+  /**
+   * No write that the bucket lacks is older than this. For a replica, the time since it had all.
+   *
+   * @generated from field: uint64 behind_ms = 4;
+   */
+  behindMs: bigint;
+
+  /**
+   * Bytes of the writes that the bucket lacks, before compression.
+   *
+   * @generated from field: uint64 behind_bytes = 5;
+   */
+  behindBytes: bigint;
+
+  /**
+   * The earliest time of a restore, UNIX nanoseconds. Absent until the bucket has a complete copy.
+   *
+   * @generated from field: optional fixed64 restorable_from = 6;
+   */
+  restorableFrom?: bigint | undefined;
+
+  /**
+   * The code of the last attempt, such as GOETHE_UNAVAILABLE, if it failed.
+   *
+   * @generated from field: string error_code = 7;
+   */
+  errorCode: string;
+
+  /**
+   * Why it failed. It has details only with the right `admin` on `*`.
+   *
+   * @generated from field: string error_message = 8;
+   */
+  errorMessage: string;
+
+  /**
+   * Settings of the bucket that harm the log. Empty without the right `admin` on `*`.
+   *
+   * @generated from field: repeated string warnings = 9;
+   */
+  warnings: string[];
+};
+
+/**
+ * Describes the message goethe.v1.BucketStatus.
+ * Use `create(BucketStatusSchema)` to create a new message.
+ */
+export const BucketStatusSchema: GenMessage<BucketStatus> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 26);
+
+/**
+ * @generated from message goethe.v1.PurgeBucketRequest
+ */
+export type PurgeBucketRequest = Message<"goethe.v1.PurgeBucketRequest"> & {
+};
+
+/**
+ * Describes the message goethe.v1.PurgeBucketRequest.
+ * Use `create(PurgeBucketRequestSchema)` to create a new message.
+ */
+export const PurgeBucketRequestSchema: GenMessage<PurgeBucketRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 27);
+
+/**
+ * @generated from message goethe.v1.PurgeBucketResponse
+ */
+export type PurgeBucketResponse = Message<"goethe.v1.PurgeBucketResponse"> & {
+};
+
+/**
+ * Describes the message goethe.v1.PurgeBucketResponse.
+ * Use `create(PurgeBucketResponseSchema)` to create a new message.
+ */
+export const PurgeBucketResponseSchema: GenMessage<PurgeBucketResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_administration, 28);
 

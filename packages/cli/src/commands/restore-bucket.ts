@@ -1,0 +1,49 @@
+import { type BucketPlaceOptions, bucketOf, explainBucket } from '../bucket-place.js'
+import { formatTime } from '../arguments/time.js'
+import { type LogCommandOptions, isJson } from '../log-command.js'
+import { placeOf } from '../log-place.js'
+import { withDownload } from '../output/bucket-progress.js'
+import { exitCode } from '../output/exit-code.js'
+import { Failure } from '../output/failure.js'
+import type { Shell } from '../shell.js'
+
+export interface RestoreOptions extends LogCommandOptions, BucketPlaceOptions {
+  /** UNIX nanoseconds. */
+  at?: bigint
+  independent?: true
+}
+
+export const gapNote =
+  'The log had later writes, which the bucket lacks until its next checkpoint is complete.'
+
+/** The part of `goethe restore` for a bucket. */
+export async function restoreBucket(
+  shell: Shell,
+  sources: readonly string[],
+  options: RestoreOptions,
+): Promise<void> {
+  const { environment, output, notes, signal } = shell
+  const place = placeOf(options, environment)
+  if (sources.length > 1 || place.type !== 'directory') {
+    throw new Failure('A bucket is restored alone, and into a directory', {
+      advice: 'Run goethe restore BUCKET --data NEW-DIRECTORY',
+      exitCode: exitCode.wrongUsage,
+    })
+  }
+  const { directory } = place
+  const { restoreLog } = await import('@goethe/bucket')
+  const bucket = bucketOf(sources[0], options, environment)
+  const at = options.at === undefined ? undefined : new Date(Number(options.at / 1_000_000n))
+  const independent = at !== undefined || options.independent === true
+  const result = await withDownload(shell, 'Restoring', (onProgress) =>
+    restoreLog(bucket, directory, { at, independent, onProgress, signal }),
+  ).catch(explainBucket)
+  if (result.endsAtGap) await notes.line(gapNote)
+  if (isJson(options, output)) return output.json({ ...result, directory, independent })
+  await output.lines([
+    `The log ${result.logId} is restored in ${directory}, as it was at ${formatTime(result.time)}.`,
+    independent
+      ? 'It is independent of this bucket: to copy it to one, use a new prefix.'
+      : 'Open it with the same bucket to continue there.',
+  ])
+}

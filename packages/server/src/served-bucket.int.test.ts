@@ -1,0 +1,122 @@
+import { mkdir, rename } from 'node:fs/promises'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { beforeEach, expect, test, vi } from 'vitest'
+import { tempFolder } from '../tests-support/temp-folder.js'
+import { type TestServer, startTestServer } from '../tests-support/test-server.js'
+import { hashToken } from './auth/tokens.js'
+import { defaultConfig } from './config/read-config.js'
+
+let parent: string
+let bucket: string
+
+beforeEach(async () => {
+  const folder = await tempFolder()
+  parent = join(folder.path, 'mounted')
+  await mkdir(parent)
+  bucket = pathToFileURL(join(parent, 'orders')).href
+  return () => folder[Symbol.asyncDispose]()
+})
+
+const serve = (flags = {}) =>
+  startTestServer({
+    flags: { bucket, 'bucket.intervalMs': 10, 'disk.checkIntervalMs': 10, ...flags },
+  })
+const texts = async ({ server }: TestServer) =>
+  (await server.log.read('orders').toArray()).map(({ payload }) => Buffer.from(payload).toString())
+const until = (check: () => unknown) => vi.waitFor(check, { timeout: 25_000, interval: 20 })
+const disconnect = () => rename(parent, `${parent}-away`)
+const reconnect = () => rename(`${parent}-away`, parent)
+
+test('a replica follows the writer, and refuses writes', async () => {
+  await using writer = await serve({ durability: 'bucket' })
+  await using replica = await serve({ 'bucket.replica': true })
+  await writer.server.log.append('orders', 'Faust')
+  await until(async () => expect(await texts(replica)).toEqual(['Faust']))
+  await expect(replica.server.log.append('orders', 'Egmont')).rejects.toMatchObject({
+    code: 'GOETHE_READ_ONLY',
+  })
+  expect((await replica.get('/readyz')).json).toMatchObject({ ready: true, store: 'read-only' })
+})
+
+test('a server hands its bucket over, and ends with the reason', async () => {
+  await using old = await serve({ 'bucket.intervalMs': '1h' })
+  await old.server.log.append('orders', 'Faust')
+  await using next = await serve({ 'bucket.takeOver': true })
+  expect(await old.server.stopped).toMatchObject({ code: 'GOETHE_FENCED' })
+  expect(await texts(next)).toEqual(['Faust'])
+  await using last = await serve({ 'bucket.takeOver': true })
+  await until(async () => expect((await next.get('/readyz')).status).toBe(503))
+  await next.server.stop()
+  expect(await next.server.stopped).toBeUndefined()
+  expect(await texts(last)).toEqual(['Faust'])
+})
+
+test('an outage shows in status, metrics and log, with details only for operators', async () => {
+  const tokens = [
+    {
+      name: 'operator',
+      sha256: hashToken('operator'),
+      grants: [{ topics: '*', rights: ['admin'] }],
+    },
+    { name: 'clerk', sha256: hashToken('clerk'), grants: [] },
+  ]
+  await using served = await serve({ 'auth.tokens': tokens })
+  const get = (path: string, token: string) =>
+    served.get(path, { authorization: `Bearer ${token}` })
+  await disconnect()
+  await served.server.log.append('orders', 'Faust')
+  await until(async () =>
+    expect((await get('/metrics', 'clerk')).text).toContain('goethe_bucket_failing 1'),
+  )
+  expect((await get('/v1/status', 'operator')).json['bucket']).toMatchObject({
+    url: bucket,
+    error: { message: expect.stringContaining(bucket) },
+  })
+  const { text, json } = await get('/v1/status', 'clerk')
+  expect(json['bucket'].error.code).toMatch(/^GOETHE_/)
+  expect(text).not.toContain('mounted')
+  await reconnect()
+  await until(() =>
+    expect(JSON.stringify(served.lines)).toMatch(/the bucket failed.*bucket works again/),
+  )
+  expect((await get('/metrics', 'clerk')).text).toContain('goethe_bucket_failing 0')
+})
+
+test('with durability bucket, a server serves reads during an outage, and writes after it', async () => {
+  await using served = await serve({ durability: 'bucket' })
+  const { log } = served.server
+  await log.append('orders', 'Faust')
+  await disconnect()
+  await expect(log.append('orders', 'lost')).rejects.toMatchObject({
+    code: 'GOETHE_OUTCOME_UNKNOWN',
+  })
+  await until(() => expect(JSON.stringify(served.lines)).toContain('waits for its bucket'))
+  expect(served.server.storeState.type).toBe('read-only')
+  expect(await texts(served)).toEqual(['Faust'])
+  await reconnect()
+  await until(() => expect(served.server.storeState.type).toBe('open'))
+  await log.append('orders', 'Egmont')
+  expect(await texts(served)).toEqual(['Faust', 'Egmont'])
+})
+
+test('a server that stops before the bucket has its writes says so', async () => {
+  await using served = await serve({ 'bucket.intervalMs': '1h' })
+  await served.server.log.append('orders', 'Faust')
+  await disconnect()
+  await served.server.stop()
+  expect((await served.server.stopped)?.message).toContain(bucket)
+})
+
+test.each([
+  [{ bucket: 's3://a:mephisto@b/c' }, 'bucket.url should be'],
+  [
+    { bucket: 's3://b', 'bucket.endpoint': 'http://a:mephisto@127.0.0.1' },
+    'bucket.endpoint should be',
+  ],
+  [{ durability: 'bucket' }, 'without bucket.url'],
+  [{ bucket: 's3://b', 'bucket.replica': true, 'bucket.takeOver': true }, 'never writes'],
+])('the settings %j are refused, and no password is repeated', (flags, problem) => {
+  expect(() => defaultConfig(flags)).toThrow(problem)
+  expect(() => defaultConfig(flags)).not.toThrow('mephisto')
+})
