@@ -7,7 +7,7 @@ import { settingsSchema } from './settings-schema.js'
 const chart = new URL('../../deploy/helm/goethe/', import.meta.url)
 const schemaFile = new URL('values.schema.json', chart)
 
-// This command updates the schema: UPDATE=schema npx vitest run --project tests/deploy chart-files
+// This command updates the schema: UPDATE=schema npx vitest run chart-files
 if (process.env['UPDATE'] === 'schema') {
   const schema = JSON.parse(readFileSync(schemaFile, 'utf8'))
   schema.properties.config = settingsSchema()

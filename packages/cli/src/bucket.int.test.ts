@@ -28,7 +28,7 @@ test('restores a bucket, also to a time, and only into a new directory', async (
   expect(await json('restore', bucket, '--data', latest)).toMatchObject([{ independent: false }])
   expect((await goethe('read', 'orders', '--data', latest)).stdout).toContain('Faust')
   expect(await goethe('restore', bucket, '--at', '-2h', '--data', earlier)).toMatchObject({
-    code: 1,
+    code: 2,
   })
   expect(await json('restore', bucket, '--at', '2200-01-01', '--data', earlier)).toMatchObject([
     { independent: true },
