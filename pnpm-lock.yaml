@@ -23,6 +23,9 @@ importers:
 
   bench:
     devDependencies:
+      '@goethe/bucket':
+        specifier: workspace:^
+        version: link:../packages/bucket
       '@goethe/client':
         specifier: workspace:^
         version: link:../packages/client

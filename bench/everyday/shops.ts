@@ -1,4 +1,4 @@
-import type { LogEvent } from '@goethe/core'
+import type { EventLog, LogEvent } from '@goethe/core'
 import type { Durability } from '../src/durability'
 import { openSqlite } from '../src/stores/better-sqlite3'
 import { type OrderEvent, orderEvent } from './order-events'
@@ -28,34 +28,36 @@ export const byTopic = onLog('Goethe, a topic for each', false)
 export const table: ShopKind = { name: 'better-sqlite3', open: openTable }
 
 function onLog(name: string, hasTags: boolean): ShopKind {
-  const topicOf = hasTags ? () => 'orders' : streamOf
-  const selection = (order: number) => ({ match: { tags: tagsOf(order) } })
-  const eventOf = (order: number, step: number) =>
-    hasTags ? { ...orderEvent(order, step), tags: tagsOf(order) } : orderEvent(order, step)
   return {
     name,
     async open(directory, durability) {
       const { openLog } = await import('@goethe/store')
-      const log = await openLog(directory, { durability })
-      const append = (order: number, step: number) =>
-        log.append(topicOf(order), eventOf(order, step))
-      return {
-        append,
-        appendTogether: (orders, step) => Promise.all(orders.map((order) => append(order, step))),
-        load: (order) =>
-          log.read<OrderEvent>(topicOf(order), hasTags ? selection(order) : {}).toArray(),
-        appendAfter(order, loaded: readonly (OrderEvent & Pick<LogEvent, 'id'>)[]) {
-          const conditions = hasTags
-            ? { unless: { ...selection(order), after: loaded.at(-1)!.id } }
-            : { expect: loaded.length }
-          return log.append(topicOf(order), eventOf(order, loaded.length), conditions)
-        },
-        async replay(see) {
-          for await (const { data } of log.read<OrderEvent>('*')) see(data)
-        },
-        close: () => log.close(),
-      }
+      return shopOn(await openLog(directory, { durability }), hasTags)
     },
+  }
+}
+
+export function shopOn(log: EventLog, hasTags: boolean): Shop {
+  const topicOf = hasTags ? () => 'orders' : streamOf
+  const selection = (order: number) => ({ match: { tags: tagsOf(order) } })
+  const eventOf = (order: number, step: number) =>
+    hasTags ? { ...orderEvent(order, step), tags: tagsOf(order) } : orderEvent(order, step)
+  const append = (order: number, step: number) => log.append(topicOf(order), eventOf(order, step))
+  return {
+    append,
+    appendTogether: (orders, step) => Promise.all(orders.map((order) => append(order, step))),
+    load: (order) =>
+      log.read<OrderEvent>(topicOf(order), hasTags ? selection(order) : {}).toArray(),
+    appendAfter(order, loaded: readonly (OrderEvent & Pick<LogEvent, 'id'>)[]) {
+      const conditions = hasTags
+        ? { unless: { ...selection(order), after: loaded.at(-1)!.id } }
+        : { expect: loaded.length }
+      return log.append(topicOf(order), eventOf(order, loaded.length), conditions)
+    },
+    async replay(see) {
+      for await (const { data } of log.read<OrderEvent>('*')) see(data)
+    },
+    close: () => log.close(),
   }
 }
 

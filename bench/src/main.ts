@@ -45,7 +45,9 @@ async function bench(options: Arguments) {
     earlier,
     profiles: cpuProfiles ? join(resultsPath, 'profiles') : undefined,
   }
+  let stopServers: (() => Promise<void>) | undefined
   try {
+    stopServers = await suite.serve?.(directory)
     const comparisons = await compareAll(selected, settings)
     const verdicts = comparisons.flatMap(judge)
     print('')
@@ -55,6 +57,7 @@ async function bench(options: Arguments) {
     await writeResults(path, { settings, versions, comparisons, verdicts })
     await writeFile(join(resultsPath, results.chart), chart(comparisons))
   } finally {
+    await stopServers?.()
     await rm(directory, { recursive: true, force: true })
   }
 }

@@ -3,7 +3,16 @@ import type { Scenario } from './scenario'
 /** The scenarios that one run of the benchmark measures. */
 export interface Suite {
   /** The name that selects the suite after `npm run bench --`. The first suite is the default. */
-  name: 'embedded' | 'server' | 'cluster' | 'events' | 'everyday' | 'earlier' | 'size' | 'large'
+  name:
+    | 'embedded'
+    | 'server'
+    | 'cluster'
+    | 'events'
+    | 'everyday'
+    | 'bucket'
+    | 'earlier'
+    | 'size'
+    | 'large'
   /** A sentence for --help. */
   description: string
   /** The scenarios, in the order in which they run. */
@@ -16,6 +25,8 @@ export interface Suite {
     report: (line: string) => void,
     selected: readonly Scenario[],
   ): Promise<Record<string, string>>
+  /** Starts servers that all scenarios share, and resolves with the function that stops them. */
+  serve?(directory: string): Promise<() => Promise<void>>
   /** File names in bench/results: JSON for programs, and a chart for people. */
   results: { json: string; chart: string }
 }

@@ -1,3 +1,4 @@
+import { bucketSuite } from '../bucket/suite'
 import { clusterSuite } from '../cluster/suite'
 import { earlierSuite } from '../earlier/suite'
 import { eventsSuite } from '../events/suite'
@@ -14,6 +15,7 @@ export const suites: readonly Suite[] = [
   clusterSuite,
   eventsSuite,
   everydaySuite,
+  bucketSuite,
   earlierSuite,
   sizeSuite,
   largeSuite,
