@@ -26,6 +26,14 @@ export async function* examineBucket(
         )
   } catch (error) {
     if (!isGoetheError(error) || error.code === 'GOETHE_ABORTED') throw error
+    if (error.message.endsWith('it has no log')) {
+      yield warning(
+        'bucket',
+        'The bucket answers, but has no log at this prefix.',
+        'Check the prefix, or start a server with --bucket.',
+      )
+      return
+    }
     yield bad(
       'bucket',
       `${messageOf(error)}.`,
@@ -42,7 +50,9 @@ export function* bucketFindings({ bucket }: ServerStatus): Generator<Finding> {
   if (error !== undefined) {
     yield bad(
       'bucket',
-      escapeControls(`${error.message} (${error.code}). ${behind}.`),
+      escapeControls(
+        `${error.message} (${error.code}). ${bucket.acknowledges ? 'No append completes meanwhile' : behind}.`,
+      ),
       'Check the bucket, the credentials and the log messages of the server.',
     )
   } else if (restorableFrom === undefined) yield incomplete
