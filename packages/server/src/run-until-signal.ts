@@ -34,7 +34,7 @@ export async function runUntilSignal(
   })
   for (const signal of Object.keys(numbers) as Signal[]) source.on(signal, listener!)
   try {
-    const signal = await Promise.race([arrived, ...(server.stopped ? [server.stopped] : [])])
+    const signal = await (server.stopped ? Promise.race([arrived, server.stopped]) : arrived)
     if (typeof signal === 'string')
       server.logger.info({ signal }, 'Goethe stops; another signal ends it at once')
     await server.stop()

@@ -264,8 +264,8 @@ const grantsArbitrary = fc.array(fc.record({ topics: patterns, rights }), { maxL
 describe('a log restricted to the rights of an identity', () => {
   test('the test cases cover every method of a served log', () => {
     const methods = Reflect.ownKeys(ReopenableLog.prototype)
-      .filter((name) => name !== 'constructor' && name !== 'id' && name !== 'operate')
       .map(String)
+      .filter((name) => !['constructor', 'id', 'bucket', 'operate'].includes(name))
     expect([...Object.keys(cases), ...listing, ...withEitherRight].sort()).toEqual(methods.sort())
     const own = Reflect.ownKeys(
       Object.getPrototypeOf(authorized(recordingLog().log, { name: '', grants: [] })),

@@ -139,7 +139,7 @@ describe('readConfig', () => {
     [
       'a wrong variable',
       { env: { GOETHE_DURABILITY: 'disk' } },
-      "GOETHE_DURABILITY is 'disk', but should be one of fsync, os",
+      "GOETHE_DURABILITY is 'disk', but should be one of fsync, os, bucket",
     ],
     [
       'a wrong value in the file',
