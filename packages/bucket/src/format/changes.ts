@@ -2,18 +2,12 @@
  * The result of some batches: for each key its last value, or that it was deleted. Links and parts have the same
  * encoding; see docs/storage.md.
  */
-import { promisify } from 'node:util'
-import { gunzip, gunzipSync, gzip, gzipSync } from 'node:zlib'
 import { putVarint, varintEnd, varintOf } from '@goethe/core/contract'
+import { compress, decompress } from './compression.js'
 
 export type Operation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'del'; readonly key: Uint8Array }
-
-/** A trip through the thread pool takes longer than the work on fewer bytes. */
-const inlineBytesMax = 8 * 1024
-/** Below this, a better compression costs little time. */
-const thoroughBytesMax = 2 * 1024 * 1024
 
 export function textOfKey(key: Uint8Array): string {
   const bytes = Buffer.isBuffer(key) ? key : Buffer.from(key.buffer, key.byteOffset, key.length)
@@ -62,24 +56,14 @@ export class Changes {
     }
     keys.writeUInt32LE(at)
     const plain = Buffer.concat([keys.subarray(0, at), ...values])
-    const bytes = plain.length
-    if (bytes <= inlineBytesMax) return { body: gzipSync(plain), bytes }
-    const options = {
-      level: bytes <= thoroughBytesMax ? 4 : 1,
-      chunkSize: Math.max(bytes >> 1, 1024),
-    }
-    return { body: await promisify(gzip)(plain, options), bytes }
+    return { body: await compress(plain), bytes: plain.length }
   }
 }
 
 /** The caller has checked the hash of the body. */
 export async function decodeChanges(body: Buffer): Promise<Operation[]> {
   if (body.length === 0) return []
-  // gzip ends with the size of its content.
-  const size = body.readUInt32LE(body.length - 4)
-  const options = { chunkSize: size + 64 }
-  const plain =
-    size <= inlineBytesMax ? gunzipSync(body, options) : await promisify(gunzip)(body, options)
+  const plain = await decompress(body)
   const keysEnd = plain.readUInt32LE(0)
   const operations: Operation[] = []
   let before = plain.subarray(0, 0)
