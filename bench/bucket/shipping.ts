@@ -6,7 +6,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises'
 import { mustBeOrder } from '../everyday/order-events'
 import { type Shop, type ShopKind, byTag, table } from '../everyday/shops'
 import { backgroundWork } from '../src/measure'
-import type { Contestant, Run, Sample, Scale, Scenario } from '../src/scenario'
+import type { Contestant, DataSet, Run, Sample, Scale, Scenario } from '../src/scenario'
 import { copyStore } from '../src/store-files'
 import { uploadedBytes } from './distant-bucket'
 import { type ShippedKind, fill, goethe, sqlite } from './shipped-shops'
@@ -15,22 +15,24 @@ const ordersOf = (scale: Scale) => scale.events(30_000)
 const uploaded = 'uploaded KB'
 const eventsPerSecond = 1000
 
+const stock: DataSet = {
+  name: 'orders',
+  async build(data, scale) {
+    for (const kind of [byTag, table]) {
+      await mkdir(join(data, kind.name))
+      const shop = await kind.open(join(data, kind.name), 'os')
+      await fill(shop, ordersOf(scale), 10)
+      if (kind === byTag) await backgroundWork()
+      await shop.close()
+    }
+  },
+}
+
 export const commandScenario: Scenario = {
   name: 'command',
   title: 'commands while shipping',
   unit: 'commands/s',
-  data: {
-    name: 'orders',
-    async build(data, scale) {
-      for (const kind of [byTag, table]) {
-        await mkdir(join(data, kind.name))
-        const shop = await kind.open(join(data, kind.name), 'os')
-        await fill(shop, ordersOf(scale), 10)
-        if (kind === byTag) await backgroundWork()
-        await shop.close()
-      }
-    },
-  },
+  data: stock,
   contestants: [
     commanding(byTag, goethe),
     commanding(byTag),
@@ -42,10 +44,18 @@ export const commandScenario: Scenario = {
 
 export const uploadScenario: Scenario = {
   name: 'upload',
-  title: 'bytes uploaded for events that are appended one by one',
+  title: 'bytes uploaded for events that are appended one by one to an empty store',
   unit: 'events/MB',
-  contestants: [goethe, sqlite].map(uploading),
+  contestants: [uploading(goethe), uploading(sqlite)],
   goals: [{ ours: goethe.name, theirs: sqlite.name, metric: uploaded, atMost: 0.5 }],
+}
+
+export const stockedUploadScenario: Scenario = {
+  ...uploadScenario,
+  name: 'upload-stocked',
+  title: 'bytes uploaded for events that are appended one by one to existing orders',
+  data: stock,
+  contestants: [uploading(goethe, byTag), uploading(sqlite, table)],
 }
 
 /** A lap has several uploads. Each command begins in a turn of its own, as a request to a web server does. */
@@ -82,24 +92,31 @@ function commanding(kind: ShopKind, shipped?: ShippedKind): Contestant {
 }
 
 /** Both get the events at the same pace, because fewer uploads for the same events save bytes. */
-function uploading(kind: ShippedKind): Contestant {
+function uploading(kind: ShippedKind, stocked?: ShopKind): Contestant {
   return {
     name: kind.name,
     once: true,
-    async run({ directory, scale }) {
+    async run({ data, directory, scale }) {
+      if (stocked) await copyStore(join(data, stocked.name), directory)
       const prefix = randomUUID()
       const shop = await kind.open(directory, prefix, 'os')
+      // The full copy of the stock does not count. Nor does the other work that follows a start.
+      if (stocked) await shop.flush().then(() => setTimeout(3000))
+      const before = stocked ? await uploadedBytes(prefix) : 0
       const count = scale.events(10_000)
-      const orders = count / 10
+      const [orders, firstStep] = stocked ? [ordersOf(scale), 10] : [count / 10, 0]
       const start = performance.now()
       for (let index = 0; index < count; index++) {
         const earlyMs = start + (index * 1000) / eventsPerSecond - performance.now()
         if (earlyMs > 0) await setTimeout(earlyMs)
-        await shop.append(index % orders, Math.floor(index / orders))
+        await shop.append(
+          (stocked ? index * 7919 : index) % orders,
+          firstStep + Math.floor(index / orders),
+        )
       }
       await shop.flush()
       await shop.close()
-      const bytes = await uploadedBytes(prefix)
+      const bytes = (await uploadedBytes(prefix)) - before
       return { rate: (count / bytes) * 1e6, metrics: { [uploaded]: bytes / 1000 } }
     },
   }

@@ -5,7 +5,7 @@ import { acknowledgedScenario } from './acknowledged'
 import { serveBucket } from './distant-bucket'
 import { program } from './programs'
 import { restoreScenario } from './restore'
-import { commandScenario, uploadScenario } from './shipping'
+import { commandScenario, stockedUploadScenario, uploadScenario } from './shipping'
 import { tenfoldScenario } from './tenfold'
 
 export const bucketSuite: Suite = {
@@ -14,6 +14,7 @@ export const bucketSuite: Suite = {
   scenarios: [
     commandScenario,
     uploadScenario,
+    stockedUploadScenario,
     restoreScenario,
     acknowledgedScenario,
     tenfoldScenario,
