@@ -10,6 +10,7 @@ import './check-node.mjs'
 const { checkGitInstall } = await import('./check-git-install.mjs')
 const { checkPackages } = await import('./check-packages.mjs')
 const { checkTypes } = await import('./check-types.mjs')
+const { installCondaProgram } = await import('./conda-programs.mjs')
 const { installDebian, nemesisPackages } = await import('./install-debian.mjs')
 const { inParallel } = await import('./in-parallel.mjs')
 const { fetchKubernetesTools } = await import('./kubernetes-tools.mjs')
@@ -121,6 +122,14 @@ const checks = {
     title: 'Looking for PostgreSQL, for the tests of projections and imports',
     work: () => findDebian('postgresql'),
     leftToCi: 'tests with PostgreSQL',
+  },
+  minio: {
+    title: 'Looking for MinIO, for the tests of buckets',
+    work: async () => {
+      await installCondaProgram('minio')
+      return ''
+    },
+    leftToCi: 'tests with MinIO',
   },
   nemesis: {
     title: 'Checking the tools that simulate several machines, for the nemesis',

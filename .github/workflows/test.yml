@@ -22,6 +22,11 @@ jobs:
       - uses: actions/checkout@v4
       # git refuses a checkout that belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The tests install MinIO from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: npm test
         env:
           CI: 'true'

@@ -7,15 +7,15 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { checked } from './check.js'
-import { contracts, guarantees } from './promises.js'
+import { contracts, guarantees, ofBuckets } from './promises.js'
 import { type SeedOptions, runSeed } from './seed.js'
-import { type WayName, wayOf, ways } from './ways/index.js'
+import { type WayName, wayNames, wayOf } from './ways/index.js'
 
 const help = `npm run model -- [options]
 
   --seeds N        how many seeds to run (default: 1 with --from, otherwise 200)
   --from N         the first seed (default: a random one)
-  --way NAME       ${Object.keys(ways).join(', ')} (default: the seed decides)
+  --way NAME       ${wayNames.join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
   --without A,B    leaves out these operations of operations/index.ts, or command, exists, keepTags
@@ -63,7 +63,8 @@ async function runSeeds(): Promise<void> {
   const from = numberOf('from', Math.ceil(Math.random() * 1e9))
   const count = numberOf('seeds', values.from === undefined ? 200 : 1)
   const jobs = values.trace ? 1 : numberOf('jobs', 2 * availableParallelism())
-  if (values.way !== undefined && !(values.way in ways)) refuse(`There is no way '${values.way}'`)
+  if (values.way !== undefined && !wayNames.includes(values.way))
+    refuse(`There is no way '${values.way}'`)
   const folder = mkdtempSync(join(tmpdir(), 'goethe-model-'))
   const reports: (Report & { way: WayName })[] = []
   let next = from
@@ -103,12 +104,12 @@ async function ask(child: ChildProcess, options: SeedOptions): Promise<Report> {
 }
 
 function summarize(reports: readonly (Report & { way: WayName })[], from: number): void {
-  for (const name of Object.keys(ways)) {
+  for (const name of wayNames) {
     const own = reports.filter(({ way }) => way === name)
     const cpuMs = Math.round(own.reduce((sum, report) => sum + report.cpuMs, 0) / own.length)
     if (own.length > 0) console.log(`${name}: ${own.length} seeds, ${cpuMs} ms of CPU each`)
   }
-  for (const promise of [...guarantees, ...contracts]) {
+  for (const promise of values.way === 'bucket' ? ofBuckets : [...guarantees, ...contracts]) {
     if (!reports.some((report) => report.checked.includes(promise)))
       console.log(`Not checked: ${promise}`)
   }

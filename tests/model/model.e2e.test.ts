@@ -26,6 +26,10 @@ it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
   ])
 })
 
+it('a log with a bucket keeps the promises of buckets', async () => {
+  expect(await assertPasses(20, 'bucket')).not.toContain('Not checked')
+})
+
 // Few seeds, because these ways are slow and do not repeat exactly.
 it.each([
   ['segments', 8],

@@ -37,7 +37,15 @@ export const contracts = [
   'verify finds nothing',
 ] as const
 
-export type Promised = (typeof guarantees)[number] | (typeof contracts)[number]
+/** The promises of docs/bucket.md. */
+export const ofBuckets = [
+  'A copy equals the log at some moment',
+  'A copy has all that was confirmed',
+  'A replaced writer confirms nothing',
+  'A purge leaves no secret',
+] as const
+
+export type Promised = (typeof guarantees | typeof contracts | typeof ofBuckets)[number]
 
 /** The other promises of docs/guarantees.md: the same check, or the test that has the faults for it. */
 export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {

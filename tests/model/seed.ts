@@ -1,8 +1,10 @@
 /** Sets up the world of a seed, keeps its time going, and catches whatever goes wrong in it. */
 import { once } from 'node:events'
+import { setTimeout } from 'node:timers/promises'
 import type { EventLogOptions } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { Random } from '../../packages/core/tests-support/random.js'
+import { runOnBucket } from './bucket/run.js'
 import { BrokenPromise, show } from './check.js'
 import { recentBytesMax, run } from './run.js'
 import { shrinkLimits } from './sizes.js'
@@ -19,9 +21,11 @@ export interface SeedOptions {
 
 /** A seed hangs if it takes more turns. With files or sockets, that is at least a minute of waiting. */
 const turnsMax = 60_000
+const hangMs = 120_000
 
 /** Resolves to what is wrong, if anything. */
 export async function runSeed(options: SeedOptions): Promise<string | undefined> {
+  if (options.way === 'bucket') return runBucketSeed(options)
   const random = new Random(options.seed)
   const clock = manualClock(options.way === 'memory' ? undefined : new Date())
   let lastTraced: unknown[] = []
@@ -47,6 +51,20 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
   try {
     await Promise.race([running, keepTime(world, () => lastTraced), uncaught(over.signal)])
     return undefined
+  } catch (error) {
+    return error instanceof BrokenPromise ? error.message : show([error])
+  } finally {
+    over.abort()
+  }
+}
+
+async function runBucketSeed({ seed, trace }: SeedOptions): Promise<string | undefined> {
+  shrinkLimits(seed)
+  const over = new AbortController()
+  const running = runOnBucket(new Random(seed), (...facts) => trace && console.log(show(facts)))
+  const hanging = setTimeout(hangMs, 'The seed hangs', over)
+  try {
+    return (await Promise.race([running, hanging, uncaught(over.signal)])) ?? undefined
   } catch (error) {
     return error instanceof BrokenPromise ? error.message : show([error])
   } finally {

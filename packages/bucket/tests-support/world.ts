@@ -24,12 +24,15 @@ export async function newWorld() {
   const memory = new MemoryObjects(time)
   const logs: { log: BucketLog; connection: Connection }[] = []
   let restores = 0
-  /** Short pauses end at once, without moving the time. Work in the background waits for `time`. */
+  /**
+   * Short pauses end at once, without moving the time. So does the wait of `close` for an erasure, which cannot end
+   * without the bucket. Work in the background waits for `time`.
+   */
   const clock: Clock = {
     now: time.now,
     elapsedMs: time.elapsedMs,
     setTimer(callback, delayMs, kind) {
-      if (kind === 'background' || delayMs > 4000) return time.setTimer(callback, delayMs)
+      if (kind === 'background' || delayMs > 5000) return time.setTimer(callback, delayMs)
       const soon = setImmediate(callback)
       return () => clearImmediate(soon)
     },
@@ -92,6 +95,7 @@ export async function newWorld() {
 export const killed = new GoetheError('GOETHE_ABORTED', 'The process was killed')
 
 function bodiesOf(name: string, bytes: Buffer): Buffer[] {
+  if (name.startsWith('scratch/')) return []
   const end = bytes.indexOf('\n')
   const body = bytes.subarray(end + 1)
   if (!name.startsWith('rolls/')) return [body]

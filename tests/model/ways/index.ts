@@ -14,9 +14,11 @@ export const ways = {
   shared: (options) => new SharedWay(options),
 } satisfies Record<string, (options: WayOptions) => Way>
 
-export type WayName = keyof typeof ways
+/** 'bucket' has calls and checks of its own, in ../bucket. */
+export type WayName = keyof typeof ways | 'bucket'
+export const wayNames = [...Object.keys(ways), 'bucket']
 
-/** Of fifty seeds, one takes each of the slow ways. Only `--way` chooses 'shared'. */
+/** Of fifty seeds, one takes each of the slow ways. Only `--way` chooses 'shared' and 'bucket'. */
 export function wayOf(seed: number): WayName {
   return (Object.keys(ways) as WayName[])[(seed % 50) / 10] ?? 'memory'
 }

@@ -1,0 +1,15 @@
+// `npm run bucket-kills`: kills a writer and empties its disk, and checks that MinIO has all its events.
+//
+//     npm run bucket-kills                  100 rounds
+//     npm run bucket-kills -- --rounds 10
+import './check-node.mjs'
+
+// Imported after the check of Node.js, because an old version cannot parse these modules.
+const { installCondaProgram } = await import('./conda-programs.mjs')
+const { run } = await import('./run.mjs')
+const { setUpTools } = await import('./set-up.mjs')
+
+if ((await setUpTools()).result !== 'ok') process.exit(1)
+const { bundleSources } = await import('../tests/bundle-sources.mjs')
+const args = ['--minio', await installCondaProgram('minio'), ...process.argv.slice(2)]
+await run(process.execPath, [await bundleSources('bucket'), ...args], { loud: true })

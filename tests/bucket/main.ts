@@ -1,0 +1,16 @@
+/** Kills a writer with `durability: 'bucket'` and empties its disk, round after round, on a real MinIO. */
+import { parseArgs } from 'node:util'
+import { killAndCheck } from './kills.js'
+import { work } from './worker.js'
+
+const { values } = parseArgs({
+  options: {
+    rounds: { type: 'string', default: '100' },
+    minio: { type: 'string', default: 'minio' },
+    worker: { type: 'boolean' },
+  },
+})
+if (values.worker) process.once('message', (job) => void work(job as Parameters<typeof work>[0]))
+else if (/^\d+$/.test(values.rounds))
+  console.log(await killAndCheck(values.minio, Number(values.rounds)))
+else throw new Error(`--rounds must be a whole number, not '${values.rounds}'.`)

@@ -1,0 +1,42 @@
+import { execFile } from 'node:child_process'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { openLog } from 'goethe'
+import { describe, expect, test } from 'vitest'
+import { startMinio } from '../../packages/bucket/tests-support/minio.js'
+import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
+import { condaProgram } from '../../scripts/conda-programs.mjs'
+import { bundleSources } from '../bundle-sources.mjs'
+
+const program = condaProgram('minio')
+
+describe.skipIf(program === undefined)('on a real MinIO (CI installs it)', () => {
+  test('a log ships, purges and restores, and names what is wrong with its settings', async () => {
+    await using folder = await tempFolder()
+    const path = (name: string): string => join(folder.path, name)
+    await using minio = await startMinio(program!, path('minio'))
+    const bucket = minio.place('company/orders')
+    const log = await openLog(path('one'), { bucket })
+    await log.append('orders', 'Faust')
+    await log.bucket.purge()
+    await log.append('orders', 'Egmont')
+    await log.bucket.flush()
+    await log.close()
+    await using restored = await openLog(path('two'), { bucket })
+    const events = await restored.read('orders').toArray()
+    expect(events.map((event) => event.text())).toEqual(['Faust', 'Egmont'])
+    await restored.bucket.flush()
+
+    const opening = (wrong: object) => openLog(path('three'), { bucket: { ...bucket, ...wrong } })
+    const credentials = { ...bucket.credentials, secretAccessKey: 'mephisto' }
+    await expect(opening({ credentials })).rejects.toMatchObject({ code: 'GOETHE_UNAUTHENTICATED' })
+    await expect(opening({ url: 's3://missing/orders' })).rejects.toThrow('does not exist')
+    await expect(opening({ url: 's3://goethe/company' })).rejects.toThrow('other objects')
+  })
+
+  test("kills and emptied disks lose nothing with durability 'bucket'", async () => {
+    const args = [await bundleSources('bucket'), '--rounds', '2', '--minio', program!]
+    const { stdout } = await promisify(execFile)(process.execPath, args)
+    expect(stdout).toMatch(/^2 rounds: [1-9].* 0 lost, 0 doubled/)
+  })
+})
