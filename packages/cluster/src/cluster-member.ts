@@ -1,6 +1,9 @@
 /** A member of a cluster: the interface for the server that runs it. */
 import type { AbortSignalLike } from '@goethe/core'
+import type { LeaderJournal } from '@goethe/core/contract'
 import type { AppliedStore } from './applied-store.js'
+import { leaderJournal } from './bucket/leader-journal.js'
+import { areAllDisksLost } from './bucket/lost-disks.js'
 import type { MembershipView } from './gossip/membership-view.js'
 import type { ClusterMemberOptions } from './member/member-options.js'
 import { MemberParts, nowMs } from './member/member-parts.js'
@@ -138,6 +141,25 @@ export class ClusterMember {
    */
   whenApplied(lsn: number, callback: () => void): () => void {
     return this.#parts.replica.whenApplied(lsn, callback)
+  }
+
+  /** @internal From now on, an erasure waits until the bucket has the entries that it would drop. */
+  keepForBucket(): void {
+    this.#parts.shippedLsn ??= 0
+  }
+
+  /** @internal The journal of this member, which leads this epoch, for its bucket. */
+  journalOf(epoch: number): LeaderJournal {
+    const parts = this.#parts
+    const shipped = (lsn: number): void => void (parts.shippedLsn = lsn)
+    const { replica, storage } = parts
+    return leaderJournal({ epoch, replica, journal: storage.journal, store: this.store, shipped })
+  }
+
+  /** @internal True on one member of a cluster whose record names only stores that are gone. */
+  get hasLostAllDisks(): boolean {
+    const { replica, status, gossip } = this.#parts
+    return replica.isRecordAbandoned && areAllDisksLost(status, gossip.view)
   }
 
   /** Hands the lead over to this in-sync member; by default to the one with the most entries. */

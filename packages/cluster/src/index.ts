@@ -26,9 +26,5 @@ export type { Replication } from './replicated-level.js'
 export type { PeerTlsFiles } from './transport/peer-tls.js'
 export { type MemberFormat, unknownFeatures } from './member/member-format.js'
 export { MajorityClock, clockDifferenceMsMin } from './log/majority-clock.js'
-export {
-  MemberLog,
-  type MemberLogOptions,
-  type MemberLogger,
-  handOverMsMax,
-} from './log/member-log.js'
+export type { MemberLogger } from './log/member-logger.js'
+export { MemberLog, type MemberLogOptions, handOverMsMax } from './log/member-log.js'

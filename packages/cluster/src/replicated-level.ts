@@ -3,7 +3,7 @@
  * is committed and applied here. Reads return the applied state. Writes of other members emit the
  * `write` event as local writes do, so that live readers on followers wake up.
  */
-import type { Database, SegmentSpace } from '@goethe/core'
+import type { Database, LogBucket, SegmentSpace } from '@goethe/core'
 import { AbstractIterator, type AbstractIteratorOptions, AbstractLevel } from 'abstract-level'
 import type { AbstractSnapshot, AbstractSeekOptions } from 'abstract-level'
 import type { AppliedStore } from './applied-store.js'
@@ -66,6 +66,8 @@ const clearKeysMax = 1000
  * Closing this level leaves its store and the replication open, because the next level uses them.
  */
 export class ReplicatedLevel<K = Bytes, V = Bytes> extends AbstractLevel<Bytes, K, V> {
+  /** On the leader of a cluster with a bucket. */
+  bucket: LogBucket | undefined
   readonly #store: AppliedStore
   readonly #replication: Replication
   #stopListening: (() => void) | undefined

@@ -130,4 +130,13 @@ export type { LostEvents, RepairNote, RepairReport } from './repair/repair-repor
 export { writtenOncePrefixes } from './store/keyspace.js'
 export { checkReport, projectionStates } from './arguments/projection-report.js'
 export { textOfError } from './consumer/dead-letter.js'
+export {
+  type BucketTurn,
+  type BucketTurnListener,
+  type ClusterBucket,
+  type JournalOperation,
+  type JournalPlace,
+  type LeaderJournal,
+  restoreMarkKey,
+} from './store/cluster-copy.js'
 export { logIdOfEntry, obligationForBlocks } from './store/copied-entries.js'

@@ -389,8 +389,10 @@ async function openClustered(
   const { ClusteredStore } = await import('./cluster/clustered-store.js')
   const { openMember } = await import('./cluster/open-member.js')
   const { guard, logger } = shared
+  const place = bucketOptionsOf(config)
   return ClusteredStore.open({
     ...shared,
+    bucket: place && (await import('@goethe/bucket')).clusterBucket(place, clock),
     clock,
     retryDelayMs: electionRetryMs,
     forward: config.cluster.forward,

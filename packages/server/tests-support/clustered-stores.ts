@@ -2,12 +2,14 @@
 import { join } from 'node:path'
 import {
   ClusterMember,
+  type ClusterMemberOptions,
   CoordinatorMemory,
   type ReplicaListener,
   StaticDiscovery,
   memberDatabaseIn,
 } from '@goethe/cluster'
 import { type Clock, GoetheError, type KeepFormat, systemClock } from '@goethe/core'
+import type { ClusterBucket } from '@goethe/core/contract'
 import { expect, vi } from 'vitest'
 import { freePorts } from '../../cluster/tests-support/free-ports.js'
 import { ClusteredStore, type ClusteredStoreOptions } from '../src/cluster/clustered-store.js'
@@ -27,6 +29,10 @@ interface ClusteredStoresOptions {
   readonly keep?: KeepFormat
   /** Default: each member has the clock of the machine. */
   readonly clockOf?: (name: string) => Clock
+  /** Called at each start of a member. */
+  readonly bucketOf?: (name: string) => ClusterBucket | undefined
+  readonly times?: ClusterMemberOptions['times']
+  readonly limits?: ClusterMemberOptions['limits']
 }
 
 // `tickMsMax` keeps members from suspecting each other when the process was paused, because all of
@@ -49,6 +55,13 @@ export class ClusteredStores implements AsyncDisposable {
 
   /** Starts three members, and resolves when one of them leads and the others follow in sync. */
   static async start(options: ClusteredStoresOptions = {}): Promise<ClusteredStores> {
+    const cluster = await ClusteredStores.begin(options)
+    await cluster.settled()
+    return cluster
+  }
+
+  /** Starts three members. */
+  static async begin(options: ClusteredStoresOptions): Promise<ClusteredStores> {
     const cluster = new ClusteredStores(await tempFolder())
     const ports = await freePorts(3)
     const peers = ports.map((port, index) => `goethe-${index}=127.0.0.1:${port}`)
@@ -57,7 +70,6 @@ export class ClusteredStores implements AsyncDisposable {
       cluster.#starts.set(name, () => cluster.#open(name, port, peers, options))
       await cluster.open(name)
     }
-    await cluster.settled()
     return cluster
   }
 
@@ -74,7 +86,15 @@ export class ClusteredStores implements AsyncDisposable {
     name: string,
     port: number,
     peers: string[],
-    { forward = true, bytesMax = Infinity, namedLeader, keep, clockOf }: ClusteredStoresOptions,
+    {
+      forward = true,
+      bytesMax = Infinity,
+      namedLeader,
+      keep,
+      clockOf,
+      bucketOf,
+      ...more
+    }: ClusteredStoresOptions,
   ): Promise<void> {
     const clock = clockOf?.(name) ?? systemClock()
     const open = async (listener: ReplicaListener): Promise<ClusterMember> => {
@@ -94,7 +114,8 @@ export class ClusteredStores implements AsyncDisposable {
             : { leader: namedLeader, members: peers.map((peer) => peer.split('=')[0]!) },
         discovery: new StaticDiscovery(peers),
         listener,
-        times,
+        times: { ...times, ...more.times },
+        ...(more.limits && { limits: more.limits }),
         clock,
         shortOfRoom: () => (this.full.has(name) ? 'its disk has 1 MiB free' : undefined),
         onProblem: () => undefined,
@@ -105,6 +126,7 @@ export class ClusteredStores implements AsyncDisposable {
     const store = await ClusteredStore.open({
       open,
       logOptions: { clock },
+      bucket: bucketOf?.(name),
       guard: this.#guardOf(name),
       admission: {
         bytes: (count) => {

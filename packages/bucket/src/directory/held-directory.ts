@@ -221,12 +221,12 @@ export class HeldDirectory implements Target {
 }
 
 /** Each directory erases its own files, and only then deletes the obligation to do so. */
-function isErasureEnd({ type, key }: Operation): boolean {
+export function isErasureEnd({ type, key }: Operation): boolean {
   return type === 'del' && textOfKey(key).startsWith('!meta!erasure:')
 }
 
 /** The obligations between two checkpoints are unknown, so the log erases all that was replaced. */
-function withObligation(batch: Difference[]): Difference[] {
+export function withObligation(batch: Difference[]): Difference[] {
   const replaced = batch.filter(({ replaces }) => replaces).map(({ key }) => key)
   if (replaced.length === 0) return batch
   const [key, value] = obligationForBlocks(

@@ -29,6 +29,8 @@ export class ChainWriter {
   weight: number
   /** Gets copies of runs of small links. */
   onRoll: (name: string, bytes: Buffer) => void = () => undefined
+  /** Gives a position to the links that have none. */
+  positionOf: ((draft: Draft, last: Link | undefined) => unknown) | undefined
   readonly #bucket: Bucket
   readonly #rollLinks: number
   readonly #turns = new Serial()
@@ -63,7 +65,7 @@ export class ChainWriter {
         previous: last?.hash ?? '',
         gap: opensGap ? number : (last?.gap ?? 0),
         weight: this.weight,
-        position,
+        position: position ?? this.positionOf?.(draft, last),
         answers,
       }
       const { bytes, hash } = seal(header, content?.body ?? noBody)

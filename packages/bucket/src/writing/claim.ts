@@ -25,6 +25,7 @@ export interface Claimant {
   needsCheckpoint(): boolean
   /** True if the writer of the link has certainly stopped, so that no knock is needed. */
   succeeds(link: Link): boolean
+  readonly positionOf?: ChainWriter['positionOf']
 }
 
 const attemptsMax = 8
@@ -45,6 +46,7 @@ export async function claim(
     const last = reader.reached?.link
     if (last?.kind === 'claim') await noteClaim(bucket, last)
     const chain = new ChainWriter(bucket, claimant.token, reader.reached, rollLinks)
+    chain.positionOf = claimant.positionOf
     chain.logId ??= claimant.logId
     try {
       const link = await chain.append({ kind: 'claim', opensGap: claimant.needsCheckpoint() })
@@ -86,7 +88,9 @@ async function knock(
     if (isRefused) {
       throw locked(
         bucket,
-        takeOver ? 'retry when its checkpoint is complete' : 'stop it, or pass `takeOver`',
+        takeOver
+          ? 'retry when its checkpoint is complete. If it is a cluster, stop it first'
+          : 'stop it, or pass `takeOver`',
       )
     }
     const { kind, writer } = reader.reached!.link
@@ -96,7 +100,7 @@ async function knock(
   return reader.reached!.link.number === before.number
 }
 
-function locked(bucket: Bucket, advice: string): GoetheError {
+export function locked(bucket: Bucket, advice: string): GoetheError {
   return new GoetheError(
     'GOETHE_LOCKED',
     `Another log writes to the bucket ${bucket.url}: ${advice}`,

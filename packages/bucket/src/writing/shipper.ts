@@ -27,6 +27,8 @@ export class Shipper<Position> implements LogBucket {
   onStop: (reason: GoetheError) => void = () => undefined
   /** Called when work in the background begins to fail, and when the writer stops before it closes. */
   onError: (error: GoetheError) => void = () => undefined
+  /** False if the writer refuses every knock. */
+  givesWay = true
   readonly #settings: BucketSettings
   readonly #chain: ChainWriter
   readonly #source: Source<Position>
@@ -258,7 +260,7 @@ export class Shipper<Position> implements LogBucket {
     const bytes = await bucket.get(names.knock)
     const knock = bytes && unseal<Knock>(bucket, names.knock, bytes).header
     if (knock?.to !== this.#chain.token || knock.id === this.#answered || this.#stopped) return
-    if (knock.takeOver && !this.#uploads.needsCheckpoint) {
+    if (knock.takeOver && this.givesWay && !this.#uploads.needsCheckpoint) {
       const message = `This log has handed the bucket ${bucket.url} over to another writer, and takes no more writes`
       const reason = new GoetheError('GOETHE_FENCED', message)
       await this.#release(reason, knock.id).then(

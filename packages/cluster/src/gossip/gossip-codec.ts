@@ -71,6 +71,7 @@ function reportOf(report: Fields): MemberReport {
     (report['knownFormat'] === undefined || isCount(report['knownFormat'])) &&
     (report['logFormat'] === undefined || isCount(report['logFormat'])) &&
     (report['clockMs'] === undefined || isCount(report['clockMs'])) &&
+    (report['shippedLsn'] === undefined || isCount(report['shippedLsn'])) &&
     typeof hearsLeader === 'boolean'
   if (!isWhole) throw malformed('a report')
   return report as unknown as MemberReport

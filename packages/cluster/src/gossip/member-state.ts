@@ -57,6 +57,8 @@ export interface MemberReport {
   readonly knownFormat?: number | undefined
   /** The time of its wall clock, in UNIX milliseconds. Earlier versions do not send it. */
   readonly clockMs?: number | undefined
+  /** The last entry that the bucket no longer needs from a journal. Absent without a bucket. */
+  readonly shippedLsn?: number | undefined
 }
 
 /** The part of the state that stays the same while the process of a member runs. */

@@ -150,6 +150,11 @@ export class Journal {
     return this.#sizes.marks
   }
 
+  /** About how many bytes of operations the entries after `lsn` have. */
+  bytesAfter(lsn: number): number {
+    return this.#sizes.after(lsn, this.#epochs.base.lsn)
+  }
+
   /** The position of the last durable entry; without entries, the position before the first one. */
   get last(): Position {
     return this.#epochs.last

@@ -9,13 +9,15 @@ import {
   type Clock,
   EventLog,
   type EventLogOptions,
-  type GoetheError,
+  GoetheError,
   type LogFeature,
   isGoetheError,
 } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
+import { type ClusterBucket, Serial, restoreMarkKey } from '@goethe/core/contract'
 import { isDamage } from '@goethe/store'
 import type { AppliedStore } from '../applied-store.js'
+import { isEmpty } from '../bucket/leader-journal.js'
+import { MemberBucket } from '../bucket/member-bucket.js'
 import type { ClusterMember } from '../cluster-member.js'
 import type { ReplicaListener } from '../member/replica-listener.js'
 import { ReplicatedLevel, type Replication } from '../replicated-level.js'
@@ -23,6 +25,7 @@ import { AgreedClock } from './agreed-clock.js'
 import { checkCopy } from './check-copy.js'
 import { whyKeepFormat } from './common-format.js'
 import { MajorityClock } from './majority-clock.js'
+import type { MemberLogger } from './member-logger.js'
 
 export interface MemberLogOptions {
   /**
@@ -31,6 +34,8 @@ export interface MemberLogOptions {
    */
   open(listener: ReplicaListener, features: () => readonly LogFeature[]): Promise<ClusterMember>
   readonly logOptions: EventLogOptions
+  /** The leader copies the log to this bucket, and restores a cluster without a log from it. */
+  readonly bucket?: ClusterBucket | undefined
   readonly refusals: {
     /** Returns the error for a write or a linearizable read that needs the leader. */
     elsewhere(): GoetheError
@@ -49,14 +54,6 @@ export interface MemberLogOptions {
   onOpen?(log: EventLog): void
 }
 
-/** The part of a logger such as pino's that a member uses. */
-export interface MemberLogger {
-  info(message: string): void
-  info(fields: object, message: string): void
-  warn(fields: object, message: string): void
-  error(fields: object, message: string): void
-}
-
 /**
  * How long a stopping leader waits for its successor. A member takes over within a fraction of this
  * time, or none is able to.
@@ -68,6 +65,7 @@ const lastWritesMsMin = 2000
 
 export class MemberLog {
   readonly #options: MemberLogOptions
+  readonly #bucket: MemberBucket | undefined
   #member: ClusterMember | undefined
   #store: AppliedStore | undefined
   #current: EventLog | undefined
@@ -89,6 +87,7 @@ export class MemberLog {
 
   constructor(options: MemberLogOptions) {
     this.#options = options
+    this.#bucket = options.bucket && new MemberBucket(options.bucket, options.logger, options.clock)
   }
 
   /** Opens the member and its log. Rejects as `ClusterMember.open` does. */
@@ -121,6 +120,11 @@ export class MemberLog {
     return this.#halted?.reason
   }
 
+  /** Why the leader has no log yet, if it waits for the bucket. */
+  get restoreReason(): string | undefined {
+    return this.#bucket?.waitReason
+  }
+
   get isClosed(): boolean {
     return this.#closing !== undefined
   }
@@ -139,6 +143,7 @@ export class MemberLog {
     if (this.#halted?.reopen === true && this.#options.canReopen?.() !== false) {
       return this.#reopenMember(0)
     }
+    if (this.#member !== undefined) void this.#bucket?.recoverIfAllLost(this.#member)
     const log = this.#current
     // A leader gets no snapshot, so nothing else is about to open the store.
     const isMissing = log === undefined && (this.#leads !== undefined || this.#mayOpen)
@@ -149,6 +154,7 @@ export class MemberLog {
   async #reopenMember(deadlineMs: number): Promise<void> {
     const before = this.#member
     this.#member = undefined
+    void this.#bucket?.end()
     await this.#closeLog()
     // Only the opening tells whether damaged files can heal.
     await before?.close(deadlineMs).catch((error: unknown) => {
@@ -192,10 +198,13 @@ export class MemberLog {
       if (!this.#writes) await this.#closeLog()
       // Running writes finish before the member gives up the leadership.
       await this.#current?.close()
+      await this.#bucket?.flush()
     } finally {
       cancel()
+      void this.#bucket?.end()
     }
     await this.#member?.close(deadlineMs)
+    await this.#bucket?.end()
     await this.#closeLog()
   }
 
@@ -204,27 +213,53 @@ export class MemberLog {
       onLead: (epoch) => {
         this.#leads = epoch
         this.#options.logger.info({ epoch }, 'This member is the leader')
+        this.#beginTurn()
         void this.#change(() => this.#reopenLog())
       },
       onFollow: () => {
         this.#leads = undefined
+        void this.#bucket?.end()
         this.#options.logger.info('This member is no longer the leader')
         void this.#change(() => this.#reopenLog())
       },
-      onReplace: () => this.#change(() => this.#closeLog()),
+      onReplace: () =>
+        this.#change(async () => {
+          await this.#bucket?.end()
+          await this.#closeLog()
+        }),
       onReplaced: (store) => {
         this.#options.logger.info('The log was replaced by that of the leader')
         void this.#change(() => this.#use(store))
       },
       onHalt: (reason, reopen) => {
         this.#halted = { reason, reopen }
+        void this.#bucket?.end()
         this.#options.logger.error({ reason }, 'This member no longer takes part in the cluster')
       },
       healing: { check: checkCopy, reopen: () => void this.#change(() => this.#heal()) },
     }
     const member = await this.#options.open(listener, () => this.#latest?.status().features ?? [])
     this.#member = member
+    if (this.#bucket !== undefined) member.keepForBucket()
+    this.#beginTurn()
     await this.#use(member.store)
+  }
+
+  #beginTurn(): void {
+    const [member, epoch] = [this.#member, this.#leads]
+    if (member === undefined || epoch === undefined || this.#closing !== undefined) return
+    this.#bucket?.lead(member, epoch, () => void this.#change(() => this.#openIfMissing()))
+  }
+
+  async #openIfMissing(): Promise<void> {
+    if (this.#current === undefined) await this.#openLog()
+  }
+
+  /** True while the store has only a part of a log, or may be about to get one. */
+  async #awaitsRestore(store: AppliedStore, leads: boolean): Promise<boolean> {
+    // The first write of a restore has the mark, so the order of these reads leaves no moment in between.
+    if (this.#bucket !== undefined && !leads && (await isEmpty(store))) return true
+    return (await store.level.get(Buffer.from(restoreMarkKey))) !== undefined
   }
 
   async #use(store: AppliedStore): Promise<void> {
@@ -283,7 +318,11 @@ export class MemberLog {
     const { logOptions, clock, logger } = this.#options
     const lead = this.#leads
     const leads = lead !== undefined
+    const bucket = this.#bucket?.ready
+    // A leader must not create a log before it knows that the bucket has none.
+    if (leads && this.#bucket !== undefined && bucket === undefined) return
     const level = new ReplicatedLevel(store, this.#replicationOf(member, lead))
+    level.bucket = bucket
     const time = new MajorityClock(
       clock,
       () => member.status.members.members,
@@ -295,6 +334,13 @@ export class MemberLog {
       },
     )
     try {
+      const { lsn } = store.applied
+      if (await this.#awaitsRestore(store, leads)) {
+        if (leads) throw unfinishedRestore()
+        this.#mayOpen = true
+        if (store.applied.lsn === lsn) return this.#openWhenApplied()
+        return void this.#change(() => this.#openIfMissing())
+      }
       const log = await EventLog.open(level, {
         ...logOptions,
         retentionNow: () => time.now(),
@@ -346,11 +392,10 @@ export class MemberLog {
   }
 
   #openWhenApplied(): void {
+    this.#stopWaiting?.()
     const stop = this.#member?.replication.onApplied(() => {
       stop?.()
-      void this.#change(async () => {
-        if (this.#current === undefined) await this.#openLog()
-      })
+      void this.#change(() => this.#openIfMissing())
     })
     this.#stopWaiting = stop
   }
@@ -365,4 +410,11 @@ export class MemberLog {
     })
     return changed
   }
+}
+
+function unfinishedRestore(): GoetheError {
+  return new GoetheError(
+    'GOETHE_IMPORT_INCOMPLETE',
+    'The cluster has begun to restore its log from a bucket, but this member has no bucket: give all members the same one',
+  )
 }

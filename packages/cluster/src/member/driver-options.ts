@@ -31,6 +31,8 @@ export interface ReplicaDriverOptions {
   checkSnapshot?(snapshot: AppliedStore, signal: AbortSignal): Promise<void>
   /** While this returns true, trimmed entries stay on the disk. */
   holdsEntries?(): boolean
+  /** The last entry that the bucket of the cluster has. Undefined without a bucket. */
+  shippedLsn?(): number | undefined
   readonly coordinator: Coordinator
   readonly peers: PeerLink
   readonly listener: ReplicaListener

@@ -45,6 +45,8 @@ export class MemberParts {
   #peerAddress = ''
   /** The peer address under which other members reach this one. */
   #reachedAt: string | undefined
+  /** The last entry that this member knows the bucket to have. Undefined without a bucket. */
+  shippedLsn: number | undefined
   #draining = false
   /** Why the replica has halted. */
   #halted: string | undefined
@@ -117,7 +119,11 @@ export class MemberParts {
       transport,
       replica: this.replica,
       features: () => options.format?.features() ?? [],
-      report: () => ({ ...this.#report(), clockMs: Number(clock.now() / 1_000_000n) }),
+      report: () => ({
+        ...this.#report(),
+        clockMs: Number(clock.now() / 1_000_000n),
+        ...(this.shippedLsn !== undefined && { shippedLsn: this.shippedLsn }),
+      }),
       onProblem: (problem) => {
         options.onProblem(problem)
       },
@@ -237,6 +243,7 @@ export class MemberParts {
       snapshots: this.#peerSnapshots({ heals: false }),
       checkSnapshot: (snapshot, signal) => this.#upkeep.checkSnapshot(snapshot, signal),
       holdsEntries: () => this.#upkeep.holdsEntries,
+      shippedLsn: () => this.#shippedLsn(),
       coordinator: this.#coordinator,
       peers: {
         send: (to, message) => void transport.send(to, 'replica', encodePeerMessage(message)),
@@ -255,6 +262,13 @@ export class MemberParts {
       random: Math.random,
       newId: randomUUID,
     })
+  }
+
+  /** Only leaders learn from the bucket how far it is. The others hear it from them. */
+  #shippedLsn(): number | undefined {
+    if (this.shippedLsn === undefined) return undefined
+    const heard = this.gossip.view.members.map(({ report }) => report.shippedLsn ?? 0)
+    return Math.max(this.shippedLsn, ...heard)
   }
 
   #peerSnapshots(options: { heals: boolean }): PeerSnapshots {

@@ -107,7 +107,7 @@ export class MemberUpkeep {
   async #makeRoom(): Promise<void> {
     const { replica, storage, shortOfRoom } = this.#options
     if (shortOfRoom?.() === undefined) return
-    await replica.releaseJournal()
+    await replica.releaseJournal(true)
     await storage.stores.current.root.freeSpace?.()
   }
 

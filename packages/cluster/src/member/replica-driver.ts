@@ -6,6 +6,7 @@
  * once. Work that takes time ends in another input.
  */
 import { GoetheError, unreachable } from '@goethe/core'
+import type { StoredEntry } from '../journal/stored-entry.js'
 import type { MemberStore } from '../record.js'
 import type { Effect, Refusal } from '../replica/effect.js'
 import type { Input } from '../replica/input.js'
@@ -126,6 +127,10 @@ export class ReplicaDriver implements Replication {
     return this.#record.status
   }
 
+  get isRecordAbandoned(): boolean {
+    return this.#replica.isRecordAbandoned
+  }
+
   get snapshotFailure(): string | undefined {
     return this.#storage.snapshotFailure
   }
@@ -170,7 +175,14 @@ export class ReplicaDriver implements Replication {
     return stop
   }
 
-  async releaseJournal(): Promise<void> {
+  /** See `ReplicaStorage.readKept`. */
+  readKept(lsn: number, bytesMax: number): Promise<readonly StoredEntry[] | undefined> {
+    return this.#storage.readKept(lsn, bytesMax)
+  }
+
+  /** Entries that the bucket lacks stay, unless the disk needs their room. */
+  async releaseJournal(isShortOfRoom = false): Promise<void> {
+    if (isShortOfRoom) this.input({ type: 'keep-journal', afterLsn: undefined })
     // Entries that are not applied yet share their segment with earlier ones.
     await new Promise<void>((resolve) => {
       const stopTimer = this.#options.clock.setTimer(() => {
@@ -182,7 +194,8 @@ export class ReplicaDriver implements Replication {
         resolve()
       })
     })
-    if (this.#ended === undefined) await this.#storage.release()
+    const shippedLsn = isShortOfRoom ? undefined : this.#options.shippedLsn?.()
+    if (this.#ended === undefined) await this.#storage.release(shippedLsn ?? Infinity)
   }
 
   confirm(): Promise<void> {

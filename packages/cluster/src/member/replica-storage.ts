@@ -131,10 +131,10 @@ export class ReplicaStorage {
   }
 
   /** Removes the applied entries that the replica can spare, without waiting for the next flush. */
-  async release(): Promise<void> {
+  async release(upToLsn: number): Promise<void> {
     const { input, stores } = this.#options
     await this.#flush()
-    input({ type: 'release-journal', lsn: stores.current.flushedLsn })
+    input({ type: 'release-journal', lsn: Math.min(stores.current.flushedLsn, upToLsn) })
     this.#trim()
     await this.#trimming
   }
@@ -151,6 +151,11 @@ export class ReplicaStorage {
     const entries = this.#entries.read(lsn, bytesMax)
     if (Array.isArray(entries)) use(entries)
     else this.#options.work.onDisk(entries.then(use))
+  }
+
+  /** Resolves with entries from `lsn` on, or with undefined if they were trimmed. */
+  async readKept(lsn: number, bytesMax: number): Promise<readonly StoredEntry[] | undefined> {
+    return this.#entries.recent.read(lsn, bytesMax) ?? this.#options.journal.read(lsn, bytesMax)
   }
 
   apply(fromLsn: number, toLsn: number): void {

@@ -32,6 +32,8 @@ export type Input =
    * members that may come back.
    */
   | { readonly type: 'release-journal'; readonly lsn: number }
+  /** The leader keeps the entries after this one as for a follower that catches up. Undefined ends that. */
+  | { readonly type: 'keep-journal'; readonly afterLsn: number | undefined }
   /** The driver has sent the entries from `fromLsn` to `toLsn` to a follower. */
   | {
       readonly type: 'shipped'

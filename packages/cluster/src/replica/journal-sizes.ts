@@ -76,6 +76,16 @@ export class JournalSizes {
     return this.#marks[low]!.lsn
   }
 
+  /** Estimates the payload bytes after `lsn`. `baseLsn` is the last entry before the journal. */
+  after(lsn: number, baseLsn: number): number {
+    const at = this.#marks.findLastIndex((mark) => mark.lsn <= lsn) + 1
+    const mark = this.#marks[at]
+    if (mark === undefined) return 0
+    const fromLsn = this.#marks[at - 1]?.lsn ?? baseLsn
+    const share = Math.min((mark.lsn - lsn) / Math.max(mark.lsn - fromLsn, 1), 1)
+    return this.#totalBytes - mark.totalBytes + Math.round(mark.bytes * share)
+  }
+
   get #totalBytes(): number {
     return this.#marks.at(-1)?.totalBytes ?? this.#trimmedBytes
   }

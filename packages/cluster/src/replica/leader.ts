@@ -26,6 +26,8 @@ export class Leader {
   readonly markLsn: number
   readonly followers = new Map<string, FollowerProgress>()
   readonly membership: Membership
+  /** A checkpoint for the bucket needs the entries after this one. */
+  keptAfterLsn: number | undefined
   readonly #proposals: Proposals
   readonly #held: HeldProposals
   readonly #confirmations: Confirmations
@@ -309,7 +311,10 @@ export class Leader {
     const { journal, options } = this.context
     const { entriesKeptMax, bytesKeptMax } = options.limits
     const wanted = Math.min(...[...this.followers.values()].map((each) => this.#keepAfter(each)))
-    const kept = Math.max(wanted, this.#before(entriesKeptMax, bytesKeptMax))
+    const kept = Math.max(
+      Math.min(wanted, this.keptAfterLsn ?? Infinity),
+      this.#before(entriesKeptMax, bytesKeptMax),
+    )
     const shipping = [...this.followers.values()].map(({ shippingLsn = Infinity }) => shippingLsn)
     const lsn = Math.min(upToLsn, kept, ...shipping.map((fromLsn) => fromLsn - 1))
     if (lsn <= journal.history.base.lsn) return

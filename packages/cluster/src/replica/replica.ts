@@ -72,6 +72,11 @@ export class Replica {
     }
   }
 
+  /** True if nobody has renewed the record for its lease time. */
+  get isRecordAbandoned(): boolean {
+    return this.#roles.takeover.isRecordAbandoned
+  }
+
   #step(input: Input): void {
     const { journal, facts, applier } = this.#context
     switch (input.type) {
@@ -103,6 +108,9 @@ export class Replica {
         return this.#roles.follower?.continue()
       case 'release-journal':
         return this.#release(input.lsn)
+      case 'keep-journal':
+        if (this.#roles.leader !== undefined) this.#roles.leader.keptAfterLsn = input.afterLsn
+        return
       case 'shipped':
         return this.#roles.leader?.shipped(input)
       case 'snapshot-fetched':

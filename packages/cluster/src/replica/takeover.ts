@@ -79,6 +79,14 @@ export class Takeover {
     return namedLeader === undefined || namedLeader === this.context.self.member
   }
 
+  /** Whether reads have shown that nobody has renewed the record for its lease time. */
+  get isRecordAbandoned(): boolean {
+    if (this.#known === undefined || this.#tokenSinceMs === undefined) return false
+    const { record, heldBy } = this.#known
+    const leaseMs = Math.max(record.leaseDurationMs, heldBy?.leaseMs ?? 0)
+    return this.#recordProblem === undefined && this.#readMs - this.#tokenSinceMs >= leaseMs
+  }
+
   leaderHeard(): void {
     this.#turnedAway = undefined
     // There is a leader, so nobody needs one that may lack entries.

@@ -11,6 +11,7 @@ import {
   GoetheError,
   type LogFeature,
 } from '@goethe/core'
+import type { ClusterBucket } from '@goethe/core/contract'
 import type { Admission } from '../limits/admission.js'
 import type { DiskGuard } from '../store/disk-guard.js'
 import { warnOfHeldRetention } from '../store/held-retention.js'
@@ -34,6 +35,7 @@ export interface ClusteredStoreOptions {
   /** Opens the member: at the start, and again after a failure of its disk. */
   open(listener: ReplicaListener, features: () => readonly LogFeature[]): Promise<ClusterMember>
   readonly logOptions: EventLogOptions
+  readonly bucket?: ClusterBucket | undefined
   readonly guard: Pick<DiskGuard, 'canReopen' | 'reason' | 'refusal'>
   /** Counts bytes in flight, including those of requests from other members. */
   readonly admission: Pick<Admission, 'bytes'>
@@ -68,6 +70,7 @@ export class ClusteredStore implements LogStore {
     this.#memberLog = new MemberLog({
       open: (...args) => this.#openMember(...args),
       logOptions: options.logOptions,
+      bucket: options.bucket,
       refusals: this.#refusals,
       logger,
       clock,
@@ -145,7 +148,10 @@ export class ClusteredStore implements LogStore {
     }
     const replica = this.#member?.status.replica
     if (replica === undefined || this.#memberLog.current === undefined) {
-      return { type: 'catching-up', reason: 'This member has no log yet' }
+      return {
+        type: 'catching-up',
+        reason: this.#memberLog.restoreReason ?? 'This member has no log yet',
+      }
     }
     const { role, problem, notWritable, leader } = replica
     if (role !== 'leader') {
@@ -204,7 +210,7 @@ export class ClusteredStore implements LogStore {
   #open(): EventLog {
     if (this.#memberLog.current !== undefined) return this.#memberLog.current
     if (this.#memberLog.isClosed) throw new GoetheError('GOETHE_CLOSED', 'The log is closed')
-    throw this.#refusals.unavailable('The log is being opened')
+    throw this.#refusals.unavailable(this.#memberLog.restoreReason ?? 'The log is being opened')
   }
 
   /** Returns why this member cannot write at all. A write that gets this error was not executed. */

@@ -13,6 +13,7 @@ export function bucketProblems({ bucket, durability, cluster }: Config): string[
     return thatHold(idle).map((what) => `${what} without bucket.url: name the bucket too`)
   }
   const { url, endpoint, takeOver, replica } = bucket
+  const isMember = cluster.mode !== 'none'
   const credentials = 'Credentials belong in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY'
   return thatHold({
     [`bucket.url should be s3://BUCKET/PREFIX or file:///DIRECTORY. ${credentials}`]:
@@ -21,7 +22,10 @@ export function bucketProblems({ bucket, durability, cluster }: Config): string[
       endpoint !== undefined && !/^https?:\/\/[^@?#\s]+$/.test(endpoint),
     'bucket.replica and bucket.takeOver are both set, but a replica never writes: remove one':
       replica && takeOver,
-    'bucket.url is set, but a member of a cluster cannot have a bucket': cluster.mode !== 'none',
+    'durability is bucket, but a cluster acknowledges a write when its members have it, and copies it to the bucket afterwards: use fsync':
+      isMember && durability === 'bucket',
+    'bucket.replica is set, but a member of a cluster follows its leader: run the replica without a cluster':
+      isMember && replica,
   })
 }
 

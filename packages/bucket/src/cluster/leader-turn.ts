@@ -1,0 +1,125 @@
+/** The work of one leader on the bucket. No failure ends it, and none holds up a cluster that has its log. */
+import { type BucketStatus, GoetheError, isGoetheError } from '@goethe/core'
+import type { BucketTurn, BucketTurnListener, LeaderJournal } from '@goethe/core/contract'
+import { Jobs } from '../jobs.js'
+import type { BucketSettings } from '../options.js'
+import type { Shipper } from '../writing/shipper.js'
+import { continueAndClaim, lacksLog, restoreAndClaim } from './claim-for-cluster.js'
+import type { ClusterPosition } from './positions.js'
+
+export class LeaderTurn implements BucketTurn {
+  readonly #newSettings: () => BucketSettings
+  readonly #journal: LeaderJournal
+  readonly #listener: BucketTurnListener
+  readonly #jobs: Jobs
+  readonly #begunAt: number
+  readonly #begunLsn: number
+  /** Each claim has its own, because a shipper that stops ends its bucket. */
+  #settings: BucketSettings
+  #shipper: Shipper<ClusterPosition> | undefined
+  #claiming: Promise<Shipper<ClusterPosition>> | undefined
+  #isReady = false
+  #wasRefused = false
+  #ended: GoetheError | undefined
+
+  constructor(
+    newSettings: () => BucketSettings,
+    journal: LeaderJournal,
+    listener: BucketTurnListener,
+  ) {
+    this.#newSettings = newSettings
+    this.#journal = journal
+    this.#listener = listener
+    this.#settings = newSettings()
+    const { bucket, intervalMs } = this.#settings
+    this.#begunAt = bucket.now()
+    this.#begunLsn = journal.applied().lsn
+    this.#jobs = new Jobs(bucket.clock)
+    this.#jobs.onError = (error) => listener.onError(error)
+    this.#claimed().catch(() => undefined)
+    this.#jobs.repeat('turn', intervalMs, async () => void (await this.#claimed()))
+  }
+
+  async flush(): Promise<void> {
+    await (await this.#claimed()).flush()
+  }
+
+  async purge(): Promise<void> {
+    await (await this.#claimed()).purge()
+  }
+
+  /** The role is never 'stopped', because the cluster takes writes whatever happens to its bucket. */
+  status(): BucketStatus {
+    const { bucket } = this.#settings
+    const failure = this.#jobs.error
+    const status = this.#shipper?.status() ?? {
+      url: bucket.url,
+      acknowledges: false,
+      behindMs: Math.max(bucket.now() - this.#begunAt, 0),
+      behindBytes: this.#journal.bytesAfter(this.#begunLsn),
+      restorableFrom: undefined,
+      error: undefined,
+    }
+    const error = failure ? { code: failure.code, message: failure.message } : status.error
+    return { ...status, role: 'writer', error }
+  }
+
+  async end(): Promise<void> {
+    this.#ended ??= new GoetheError(
+      'GOETHE_NOT_LEADER',
+      'This member no longer leads: ask the next leader',
+    )
+    this.#jobs.stop()
+    this.#settings.bucket.end(this.#ended)
+    await Promise.all([this.#shipper?.abandon(this.#ended), this.#claiming?.catch(() => undefined)])
+  }
+
+  /** Resolves with a shipper that runs. */
+  #claimed(): Promise<Shipper<ClusterPosition>> {
+    if (this.#ended !== undefined) return Promise.reject(this.#ended)
+    if (this.#claiming === undefined) {
+      this.#claiming = this.#jobs.run('turn', () => this.#claim()).then(() => this.#shipper!)
+      this.#claiming.catch(() => (this.#claiming = undefined))
+    }
+    return this.#claiming
+  }
+
+  async #claim(): Promise<void> {
+    this.#settings.bucket.end()
+    const settings = (this.#settings = this.#newSettings())
+    const journal = this.#journal
+    await this.#shipper?.abandon()
+    const restores = !this.#isReady && (await lacksLog(settings, journal))
+    if (!restores) this.#ready()
+    const shipper = await (
+      restores
+        ? restoreAndClaim(settings, journal, {
+            onProgress: (progress) => this.#listener.onRestore(progress),
+            wasRefused: this.#wasRefused,
+          })
+        : continueAndClaim(settings, journal)
+    ).catch((error: unknown) => {
+      this.#wasRefused ||= isGoetheError(error, 'GOETHE_LOCKED')
+      // No entry of the journal can follow what that bucket has, so none has to wait for it.
+      if (isGoetheError(error, 'GOETHE_DIVERGED')) journal.shipped(journal.applied().lsn)
+      throw error
+    })
+    await shipper.start()
+    if (this.#ended !== undefined) {
+      await shipper.abandon()
+      throw this.#ended
+    }
+    shipper.onError = (error) => this.#listener.onError(error)
+    // The late claim of an earlier leader stops a shipper too, so the next attempt looks who it was.
+    shipper.onStop = () => {
+      if (this.#ended === undefined) this.#claiming = undefined
+    }
+    this.#shipper = shipper
+    this.#ready()
+  }
+
+  #ready(): void {
+    if (!this.#isReady && this.#ended === undefined) this.#listener.onReady()
+    this.#isReady = true
+  }
+}

@@ -1,0 +1,107 @@
+/**
+ * A cluster without a log, as the target of a chain. The leader replicates what it downloads. A mark in the store
+ * keeps every member from opening the log, and tells the next leader where to continue.
+ */
+import {
+  type JournalOperation,
+  type LeaderJournal,
+  restoreMarkKey,
+  writtenOncePrefixes,
+} from '@goethe/core/contract'
+import { differences } from '../directory/differences.js'
+import { isErasureEnd, withObligation } from '../directory/held-directory.js'
+import { type Operation, textOfKey } from '../format/changes.js'
+import type { Reached, Target } from '../reading/chain-reader.js'
+import { JournalSource } from './journal-source.js'
+
+const markKey = Buffer.from(restoreMarkKey)
+/** A journal entry must fit into a message between members. */
+const entryBytesMax = 1024 * 1024
+
+export class RestoringCluster implements Target {
+  readonly #journal: LeaderJournal
+  readonly #gatherBytes: number
+  /** Small links share a journal entry, because each entry waits for the disks of all members. */
+  #gathered = new Map<string, JournalOperation>()
+  #bytes = 0
+  #reached: Reached | undefined
+  #isGathering = true
+
+  constructor(journal: LeaderJournal, objectBytes: number) {
+    this.#journal = journal
+    this.#gatherBytes = Math.min(objectBytes, entryBytesMax)
+  }
+
+  /** Resolves with undefined if no restore is under way. */
+  async mark(): Promise<{ reached?: Reached } | undefined> {
+    const value = await this.#journal.get(markKey)
+    return value && (JSON.parse(Buffer.from(value).toString()) as { reached?: Reached })
+  }
+
+  async load(): Promise<Reached | undefined> {
+    return (this.#reached = (await this.mark())?.reached)
+  }
+
+  adopts(): boolean {
+    return false
+  }
+
+  /** If the leader stops within a link, the next one applies all of it again. */
+  async apply(operations: readonly Operation[], reached: Reached): Promise<void> {
+    await this.#add(
+      operations.map((one) => {
+        const name = textOfKey(one.key)
+        return { ...one, replaces: writtenOncePrefixes.some((prefix) => name.startsWith(prefix)) }
+      }),
+    )
+    this.#reached = reached
+    if (!this.#isGathering) await this.#write()
+  }
+
+  async replace(
+    parts: AsyncIterable<readonly Operation[]>,
+    reached: Reached | undefined,
+  ): Promise<void> {
+    this.#reached = undefined
+    await this.#write()
+    const snapshot = await new JournalSource(this.#journal).snapshot()
+    try {
+      for await (const some of differences(snapshot.entries(), parts))
+        await this.#add(withObligation(some.filter((one) => !isErasureEnd(one))))
+    } finally {
+      await snapshot.close()
+    }
+    this.#reached = reached
+    await this.#write()
+  }
+
+  /** Writes what was gathered. From now on each link is in the store when `apply` resolves. */
+  async settle(): Promise<void> {
+    this.#isGathering = false
+    if (this.#gathered.size > 0) await this.#write()
+  }
+
+  async finish(): Promise<void> {
+    if ((await this.mark()) !== undefined)
+      await this.#journal.write([{ type: 'del', key: markKey }])
+  }
+
+  async #add(operations: readonly JournalOperation[]): Promise<void> {
+    for (const operation of operations) {
+      if (isErasureEnd(operation)) continue
+      const bytes =
+        2 * operation.key.length + (operation.type === 'put' ? operation.value.length : 0)
+      if (this.#bytes > 0 && this.#bytes + bytes > this.#gatherBytes) await this.#write()
+      this.#gathered.set(textOfKey(operation.key), operation)
+      this.#bytes += bytes
+    }
+  }
+
+  async #write(): Promise<void> {
+    const value = Buffer.from(JSON.stringify({ reached: this.#reached }))
+    const batch = [...this.#gathered.values(), { type: 'put', key: markKey, value } as const]
+    this.#gathered = new Map()
+    this.#bytes = 0
+    await this.#journal.write(batch)
+  }
+}
