@@ -139,4 +139,4 @@ export {
   type LeaderJournal,
   restoreMarkKey,
 } from './store/cluster-copy.js'
-export { logIdOfEntry, obligationForBlocks } from './store/copied-entries.js'
+export { logIdOfEntry, obligationForBlocks, replicatedFormatEntry } from './store/copied-entries.js'

@@ -101,12 +101,14 @@ export class BucketCluster implements AsyncDisposable {
   }
 
   /** Flushes, and checks that a restore has the entries of the leader. The log may write by itself meanwhile. */
-  async expectShipped(): Promise<void> {
+  async expectShipped(exceptKey?: string): Promise<void> {
+    const compared = (entry: string): boolean => !entry.startsWith(`"${exceptKey}" `)
     for (;;) {
       const before = await this.entries()
       await this.log.bucket.flush()
       const restored = await entriesIn(await this.#world.restore())
-      if (String(before) === String(await this.entries())) return expect(restored).toEqual(before)
+      if (String(before) === String(await this.entries()))
+        return expect(restored.filter(compared)).toEqual(before.filter(compared))
     }
   }
 

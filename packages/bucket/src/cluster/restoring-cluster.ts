@@ -5,6 +5,7 @@
 import {
   type JournalOperation,
   type LeaderJournal,
+  replicatedFormatEntry,
   restoreMarkKey,
   writtenOncePrefixes,
 } from '@goethe/core/contract'
@@ -92,7 +93,12 @@ export class RestoringCluster implements Target {
       const bytes =
         2 * operation.key.length + (operation.type === 'put' ? operation.value.length : 0)
       if (this.#bytes > 0 && this.#bytes + bytes > this.#gatherBytes) await this.#write()
-      this.#gathered.set(textOfKey(operation.key), operation)
+      const name = textOfKey(operation.key)
+      const isFormat = name === '!meta!format' && operation.type === 'put'
+      this.#gathered.set(
+        name,
+        isFormat ? { ...operation, value: replicatedFormatEntry(operation.value) } : operation,
+      )
       this.#bytes += bytes
     }
   }

@@ -82,8 +82,9 @@ test('in an outage the cluster acknowledges, changes its leader, and keeps what 
   await cluster.stores.open(next)
   await cluster.stores.settled()
   await cluster.until(() => {
-    cluster.stores.members.get(cluster.stores.leader)!.handOver(next)
-    expect(cluster.stores.leader).toBe(next)
+    const { leader, members } = cluster.stores
+    if (leader !== next) members.get(leader)!.handOver(next)
+    expect(leader).toBe(next)
   })
   await cluster.stores.settled()
   await cluster.log.append('orders', 'Egmont')
@@ -228,7 +229,8 @@ test('a cluster and an embedded log restore each other, also if the lead moves d
   await cluster.until(() => cluster.stores.leader)
   await cluster.stores.settled()
   await cluster.log.append('orders', 'Egmont')
-  await cluster.expectShipped()
+  // Only the format of an embedded log names its segments.
+  await cluster.expectShipped('!meta!format')
 
   const limits = { silenceMs: Infinity }
   let refusal: unknown
