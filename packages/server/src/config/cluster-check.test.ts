@@ -68,3 +68,21 @@ describe('a configured leader', () => {
     ])
   })
 })
+
+it('lets a cluster have a bucket, but neither wait for it nor follow it', () => {
+  const cluster = {
+    mode: 'static',
+    leader: 'goethe-0',
+    member: 'goethe-1',
+    peers: three,
+    secretFile: 'secret',
+  }
+  const url = 's3://company/orders'
+  const read = (settings: object) => () =>
+    readConfig({ file: { path: 'goethe.yaml', text: JSON.stringify({ cluster, ...settings }) } })
+  expect(read({ bucket: { url } })).not.toThrow()
+  expect(read({ bucket: { url }, durability: 'bucket' })).toThrow(
+    'durability is bucket, but a cluster',
+  )
+  expect(read({ bucket: { url, replica: true } })).toThrow('bucket.replica is set, but a member')
+})
