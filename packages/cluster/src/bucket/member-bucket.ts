@@ -81,17 +81,15 @@ export class MemberBucket {
   async flush(): Promise<void> {
     const turn = this.ready
     if (turn === undefined || turn.status().error !== undefined) return
-    const cancel = this.#clock.setTimer(() => void this.end(), lastFlushMs)
-    try {
-      await turn.flush()
-    } catch (error) {
-      this.#logger.warn(
-        { error },
-        'The bucket lacks the last writes; the next leader will ship them',
-      )
-    } finally {
-      cancel()
-    }
+    await new Promise<void>((resolve) => {
+      const cancel = this.#clock.setTimer(resolve, lastFlushMs)
+      const warn = (error: unknown): void =>
+        this.#logger.warn(
+          { error },
+          'The bucket lacks the last writes; the next leader will ship them',
+        )
+      void turn.flush().catch(warn).then(cancel).then(resolve)
+    })
   }
 
   /** Begins to lead if no disk has the log any more, but the bucket does (rule 1). */

@@ -181,6 +181,11 @@ export class MemberLog {
     await this.#reopenMember(handOverMsMax)
   }
 
+  /** Gives the bucket a moment for the writes so far, if this member leads. It never rejects. */
+  async flushBucket(): Promise<void> {
+    await this.#bucket?.flush()
+  }
+
   /** Lets running writes finish, and closes the log and the member. Later calls return the same promise. */
   close(deadlineMs: number): Promise<void> {
     this.#closing ??= this.#close(deadlineMs)

@@ -1,3 +1,4 @@
+import { type Clock, systemClock } from '@goethe/core'
 import { expect, test } from 'vitest'
 import type { Fault, Request } from '../../../bucket/tests-support/memory-objects.js'
 import { newWorld, textsOf } from '../../../bucket/tests-support/world.js'
@@ -268,4 +269,24 @@ test('a cluster leaves a bucket alone that has writes which a recovery has lost'
     bucket: { error: { code: 'GOETHE_DIVERGED' } },
   })
   expect(world.memory.names()).toEqual(objects)
+})
+
+test('a leader that stops ships its writes before it hands over', async () => {
+  await using world = await newWorld()
+  await using cluster = new BucketCluster(world)
+  const system = systemClock()
+  let isPatient = false
+  const clock: Clock = {
+    now: () => system.now(),
+    setTimer: (callback, delayMs, kind) =>
+      system.setTimer(callback, isPatient && delayMs >= 2000 ? 600_000 : delayMs, kind),
+  }
+  await cluster.start({ clockOf: () => clock })
+  await cluster.log.append('orders', 'Faust')
+  const { leader, stores } = cluster.stores
+  cluster.fault = (_, member) => (member === leader ? undefined : 'refused')
+  isPatient = true
+  await stores.get(leader)!.handOver(60_000)
+  isPatient = false
+  expect(await world.objectsWith('Faust')).not.toEqual([])
 })

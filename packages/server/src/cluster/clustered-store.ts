@@ -175,6 +175,8 @@ export class ClusteredStore implements LogStore {
     const isAlone =
       replica?.role !== 'leader' || replica.inSync.length < 2 || replica.namedLeader !== undefined
     if (isAlone || deadlineMs === 0) return
+    // If the whole cluster stops, the next leader has no time for that.
+    if (this.#options.bucket !== undefined) await this.#memberLog.flushBucket()
     try {
       await this.cluster.handOver(replica.epoch, {
         waitMs: Math.min(deadlineMs, handOverMsMax),
