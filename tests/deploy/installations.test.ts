@@ -286,3 +286,16 @@ function settingsIn(map: object): unknown {
   const { insecure: _insecure, ...others } = settings
   return others
 }
+
+test.skipIf(tools === undefined)('the chart gives members the way to their bucket', async () => {
+  const values = 'config.bucket.url=s3://company/orders,bucket.secretName=keys,bucket.ports={9000}'
+  const installed = new Installation(
+    objectsIn(await charted('goethe', ...insecure, '--set', values)),
+  )
+  expect(problemsOf(installed.objects)).toEqual([])
+  expect(installed.container).toMatchObject({
+    envFrom: [{ secretRef: { name: 'keys' } }],
+    startupProbe: { failureThreshold: 1800 },
+  })
+  expect(installed.the('NetworkPolicy').spec!.egress).toContainEqual({ ports: [{ port: 9000 }] })
+})

@@ -6,11 +6,7 @@ members:
   tlsSecretName: goethe-members-tls
 image:
   digest: sha256:0000000000000000000000000000000000000000000000000000000000000000
-bucket:
-  secretName: goethe-bucket
 config:
-  bucket:
-    url: s3://company/orders
   shutdown:
     deadlineMs: 20s
   auth:
