@@ -13,7 +13,7 @@ import { Moments, stateOf } from './moments.js'
 import { Network } from './network.js'
 
 const calls = { ...writes, ...others }
-const weights = { append: 9, redact: 2, trim: 1, commit: 1, flush: 2, purge: 1, wait: 2, outage: 1 }
+const weights = { append: 9, redact: 2, trim: 2, commit: 1, flush: 2, purge: 1, wait: 2, outage: 1 }
 const mix = Object.entries(weights).flatMap(([name, weight]) =>
   new Array<keyof typeof calls>(weight).fill(name as keyof typeof calls),
 )
@@ -46,7 +46,7 @@ export async function runOnBucket(random: Random, trace: Scene['trace']): Promis
     const end = writer.network.isKilled ? 'kill' : random.pick(['close', 'kill', 'go on'])
     trace(end)
     earlier = end === 'go on' ? writer : undefined
-    if (end === 'close') await close(scene, writer)
+    if (end === 'close' && (await close(scene, writer))) await checkEntries(scene, `${directory}`)
     if (end === 'kill') {
       disk.fail('end')
       await world.killAll()
@@ -119,21 +119,23 @@ async function work(scene: Scene, writer: Writer): Promise<number> {
   return stored
 }
 
-/** A log that closes without an error has shipped all its writes. */
-async function close({ moments, trace }: Scene, { log, network }: Writer): Promise<void> {
+/** A log that closes without an error has shipped all its writes. Resolves with true then. */
+async function close({ moments, trace }: Scene, { log, network }: Writer): Promise<boolean> {
   try {
     await log.close()
     if (!network.isKilled) moments.shipped = moments.last
+    return !network.isKilled
   } catch (error) {
     trace('fails', String(error))
     if (!isGoetheError(error, 'GOETHE_FENCED')) excuse(error, network)
+    return false
   }
 }
 
 /** The bucket takes nothing from a writer that was replaced. If that lacks no write, neither does its successor. */
 async function checkFenced(scene: Scene, earlier: Writer): Promise<void> {
   const { log, durability } = earlier
-  if (scene.random.chance(0.5)) return close(scene, earlier)
+  if (scene.random.chance(0.5)) return void (await close(scene, earlier))
   const isConfirmed = await log
     .append('a', 'from a writer that was replaced')
     .then(() => (durability === 'bucket' ? undefined : log.bucket.flush()))
@@ -164,6 +166,10 @@ async function finish(scene: Scene, { log, network }: Writer, directory: string)
   await world.memory.deliver()
   network.connection.fault = () => undefined
   await log.close()
+  await checkEntries(scene, directory)
+}
+
+async function checkEntries({ world }: Scene, directory: string): Promise<void> {
   const copy = await entriesIn(await world.restore())
   const original = await entriesIn(world.path(directory))
   const surplus = copy.filter((entry) => !original.includes(entry))
