@@ -31,6 +31,8 @@ interface ClusteredStoresOptions {
   readonly clockOf?: (name: string) => Clock
   /** Called at each start of a member. */
   readonly bucketOf?: (name: string) => ClusterBucket | undefined
+  /** Default: the cluster has a record of its own. */
+  readonly coordination?: CoordinatorMemory
   readonly times?: ClusterMemberOptions['times']
   readonly limits?: ClusterMemberOptions['limits']
 }
@@ -110,7 +112,7 @@ export class ClusteredStores implements AsyncDisposable {
         minInSync: 2,
         coordinator:
           namedLeader === undefined
-            ? this.#memory.coordinator()
+            ? (more.coordination ?? this.#memory).coordinator()
             : { leader: namedLeader, members: peers.map((peer) => peer.split('=')[0]!) },
         discovery: new StaticDiscovery(peers),
         listener,

@@ -17,7 +17,7 @@ import { type ClusterBucket, Serial, restoreMarkKey } from '@goethe/core/contrac
 import { isDamage } from '@goethe/store'
 import type { AppliedStore } from '../applied-store.js'
 import { isEmpty } from '../bucket/leader-journal.js'
-import { MemberBucket } from '../bucket/member-bucket.js'
+import { MemberBucket } from './member-bucket.js'
 import type { ClusterMember } from '../cluster-member.js'
 import type { ReplicaListener } from '../member/replica-listener.js'
 import { ReplicatedLevel, type Replication } from '../replicated-level.js'

@@ -1,3 +1,4 @@
+import { CoordinatorMemory } from '@goethe/cluster'
 import { type Clock, systemClock } from '@goethe/core'
 import { expect, test } from 'vitest'
 import type { Fault, Request } from '../../../bucket/tests-support/memory-objects.js'
@@ -289,4 +290,23 @@ test('a leader that stops ships its writes before it hands over', async () => {
   await stores.get(leader)!.handOver(60_000)
   isPatient = false
   expect(await world.objectsWith('Faust')).not.toEqual([])
+})
+
+test('empty members with the names and the record of a living cluster leave it alone', async () => {
+  await using world = await newWorld()
+  await using cluster = new BucketCluster(world)
+  await using doubles = new BucketCluster(world)
+  const options = { coordination: new CoordinatorMemory(), times: { leaseMs: 1500, renewMs: 100 } }
+  await cluster.start(options)
+  await cluster.log.bucket.flush()
+  let requests = 0
+  doubles.fault = () => void requests++
+  await doubles.begin(options)
+  let renewals = 0
+  const stop = options.coordination.coordinator().watch(() => void renewals++)
+  await doubles.until(() => expect(renewals).toBeGreaterThan(20))
+  stop()
+  expect(requests).toBe(0)
+  await cluster.log.append('orders', 'Faust')
+  await cluster.expectShipped()
 })

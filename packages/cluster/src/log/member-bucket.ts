@@ -2,7 +2,7 @@
 import type { Clock, GoetheError, LogBucket } from '@goethe/core'
 import type { BucketTurn, ClusterBucket } from '@goethe/core/contract'
 import type { ClusterMember } from '../cluster-member.js'
-import type { MemberLogger } from '../log/member-logger.js'
+import type { MemberLogger } from './member-logger.js'
 
 /** How long a stopping leader waits for the bucket. The next leader ships what is left. */
 const lastFlushMs = 2000
