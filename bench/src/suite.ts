@@ -10,6 +10,7 @@ export interface Suite {
     | 'events'
     | 'everyday'
     | 'schedule'
+    | 'bucket'
     | 'earlier'
     | 'size'
     | 'large'
@@ -25,6 +26,8 @@ export interface Suite {
     report: (line: string) => void,
     selected: readonly Scenario[],
   ): Promise<Record<string, string>>
+  /** Starts servers that all scenarios share, and resolves with the function that stops them. */
+  serve?(directory: string): Promise<() => Promise<void>>
   /** File names in bench/results: JSON for programs, and a chart for people. */
   results: { json: string; chart: string }
 }

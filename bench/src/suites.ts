@@ -1,3 +1,4 @@
+import { bucketSuite } from '../bucket/suite'
 import { clusterSuite } from '../cluster/suite'
 import { earlierSuite } from '../earlier/suite'
 import { eventsSuite } from '../events/suite'
@@ -16,6 +17,7 @@ export const suites: readonly Suite[] = [
   eventsSuite,
   everydaySuite,
   scheduleSuite,
+  bucketSuite,
   earlierSuite,
   sizeSuite,
   largeSuite,

@@ -25,6 +25,7 @@ const pages = [
   'docs/projections.md',
   'docs/schedule.md',
   'docs/sharing.md',
+  'docs/bucket.md',
 ].map((path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'))
 
 describe.each(files)('%s', (name) => {

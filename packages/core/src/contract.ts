@@ -131,3 +131,13 @@ export { writtenOncePrefixes } from './store/keyspace.js'
 export { checkReport, projectionStates } from './arguments/projection-report.js'
 export { textOfError } from './consumer/dead-letter.js'
 export { waitingPrefixes } from './store/waiting-entries.js'
+export {
+  type BucketTurn,
+  type BucketTurnListener,
+  type ClusterBucket,
+  type JournalOperation,
+  type JournalPlace,
+  type LeaderJournal,
+  restoreMarkKey,
+} from './store/cluster-copy.js'
+export { logIdOfEntry, obligationForBlocks, replicatedFormatEntry } from './store/copied-entries.js'

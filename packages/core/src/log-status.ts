@@ -1,5 +1,6 @@
 import type { LogFeature } from './format/features.js'
 import type { SegmentSpace } from './store/database.js'
+import type { BucketStatus } from './api/bucket-api.js'
 import type { Durability } from './api/append-api.js'
 
 /** State and counters of a log; counters start at 0 when it opens. */
@@ -41,4 +42,6 @@ export interface LogStatus {
   pendingErasures: number
   /** How many milliseconds the next scheduled event is overdue; 0 on a follower. */
   scheduledOverdueMs?: number
+  /** Only a log with a bucket has this. */
+  bucket?: BucketStatus
 }
