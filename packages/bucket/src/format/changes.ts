@@ -2,12 +2,15 @@
  * The result of some batches: for each key its last value, or that it was deleted. Links and parts have the same
  * encoding; see docs/storage.md.
  */
-import { putVarint, varintEnd, varintOf } from '@goethe/core/contract'
+import { crc32Of, putVarint, varintEnd, varintOf } from '@goethe/core/contract'
 import { compress, decompress } from './compression.js'
 
 export type Operation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'del'; readonly key: Uint8Array }
+
+const checksumBytes = 4
+const recordBytesMax = 128
 
 export function textOfKey(key: Uint8Array): string {
   const bytes = Buffer.isBuffer(key) ? key : Buffer.from(key.buffer, key.byteOffset, key.length)
@@ -50,9 +53,16 @@ export class Changes {
       while (shared < before.length && before[shared] === key[shared]) shared++
       at = putVarint(keys, putVarint(keys, at, shared), key.length - shared)
       for (let index = shared; index < key.length; index++) keys[at++] = key[index]!
-      at = putVarint(keys, at, operation.type === 'put' ? operation.value.length + 1 : 0)
-      if (operation.type === 'put') values.push(operation.value)
       before = key
+      if (operation.type === 'del') {
+        keys[at++] = 0
+        continue
+      }
+      const { value } = operation
+      const isSealed = endsWithChecksum(value)
+      const kept = isSealed ? value.subarray(0, -checksumBytes) : value
+      at = putVarint(keys, at, 2 * kept.length + (isSealed ? 2 : 1))
+      values.push(kept)
     }
     keys.writeUInt32LE(at)
     const plain = Buffer.concat([keys.subarray(0, at), ...values])
@@ -80,10 +90,30 @@ export async function decodeChanges(body: Buffer): Promise<Operation[]> {
     const key = Buffer.allocUnsafe(shared + number())
     for (let index = 0; index < key.length; index++)
       key[index] = index < shared ? before[index]! : plain[at++]!
-    const length = number() - 1
-    if (length < 0) operations.push({ type: 'del', key })
-    else operations.push({ type: 'put', key, value: plain.subarray(valueAt, (valueAt += length)) })
     before = key
+    const code = number()
+    if (code === 0) {
+      operations.push({ type: 'del', key })
+      continue
+    }
+    const kept = plain.subarray(valueAt, (valueAt += Math.floor((code - 1) / 2)))
+    operations.push({ type: 'put', key, value: code % 2 === 0 ? withChecksum(kept) : kept })
   }
   return operations
+}
+
+/** The log's small records end with a checksum, which does not compress. The hash of the object covers them. */
+function endsWithChecksum(value: Uint8Array): boolean {
+  const end = value.length - checksumBytes
+  if (end < 0 || end > recordBytesMax) return false
+  const stored =
+    value[end]! | (value[end + 1]! << 8) | (value[end + 2]! << 16) | (value[end + 3]! << 24)
+  return crc32Of(value, 0, end) === stored >>> 0
+}
+
+function withChecksum(fields: Buffer): Buffer {
+  const record = Buffer.allocUnsafe(fields.length + checksumBytes)
+  record.set(fields)
+  record.writeUInt32LE(crc32Of(fields, 0, fields.length), fields.length)
+  return record
 }
