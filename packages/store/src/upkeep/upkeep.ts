@@ -15,6 +15,9 @@ import { recount } from './recount.js'
 /** Space is freed once deletions pause this long. Earlier, the store would copy what is deleted next. */
 const unusedDelayMs = 1000
 
+/** Each read of a log that is still opening would wait for a step of the check. */
+const tableCheckDelayMs = 100
+
 const reserveCheckMs = 500
 
 /** A store is quiet if it gets fewer writes than these in that time. */
@@ -76,7 +79,7 @@ export class Upkeep {
         onDamage(writer.distrustIndex(damageError(message)))
         return this.checkAtNextOpening()
       }
-    }).begin()
+    }).beginIn(tableCheckDelayMs)
   }
 
   /** Makes the next opening check all tables first, so that it corrects the damage or refuses the store. */
