@@ -41,6 +41,8 @@ export class PostgresProcess {
     const initialize = ['--pgdata', data, '--username=postgres', '--auth=trust', '--no-sync']
     await run(join(programs, 'initdb'), initialize, user)
     const settings = ['listen_addresses=', `unix_socket_directories=${folder.path}`, 'fsync=off']
+    // PostgreSQL counts the files that it inherits, and LevelDB lets children inherit those of earlier tests.
+    settings.push('max_files_per_process=15000')
     const args = ['-D', data, ...settings.flatMap((setting) => ['-c', setting])]
     const process = await run(join(programs, 'postgres'), args, user, 'ready to accept connections')
     return new PostgresProcess(folder, process)

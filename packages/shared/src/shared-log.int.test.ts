@@ -23,7 +23,7 @@ it('has every method of a client', async () => {
   await using directory = await SharedDirectory.create()
   const log = await directory.open()
   await using client = connect('goethe://127.0.0.1:1')
-  const ofServers = ['constructor', 'status', 'isQuiet']
+  const ofServers = ['constructor', 'status', 'isQuiet', 'purgeBucket']
   const names = Reflect.ownKeys(Object.getPrototypeOf(client) as object)
   expect(names).toContain('append')
   expect(names.filter((name) => !(name in log) && !ofServers.includes(name as string))).toEqual([])
