@@ -92,13 +92,17 @@ export async function checkBucket(
   try {
     const result = await restoreLog(place, directory, { independent: true, onProgress, ...call })
     await withBucket(place, call, async (bucket) => {
-      await using log = await openLog(directory, { readOnly: true })
-      for await (const step of log.verify({ signal: call.signal })) {
-        if (step.type !== 'problem') continue
-        throw new GoetheError(
-          'GOETHE_CORRUPT',
-          `The log in the bucket ${bucket.url} is damaged: ${step.message}`,
-        )
+      const log = await openLog(directory, { readOnly: true })
+      try {
+        for await (const step of log.verify({ signal: call.signal })) {
+          if (step.type !== 'problem') continue
+          throw new GoetheError(
+            'GOETHE_CORRUPT',
+            `The log in the bucket ${bucket.url} is damaged: ${step.message}`,
+          )
+        }
+      } finally {
+        await log.close()
       }
       await checkHistory(bucket)
     })

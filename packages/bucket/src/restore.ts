@@ -39,19 +39,23 @@ export async function restoreLog(
     throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'at' is a valid Date")
   return withBucket(place, call, async (bucket) => {
     if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
-    await using level = await openDirectory(directory, {})
-    const held = new HeldDirectory(level, bucket.url)
-    if (!held.hold.state?.isIncomplete && (await level.keys({ limit: 1 }).all()).length > 0)
-      throw new GoetheError('GOETHE_NOT_EMPTY', `The directory ${directory} has a log already`)
-    await held.join(true)
-    await held.load()
-    const reader = new ChainReader(bucket, held, { at: at?.getTime(), onProgress })
-    await reader.catchUp()
-    const logId = await held.logId()
-    if (logId === undefined)
-      throw unusable(bucket.url, 'it has no complete copy of a log at that time')
-    await (at !== undefined || independent ? held.hold.drop() : held.remember(reader.reached))
-    const { link, gap } = reader.reached!
-    return { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
+    const level = await openDirectory(directory, {})
+    try {
+      const held = new HeldDirectory(level, bucket.url)
+      if (!held.hold.state?.isIncomplete && (await level.keys({ limit: 1 }).all()).length > 0)
+        throw new GoetheError('GOETHE_NOT_EMPTY', `The directory ${directory} has a log already`)
+      await held.join(true)
+      await held.load()
+      const reader = new ChainReader(bucket, held, { at: at?.getTime(), onProgress })
+      await reader.catchUp()
+      const logId = await held.logId()
+      if (logId === undefined)
+        throw unusable(bucket.url, 'it has no complete copy of a log at that time')
+      await (at !== undefined || independent ? held.hold.drop() : held.remember(reader.reached))
+      const { link, gap } = reader.reached!
+      return { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
+    } finally {
+      await level.close()
+    }
   })
 }
