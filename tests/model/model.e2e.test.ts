@@ -26,8 +26,11 @@ it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
   ])
 })
 
-it('a log with a bucket keeps the promises of buckets', async () => {
-  expect(await assertPasses(20, 'bucket')).not.toContain('Not checked')
+it('a log with a bucket keeps the promises of buckets', { timeout: 900_000 }, async () => {
+  let output = await assertPasses(20, 'bucket')
+  // On real files the seeds do not repeat exactly, so a few may never reach a promise. Each seed must still pass.
+  if (output.includes('Not checked')) output = await assertPasses(200, 'bucket')
+  expect(output).not.toContain('Not checked')
 })
 
 // Few seeds, because these ways are slow and do not repeat exactly.
