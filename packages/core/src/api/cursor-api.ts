@@ -114,6 +114,6 @@ export interface CursorDescription extends CursorPosition {
    * The log may leave out those before the newest 100,000 events of their topic. Missing if none.
    */
   failed?: number
-  /** Where the newest of them is. Missing for callers that may not read that topic. */
+  /** The place of the newest dead letter. Missing for callers that may not read that topic. */
   lastDeadLetter?: { topic: string; sequence: number }
 }

@@ -12,7 +12,7 @@ import type { ScheduleClock } from './schedule-clock.js'
 interface TimerContext extends DueContext {
   committer: Committer
   time: ScheduleClock
-  /** True for good, or a function that tells whether due events must wait for now. */
+  /** True holds all due events. A function tells whether they must wait at present. */
   hold: boolean | (() => boolean)
   isWritable(): boolean
   /** True while the log has no other events than those that an import gave it. */

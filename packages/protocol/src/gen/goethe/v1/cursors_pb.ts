@@ -476,7 +476,7 @@ export type CursorDescription = Message<"goethe.v1.CursorDescription"> & {
   failed: bigint;
 
   /**
-   * Where the newest of them is. Empty for callers that may not read that topic.
+   * The place of the newest dead letter. Empty for callers that may not read that topic.
    *
    * @generated from field: string last_dead_letter_topic = 10;
    */
