@@ -73,6 +73,10 @@ export class Segment {
   changes = 0
   /** True if a group or a value does not match its checksum. */
   isDamaged = false
+  /** True while an erasure rewrites its groups. */
+  isErasing = false
+  /** True if that was interrupted. Groups that do not match their checksums are then no sign of damage. */
+  mayBeTorn = false
   /** Erasure rewrites groups, so those who read all of them take turns with it. */
   readonly walks = new Serial()
   #file: Promise<number> | undefined

@@ -51,7 +51,7 @@ export class Segments {
    */
   static async open(
     directory: string,
-    { mark, flushed, segments: known }: StoreState,
+    { mark, flushed, erasing = [], segments: known }: StoreState,
     isNew: boolean,
   ): Promise<Segments> {
     const segments = new Segments(directory, mark)
@@ -68,6 +68,7 @@ export class Segments {
       segment.durable = segment.end
       // A crash may have left a freed segment, which the state no longer names.
       segment.hasUnused = segment.end > 0
+      segment.mayBeTorn = erasing.includes(number)
     }
     for (const { number, live, hasUnused } of known) {
       const segment = segments.#segments.get(number)
@@ -120,6 +121,12 @@ export class Segments {
 
   get facts(): SegmentFacts[] {
     return this.all.map(({ number, end, live, hasUnused }) => ({ number, end, live, hasUnused }))
+  }
+
+  /** For the state: the numbers of the segments with an unfinished erasure. */
+  get erasing(): number[] | undefined {
+    const found = [...this.detached, ...this.all].filter((one) => one.isErasing || one.mayBeTorn)
+    return found.length === 0 ? undefined : found.map(({ number }) => number)
   }
 
   /** Finds a segment, also a removed one that a reader may still need. */

@@ -71,6 +71,8 @@ export interface StoreState {
   readonly mustErase: boolean
   /** If only the segments before this one are left to erase. */
   readonly eraseBefore?: number | undefined
+  /** The segments in which a crash may have torn the writes of an erasure. */
+  readonly erasing?: readonly number[] | undefined
   /** The split keys up to this record were written again before the store closed; see `split-keys.ts`. */
   readonly mended?: { readonly manifest: string; readonly offset: number } | undefined
   /** True from a crash until the bytes in use are counted again. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { type FileProblem, damagedAt, describeKey, missing } from './damage.js'
 import { unlessMissing } from './files.js'
-import { usedAmong, valuesIn } from './large-values.js'
+import { type PlacedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
 import { verifyLevelFiles } from './leveldb/check-files.js'
 import { lostKeys } from './lost-keys.js'
 import type { Segment } from './segment.js'
@@ -49,17 +49,21 @@ async function stateProblems(directory: string): Promise<FileProblem[]> {
 }
 
 async function checkSegment(parts: StoreParts, segment: Segment): Promise<string[]> {
-  const { path, end } = segment
+  const { path, end, mayBeTorn } = segment
   const size = (await unlessMissing(stat(path)))?.size
   if (size === undefined) return [missing(path)]
   const found = size < end ? [damagedAt(path, size, `it ends there, but had ${end} bytes`)] : []
-  for await (const { groups, damaged, isUnreadable } of walkReadable(segment)) {
-    const used = await usedAmong(parts, valuesIn(segment, groups))
+  const checkValues = async (used: readonly PlacedValue[]): Promise<void> => {
     for (const [at, value] of (await parts.values.read(used)).entries()) {
       const reason = damageOf(value)
       if (reason !== undefined) found.push(`${reason}; its key is ${describeKey(used[at]!.key)}`)
     }
-    if (damaged === undefined) continue
+  }
+  // A torn group no longer names its values.
+  if (mayBeTorn) await checkValues(await usedIn(parts, segment))
+  for await (const { groups, damaged, isUnreadable } of walkReadable(segment)) {
+    if (!mayBeTorn) await checkValues(await usedAmong(parts, valuesIn(segment, groups)))
+    if (damaged === undefined || (mayBeTorn && !isUnreadable)) continue
     segment.isDamaged = true
     const what = isUnreadable
       ? 'the disk cannot read all that follows'

@@ -76,7 +76,7 @@ export class Checkpoints {
 
   async #write(changes: Partial<StoreState>): Promise<void> {
     const { segments, held } = this.#parts
-    const state = { ...this.#state, ...changes, hold: held.next }
+    const state = { ...this.#state, ...changes, hold: held.next, erasing: segments.erasing }
     state.segments = state.segments.filter(({ number }) => segments.has(number))
     await writeState(segments.directory, state)
     this.#state = state

@@ -52,17 +52,17 @@ export async function eraseSegment(
     hasGaps = true
   }
   if (hasGaps) {
-    segment.isDamaged = true
+    segment.isDamaged ||= !segment.mayBeTorn
     used.push(await usedIn(parts, segment, snapshot), await usedIn(parts, segment))
   }
   await parts.splitKeys.mend()
-  if (parts.splitKeys.repairs !== repairs) return false
+  const isTrusted = parts.splitKeys.repairs === repairs
   const kept = used.flat().sort((one, other) => one.offset - other.offset)
-  for (const { offset, length } of without(all, kept)) {
+  for (const { offset, length } of isTrusted ? without(all, kept) : []) {
     if (length > 0) await segment.overwrite(offset, new Uint8Array(length))
   }
   await segment.syncAll()
-  return true
+  return isTrusted
 }
 
 async function eraseCopies(

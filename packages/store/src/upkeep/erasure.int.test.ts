@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { Random } from '../../../core/tests-support/random.js'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { ForgetfulDisk } from '../../tests-support/forgetful-disk.js'
 import { flip, segmentsIn, tiny } from '../../tests-support/stored-files.js'
 import { SegmentLevel } from '../index.js'
 
@@ -51,6 +53,39 @@ it.for([17, 46])('erases in a group with a flipped bit at offset %d', async (off
   await level.freeSpace()
   expect(await level.get('kept')).toBe(kept)
   expect(await level.verifyFiles().next()).toMatchObject({ done: true })
+})
+
+it('reports no damage after a loss of power has torn its writes', async () => {
+  let tornRounds = 0
+  for (let calls = 0; calls < 12; calls += 2) {
+    await using folder = await tempFolder()
+    using disk = new ForgetfulDisk(folder.path)
+    const options = { largeBytes: 5000 }
+    const first = new SegmentLevel(folder.path, options)
+    for (let at = 0; at < 4; at++) await first.put(`small ${at}`, 'secret'.repeat(300))
+    await first.put('kept', kept.repeat(20))
+    await first.clear({ gt: 'kept' })
+    await first.sync()
+    disk.fail('end', calls)
+    await first.erase().catch(() => undefined)
+    disk.fail('end')
+    await first.close().catch(() => undefined)
+    disk.losePower(new Random(calls))
+    disk.fail()
+    const [path] = segmentsIn(folder.path)
+    const left = readFileSync(path!, 'latin1').split('secret').length - 1
+    if (left % 300 > 0) tornRounds++
+
+    await using level = new SegmentLevel(folder.path, options)
+    await level.open()
+    expect(await level.verifyFiles().next()).toMatchObject({ done: true })
+    expect(await level.erase()).toBe(true)
+    expect(hasSecret(folder.path)).toBe(false)
+    expect(level.space).toMatchObject({ damaged: 0 })
+    await level.freeSpace()
+    expect(await level.get('kept')).toBe(kept.repeat(20))
+  }
+  expect(tornRounds).toBeGreaterThan(0)
 })
 
 it('asks for the entries of the journal that keep a segment, also while new ones come', async () => {

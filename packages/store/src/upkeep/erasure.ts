@@ -1,9 +1,10 @@
 /** Erases from the segments what was deleted or replaced before some moment. */
 import { syncDirectory } from '../files.js'
+import type { Segment } from '../segment.js'
 import type { StoreParts } from '../store-parts.js'
 import { isUnreadable } from '../walk.js'
 import type { Checkpoints } from './checkpoints.js'
-import { eraseSegment } from './erase-segment.js'
+import { type Moment, eraseSegment } from './erase-segment.js'
 
 export interface ErasureOptions {
   readonly checkpoints: Checkpoints
@@ -52,21 +53,41 @@ export async function erase(
     }
     for (const { segment, changes } of due.filter((one) => one.segment.number < needed)) {
       signal.throwIfAborted()
-      const isErased = await segments
-        .holding(segment, () => eraseSegment(parts, segment, moment))
-        .catch((error: unknown) => {
-          // The store then copies what is in use, and deletes the file.
-          segment.isDamaged ||= isUnreadable(error)
-          throw error
-        })
+      const isErased = await segments.holding(segment, () =>
+        eraseNoted(parts, checkpoints, segment, moment),
+      )
       if (isErased === false) return last + 1
       if (segment.changes === changes) segment.hasUnused = false
     }
+    if (checkpoints.state.erasing !== undefined) await checkpoints.store()
     // A loss of power must not bring back a freed file.
     await segments.readers.settled()
     if (segments.current !== undefined) await syncDirectory(segments.directory)
     return last > 0 && needed <= last ? last + 1 : undefined
   } finally {
     await moment.snapshot.close()
+  }
+}
+
+/**
+ * A crash can tear the writes of an erasure, so the state names the segment first. After a crash or a failure,
+ * the store copies what is in use, and deletes the file.
+ */
+async function eraseNoted(
+  parts: StoreParts,
+  checkpoints: Checkpoints,
+  segment: Segment,
+  moment: Moment,
+): Promise<boolean> {
+  segment.isErasing = true
+  try {
+    await checkpoints.store()
+    return await eraseSegment(parts, segment, moment).catch((error: unknown) => {
+      segment.mayBeTorn = true
+      segment.isDamaged ||= isUnreadable(error)
+      throw error
+    })
+  } finally {
+    segment.isErasing = false
   }
 }

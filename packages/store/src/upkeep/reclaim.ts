@@ -115,7 +115,7 @@ export class Reclaim {
       .filter((segment) => {
         if (this.#kept.has(segment)) return segment.live < this.#kept.get(segment)!
         const limit = surplus > 0 ? shareMax : restMax
-        if (shareOf(segment) > limit && !segment.isDamaged) return false
+        if (shareOf(segment) > limit && !segment.isDamaged && !segment.mayBeTorn) return false
         surplus -= segment.end - segment.live
         return true
       })
