@@ -5,6 +5,7 @@
  * applies entries. After that it takes entries without gaps, acknowledges those that are on its
  * disk, and applies those that the leader reports as committed.
  */
+import type { Recovery } from '../record.js'
 import type { Context } from './context.js'
 import type { Append, Heartbeat, Reconciled, Sender } from './messages.js'
 
@@ -79,7 +80,8 @@ export class Follower {
     if (news.length === 0) this.acknowledge()
   }
 
-  reconciled({ request, answer }: Reconciled): void {
+  /** `recovery` is the last one that the record names. */
+  reconciled({ request, answer }: Reconciled, recovery: Recovery | undefined): void {
     if (this.state !== 'reconciling' || request !== this.context.request) return
     switch (answer.type) {
       case 'settled':
@@ -88,7 +90,7 @@ export class Follower {
         this.#missed = false
         return
       case 'snapshot':
-        return this.#fetchSnapshot()
+        return this.#hasMoreThan(recovery) ? this.#keep(recovery.lsn) : this.#fetchSnapshot()
       case 'truncate':
         this.#truncate(answer.epoch, answer.lsn)
         return this.#reconcile()
@@ -175,13 +177,27 @@ export class Follower {
   #truncate(epoch: number, endLsn: number): void {
     const { journal, applier } = this.context
     const lsn = Math.min(journal.history.endOf(epoch)?.lsn ?? 0, endLsn)
-    if (lsn < applier.commitLsn) {
-      return this.context.halt(
-        `the leader of epoch ${this.epoch} does not have entry ${lsn + 1}, which is committed here`,
-      )
-    }
+    if (lsn < applier.commitLsn) return this.#keep(lsn)
     const ticket = journal.truncate(lsn)
     this.context.emit({ type: 'truncate-journal', ticket, lsn })
+  }
+
+  /**
+   * Whether a recovery has lost entries that are committed here. A leader that has trimmed its
+   * journal can no longer tell, and its snapshot would replace their last copy.
+   */
+  #hasMoreThan(recovery: Recovery | undefined): recovery is Recovery {
+    if (recovery === undefined) return false
+    const { journal, applier } = this.context
+    return journal.last.epoch < recovery.epoch && applier.commitLsn > recovery.lsn
+  }
+
+  /** Halts, so that the committed entries after `lsn`, which the leader lacks, stay on this disk. */
+  #keep(lsn: number): void {
+    this.context.halt(
+      `the leader of epoch ${this.epoch} does not have entry ${lsn + 1}, which is committed here; ` +
+        'save the events of this disk with `goethe repair`, and then empty it',
+    )
   }
 
   #reportGap(): void {

@@ -243,7 +243,7 @@ export class Replica {
       case 'append':
         return follower.append(body)
       case 'reconciled':
-        return follower.reconciled(body)
+        return follower.reconciled(body, this.#roles.takeover.record?.recovery)
       case 'reconcile-again':
         return follower.reconcileAgain()
       case 'take-over':
