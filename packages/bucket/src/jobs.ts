@@ -2,6 +2,7 @@
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 
 const retryMsMax = 30_000
+const outageCodes = ['GOETHE_UNAVAILABLE', 'GOETHE_UNAUTHENTICATED']
 
 export class Jobs {
   /** Called when a job begins to fail, or fails in another way. */
@@ -19,14 +20,20 @@ export class Jobs {
     return this.#errors.values().next().value
   }
 
-  /** Runs the work again and again, with `pauseMs` in between. Failures make the pause longer. */
+  /**
+   * Runs the work again and again, with `pauseMs` in between. Failures make a short pause longer. Rare work comes
+   * sooner if the bucket did not let it in, because its error would outlast the outage by a whole pause.
+   */
   repeat(name: string, pauseMs: number, work: () => Promise<void>, delayMs = pauseMs): void {
     if (this.#isStopped) return
     const run = (): void => {
-      const retryMs = Math.max(pauseMs, Math.min(2 * delayMs, retryMsMax))
+      const retryMs = Math.max(pauseMs, 2 * delayMs)
       this.run(name, work).then(
         () => this.repeat(name, pauseMs, work),
-        () => this.repeat(name, pauseMs, work, retryMs),
+        ({ code }: GoetheError) => {
+          const longestMs = outageCodes.includes(code) ? retryMsMax : Math.max(pauseMs, retryMsMax)
+          this.repeat(name, pauseMs, work, Math.min(retryMs, longestMs))
+        },
       )
     }
     this.#timers.set(name, this.#clock.setTimer(run, delayMs, 'background'))
@@ -44,6 +51,11 @@ export class Jobs {
       if (!this.#isStopped && isNews) this.onError(error)
       throw error
     }
+  }
+
+  /** Drops the error of a job whose work another one has done. */
+  forget(name: string): void {
+    this.#errors.delete(name)
   }
 
   stop(): void {

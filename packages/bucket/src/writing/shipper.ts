@@ -60,7 +60,10 @@ export class Shipper<Position> implements LogBucket {
     this.#uploads = new Uploads(settings, chain, source, start)
     this.#jobs = new Jobs(settings.bucket.clock)
     this.#jobs.onError = (error) => this.onError(error)
-    this.#uploads.onCheckpoint = ({ time }) => (this.#restorableFrom ??= time)
+    this.#uploads.onCheckpoint = ({ time }) => {
+      this.#restorableFrom ??= time
+      this.#jobs.forget('checkpoint')
+    }
     chain.onRoll = (name, bytes) => {
       const upload = async (): Promise<void> => {
         if (numberIn(name) > this.#collected) await settings.bucket.create(name, bytes)
