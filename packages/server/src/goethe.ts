@@ -176,7 +176,8 @@ export async function startParts(
   metrics.observe({
     status: () => (store.isReadable ? store.log.status() : undefined),
     writable: () => store.state.type === 'open',
-    hasBucket: bucket !== undefined,
+    isBucketFailing: () => bucket && store.isBucketFailing,
+    isReplica: config.bucket?.replica === true,
     disk: () => ({
       freeBytes: guard.freeBytes,
       totalBytes: guard.totalBytes,

@@ -1,6 +1,7 @@
 import { mkdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { type Clock, systemClock } from '@goethe/core'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { tempFolder } from '../tests-support/temp-folder.js'
 import { type TestServer, startTestServer } from '../tests-support/test-server.js'
@@ -18,8 +19,9 @@ beforeEach(async () => {
   return () => folder[Symbol.asyncDispose]()
 })
 
-const serve = (flags = {}) =>
+const serve = (flags = {}, clock?: Clock) =>
   startTestServer({
+    clock,
     flags: { bucket, 'bucket.intervalMs': 10, 'disk.checkIntervalMs': 10, ...flags },
   })
 const texts = async ({ server }: TestServer) =>
@@ -37,17 +39,36 @@ test('a replica follows the writer, and refuses writes', async () => {
     code: 'GOETHE_READ_ONLY',
   })
   expect((await replica.get('/readyz')).json).toMatchObject({ ready: true, store: 'read-only' })
+  expect((await replica.get('/metrics')).text).toContain('goethe_bucket_replica 1')
+  expect((await writer.get('/metrics')).text).toContain('goethe_bucket_replica 0')
 })
 
 test('a server hands its bucket over, and ends with the reason', async () => {
-  await using old = await serve({ 'bucket.intervalMs': '1h' })
+  const system = systemClock()
+  const minutes: (() => void)[] = []
+  /** Writers look for a knock every 20 ms, and a minute passes when the test says so. */
+  const clock: Clock = {
+    ...system,
+    setTimer(callback, delayMs, kind) {
+      if (delayMs !== 60_000)
+        return system.setTimer(
+          callback,
+          delayMs === 2000 && kind === 'background' ? 20 : delayMs,
+          kind,
+        )
+      if (kind !== 'background') minutes.push(callback)
+      return () => undefined
+    },
+  }
+  await using old = await serve({ 'bucket.intervalMs': '1h' }, clock)
   await old.server.log.append('orders', 'Faust')
-  await using next = await serve({ 'bucket.takeOver': true })
+  await using next = await serve({ 'bucket.takeOver': true }, clock)
   expect(await old.server.stopped).toMatchObject({ code: 'GOETHE_FENCED' })
   expect(await texts(next)).toEqual(['Faust'])
   await using last = await serve({ 'bucket.takeOver': true })
-  await until(async () => expect((await next.get('/readyz')).status).toBe(503))
-  await next.server.stop()
+  await until(() => expect(JSON.stringify(next.lines)).toContain('ends in a minute'))
+  expect((await next.get('/readyz')).status).toBe(503)
+  minutes.at(-1)!()
   expect(await next.server.stopped).toBeUndefined()
   expect(await texts(last)).toEqual(['Faust'])
 })
@@ -80,7 +101,9 @@ test('an outage shows in status, metrics and log, with details only for operator
   await until(() =>
     expect(JSON.stringify(served.lines)).toMatch(/the bucket failed.*bucket works again/),
   )
-  expect((await get('/metrics', 'clerk')).text).toContain('goethe_bucket_failing 0')
+  await until(async () =>
+    expect((await get('/metrics', 'clerk')).text).toContain('goethe_bucket_failing 0'),
+  )
 })
 
 test('with durability bucket, a server serves reads during an outage, and writes after it', async () => {

@@ -10,7 +10,7 @@ spec:
     - name: goethe
       rules:
         - alert: GoetheTakesNoWrites
-          expr: sum by (namespace, job) (goethe_log_writable) < 1
+          expr: sum by (namespace, job) (goethe_log_writable unless goethe_bucket_replica == 1) < 1
           for: 1m
           labels:
             severity: critical

@@ -19,7 +19,8 @@ export class MemberBucket {
   #progress: string | undefined
   #ending: Promise<unknown> = Promise.resolve()
   #looking: AbortController | undefined
-  #told: string | undefined
+  /** What this member has found since all in-sync members lost their disks. */
+  #loss: { message: string; hasFailed: boolean } | undefined
 
   constructor(bucket: ClusterBucket, logger: MemberLogger, clock: Clock) {
     this.#bucket = bucket
@@ -32,9 +33,16 @@ export class MemberBucket {
     return this.#isReady ? this.#turn : undefined
   }
 
-  /** Why the leader has no log yet, if the bucket is the reason. */
+  /** True while this member's requests to the bucket fail. */
+  get isFailing(): boolean {
+    if (this.#turn === undefined) return this.#loss?.hasFailed === true
+    return this.#turn.status().error !== undefined
+  }
+
+  /** Why this member has no log yet, if the bucket is the reason. */
   get waitReason(): string | undefined {
-    if (this.#turn === undefined || this.#isReady) return undefined
+    if (this.#turn === undefined) return this.#loss?.message
+    if (this.#isReady) return undefined
     const { error } = this.#turn.status()
     // The details name the bucket, so only the server's log has them.
     if (error !== undefined)
@@ -94,7 +102,8 @@ export class MemberBucket {
 
   /** Begins to lead if no disk has the log any more, but the bucket does (rule 1). */
   async recoverIfAllLost(member: ClusterMember): Promise<void> {
-    if (this.#looking !== undefined || !member.hasLostAllDisks) return
+    if (!member.hasLostAllDisks) return void (this.#loss = undefined)
+    if (this.#looking !== undefined) return
     const { signal } = (this.#looking = new AbortController())
     try {
       const hasLog = await this.#bucket.hasLog(signal)
@@ -117,7 +126,7 @@ export class MemberBucket {
   }
 
   #tell(message: string, error?: GoetheError): void {
-    if (message !== this.#told) this.#logger.warn({ error }, message)
-    this.#told = message
+    if (message !== this.#loss?.message) this.#logger.warn({ error }, message)
+    this.#loss = { message, hasFailed: error !== undefined }
   }
 }

@@ -120,9 +120,14 @@ export class MemberLog {
     return this.#halted?.reason
   }
 
-  /** Why the leader has no log yet, if it waits for the bucket. */
+  /** Why this member has no log yet, if it waits for the bucket. */
   get restoreReason(): string | undefined {
     return this.#bucket?.waitReason
+  }
+
+  /** True while this member's requests to the bucket fail. */
+  get isBucketFailing(): boolean {
+    return this.#bucket?.isFailing === true
   }
 
   get isClosed(): boolean {

@@ -185,10 +185,14 @@ test.for([
     const { id } = cluster.log
     await cluster.loseDisks(...names)
     // An outage does not count as an empty bucket.
-    let refused = 0
-    cluster.fault = () => (refused++, 'refused')
+    cluster.fault = () => 'refused'
     for (const name of names) await cluster.stores.open(name)
-    await cluster.until(() => expect(refused).toBeGreaterThan(8))
+    await cluster.until(() => {
+      const failing = [...cluster.stores.stores.values()].filter((one) => one.isBucketFailing)
+      expect(failing.map(({ state }) => state)).toMatchObject([
+        { reason: expect.stringContaining('the bucket') },
+      ])
+    })
     expect([...cluster.stores.stores.values()].some(({ isReadable }) => isReadable)).toBe(false)
     cluster.fault = () => undefined
     await cluster.until(() => cluster.stores.leader)

@@ -124,6 +124,10 @@ export class ClusteredStore implements LogStore {
     return this.#memberLog.current !== undefined
   }
 
+  get isBucketFailing(): boolean {
+    return this.#memberLog.isBucketFailing
+  }
+
   get refusal(): GoetheError | undefined {
     return this.#refusal()
   }

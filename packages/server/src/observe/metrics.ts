@@ -9,7 +9,9 @@ interface MetricsSources {
   /** Returns undefined while there is no log. */
   status(): LogStatus | undefined
   writable(): boolean
-  hasBucket?: boolean
+  /** Returns undefined without a bucket. */
+  isBucketFailing?(): boolean | undefined
+  isReplica?: boolean
   disk(): { freeBytes: number | undefined; totalBytes: number | undefined; reserveBytes: number }
   inFlightBytes(): number
 }
@@ -244,13 +246,15 @@ export class Metrics {
       const current = status()
       return current && (current.scheduledOverdueMs ?? 0) / 1000
     })
+    gauge('bucket_replica', '1 if the server follows a bucket, and so never takes writes.', () =>
+      Number(sources.isReplica === true),
+    )
     gauge(
       'bucket_failing',
       '1 while requests to the bucket fail, or the log cannot be opened with it.',
       () => {
-        if (sources.hasBucket !== true) return undefined
-        const current = status()
-        return Number(current === undefined || current.bucket?.error !== undefined)
+        const isFailing = sources.isBucketFailing?.()
+        return isFailing === undefined ? undefined : Number(isFailing)
       },
     )
     gauge(

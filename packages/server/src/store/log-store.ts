@@ -53,6 +53,8 @@ export interface LogStore {
   readonly cluster?: ServedCluster | undefined
   /** False while the log is being opened again, and once it is closed. */
   readonly isReadable: boolean
+  /** For a log with a bucket: true while requests to it fail. */
+  readonly isBucketFailing?: boolean
   /** Resolves if another writer takes the bucket, so that this server will never write again. */
   readonly fenced?: Promise<GoetheError> | undefined
   /** Tries to recover from a problem. Call it periodically. */

@@ -68,6 +68,11 @@ export class ServedStore implements LogStore {
     return this.#current !== undefined
   }
 
+  /** Without a log, the last opening with the bucket has not succeeded. */
+  get isBucketFailing(): boolean {
+    return this.#current === undefined || this.#current.bucket?.status().error !== undefined
+  }
+
   get refusal(): GoetheError | undefined {
     return this.#refusal()
   }
