@@ -77,3 +77,10 @@ test('asks a server for its bucket, and has it purge that', async () => {
     expect.objectContaining({ what: 'bucket', state: 'good' }),
   )
 })
+
+test('a restore shows its progress on a terminal, and only there', async () => {
+  const restore = (name: string, terminal: boolean) =>
+    runGoethe(['restore', bucket, '--data', join(root, name)], { terminal })
+  expect((await restore('seen', true)).stderr).toMatch(/Restoring \[[█░]+\] \d+%/)
+  expect(await restore('piped', false)).toMatchObject({ code: 0, stderr: '' })
+})

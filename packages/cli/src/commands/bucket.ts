@@ -101,8 +101,7 @@ async function describe(
 }
 
 async function askServer({ output }: Shell, place: ServerPlace, options: Options): Promise<void> {
-  await using client = await openServer(place)
-  const { bucket } = await client.status()
+  const { bucket } = await thenClose(await openServer(place), (client) => client.status())
   if (bucket === undefined) {
     throw new Failure('This server does not copy its log to a bucket', {
       advice: 'Start it with --bucket. In a cluster, ask the leader',
@@ -188,8 +187,8 @@ function purgeCommand(shell: Shell): Command {
         await notes.line('Uploading a full copy, and deleting all that is older …')
       if (place.type === 'directory') await purgeDirectory(shell, place.directory, url, options)
       else {
-        await using client = await openServer(place, { deadlineMs: purgeMsMax })
-        await client.purgeBucket({ signal })
+        const client = await openServer(place, { deadlineMs: purgeMsMax })
+        await thenClose(client, () => client.purgeBucket({ signal }))
       }
       if (isJson(options, output)) return output.json({ purged: true })
       await output.line('The bucket is purged: it has only what the log has now.')
@@ -224,11 +223,23 @@ async function purgeDirectory(
   try {
     // Otherwise a mistyped address would move the log to a new prefix.
     await describeBucket(bucket, { signal: shell.signal })
-    await using log = await withDownload(shell, 'Catching up', (onRestore) =>
+    const log = await withDownload(shell, 'Catching up', (onRestore) =>
       openBucketLog(directory, { bucket, create: false, holdScheduled: true, onRestore }),
     )
-    await log.bucket.purge()
+    await thenClose(log, () => log.bucket.purge())
   } catch (error) {
     explainBucket(error)
+  }
+}
+
+/** Node.js 20 cannot parse `await using`, and some bundlers keep it. */
+async function thenClose<Opened extends { close(): Promise<void> }, Result>(
+  opened: Opened,
+  work: (opened: Opened) => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await work(opened)
+  } finally {
+    await opened.close()
   }
 }
