@@ -2,14 +2,16 @@
 //
 //     npm run bucket-kills                  100 rounds
 //     npm run bucket-kills -- --rounds 10
+//     npm run bucket-kills -- --cluster     three servers lose all their disks; needs etcd
 import './check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
 const { installCondaProgram } = await import('./conda-programs.mjs')
 const { run } = await import('./run.mjs')
-const { setUpTools } = await import('./set-up.mjs')
+const { setUp, setUpTools } = await import('./set-up.mjs')
 
-if ((await setUpTools()).result !== 'ok') process.exit(1)
+const reports = process.argv.includes('--cluster') ? await setUp() : [await setUpTools()]
+if (reports.some(({ result }) => result !== 'ok')) process.exit(1)
 const { bundleSources } = await import('../tests/bundle-sources.mjs')
 const args = ['--minio', await installCondaProgram('minio'), ...process.argv.slice(2)]
 await run(process.execPath, [await bundleSources('bucket'), ...args], { loud: true })

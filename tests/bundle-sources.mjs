@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { root } from '../scripts/run.mjs'
 
@@ -27,7 +28,7 @@ export async function bundleSources(folder, plugins = [], checkout) {
     },
     // Some dependencies are CommonJS.
     banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url)" },
-    plugins: [changeableLimits, ...plugins],
+    plugins: [changeableLimits, builtCommand, ...plugins],
     logLevel: 'error',
   })
   return outfile
@@ -42,6 +43,22 @@ const changeableLimits = {
       const names = source.match(/(?<=^export const )\w+/gm)?.join()
       const setter = `export function setLimits(limits) { ({ ${names} } = limits) }`
       return { contents: source.replaceAll('export const ', 'export let ') + setter, loader: 'ts' }
+    })
+  },
+}
+
+/**
+ * Tests find the built command by the address of this file, which a bundle would change.
+ *
+ * @type {import('esbuild').Plugin}
+ */
+const builtCommand = {
+  name: 'built-command',
+  setup({ onLoad }) {
+    onLoad({ filter: /goethe-process\.ts$/ }, async ({ path }) => {
+      const url = JSON.stringify(pathToFileURL(path).href)
+      const source = await readFile(path, 'utf8')
+      return { contents: source.replaceAll('import.meta.url', url), loader: 'ts' }
     })
   },
 }

@@ -40,6 +40,7 @@ export class LocalCluster implements AsyncDisposable {
    * The leader that the configuration names. A change applies to members that are started after it.
    */
   namedLeader: string | undefined
+  #environment: Readonly<Record<string, string>> = {}
   readonly #folder: TempFolder
   readonly #places: readonly Place[]
   readonly #servers = new Map<string, ServerProcess>()
@@ -55,7 +56,10 @@ export class LocalCluster implements AsyncDisposable {
    * Starts three members, and resolves once one of them leads and the others are in sync. They use
    * etcd to elect the leader, unless `namedLeader` is given.
    */
-  static async start({ namedLeader }: { namedLeader?: string } = {}): Promise<LocalCluster> {
+  static async start({
+    namedLeader,
+    environment = {},
+  }: { namedLeader?: string; environment?: Record<string, string> } = {}): Promise<LocalCluster> {
     const folder = await tempFolder()
     const ports = await freePorts(9)
     const places = [0, 1, 2].map((index) => ({
@@ -68,6 +72,7 @@ export class LocalCluster implements AsyncDisposable {
     await writeFile(join(folder.path, 'secret'), 'the secret of these three')
     const keeper = namedLeader ?? (await EtcdProcess.start())
     const cluster = new LocalCluster(keeper, folder, places)
+    cluster.#environment = environment
     try {
       await Promise.all(places.map(({ name }) => cluster.run(name)))
       await cluster.allInSync()
@@ -111,7 +116,13 @@ export class LocalCluster implements AsyncDisposable {
     const { data, grpcPort, httpPort } = this.#place(name)
     await mkdir(data, { recursive: true })
     const args = await this.#arguments(name, options)
-    const server = await startServerProcess({ data, grpcPort, httpPort, args })
+    const server = await startServerProcess({
+      data,
+      grpcPort,
+      httpPort,
+      args,
+      environment: this.#environment,
+    })
     this.#servers.set(name, server)
     return this.get(name)
   }

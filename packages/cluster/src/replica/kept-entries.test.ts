@@ -83,6 +83,20 @@ describe('the journal of a leader', () => {
     expect(release()).toBe(5)
   })
 
+  it('keeps what follows a checkpoint for the bucket, but not everything', () => {
+    const member = leader()
+    member.step({ type: 'keep-journal', afterLsn: 1 })
+    const addMore = (from: number, to: number): number => {
+      for (let lsn = from; lsn <= to; lsn++) add(member, lsn, 50)
+      acknowledge(member, to)
+      return trimmedLsn(member)
+    }
+    expect(addMore(2, 10)).toBe(1)
+    expect(addMore(11, 15)).toBe(5)
+    member.step({ type: 'keep-journal', afterLsn: undefined })
+    expect(addMore(16, 16)).toBe(12)
+  })
+
   it('keeps more for a member that takes a snapshot, but not everything', () => {
     const member = leader()
     for (let lsn = 2; lsn <= 10; lsn++) add(member, lsn, 50)
