@@ -10,6 +10,33 @@ const executablePath = '/usr/bin/chromium'
 /** CI installs Chromium if it can. */
 export const hasChromium = existsSync(executablePath)
 
+/** Parts of the browser's own window that it would load for each page, in about a second of CPU time. */
+const windowParts = [
+  'InitialWebUI',
+  'SpareRendererForSitePerProcess',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  'WebUIOmniboxPopup',
+  'WebUIReloadButton',
+]
+
+/** Playwright turns these off, but Chromium reads only the last list. */
+const disturbances = [
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'ThirdPartyStoragePartitioning',
+]
+
 export const chromiumOptions = {
   executablePath,
   // Only a hang should reach this limit. A busy machine may need long to start the browser.
@@ -24,6 +51,7 @@ export const chromiumOptions = {
     '--disable-background-networking',
     '--disable-component-update',
     '--disable-sync',
+    `--disable-features=${[...windowParts, ...disturbances].join(',')}`,
   ],
 }
 
