@@ -4,6 +4,7 @@ import { type Method, create, eventLogMethods, legacyMethods, messages } from '@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { type GrpcCaller, grpcCaller } from '../../packages/server/tests-support/grpc-caller.js'
 import { LocalCluster, type Member, hasEtcd } from './local-cluster.js'
+import { patientLeader } from './timeouts.js'
 
 // A fail-over takes seconds, and much longer on a busy machine.
 const timeout = 300_000
@@ -38,7 +39,7 @@ describe.skipIf(!hasEtcd)('a follower', { timeout }, () => {
   let follower: Member
 
   beforeAll(async () => {
-    cluster = await LocalCluster.start()
+    cluster = await LocalCluster.start({ flags: patientLeader })
   }, timeout)
 
   beforeEach(async () => {

@@ -2,6 +2,7 @@
 import { connect } from '@goethe/client'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { LocalCluster, hasEtcd } from './local-cluster.js'
+import { patientMembers } from './timeouts.js'
 import { Workload } from './workload.js'
 
 const timeout = 300_000
@@ -10,7 +11,7 @@ describe.skipIf(!hasEtcd)('a member', { timeout }, () => {
   let cluster: LocalCluster
 
   beforeAll(async () => {
-    cluster = await LocalCluster.start()
+    cluster = await LocalCluster.start({ flags: patientMembers })
   }, timeout)
 
   beforeEach(() => cluster.allInSync(), timeout)

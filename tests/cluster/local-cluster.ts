@@ -44,6 +44,7 @@ export class LocalCluster implements AsyncDisposable {
   readonly #folder: TempFolder
   readonly #places: readonly Place[]
   readonly #servers = new Map<string, ServerProcess>()
+  #flags: readonly string[] = []
 
   private constructor(keeper: EtcdProcess | string, folder: TempFolder, places: readonly Place[]) {
     this.#etcd = typeof keeper === 'string' ? undefined : keeper
@@ -56,10 +57,7 @@ export class LocalCluster implements AsyncDisposable {
    * Starts three members, and resolves once one of them leads and the others are in sync. They use
    * etcd to elect the leader, unless `namedLeader` is given.
    */
-  static async start({
-    namedLeader,
-    environment = {},
-  }: { namedLeader?: string; environment?: Record<string, string> } = {}): Promise<LocalCluster> {
+  static async start({ namedLeader, flags = [] }: ClusterOptions = {}): Promise<LocalCluster> {
     const folder = await tempFolder()
     const ports = await freePorts(9)
     const places = [0, 1, 2].map((index) => ({
@@ -72,7 +70,7 @@ export class LocalCluster implements AsyncDisposable {
     await writeFile(join(folder.path, 'secret'), 'the secret of these three')
     const keeper = namedLeader ?? (await EtcdProcess.start())
     const cluster = new LocalCluster(keeper, folder, places)
-    cluster.#environment = environment
+    cluster.#flags = flags
     try {
       await Promise.all(places.map(({ name }) => cluster.run(name)))
       await cluster.allInSync()
@@ -218,10 +216,17 @@ export class LocalCluster implements AsyncDisposable {
       ['--cluster-peer-port', String(peerPort), '--cluster-peers', peers.join(',')],
       ['--cluster-secret-file', secretFile, '--disk-reserve-bytes', '0'],
       ['--cluster-journal-entries', '100'],
+      this.#flags,
       forward ? [] : ['--no-cluster-forward'],
       alone ? ['--cluster-etcd-key', 'another', '--cluster-min-in-sync', '1'] : [],
     ].flat()
   }
+}
+
+interface ClusterOptions {
+  readonly namedLeader?: string
+  /** More flags for all members. */
+  readonly flags?: readonly string[]
 }
 
 export interface MemberOptions {

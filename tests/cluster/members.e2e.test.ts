@@ -3,6 +3,7 @@ import { connect } from '@goethe/client'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { resultOf, startGoethe } from '../../packages/cli/tests-support/goethe-process.js'
 import { LocalCluster, type Member, hasEtcd } from './local-cluster.js'
+import { patientMembers } from './timeouts.js'
 
 const lines = (text: string): unknown[] =>
   text
@@ -17,7 +18,7 @@ describe.skipIf(!hasEtcd)('three members', { timeout }, () => {
   let cluster: LocalCluster
 
   beforeAll(async () => {
-    cluster = await LocalCluster.start()
+    cluster = await LocalCluster.start({ flags: patientMembers })
   }, timeout)
 
   afterAll(() => cluster[Symbol.asyncDispose](), timeout)

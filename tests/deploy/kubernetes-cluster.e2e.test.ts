@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { patientMembers } from '../cluster/timeouts.js'
 import { SteadyAppends } from '../server/steady-appends.js'
 import { KubernetesCluster, role } from './kubernetes-cluster.js'
 import { unusedRights } from './role.js'
@@ -33,7 +34,7 @@ describe('three members in Kubernetes', { timeout }, () => {
   })
 
   it('use TLS among each other and with known clients, as in production', async () => {
-    await using cluster = await KubernetesCluster.start('overlays/production')
+    await using cluster = await KubernetesCluster.start({ settings: 'overlays/production' })
     const first = await cluster.leader()
     await Promise.all(cluster.names.filter((name) => name !== first).map(cluster.follows))
     await using log = cluster.connect()
@@ -48,7 +49,7 @@ describe('three members in Kubernetes', { timeout }, () => {
   })
 
   it("hand over when the leader's pod is stopped, and no append fails", async () => {
-    await using cluster = await KubernetesCluster.start()
+    await using cluster = await KubernetesCluster.start({ flags: patientMembers })
     const first = await cluster.leader()
     await Promise.all(cluster.names.filter((name) => name !== first).map(cluster.follows))
     await using log = cluster.connect()
@@ -65,7 +66,7 @@ describe('three members in Kubernetes', { timeout }, () => {
     await using cluster = await KubernetesCluster.start()
     await cluster.leader()
     await using log = cluster.connect()
-    const appends = new SteadyAppends(log, topic, 5, 10)
+    const appends = new SteadyAppends(log, topic, 5, 50)
     // A StatefulSet restarts the last pod first, and waits until each pod is ready.
     for (const name of cluster.names.toReversed()) {
       await cluster.end(name, 'SIGTERM')

@@ -48,6 +48,13 @@ interface Readiness {
   reasons: readonly string[]
 }
 
+interface ClusterOptions {
+  /** The folder of the base or of an overlay. Default: the base. */
+  readonly settings?: string
+  /** More flags for all members. */
+  readonly flags?: readonly string[]
+}
+
 interface Pod {
   readonly name: string
   readonly grpcPort: number
@@ -63,6 +70,7 @@ export class KubernetesCluster implements AsyncDisposable {
   /** The authority that signs the certificates, if the settings need them. */
   #authority: TestAuthority | undefined
   readonly #token = newToken()
+  #flags: readonly string[] = []
 
   private constructor(api: FakeApiServer, folder: TempFolder, pods: readonly Pod[]) {
     this.api = api
@@ -70,12 +78,9 @@ export class KubernetesCluster implements AsyncDisposable {
     this.#pods = pods
   }
 
-  /**
-   * Starts three members with the settings of the base or of an overlay, and resolves once one of
-   * them leads.
-   */
-  static async start(settings = 'base'): Promise<KubernetesCluster> {
-    const cluster = await KubernetesCluster.prepare(settings)
+  /** Starts three members, and resolves once one of them leads. */
+  static async start(options: ClusterOptions = {}): Promise<KubernetesCluster> {
+    const cluster = await KubernetesCluster.prepare(options)
     try {
       await Promise.all(cluster.names.map((name) => cluster.run(name)))
       await cluster.leader()
@@ -87,7 +92,7 @@ export class KubernetesCluster implements AsyncDisposable {
   }
 
   /** Prepares the cluster without starting any pod. */
-  static async prepare(settings = 'base'): Promise<KubernetesCluster> {
+  static async prepare({ settings = 'base', flags = [] }: ClusterOptions = {}): Promise<KubernetesCluster> {
     const [api, folder, ports] = await Promise.all([
       FakeApiServer.start(),
       tempFolder(),
@@ -102,6 +107,7 @@ export class KubernetesCluster implements AsyncDisposable {
       peerPort: ports[6 + index]!,
     }))
     const cluster = new KubernetesCluster(api, folder, pods)
+    cluster.#flags = flags
     try {
       await cluster.#writeFiles(settings)
       return cluster
@@ -153,6 +159,7 @@ export class KubernetesCluster implements AsyncDisposable {
       ['--cluster-kubeconfig', join(this.#folder.path, 'kubeconfig')],
       ['--cluster-member', name, '--cluster-address', `127.0.0.1:${grpcPort}`],
       ['--cluster-peer-host', '127.0.0.1', '--cluster-peer-port', String(peerPort)],
+      this.#flags,
     ].flat()
     const server = await startServerProcess({ data, grpcPort, httpPort, args })
     this.#servers.set(name, server)

@@ -2,6 +2,7 @@
 // restore an old one.
 import { connect } from '@goethe/client'
 import { describe, expect, it } from 'vitest'
+import { patientMembers } from '../cluster/timeouts.js'
 import { SteadyAppends } from '../server/steady-appends.js'
 import { KubernetesCluster } from './kubernetes-cluster.js'
 
@@ -12,7 +13,7 @@ const timeout = 300_000
 
 describe('three members in Kubernetes', { timeout }, () => {
   it('keep reading and writing while the API server is down for longer than the Lease lasts', async () => {
-    await using cluster = await KubernetesCluster.start()
+    await using cluster = await KubernetesCluster.start({ flags: patientMembers })
     const { api } = cluster
     const leader = await cluster.leader()
     await using log = cluster.connect()
@@ -33,7 +34,7 @@ describe('three members in Kubernetes', { timeout }, () => {
   })
 
   it('continue without a deleted Lease, report it, and create no new one', async () => {
-    await using cluster = await KubernetesCluster.start()
+    await using cluster = await KubernetesCluster.start({ flags: patientMembers })
     const { api, lease, names } = cluster
     const leader = await cluster.leader()
     const followers = names.filter((name) => name !== leader)
@@ -54,7 +55,7 @@ describe('three members in Kubernetes', { timeout }, () => {
   })
 
   it('get a new Lease from an operator after it was deleted', async () => {
-    await using cluster = await KubernetesCluster.start()
+    await using cluster = await KubernetesCluster.start({ flags: patientMembers })
     const leader = await cluster.leader()
     const followers = cluster.names.filter((name) => name !== leader)
     await Promise.all(followers.map(cluster.follows))
@@ -74,7 +75,7 @@ describe('three members in Kubernetes', { timeout }, () => {
   })
 
   it('refuse a Lease with an earlier epoch, as from a backup, until an operator decides', async () => {
-    await using cluster = await KubernetesCluster.start()
+    await using cluster = await KubernetesCluster.start({ flags: patientMembers })
     const first = await cluster.leader()
     await Promise.all(cluster.names.filter((name) => name !== first).map(cluster.follows))
     await using log = cluster.connect()
@@ -99,7 +100,7 @@ describe('three members in Kubernetes', { timeout }, () => {
   })
 
   it('leave the Lease to another program that has taken it, until it expires', async () => {
-    await using cluster = await KubernetesCluster.start()
+    await using cluster = await KubernetesCluster.start({ flags: patientMembers })
     const leader = await cluster.leader()
     await using log = cluster.connect()
     await log.append(topic, Buffer.from('before'))

@@ -4,12 +4,17 @@ import { HostileTarget, closed, flood, readToEnd } from './hostile-target.js'
 
 let target: HostileTarget
 
-beforeAll(async () => {
+function startTarget(handshakeTimeout: string): Promise<HostileTarget> {
   const args = [
     ...['--limits-message-bytes-max', '8MiB', '--event-bytes-max', '4MiB'],
-    ...['--keepalive-handshake-timeout-ms', '1s'],
+    ...['--keepalive-handshake-timeout-ms', handshakeTimeout],
   ]
-  target = await HostileTarget.start({ residentMebibytesMax: 300, args })
+  return HostileTarget.start({ residentMebibytesMax: 300, args })
+}
+
+beforeAll(async () => {
+  // A busy machine must not make a request late.
+  target = await startTarget('1h')
 })
 afterAll(() => target[Symbol.asyncDispose]())
 afterEach(() => target.expectWell())
@@ -258,6 +263,11 @@ describe('a body', () => {
 })
 
 describe('a slow client', () => {
+  beforeAll(async () => {
+    await target[Symbol.asyncDispose]()
+    target = await startTarget('1s')
+  })
+
   test('that sends its headers slowly is cut off after keepalive.handshakeTimeoutMs', async () => {
     const sockets = await Promise.all(Array.from({ length: 50 }, () => target.socket('http')))
     const answers = sockets.map(readToEnd)
