@@ -79,6 +79,7 @@ export default defineConfig({
           name: 'built',
           include: testsIn('examples', 'scripts', 'tests/!(released)'),
           server: loadedByNode(/\/(bundle|packages\/[^/]+)\/dist\/.*\.js$/),
+          globalSetup: ['tests/server/precompile.ts'],
           // These start processes and wait for them, each of which waits for its turn on a machine
           // that is busy.
           testTimeout: 300_000,

@@ -20,7 +20,8 @@ describe.skipIf(!hasEtcd)('a member', { timeout }, () => {
 
   test('that has lost its disk gets all data from the leader', async () => {
     await using work = new Workload(cluster, 'steady')
-    await work.appends.acknowledged.reaches(1000)
+    // The journal keeps 100 entries.
+    await work.appends.acknowledged.reaches(250)
     // A member that stops writes all its data to the store, and then no longer needs its journal.
     // So the leader cannot send the missing entries from the journal.
     for (const name of cluster.names) {

@@ -40,11 +40,10 @@ export class LocalCluster implements AsyncDisposable {
    * The leader that the configuration names. A change applies to members that are started after it.
    */
   namedLeader: string | undefined
-  #environment: Readonly<Record<string, string>> = {}
   readonly #folder: TempFolder
   readonly #places: readonly Place[]
   readonly #servers = new Map<string, ServerProcess>()
-  #flags: readonly string[] = []
+  #options: ClusterOptions = {}
 
   private constructor(keeper: EtcdProcess | string, folder: TempFolder, places: readonly Place[]) {
     this.#etcd = typeof keeper === 'string' ? undefined : keeper
@@ -57,7 +56,7 @@ export class LocalCluster implements AsyncDisposable {
    * Starts three members, and resolves once one of them leads and the others are in sync. They use
    * etcd to elect the leader, unless `namedLeader` is given.
    */
-  static async start({ namedLeader, flags = [] }: ClusterOptions = {}): Promise<LocalCluster> {
+  static async start(options: ClusterOptions = {}): Promise<LocalCluster> {
     const folder = await tempFolder()
     const ports = await freePorts(9)
     const places = [0, 1, 2].map((index) => ({
@@ -68,9 +67,9 @@ export class LocalCluster implements AsyncDisposable {
       peerPort: ports[6 + index]!,
     }))
     await writeFile(join(folder.path, 'secret'), 'the secret of these three')
-    const keeper = namedLeader ?? (await EtcdProcess.start())
+    const keeper = options.namedLeader ?? (await EtcdProcess.start())
     const cluster = new LocalCluster(keeper, folder, places)
-    cluster.#flags = flags
+    cluster.#options = options
     try {
       await Promise.all(places.map(({ name }) => cluster.run(name)))
       await cluster.allInSync()
@@ -114,13 +113,8 @@ export class LocalCluster implements AsyncDisposable {
     const { data, grpcPort, httpPort } = this.#place(name)
     await mkdir(data, { recursive: true })
     const args = await this.#arguments(name, options)
-    const server = await startServerProcess({
-      data,
-      grpcPort,
-      httpPort,
-      args,
-      environment: this.#environment,
-    })
+    const { main, environment = {} } = this.#options
+    const server = await startServerProcess({ main, data, grpcPort, httpPort, args, environment })
     this.#servers.set(name, server)
     return this.get(name)
   }
@@ -216,7 +210,7 @@ export class LocalCluster implements AsyncDisposable {
       ['--cluster-peer-port', String(peerPort), '--cluster-peers', peers.join(',')],
       ['--cluster-secret-file', secretFile, '--disk-reserve-bytes', '0'],
       ['--cluster-journal-entries', '100'],
-      this.#flags,
+      this.#options.flags ?? [],
       forward ? [] : ['--no-cluster-forward'],
       alone ? ['--cluster-etcd-key', 'another', '--cluster-min-in-sync', '1'] : [],
     ].flat()
@@ -225,6 +219,9 @@ export class LocalCluster implements AsyncDisposable {
 
 interface ClusterOptions {
   readonly namedLeader?: string
+  /** The program, as for `startServerProcess`. */
+  readonly main?: string
+  readonly environment?: Readonly<Record<string, string>>
   /** More flags for all members. */
   readonly flags?: readonly string[]
 }

@@ -1,7 +1,11 @@
 // Tests that every member serves clients, whichever of them they ask.
 import { connect } from '@goethe/client'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { resultOf, startGoethe } from '../../packages/cli/tests-support/goethe-process.js'
+import {
+  bundledMain,
+  resultOf,
+  startGoethe,
+} from '../../packages/cli/tests-support/goethe-process.js'
 import { LocalCluster, type Member, hasEtcd } from './local-cluster.js'
 import { patientMembers } from './timeouts.js'
 
@@ -18,7 +22,8 @@ describe.skipIf(!hasEtcd)('three members', { timeout }, () => {
   let cluster: LocalCluster
 
   beforeAll(async () => {
-    cluster = await LocalCluster.start({ flags: patientMembers })
+    // These members load the modules of the package, also in CI.
+    cluster = await LocalCluster.start({ main: bundledMain, flags: patientMembers })
   }, timeout)
 
   afterAll(() => cluster[Symbol.asyncDispose](), timeout)

@@ -92,7 +92,10 @@ export class KubernetesCluster implements AsyncDisposable {
   }
 
   /** Prepares the cluster without starting any pod. */
-  static async prepare({ settings = 'base', flags = [] }: ClusterOptions = {}): Promise<KubernetesCluster> {
+  static async prepare({
+    settings = 'base',
+    flags = [],
+  }: ClusterOptions = {}): Promise<KubernetesCluster> {
     const [api, folder, ports] = await Promise.all([
       FakeApiServer.start(),
       tempFolder(),

@@ -6,6 +6,7 @@ import { once } from 'node:events'
 import { text as readText } from 'node:stream/consumers'
 import { type Client, connect } from '@goethe/client'
 import { expect } from 'vitest'
+import { bundledMain } from '../../packages/cli/tests-support/goethe-process.js'
 import {
   type ServerProcess,
   type ServerProcessOptions,
@@ -40,7 +41,12 @@ export class HostileTarget implements AsyncDisposable {
     ...options
   }: HostileTargetOptions): Promise<HostileTarget> {
     const common = ['--disk-reserve-bytes', '0', '--durability', 'os']
-    const server = await startServerProcess({ ...options, args: [...common, ...args] })
+    // The limits of memory are for the program as users run it.
+    const server = await startServerProcess({
+      ...options,
+      main: bundledMain,
+      args: [...common, ...args],
+    })
     const client = connect(server.address, token === undefined ? {} : { token })
     return new HostileTarget(server, client, residentMebibytesMax * mebibyte)
   }

@@ -21,6 +21,8 @@ export interface ProcessEnd {
 }
 
 export interface ServerProcessOptions {
+  /** The program. Default: the bundled command, from precompile.ts if that has run. */
+  main?: string | undefined
   /** Default: a new folder, which is removed when the server is disposed. */
   data?: string
   /** Default: a free port, which no other test takes after the server has ended. */
@@ -63,6 +65,7 @@ export interface ServerProcess extends AsyncDisposable {
 
 /** Starts a server, and resolves once it is ready. The caller must dispose it. */
 export async function startServerProcess({
+  main = process.env['GOETHE_TEST_PRECOMPILED_MAIN'] ?? bundledMain,
   data,
   grpcPort,
   httpPort,
@@ -74,14 +77,10 @@ export async function startServerProcess({
     ['--grpc-port', String(grpcPort ?? (await freePort()))],
     ['--http-port', String(httpPort ?? (await freePort()))],
   ].flat()
-  const child = spawn(
-    process.execPath,
-    [bundledMain, 'serve', '--data', folder, ...ports, ...args],
-    {
-      env: { ...process.env, ...environment },
-      stdio: ['ignore', 'pipe', 'pipe'],
-    },
-  )
+  const child = spawn(process.execPath, [main, 'serve', '--data', folder, ...ports, ...args], {
+    env: { ...process.env, ...environment },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   const output = new ProcessOutput(child)
   const dispose = async (): Promise<void> => {
     child.kill('SIGKILL')
