@@ -8,18 +8,22 @@ beforeAll(async () => {
   program = await bundleModel()
 })
 
-/** Runs the first seeds, and returns what the model prints. */
-async function assertPasses(seeds: number, way: string, ...more: string[]): Promise<string> {
-  const options = ['--from', '1', '--seeds', String(seeds), '--way', way, '--jobs', '1', ...more]
+/** Runs seeds, by default the first ones, and returns the promises that none of them has checked. */
+async function assertPasses(
+  seeds: number,
+  way: string,
+  { from = 1, more = [] as string[] } = {},
+): Promise<string[]> {
+  const options = ['--from', `${from}`, '--seeds', `${seeds}`, '--way', way, '--jobs', '1', ...more]
   const output = await new Promise<string>((resolve) => {
     execFile(process.execPath, [program, ...options], (_, out, errors) => resolve(out + errors))
   })
-  expect(output).toContain(`\n${seeds} of ${seeds} seeds from 1 pass`)
-  return output
+  expect(output).toContain(`\n${seeds} of ${seeds} seeds from ${from} pass`)
+  return output.match(/(?<=Not checked: ).*/g) ?? []
 }
 
 it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
-  expect((await assertPasses(300, 'memory')).match(/(?<=Not checked: ).*/g)).toEqual([
+  expect(await assertPasses(300, 'memory')).toEqual([
     'Streams continue',
     'Acknowledged events are on two disks',
     'All members have the same order',
@@ -27,10 +31,13 @@ it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
 })
 
 it('a log with a bucket keeps the promises of buckets', { timeout: 900_000 }, async () => {
-  let output = await assertPasses(20, 'bucket')
+  let unchecked = await assertPasses(20, 'bucket')
   // On real files the seeds do not repeat exactly, so a few may never reach a promise. Each seed must still pass.
-  if (output.includes('Not checked')) output = await assertPasses(200, 'bucket')
-  expect(output).not.toContain('Not checked')
+  for (let from = 21; unchecked.length > 0 && from <= 200; from += 10) {
+    const again = await assertPasses(10, 'bucket', { from })
+    unchecked = unchecked.filter((promise) => again.includes(promise))
+  }
+  expect(unchecked).toEqual([])
 })
 
 // Few seeds, because these ways are slow and do not repeat exactly.
@@ -56,5 +63,5 @@ it.each([
  */
 it('the seeds pass that find the faults of an earlier release', async () => {
   const without = 'scribble,waitForErasure,exists,keepTags,command,schedule,lists,idle,reports'
-  await assertPasses(99, 'memory', '--without', without)
+  await assertPasses(99, 'memory', { more: ['--without', without] })
 })
