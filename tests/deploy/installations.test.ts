@@ -288,7 +288,8 @@ function settingsIn(map: object): unknown {
 }
 
 test.skipIf(tools === undefined)('the chart gives members the way to their bucket', async () => {
-  const values = 'config.bucket.url=s3://company/orders,bucket.secretName=keys,bucket.ports={9000}'
+  const values =
+    'config.bucket.url=s3://company/orders,bucket.secretName=keys,bucket.ports={9000},config.bucket.endpoint=http://minio:9001'
   const installed = new Installation(
     objectsIn(await charted('goethe', ...insecure, '--set', values)),
   )
@@ -297,5 +298,10 @@ test.skipIf(tools === undefined)('the chart gives members the way to their bucke
     envFrom: [{ secretRef: { name: 'keys' } }],
     startupProbe: { failureThreshold: 1800 },
   })
-  expect(installed.the('NetworkPolicy').spec!.egress).toContainEqual({ ports: [{ port: 9000 }] })
+  expect(installed.the('NetworkPolicy').spec!.egress).toContainEqual({
+    ports: [{ port: 9000 }, { port: 9001 }],
+  })
+  await expect(
+    charted('goethe', ...insecure, '--set', `${values},config.durability=bucket`),
+  ).rejects.toThrow('would not start')
 })

@@ -40,7 +40,8 @@ config:
 bucket:
   # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
   secretName: ''
-  # Where the server of the bucket listens. The NetworkPolicy lets the members connect there.
+  # Where the server of the bucket listens. The NetworkPolicy lets the members connect there, and
+  # to the port of config.bucket.endpoint.
   ports: [443]
   # How long a member may take to start, which includes a restore from the bucket.
   startSeconds: 3600

@@ -51,6 +51,9 @@ test('shows, checks and purges the bucket of a stopped log', async () => {
   const [after] = await json('bucket', 'status', bucket)
   expect(after!['restorableFrom']).not.toBe(before!['restorableFrom'])
   expect(await json('bucket', 'check', bucket)).toMatchObject([{ logId: before!['logId'] }])
+  expect(
+    (await goethe('bucket', 'check', bucket, '--within', join(root, 'missing'))).stderr,
+  ).toContain('Pass --within')
   expect(await json('doctor', '--bucket', bucket)).toMatchObject([
     {},
     { what: 'bucket', state: 'good' },

@@ -250,6 +250,29 @@ describe('goethe cluster', () => {
     expect(code).toBe(0)
   })
 
+  test('a follower leads the commands to the bucket of its leader', async () => {
+    const log = await memoryLog()
+    const bucket = {
+      url: 's3://company/orders',
+      role: 'writer',
+      acknowledges: false,
+      behindMs: 0,
+      behindBytes: 0,
+      restorableFrom: undefined,
+      error: { code: 'GOETHE_UNAVAILABLE', message: 'No answer' },
+    } as const
+    vi.spyOn(log, 'status').mockReturnValue({ ...log.status(), bucket })
+    const leader = await TestServer.start(log)
+    cluster.leader = 'goethe-1'
+    cluster.arriving = [{ address: leader.address.replace('goethe://', '') }]
+    for (const command of [['bucket', 'status'], ['doctor']]) {
+      const { code, stdout } = await runGoethe([...command, '--server', server.address])
+      expect([code, stdout]).toEqual([1, expect.stringContaining('GOETHE_UNAVAILABLE')])
+    }
+    await leader.stop()
+    await log.close()
+  })
+
   test('a single server and a directory are no cluster', async () => {
     const log = await memoryLog()
     const alone = await TestServer.start(log)

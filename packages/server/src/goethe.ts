@@ -10,7 +10,7 @@ import {
   type EventLogOptions,
   systemClock,
 } from '@goethe/core'
-import { checkMemberDirectory, openLog as openStore } from '@goethe/store'
+import { checkMemberDirectory, hasBucket, openLog as openStore } from '@goethe/store'
 import { Admission } from './limits/admission.js'
 import { observeCluster } from './cluster/cluster-metrics.js'
 import type { ClusteredStoreOptions } from './cluster/clustered-store.js'
@@ -374,6 +374,8 @@ async function openConfigured(
       { data },
       'The log has no segments, which make it faster. `goethe upgrade` adds them',
     )
+  } else if (await hasBucket(data).catch(() => false)) {
+    logger.warn({ data }, 'The log has had a bucket, but bucket.url is not set: nothing is copied')
   }
   return log
 }

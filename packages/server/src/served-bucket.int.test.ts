@@ -129,6 +129,8 @@ test('a server that stops before the bucket has its writes says so', async () =>
   await disconnect()
   await served.server.stop()
   expect((await served.server.stopped)?.message).toContain(bucket)
+  await using forgetful = await startTestServer({ flags: { data: served.folder.path } })
+  expect(JSON.stringify(forgetful.lines)).toContain('nothing is copied')
 })
 
 test.each([

@@ -6,6 +6,7 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
+import { readState } from './store-state.js'
 
 export type DirectoryContent =
   /** Nothing, or files of an earlier start that ended before the log existed. */
@@ -30,6 +31,11 @@ export async function contentOf(directory: string): Promise<DirectoryContent> {
 export async function hasSegments(directory: string): Promise<boolean> {
   if ((await namesIn(directory)).includes('goethe.durable')) return true
   return (await namesIn(join(directory, 'segments'))).length > 0
+}
+
+/** True if the log in the directory was copied to or from a bucket, and can continue there. */
+export async function hasBucket(directory: string): Promise<boolean> {
+  return (await readState(join(directory, 'segments')))?.hold !== undefined
 }
 
 /** A directory that cannot be listed does not count as empty. */

@@ -1,4 +1,4 @@
-export { checkMemberDirectory, contentOf, hasSegments } from './data-directory.js'
+export { checkMemberDirectory, contentOf, hasBucket, hasSegments } from './data-directory.js'
 export type { Hold } from './hold.js'
 export type { Position, Turn } from './store-state.js'
 export type { WriteOperation } from './writer.js'

@@ -8,3 +8,6 @@
 {{- if and (hasPrefix "file:" (dig "bucket" "url" "" .Values.config)) (not .Values.extraVolumeMounts) }}
 {{- fail "config.bucket.url names a directory, but the members share none: use s3://BUCKET/PREFIX, or add extraVolumeMounts" }}
 {{- end }}
+{{- if or (eq (dig "durability" "" .Values.config) "bucket") (dig "bucket" "replica" false .Values.config) }}
+{{- fail "The server would not start: the chart installs a cluster, which has neither config.durability bucket nor config.bucket.replica" }}
+{{- end }}

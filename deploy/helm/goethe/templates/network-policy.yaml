@@ -67,7 +67,9 @@ spec:
     {{- if dig "bucket" "url" "" .Values.config }}
     # The server of the bucket.
     - ports:
-        {{- range .Values.bucket.ports }}
+        {{- $endpoint := urlParse (dig "bucket" "endpoint" "" .Values.config) }}
+        {{- $named := regexFind ":[0-9]+$" $endpoint.host | trimPrefix ":" | default (ternary "80" "" (eq $endpoint.scheme "http")) }}
+        {{- range append (toStrings .Values.bucket.ports) $named | compact | uniq }}
         - port: {{ . }}
         {{- end }}
     {{- end }}

@@ -8,6 +8,8 @@ import {
   withBucketOptions,
 } from '../bucket-place.js'
 import { confirm } from '../confirm.js'
+import { clusterOf } from '../doctor/doctor-cluster.js'
+import { leaderBucket } from '../leader-bucket.js'
 import {
   type FormatOptions,
   type LogCommandOptions,
@@ -101,10 +103,14 @@ async function describe(
 }
 
 async function askServer({ output }: Shell, place: ServerPlace, options: Options): Promise<void> {
-  const { bucket } = await thenClose(await openServer(place), (client) => client.status())
+  const bucket = await thenClose(await openServer(place), async (client) => {
+    const own = (await client.status()).bucket
+    const cluster = own === undefined ? await clusterOf(client) : undefined
+    return cluster === undefined || 'state' in cluster ? own : leaderBucket(cluster, place)
+  })
   if (bucket === undefined) {
     throw new Failure('This server does not copy its log to a bucket', {
-      advice: 'Start it with --bucket. In a cluster, ask the leader',
+      advice: 'Start it with --bucket. A cluster also needs a leader',
       exitCode: exitCode.notFound,
     })
   }
@@ -146,7 +152,13 @@ function checkCommand(shell: Shell): Command {
         const bucket = bucketOf(url, options, environment)
         const result = await withDownload(shell, 'Checking', (onProgress) =>
           checkBucket(bucket, { within: options.within, onProgress, signal }),
-        ).catch(explainBucket)
+        ).catch((cause: NodeJS.ErrnoException) => {
+          if (cause.syscall !== 'mkdtemp') explainBucket(cause)
+          throw new Failure(`The temporary directory cannot be made: ${cause.message}`, {
+            advice: 'Pass --within with a directory that exists and has room for the log',
+            cause,
+          })
+        })
         if (result.endsAtGap) await notes.line(gapNote)
         if (isJson(options, output)) return output.json(result)
         await output.line(

@@ -43,7 +43,7 @@ export async function* examineBucket(
 }
 
 /** What a server says of its bucket. */
-export function* bucketFindings({ bucket }: ServerStatus): Generator<Finding> {
+export function* bucketFindings(bucket: ServerStatus['bucket']): Generator<Finding> {
   if (bucket === undefined) return
   const { role, error, behindMs, restorableFrom } = bucket
   const behind = `${role === 'replica' ? 'The replica' : 'The bucket'} is ${formatDuration(behindMs)} behind`

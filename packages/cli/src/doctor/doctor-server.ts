@@ -7,6 +7,7 @@ import { durabilityText } from '../output/durability-text.js'
 import { formatDuration } from '../output/duration-text.js'
 import { messageOf } from '../output/failure.js'
 import { type Finding, bad, good, warning } from './finding.js'
+import { leaderBucket } from '../leader-bucket.js'
 import type { ServerPlace } from '../log-place.js'
 import { openServer } from '../open-log.js'
 
@@ -44,7 +45,12 @@ export async function* examineServer(
     const cluster = await clusterOf(client)
     yield versions(status.status, ownVersion)
     yield followerFinding(status.status, cluster) ?? appends(status.status)
-    yield* bucketFindings(status.status)
+    // The findings about the cluster tell of a leader that is away.
+    const shipped =
+      cluster === undefined || 'state' in cluster
+        ? undefined
+        : await leaderBucket(cluster, place).catch(() => undefined)
+    yield* bucketFindings(status.status.bucket ?? shipped)
     yield clocks(status.clockDifferenceMs)
     yield* clusterFindings(cluster)
     yield encryption(place, host)
