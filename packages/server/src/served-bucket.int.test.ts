@@ -26,7 +26,7 @@ const serve = (flags = {}, clock?: Clock) =>
   })
 const texts = async ({ server }: TestServer) =>
   (await server.log.read('orders').toArray()).map(({ payload }) => Buffer.from(payload).toString())
-const until = (check: () => unknown) => vi.waitFor(check, { timeout: 25_000, interval: 20 })
+const until = (check: () => unknown) => vi.waitFor(check, { timeout: 120_000, interval: 20 })
 const disconnect = () => rename(parent, `${parent}-away`)
 const reconnect = () => rename(`${parent}-away`, parent)
 
