@@ -39,6 +39,7 @@ class StandIn implements ServedCluster {
   epoch = 3
   furthest: string[] = ['goethe-0']
   concerns: string[] = []
+  hasRecordedDisk = true
 
   status(): ClusterStatus {
     const { leader, namedLeader, role, epoch, writable, arriving } = this
@@ -57,7 +58,10 @@ class StandIn implements ServedCluster {
       summary: [`${leader} leads.`, 'Not writable: in sync 1 of 2 needed.'],
       concerns: this.concerns,
       coordinator: { name: 'etcd', answers: true, silentMs: 900, reason: undefined },
-      members: [member('goethe-0', { role: 'leader' }), member('goethe-1', now)],
+      members: [
+        member('goethe-0', { role: 'leader', inSync: this.hasRecordedDisk }),
+        member('goethe-1', now),
+      ],
     }
   }
 
@@ -176,6 +180,17 @@ describe('goethe cluster', () => {
     })
     expect(cluster.asked).toEqual([])
   })
+
+  test.for([
+    [true, 'nothing should be lost'],
+    [false, 'Acknowledged writes that this disk lacks are lost'],
+  ] as const)(
+    'recover promises no loss only if the record names the disk: %s',
+    async ([has, text]) => {
+      Object.assign(cluster, { role: 'follower', leader: undefined, hasRecordedDisk: has })
+      expect((await goethe('recover', '--yes')).stderr).toContain(text)
+    },
+  )
 
   test('recover warns if another member has more writes', async () => {
     cluster.role = 'candidate'

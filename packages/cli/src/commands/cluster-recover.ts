@@ -90,6 +90,13 @@ function lossFor({ member, role, namedLeader, inSync, members, epoch }: ClusterS
       'It does not know which members were in sync. Acknowledged writes that it does not have are lost.',
     ]
   }
+  // The record names disks, and the names alone do not tell them apart.
+  if (inSync.includes(member) && own?.inSync === false) {
+    return [
+      known,
+      'It was in sync with another disk than its present one. Acknowledged writes that this disk lacks are lost.',
+    ]
+  }
   return [
     known,
     inSync.includes(member)
