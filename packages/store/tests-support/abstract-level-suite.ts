@@ -3,10 +3,20 @@ import { once } from 'node:events'
 import abstractLevelSuite from 'abstract-level/test/index.js'
 import tape from 'tape'
 
+interface Closable {
+  close(): Promise<void>
+}
+
 /** Resolves to the failures and the number of assertions. */
 export async function failuresOf(
-  factory: (options?: object) => object,
+  create: (options?: object) => Closable,
 ): Promise<[string[], number]> {
+  const created: Closable[] = []
+  const factory = (options?: object): Closable => {
+    const database = create(options)
+    created.push(database)
+    return database
+  }
   const test = tape.createHarness()
   const rows = test.createStream({ objectMode: true })
   const failures: string[] = []
@@ -26,6 +36,8 @@ export async function failuresOf(
     await once(rows, 'end')
   } finally {
     Error.stackTraceLimit = stackTraceLimit
+    // The suite leaves hundreds of databases open, and makes some of them refuse to close.
+    await Promise.allSettled(created.map((database) => database.close()))
   }
   return [failures, asserted]
 }
