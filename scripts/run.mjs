@@ -12,7 +12,7 @@ export class Skip extends Error {}
 /**
  * Runs a command, and resolves with its standard output. If the command fails, rejects with all its
  * output in the message. Prints nothing while the command runs, unless `loud` is set. With `yielding`,
- * the command has the lowest priority.
+ * the command has a low priority.
  *
  * @param {string} command
  * @param {string[]} args
@@ -84,7 +84,7 @@ export function runTool(file, args, { node = process.execPath, ...options } = {}
 /** @param {number} pid */
 function lowerPriority(pid) {
   try {
-    setPriority(pid, constants.priority.PRIORITY_LOW)
+    setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL)
   } catch {
     // The process has already ended, or the system refuses. Its result is the same.
   }

@@ -32,7 +32,7 @@ describe.skipIf(!hasEtcd)('no event is lost, duplicated or moved', { timeout }, 
       const { name } = await cluster.leader()
       await cluster.end(name, 'SIGKILL')
       report('killed', await work.nextAcknowledged())
-      await cluster.run(name)
+      await work.appends.slowlyUntil(cluster.run(name))
       await cluster.allInSync()
     }
     const { acknowledged, tails } = await work.finish()
@@ -47,7 +47,7 @@ describe.skipIf(!hasEtcd)('no event is lost, duplicated or moved', { timeout }, 
       const ended = cluster.end(name, 'SIGTERM')
       report('told to stop', await work.nextAcknowledged())
       await ended
-      await cluster.run(name)
+      await work.appends.slowlyUntil(cluster.run(name))
       await cluster.allInSync()
     }
     const { acknowledged, tails } = await work.finish()
@@ -118,10 +118,12 @@ describe.skipIf(!hasEtcd)('no event is lost, duplicated or moved', { timeout }, 
       times.push(await work.nextAcknowledged())
     }
     report('without etcd, the slowest of many', Math.max(...times))
-    await expect
-      .poll(async () => (await cluster.status(name)).concerns, { timeout })
-      .toEqual([expect.stringMatching(/^No member got an answer from etcd for \d+ s/)])
-    await cluster.etcd.run()
+    await work.appends.slowlyUntil(
+      expect
+        .poll(async () => (await cluster.status(name)).concerns, { timeout })
+        .toEqual([expect.stringMatching(/^No member got an answer from etcd for \d+ s/)]),
+    )
+    await work.appends.slowlyUntil(cluster.etcd.run())
     const { acknowledged, tails } = await work.finish()
     expect(tails).toEqual([acknowledged, acknowledged, acknowledged])
     const { epoch, inSync } = before

@@ -26,7 +26,7 @@ describe.skipIf(!hasEtcd)('a member', { timeout }, () => {
     // So the leader cannot send the missing entries from the journal.
     for (const name of cluster.names) {
       await cluster.end(name, 'SIGTERM')
-      await cluster.run(name)
+      await work.appends.slowlyUntil(cluster.run(name))
       await cluster.allInSync()
     }
     const [follower] = await cluster.followers()

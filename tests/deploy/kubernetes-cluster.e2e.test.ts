@@ -66,12 +66,12 @@ describe('three members in Kubernetes', { timeout }, () => {
     await using cluster = await KubernetesCluster.start()
     await cluster.leader()
     await using log = cluster.connect()
-    const appends = new SteadyAppends(log, topic, 5, 50)
+    const appends = new SteadyAppends(log, topic, 5, 10)
     // A StatefulSet restarts the last pod first, and waits until each pod is ready.
     for (const name of cluster.names.toReversed()) {
       await cluster.end(name, 'SIGTERM')
       await appends.acknowledged.reaches(appends.acknowledged.count + 20)
-      await cluster.run(name)
+      await appends.slowlyUntil(cluster.run(name))
       await cluster.isReady(name)
     }
     await appends.end()

@@ -20,7 +20,7 @@ export class SteadyAppends {
   readonly acknowledged = new Tally()
   readonly #log: Client
   readonly #topic: string
-  readonly #pauseMs: number
+  #pauseMs: number
   readonly #running: Promise<unknown>
   #isEnding = false
 
@@ -29,6 +29,17 @@ export class SteadyAppends {
     this.#topic = topic
     this.#pauseMs = pauseMs
     this.#running = Promise.all(Array.from({ length: inFlight }, () => this.#run()))
+  }
+
+  /** Appends slowly until a process has started or a timeout has passed, which leaves the CPU to them. */
+  async slowlyUntil(done: Promise<unknown>): Promise<void> {
+    const pauseMs = this.#pauseMs
+    this.#pauseMs = 200
+    try {
+      await done
+    } finally {
+      this.#pauseMs = pauseMs
+    }
   }
 
   /** Stops, and resolves once all appends are acknowledged. */

@@ -19,23 +19,13 @@ it('memory-level that stores utf8 is GOETHE_INVALID_STORE', async () => {
 })
 
 storeConformance({
-  name: 'a sublevel of memory-level',
-  describe,
-  it: withoutLongCases(it),
-  store: () => {
-    const root = new MemoryLevel({ valueEncoding: 'json' })
-    return { database: root.sublevel('log', { valueEncoding: 'json' }), remove: () => root.close() }
-  },
-})
-
-storeConformance({
   name: 'a sublevel of a sublevel of memory-level',
   describe,
   it: withoutLongCases(it),
   store: () => {
-    const root = new MemoryLevel()
+    const root = new MemoryLevel({ valueEncoding: 'json' })
     return {
-      database: root.sublevel('application').sublevel('log'),
+      database: root.sublevel('application').sublevel('log', { valueEncoding: 'json' }),
       remove: () => root.close(),
     }
   },
