@@ -21,7 +21,8 @@ export default async function precompile(): Promise<(() => Promise<void>) | unde
   await joinModules(join(folder, 'program.js'))
   await copyFile(new URL('precompiled-main.cjs', import.meta.url), main)
   await fillCache(main)
-  process.env['GOETHE_TEST_PRECOMPILED_MAIN'] = main
+  // Windows has no SIGTERM, so there the server ends without a cache.
+  if (existsSync(join(folder, 'program.cache'))) process.env['GOETHE_TEST_PRECOMPILED_MAIN'] = main
   return () => rm(folder, { recursive: true })
 }
 

@@ -54,6 +54,8 @@ export class EtcdProcess {
         ['--listen-client-urls', url, '--advertise-client-urls', url],
         ['--listen-peer-urls', peerUrl, '--initial-advertise-peer-urls', peerUrl],
         ['--initial-cluster', cluster],
+        // With the default of a second, a busy machine causes elections.
+        count > 1 ? ['--heartbeat-interval', '400', '--election-timeout', '4000'] : [],
         tls === undefined
           ? []
           : ['--cert-file', tls.certFile, '--key-file', tls.keyFile, '--client-cert-auth'],
