@@ -85,7 +85,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The requests of {{ $labels.pod }} to its bucket fail.
+          summary: The requests of {{ $labels.pod }} to its bucket fail, or its leader has no bucket.
           action: Run `goethe bucket status`. It names the cause.
       - alert: GoetheBucketIsBehind
         expr: goethe_bucket_behind_seconds > 60

@@ -21,6 +21,7 @@ export class MemberBucket {
   #looking: AbortController | undefined
   /** What this member has found since all in-sync members lost their disks. */
   #loss: { message: string; hasFailed: boolean } | undefined
+  #leaderWithoutBucket: string | undefined
 
   constructor(bucket: ClusterBucket, logger: MemberLogger, clock: Clock) {
     this.#bucket = bucket
@@ -33,10 +34,10 @@ export class MemberBucket {
     return this.#isReady ? this.#turn : undefined
   }
 
-  /** True while this member's requests to the bucket fail. */
+  /** True while this member's requests to the bucket fail, or its leader has no bucket. */
   get isFailing(): boolean {
-    if (this.#turn === undefined) return this.#loss?.hasFailed === true
-    return this.#turn.status().error !== undefined
+    if (this.#turn !== undefined) return this.#turn.status().error !== undefined
+    return this.#loss?.hasFailed === true || this.#leaderWithoutBucket !== undefined
   }
 
   /** Why this member has no log yet, if the bucket is the reason. */
@@ -98,6 +99,15 @@ export class MemberBucket {
         )
       void turn.flush().catch(warn).then(cancel).then(resolve)
     })
+  }
+
+  /** A leader without a bucket ships nothing, and only the other members can know that it should. */
+  watchLeader({ status: { members, replica } }: ClusterMember): void {
+    const found = members.leaderSince(replica.epoch)
+    const leader = found?.report.shippedLsn === undefined ? found?.member : undefined
+    if (leader !== undefined && leader !== this.#leaderWithoutBucket)
+      this.#logger.warn({ leader }, 'The leader has no bucket.url, so nothing is copied')
+    this.#leaderWithoutBucket = leader
   }
 
   /** Begins to lead if no disk has the log any more, but the bucket does (rule 1). */

@@ -125,7 +125,7 @@ export class MemberLog {
     return this.#bucket?.waitReason
   }
 
-  /** True while this member's requests to the bucket fail. */
+  /** True while this member's requests to the bucket fail, or its leader has no bucket. */
   get isBucketFailing(): boolean {
     return this.#bucket?.isFailing === true
   }
@@ -148,7 +148,10 @@ export class MemberLog {
     if (this.#halted?.reopen === true && this.#options.canReopen?.() !== false) {
       return this.#reopenMember(0)
     }
-    if (this.#member !== undefined) void this.#bucket?.recoverIfAllLost(this.#member)
+    if (this.#member !== undefined) {
+      this.#bucket?.watchLeader(this.#member)
+      void this.#bucket?.recoverIfAllLost(this.#member)
+    }
     const log = this.#current
     // A leader gets no snapshot, so nothing else is about to open the store.
     const isMissing = log === undefined && (this.#leads !== undefined || this.#mayOpen)

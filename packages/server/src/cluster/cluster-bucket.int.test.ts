@@ -116,6 +116,28 @@ test('in an outage the cluster acknowledges, changes its leader, and keeps what 
   expect(world.memory.names('checkpoints/')).toHaveLength(1)
 })
 
+test('a member with a bucket reports a leader without one', async () => {
+  await using world = await newWorld()
+  await using cluster = new BucketCluster(world)
+  cluster.hasBucket = false
+  await cluster.start()
+  const name = cluster.stores.followers[0]!
+  cluster.hasBucket = true
+  await cluster.stores.close(name)
+  await cluster.stores.open(name)
+  const store = cluster.stores.stores.get(name)!
+  await cluster.until(() => {
+    // A slow machine may have made it the leader.
+    if (cluster.stores.leader === name) cluster.stores.members.get(name)!.handOver()
+    expect(store.isBucketFailing).toBe(true)
+  })
+  await cluster.until(() => {
+    const { leader, members } = cluster.stores
+    if (leader !== name) members.get(leader)!.handOver(name)
+    expect([leader, store.isBucketFailing]).toEqual([name, false])
+  })
+})
+
 test('a running cluster joins with a checkpoint, which the next leader takes again if it is unfinished', async () => {
   await using world = await newWorld()
   await using cluster = new BucketCluster(world)
