@@ -39,7 +39,7 @@ test('a replica follows the writer, and refuses writes', async () => {
     code: 'GOETHE_READ_ONLY',
   })
   expect((await replica.get('/readyz')).json).toMatchObject({ ready: true, store: 'read-only' })
-  expect((await replica.get('/metrics')).text).toContain('goethe_bucket_replica 1')
+  expect((await replica.get('/metrics')).text).toContain('\ngoethe_bucket_replica 1')
   expect((await writer.get('/metrics')).text).toContain('goethe_bucket_replica 0')
 })
 
@@ -88,7 +88,7 @@ test('an outage shows in status, metrics and log, with details only for operator
   await disconnect()
   await served.server.log.append('orders', 'Faust')
   await until(async () =>
-    expect((await get('/metrics', 'clerk')).text).toContain('goethe_bucket_failing 1'),
+    expect((await get('/metrics', 'clerk')).text).toContain('\ngoethe_bucket_failing 1'),
   )
   expect((await get('/v1/status', 'operator')).json['bucket']).toMatchObject({
     url: bucket,

@@ -327,7 +327,7 @@ describe('every identified caller', () => {
   test('gets the metrics, which name no topic', async () => {
     const { status, text } = await ask(['GET', '/metrics'], limited.token)
     expect(status).toBe(200)
-    expect(text).toContain('goethe_log_writable 1')
+    expect(text).toContain('\ngoethe_log_writable 1')
     expect(text).not.toContain('secret')
   })
 })

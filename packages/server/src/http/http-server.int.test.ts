@@ -466,7 +466,7 @@ describe('the server', () => {
     for (const line of [
       'goethe_appended_events_total 1',
       'goethe_appended_bytes_total 3',
-      'goethe_log_writable 1',
+      '\ngoethe_log_writable 1',
       'goethe_connections{protocol="http"} ',
       'goethe_requests_total{protocol="http",method="POST /v1/topics/:topic/events",code="OK"} 1',
       'process_resident_memory_bytes ',
