@@ -92,7 +92,7 @@ const checks = {
     work: checkGitInstall,
     beside: true,
     onSources: true,
-    leftToCi: 'the install from the git URL',
+    ownJob: true,
   },
   format: {
     title: 'Checking the format (npm run format corrects it)',

@@ -36,7 +36,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [packages, browser, other-node]
+        step: [packages, git-install, browser, other-node]
     runs-on: ubuntu-latest
     container:
       image: node:20-bookworm

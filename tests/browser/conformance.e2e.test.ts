@@ -3,7 +3,7 @@ import { collectTests, storeConformance } from '@goethe/core/conformance'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { withoutLongCases } from '../../packages/core/tests-support/heavy-cases'
 import { hasChromium } from './chromium'
-import { SuitePage, runsAllCases } from './suite-page'
+import { SuitePage, chosenCases, runsAllCases } from './suite-page'
 
 // Collected here only for the titles. The page collects the same tests and runs them.
 const collected = collectTests()
@@ -24,7 +24,7 @@ describe.skipIf(!hasChromium)('in a browser', () => {
     return () => page.close()
   })
 
-  for (const { title } of collected.tests) {
+  for (const { title } of chosenCases(collected.tests)) {
     test(`${title}`, async () => {
       const problem = await page.run(title)
       expect.assert(problem === undefined, problem)

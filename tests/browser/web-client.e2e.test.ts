@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { withoutHeavyCases, withoutLongCases } from '../../packages/core/tests-support/heavy-cases'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder'
 import { hasChromium } from './chromium'
-import { SuitePage, runsAllCases } from './suite-page'
+import { SuitePage, chosenCases, runsAllCases } from './suite-page'
 
 // Collected here only for the titles. The page collects the same tests and runs them.
 const collected = collectTests()
@@ -21,10 +21,6 @@ eventLogConformance({
   lacks: ['verify', 'transfer'],
   open: () => Promise.reject(new Error('the tests run in the page')),
 })
-
-// The same client passes all cases in Node.js, so two cases of each group run here.
-const groups = collected.tests.map(({ title }) => title.slice(0, title.lastIndexOf(' > ')))
-const cases = collected.tests.filter((_, at) => runsAllCases || groups[at] !== groups[at - 2])
 
 test('a page can load the client as it is, in at most 25 kB', async () => {
   const path = createRequire(import.meta.url).resolve('@goethe/client/web')
@@ -53,7 +49,7 @@ describe.skipIf(!hasChromium)('in a browser', () => {
     await Promise.all([...servers.values()].map((server) => server.stop({ deadlineMs: 0 })))
   })
 
-  for (const { title } of cases) {
+  for (const { title } of chosenCases(collected.tests)) {
     test(`${title}`, async () => {
       const problem = await page.run(title)
       expect.assert(problem === undefined, problem)
