@@ -52,6 +52,8 @@ export class IndexWriter {
   readonly #keyCopy = new OutsideHeap()
   readonly #valueCopy = new OutsideHeap()
   #queue: (Entries | (() => void))[] = []
+  /** So many of the queue's first items must not wait for others. */
+  #due = 0
   #working: Promise<void> | undefined
   #applied: Position
   #bufferBytes = 0
@@ -96,15 +98,12 @@ export class IndexWriter {
   add(entries: Entries): void {
     this.#queue.push(entries)
     this.#pending.add(entries.entries)
-    if (this.#working !== undefined) return
-    if (this.#isAwaited) this.#begin()
-    else if (
-      entries.entries.length >= smallWriteEntries ||
-      this.#queue.length >= gatheredWritesMax
-    ) {
-      // The caller's next write comes first, so that this work overlaps with that of the disk.
-      this.#soon ??= setImmediate(() => this.#begin())
-    } else this.#timer ??= setTimeout(() => this.#begin(), gatherMs)
+    const isEnough =
+      entries.entries.length >= smallWriteEntries || this.#queue.length >= gatheredWritesMax
+    if (this.#isAwaited || (isEnough && this.#working !== undefined)) this.#begin()
+    // The caller's next write comes first, so that this work overlaps with that of the disk.
+    else if (isEnough) this.#soon ??= setImmediate(() => this.#begin())
+    else this.#timer ??= setTimeout(() => this.#begin(), gatherMs)
     this.#isAwaited = false
   }
 
@@ -117,7 +116,7 @@ export class IndexWriter {
     this.#begin()
     if (this.#working === undefined) return run()
     return new Promise((resolve, reject) => {
-      this.#queue.push(() => {
+      this.#due = this.#queue.push(() => {
         try {
           resolve(run())
         } catch (error) {
@@ -127,7 +126,7 @@ export class IndexWriter {
     })
   }
 
-  /** Resolves when nothing waits. */
+  /** Resolves when LevelDB has everything that was added before. */
   async settled(): Promise<void> {
     this.#begin()
     await this.#working
@@ -150,15 +149,17 @@ export class IndexWriter {
     clearImmediate(this.#soon)
     this.#soon = undefined
     this.#timer = undefined
-    if (this.#queue.length > 0) this.#working ??= this.#work()
+    this.#due = this.#queue.length
+    if (this.#due > 0) this.#working ??= this.#work()
   }
 
   async #work(): Promise<void> {
     await Promise.resolve()
-    while (this.#queue.length > 0) {
+    while (this.#due > 0) {
       const [first] = this.#queue
       if (typeof first === 'function') {
         this.#queue.shift()
+        this.#due--
         first()
       } else await this.#apply(this.#take())
     }
@@ -175,6 +176,7 @@ export class IndexWriter {
       some.push(next)
     }
     this.#queue.splice(0, some.length)
+    this.#due = Math.max(this.#due - some.length, 0)
     return some
   }
 

@@ -2,6 +2,8 @@
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { ClassicLevel } from 'classic-level'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { Random } from '../../core/tests-support/random.js'
@@ -96,6 +98,22 @@ it.runIf(process.platform === 'linux')(
     expect(spies[0]).toHaveLastReturnedWith(189)
   },
 )
+
+it('gives LevelDB 64 small writes at a time, also if each has its own turn', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path)
+  await level.put('first', 'Faust')
+  const { setTimeout } = globalThis
+  vi.spyOn(timers, 'setTimeout').mockImplementation((run: () => void) => setTimeout(run, 2 ** 30))
+  syncBuiltinESMExports()
+  const batch = vi.spyOn(ClassicLevel.prototype, 'batch')
+  for (let count = 0; count < 640; count++) {
+    await level.put(`key ${count}`, 'Egmont', { sync: true })
+    await nextTurn()
+  }
+  expect(batch.mock.calls.length).toBeLessThanOrEqual(11)
+  expect(await level.keys().all()).toHaveLength(641)
+})
 
 it('reads what LevelDB does not have yet', async () => {
   await using folder = await tempFolder()
