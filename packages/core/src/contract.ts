@@ -28,6 +28,7 @@ export { EventAttributes } from './api/event-attributes.js'
 export { encodeEvents, partsOf } from './format/block-parts.js'
 export { BlockRange } from './format/block-range.js'
 export { crc32Of } from './format/crc32.js'
+export { noteCrc32 } from './format/known-crc32.js'
 export {
   putUint32LittleEndian,
   putUint64LittleEndian,

@@ -1,6 +1,6 @@
 /** Reads the values that pointers stand for. Neighbours need only one read. */
 import { type GoetheError, isGoetheError } from '@goethe/core'
-import { crc32Of, mapped } from '@goethe/core/contract'
+import { crc32Of, mapped, noteCrc32 } from '@goethe/core/contract'
 import { damageError, damagedAt, missing } from './damage.js'
 import { hasCode } from './files.js'
 import type { Place, Pointers } from './pointer.js'
@@ -10,10 +10,6 @@ import type { Segments } from './segments.js'
 /** Values this close to each other are read together. */
 const gapBytesMax = 16 * 1024
 const runBytesMax = 1024 * 1024
-
-/** The property that tells the log the CRC-32 of a value, so that it need not read all bytes again. */
-const knownCrc32 = Symbol.for('@goethe/core/crc32')
-const notedBytesMin = 8192
 
 /** The property that tells why an empty value stands in place of the stored one. */
 const damageKey = Symbol.for('@goethe/core/damage')
@@ -82,7 +78,8 @@ export class ValueReader {
       const value = this.#lend(place.segment, place.offset, place.length)
       if (value === undefined || crc32Of(value, 0, value.length) !== place.checksum)
         return undefined
-      stored[index] = withChecksum(value, place)
+      noteCrc32(value, place.checksum)
+      stored[index] = value
       this.#lentValues.push({ value, place })
     }
     return stored
@@ -153,7 +150,8 @@ export class ValueReader {
     const begin = place.offset - run.from
     const value = bytes.subarray(begin, begin + place.length)
     if (value.length === place.length && crc32Of(value, 0, value.length) === place.checksum) {
-      return withChecksum(value, place)
+      noteCrc32(value, place.checksum)
+      return value
     }
     const what =
       value.length < place.length ? 'the file ends' : 'a value does not match its checksum'
@@ -164,11 +162,6 @@ export class ValueReader {
     this.#onDamage(damageError(reason))
     return Object.defineProperty(Buffer.alloc(0), damageKey, { value: reason })
   }
-}
-
-function withChecksum(value: Uint8Array, { checksum }: Place): Uint8Array {
-  if (value.length < notedBytesMin) return value
-  return Object.defineProperty(value, knownCrc32, { value: checksum })
 }
 
 /** Why a value is empty instead of what was stored; undefined if it is intact. */

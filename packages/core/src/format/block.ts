@@ -18,6 +18,7 @@
 import { BlockAttributes, attributesOfOne } from './block-attributes.js'
 import { BlockError } from './block-error.js'
 import { crc32Of, crc32WithStart } from './crc32.js'
+import { knownCrc32 } from './known-crc32.js'
 import type { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
 import { decodeIds } from './merged-ids.js'
@@ -42,9 +43,6 @@ const firstSequenceAt = 10
 const countAt = 19
 const checksumFieldAt = 23
 const checksumAt = 24
-
-/** A store that has computed the CRC-32 of a value while it read it may tell so by this property. */
-const knownCrc32 = Symbol.for('@goethe/core/crc32')
 
 /** Bytes of a block before its attributes and payloads. */
 export const blockHeaderBytes = 28
@@ -172,7 +170,7 @@ export class Block {
       throw new BlockError('its header does not begin with the fields of a block')
     }
     const stored = uint32LittleEndian(bytes, checksumAt)
-    const known = (bytes as { [knownCrc32]?: number })[knownCrc32]
+    const known = knownCrc32(bytes)
     const actual = known !== undefined && known === crc32OfBlock(bytes) ? stored : checksumOf(bytes)
     if (stored !== actual) {
       throw new BlockError(

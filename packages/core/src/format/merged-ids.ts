@@ -5,13 +5,17 @@
 import { BlockError } from './block-error.js'
 import { putVarint } from './varint.js'
 
+/** Even the distance between two ids of 64 bits takes no more. */
+const varintBytesMax = 10
+
 /** Encodes ascending ids. */
 export function encodeIds(ids: readonly bigint[]): Uint8Array {
-  const bytes: number[] = []
+  const bytes = new Uint8Array(varintBytesMax * ids.length)
+  let at = 0
   for (let index = 1; index < ids.length; index++) {
-    putVarint(bytes, bytes.length, Number(ids[index]! - ids[index - 1]!) - 1)
+    at = putVarint(bytes, at, Number(ids[index]! - ids[index - 1]!) - 1)
   }
-  return Uint8Array.from(bytes)
+  return bytes.slice(0, at)
 }
 
 /** Returns how far each id is from the first one. */

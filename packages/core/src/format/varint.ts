@@ -8,7 +8,7 @@ export function varintBytes(value: number): number {
 }
 
 /** Writes a varint, and returns the offset after it. */
-export function putVarint(bytes: Uint8Array | number[], at: number, value: number): number {
+export function putVarint(bytes: Uint8Array, at: number, value: number): number {
   let rest = value
   for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes[at++] = (rest % 0x80) | 0x80
   bytes[at++] = rest

@@ -200,6 +200,9 @@ export const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
 /** The options of the log's reads. It verifies each value, so a damaged one need not fail the others. */
 export const readViews = { ...views, emptyIfDamaged: true } as const
 
+/** The options of a write to a key that may have a large value. */
+export const replacing = { ...views, replaces: true } as const
+
 /** Options of one operation in a batch. */
 export interface OperationOptions extends EncodingOptions {
   /** The sublevel of the database that key and value belong to. */

@@ -8,7 +8,7 @@ import { type IdSpan, encodePack } from '../format/pack.js'
 import { RecordWriter } from '../format/record.js'
 import { packedPercentMax, repackDelayMs } from '../limits.js'
 import type { Rewrites } from './rewrites.js'
-import { views } from '../store/database.js'
+import { replacing } from '../store/database.js'
 import {
   packValue,
   packedThroughId,
@@ -72,7 +72,7 @@ export class Packs {
     if (!format.has('packs')) return operations
     for await (const pack of packsWith(store, spans)) {
       operations.push(
-        { type: 'del', key: spanKey(store, 'pack:', pack), options: { ...views, replaces: true } },
+        { type: 'del', key: spanKey(store, 'pack:', pack), options: replacing },
         { type: 'put', key: spanKey(store, 'repack:', pack), value: new RecordWriter().seal() },
       )
     }

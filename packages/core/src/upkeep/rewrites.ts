@@ -1,6 +1,6 @@
 /** What trims, merges and redactions share: they change blocks and commits that are stored. */
 import type { StoreOperation } from '../store/store.js'
-import { views } from '../store/database.js'
+import { replacing } from '../store/database.js'
 import { Serial } from '../serial.js'
 
 /**
@@ -11,5 +11,5 @@ export class Rewrites extends Serial {}
 
 /** Tells a store with segments that the space of the old block is free. */
 export function replaceBlock(key: Uint8Array, value: Uint8Array): StoreOperation {
-  return { type: 'put', key, value, options: { ...views, replaces: true } }
+  return { type: 'put', key, value, options: replacing }
 }
