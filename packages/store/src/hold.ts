@@ -5,6 +5,7 @@
  */
 import { crc32Of } from '@goethe/core/contract'
 import {
+  type GroupHeader,
   type Operation,
   decodeGroupHeader,
   decodeOperations,
@@ -258,25 +259,31 @@ async function readGroups(
       bytes = await segment.read(offset, size)
       if (bytes.length < size) throw damage()
     }
-    const [from, to] = [at + groupHeaderBytes, at + groupHeaderBytes + header.operationBytes]
-    if (crc32Of(bytes, from, to) !== header.checksum) throw damage()
-    const stored = decodeOperations(bytes.subarray(from, to))
-    const first = stored[0]
-    if (first?.type !== 'del' || !markKey.equals(first.key)) {
-      const operations: Operation[] = []
-      for (const one of stored) {
-        if (one.type !== 'large') {
-          operations.push(one)
-          continue
-        }
-        const value = bytes.subarray(at + one.offset, at + one.offset + one.length)
-        if (one.offset < 0 || crc32Of(value, 0, value.length) !== one.checksum) throw damage()
-        operations.push({ type: 'put', key: one.key, value })
-      }
-      take(operations)
-    }
+    const operations = ownOperations(bytes, at, header)
+    if (operations === undefined) throw damage()
+    if (operations.length > 0) take(operations)
     at += size
     group++
   } while (at + groupHeaderBytes <= bytes.length)
   return { segment: segment.number, offset: offset + at, group }
+}
+
+/** None if the group is a copy. Undefined if it is damaged. */
+function ownOperations(bytes: Buffer, at: number, header: GroupHeader): Operation[] | undefined {
+  const from = at + groupHeaderBytes
+  const to = from + header.operationBytes
+  if (crc32Of(bytes, from, to) !== header.checksum) return undefined
+  const stored = decodeOperations(bytes.subarray(from, to))
+  const operations: Operation[] = []
+  if (stored[0]?.type === 'del' && markKey.equals(stored[0].key)) return operations
+  for (const one of stored) {
+    if (one.type !== 'large') {
+      operations.push(one)
+      continue
+    }
+    const value = bytes.subarray(at + one.offset, at + one.offset + one.length)
+    if (one.offset < 0 || crc32Of(value, 0, value.length) !== one.checksum) return undefined
+    operations.push({ type: 'put', key: one.key, value })
+  }
+  return operations
 }

@@ -11,6 +11,8 @@ export type Operation =
 
 const checksumBytes = 4
 const recordBytesMax = 128
+/** Of the three varints of a key. */
+const numberBytesMax = 15
 
 export function textOfKey(key: Uint8Array): string {
   const bytes = Buffer.isBuffer(key) ? key : Buffer.from(key.buffer, key.byteOffset, key.length)
@@ -26,47 +28,84 @@ export function isDerived(name: string): boolean {
 }
 
 export class Changes {
-  readonly #last = new Map<string, Operation>()
+  /** A deleted key has no value. */
+  readonly #last = new Map<string, Uint8Array | undefined>()
+  /** These also count what was replaced since. */
+  #keyBytes = 0
+  #valueBytes = 0
 
   get isEmpty(): boolean {
     return this.#last.size === 0
   }
 
-  /** Keeps the bytes of the operations, without a copy. */
+  /** Keeps the values of the operations, without a copy. */
   add(operations: readonly Operation[]): void {
-    for (const operation of operations) {
-      const name = textOfKey(operation.key)
-      if (!isDerived(name)) this.#last.set(name, operation)
-    }
+    for (const operation of operations)
+      this.set(operation.key, operation.type === 'put' ? operation.value : undefined)
+  }
+
+  /** Like `add`, for one key. */
+  set(key: Uint8Array, value: Uint8Array | undefined): void {
+    const name = textOfKey(key)
+    if (isDerived(name)) return
+    this.#last.set(name, value)
+    this.#keyBytes += name.length + numberBytesMax
+    this.#valueBytes += value?.length ?? 0
   }
 
   /** Resolves with the compressed bytes, and their number before compression. */
   async encode(): Promise<{ body: Buffer; bytes: number }> {
-    const operations = [...this.#last.keys()].sort().map((name) => this.#last.get(name)!)
-    const keys = Buffer.allocUnsafe(operations.reduce((sum, { key }) => sum + key.length + 15, 4))
-    const values: Uint8Array[] = []
-    let before: Uint8Array = keys.subarray(0, 0)
-    let at = 4
-    for (const operation of operations) {
-      const { key } = operation
-      let shared = 0
-      while (shared < before.length && before[shared] === key[shared]) shared++
-      at = putVarint(keys, putVarint(keys, at, shared), key.length - shared)
-      for (let index = shared; index < key.length; index++) keys[at++] = key[index]!
-      before = key
-      if (operation.type === 'del') {
-        keys[at++] = 0
-        continue
-      }
-      const { value } = operation
-      const isSealed = endsWithChecksum(value)
-      const kept = isSealed ? value.subarray(0, -checksumBytes) : value
-      at = putVarint(keys, at, 2 * kept.length + (isSealed ? 2 : 1))
-      values.push(kept)
-    }
-    keys.writeUInt32LE(at)
-    const plain = Buffer.concat([keys.subarray(0, at), ...values])
+    const writer = new PlainWriter(this.#keyBytes, this.#valueBytes)
+    for (const name of [...this.#last.keys()].sort()) writer.add(name, this.#last.get(name))
+    const plain = writer.end()
     return { body: await compress(plain), bytes: plain.length }
+  }
+}
+
+/** Writes the keys in their order, and behind them all values. */
+class PlainWriter {
+  readonly #bytes: Buffer
+  readonly #valuesAt: number
+  #keysEnd = 4
+  #valuesEnd: number
+  #before = ''
+
+  constructor(keyBytesMax: number, valueBytesMax: number) {
+    this.#valuesEnd = this.#valuesAt = this.#keysEnd + keyBytesMax
+    this.#bytes = Buffer.allocUnsafe(this.#valuesAt + valueBytesMax)
+  }
+
+  add(name: string, value: Uint8Array | undefined): void {
+    this.#putKey(name)
+    const code = value === undefined ? 0 : this.#putValue(value)
+    this.#keysEnd = putVarint(this.#bytes, this.#keysEnd, code)
+  }
+
+  end(): Buffer {
+    const bytes = this.#bytes
+    bytes.writeUInt32LE(this.#keysEnd)
+    bytes.copyWithin(this.#keysEnd, this.#valuesAt, this.#valuesEnd)
+    return bytes.subarray(0, this.#keysEnd + this.#valuesEnd - this.#valuesAt)
+  }
+
+  #putKey(name: string): void {
+    const bytes = this.#bytes
+    const before = this.#before
+    let shared = 0
+    while (shared < before.length && before.charCodeAt(shared) === name.charCodeAt(shared)) shared++
+    let at = putVarint(bytes, putVarint(bytes, this.#keysEnd, shared), name.length - shared)
+    for (let index = shared; index < name.length; index++) bytes[at++] = name.charCodeAt(index)
+    this.#keysEnd = at
+    this.#before = name
+  }
+
+  /** Returns the number that tells its length, and whether its checksum is left out. */
+  #putValue(value: Uint8Array): number {
+    const isSealed = endsWithChecksum(value)
+    const kept = isSealed ? value.length - checksumBytes : value.length
+    this.#bytes.set(value, this.#valuesEnd)
+    this.#valuesEnd += kept
+    return 2 * kept + (isSealed ? 2 : 1)
   }
 }
 

@@ -31,8 +31,10 @@ export async function writeCheckpoint(
     let changes = new Changes()
     let size = 0
     for await (const entries of snapshot.entries()) {
-      changes.add(entries.map(([key, value]) => ({ type: 'put', key, value })))
-      for (const [key, value] of entries) size += key.length + value.length
+      for (const [key, value] of entries) {
+        changes.set(key, value)
+        size += key.length + value.length
+      }
       if (size < partBytes) continue
       if (uploads.length >= uploadsMax) await uploads.shift()
       uploads.push(upload(changes))
