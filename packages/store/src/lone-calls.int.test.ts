@@ -107,8 +107,9 @@ it('gives LevelDB 64 small writes at a time, also if each has its own turn', asy
   vi.spyOn(timers, 'setTimeout').mockImplementation((run: () => void) => setTimeout(run, 2 ** 30))
   syncBuiltinESMExports()
   const batch = vi.spyOn(ClassicLevel.prototype, 'batch')
+  const synced = { sync: true, valueEncoding: 'utf8' }
   for (let count = 0; count < 640; count++) {
-    await level.put(`key ${count}`, 'Egmont', { sync: true })
+    await level.put(`key ${count}`, 'Egmont', synced)
     await nextTurn()
   }
   expect(batch.mock.calls.length).toBeLessThanOrEqual(11)

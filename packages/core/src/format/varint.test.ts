@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { putVarint, varintBytes, varintEnd, varintOf } from './varint.js'
 
 test('a varint has its lowest bits first', () => {
-  const bytes: number[] = []
+  const bytes = new Uint8Array(2)
   putVarint(bytes, 0, 300)
-  expect(bytes).toEqual([0xac, 0x02])
+  expect([...bytes]).toEqual([0xac, 0x02])
 })
 
 test('each safe integer is read as it was written, but not if its last byte is missing', () => {
