@@ -43,7 +43,12 @@ const quickTests = [
   'etcd-coordinator.int.test.ts',
   'forwarding-conformance.int.test.ts',
   'replicated-level-conformance.int.test.ts',
-].map((files) => `--exclude=**/${files}`)
+].map(without)
+
+/** The long tests in Chromium. The short ones run with all other tests. */
+const browserSuites = ['conformance', 'console', 'web-client'].map(
+  (name) => `tests/browser/${name}.e2e.test.ts`,
+)
 
 /**
  * Filters for the other version of Node.js: files that depend most on its streams, servers, processes
@@ -147,15 +152,14 @@ const checks = {
   },
   tests: {
     title: `Testing on Node ${process.versions.node}`,
-    work: async () => test(undefined, isCi ? [] : quickTests, seeds),
+    work: async () => test(undefined, isCi ? browserSuites.map(without) : quickTests, seeds),
     loud: true,
   },
   browser: {
-    title: 'Running all conformance cases in Chromium',
+    title: 'Running the conformance suite and the console in Chromium',
     work: async () => {
-      await findDebian('chromium')
-      const files = ['tests/browser/conformance.e2e', 'tests/browser/web-client.e2e']
-      return test(undefined, files, { GOETHE_TEST_BROWSER_CASES: 'all' })
+      await findDebian('chromium', 'nginx')
+      return test(undefined, browserSuites, {})
     },
     loud: true,
     ownJob: true,
@@ -223,6 +227,11 @@ function readArguments(args) {
 async function tool(file, ...args) {
   await runTool(file, args, { yielding: true })
   return ''
+}
+
+/** @param {string} files */
+function without(files) {
+  return `--exclude=**/${files}`
 }
 
 /** @param {string[]} names */

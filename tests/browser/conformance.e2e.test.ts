@@ -1,15 +1,13 @@
 // Runs the conformance suite on IndexedDB in a real browser. Each of its tests is a test here.
 import { collectTests, storeConformance } from '@goethe/core/conformance'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { withoutLongCases } from '../../packages/core/tests-support/heavy-cases'
 import { hasChromium } from './chromium'
-import { SuitePage, chosenCases, runsAllCases } from './suite-page'
+import { SuitePage } from './suite-page'
 
 // Collected here only for the titles. The page collects the same tests and runs them.
 const collected = collectTests()
 storeConformance({
   ...collected,
-  it: runsAllCases ? collected.it : withoutLongCases(collected.it),
   name: 'browser-level',
   store: () => {
     throw new Error('the tests run in the page')
@@ -24,7 +22,7 @@ describe.skipIf(!hasChromium)('in a browser', () => {
     return () => page.close()
   })
 
-  for (const { title } of chosenCases(collected.tests)) {
+  for (const { title } of collected.tests) {
     test(`${title}`, async () => {
       const problem = await page.run(title)
       expect.assert(problem === undefined, problem)

@@ -3,15 +3,6 @@ import { text } from 'node:stream/consumers'
 import { type Browser, chromium } from 'playwright-core'
 import { PageServer, bundle, chromiumOptions } from './chromium'
 
-/** The step `browser` of `npm test` runs whole suites. Other runs take a part of each. */
-export const runsAllCases = process.env['GOETHE_TEST_BROWSER_CASES'] === 'all'
-
-/** All cases also pass in Node.js, so two of each group are enough for most runs. */
-export function chosenCases<Case extends { title: string }>(cases: readonly Case[]): Case[] {
-  const groups = cases.map(({ title }) => title.slice(0, title.lastIndexOf(' > ')))
-  return cases.filter((_, at) => runsAllCases || groups[at] !== groups[at - 2])
-}
-
 /** Functions that the page calls with `callNode`. Their results travel as JSON. */
 type NodeFunctions = Record<string, (argument: string) => Promise<unknown>>
 

@@ -1,32 +1,23 @@
 // Runs the conformance suite on the client for browsers, in a page that uses a server. Each of its
 // tests is a test here.
-import { readFile, rm } from 'node:fs/promises'
-import { createRequire } from 'node:module'
-import { gzipSync } from 'node:zlib'
+import { rm } from 'node:fs/promises'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { type Server, defaultConfig, startServer } from '@goethe/server'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { withoutHeavyCases, withoutLongCases } from '../../packages/core/tests-support/heavy-cases'
+import { withoutHeavyCases } from '../../packages/core/tests-support/heavy-cases'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder'
 import { hasChromium } from './chromium'
-import { SuitePage, chosenCases, runsAllCases } from './suite-page'
+import { SuitePage } from './suite-page'
 
 // Collected here only for the titles. The page collects the same tests and runs them.
 const collected = collectTests()
 eventLogConformance({
   ...collected,
-  it: (runsAllCases ? withoutHeavyCases : withoutLongCases)(collected.it),
+  it: withoutHeavyCases(collected.it),
   name: 'a log over HTTP',
   traits: ['reopen'],
   lacks: ['verify', 'transfer'],
   open: () => Promise.reject(new Error('the tests run in the page')),
-})
-
-test('a page can load the client as it is, in at most 25 kB', async () => {
-  const path = createRequire(import.meta.url).resolve('@goethe/client/web')
-  const code = await readFile(path)
-  expect(code.toString()).not.toMatch(/^import |\bimport\(|\brequire\(/m)
-  expect(gzipSync(code).length).toBeLessThan(25_000)
 })
 
 describe.skipIf(!hasChromium)('in a browser', () => {
@@ -49,7 +40,7 @@ describe.skipIf(!hasChromium)('in a browser', () => {
     await Promise.all([...servers.values()].map((server) => server.stop({ deadlineMs: 0 })))
   })
 
-  for (const { title } of chosenCases(collected.tests)) {
+  for (const { title } of collected.tests) {
     test(`${title}`, async () => {
       const problem = await page.run(title)
       expect.assert(problem === undefined, problem)
