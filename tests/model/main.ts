@@ -15,6 +15,7 @@ const help = `npm run model -- [options]
 
   --seeds N        how many seeds to run (default: 1 with --from, otherwise 200)
   --from N         the first seed (default: a random one)
+  --only A,B       runs just these seeds
   --way NAME       ${wayNames.join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
@@ -34,6 +35,7 @@ const { values } = parseArgs({
   options: {
     seeds: text,
     from: text,
+    only: text,
     way: text,
     jobs: text,
     without: text,
@@ -63,16 +65,20 @@ function serve(): void {
 async function runSeeds(): Promise<void> {
   const from = numberOf('from', Math.ceil(Math.random() * 1e9))
   const count = numberOf('seeds', values.from === undefined ? 200 : 1)
+  const seeds =
+    values.only?.split(',').map(Number) ?? Array.from({ length: count }, (_, at) => from + at)
+  if (!seeds.every(isCount))
+    refuse('--only takes whole numbers from 1 on, with commas between them')
   const jobs = values.trace ? 1 : numberOf('jobs', 2 * availableParallelism())
   if (values.way !== undefined && !wayNames.includes(values.way))
     refuse(`There is no way '${values.way}'`)
   const folder = mkdtempSync(join(tmpdir(), 'goethe-model-'))
   const reports: (Report & { way: WayName })[] = []
-  let next = from
+  let next = 0
   const job = async (): Promise<void> => {
     let child: ChildProcess | undefined
-    while (next < from + count) {
-      const seed = next++
+    while (next < seeds.length) {
+      const seed = seeds[next++]!
       const way = (values.way as WayName | undefined) ?? wayOf(seed)
       child ??= fork(fileURLToPath(import.meta.url), [], {
         env: { ...process.env, TMPDIR: folder },
@@ -90,7 +96,7 @@ async function runSeeds(): Promise<void> {
   }
   await Promise.all(Array.from({ length: jobs }, job))
   rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
-  summarize(reports, from)
+  summarize(reports, seeds[0]!)
 }
 
 async function ask(child: ChildProcess, options: SeedOptions): Promise<Report> {
@@ -125,9 +131,13 @@ function commandFor(seed: number, way: WayName): string {
   return `npm run model -- --from ${seed} --way ${way}${rest} --trace`
 }
 
+function isCount(value: number): boolean {
+  return Number.isSafeInteger(value) && value >= 1
+}
+
 function numberOf(name: 'from' | 'seeds' | 'jobs', otherwise: number): number {
   const value = Number(values[name] ?? otherwise)
-  if (!Number.isSafeInteger(value) || value < 1) refuse(`--${name} is a whole number from 1 on`)
+  if (!isCount(value)) refuse(`--${name} is a whole number from 1 on`)
   return value
 }
 

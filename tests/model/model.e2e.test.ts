@@ -63,5 +63,8 @@ it.each([
  */
 it('the seeds pass that find the faults of an earlier release', async () => {
   const without = 'scribble,waitForErasure,exists,keepTags,command,schedule,lists,idle,reports'
-  await assertPasses(99, 'memory', { more: ['--without', without] })
+  await assertPasses(6, 'memory', {
+    from: 2,
+    more: ['--only', '2,3,10,33,34,99', '--without', without],
+  })
 })
