@@ -10,12 +10,9 @@ import { filesIn } from './scripts/unless-done.mjs'
 
 // Marks of test files, the longest first: a long one begun last would leave the other cores idle.
 const longest = [
-  '/browser/conformance.',
-  '/web-client.e2e.',
   '/model.e2e.',
   '/real-data.',
   '/kubernetes-cluster.',
-  '/console.e2e.',
   '/conformance/',
   'conformance.',
   '/segment-level.',
@@ -91,7 +88,7 @@ export default defineConfig({
     // Many tests wait for a server, a browser or an election, and would leave a core idle.
     maxWorkers: availableParallelism() + 3,
     // Little of what a test creates outlives it, and the other workers keep the other cores busy.
-    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'],
+    execArgv: ['--max-semi-space-size=64', '--initial-old-space-size=400', '--single-threaded-gc'],
     setupFiles: ['packages/core/tests-support/set-up.ts'],
     // Each process that a test starts would read these certificates first. Only npm needs them.
     env: {

@@ -33,11 +33,12 @@ export async function checkTypes() {
 
 /**
  * Returns whether the project in the root checks the same files with the same types: those of a
- * package that needs Node.js. Its own project is for its build and for editors.
+ * package that needs Node.js, the benchmarks, and the programs of releases. Their own projects are for
+ * builds and for editors.
  *
  * @param {string} path
  */
 function isPartOfRoot(path) {
-  const isPackage = /[/\\](packages[/\\][^/\\]+|bundle)[/\\]tsconfig\.json$/.test(path)
-  return isPackage && readFileSync(path, 'utf8').includes('"types": ["node"]')
+  const isIncluded = /[/\\](packages[/\\][^/\\]+|bundle|bench|released)[/\\]tsconfig\.json$/
+  return isIncluded.test(path) && readFileSync(path, 'utf8').includes('"types": ["node"]')
 }

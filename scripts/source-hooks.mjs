@@ -1,10 +1,19 @@
 // Hooks that let Node.js import the TypeScript sources, for the tests. Vitest's own loader turns
 // each use of an import into a call of a getter, which the compiler of V8 cannot remove.
-import { existsSync, readFileSync } from 'node:fs'
+import { hash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { rename } from 'node:fs/promises'
+import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { transform } from 'esbuild'
+import { transform, version } from 'esbuild'
 import { pageModule, pageSource } from './console-page.mjs'
 import { sourcePaths } from './source-paths.mjs'
+import { cacheFolder } from './unless-done.mjs'
+
+/** Each worker loads the sources, and only the first one has to compile them. */
+const compiledFolder = join(cacheFolder, 'compiled')
+const compiler = hash('sha1', version + readFileSync(fileURLToPath(import.meta.url), 'utf8'))
+mkdirSync(compiledFolder, { recursive: true })
 
 /** @type {import('node:module').ResolveHook} */
 export function resolve(specifier, context, next) {
@@ -37,7 +46,10 @@ function sourceOf(specifier, parent) {
 
 /** @param {string} path */
 async function compile(path) {
-  const { code } = await transform(readFileSync(path, 'utf8'), {
+  const source = readFileSync(path, 'utf8')
+  const cached = join(compiledFolder, hash('sha1', `${compiler} ${path} ${source}`))
+  if (existsSync(cached)) return readFileSync(cached, 'utf8')
+  const { code } = await transform(source, {
     loader: path.endsWith('.json') ? 'json' : 'ts',
     format: 'esm',
     target: 'es2022',
@@ -46,5 +58,8 @@ async function compile(path) {
     sourcesContent: false,
     tsconfigRaw: { compilerOptions: { target: 'ES2022', verbatimModuleSyntax: true } },
   })
+  // Another worker must not read half of the file.
+  writeFileSync(`${cached}.${process.pid}`, code)
+  await rename(`${cached}.${process.pid}`, cached).catch(() => undefined)
   return code
 }
