@@ -104,7 +104,7 @@ export class AppliedStore {
   }
 
   async #noteAt(key: Uint8Array, snapshot?: AbstractSnapshot): Promise<Position> {
-    const options = snapshot === undefined ? views : { ...views, snapshot }
+    const options = snapshot === undefined ? views : { snapshot, ...views }
     const bytes = await this.root.get<Uint8Array, Uint8Array>(key, options)
     if (bytes === undefined) return origin
     const view = viewOf(bytes)
@@ -232,12 +232,12 @@ export class AppliedStore {
   #writesOf(entries: readonly StoredEntry[]): Write[] {
     const writes: Write[] = []
     for (const { operations } of entries) {
-      const usual = { ...views, within: operations }
+      const usual = { within: operations, ...views }
       for (const operation of decodeOperations(operations)) {
         const key = this.level.prefixKey(operation.key, 'view', true)
         if (operation.type === 'del') writes.push({ type: 'del', key })
         else {
-          const options = operation.replaces === true ? { ...usual, replaces: true } : usual
+          const options = operation.replaces === true ? { replaces: true, ...usual } : usual
           writes.push({ type: 'put', key, value: operation.value, options })
         }
       }

@@ -192,10 +192,10 @@ export class ReplicatedLevel<K = Bytes, V = Bytes> extends AbstractLevel<Bytes, 
   #written(operation: Operation): object {
     const keyEncoding = this.keyEncoding('view')
     const encodedKey = operation.key
-    if (operation.type === 'del') return { ...operation, keyEncoding, encodedKey }
+    if (operation.type === 'del') return { keyEncoding, encodedKey, ...operation }
     const valueEncoding = this.valueEncoding('view')
     const encodedValue = operation.value
-    return { ...operation, keyEncoding, valueEncoding, encodedKey, encodedValue }
+    return { keyEncoding, valueEncoding, encodedKey, encodedValue, ...operation }
   }
 }
 
@@ -233,6 +233,6 @@ class ReplicatedIterator<K, V> extends AbstractIterator<ReplicatedLevel<K, V>, K
 }
 
 function reading({ snapshot, emptyIfDamaged }: ReadOptions): typeof views & ReadOptions {
-  if (emptyIfDamaged === true) return { ...views, snapshot, emptyIfDamaged }
-  return snapshot === undefined ? views : { ...views, snapshot }
+  if (emptyIfDamaged === true) return { snapshot, emptyIfDamaged, ...views }
+  return snapshot === undefined ? views : { snapshot, ...views }
 }

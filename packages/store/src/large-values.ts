@@ -14,9 +14,11 @@ const entriesPerRead = 1000
 /** The large values that some groups put. */
 export function valuesIn({ number }: Segment, groups: readonly WalkedGroup[]): PlacedValue[] {
   return groups.flatMap(({ offset, operations }) =>
-    operations.flatMap((one) =>
-      one.type === 'large' ? { ...one, segment: number, offset: offset + one.offset } : [],
-    ),
+    operations.flatMap((one) => {
+      if (one.type !== 'large') return []
+      const { key, length, checksum } = one
+      return { key, segment: number, offset: offset + one.offset, length, checksum }
+    }),
   )
 }
 
@@ -48,7 +50,7 @@ export async function* allUsed(
       if (some.length === 0) return
       yield some.flatMap(([key, value]) => {
         const place = values.placeOf(value)
-        return place === undefined || journal.has(key) ? [] : { ...place, key }
+        return place === undefined || journal.has(key) ? [] : { key, ...place }
       })
     }
   } finally {

@@ -26,5 +26,5 @@ export async function reading(
   snapshot: AbstractSnapshot | undefined,
 ): Promise<typeof views & { snapshot?: AbstractSnapshot }> {
   if (snapshot === undefined) return views
-  return { ...views, snapshot: await (snapshot as SegmentSnapshot).below }
+  return { snapshot: await (snapshot as SegmentSnapshot).below, ...views }
 }

@@ -305,7 +305,7 @@ export class Journal {
     if (this.#failure !== undefined) return Promise.reject(sameFailure(this.#failure))
     this.#assertOpen()
     return new Promise((resolve, reject) => {
-      this.#steps.push({ ...step, resolve, reject })
+      this.#steps.push({ resolve, reject, ...step })
       if (this.#running) return
       this.#running = true
       this.#working = this.#work()

@@ -67,7 +67,7 @@ export function contextOf(
     clockMs: undefined,
     emit,
     send: (to, epoch, body, toStoreId) => {
-      const message: PeerMessage = { ...envelope(context, epoch), toStoreId, body }
+      const message: PeerMessage = { toStoreId, body, ...envelope(context, epoch) }
       emit({ type: 'send', to, message })
     },
     halt,

@@ -247,7 +247,7 @@ export class Leader {
       storeId: sender.storeId,
       fromLsn: nextLsn,
       bytesMax: Math.min(inFlightBytesMax - inFlightBytes, messageBytesMax),
-      message: { ...envelope(this.context, this.epoch), toStoreId: sender.storeId },
+      message: { toStoreId: sender.storeId, ...envelope(this.context, this.epoch) },
       header: {
         type: 'append',
         previousLsn,

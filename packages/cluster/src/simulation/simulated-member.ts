@@ -318,8 +318,8 @@ export class SimulatedMember {
       bytes += entry.bytes
     }
     check(entries.length > 0, '9', () => `${this.name} has no entry ${effect.fromLsn} to send`)
-    const body = { ...effect.header, entries }
-    this.world.network.send(this.name, effect.to, { ...effect.message, body })
+    const body = { entries, ...effect.header }
+    this.world.network.send(this.name, effect.to, { body, ...effect.message })
     const { storeId, fromLsn } = effect
     const toLsn = fromLsn + entries.length - 1
     const shipped: Input = { type: 'shipped', storeId, fromLsn, toLsn, bytes }

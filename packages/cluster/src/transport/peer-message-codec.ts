@@ -247,8 +247,10 @@ function readAppend(reader: ByteReader): Append {
   for (let index = 1; index <= count; index++) {
     const epoch = heads.number()
     const bytes = heads.uint32()
-    const entry = { lsn: previousLsn + index, epoch, bytes }
-    entries.push(bytes === 0 ? entry : { ...entry, payload: reader.bytes(bytes) })
+    const lsn = previousLsn + index
+    entries.push(
+      bytes === 0 ? { lsn, epoch, bytes } : { lsn, epoch, bytes, payload: reader.bytes(bytes) },
+    )
   }
   return { type: 'append', previousLsn, previousEpoch, commitLsn, entries }
 }

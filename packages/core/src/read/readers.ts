@@ -287,8 +287,8 @@ export class Readers {
         ? await this.#startAt(state, from.sequence)
         : { firstId: from.type === 'end' ? endId : await this.#firstId(state, from, reverse) }
     return new BlockSource({
-      ...start,
       filter: topic,
+      ...start,
       follow,
       reverse,
       erased,

@@ -111,5 +111,5 @@ async function eventAt(store: Store, { name, position }: Due): Promise<WaitingEv
   // A copy, because a store in memory returns the bytes that it keeps.
   const record = reading('meta', key, parts.topic, () => decodeWaiting(new Uint8Array(bytes)))
   if (positionOf(name, record) !== position) return undefined
-  return new WaitingEvent({ ...parts, ...record, at: new Date(record.atMs), position })
+  return new WaitingEvent({ at: new Date(record.atMs), position, ...parts, ...record })
 }

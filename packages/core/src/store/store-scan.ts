@@ -55,11 +55,11 @@ export class StoreScan {
     if (options.keysOnly === true) this.#size.expectSmall()
     const { reverse = false, limit = -1, keysOnly = false, snapshot } = options
     this.#iterator = openIterator(root, {
-      ...range,
-      ...readViews,
       reverse,
       limit,
       values: !keysOnly,
+      ...range,
+      ...readViews,
       // classic-level has this option; other stores ignore it.
       ...{ highWaterMarkBytes: readAheadBytes },
       ...(snapshot && { snapshot }),

@@ -112,7 +112,7 @@ export class Store {
     const now = snapshot === undefined ? this.getNow([key]) : undefined
     if (now !== undefined) return now[0]
     this.reads++
-    const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
+    const options = snapshot === undefined ? readViews : { snapshot, ...readViews }
     return this.#counted(this.root.get(key, options)) as Promise<Uint8Array | undefined>
   }
 
@@ -124,7 +124,7 @@ export class Store {
     const now = snapshot === undefined ? this.getNow(keys) : undefined
     if (now !== undefined) return now
     this.reads++
-    const options = snapshot === undefined ? readViews : { ...readViews, snapshot }
+    const options = snapshot === undefined ? readViews : { snapshot, ...readViews }
     const values = this.#counted(this.root.getMany(keys, options)) as Promise<
       (Uint8Array | undefined)[]
     >
@@ -138,10 +138,10 @@ export class Store {
   ): Promise<StoreEntry | undefined> {
     this.reads++
     const iterator = openIterator(this.root, {
-      ...range,
-      ...readViews,
       reverse: options.reverse ?? false,
       limit: 1,
+      ...range,
+      ...readViews,
       ...(options.snapshot && { snapshot: options.snapshot }),
     })
     const read = this.openReads.begin()

@@ -63,7 +63,7 @@ export class Table {
     yield { ...footer.filters, hasEntries: false, isIntact }
     for (const [, value] of isIntact ? pairsOfBlock(this.#content(footer.filters)) : []) {
       const place = placeIn(new Fields(value))
-      yield { ...place, hasEntries: false, isIntact: this.#check(place) }
+      yield { hasEntries: false, isIntact: this.#check(place), ...place }
     }
   }
 
