@@ -86,7 +86,7 @@ export default defineConfig({
       },
     ],
     // Many tests wait for a server, a browser or an election, and would leave a core idle.
-    maxWorkers: availableParallelism() + 3,
+    maxWorkers: availableParallelism() + 2,
     // Little of what a test creates outlives it, and the other workers keep the other cores busy.
     execArgv: ['--max-semi-space-size=64', '--initial-old-space-size=400', '--single-threaded-gc'],
     setupFiles: ['packages/core/tests-support/set-up.ts'],
