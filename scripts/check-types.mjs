@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { releasedFiles } from './releases.mjs'
-import { runTool } from './run.mjs'
+import { root, runTool } from './run.mjs'
 import { members } from './set-up.mjs'
 
 // Each checker computes the types that it needs for itself, so four need twice the CPU time of one.
@@ -39,6 +39,7 @@ export async function checkTypes() {
  * @param {string} path
  */
 function isPartOfRoot(path) {
-  const isIncluded = /[/\\](packages[/\\][^/\\]+|bundle|bench|released)[/\\]tsconfig\.json$/
-  return isIncluded.test(path) && readFileSync(path, 'utf8').includes('"types": ["node"]')
+  const isIncluded = /^(packages[/\\][^/\\]+|bundle|bench|tests[/\\]released)$/
+  const folder = relative(root, dirname(path))
+  return isIncluded.test(folder) && readFileSync(path, 'utf8').includes('"types": ["node"]')
 }

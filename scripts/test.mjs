@@ -115,8 +115,8 @@ const checks = {
     onSources: true,
   },
   chromium: {
-    title: 'Looking for Chromium and nginx, for the browser tests',
-    work: () => findDebian('chromium', 'nginx'),
+    title: 'Looking for Chromium, for the browser tests',
+    work: () => findDebian('chromium'),
     leftToCi: 'tests in a browser',
   },
   etcd: {
@@ -158,7 +158,7 @@ const checks = {
   browser: {
     title: 'Running the conformance suite and the console in Chromium',
     work: async () => {
-      await findDebian('chromium', 'nginx')
+      await findDebian('chromium', 'nginx', 'etcd-server')
       return test(undefined, browserSuites, {})
     },
     loud: true,

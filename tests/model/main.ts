@@ -15,7 +15,7 @@ const help = `npm run model -- [options]
 
   --seeds N        how many seeds to run (default: 1 with --from, otherwise 200)
   --from N         the first seed (default: a random one)
-  --only A,B       runs just these seeds
+  --only A,B       runs just these seeds, in place of --from and --seeds
   --way NAME       ${wayNames.join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer

@@ -268,7 +268,7 @@ async function readGroups(
   return { segment: segment.number, offset: offset + at, group }
 }
 
-/** None if the group is a copy. Undefined if it is damaged. */
+/** Returns an empty list for a copy, and undefined for a damaged group. */
 function ownOperations(bytes: Buffer, at: number, header: GroupHeader): Operation[] | undefined {
   const from = at + groupHeaderBytes
   const to = from + header.operationBytes

@@ -52,7 +52,7 @@ export class IndexWriter {
   readonly #keyCopy = new OutsideHeap()
   readonly #valueCopy = new OutsideHeap()
   #queue: (Entries | (() => void))[] = []
-  /** So many of the queue's first items must not wait for others. */
+  /** The number of items at the front of the queue that must not wait. */
   #due = 0
   #working: Promise<void> | undefined
   #applied: Position

@@ -99,7 +99,7 @@ it.runIf(process.platform === 'linux')(
   },
 )
 
-it('gives LevelDB 64 small writes at a time, also if each has its own turn', async () => {
+it('gathers 64 small writes for LevelDB, also if each has its own turn', async () => {
   await using folder = await tempFolder()
   await using level = new SegmentLevel(folder.path)
   await level.put('first', 'Faust')
@@ -112,6 +112,8 @@ it('gives LevelDB 64 small writes at a time, also if each has its own turn', asy
     await level.put(`key ${count}`, 'Egmont', synced)
     await nextTurn()
   }
+  // A slow LevelDB gets more at a time.
+  expect(batch).toHaveBeenCalled()
   expect(batch.mock.calls.length).toBeLessThanOrEqual(11)
   expect(await level.keys().all()).toHaveLength(641)
 })

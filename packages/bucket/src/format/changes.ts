@@ -11,7 +11,7 @@ export type Operation =
 
 const checksumBytes = 4
 const recordBytesMax = 128
-/** Of the three varints of a key. */
+/** The three varints of a key take at most this many bytes. */
 const numberBytesMax = 15
 
 export function textOfKey(key: Uint8Array): string {
@@ -30,7 +30,7 @@ export function isDerived(name: string): boolean {
 export class Changes {
   /** A deleted key has no value. */
   readonly #last = new Map<string, Uint8Array | undefined>()
-  /** These also count what was replaced since. */
+  /** These sums also count the entries that later ones have replaced. */
   #keyBytes = 0
   #valueBytes = 0
 

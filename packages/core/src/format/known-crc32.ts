@@ -5,7 +5,7 @@
  */
 const checksums = new WeakMap<Uint8Array, number>()
 
-/** To compute the checksum of fewer bytes again is as quick. */
+/** For a shorter value, computing the checksum again is just as quick. */
 const bytesMin = 8192
 
 export function noteCrc32(value: Uint8Array, checksum: number): void {
