@@ -53,11 +53,16 @@ export class Changes {
     this.#valueBytes += value?.length ?? 0
   }
 
-  /** Resolves with the compressed bytes, and their number before compression. */
+  /**
+   * Resolves with the compressed bytes, and their number before compression. Leaves the changes empty, so that
+   * their memory is free during the upload.
+   */
   async encode(): Promise<{ body: Buffer; bytes: number }> {
     const writer = new PlainWriter(this.#keyBytes, this.#valueBytes)
     for (const name of [...this.#last.keys()].sort()) writer.add(name, this.#last.get(name))
     const plain = writer.end()
+    this.#last.clear()
+    this.#keyBytes = this.#valueBytes = 0
     return { body: await compress(plain), bytes: plain.length }
   }
 }
