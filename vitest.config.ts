@@ -85,7 +85,7 @@ export default defineConfig({
         },
       },
     ],
-    // Many tests wait for a server, a browser or an election, and would leave a core idle.
+    // Many tests wait for a server or an election, and would leave a core idle.
     maxWorkers: availableParallelism() + 2,
     // Little of what a test creates outlives it, and the other workers keep the other cores busy.
     execArgv: ['--max-semi-space-size=64', '--initial-old-space-size=400', '--single-threaded-gc'],

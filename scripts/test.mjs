@@ -28,6 +28,10 @@ const isCi = process.env.CI === 'true'
 /** In CI, the simulation of a cluster runs with many more seeds. */
 const seeds = { GOETHE_TEST_SIMULATION_SEEDS: isCi ? '2000' : '200' }
 
+/** The tests that start Chromium. */
+const inBrowser = ['tests/browser/', 'examples/browser/', 'examples/recipes/live-orders']
+const outsideBrowser = inBrowser.map((start) => without(`${start}*.e2e.test.ts`))
+
 /**
  * Without CI, filters that leave out what takes minutes: tests that start processes or an etcd, and
  * the conformance suite except on the default store and over gRPC.
@@ -44,11 +48,6 @@ const quickTests = [
   'forwarding-conformance.int.test.ts',
   'replicated-level-conformance.int.test.ts',
 ].map(without)
-
-/** The long tests in Chromium. The short ones run with all other tests. */
-const browserSuites = ['conformance', 'console', 'web-client'].map(
-  (name) => `tests/browser/${name}.e2e.test.ts`,
-)
 
 /**
  * Filters for the other version of Node.js: files that depend most on its streams, servers, processes
@@ -114,11 +113,6 @@ const checks = {
     leftToCi: 'the comparison of generated code',
     onSources: true,
   },
-  chromium: {
-    title: 'Looking for Chromium, for the browser tests',
-    work: () => findDebian('chromium'),
-    leftToCi: 'tests in a browser',
-  },
   etcd: {
     title: 'Looking for etcd, for the cluster tests',
     work: () => findDebian('etcd-server'),
@@ -152,14 +146,14 @@ const checks = {
   },
   tests: {
     title: `Testing on Node ${process.versions.node}`,
-    work: async () => test(undefined, isCi ? browserSuites.map(without) : quickTests, seeds),
+    work: async () => test(undefined, isCi ? outsideBrowser : quickTests, seeds),
     loud: true,
   },
   browser: {
-    title: 'Running the conformance suite and the console in Chromium',
+    title: 'Testing in Chromium',
     work: async () => {
       await findDebian('chromium', 'nginx', 'etcd-server')
-      return test(undefined, browserSuites, {})
+      return test(undefined, inBrowser, {})
     },
     loud: true,
     ownJob: true,
