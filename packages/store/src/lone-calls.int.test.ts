@@ -102,7 +102,7 @@ it.runIf(process.platform === 'linux')(
 it('gathers 64 small writes for LevelDB, also if each has its own turn', async () => {
   await using folder = await tempFolder()
   await using level = new SegmentLevel(folder.path)
-  await level.put('first', 'Faust')
+  // No timer fires, so only the number of writes can begin a batch.
   const { setTimeout } = globalThis
   vi.spyOn(timers, 'setTimeout').mockImplementation((run: () => void) => setTimeout(run, 2 ** 30))
   syncBuiltinESMExports()
@@ -115,7 +115,7 @@ it('gathers 64 small writes for LevelDB, also if each has its own turn', async (
   // A slow LevelDB gets more at a time.
   expect(batch).toHaveBeenCalled()
   expect(batch.mock.calls.length).toBeLessThanOrEqual(11)
-  expect(await level.keys().all()).toHaveLength(641)
+  expect(await level.keys().all()).toHaveLength(640)
 })
 
 it('reads what LevelDB does not have yet', async () => {
