@@ -36,6 +36,12 @@ export const readNowMax = 256 * 1024
 const filledBytes = 1024 * 1024
 export const smallBytes = 32 * 1024
 
+/**
+ * One write of zeros. Linux caches the bytes of a write as one unit (a folio), and each later sync walks through all
+ * pages of that unit. With a unit of 1 MiB, that is a tenth of the time of a small synced write.
+ */
+const zeros = new Uint8Array(16 * 1024)
+
 const suffix = '.segment'
 
 export function segmentName(number: number): string {
@@ -118,24 +124,35 @@ export class Segment {
     { bytes, sync, segmentBytes }: { bytes: number; sync: boolean; segmentBytes: number },
   ): Promise<void> {
     const at = this.end
-    if (sync && this.durable === at && durableFlags !== undefined) {
+    const mayWriteDurably = sync && this.durable === at && durableFlags !== undefined
+    const isFilling = mayWriteDurably && bytes < smallBytes && at + bytes > this.#filled
+    if (mayWriteDurably && !isFilling) {
       this.#durableFile ??= this.#open(durableFlags, () => (this.#durableFile = undefined)).then(
         (file) => (this.#durableDescriptor = file),
       )
-      const isFilling = bytes < smallBytes && at + bytes > this.#filled
-      const ahead = isFilling ? zeros.subarray(0, Math.max(segmentBytes - at - bytes, 0)) : noBytes
-      const written = ahead.length > 0 ? [...parts, ahead] : parts
-      await this.#using(this.#durableFile, (file) => writeParts(file, written, at))
-      if (isFilling) this.#filled = at + bytes + ahead.length
+      await this.#using(this.#durableFile, (file) => writeParts(file, parts, at))
       this.durable = at + bytes
     } else {
       const written = writeNow(this.#descriptor, this.#writes, parts, at)
-      if (written < bytes) {
-        await this.#use((file) => writeParts(file, behind(parts, written), at + written))
-      }
+      if (written < bytes) await this.#writeRest(parts, at, written)
+      if (isFilling) await this.#fill(at + bytes, Math.min(at + bytes + filledBytes, segmentBytes))
       if (sync) await this.sync(at + bytes)
     }
     this.end = at + bytes
+  }
+
+  async #fill(from: number, to: number): Promise<void> {
+    for (let at = from; at < to;) {
+      const piece = zeros.subarray(0, Math.min(zeros.length - (at % zeros.length), to - at))
+      const written = writeNow(this.#descriptor, this.#writes, [piece], at)
+      if (written < piece.length) await this.#writeRest([piece], at, written)
+      at += piece.length
+    }
+    this.#filled = Math.max(from, to)
+  }
+
+  #writeRest(parts: readonly Uint8Array[], at: number, written: number): Promise<void> {
+    return this.#use((file) => writeParts(file, behind(parts, written), at + written))
   }
 
   /** Like `append`. Returns false if that might keep the event loop waiting, or the disk took only a part. */
@@ -277,9 +294,6 @@ function writeNow(
 ): number {
   return file === undefined ? 0 : (pace.try(() => writePartsNow(file, parts, at)) ?? 0)
 }
-
-const zeros = new Uint8Array(filledBytes)
-const noBytes = new Uint8Array(0)
 
 /** Creates the error for a place whose bytes are not those that were written. */
 export function damageAt(
