@@ -57,6 +57,7 @@ const timerMsMax = 2 ** 31 - 1
  */
 export function systemClock(): Clock {
   let lastMs = 0
+  let lastNs = 0n
   let lastTick = 0
   return {
     now() {
@@ -64,10 +65,10 @@ export function systemClock(): Clock {
       const tick = performance.now()
       if (ms !== lastMs) {
         lastMs = ms
+        lastNs = BigInt(ms) * nanosecondsPerMs
         lastTick = tick
       }
-      const fraction = Math.min(Math.floor((tick - lastTick) * 1e6), 999_999)
-      return BigInt(ms) * nanosecondsPerMs + BigInt(fraction)
+      return lastNs + BigInt(Math.min((tick - lastTick) * 1e6, 999_999) | 0)
     },
     elapsedMs: () => performance.now(),
     setTimer(callback, delayMs, kind) {

@@ -26,7 +26,6 @@ import { encodeAttributes } from '../format/encode-attributes.js'
 import { GoetheError, assert } from '../errors.js'
 import { conflict, meets } from './expectation.js'
 import { type BlockLabels, commitKey, encodeCommitLabels } from '../labels/label-records.js'
-import { IndexDraft } from './index-draft.js'
 import { intervalStart } from '../format/index-entry.js'
 import { conflictWith } from './conflicts.js'
 import { FreshEvents } from './fresh-events.js'
@@ -47,6 +46,9 @@ export type Outcome = Receipt[] | GoetheError
 
 /** The store gets the CRC-32 of blocks of this size and larger ones; others are read again as quickly. */
 const largeBytes = 8192
+
+/** No block has so many events. */
+const enoughIds = BigInt(blockBytesMax)
 
 interface CommitContext {
   keyspaces: Keyspaces
@@ -97,11 +99,13 @@ interface RepeatOf {
 
 class Planner {
   readonly #context: CommitContext
-  readonly #drafts = new Map<string, TopicDraft>()
+  /** Most commits have one topic and no producer, and need no maps. */
+  #firstDraft: TopicDraft | undefined
+  #otherDrafts: Map<string, TopicDraft> | undefined
   readonly #blocks: OpenBlock[] = []
-  readonly #producers = new Map<string, ProducerDraft>()
+  #producers: Map<string, ProducerDraft> | undefined
   readonly #producerRecords: [name: string, record: Uint8Array][] = []
-  #topics: readonly TopicDraft[] = []
+  readonly #topics: TopicDraft[] = []
   /** Undefined if the commit has only one request, or none with the condition `unless`. */
   #fresh: FreshEvents | undefined
   /** The conditions of the run; undefined like `#fresh`. */
@@ -233,7 +237,7 @@ class Planner {
   #placeRun(): void {
     for (const draft of this.#run) {
       for (const placed of draft.run) this.#place(draft, placed, this.#context.now)
-      draft.run.length = 0
+      draft.run = []
     }
     this.#run = []
     this.#conditions?.clear()
@@ -279,7 +283,8 @@ class Planner {
 
   #open(draft: TopicDraft, firstId: bigint, firstSequence: number): OpenBlock {
     const { intervalNs } = this.#context
-    const room = Number(intervalStart(firstId, intervalNs) + intervalNs - firstId)
+    const start = intervalStart(firstId, intervalNs)
+    const idsLeft = start + intervalNs - firstId
     const block: OpenBlock = {
       draft,
       firstId,
@@ -288,24 +293,24 @@ class Planner {
       attributes: undefined,
       sizeBytes: blockHeaderBytes,
       attributesBytes: 0,
-      room,
+      intervalStart: start,
+      room: idsLeft > enoughIds ? blockBytesMax : Number(idsLeft),
     }
     this.#blocks.push(block)
     return block
   }
 
   #operations(): StoreOperation[] {
-    const { keyspaces, intervalNs } = this.#context
+    const { keyspaces } = this.#context
     const operations = this.#described ? this.#context.forAttributes() : []
     if (this.#notes !== undefined) for (const note of this.#notes) operations.push(note)
     const blocks: StoreOperation[] = []
     const names: BlockName[] = []
     const labels: BlockLabels[] = []
-    const index = new Map<TopicDraft, IndexDraft>()
     for (const block of this.#blocks) {
       const { draft, firstId, firstSequence, payloads, sizeBytes, attributes } = block
       const { state } = draft
-      const lastId = firstId + BigInt(payloads.length - 1)
+      const lastId = payloads.length === 1 ? firstId : firstId + BigInt(payloads.length - 1)
       const encoded = attributes && encodeAttributes(attributes)
       const value = encodeBlock(
         firstId,
@@ -322,22 +327,17 @@ class Planner {
       blocks.push(put)
       if (encoded !== undefined) labels.push({ id: lastId, hashes: encoded.hashes })
       names.push({ topic: state.topic, lastId })
-      let entries = index.get(draft)
-      if (entries === undefined)
-        index.set(draft, (entries = new IndexDraft(state, draft.bytesBefore)))
-      entries.add(intervalStart(firstId, intervalNs), lastId, firstSequence, payloads, operations)
+      if (draft.index.isEmpty) this.#topics.push(draft)
+      draft.index.add(block, lastId, operations)
     }
-    for (const [draft, entries] of index) {
-      entries.flush(operations)
-      const { state } = draft
-      if (draft.exists) continue
-      const createdId = entries.firstId
-      const record = { createdId, retention: null, trimmed: nothingTrimmed }
+    for (const { state, exists, index } of this.#topics) {
+      index.flush(operations, this.#context.memory)
+      if (exists) continue
+      const record = { createdId: index.firstId, retention: null, trimmed: nothingTrimmed }
       const key = keyspaces.topics.key(state.topic)
       operations.push({ type: 'put', key, value: encodeTopicRecord(record) })
     }
-    this.#topics = [...index.keys()]
-    for (const [name, producer] of this.#producers) {
+    for (const [name, producer] of this.#producers ?? []) {
       const value = producer.record()
       if (value === undefined) continue
       this.#producerRecords.push([name, value])
@@ -349,7 +349,8 @@ class Planner {
       operations.push({ type: 'put', key, value: encodeCommitLabels(labels) })
     }
     for (let from = 0; from < names.length; from += blocksPerEntryMax) {
-      const some = names.slice(from, from + blocksPerEntryMax)
+      const some =
+        names.length > blocksPerEntryMax ? names.slice(from, from + blocksPerEntryMax) : names
       const key = keyspaces.commits.idKey(some.at(-1)!.lastId)
       operations.push({ type: 'put', key, value: encodeCommit(some) })
     }
@@ -377,16 +378,18 @@ class Planner {
   }
 
   #draft(topic: string): TopicDraft {
-    let draft = this.#drafts.get(topic)
-    if (draft === undefined) {
-      draft = new TopicDraft(this.#context.stateOf(topic), this.#context.headUnderWay(topic))
-      this.#drafts.set(topic, draft)
-    }
+    const first = this.#firstDraft
+    const known = first?.state.topic === topic ? first : this.#otherDrafts?.get(topic)
+    if (known !== undefined) return known
+    const draft = new TopicDraft(this.#context.stateOf(topic), this.#context.headUnderWay(topic))
+    if (first === undefined) this.#firstDraft = draft
+    else (this.#otherDrafts ??= new Map()).set(topic, draft)
     return draft
   }
 
   #producer(topic: string, id: string): ProducerDraft {
     const key = producerName(topic, id)
+    this.#producers ??= new Map()
     let producer = this.#producers.get(key)
     if (producer === undefined) {
       producer = new ProducerDraft(topic, id, this.#context.producerResults(topic, id))

@@ -1,17 +1,23 @@
+import { type BlockIds, withBlockIds } from '../format/block-ids.js'
+import type { RecordMemory } from '../format/record.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
 import { namedEventsMax } from '../limits.js'
-import { appendId } from '../store/keyspace.js'
 import type { StoreOperation } from '../store/store.js'
 import type { TopicState } from '../state/topic-state.js'
 
-const noBlocks = new Uint8Array(0)
+interface IndexedBlock {
+  readonly intervalStart: bigint
+  readonly firstId: bigint
+  readonly firstSequence: number
+  readonly payloads: readonly Uint8Array[]
+}
 
 /** The index entries that one commit writes for one topic: the last one of each interval. */
 export class IndexDraft {
   readonly #state: TopicState
-  #start = -1n
+  #start = 0n
   #lastId: bigint
-  #earlierBlocks: Uint8Array | undefined
+  #earlierBlocks: BlockIds | undefined
   #lastSequence = 0
   #bytes: number
   firstId = 0n
@@ -24,26 +30,27 @@ export class IndexDraft {
     this.#earlierBlocks = state.earlierBlocks
   }
 
+  get isEmpty(): boolean {
+    return this.#lastSequence === 0
+  }
+
+  /** Takes the next block of the topic, which ends with `lastId`. */
   add(
-    start: bigint,
+    { intervalStart, firstId, firstSequence, payloads }: IndexedBlock,
     lastId: bigint,
-    firstSequence: number,
-    payloads: readonly Uint8Array[],
     operations: StoreOperation[],
   ): void {
-    if (this.#start === -1n) this.firstId = lastId - BigInt(payloads.length - 1)
-    else if (start !== this.#start) this.flush(operations)
-    this.#start = start
+    if (this.isEmpty) this.firstId = firstId
+    else if (intervalStart !== this.#start) this.flush(operations)
+    this.#start = intervalStart
     this.#lastSequence = firstSequence + payloads.length - 1
     const isNamed = this.#lastId > 0n && this.#lastSequence <= namedEventsMax
-    this.#earlierBlocks = isNamed
-      ? appendId(this.#earlierBlocks ?? noBlocks, this.#lastId)
-      : undefined
+    this.#earlierBlocks = isNamed ? withBlockIds(this.#earlierBlocks, this.#lastId) : undefined
     this.#lastId = lastId
     for (const payload of payloads) this.#bytes += payload.length
   }
 
-  flush(operations: StoreOperation[]): void {
+  flush(operations: StoreOperation[], memory?: RecordMemory): void {
     const entry = {
       lastId: this.#lastId,
       lastSequence: this.#lastSequence,
@@ -51,6 +58,6 @@ export class IndexDraft {
       earlierBlocks: this.#earlierBlocks,
     }
     const key = this.#state.indexKey(this.#start)
-    operations.push({ type: 'put', key, value: encodeIndexEntry(entry) })
+    operations.push({ type: 'put', key, value: encodeIndexEntry(entry, memory) })
   }
 }

@@ -45,7 +45,7 @@ export function checkEvents(events: unknown, keepRecords = false): AppendedEvent
     else if (typeof event === 'string') payloads[index] = texts.encode(checkText(event))
     else {
       checkFields(event)
-      const { type, data, payload, tags, metadata } = event
+      const { type, data, payload, tags, metadata } = fieldsOf(event)
       const content = checkContent(data, payload)
       payloads[index] = typeof content === 'string' ? texts.encode(content) : content
       // Successive events often have the same type.
@@ -74,6 +74,20 @@ function isEvent(event: unknown): boolean {
     count++
   }
   return count > 0
+}
+
+/**
+ * On Node.js 20, `{ ...event, tags }` gives each event a shape of its own. For a plain read of a field, V8 would
+ * then fill a cache that it never uses again, which takes longer than all other checks.
+ */
+function fieldsOf(event: NewEvent): NewEvent {
+  return {
+    type: Reflect.get(event, 'type'),
+    data: Reflect.get(event, 'data'),
+    payload: Reflect.get(event, 'payload'),
+    tags: Reflect.get(event, 'tags'),
+    metadata: Reflect.get(event, 'metadata'),
+  } as NewEvent
 }
 
 function checkFields(event: unknown): asserts event is NewEvent {

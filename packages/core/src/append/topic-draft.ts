@@ -1,5 +1,6 @@
 import type { AppendPart } from './append-part.js'
 import type { EventAttributes } from '../api/event-attributes.js'
+import { IndexDraft } from './index-draft.js'
 import type { TopicState } from '../state/topic-state.js'
 
 /** An accepted part with its ids and sequences; for a repetition, those of the first time. */
@@ -23,6 +24,7 @@ export interface OpenBlock {
   sizeBytes: number
   /** About how many bytes the attributes take. */
   attributesBytes: number
+  intervalStart: bigint
   /** Number of events that fit before the index interval ends. */
   room: number
 }
@@ -42,9 +44,9 @@ export class TopicDraft {
   readonly state: TopicState
   /** Whether the topic has a record before this commit. */
   readonly exists: boolean
-  readonly bytesBefore: number
+  readonly index: IndexDraft
   /** Parts accepted in this run that have no ids yet. */
-  readonly run: Placed[] = []
+  run: Placed[] = []
   /** Sequence of the last event after all accepted parts. */
   plannedSequence: number
   lastId: bigint
@@ -64,7 +66,7 @@ export class TopicDraft {
     this.lastId = lastId
     this.lastSequence = lastSequence
     this.bytes = bytes
-    this.bytesBefore = bytes
+    this.index = new IndexDraft(state, bytes)
   }
 
   /** The end of the topic after this commit. */

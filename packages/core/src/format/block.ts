@@ -199,7 +199,7 @@ export class Block {
 
   /** How far that id is from the first one. */
   distanceAt(index: number): number {
-    return this.isMerged ? this.#idDistances[index]! : index
+    return this.isMerged ? this.#idDistances()[index]! : index
   }
 
   /** The index of the first event with this id or a higher one; `count` if there is none. */
@@ -207,7 +207,7 @@ export class Block {
     if (id <= this.firstId) return 0
     const distance = Number(id - this.firstId)
     if (!this.isMerged) return Math.min(distance, this.count)
-    const distances = this.#idDistances
+    const distances = this.#idDistances()
     let low = 0
     let high = this.count
     while (low < high) {
@@ -221,7 +221,7 @@ export class Block {
   /** The index of the first event from which the ids are consecutive up to this index. */
   consecutiveFrom(index: number): number {
     if (!this.isMerged) return 0
-    const distances = this.#idDistances
+    const distances = this.#idDistances()
     let from = index
     while (from > 0 && distances[from - 1] === distances[from]! - 1) from--
     return from
@@ -251,7 +251,8 @@ export class Block {
 
   /** The block's events, which are decoded only once. */
   events(): LogEvent[] {
-    return (this.#events ??= this.#decodeEvents(0, this.count))
+    return (this.#events ??=
+      this.count === 1 ? [this.#decodeOnly()] : this.#decodeEvents(0, this.count))
   }
 
   /** The events from index `from` to index `to`, which is excluded. */
@@ -304,7 +305,7 @@ export class Block {
     if (!this.hasAttributes) return this
     const { bytes, topic } = this
     const payloads = bytes.subarray(this.payloadsAt)
-    const start = bytes.subarray(0, this.#attributesAt)
+    const start = bytes.subarray(0, this.#attributesAt())
     const plain = new Uint8Array(start.length + payloads.length)
     plain.set(start)
     plain.set(payloads, start.length)
@@ -312,34 +313,49 @@ export class Block {
     return new Block(topic, plain)
   }
 
-  get #idDistances(): readonly number[] {
+  #idDistances(): readonly number[] {
     if (this.#distances !== undefined) return this.#distances
     const { from, to } = fieldAt(this.bytes, blockHeaderBytes)
     return (this.#distances = decodeIds(viewOf(this.bytes, from, to), this.count))
   }
 
-  get #attributesAt(): number {
+  #attributesAt(): number {
     return this.isMerged ? fieldAt(this.bytes, blockHeaderBytes).to : blockHeaderBytes
   }
 
   get hasAttributes(): boolean {
-    return this.bytes[this.#attributesAt] === attributesTag
+    return this.bytes[this.#attributesAt()] === attributesTag
   }
 
   /** The offset of the first payload. */
   get payloadsAt(): number {
-    const at = this.#attributesAt
+    const at = this.#attributesAt()
     return this.bytes[at] === attributesTag ? fieldAt(this.bytes, at).to : at
   }
 
-  #attributesOfAll(): readonly (EventAttributes | undefined)[] | undefined {
-    if (this.count > 1 || !this.hasAttributes) return this.attributes?.events()
-    const { from, to } = fieldAt(this.bytes, this.#attributesAt)
-    return [attributesOfOne(this.bytes, from, to)]
+  /** Most applications append single events. */
+  #decodeOnly(): LogEvent {
+    const { bytes } = this
+    let at = this.#attributesAt()
+    let attributes: EventAttributes | undefined
+    if (bytes[at] === attributesTag) {
+      const { from, to } = fieldAt(bytes, at)
+      attributes = attributesOfOne(bytes, from, to)
+      at = to
+    }
+    const { from, to } = fieldAt(bytes, at)
+    if (bytes[at] !== payloadTag || to !== bytes.length) throw new BlockError(framing)
+    return new LogEvent(
+      this.firstId,
+      this.firstSequence,
+      this.topic,
+      viewOf(bytes, from, to),
+      attributes,
+    )
   }
 
   #decodeAttributes(): BlockAttributes {
-    const { from, to } = fieldAt(this.bytes, this.#attributesAt)
+    const { from, to } = fieldAt(this.bytes, this.#attributesAt())
     return new BlockAttributes(viewOf(this.bytes, from, to), this.count)
   }
 
@@ -347,8 +363,8 @@ export class Block {
     const { bytes, topic } = this
     const { buffer, byteOffset } = bytes
     const end = bytes.length
-    const attributes = this.#attributesOfAll()
-    const distances = this.isMerged ? this.#idDistances : undefined
+    const attributes = this.attributes?.events()
+    const distances = this.isMerged ? this.#idDistances() : undefined
     const events = new Array<LogEvent>(to - from)
     let id = from === 0 ? this.firstId : this.firstId + BigInt(from)
     let at = this.payloadsAt

@@ -1,4 +1,5 @@
-import { RecordReader, RecordWriter } from './record.js'
+import { type BlockIds, readBlockIds, writeBlockIds } from './block-ids.js'
+import { RecordReader, type RecordMemory, RecordWriter } from './record.js'
 
 /** The value of an `index` entry: the last event of a topic's interval. */
 export interface IndexEntry {
@@ -7,16 +8,22 @@ export interface IndexEntry {
   /** Payload bytes of the topic from its very first event to this one. */
   bytes: number
   /**
-   * The last ids of the blocks before the last one, as keys have them. Only young topics have this hint. It may lack
+   * The last ids of the blocks before the last one. Only young topics have this hint. It may lack
    * blocks, and name some that are gone.
    */
-  earlierBlocks?: Uint8Array | undefined
+  earlierBlocks?: BlockIds | undefined
 }
 
-export function encodeIndexEntry(entry: IndexEntry): Uint8Array {
-  const writer = new RecordWriter().id(entry.lastId).number(entry.lastSequence).number(entry.bytes)
-  if (entry.earlierBlocks !== undefined) writer.bytes(entry.earlierBlocks)
-  return writer.seal()
+const sharedWriter = new RecordWriter()
+
+export function encodeIndexEntry(entry: IndexEntry, memory?: RecordMemory): Uint8Array {
+  const writer = sharedWriter
+    .clear()
+    .id(entry.lastId)
+    .number(entry.lastSequence)
+    .number(entry.bytes)
+  if (entry.earlierBlocks !== undefined) writeBlockIds(writer, entry.earlierBlocks)
+  return writer.sealedCopy(memory)
 }
 
 /** Throws RecordError if the bytes are damaged. */
@@ -27,7 +34,7 @@ export function decodeIndexEntry(bytes: Uint8Array): IndexEntry {
     lastSequence: reader.number(),
     bytes: reader.number(),
   }
-  if (!reader.ended) entry.earlierBlocks = reader.copy(reader.number())
+  if (!reader.ended) entry.earlierBlocks = readBlockIds(reader)
   return entry
 }
 

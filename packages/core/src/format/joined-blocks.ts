@@ -9,6 +9,7 @@ interface EventPlace extends Pick<LogEvent, 'id' | 'sequence' | 'attributes'> {
   readonly length: number
 }
 
+const noBytes = new Uint8Array(0)
 const bytesPerPlace = 100
 const bytesPerAttributes = 250
 
@@ -18,7 +19,7 @@ const bytesPerAttributes = 250
  */
 export class JoinedBlocks {
   readonly topic: string
-  #bytes = new Uint8Array(0)
+  #bytes = noBytes
   /** Where each block ends. */
   readonly #ends: number[] = []
   #events = 0
@@ -62,7 +63,7 @@ export class JoinedBlocks {
     if (end > this.#bytes.length) {
       // Leaves some room, because an append follows most reads.
       const larger = new Uint8Array(Math.ceil(end * (at === 0 ? 1.125 : 1.5)))
-      larger.set(this.#bytes.subarray(0, at))
+      larger.set(this.#bytes)
       this.#bytes = larger
     }
     // Blocks that were handed out are views of these bytes, and only bytes behind them change.

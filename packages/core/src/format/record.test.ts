@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { checking } from '../../tests-support/seeds.js'
 import { decodeCommit, encodeCommit } from './commit-record.js'
 import { decodeCursorRecord, encodeCursorRecord } from './cursor-record.js'
+import { withBlockIds } from './block-ids.js'
 import { decodeIndexEntry, encodeIndexEntry } from './index-entry.js'
 import { decodeLogCursorRecord, encodeLogCursorRecord } from './log-cursor-record.js'
 import { type ProducerResult, ProducerResults } from './producers.js'
@@ -90,7 +91,15 @@ const records = {
     decodeLogCursorRecord,
   ],
   'index entry': [
-    fc.record({ lastId: id, lastSequence: number, bytes: number }),
+    fc.record(
+      {
+        lastId: id,
+        lastSequence: number,
+        bytes: number,
+        earlierBlocks: fc.array(id, { maxLength: 31 }).map((ids) => withBlockIds([], ...ids)),
+      },
+      { requiredKeys: ['lastId', 'lastSequence', 'bytes'] },
+    ),
     encodeIndexEntry,
     decodeIndexEntry,
   ],

@@ -5,6 +5,7 @@
  */
 import { crc32Of } from './crc32.js'
 import {
+  int32LittleEndian,
   putUint32LittleEndian,
   putUint64LittleEndian,
   uint32LittleEndian,
@@ -22,6 +23,11 @@ const fewWords = 16
 
 /** Describes the damage of a record; the caller adds which record it is. */
 export class RecordError extends Error {}
+
+/** Gives bytes that the caller overwrites completely. */
+export interface RecordMemory {
+  take(length: number): Uint8Array
+}
 
 /** Writes the fields of one record in order. */
 export class RecordWriter {
@@ -51,6 +57,14 @@ export class RecordWriter {
 
   bytes(value: Uint8Array): this {
     return this.number(value.length).raw(value)
+  }
+
+  /** A number of 4 bytes. */
+  word(value: number): this {
+    this.reserve(4)
+    putUint32LittleEndian(this.#bytes, this.#at, value)
+    this.#at += 4
+    return this
   }
 
   /** Numbers of 4 bytes each, after their count. */
@@ -92,6 +106,20 @@ export class RecordWriter {
     // A large record that nearly fills its memory is not worth a copy.
     const isFull = end > 1024 && this.#bytes.length - end < end / 16
     return isFull ? this.#bytes.subarray(0, end) : this.#bytes.slice(0, end)
+  }
+
+  /** Like `seal`, but the record shares no memory with the writer, which can then write the next one. */
+  sealedCopy(memory: RecordMemory | undefined): Uint8Array {
+    const bytes = this.word(crc32Of(this.#bytes, 0, this.#at)).#bytes
+    const copy = memory?.take(this.#at) ?? new Uint8Array(this.#at)
+    for (let at = 0; at < copy.length; at++) copy[at] = bytes[at]!
+    return copy
+  }
+
+  /** Begins another record. */
+  clear(): this {
+    this.#at = 0
+    return this
   }
 
   /** Makes room for so many more bytes. */
@@ -182,12 +210,10 @@ export class RecordReader {
     return value
   }
 
-  /** Like `raw`, for a few bytes that the caller keeps. */
-  copy(length: number): Uint8Array {
-    this.#require(length)
-    const value = new Uint8Array(length)
-    for (let index = 0; index < length; index++) value[index] = this.#bytes[this.#at++]!
-    return value
+  /** A signed number of 4 bytes. */
+  word(): number {
+    this.skip(4)
+    return int32LittleEndian(this.#bytes, this.#at - 4)
   }
 
   text(): string {

@@ -78,7 +78,7 @@ export class LabelIndex {
     } else if (kind === 'c' && value !== undefined) {
       const blocks = decoded(() => decodeCommitLabels(value))
       if (!(blocks instanceof Error)) this.#addCommit(blocks)
-      else if (id > this.#lastId) this.#unknown.push({ first: this.#lastId + 1n, last: id })
+      else if (id > this.#lastId()) this.#unknown.push({ first: this.#lastId() + 1n, last: id })
     }
   }
 
@@ -94,12 +94,12 @@ export class LabelIndex {
     this.#unknown = this.#unknown.filter(({ last }) => last > section.lastId)
   }
 
-  get #lastId(): bigint {
+  #lastId(): bigint {
     return this.recent.lastId ?? this.#sections.at(-1)?.lastId ?? 0n
   }
 
   #addCommit(blocks: readonly BlockLabels[]): void {
-    const known = this.#lastId
+    const known = this.#lastId()
     for (const block of blocks) if (block.id > known) this.recent.add(block)
     this.onGrowth()
   }

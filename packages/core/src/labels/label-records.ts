@@ -55,14 +55,15 @@ function entryKey(
   level?: number,
   part?: number,
 ): Uint8Array {
-  const rest = new Uint8Array(1 + (level === undefined ? 0 : 1) + 8 + (part === undefined ? 0 : 4))
-  let at = 0
-  rest[at++] = kind.charCodeAt(0)
-  if (level !== undefined) rest[at++] = level
-  putUint64BigEndian(rest, at, id)
+  let at = labels.prefix.length
+  const key = new Uint8Array(at + (level === undefined ? 9 : 10) + (part === undefined ? 0 : 4))
+  key.set(labels.prefix)
+  key[at++] = kind.charCodeAt(0)
+  if (level !== undefined) key[at++] = level
+  putUint64BigEndian(key, at, id)
   at += 8
-  for (let shift = 24; part !== undefined && shift >= 0; shift -= 8) rest[at++] = part >>> shift
-  return labels.key(rest)
+  for (let shift = 24; part !== undefined && shift >= 0; shift -= 8) key[at++] = part >>> shift
+  return key
 }
 
 /** What a key says. */

@@ -7,8 +7,7 @@ import type { ErasedTopics } from '../state/erased-topics.js'
 import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
 import type { ReadCaches } from '../state/read-caches.js'
 import { namedEventsMax } from '../limits.js'
-import { idBytes } from '../format/record.js'
-import { putUint64BigEndian } from '../format/fixed-integers.js'
+import { keysOfBlockIds, withBlockIds } from '../format/block-ids.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { blockAt } from '../store/stored-entry.js'
@@ -37,7 +36,8 @@ export function loadShortTopic(
     const joined = new JoinedBlocks(topic)
     joined.add(...blocks)
     // The next append stores them, also if an earlier version has written the topic.
-    if (state.lastSequence < namedEventsMax) state.earlierBlocks = idsOf(blocks.slice(0, -1))
+    if (state.lastSequence < namedEventsMax)
+      state.earlierBlocks = withBlockIds([], ...blocks.slice(0, -1).map(({ lastId }) => lastId))
     onRead?.(blocks, state)
     return joined
   })
@@ -74,7 +74,8 @@ function namedEvents(
   const state = known ?? states.indexedNow(topic)
   if (state?.record === undefined || state.lastSequence > namedEventsMax || !isShort(state))
     return undefined
-  const keys = namedKeys(state)
+  const keys = keysOfBlockIds(state.eventsPrefix, state.earlierBlocks ?? [])
+  keys.push(state.eventKey(state.lastId))
   const values = store.getNow(keys)
   if (values === undefined) return undefined
   const entries: StoreEntry[] = []
@@ -83,25 +84,6 @@ function namedEvents(
   if (blocks === undefined || (known === undefined && !states.offer(topic, state))) return undefined
   caches.topics.set(topic, blocks)
   return eventsOf(state, blocks)
-}
-
-function namedKeys(state: TopicState): Uint8Array[] {
-  const { earlierBlocks: ids = [], eventsPrefix } = state
-  const keys: Uint8Array[] = []
-  for (let from = 0; from < ids.length; from += idBytes) {
-    const key = new Uint8Array(eventsPrefix.length + idBytes)
-    key.set(eventsPrefix)
-    for (let at = 0; at < idBytes; at++) key[eventsPrefix.length + at] = ids[from + at]!
-    keys.push(key)
-  }
-  keys.push(state.eventKey(state.lastId))
-  return keys
-}
-
-function idsOf(blocks: readonly Block[]): Uint8Array {
-  const ids = new Uint8Array(blocks.length * idBytes)
-  blocks.forEach(({ lastId }, at) => putUint64BigEndian(ids, at * idBytes, lastId))
-  return ids
 }
 
 function eventsOf(state: TopicState, blocks: readonly Block[]): LogEvent[] {

@@ -48,7 +48,7 @@ export class AnswerEvents {
 
   /** Adds copies of events, which come after all others. */
   add(events: readonly LogEvent[]): void {
-    let end = this.#end
+    let end = this.#end()
     let tags = this.#copies.at(-1)?.tags ?? noTags
     this.#reserve(end + payloadBytesOf(events))
     for (let at = 0; at < events.length; at++) {
@@ -82,20 +82,20 @@ export class AnswerEvents {
     return this.#blocks
   }
 
-  get #end(): number {
+  #end(): number {
     return this.#copies.at(-1)?.end ?? 0
   }
 
   /** Leaves some room, because an append follows most reads. */
   #reserve(bytes: number): void {
     if (bytes <= this.#payloads.length) return
-    const larger = new Uint8Array(Math.ceil(bytes * (this.#end === 0 ? 1.125 : 1.5)))
+    const larger = new Uint8Array(Math.ceil(bytes * (this.#end() === 0 ? 1.125 : 1.5)))
     larger.set(this.#payloads)
     this.#payloads = larger
   }
 
   #copied(firstId: bigint): LogEvent[] {
-    const { buffer } = this.#payloads.slice(0, this.#end)
+    const { buffer } = this.#payloads.slice(0, this.#end())
     const events: LogEvent[] = []
     let at = 0
     for (const { id, sequence, type, tags, metadataJson, end } of this.#copies) {

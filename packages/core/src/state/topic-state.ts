@@ -1,5 +1,6 @@
 import type { EventReference } from '../api/cursor-api.js'
 import type { Block } from '../format/block.js'
+import type { BlockIds } from '../format/block-ids.js'
 import { damageError } from '../errors.js'
 import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
@@ -36,7 +37,7 @@ export class TopicState {
   /** Payload bytes of all events ever appended. */
   bytes = 0
   /** See `IndexEntry`. */
-  earlierBlocks: Uint8Array | undefined
+  earlierBlocks: BlockIds | undefined
   /** The first event that was not trimmed, if it was looked up. */
   first: FirstEvent | undefined
   /** Some blocks that searches by sequence have found. They are only hints, and may be gone. */

@@ -17,7 +17,7 @@
  */
 import { putUint64BigEndian, uint64BigEndian } from '../format/fixed-integers.js'
 import { idBytes } from '../format/record.js'
-import { bytesOfText, putText, textOfBytes } from '../text/utf8.js'
+import { bytesOfText, putText, repeatedText, textOfBytes } from '../text/utf8.js'
 
 const separator = 0x3a // ':'
 
@@ -119,7 +119,7 @@ export class Keyspace {
 
   /** The topic of a `topic:id` key. */
   topic(key: Uint8Array): string {
-    return textOfBytes(key, this.prefix.length, key.length - idBytes - 1)
+    return repeatedText(key, this.prefix.length, key.length - idBytes - 1)
   }
 
   /** Topic and id (or time) of a `topic:id` key. */
