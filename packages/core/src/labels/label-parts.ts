@@ -80,27 +80,26 @@ export function withoutFrequent(postings: Postings, blocks: number): Postings {
   // Only a part that is much larger than others can have such a label.
   if (hashes.length <= most) return postings
   const counts = new Map<number, number>()
-  for (const hash of hashes) counts.set(hash, (counts.get(hash) ?? 0) + 1)
-  const frequent = new Set([...counts].filter(([, count]) => count > most).map(([hash]) => hash))
-  if (frequent.size === 0) return postings
-  const kept: [hash: number, id: bigint][] = []
-  const ranges = new Map<number, { first: bigint; last: bigint }>()
-  for (const [index, hash] of hashes.entries()) {
-    const id = ids[index]!
-    if (!frequent.has(hash)) {
-      kept.push([hash, id])
-      continue
-    }
-    const plain = id >= rangeMark ? id - rangeMark : id
+  const words = wordsOf(hashes)
+  for (let at = 0; at < words.length; at++)
+    counts.set(words[at]!, (counts.get(words[at]!) ?? 0) + 1)
+  /** For each frequent label, the indexes of its first and its last block. */
+  const ranges = new Map<number, { first: number; last: number }>()
+  const kept: number[] = []
+  for (let at = 0; at < words.length; at++) {
+    const hash = words[at]!
     const range = ranges.get(hash)
-    if (range === undefined) ranges.set(hash, { first: plain, last: plain })
-    else range.last = plain
+    if (range !== undefined) range.last = at
+    else if (counts.get(hash)! > most) ranges.set(hash, { first: at, last: at })
+    else kept.push(at)
   }
-  for (const [hash, { first, last }] of ranges) {
-    kept.push([hash, first | rangeMark], [hash, last | rangeMark])
-  }
+  if (ranges.size === 0) return postings
+  const singles = kept.length
+  for (const { first, last } of ranges.values()) kept.push(first, last)
   return {
-    hashes: Uint32Array.from(kept, ([hash]) => hash),
-    ids: BigUint64Array.from(kept, ([, id]) => id),
+    hashes: Uint32Array.from(kept, (at) => hashes[at]!),
+    ids: BigUint64Array.from(kept, (at, index) =>
+      index < singles ? ids[at]! : ids[at]! | rangeMark,
+    ),
   }
 }

@@ -51,8 +51,12 @@ export class RecentLabels {
   /** All labels, and the block of each. */
   all(): { hashes: Uint32Array; ids: BigUint64Array } {
     const ids = new BigUint64Array(this.#count)
-    for (const [index, { id, from }] of this.#blocks.entries()) {
-      ids.fill(id, from, this.#blocks[index + 1]?.from ?? this.#count)
+    for (let index = this.#blocks.length - 1, end = this.#count; index >= 0; index--) {
+      const { id, from } = this.#blocks[index]!
+      // A call of `fill` takes as long as many single writes.
+      if (end - from > 8) ids.fill(id, from, end)
+      else for (let at = from; at < end; at++) ids[at] = id
+      end = from
     }
     return { hashes: this.#hashes.slice(0, this.#count), ids }
   }

@@ -58,7 +58,7 @@ export class LabelMerges {
   start(): void {
     this.#context.index.onGrowth = () => {
       if (this.#pauseLeft > 0) this.#pauseLeft--
-      if (this.#work !== undefined || this.#isClosed || !this.#isDue) return
+      if (this.#work !== undefined || this.#isClosed || !this.#isDue()) return
       // An error is that of a failed write or read, which other calls report.
       this.#work = this.#run().catch(() => undefined)
       void this.#work.then(() => {
@@ -73,7 +73,7 @@ export class LabelMerges {
     await this.#work
   }
 
-  get #isDue(): boolean {
+  #isDue(): boolean {
     const { recent, unknown } = this.#context.index
     if (unknown.length > 0 && this.#pauseLeft > 0) return false
     return recent.count >= recentLabelsMax || recent.blockCount >= recentLabelBlocksMax
@@ -86,7 +86,7 @@ export class LabelMerges {
       await this.#sectionOfCommits()
       const sources = this.#nextSources()
       const isMerged = sources !== undefined && (await this.#mergeOrRebuild(sources))
-      if (!isMerged && !this.#isDue) return
+      if (!isMerged && !this.#isDue()) return
     }
   }
 
@@ -104,7 +104,7 @@ export class LabelMerges {
     const { store, index } = this.#context
     const { labels } = store.keyspaces
     const { lastId } = index.recent
-    if (lastId === undefined || !this.#isDue) return
+    if (lastId === undefined || !this.#isDue()) return
     const recent = index.unknown.length > 0 ? await this.#rebuild(lastId) : index.recent
     if (recent === undefined) return
     const [all, blocks] = [recent.all(), recent.blockCount]
@@ -112,12 +112,9 @@ export class LabelMerges {
     const operations = partOperations(store, section, 0, distribute(all, 0, section.partBits))
     operations.push(this.#put(section))
     const gte = commitKey(labels, index.sections.at(-1)?.lastId ?? 0n)
-    for await (const [key] of store.scan(
-      { gte, lte: commitKey(labels, lastId) },
-      { keysOnly: true },
-    )) {
-      operations.push({ type: 'del', key })
-    }
+    const scan = store.scan({ gte, lte: commitKey(labels, lastId) }, { keysOnly: true })
+    for await (const entries of scan.batches())
+      for (const [key] of entries) operations.push({ type: 'del', key })
     await this.#write(() => operations)
   }
 
