@@ -149,8 +149,8 @@ export const matchedBlocksAtATime = 32
 /** The same for a load of all matching events: so many blocks of any size fit into memory that the store lends. */
 export const loadedBlocksAtATime = 12
 
-/** A load reads and verifies about so many bytes for an event of a block that it knows. Fewer are no faster. */
-export const outlinePieceBytes = 2048
+/** A load reads and verifies about so many bytes for an event of a block that it knows. */
+export const outlinePieceBytes = 512
 
 /**
  * After so many reads of its pieces, a block stays in memory. The copy costs as much as eight reads, and takes four

@@ -83,14 +83,17 @@ it.for([
   },
 )
 
-it('a load from known blocks looks up no key, and reads one piece for each event', async () => {
+it('a load from known blocks looks up no key, and reads only the pieces with its events', async () => {
   await using subject = await shop(160, 80)
   const { load, costOf } = subject
   await load(1)
   const fill = vi.spyOn(Segment.prototype, 'fillNow')
   expect(await costOf(() => load(40))).toMatchObject({ keys: 0 })
-  expect(fill.mock.calls.map(([, { length }]) => length)).toEqual(Array(10).fill(2048))
+  const sizes = () => fill.mock.calls.splice(0).map(([, { length }]) => length)
+  // These events reach from one piece into the next.
+  expect(sizes()).toEqual(Array(10).fill(1024))
   expect(textsOf(await load(41))).toEqual(historyOf(41))
+  expect(sizes()).toEqual(Array(10).fill(512))
 })
 
 it('a block that loads read often stays in memory, until it changes', async () => {

@@ -55,7 +55,7 @@ it('finds the same events as the whole block', () => {
   )
 })
 
-it.for([100, 2047, 2048, 5000])('returns no event whose byte %i has changed', (at) => {
+it.for([100, 511, 512, 5000])('returns no event whose byte %i has changed', (at) => {
   const { block, outline } = outlined([tagged(5000)])
   block.bytes[at] = 1
   expect(outline!.matching(checkQuery({ tags: ['a'] })!, 1n)).toBeUndefined()
