@@ -87,6 +87,7 @@ export async function writeParts(
  * Returns how many bytes were written.
  */
 export function writePartsNow(file: number, parts: readonly Uint8Array[], offset: number): number {
+  if (parts.length === 1) return writevSync(file, parts, offset)
   let done = 0
   for (let from = 0, to = 0; from < parts.length; from = to) {
     let bytes = 0

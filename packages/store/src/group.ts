@@ -24,7 +24,6 @@
 import { crc32 } from 'node:zlib'
 import {
   crc32Of,
-  putNumber,
   putUint32LittleEndian,
   putVarint,
   takeNumber,
@@ -66,6 +65,7 @@ const endAt = 40
 const endBytes = 4
 const magic = 0x31736f67
 const types = { put: 1, del: 2, large: 3, earlier: 4 } as const
+const endMark = 0xffffffff
 const end = new Uint8Array([255, 255, 255, 255])
 
 export interface GroupHeader {
@@ -106,67 +106,76 @@ export function encodeGroup(
   let operationBytes = 0
   let valueBytes = 0
   /** For each large value its distance, or 0 if it goes behind the operations. */
-  const distances: (number | undefined)[] = []
-  for (const operation of operations) {
+  let distances: (number | undefined)[] | undefined
+  for (let index = 0; index < operations.length; index++) {
+    const operation = operations[index]!
     operationBytes += 1 + sizeOf(operation.key)
-    if (operation.type === 'del' || !isLarge(operation.key, operation.value)) {
-      distances.push(undefined)
-      if (operation.type === 'put') operationBytes += sizeOf(operation.value)
+    if (operation.type === 'del') continue
+    const { key, value, within } = operation
+    if (!isLarge(key, value)) {
+      operationBytes += sizeOf(value)
       continue
     }
-    const { value, within } = operation
     const distance = (within && distanceOf?.(value, within)) ?? 0
-    distances.push(distance)
+    distances ??= new Array<undefined>(operations.length)
+    distances[index] = distance
     operationBytes += varintBytes(value.length) + 4
     if (distance > 0) operationBytes += varintBytes(distance)
     else valueBytes += value.length
   }
+  const headBytes = groupHeaderBytes + operationBytes
   // Every byte is written below.
-  const head = Buffer.allocUnsafe(groupHeaderBytes + operationBytes)
-  const values: Uint8Array[] = []
-  const large: (Omit<LargeValue, 'type' | 'key'> | undefined)[] = []
-  const view = viewOf(head)
+  const head = uncleared(valueBytes === 0 ? headBytes + endBytes : headBytes)
+  const parts = [head]
+  const large = new Array<Omit<LargeValue, 'type' | 'key'> | undefined>(operations.length)
   let at = groupHeaderBytes
-  let offset = head.length
+  let offset = headBytes
   for (let index = 0; index < operations.length; index++) {
     const operation = operations[index]!
-    const distance = distances[index]
-    if (distance === undefined) head[at++] = types[operation.type]
-    else head[at++] = distance > 0 ? types.earlier : types.large
-    at = write(head, at, operation.key)
-    if (operation.type === 'del' || distance === undefined) {
-      large.push(undefined)
-      if (operation.type === 'put') at = write(head, at, operation.value)
-      continue
+    const distance = distances?.[index]
+    if (operation.type === 'del') {
+      head[at] = types.del
+      at = write(head, at + 1, operation.key)
+    } else if (distance === undefined) {
+      head[at] = types.put
+      at = write(head, write(head, at + 1, operation.key), operation.value)
+    } else {
+      const { key, value, checksum = crc32(value) } = operation
+      const { length } = value
+      head[at] = distance > 0 ? types.earlier : types.large
+      at = putVarint(head, write(head, at + 1, key), length)
+      putUint32LittleEndian(head, at, checksum)
+      at += 4
+      large[index] = { offset: distance > 0 ? -distance : offset, length, checksum }
+      if (distance > 0) at = putVarint(head, at, distance)
+      else {
+        offset += length
+        if (length > 0) parts.push(value)
+      }
     }
-    const { value, checksum = crc32(value) } = operation
-    const { length } = value
-    at = putVarint(head, at, length)
-    view.setUint32(at, checksum, true)
-    at += 4
-    if (distance > 0) {
-      at = putVarint(head, at, distance)
-      large.push({ offset: -distance, length, checksum })
-      continue
-    }
-    large.push({ offset, length, checksum })
-    offset += length
-    values.push(value)
   }
-  view.setUint32(0, magic, true)
-  view.setUint32(4, operationBytes, true)
-  putNumber(view, 8, valueBytes)
-  putNumber(view, 16, number)
-  putNumber(view, 24, durable)
-  head.set(end, endAt)
-  sealGroup(head, salt)
-  return { parts: [head, ...values, end], bytes: offset + endBytes, large }
+  putUint32LittleEndian(head, 0, magic)
+  putUint32LittleEndian(head, 4, operationBytes)
+  putCount(head, 8, valueBytes)
+  putCount(head, 16, number)
+  putCount(head, 24, durable)
+  putUint32LittleEndian(head, endAt, endMark)
+  if (valueBytes === 0) putUint32LittleEndian(head, headBytes, endMark)
+  else parts.push(end)
+  sealGroup(head, salt, headBytes)
+  return { parts, bytes: offset + endBytes, large }
 }
 
-/** Writes the checksums of a group whose operations were changed. `bytes` are its header and operations. */
-export function sealGroup(bytes: Uint8Array, salt: number): void {
-  putUint32LittleEndian(bytes, 32, crc32Of(bytes, groupHeaderBytes, bytes.length))
+/** Writes the checksums of a group whose operations were changed. They end at `headBytes`. */
+export function sealGroup(bytes: Uint8Array, salt: number, headBytes = bytes.length): void {
+  putUint32LittleEndian(bytes, 32, crc32Of(bytes, groupHeaderBytes, headBytes))
   putUint32LittleEndian(bytes, checksumAt, crc32Of(bytes, 0, checksumAt, salt))
+}
+
+/** Writes 8 bytes. */
+function putCount(bytes: Uint8Array, at: number, value: number): void {
+  putUint32LittleEndian(bytes, at, value)
+  putUint32LittleEndian(bytes, at + 4, value / 2 ** 32)
 }
 
 /** Returns undefined if no intact header begins there. */
@@ -228,6 +237,12 @@ export function decodeOperations(bytes: Uint8Array): StoredOperation[] {
     }
   }
   return operations
+}
+
+/** The checksums are faster if they meet no Buffer. */
+function uncleared(length: number): Uint8Array {
+  const { buffer, byteOffset } = Buffer.allocUnsafe(length)
+  return new Uint8Array(buffer, byteOffset, length)
 }
 
 function sizeOf({ length }: Uint8Array): number {

@@ -17,7 +17,7 @@ import type { OpenStore } from './open-store.js'
 import { type Segment, damageAt } from './segment.js'
 import type { HoldState, Position } from './store-state.js'
 import { checkIntact } from './value-reader.js'
-import type { WriteOperation } from './writer.js'
+import type { WriteOperation } from './batch-groups.js'
 import type { WrittenOnce } from './written-once.js'
 
 type Entry = [key: Uint8Array, value: Uint8Array]

@@ -1,7 +1,7 @@
 export { checkMemberDirectory, contentOf, hasBucket, hasSegments } from './data-directory.js'
 export type { Hold } from './hold.js'
 export type { Position, Turn } from './store-state.js'
-export type { WriteOperation } from './writer.js'
+export type { WriteOperation } from './batch-groups.js'
 export { type LogDatabaseOptions, logDatabase } from './log-database.js'
 export { type OpenLogOptions, isDamage, openLog } from './open-log.js'
 export { type SharingLock, isShared, lockSharing } from './sharing-lock.js'

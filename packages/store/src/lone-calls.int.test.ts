@@ -8,6 +8,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { Random } from '../../core/tests-support/random.js'
 import { ForgetfulDisk, faults } from '../tests-support/forgetful-disk.js'
+import { segmentsIn } from '../tests-support/stored-files.js'
 import { SegmentLevel, openLog } from './index.js'
 
 let stepMs = 0
@@ -50,6 +51,34 @@ it.runIf(process.platform === 'linux').for([
     expect(writev).toHaveBeenCalledTimes(pooled)
   },
 )
+
+it.runIf(process.platform === 'linux')(
+  'a loop of appends gives the event loop its turns, and needs no pool for that',
+  async () => {
+    await using folder = await tempFolder()
+    await using log = await openLog(folder.path)
+    const append = async () => {
+      for (let count = 0; count < 200; count++) await log.append('orders', 'Faust')
+    }
+    stepMs = 0.05
+    await append()
+    const spies = [vi.spyOn(timers, 'setImmediate'), vi.spyOn(fs, 'writev')]
+    syncBuiltinESMExports()
+    await append()
+    expect(spies[0]!.mock.calls.length).toBeGreaterThan(10)
+    expect(spies[1]).not.toHaveBeenCalled()
+  },
+)
+
+it.runIf(process.platform === 'linux')('fills a segment with zeros in small pieces', async () => {
+  await using folder = await tempFolder()
+  const writes = vi.spyOn(fs, 'writevSync')
+  syncBuiltinESMExports()
+  await using _log = await withLoneAppends(folder.path)
+  const sizes = writes.mock.results.map(({ value }) => value as number)
+  expect(Math.max(...sizes)).toBe(16 * 1024)
+  expect(fs.statSync(segmentsIn(folder.path)[0]!).size).toBeGreaterThan(1024 * 1024)
+})
 
 async function withLoneAppends(path: string) {
   const log = await openLog(path)

@@ -23,7 +23,7 @@ export interface OpenStore extends StoreParts {
 
 export interface StoreSettings extends Pick<
   WriterOptions,
-  'largeBytes' | 'segmentBytes' | 'writtenOnce'
+  'largeBytes' | 'segmentBytes' | 'writtenOnce' | 'loop'
 > {
   readonly journalPrefix: string
   readonly reserveBytes: number

@@ -2,7 +2,8 @@ import type { EventEmitter } from 'node:events'
 import type { Database } from '@goethe/core'
 import { mapped } from '@goethe/core/contract'
 import { AbstractChainedBatch } from 'abstract-level'
-import type { WriteOperation, WriteOptions } from './writer.js'
+import type { WriteOperation } from './batch-groups.js'
+import type { WriteOptions } from './writer.js'
 
 export type ByteOperations = Parameters<NonNullable<ReturnType<Database['batch']>['setBytes']>>[0]
 

@@ -30,7 +30,8 @@ import { SegmentIterator } from './segment-iterator.js'
 import { SegmentSnapshot, reading } from './segment-snapshot.js'
 import { type LendPart, checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
-import type { WriteOperation, WriteOptions } from './writer.js'
+import type { WriteOperation } from './batch-groups.js'
+import type { WriteOptions } from './writer.js'
 import { WrittenOnce } from './written-once.js'
 
 export interface SegmentLevelOptions {
@@ -123,6 +124,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       largeBytes,
       segmentBytes,
       writtenOnce: new WrittenOnce(writtenOnce),
+      loop: this.#loop,
       journalPrefix,
       reserveBytes,
       checkedTableBytes,
@@ -150,7 +152,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   /** @internal Returns the means to copy the writes of the open database to another place. */
   hold(): Hold {
-    return new Hold(this.#opened, this.#settings.writtenOnce)
+    return new Hold(this.#opened(), this.#settings.writtenOnce)
   }
 
   /** @internal Hands all further batches to a function, which stores them through the hold or rejects. */
@@ -192,7 +194,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     keys: Bytes[],
     { snapshot, emptyIfDamaged }: ReadOptions,
   ): Promise<(Bytes | undefined)[]> {
-    const { index, segments, values, writer } = this.#opened
+    const { index, segments, values, writer } = this.#opened()
     const generation = segments.readers.enter()
     try {
       let stored = snapshot === undefined ? this.#storedNow(keys) : undefined
@@ -217,16 +219,16 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const stored =
       this.status === 'open' && !this.#loop.needsTurn() ? this.#storedNow(keys) : undefined
     if (stored === undefined) return undefined
-    const { values } = this.#opened
+    const { values } = this.#opened()
     return borrows ? values.lendNow(stored) : values.resolveNow(stored)
   }
 
   /** Returns a function that borrows parts of a large value that the last `getNow` has lent. */
   partsOf(value: Bytes): LendPart | undefined {
-    return this.#opened.values.partsOf(value)
+    return this.#opened().values.partsOf(value)
   }
 
-  /** Resolves after a turn of the event loop. Undefined unless `getNow` soon needs one. */
+  /** Resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
   dueTurn(): Promise<void> | undefined {
     return this.#loop.dueTurn()
   }
@@ -235,7 +237,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const {
       index,
       writer: { pending },
-    } = this.#opened
+    } = this.#opened()
     if (pending === undefined || keys.length > keysNowMax) return undefined
     return this.#getPace.try(() =>
       mapped(keys, (key) => {
@@ -248,17 +250,17 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   async _has(key: Bytes, { snapshot }: ReadOptions): Promise<boolean> {
-    await this.#opened.writer.afterWrites(nothing)
-    return this.#opened.index.has(key, await reading(snapshot))
+    await this.#opened().writer.afterWrites(nothing)
+    return this.#opened().index.has(key, await reading(snapshot))
   }
 
   async _hasMany(keys: Bytes[], { snapshot }: ReadOptions): Promise<boolean[]> {
-    await this.#opened.writer.afterWrites(nothing)
-    return this.#opened.index.hasMany(keys, await reading(snapshot))
+    await this.#opened().writer.afterWrites(nothing)
+    return this.#opened().index.hasMany(keys, await reading(snapshot))
   }
 
   _iterator(options: IteratorOptions): SegmentIterator<this, K, V> {
-    const { index, segments, values, writer } = this.#opened
+    const { index, segments, values, writer } = this.#opened()
     const generation = segments.readers.enter()
     const leave = (): void => {
       segments.readers.leave(generation)
@@ -277,7 +279,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   _snapshot(options: object): SegmentSnapshot {
-    const { index, segments, writer } = this.#opened
+    const { index, segments, writer } = this.#opened()
     const { readers } = segments
     const generation = readers.enter()
     const below = writer.afterWrites(() => index.snapshot())
@@ -312,7 +314,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   writeNow(operations: ByteOperations, sync: boolean): boolean {
     if (this.#divert !== undefined) return false
     const written = this.status === 'open' ? writeOperations(this, operations) : undefined
-    if (written === undefined || !this.#opened.writer.writeInline(written, sync)) return false
+    if (written === undefined || !this.#opened().writer.writeInline(written, sync)) return false
     reportWrite(this, written)
     return true
   }
@@ -322,9 +324,9 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   async _clear(options: IteratorOptions): Promise<void> {
-    await this.#opened.writer.afterWrites(nothing)
+    await this.#opened().writer.afterWrites(nothing)
     const own = await reading((options as ReadOptions).snapshot)
-    const keys = this.#opened.index.keys({ ...options, ...own })
+    const keys = this.#opened().index.keys({ ...options, ...own })
     try {
       for (;;) {
         const some = await keys.nextv(clearKeysMax)
@@ -341,12 +343,12 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   /** Makes all writes durable that have resolved. Later ones go on meanwhile. */
   async sync(): Promise<void> {
-    await this.#opened.writer.sync()
+    await this.#opened().writer.sync()
   }
 
   /** A value that begins with the result stays in the segments, where `erase` reaches it. */
   async compress(content: Bytes): Promise<Bytes> {
-    return compress(this.#opened.pointers.mark, content)
+    return compress(this.#opened().pointers.mark, content)
   }
 
   /** Resolves with undefined if the bytes are not a result of `compress`. */
@@ -357,7 +359,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   /** Disk space of the entries between two keys, without large values. */
   approximateSize<Key = K>(start: Key, end: Key, options?: KeyOptions): Promise<number> {
     const [first, last] = this.#encodeKeys([start, end], options)
-    return this.#opened.index.approximateSize(first!, last!)
+    return this.#opened().index.approximateSize(first!, last!)
   }
 
   /**
@@ -370,7 +372,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     options?: KeyOptions & { erases?: boolean },
   ): Promise<void> {
     const [first, last] = this.#encodeKeys([start, end], options)
-    await this.#opened.upkeep.compact([first!, last!], options?.erases !== false)
+    await this.#opened().upkeep.compact([first!, last!], options?.erases !== false)
   }
 
   /**
@@ -379,19 +381,19 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
    * for example while entries of the journal keep some. `release` is called if the journal should delete its entries.
    */
   async erase(release?: () => Promise<void>): Promise<boolean> {
-    return this.#opened.upkeep.erase(release)
+    return this.#opened().upkeep.erase(release)
   }
 
   /** Frees as much space as it can, as the database does by itself on a nearly full disk. */
   async freeSpace(): Promise<void> {
-    await this.#opened.upkeep.freeSpace()
+    await this.#opened().upkeep.freeSpace()
   }
 
   /** Checks every file, and yields the damage. */
   async *verifyFiles(): AsyncGenerator<FileProblem, void, undefined> {
-    for await (const problem of verifyFiles(this.#opened)) {
+    for await (const problem of verifyFiles(this.#opened())) {
       this.#noteDamage(damageError(problem.message))
-      if (problem.isFatal) await this.#opened.upkeep.checkAtNextOpening().catch(nothing)
+      if (problem.isFatal) await this.#opened().upkeep.checkAtNextOpening().catch(nothing)
       yield problem
     }
   }
@@ -402,7 +404,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     this.emit('damage', error)
   }
 
-  get #opened(): OpenStore {
+  #opened(): OpenStore {
     if (this.#parts === undefined) {
       throw new GoetheError('GOETHE_CLOSED', `The store in ${this.location} is closed`)
     }
@@ -417,7 +419,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   #write(operations: readonly WriteOperation[], options: WriteOptions): Promise<void> {
     if (operations.length === 0) return Promise.resolve()
-    return this.#divert?.(operations) ?? this.#opened.writer.write(operations, options)
+    return this.#divert?.(operations) ?? this.#opened().writer.write(operations, options)
   }
 }
 

@@ -10,42 +10,33 @@
  */
 import { GoetheError } from '@goethe/core'
 import { mapped } from '@goethe/core/contract'
-import { type EncodedGroup, type Operation, type StoredOperation, encodeGroup } from './group.js'
+import {
+  BatchGroups,
+  type BatchGroupsOptions,
+  type GroupStart,
+  type WriteOperation,
+} from './batch-groups.js'
+import type { Operation } from './group.js'
 import type { HeldGroups } from './held-groups.js'
 import { type Index, IndexWriter } from './index-writer.js'
 import type { IndexEntry, PendingEntries } from './pending-entries.js'
-import type { Place, Pointers } from './pointer.js'
 import { type Segment, smallBytes } from './segment.js'
 import type { Segments } from './segments.js'
 import type { Position, StoreState } from './store-state.js'
-import type { WrittenOnce } from './written-once.js'
-import { BusyLoop } from './busy-loop.js'
+import type { BusyLoop } from './busy-loop.js'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { JournalEntries } from './journal-entries.js'
 import type { WalkedGroup } from './walk.js'
 import type { Watermark } from './watermark.js'
 
 type Flushed = Pick<StoreState, 'flushed' | 'segments'>
 
-/** An operation of a batch. */
-export type WriteOperation = Operation & {
-  /** True if the key may have a large value already. */
-  readonly replaces?: boolean | undefined
-  /** The writer sets this if it keeps only a pointer to the value. */
-  isReleased?: boolean
-}
-
-export interface WriterOptions {
+export interface WriterOptions extends BatchGroupsOptions {
   readonly segments: Segments
-  readonly pointers: Pointers
   readonly index: Index
-  readonly journal: JournalEntries
   readonly held: HeldGroups
   readonly watermark: Watermark
-  /** Values of this size and larger ones stay in the segments. */
-  readonly largeBytes: number
+  readonly loop: BusyLoop
   readonly segmentBytes: number
-  readonly writtenOnce: WrittenOnce
   readonly flushBytes: number
   /** The place behind the last group. */
   readonly position: Position
@@ -55,19 +46,14 @@ export interface WriterOptions {
   onFull(): void
   /** Called when a large value is no longer in use. */
   onUnused(bytes: number): void
-  /** Called when an entry of the journal is deleted. */
-  onTrimmed(): void
 }
 
 export interface WriteOptions {
   readonly sync?: boolean | undefined
 }
 
-interface Batch {
+interface Write extends WriteOptions {
   readonly operations: readonly WriteOperation[]
-}
-
-interface Write extends Batch, WriteOptions {
   resolve(): void
   reject(error: unknown): void
 }
@@ -83,7 +69,7 @@ const writeBytesMax = 8 * 1024 * 1024
 export class Writer {
   readonly #options: WriterOptions
   readonly #index: IndexWriter
-  readonly #journal: JournalEntries
+  readonly #groups: BatchGroups
   #waiting: (Write | Task)[] = []
   #isWriting = false
   #hasWritten = false
@@ -91,11 +77,10 @@ export class Writer {
   #group: number
   #durable: number
   #failure: GoetheError | undefined
-  readonly #loop = new BusyLoop()
 
   constructor(options: WriterOptions) {
     this.#options = options
-    this.#journal = options.journal
+    this.#groups = new BatchGroups(options)
     this.#group = options.position.group
     this.#durable = options.position.group
     this.#index = new IndexWriter({
@@ -157,18 +142,19 @@ export class Writer {
     if (this.#isWriting || !this.#hasWritten || this.#failure !== undefined) return false
     if (segment === undefined || segment.end >= segmentBytes || this.#index.isFull) return false
     if (bytesOf(operations) >= smallBytes || (sync && !segments.isSyncedBefore)) return false
-    if (this.#loop.needsTurn()) return false
-    const batches = [{ operations }]
-    const groups = this.#encode(batches, segment)
-    const begin = segment.end
+    if (this.#options.loop.needsTurn()) return false
+    const start = this.#startIn(segment)
+    const group = this.#groups.encode(operations, start)
     try {
-      if (!segment.appendNow(groups[0]!.parts, groups[0]!.bytes, sync)) return false
+      if (!segment.appendNow(group.parts, group.bytes, sync)) return false
     } catch (cause) {
       this.#fail(cause)
-      this.exclusively(() => segment.cut(begin)).catch(nothing)
+      this.exclusively(() => segment.cut(start.offset)).catch(nothing)
       return false
     }
-    this.#noteWritten(batches, groups, segment, begin, sync)
+    const entries: IndexEntry[] = []
+    this.#groups.noteWritten(operations, group, start, entries)
+    this.#noteWritten(segment, 1, entries, sync)
     return true
   }
 
@@ -186,9 +172,9 @@ export class Writer {
 
   /** Resolves with the first segment that the journal or a hold needs, or else with the current one. */
   firstNeeded(): Promise<number> {
-    const { index, pointers, segments, held } = this.#options
+    const { index, pointers, segments, held, journal } = this.#options
     return this.exclusively(async () => {
-      const first = await this.#journal.firstSegment(index, pointers)
+      const first = await journal.firstSegment(index, pointers)
       return Math.min(first ?? segments.current?.number ?? 0, held.firstSegment)
     })
   }
@@ -271,15 +257,7 @@ export class Writer {
 
   /** Applies groups again that are in a segment. */
   async repeat(segment: Segment, groups: readonly WalkedGroup[]): Promise<void> {
-    segment.noteUnused(0)
-    const entries = groups.flatMap(({ offset, operations }) =>
-      operations.map((operation): IndexEntry => {
-        const counts = !this.#journal.has(operation.key)
-        if (operation.type === 'large' && counts) segment.live += operation.length
-        return this.#entryOf(operation, segment, offset, counts)
-      }),
-    )
-    await this.#index.repeat(entries)
+    await this.#index.repeat(this.#groups.noteFound(segment, groups))
   }
 
   /** Resolves when all writes have ended. */
@@ -290,7 +268,7 @@ export class Writer {
   async #work(): Promise<void> {
     this.#isWriting = true
     // Batches of the same turn share a write.
-    await (this.#loop.needsTurn() ? nextTurn() : Promise.resolve())
+    await (this.#options.loop.needsTurn() ? nextTurn() : Promise.resolve())
     while (this.#waiting.length > 0) {
       const [first] = this.#waiting
       if ('run' in first!) {
@@ -324,14 +302,20 @@ export class Writer {
       }
       if (this.#index.isFull) await this.#index.settled()
       const segment = await this.#segment()
-      const groups = this.#encode(writes, segment)
-      const bytes = groups.reduce((sum, group) => sum + group.bytes, 0)
+      const parts: Uint8Array[] = []
+      let bytes = 0
+      const encoded = mapped(writes, ({ operations }, at) => {
+        const start = this.#startIn(segment, at, bytes)
+        const group = this.#groups.encode(operations, start)
+        for (const part of group.parts) parts.push(part)
+        bytes += group.bytes
+        return { operations, group, start }
+      })
       // With the first group, the watermark learns that the store has a segment.
       const sync = this.#group === 0 || writes.some((write) => write.sync === true)
       const { segments, segmentBytes } = this.#options
       if (sync && !segments.isSyncedBefore) await segments.sync()
       const begin = segment.end
-      const parts = groups.flatMap((group) => group.parts)
       try {
         await segment.append(parts, { bytes, sync, segmentBytes })
       } catch (error) {
@@ -339,7 +323,10 @@ export class Writer {
         await segment.cut(begin).catch(nothing)
         throw error
       }
-      this.#noteWritten(writes, groups, segment, begin, sync)
+      const entries: IndexEntry[] = []
+      for (const { operations, group, start } of encoded)
+        this.#groups.noteWritten(operations, group, start, entries)
+      this.#noteWritten(segment, writes.length, entries, sync)
       for (const { resolve } of writes) resolve()
     } catch (cause) {
       this.#fail(cause)
@@ -347,20 +334,15 @@ export class Writer {
     }
   }
 
-  #noteWritten(
-    writes: readonly Batch[],
-    groups: readonly EncodedGroup[],
-    segment: Segment,
-    begin: number,
-    sync: boolean,
-  ): void {
+  #noteWritten(segment: Segment, groups: number, entries: IndexEntry[], sync: boolean): void {
     const { segments, segmentBytes } = this.#options
-    this.#group += groups.length
+    this.#group += groups
     if (sync) {
       this.#noteDurable(this.#group)
       if (segment.end > segmentBytes / 2) segments.prepare()
     }
-    this.#index.add(this.#entriesOf(writes, groups, segment, begin))
+    const position = { segment: segment.number, offset: segment.end, group: this.#group }
+    this.#index.add({ entries, position })
   }
 
   #noteDurable(group: number): void {
@@ -379,74 +361,10 @@ export class Writer {
     return next
   }
 
-  #encode(writes: readonly Batch[], { salt, number, end }: Segment): EncodedGroup[] {
-    const { largeBytes, pointers, writtenOnce } = this.#options
-    const isLarge = (key: Uint8Array, value: Uint8Array): boolean => {
-      if (this.#journal.has(key)) return true
-      return (value.length >= largeBytes && writtenOnce.has(key)) || pointers.isMarked(value)
-    }
-    let begin = end
-    const distanceOf = (value: Uint8Array, entry: Uint8Array): number | undefined => {
-      const offset = this.#journal.offsetOf(value, entry, number)
-      return offset === undefined ? undefined : begin - offset
-    }
-    return mapped(writes, ({ operations }, at) => {
-      const place = { number: this.#group + at + 1, durable: this.#durable, salt, distanceOf }
-      const group = encodeGroup(operations, isLarge, place)
-      begin += group.bytes
-      return group
-    })
-  }
-
-  /** `begin` is where the first group begins. */
-  #entriesOf(
-    writes: readonly Batch[],
-    groups: readonly EncodedGroup[],
-    segment: Segment,
-    begin: number,
-  ) {
-    const { writtenOnce, onTrimmed } = this.#options
-    const entries: IndexEntry[] = []
-    let offset = begin
-    for (let index = 0; index < writes.length; index++) {
-      const { operations } = writes[index]!
-      const { large, bytes } = groups[index]!
-      for (let at = 0; at < operations.length; at++) {
-        const operation = operations[at]!
-        const { type, key } = operation
-        const value = large[at]
-        const isEntry = this.#journal.has(key)
-        const replaces = !isEntry && writtenOnce.isReplaced(key, type, operation.replaces)
-        if (value !== undefined && !isEntry) {
-          segment.live += value.length
-          operation.isReleased = true
-        } else if (type === 'put') segment.noteUnused(0)
-        if (isEntry && type === 'put') {
-          const place = { segment: segment.number, offset: offset + value!.offset }
-          this.#journal.add(key, operation.value, place)
-        } else if (isEntry) onTrimmed()
-        const stored = value === undefined ? operation : ({ type: 'large', key, ...value } as const)
-        entries.push(this.#entryOf(stored, segment, offset, replaces))
-      }
-      offset += bytes
-    }
-    const position = { segment: segment.number, offset, group: this.#group }
-    return { entries, position }
-  }
-
-  /** `begin` is where the group of the operation begins. */
-  #entryOf(
-    operation: StoredOperation,
-    segment: Segment,
-    begin: number,
-    replaces: boolean,
-  ): IndexEntry {
-    const { key } = operation
-    if (operation.type === 'del') return { key, value: undefined, replaces }
-    if (operation.type === 'put') return { key, value: operation.value, replaces }
-    const { offset, length, checksum } = operation
-    const place: Place = { segment: segment.number, offset: begin + offset, length, checksum }
-    return { key, value: this.#options.pointers.encode(place), replaces }
+  /** The start of the next group, or of one behind so many others with so many bytes. */
+  #startIn(segment: Segment, groups = 0, bytes = 0): GroupStart {
+    const number = this.#group + groups + 1
+    return { segment, offset: segment.end + bytes, number, durable: this.#durable }
   }
 
   #fail(cause: unknown): GoetheError {

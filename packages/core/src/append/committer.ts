@@ -136,10 +136,10 @@ export class Committer {
   /** Rejects new work with that reason; resolves when all earlier work is finished. */
   close(reason: () => GoetheError): Promise<void> {
     this.#closed = reason
-    return this.#isIdle ? done : (this.#idle ??= new Idle()).promise
+    return this.#isIdle() ? done : (this.#idle ??= new Idle()).promise
   }
 
-  get #isIdle(): boolean {
+  #isIdle(): boolean {
     return !this.#beginning && this.#queue.isEmpty && this.#underWay.count === 0
   }
 
@@ -151,7 +151,13 @@ export class Committer {
 
   /** Starts commits as long as there is work and another commit may be in flight. */
   async #begin(): Promise<void> {
-    const { writesMax } = this.#options.store
+    const { writesMax, root } = this.#options.store
+    // A turn costs less than a write through the thread pool.
+    const turn = this.#contention.isCalm && !this.#queue.isEmpty ? root.dueTurn?.() : undefined
+    if (turn !== undefined) {
+      await turn
+      this.#contention.noteTurn()
+    }
     for (;;) {
       this.#queue.refill()
       if (this.#queue.isEmpty || this.#underWay.count >= writesMax) break
@@ -170,7 +176,7 @@ export class Committer {
       if (alone) await this.#written
     }
     this.#beginning = false
-    if (!this.#isIdle) return
+    if (!this.#isIdle()) return
     this.#idle?.end()
     this.#idle = undefined
   }

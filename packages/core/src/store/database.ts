@@ -63,7 +63,7 @@ export interface Database {
    * verify them. Undefined if the database cannot read this value in parts.
    */
   partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
-  /** Added by Goethe: resolves after a turn of the event loop. Undefined unless `getNow` soon needs one. */
+  /** Added by Goethe: resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
   dueTurn?(): Promise<void> | undefined
   iterator(options: DatabaseRangeOptions): DatabaseIterator
   /** Called only if `supports.explicitSnapshots` is true. */
