@@ -5,6 +5,7 @@ import { damageError } from './damage.js'
 import { HeldGroups } from './held-groups.js'
 import type { Index } from './index-writer.js'
 import { JournalEntries } from './journal-entries.js'
+import { OpenTables } from './leveldb/open-tables.js'
 import { lostKeys } from './lost-keys.js'
 import { Pointers } from './pointer.js'
 import { recover } from './recovery.js'
@@ -19,6 +20,7 @@ import { Writer, type WriterOptions } from './writer.js'
 
 export interface OpenStore extends StoreParts {
   readonly upkeep: Upkeep
+  readonly tables: OpenTables
 }
 
 export interface StoreSettings extends Pick<
@@ -98,8 +100,10 @@ export async function openStore(
     splitKeys: new SplitKeys(index, writer, splits),
   }
   const upkeep: Upkeep = new Upkeep(parts, state)
+  const tables = new OpenTables(index)
   try {
     await index.open({ createIfMissing, errorIfExists })
+    if (!hasUnchecked) await tables.openAll()
     await replay(segments, state.flushed, (segment, groups) => writer.repeat(segment, groups))
     await parts.splitKeys.start(() => upkeep.noteCompaction())
     if (provenLog(state) === undefined) {
@@ -111,8 +115,8 @@ export async function openStore(
     throw error
   }
   upkeep.start()
-  if (hasUnchecked) upkeep.checkTables(onDamage)
-  return { ...parts, upkeep }
+  if (hasUnchecked) upkeep.checkTables(onDamage, () => tables.openAll())
+  return { ...parts, upkeep, tables }
 }
 
 export async function closeFiles({

@@ -1,6 +1,7 @@
 import { ClassicLevel } from 'classic-level'
 import type { FileProblem } from './damage.js'
 import { checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
+import { OpenTables } from './leveldb/open-tables.js'
 
 /** abstract-level calls this method, which the declarations of classic-level leave out. */
 const { _open: openLevel } = ClassicLevel.prototype as unknown as Pick<PlainLevel, '_open'>
@@ -16,6 +17,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
       writeBufferSize,
       createIfMissing,
     })
+    this.hooks.postopen.add(() => new OpenTables(this).openAll())
   }
 
   async _open(options: object): Promise<void> {

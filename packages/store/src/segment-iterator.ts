@@ -4,15 +4,15 @@ import {
   type AbstractSeekOptions,
 } from 'abstract-level'
 import { type Later, closeLater, later } from './later.js'
+import type { Reads } from './leveldb/checked-reads.js'
 import { type ValueReader, checkIntact, damageOf } from './value-reader.js'
 
 type Entry = [key: Uint8Array, value: Uint8Array]
 type Range = Pick<AbstractIteratorOptions<Uint8Array, Uint8Array>, 'gt' | 'gte' | 'lt' | 'lte'>
-type Below = AbstractIterator<any, Uint8Array, Uint8Array>
 
 /** Reads entries of LevelDB, and replaces pointers by their values. */
 export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> {
-  #below: Later<Below>
+  #below: Later<Reads>
   readonly #values: ValueReader
   readonly #bytesMax: number
   readonly #emptyIfDamaged: boolean
@@ -28,7 +28,7 @@ export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> 
   /** `below` is a promise while LevelDB lacks earlier writes. `leave` is called when the iterator closes. */
   constructor(
     level: Level,
-    below: Later<Below>,
+    below: Later<Reads>,
     values: ValueReader,
     options: AbstractIteratorOptions<Uint8Array, Uint8Array> & {
       highWaterMarkBytes?: number
@@ -77,8 +77,8 @@ export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> 
     // On an empty LevelDB, such a seek ends the process.
     this.#isOutside = !isWithin(this.#range, target)
     if (this.#isOutside) return
-    const seek = (below: Below): Below => {
-      below.seek(target, { keyEncoding: 'view' })
+    const seek = (below: Reads): Reads => {
+      below.seek(target)
       return below
     }
     if (this.#below instanceof Promise) this.#below = later(this.#below.then(seek))

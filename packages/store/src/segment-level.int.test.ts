@@ -1,14 +1,16 @@
 import { storeConformance } from '@goethe/core/conformance'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { failuresOf } from '../tests-support/abstract-level-suite.js'
 import { SegmentLevel } from './index.js'
+import { OpenTables } from './leveldb/open-tables.js'
 
 describe("abstract-level's suite passes", () => {
   it.each([
-    ['with small values in LevelDB', 1024],
-    ['with every value in a segment', 0],
-  ])('%s', async (_, largeBytes) => {
+    ['with small values in LevelDB', 1024, true],
+    ['with every value in a segment, and checked reads', 0, false],
+  ])('%s', async (_, largeBytes, areTablesOpen) => {
+    using _tables = vi.spyOn(OpenTables.prototype, 'areAll').mockReturnValue(areTablesOpen)
     await using folder = await tempFolder()
     let count = 0
     const [failures, asserted] = await failuresOf(

@@ -14,6 +14,7 @@ import { compress, uncompress } from './compression.js'
 import { type FileProblem, damageError } from './damage.js'
 import { Hold } from './hold.js'
 import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
+import { type Reads, checkedReads } from './leveldb/checked-reads.js'
 import { lockLevel } from './level-lock.js'
 import {
   type OpenFlags,
@@ -260,7 +261,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   _iterator(options: IteratorOptions): SegmentIterator<this, K, V> {
-    const { index, segments, values, writer } = this.#opened()
+    const { index, tables, segments, values, writer } = this.#opened()
     const generation = segments.readers.enter()
     const leave = (): void => {
       segments.readers.leave(generation)
@@ -268,13 +269,15 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const { snapshot } = options as ReadOptions
     const [first, last] = [options.gte ?? options.gt, options.lte ?? options.lt]
     const isCurrent = first && last && writer.pending?.hasBetween(first, last) === false
-    const open = () => index.iterator({ ...options, ...views })
+    const read = (own: IteratorOptions): Reads =>
+      tables.areAll() ? index.iterator(own) : checkedReads(index, own)
+    const open = () => read({ ...options, ...views })
     const below =
       snapshot === undefined
         ? isCurrent
           ? open()
           : writer.afterWrites(open)
-        : reading(snapshot).then((own) => index.iterator({ ...options, ...own }))
+        : reading(snapshot).then((own) => read({ ...options, ...own }))
     return new SegmentIterator(this, below, values, options, leave)
   }
 

@@ -72,13 +72,14 @@ export class Upkeep {
   }
 
   /** Checks all tables in the background. Damage stops reads and writes, and each later opening. */
-  checkTables(onDamage: (error: GoetheError) => void): void {
+  checkTables(onDamage: (error: GoetheError) => void, onIntact: () => Promise<void>): void {
     const { index, writer } = this.#parts
     this.#job(async () => {
       for await (const { message } of verifyLevelFiles(index.location, this.#closing.signal)) {
         onDamage(writer.distrustIndex(damageError(message)))
         return this.checkAtNextOpening()
       }
+      await onIntact()
     }).beginIn(tableCheckDelayMs)
   }
 
