@@ -220,7 +220,8 @@ describe('read', () => {
   })
 
   test('a terminal gets text for people, and a pipe gets JSON', async () => {
-    const people = await goethe(['read', 'a', '-n', '1'], { terminal: true })
+    const coloured = { terminal: true, environment: { NO_COLOR: '', TERM: 'xterm' } }
+    const people = await goethe(['read', 'a', '-n', '1'], coloured)
     expect(plain(people.stdout)).toBe('2026-01-01T00:00:00.000Z #1 a1\n')
     expect(people.stdout).toContain('\u001b[')
     const colourless = { terminal: true, environment: { NO_COLOR: '1' } }
