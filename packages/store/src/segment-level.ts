@@ -261,7 +261,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   _iterator(options: IteratorOptions): SegmentIterator<this, K, V> {
-    const { index, tables, segments, values, writer } = this.#opened()
+    const { segments, values, writer } = this.#opened()
     const generation = segments.readers.enter()
     const leave = (): void => {
       segments.readers.leave(generation)
@@ -269,16 +269,19 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const { snapshot } = options as ReadOptions
     const [first, last] = [options.gte ?? options.gt, options.lte ?? options.lt]
     const isCurrent = first && last && writer.pending?.hasBetween(first, last) === false
-    const read = (own: IteratorOptions): Reads =>
-      tables.areAll() ? index.iterator(own) : checkedReads(index, own)
-    const open = () => read({ ...options, ...views })
+    const open = () => this.#reads({ ...options, ...views })
     const below =
       snapshot === undefined
         ? isCurrent
           ? open()
           : writer.afterWrites(open)
-        : reading(snapshot).then((own) => read({ ...options, ...own }))
+        : reading(snapshot).then((own) => this.#reads({ ...options, ...own }))
     return new SegmentIterator(this, below, values, options, leave)
+  }
+
+  #reads(options: IteratorOptions): Reads {
+    const { index, tables } = this.#opened()
+    return tables.areAll() ? index.iterator(options) : checkedReads(index, options)
   }
 
   _snapshot(options: object): SegmentSnapshot {
@@ -329,13 +332,14 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   async _clear(options: IteratorOptions): Promise<void> {
     await this.#opened().writer.afterWrites(nothing)
     const own = await reading((options as ReadOptions).snapshot)
-    const keys = this.#opened().index.keys({ ...options, ...own })
+    const keys = this.#reads({ ...options, ...own, values: false })
     try {
-      for (;;) {
-        const some = await keys.nextv(clearKeysMax)
+      for (let left = options.limit! >= 0 ? options.limit! : Infinity; left > 0;) {
+        const some = await keys.nextv(Math.min(left, clearKeysMax))
         if (some.length === 0) return
+        left -= some.length
         await this._batch(
-          some.map((key) => ({ type: 'del', key })),
+          some.map(([key]) => ({ type: 'del', key })),
           {},
         )
       }

@@ -38,7 +38,7 @@ export const smallBytes = 32 * 1024
 
 /**
  * One write of zeros. Linux caches the bytes of a write as one unit (a folio), and each later sync walks through all
- * pages of that unit. With a unit of 1 MiB, that is a tenth of the time of a small synced write.
+ * pages of that unit. With a unit of 1 MiB, this walk takes a tenth of the time of a small synced write.
  */
 const zeros = new Uint8Array(16 * 1024)
 

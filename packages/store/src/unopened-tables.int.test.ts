@@ -1,6 +1,7 @@
 /** A table without its name stands for one that a process with too many files cannot open. */
 import { renameSync } from 'node:fs'
 import { ClassicLevel } from 'classic-level'
+import fc from 'fast-check'
 import { afterEach, expect, it, vi } from 'vitest'
 import { Random } from '../../core/tests-support/random.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
@@ -57,11 +58,13 @@ it('a large store returns no entry behind a skipped table', async () => {
   await using store = await withoutTable()
   const { level, first, last } = store
   const failure = { code: 'LEVEL_IO_ERROR' }
-  await expect(level.keys({ gte: first }).next()).rejects.toMatchObject(failure)
-  await expect(level.keys({ gte: first, limit: 1 }).all()).rejects.toMatchObject(failure)
-  await expect(level.keys({ lte: last, reverse: true, limit: 1 }).next()).rejects.toMatchObject(
-    failure,
-  )
+  for (const limit of [1, 2, -1]) {
+    await expect(level.keys({ gte: first, limit }).next()).rejects.toMatchObject(failure)
+    await expect(level.keys({ lte: last, reverse: true, limit }).next()).rejects.toMatchObject(
+      failure,
+    )
+    await expect(level.clear({ gte: first, limit })).rejects.toMatchObject(failure)
+  }
   const seen: string[] = []
   const readAll = async () => {
     for await (const key of level.keys()) seen.push(key)
@@ -69,6 +72,42 @@ it('a large store returns no entry behind a skipped table', async () => {
   await expect(readAll()).rejects.toMatchObject(failure)
   expect(seen.length).toBeGreaterThan(1000)
   expect(seen).toEqual(keys.slice(0, seen.length))
+  expect(await level.get(keys.at(-2)!)).toBeDefined()
+})
+
+it('a large store reads each range as a small one does', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel<Buffer, string>(folder.path, { keyEncoding: 'buffer' })
+  const key = fc
+    .array(fc.constantFrom(0, 1, 2, 255), { maxLength: 3 })
+    .map((bytes) => Buffer.from(bytes))
+  for (const one of fc.sample(key, { numRuns: 60, seed: 1 })) await level.put(one, 'Faust')
+  const ranges = fc.record(
+    {
+      gt: key,
+      gte: key,
+      lt: key,
+      lte: key,
+      reverse: fc.boolean(),
+      limit: fc.nat(4),
+      highWaterMarkBytes: fc.constantFrom(0, 20, Infinity),
+    },
+    { requiredKeys: [] },
+  )
+  const areAll = vi.spyOn(OpenTables.prototype, 'areAll')
+  await fc.assert(
+    fc.asyncProperty(ranges, fc.integer({ min: 1, max: 5 }), async (range, size) => {
+      const read = async (isSmall: boolean) => {
+        areAll.mockReturnValue(isSmall)
+        const iterator = level.iterator({ ...range })
+        const all = []
+        for (let some; (some = await iterator.nextv(size)).length > 0;) all.push(...some)
+        await iterator.close()
+        return all
+      }
+      expect(await read(false)).toEqual(await read(true))
+    }),
+  )
 })
 
 it('a store that grows stops relying on open tables', async () => {

@@ -361,7 +361,7 @@ export class Writer {
     return next
   }
 
-  /** The start of the next group, or of one behind so many others with so many bytes. */
+  /** The start of a new group. `groups` others, of `bytes` in all, come before it in the same write. */
   #startIn(segment: Segment, groups = 0, bytes = 0): GroupStart {
     const number = this.#group + groups + 1
     return { segment, offset: segment.end + bytes, number, durable: this.#durable }

@@ -1,7 +1,7 @@
 /**
  * Tells whether a commit is probably alone. A store may then wait for a fast disk without the thread pool, which
  * saves a third of the time. But other callers could not gather for the next commit meanwhile, and would not even
- * be noticed. So some commits never count as alone, unless others have waited for a turn of the event loop.
+ * be noticed. So now and then a commit does not count as alone. A turn of the event loop serves the same purpose.
  */
 import { calmCommits, commitsPerProbe } from '../limits.js'
 

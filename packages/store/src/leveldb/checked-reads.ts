@@ -5,6 +5,7 @@
 import type { AbstractIterator } from 'abstract-level'
 import type { ClassicLevel, IteratorOptions } from 'classic-level'
 
+type Index = ClassicLevel<Uint8Array, Uint8Array>
 type Entry = [key: Uint8Array, value: Uint8Array]
 type Options = IteratorOptions<Uint8Array, Uint8Array>
 
@@ -18,26 +19,24 @@ export interface Reads {
 /** The default of classic-level. */
 const highWaterMarkBytesDefault = 16 * 1024
 
-/** `options` have the encoding 'view'. */
-export function checkedReads(index: ClassicLevel<Uint8Array, Uint8Array>, options: Options): Reads {
-  if (options.reverse !== true) return new ForwardReads(index, options)
-  // To end early, a reverse iterator would pass all that trims have deleted at the start of the database.
-  return options.limit! > 0 ? new LimitedReads(index, options) : index.iterator(options)
+/** `options` have the encoding 'view'. The caller keeps to their limit. */
+export function checkedReads(index: Index, options: Options): Reads {
+  return options.limit === 1 ? new SingleRead(index, options) : new SeekingReads(index, options)
 }
 
-/** Moves the iterator to its end after each read, and back before the next one. Ignores the limit. */
-class ForwardReads implements Reads {
+/**
+ * Moves the iterator to the end of its range after each read, and back before the next one. These seeks run on the
+ * main thread. A snapshot with an iterator for each read would need none, but it would split keys (`split-keys.ts`).
+ */
+class SeekingReads implements Reads {
   readonly #iterator: AbstractIterator<unknown, Uint8Array, Uint8Array>
-  readonly #beyond: Uint8Array
-  readonly #bytesMax: number
+  readonly #options: Options
   /** The last key that was returned, while the iterator is at its end instead. */
   #lastKey: Uint8Array | undefined
 
-  constructor(index: ClassicLevel<Uint8Array, Uint8Array>, options: Options) {
-    const { lt, lte, highWaterMarkBytes = highWaterMarkBytesDefault } = options
+  constructor(index: Index, options: Options) {
     this.#iterator = index.iterator({ ...options, keys: true, limit: -1 })
-    this.#beyond = lte ? Buffer.concat([lte, Buffer.alloc(1)]) : (lt ?? Buffer.alloc(8, 0xff))
-    this.#bytesMax = highWaterMarkBytes
+    this.#options = options
   }
 
   async nextv(size: number): Promise<Entry[]> {
@@ -47,14 +46,17 @@ class ForwardReads implements Reads {
     this.#lastKey = undefined
     const entries = await iterator.nextv(size + repeated)
     const bytes = entries.reduce((sum, [key, value]) => sum + key.length + (value?.length ?? 0), 0)
-    const hasEnded = entries.length < size + repeated && bytes <= this.#bytesMax
+    // LevelDB's binding takes the option as a number of 32 bits.
+    const bytesMax = (this.#options.highWaterMarkBytes ?? highWaterMarkBytesDefault) >>> 0
+    const hasEnded = entries.length < size + repeated && bytes <= bytesMax
     if (hasEnded) return entries.slice(repeated)
     const fresh = entries.length > repeated ? entries.slice(repeated) : await iterator.nextv(1)
     if (fresh.length === 0) return fresh
-    iterator.seek(this.#beyond)
-    while ((await iterator.nextv(size)).length > 0);
     // The caller may change the bytes of its key.
-    this.#lastKey = Buffer.from(fresh.at(-1)![0])
+    const lastKey = Buffer.from(fresh.at(-1)![0])
+    iterator.seek(nearEnd(this.#options, lastKey))
+    while ((await iterator.nextv(size)).length > 0);
+    this.#lastKey = lastKey
     return fresh
   }
 
@@ -68,19 +70,18 @@ class ForwardReads implements Reads {
   }
 }
 
-/** Makes the iterator end at its limit. */
-class LimitedReads implements Reads {
+/** Needs no seek, because an iterator also ends at its limit. */
+class SingleRead implements Reads {
   readonly #iterator: AbstractIterator<unknown, Uint8Array, Uint8Array>
 
-  constructor(index: ClassicLevel<Uint8Array, Uint8Array>, options: Options) {
-    this.#iterator = index.iterator({ ...options, limit: options.limit! + 1 })
+  constructor(index: Index, options: Options) {
+    this.#iterator = index.iterator({ ...options, limit: 2 })
   }
 
-  async nextv(size: number): Promise<Entry[]> {
-    const iterator = this.#iterator
-    const entries = await iterator.nextv(size)
-    // Unlike `nextv`, this asks LevelDB for more entries than the limit allows.
-    if (iterator.count === iterator.limit - 1) await iterator.next()
+  async nextv(): Promise<Entry[]> {
+    const entries = await this.#iterator.nextv(1)
+    // `nextv` stops before the limit ends the iterator. `next` asks LevelDB for many entries, and so reaches it.
+    await this.#iterator.next()
     return entries
   }
 
@@ -92,3 +93,19 @@ class LimitedReads implements Reads {
     return this.#iterator.close()
   }
 }
+
+/**
+ * A key of the range after which a scan finds few entries, or none. A seek beyond the range would go to the end of
+ * the whole database, and pass everything that was deleted there.
+ */
+function nearEnd({ gt, gte, lt, lte, reverse }: Options, lastKey: Buffer): Uint8Array {
+  if (reverse === true) return gte ?? Buffer.concat([gt ?? noBytes, Buffer.alloc(1)])
+  if (lte !== undefined) return lte
+  if (lt === undefined) return highBytes
+  const start = lt.subarray(0, -1)
+  const key = lt.at(-1) === 0 ? start : Buffer.concat([start, Buffer.of(lt.at(-1)! - 1), highBytes])
+  return lastKey.compare(key) > 0 ? lastKey : key
+}
+
+const noBytes = Buffer.alloc(0)
+const highBytes = Buffer.alloc(8, 0xff)

@@ -1,7 +1,7 @@
 /**
  * LevelDB opens a table when a read first needs it. If that fails, for example because the process has too many
  * files open, an iterator skips the table. So the store has LevelDB open all tables of a small database at once.
- * They stay open, as do the tables that LevelDB writes later. Other databases need `CheckedReads`.
+ * They stay open, as do the tables that LevelDB writes later. Other databases need `checked-reads.ts`.
  */
 import type { ClassicLevel } from 'classic-level'
 import { type LevelFiles, listLevelFiles } from './check-files.js'
@@ -29,10 +29,8 @@ export class OpenTables {
       const within = Buffer.concat([smallest, absent])
       return within.compare(largest) < 0 ? within : largest
     })
-    this.#areAll = await this.#index.getMany(keys, { fillCache: false }).then(
-      () => true,
-      () => false,
-    )
+    await this.#index.getMany(keys, { fillCache: false })
+    this.#areAll = true
   }
 
   /** True if no iterator has to open a table. */
