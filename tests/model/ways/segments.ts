@@ -59,9 +59,12 @@ export class SegmentsWay implements Way {
       this.#hasSegments = random.chance(0.75)
       this.#disk = new ForgetfulDisk(this.directory)
     } else if (this.log !== this.#crashed) await this.log.close()
+    const largeBytes = random.pick([64, 200, 1024])
     const sizes = {
       ...smallSegments,
-      largeBytes: random.pick([64, 200, 1024]),
+      largeBytes,
+      // Until it has checked its tables, the store reads as a large one does.
+      checkedTableBytes: largeBytes === 200 ? 0 : undefined,
       segmentBytes: random.pick([2048, 8192, 32_768]),
     }
     const level = this.#hasSegments
