@@ -179,8 +179,9 @@ async function checkEntries({ world }: Scene, directory: string): Promise<void> 
 
 /** Throws the error unless the faults explain it. */
 function excuse(error: unknown, { isKilled }: Network): void {
+  // A kill may hit a background write first, after which each call of the dead process fails.
   const codes: GoetheErrorCode[] = isKilled
-    ? ['GOETHE_UNAVAILABLE', 'GOETHE_ABORTED', 'GOETHE_OUTCOME_UNKNOWN']
+    ? ['GOETHE_UNAVAILABLE', 'GOETHE_ABORTED', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WRITE_FAILED']
     : ['GOETHE_UNAVAILABLE']
   if (!codes.some((code) => isGoetheError(error, code))) throw error
 }
