@@ -14,13 +14,13 @@ interface Entry {
  * own.
  */
 export class ByteCache {
-  readonly #bytesMax: number
+  readonly bytesMax: number
   /** In the order of their turns: a value that was used since the last one gets another. */
   readonly #entries = new Map<Key, Entry>()
   #bytes = 0
 
   constructor(bytesMax: number) {
-    this.#bytesMax = bytesMax
+    this.bytesMax = bytesMax
   }
 
   get bytes(): number {
@@ -38,9 +38,9 @@ export class ByteCache {
     const before = this.#entries.get(key)
     this.#entries.set(key, { value, bytes, isUsed: before !== undefined })
     this.#bytes += bytes - (before?.bytes ?? 0)
-    if (this.#bytes <= this.#bytesMax) return
+    if (this.#bytes <= this.bytesMax) return
     // Frees a little more, because each walk through a map first passes what earlier ones have deleted.
-    const kept = this.#bytesMax - Math.floor(this.#bytesMax / 256)
+    const kept = this.bytesMax - Math.floor(this.bytesMax / 256)
     for (const [next, entry] of this.#entries) {
       if (this.#bytes <= kept) break
       this.delete(next)

@@ -18,10 +18,10 @@ const historyOf = (order: number) => Array.from({ length: 10 }, (_, step) => tex
 const textsOf = (events: LogEvent[]) => events.map((event) => event.text())
 
 /** Opens a log anew whose orders have ten events each. */
-async function shop(orders: number, eventsPerAppend: number) {
+async function shop(orders: number, eventsPerAppend: number, cacheBytesMax?: number) {
   const folder = await tempFolder()
   const level = new SegmentLevel(folder.path)
-  const options = { clock: manualClock(), durability: 'os' } as const
+  const options = { clock: manualClock(), durability: 'os', cacheBytesMax } as const
   const first = await EventLog.open(level, options)
   for (let step = 0; step < 10; step++) {
     for (let order = 0; order < orders; order += eventsPerAppend) {
@@ -94,6 +94,14 @@ it('a load from known blocks looks up no key, and reads only the pieces with its
   expect(sizes()).toEqual(Array(10).fill(1024))
   expect(textsOf(await load(41))).toEqual(historyOf(41))
   expect(sizes()).toEqual(Array(10).fill(512))
+})
+
+it('in a topic far larger than the cache, only the second load of a block outlines it', async () => {
+  await using subject = await shop(160, 80, 150_000)
+  const { load, costOf } = subject
+  expect(await costOf(() => load(1))).toMatchObject({ keys: 10 })
+  expect(await costOf(() => load(2))).toMatchObject({ keys: 0 })
+  expect(textsOf(await load(3))).toEqual(historyOf(3))
 })
 
 it('a block that loads read often stays in memory, until it changes', async () => {

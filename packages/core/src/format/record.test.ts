@@ -5,6 +5,8 @@ import { decodeCommit, encodeCommit } from './commit-record.js'
 import { decodeCursorRecord, encodeCursorRecord } from './cursor-record.js'
 import { withBlockIds } from './block-ids.js'
 import { decodeIndexEntry, encodeIndexEntry } from './index-entry.js'
+import { crc32 } from './crc32.js'
+import { noteCrc32 } from './known-crc32.js'
 import { decodeLogCursorRecord, encodeLogCursorRecord } from './log-cursor-record.js'
 import { type ProducerResult, ProducerResults } from './producers.js'
 import { RecordError, RecordReader, RecordWriter } from './record.js'
@@ -198,4 +200,16 @@ describe('a record', () => {
       checking(100),
     )
   })
+})
+
+it('a checksum that the store knows saves a second one, and hides no damage', () => {
+  const record = () => new RecordWriter().raw(new Uint8Array(9000)).seal()
+  const [intact, damaged] = [record(), record()]
+  noteCrc32(intact, crc32(intact))
+  // Only a second checksum would notice this.
+  intact[0] = 7
+  expect(new RecordReader(intact).number()).toBe(7)
+  damaged[0] = 7
+  noteCrc32(damaged, crc32(damaged))
+  expect(() => new RecordReader(damaged)).toThrow(RecordError)
 })

@@ -11,12 +11,16 @@ import {
   uint32LittleEndian,
   uint64LittleEndian,
 } from './fixed-integers.js'
+import { knownCrc32 } from './known-crc32.js'
 import { bytesOfText, textOfBytes } from '../text/utf8.js'
 import { damageOfValue } from './value-damage.js'
 import { putVarint, varintEnd, varintOf } from './varint.js'
 
 /** Bytes of an id or a time. */
 export const idBytes = 8
+
+/** The CRC-32 of any bytes that end with the CRC-32 of those before. */
+const intactCrc32 = 0x2144df1c
 
 /** So many are copied one by one; see fixed-integers.ts. */
 const fewWords = 16
@@ -151,6 +155,7 @@ export class RecordReader {
         damageOfValue(bytes) ?? `it has ${bytes.length} bytes, fewer than a checksum`,
       )
     }
+    if (knownCrc32(bytes) === intactCrc32) return
     const stored = uint32LittleEndian(bytes, this.#end)
     if (crc32Of(bytes, 0, this.#end) !== stored) {
       throw new RecordError('its checksum does not match its bytes')

@@ -54,9 +54,10 @@ export class BlockReading {
   }
 
   /** Like `remember`, for blocks that the store has just lent. */
-  rememberOutlines({ root }: Store): void {
+  rememberOutlines({ root }: Store, topicBytes: number): void {
     for (const waiting of this.#waiting) {
       const block = waiting[0]!.block!
+      if (!this.#cache.wantsOutline(block, topicBytes)) continue
       const read = root.partsOf?.(block.bytes)
       const outline = read && BlockOutline.of(block, read)
       if (outline === undefined) this.#cache.note(block)

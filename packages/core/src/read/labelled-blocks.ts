@@ -22,6 +22,12 @@ export interface LabelledContext {
   filter: TopicFilter
 }
 
+/** A load reads one topic. */
+export interface TopicContext extends LabelledContext {
+  /** Payload bytes of its stored events. */
+  topicBytes: number
+}
+
 /** A damaged or missing block comes as its name. */
 export type Labelled = BlockRange | BlockName
 
@@ -48,7 +54,7 @@ export async function labelledBlocks(
  * can be read at once.
  */
 export function borrowedEvents(
-  context: LabelledContext,
+  context: TopicContext,
   ids: readonly bigint[],
   query: CheckedQuery,
 ): LogEvent[] | undefined {
@@ -70,7 +76,7 @@ export function borrowedEvents(
 }
 
 /** Finds an outline or a block for each event. Returns false if one is missing. */
-function borrow(context: LabelledContext, all: readonly Wanted[]): boolean {
+function borrow(context: TopicContext, all: readonly Wanted[]): boolean {
   const { store, cache } = context
   const others: Wanted[] = []
   for (const wanted of all) {
@@ -83,7 +89,7 @@ function borrow(context: LabelledContext, all: readonly Wanted[]): boolean {
   if (values === undefined) return false
   reading.take(values)
   if (others.some(isUnread)) return false
-  reading.rememberOutlines(store)
+  reading.rememberOutlines(store, context.topicBytes)
   return true
 }
 

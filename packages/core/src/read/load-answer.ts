@@ -19,7 +19,7 @@ import type { TopicState } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
 import {
   type Labelled,
-  type LabelledContext,
+  type TopicContext,
   borrowedEvents,
   labelledBlocks,
 } from './labelled-blocks.js'
@@ -49,7 +49,7 @@ export function loadAnswer(
 
 class AnswerLoad {
   readonly #context: LoadContext
-  readonly #blocks: LabelledContext
+  readonly #blocks: TopicContext
   readonly #state: TopicState
   readonly #query: CheckedQuery
   readonly #answer: Answer
@@ -61,7 +61,8 @@ class AnswerLoad {
     const { store, caches } = context
     const answer = caches.answers.copy(state.topic, query)
     this.#context = context
-    this.#blocks = { store, cache: caches.blocks, filter: state.topic }
+    const topicBytes = state.bytes - state.trimmed.bytes
+    this.#blocks = { store, cache: caches.blocks, filter: state.topic, topicBytes }
     this.#state = state
     this.#query = query
     this.#answer = answer

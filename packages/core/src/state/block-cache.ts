@@ -47,24 +47,36 @@ export class BlockCache {
     return outline
   }
 
+  /**
+   * Takes note of a block that a load has read. An outline takes as long as the read, and up to a quarter of the
+   * block's memory. If those of its topic would fill half the cache, only a second read is worth one.
+   */
+  wantsOutline({ lastId }: Block, topicBytes: number): boolean {
+    return topicBytes <= 2 * this.#cache.bytesMax || this.#isReadAgain(lastId)
+  }
+
   keepOutline(outline: BlockOutline): void {
     this.#cache.set(hashOfId(outline.lastId), outline, outline.capacity)
   }
 
   /** Takes note of a block that was read. Only a second read keeps a copy, so that single uses displace nothing. */
   note({ topic, lastId, bytes }: Block): void {
-    const key = hashOfId(lastId)
-    const isReadAgain = this.#seen[key % seenMax] === key
-    this.#seen[key % seenMax] = key
-    if (!isReadAgain) return
+    if (!this.#isReadAgain(lastId)) return
     const copy = new Block(topic, new Uint8Array(bytes))
     copy.isShared = true
-    this.#cache.set(key, copy, bytes.length * sizeFactor + bytesPerBlock)
+    this.#cache.set(hashOfId(lastId), copy, bytes.length * sizeFactor + bytesPerBlock)
   }
 
   /** The block was removed or replaced. */
   forget({ lastId }: BlockName): void {
     this.#changes++
     this.#cache.delete(hashOfId(lastId))
+  }
+
+  #isReadAgain(lastId: bigint): boolean {
+    const key = hashOfId(lastId)
+    const isKnown = this.#seen[key % seenMax] === key
+    this.#seen[key % seenMax] = key
+    return isKnown
   }
 }
