@@ -239,7 +239,7 @@ export function decodeOperations(bytes: Uint8Array): StoredOperation[] {
   return operations
 }
 
-/** The checksums are faster if they meet no Buffer. */
+/** Returns no Buffer, because V8 computes checksums faster if all arrays have one class. */
 function uncleared(length: number): Uint8Array {
   const { buffer, byteOffset } = Buffer.allocUnsafe(length)
   return new Uint8Array(buffer, byteOffset, length)

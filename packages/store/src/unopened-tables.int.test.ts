@@ -8,6 +8,7 @@ import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { SegmentLevel } from './index.js'
 import { type LevelFiles, listLevelFiles } from './leveldb/check-files.js'
 import { OpenTables } from './leveldb/open-tables.js'
+import { PlainLevel } from './plain-level.js'
 
 afterEach(() => void vi.restoreAllMocks())
 
@@ -108,6 +109,28 @@ it('a large store reads each range as a small one does', async () => {
       expect(await read(false)).toEqual(await read(true))
     }),
   )
+})
+
+it('a store opens its tables after their check in the background', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path, { checkedTableBytes: 0 })
+  await level.put('play', 'Faust')
+  await level.close()
+  const areAll = vi.spyOn(OpenTables.prototype, 'areAll')
+  await level.open()
+  const readsUnchecked = async () => {
+    await level.keys().all()
+    return areAll.mock.results.at(-1)!.value
+  }
+  await expect.poll(readsUnchecked).toBe(true)
+})
+
+it('a directory without segments opens its tables too', async () => {
+  await using folder = await tempFolder()
+  await using level = new PlainLevel(folder.path)
+  const openAll = vi.spyOn(OpenTables.prototype, 'openAll')
+  await level.open()
+  expect(openAll).toHaveResolvedTimes(1)
 })
 
 it('a store that grows stops relying on open tables', async () => {

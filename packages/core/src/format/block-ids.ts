@@ -1,6 +1,6 @@
 /**
  * The ids of a few blocks as keys have them, in words of 4 bytes. An array of more than 64 bytes would lie outside
- * V8's heap, and a command would spend a twentieth of its time on the memory for such arrays.
+ * V8's heap, where memory is slow to get and to free.
  */
 import { int32LittleEndian, putUint32LittleEndian, putUint64BigEndian } from './fixed-integers.js'
 import { type RecordReader, type RecordWriter, idBytes } from './record.js'
