@@ -1,0 +1,31 @@
+import { P as Payload, N as NewEvent, A as AppendOptions, R as Receipt, e as AppendEntry, ah as AppendAllOptions, a as ScheduleOptions, T as TopicSelector, b as ScheduledOptions, W as WaitingEvent, ai as EventShape, u as ReadTopics, v as ReadOptions, m as EventReader, aj as EventOf, j as Position, w as SeekOptions, L as LogEvent, aB as CursorOptions, i as CursorApi, ak as ConsumerOptions, aA as ConsumerApi, aN as ReplayOptions, as as ReplayResult, G as TopicsOptions, C as ConsistencyOptions, al as TopicDescription, am as HistogramOptions, an as HistogramBucket, aC as CursorsOptions, ao as CursorDescription, ap as ProjectionDescription, H as ProjectionReport, J as ReportOptions, aq as TrimOptions, ae as TrimResult, z as RedactOptions, ar as RedactResult, y as ErasureOptions, F as Retention, at as VerifyOptions, au as VerifyStep, B as ByteSink, q as ExportOptions, av as TransferResult, I as ImportOptions } from "./options-CmCLvCWo.js";
+interface EventLogApi {
+    append(topic: string, payloads: Payload | NewEvent | readonly (Payload | NewEvent)[], options?: AppendOptions): Promise<Receipt>;
+    appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]>;
+    schedule(topic: string, event: Payload | NewEvent, options: ScheduleOptions): Promise<void>;
+    unschedule(topic: string, key: string): Promise<void>;
+    scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]>;
+    read<Shape extends EventShape = never>(topics: ReadTopics, options?: ReadOptions): EventReader<EventOf<Shape>>;
+    seek(topic: string, position: Position, options?: SeekOptions): Promise<LogEvent | undefined>;
+    cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): CursorApi;
+    consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): ConsumerApi;
+    replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult>;
+    topics(options?: TopicsOptions): Promise<string[]>;
+    describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription>;
+    histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]>;
+    cursors(options?: CursorsOptions): Promise<CursorDescription[]>;
+    projections(): Promise<ProjectionDescription[]>;
+    reportProjection(topics: ReadTopics, name: string, report: ProjectionReport | null, options?: ReportOptions): Promise<void>;
+    trim(topic: string, options: TrimOptions): Promise<TrimResult>;
+    redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult>;
+    waitForErasure(options?: ErasureOptions): Promise<void>;
+    setRetention(topic: string, retention: Retention | null): Promise<void>;
+    deleteTopic(topic: string): Promise<void>;
+    verify(options?: VerifyOptions): AsyncIterableIterator<VerifyStep>;
+    exportTo(sink: ByteSink, options?: ExportOptions): Promise<TransferResult>;
+    importFrom(source: AsyncIterable<Uint8Array>, options?: ImportOptions): Promise<TransferResult>;
+    close(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
+}
+type BasicLogApi = Omit<EventLogApi, "verify" | "exportTo" | "importFrom">;
+export type { BasicLogApi as B, EventLogApi as E };
