@@ -5,7 +5,7 @@ export {
   checkBucket,
   describeBucket,
 } from './inspect.js'
-export type { BucketCredentials } from './objects/s3-objects.js'
+export type { BucketCredentials } from './objects/s3-credentials.js'
 export { type BucketLog, type BucketLogOptions, openBucketLog } from './open-bucket-log.js'
 export { type BucketOptions, type BucketSettings, bucketSettings } from './options.js'
 export { type RestoreOptions, type RestoreResult, restoreLog } from './restore.js'

@@ -30,8 +30,8 @@ export interface BucketDescription {
 }
 
 /**
- * Resolves with a sentence for each setting of the bucket that harms a log: versioning, object locks and expiry
- * rules. Rejects if the bucket cannot be listed.
+ * Resolves with a sentence for each setting of the bucket that harms a log: versioning, object locks, and rules
+ * that expire or archive objects. Rejects if the bucket cannot be listed.
  */
 export function bucketWarnings(
   place: string | BucketOptions,

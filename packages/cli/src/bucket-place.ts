@@ -9,10 +9,12 @@ import type { Environment } from './shell.js'
 export interface BucketPlaceOptions {
   bucketEndpoint?: string
   bucketRegion?: string
+  bucketVirtualHost?: boolean
+  bucketInstanceRole?: boolean
 }
 
-export const credentialsHelp = `A bucket is s3://BUCKET/PREFIX or file:///DIRECTORY. The credentials come from AWS_ACCESS_KEY_ID,
-AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN.`
+export const credentialsHelp = `A bucket is s3://BUCKET/PREFIX or file:///DIRECTORY. The credentials come from AWS_ACCESS_KEY_ID and
+AWS_SECRET_ACCESS_KEY, a profile (AWS_PROFILE), a web identity or the role of a container.`
 
 /** Adds the flags that `goethe serve` has for the server of a bucket. */
 export function withBucketOptions(command: Command): Command {
@@ -22,6 +24,14 @@ export function withBucketOptions(command: Command): Command {
       "server of the bucket (GOETHE_BUCKET_ENDPOINT, AWS_ENDPOINT_URL); default: Amazon's",
     ),
     new Option('--bucket-region <name>', 'region of the bucket (GOETHE_BUCKET_REGION, AWS_REGION)'),
+    new Option(
+      '--bucket-virtual-host',
+      'put the bucket before the host of the endpoint (GOETHE_BUCKET_VIRTUAL_HOST)',
+    ),
+    new Option(
+      '--bucket-instance-role',
+      'without other credentials, use the role of the EC2 instance (GOETHE_BUCKET_INSTANCE_ROLE)',
+    ),
   ]
   for (const option of options) command.addOption(option.helpGroup('Which bucket:'))
   return command
@@ -48,7 +58,16 @@ export function bucketOf(
     url,
     endpoint: options.bucketEndpoint ?? environment['GOETHE_BUCKET_ENDPOINT'],
     region: options.bucketRegion ?? environment['GOETHE_BUCKET_REGION'],
+    virtualHost: options.bucketVirtualHost ?? isOn('GOETHE_BUCKET_VIRTUAL_HOST', environment),
+    instanceRole: options.bucketInstanceRole ?? isOn('GOETHE_BUCKET_INSTANCE_ROLE', environment),
   }
+}
+
+/** Takes the values that a server takes. */
+function isOn(variable: string, environment: Environment): boolean {
+  const value = environment[variable] || 'false'
+  if (['true', '1', 'false', '0'].includes(value)) return value === 'true' || value === '1'
+  throw new Failure(`${variable} should be true or false`, { exitCode: exitCode.wrongUsage })
 }
 
 export function isAboutBucket(error: unknown): boolean {
@@ -58,7 +77,10 @@ export function isAboutBucket(error: unknown): boolean {
 /** Replaces the usual advice, which is about servers and their tokens. */
 export function bucketFailure(cause: unknown): unknown {
   if (!isGoetheError(cause) || !isAboutBucket(cause)) return cause
-  const advice = advices[cause.code]
+  // After a semicolon, the message has advice that fits better.
+  const isAdvised =
+    cause.code === 'GOETHE_UNAVAILABLE' && /unavailable: [^.;]*;/.test(cause.message)
+  const advice = isAdvised ? undefined : advices[cause.code]
   return new Failure(messageOf(cause), {
     ...(advice && { advice }),
     exitCode: exitCodeOf(cause),

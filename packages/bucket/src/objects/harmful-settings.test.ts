@@ -16,3 +16,18 @@ test.each([
 ])('the rule %s expires objects of the log: %s', (rule, isHarmful) => {
   expect(lifecycle.isHarmful(`<Rule>${rule}</Rule>`, 'orders/')).toBe(isHarmful)
 })
+
+const archive = harmfulSettings.find(({ name }) => name === 'an archive rule')!
+const to = (storageClass: string, element = 'Transition'): string =>
+  `<${element}><Days>30</Days><StorageClass>${storageClass}</StorageClass></${element}>`
+
+test.each([
+  [`${on}${to('GLACIER')}`, true],
+  [`${on}${to('STANDARD_IA')}${to('DEEP_ARCHIVE')}`, true],
+  [`${on}${to('GLACIER_IR')}`, false],
+  [`${on}${to('GLACIER', 'NoncurrentVersionTransition')}`, false],
+  [`${on}${to('GLACIER')}<Filter><Prefix>logs/</Prefix></Filter>`, false],
+  [`${on}${days}`, false],
+])('the rule %s archives objects of the log: %s', (rule, isHarmful) => {
+  expect(archive.isHarmful(`<Rule>${rule}</Rule>`, 'orders/')).toBe(isHarmful)
+})

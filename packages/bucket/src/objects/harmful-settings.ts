@@ -1,4 +1,6 @@
-/** The settings of an S3 bucket that keep erased events, or delete objects that a log needs. */
+/** The settings of an S3 bucket that keep erased events, or take objects away that a log needs. */
+import { elementsOf, textOf } from './s3-xml.js'
+
 interface HarmfulSetting {
   /** Names the setting in a request. */
   readonly query: string
@@ -24,19 +26,35 @@ export const harmfulSettings: readonly HarmfulSetting[] = [
     query: 'lifecycle',
     name: 'an expiry rule',
     harm: 'which deletes objects that the log needs',
-    isHarmful: (xml, prefix) =>
-      Array.from(xml.matchAll(/<Rule>.*?<\/Rule>/gs)).some(([rule]) => expires(rule, prefix)),
+    isHarmful: (xml, prefix) => rulesFor(xml, prefix).some(expires),
+  },
+  {
+    query: 'lifecycle',
+    name: 'an archive rule',
+    harm: 'which makes objects unreadable that a restore needs',
+    isHarmful: (xml, prefix) => rulesFor(xml, prefix).some(archives),
   },
 ]
 
 /** The objects of a log have no tags, so a rule for a tag leaves them alone. */
-function expires(rule: string, prefix: string): boolean {
-  const expiration = /<Expiration>.*?<\/Expiration>/s.exec(rule)?.[0] ?? ''
-  const covered = /<Prefix>([^<]*)</.exec(rule)?.[1] ?? ''
-  return (
-    rule.includes('<Status>Enabled</Status>') &&
-    !rule.includes('<Tag>') &&
-    /<(Days|Date)>/.test(expiration) &&
-    (prefix.startsWith(covered) || covered.startsWith(prefix))
+function rulesFor(xml: string, prefix: string): string[] {
+  return elementsOf(xml, 'Rule').filter((rule) => {
+    const covered = textOf(rule, 'Prefix')
+    return (
+      textOf(rule, 'Status') === 'Enabled' &&
+      !rule.includes('<Tag>') &&
+      (prefix.startsWith(covered) || covered.startsWith(prefix))
+    )
+  })
+}
+
+function expires(rule: string): boolean {
+  return elementsOf(rule, 'Expiration').some((expiration) => /<(Days|Date)>/.test(expiration))
+}
+
+/** Other cheap classes, such as GLACIER_IR and STANDARD_IA, answer at once. */
+function archives(rule: string): boolean {
+  return elementsOf(rule, 'Transition').some((transition) =>
+    /^GLACIER$|ARCHIVE$/i.test(textOf(transition, 'StorageClass')),
   )
 }

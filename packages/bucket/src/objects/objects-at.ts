@@ -1,29 +1,49 @@
 import { resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { ArgumentError } from '@goethe/core'
+import { ArgumentError, systemClock } from '@goethe/core'
+import { checkBoolean } from '@goethe/core/contract'
 import { FileObjects } from './file-objects.js'
 import type { ObjectStore } from './object-store.js'
-import { type BucketCredentials, S3Objects } from './s3-objects.js'
+import { type BucketCredentials, NoCredentials } from './s3-credentials.js'
+import { S3Objects, type S3Place } from './s3-objects.js'
+import { type S3Server, type ServerChoice, serverOf } from './s3-server.js'
 
 /** Where a bucket is, and how to get in. */
 export interface BucketAddress {
   /** `s3://BUCKET/PREFIX` or `file:///DIRECTORY`. Each log needs a prefix of its own. */
   url: string
-  /** The server, unless it is Amazon's. Default: AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL. */
+  /** The server, unless it is Amazon's. Default: AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, or that of the profile. */
   endpoint?: string | undefined
-  /** Default: AWS_REGION, AWS_DEFAULT_REGION, or 'us-east-1'. */
+  /** Default: AWS_REGION, AWS_DEFAULT_REGION, that of the profile, or 'us-east-1'. */
   region?: string | undefined
-  /** Default: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN. */
+  /** Puts the bucket before the host of `endpoint`, as in `https://BUCKET.host`. Default: false, so it is in the path. */
+  virtualHost?: boolean | undefined
+  /**
+   * Default: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN. Without those: a profile, a web
+   * identity, or the role of a container.
+   */
   credentials?:
     | BucketCredentials
     | (() => BucketCredentials | Promise<BucketCredentials>)
     | undefined
+  /** Lets the log ask the metadata service of an EC2 instance, if it finds no other credentials. Default: false. */
+  instanceRole?: boolean | undefined
 }
 
-export const addressOptions: readonly string[] = ['url', 'endpoint', 'region', 'credentials']
+export const addressOptions: readonly string[] = [
+  'url',
+  'endpoint',
+  'region',
+  'virtualHost',
+  'credentials',
+  'instanceRole',
+]
 
 /** Errors do not repeat an address, because it may have a password. */
-export function objectsAt({ url, endpoint, region, credentials }: BucketAddress): ObjectStore {
+export function objectsAt(address: BucketAddress): ObjectStore {
+  const { url } = address
+  const virtualHost = checkBoolean('virtualHost', address.virtualHost)
+  const instanceRole = checkBoolean('instanceRole', address.instanceRole)
   if (typeof url === 'string' && url.startsWith('file:///')) {
     const root = resolve(fileURLToPath(url))
     return new FileObjects(pathToFileURL(root).href, root)
@@ -35,37 +55,53 @@ export function objectsAt({ url, endpoint, region, credentials }: BucketAddress)
         'the signs / . _ - = +, and no credentials',
     )
   }
-  const { env } = process
-  region ||= env['AWS_REGION'] || env['AWS_DEFAULT_REGION'] || 'us-east-1'
-  if (!/^[\w-]+$/.test(region)) throw new ArgumentError("'region' is a name such as 'eu-central-1'")
-  endpoint ||= env['AWS_ENDPOINT_URL_S3'] || env['AWS_ENDPOINT_URL']
-  const fixed = credentials ?? {
-    accessKeyId: env['AWS_ACCESS_KEY_ID'] ?? '',
-    secretAccessKey: env['AWS_SECRET_ACCESS_KEY'] ?? '',
-    sessionToken: env['AWS_SESSION_TOKEN'],
+  const choice = {
+    endpoint: address.endpoint || variable('AWS_ENDPOINT_URL_S3') || variable('AWS_ENDPOINT_URL'),
+    region: address.region || variable('AWS_REGION') || variable('AWS_DEFAULT_REGION'),
+    virtualHost,
   }
-  return new S3Objects({
-    url: `s3://${name}${path}`,
-    base: endpoint ? baseAt(endpoint, name) : amazonBase(name, region),
-    prefix: path === '' ? '' : `${path.slice(1)}/`,
-    region,
-    credentials: typeof fixed === 'function' ? fixed : () => fixed,
-  })
+  const server = serverOf(name, choice)
+  const given = address.credentials ?? keysOfVariables()
+  const access: Access =
+    given === undefined
+      ? accessFromAws(name, choice, instanceRole)
+      : { credentials: typeof given === 'function' ? given : () => given, server: () => server }
+  const prefix = path === '' ? '' : `${path.slice(1)}/`
+  return new S3Objects({ url: `s3://${name}${path}`, prefix, ...access }, systemClock())
 }
 
-function baseAt(endpoint: string, name: string): URL {
-  const base = URL.canParse(endpoint) ? new URL(endpoint) : undefined
-  if (!base || !/^https?:$/.test(base.protocol) || base.username || base.password || base.search) {
-    throw new ArgumentError(
-      "'endpoint' is an address such as 'https://host:9000', without credentials",
-    )
-  }
-  base.pathname = `${base.pathname.replace(/\/$/, '')}/${name}`
-  return base
+type Access = Pick<S3Place, 'credentials' | 'server'>
+
+function variable(name: string): string | undefined {
+  return process.env[name] || undefined
 }
 
-function amazonBase(name: string, region: string): URL {
-  const host = `s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}`
-  // The certificate covers no name with a dot.
-  return new URL(/^[a-z\d-]+$/.test(name) ? `https://${name}.${host}` : `https://${host}/${name}`)
+/** Half a pair is a mistake, and no reason to take another identity. */
+function keysOfVariables(): BucketCredentials | undefined {
+  const accessKeyId = variable('AWS_ACCESS_KEY_ID') ?? ''
+  const secretAccessKey = variable('AWS_SECRET_ACCESS_KEY') ?? ''
+  if (accessKeyId === '' && secretAccessKey === '') return undefined
+  return { accessKeyId, secretAccessKey, sessionToken: variable('AWS_SESSION_TOKEN') }
+}
+
+/** The first answer decides the server, so a changed profile cannot move an open log to another. */
+function accessFromAws(bucket: string, choice: ServerChoice, instanceRole: boolean): Access {
+  let server: S3Server | undefined
+  return {
+    async credentials() {
+      const { awsAccess } = await import('./aws-credentials.js')
+      const { credentials, profile } = await awsAccess({ instanceRole, region: choice.region })
+      try {
+        server ??= serverOf(bucket, {
+          endpoint: choice.endpoint ?? profile.endpoint,
+          region: choice.region ?? profile.region,
+          virtualHost: choice.virtualHost,
+        })
+      } catch (error) {
+        throw new NoCredentials(`check the profile '${profile.name}': ${(error as Error).message}`)
+      }
+      return credentials
+    },
+    server: () => server!,
+  }
 }

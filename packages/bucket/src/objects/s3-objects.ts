@@ -1,103 +1,99 @@
-/**
- * The S3 protocol. It sends only the headers that every provider knows, and follows no redirect. Errors have the
- * status and the code of an answer, but never its text, which may repeat a key or a signature.
- */
+/** The S3 protocol. It sends only the headers that every provider knows, and follows no redirect. */
 import { subtle } from 'node:crypto'
-import http from 'node:http'
-import https from 'node:https'
-import { GoetheError } from '@goethe/core'
+import type { Clock } from '@goethe/core'
 import aws4 from 'aws4'
 import { harmfulSettings } from './harmful-settings.js'
-import { type Listing, type ObjectStore, unavailable, unusable } from './object-store.js'
-
-export interface BucketCredentials {
-  readonly accessKeyId: string
-  readonly secretAccessKey: string
-  readonly sessionToken?: string | undefined
-  /** When the log must ask for new ones. Default: after five minutes. */
-  readonly expiration?: Date | undefined
-}
+import { type Listing, type ObjectStore, unavailable } from './object-store.js'
+import { type Answer, type Request, S3Connections } from './s3-connections.js'
+import { type CredentialsSource, RenewedCredentials } from './s3-credentials.js'
+import { follows, pageOf } from './s3-listing.js'
+import { codeOf, errorOf, notLikeS3, refusalOf } from './s3-refusals.js'
+import type { S3Server } from './s3-server.js'
 
 export interface S3Place {
   readonly url: string
-  /** With the bucket in its host or its path. */
-  readonly base: URL
   /** Empty, or ends with a slash. */
   readonly prefix: string
-  readonly region: string
-  credentials(): BucketCredentials | Promise<BucketCredentials>
+  readonly credentials: CredentialsSource
+  /** Is called after `credentials` has answered, because a profile may name the server too. */
+  server(): S3Server
 }
 
-interface Answer {
-  readonly status: number
-  readonly headers: http.IncomingHttpHeaders
-  readonly body: Buffer
-}
+type Action = 'get' | 'create' | 'put' | 'delete' | 'list'
 
-/** A request fails when no byte moves for this long. */
-const silenceMs = 20_000
-const credentialsMs = 5 * 60_000
+/** A server that lacks a setting may answer with 500 or 501. These say that it is busy. */
+const busyStatuses = [429, 502, 503, 504]
 
 export class S3Objects implements ObjectStore {
   readonly url: string
   readonly #place: S3Place
-  readonly #transport: typeof http | typeof https
-  readonly #agent: http.Agent
-  #credentials: { value: Promise<BucketCredentials>; until: number } | undefined
+  readonly #connections: S3Connections
+  readonly #credentials: RenewedCredentials
+  readonly #worked = new Set<Action>()
   #isClosed = false
 
-  constructor(place: S3Place) {
+  /** The clock measures the network and the life of credentials, so it is not that of the log. */
+  constructor(place: S3Place, clock: Clock) {
     this.url = place.url
     this.#place = place
-    this.#transport = place.base.protocol === 'https:' ? https : http
-    this.#agent = new this.#transport.Agent({ keepAlive: true })
+    this.#connections = new S3Connections(clock)
+    this.#credentials = new RenewedCredentials(place.url, place.credentials, clock)
   }
 
   async get(name: string): Promise<Buffer | undefined> {
     const answer = await this.#send('GET', this.#path(name))
-    if (answer.status === 404 && codeOf(answer) === 'NoSuchKey') return undefined
-    return this.#accepted(answer).body
+    return this.#isMissing('get', answer) ? undefined : this.#accepted('get', answer).body
   }
 
   async create(name: string, bytes: Uint8Array): Promise<boolean> {
     const answer = await this.#send('PUT', this.#path(name), bytes, { 'If-None-Match': '*' })
     if (answer.status === 412) return false
-    this.#accepted(answer)
+    this.#accepted('create', answer)
     return true
   }
 
   async put(name: string, bytes: Uint8Array): Promise<void> {
-    this.#accepted(await this.#send('PUT', this.#path(name), bytes))
+    this.#accepted('put', await this.#send('PUT', this.#path(name), bytes))
   }
 
   async delete(name: string): Promise<void> {
     const answer = await this.#send('DELETE', this.#path(name))
-    if (answer.status !== 404 || codeOf(answer) !== 'NoSuchKey') this.#accepted(answer)
+    if (!this.#isMissing('delete', answer)) this.#accepted('delete', answer)
   }
 
+  /** A server may send empty pages, as where it passes many deleted objects. Only their tokens lead further. */
   async list(folder: string, after?: string): Promise<Listing> {
     const { prefix } = this.#place
-    const start = after === undefined ? '' : `&start-after=${encode(prefix + after)}`
-    const path = `/?list-type=2&prefix=${encode(prefix + folder)}${start}`
-    const { body, headers } = this.#accepted(await this.#send('GET', path))
-    const xml = body.toString()
-    if (!xml.includes('</ListBucketResult>')) throw unusable(this.url, 'it does not answer like S3')
-    const objects = Array.from(xml.matchAll(/<Contents>(.*?)<\/Contents>/gs), ([, one]) => ({
-      name: textOf(one!, 'Key').slice(prefix.length),
-      bytes: Number(textOf(one!, 'Size')),
-      time: Date.parse(textOf(one!, 'LastModified')),
-    }))
-    const hasMore = textOf(xml, 'IsTruncated') === 'true'
-    if (hasMore && objects.length === 0) throw unavailable(this.url, 'a listing was cut short')
-    // Without a date, no object counts as old.
-    return { objects, hasMore, now: Date.parse(headers.date ?? '') || 0 }
+    const tokens = new Set<string>()
+    let start = after === undefined ? '' : `&start-after=${encode(prefix + after)}`
+    for (;;) {
+      const path = `/?list-type=2&prefix=${encode(prefix + folder)}${start}`
+      const { body, headers } = this.#accepted('list', await this.#send('GET', path))
+      const page = pageOf(body.toString())
+      if (page === undefined) throw unavailable(this.url, notLikeS3)
+      const objects = page.objects
+        .filter(({ name }) => name.startsWith(prefix + folder))
+        .filter(({ name }) => after === undefined || follows(name, prefix + after))
+        .map(({ name, bytes, time }) => ({ name: name.slice(prefix.length), bytes, time }))
+      // Without a date, no object counts as old.
+      if (objects.length > 0 || !page.isTruncated)
+        return { objects, hasMore: page.isTruncated, now: Date.parse(headers.date ?? '') || 0 }
+      if (page.token === '' || tokens.has(page.token))
+        throw unavailable(this.url, 'a listing was cut short')
+      tokens.add(page.token)
+      start = `&continuation-token=${encode(page.token)}`
+    }
   }
 
   async warnings(): Promise<string[]> {
     const warnings: string[] = []
     const unread: string[] = []
+    const answers = new Map<string, Answer>()
     for (const { query, name, isHarmful, harm } of harmfulSettings) {
-      const { status, body } = await this.#send('GET', `/?${query}=`)
+      const answer = answers.get(query) ?? (await this.#send('GET', `/?${query}=`))
+      answers.set(query, answer)
+      const { status, body } = answer
+      if (busyStatuses.includes(status)) throw errorOf(this.url, refusalOf(answer), false)
       if (status === 200 && isHarmful(body.toString(), this.#place.prefix))
         warnings.push(`The bucket ${this.url} has ${name}, ${harm}`)
       else if (status !== 200 && status !== 404) unread.push(name)
@@ -111,116 +107,77 @@ export class S3Objects implements ObjectStore {
 
   close(): void {
     this.#isClosed = true
-    this.#agent.destroy()
+    this.#credentials.close()
+    this.#connections.close()
   }
 
   #path(name: string): string {
     return `/${(this.#place.prefix + name).split('/').map(encode).join('/')}`
   }
 
-  #accepted(answer: Answer): Answer {
-    const { status } = answer
-    if (status >= 200 && status < 300) return answer
-    const code = codeOf(answer)
-    const told = `it answers ${status}${code === '' ? '' : ` ${code}`}`
-    if (status === 501) throw unusable(this.url, `${told}, so it lacks conditional writes`)
-    if (status >= 500 || [408, 409, 429].includes(status) || code === 'RequestTimeout')
-      throw unavailable(this.url, told)
-    if (code === 'NoSuchBucket') throw unusable(this.url, 'it does not exist; create it first')
-    if (code === 'RequestTimeTooSkewed')
-      throw unusable(this.url, `${told}; set this machine's clock`)
-    if (status === 401 || status === 403 || /Token/.test(code)) {
-      this.#credentials = undefined
-      throw new GoetheError(
-        code === 'AccessDenied' ? 'GOETHE_FORBIDDEN' : 'GOETHE_UNAUTHENTICATED',
-        `The bucket ${this.url} refuses the credentials: ${told}. They must be valid, and allow ` +
-          'listing, reading, writing and deleting objects',
-      )
-    }
-    throw unusable(this.url, `${told}; check its endpoint and its region`)
+  #isMissing(action: Action, answer: Answer): boolean {
+    if (answer.status !== 404 || codeOf(answer) !== 'NoSuchKey') return false
+    this.#worked.add(action)
+    return true
   }
 
+  #accepted(action: Action, answer: Answer): Answer {
+    if (answer.status >= 300) throw errorOf(this.url, refusalOf(answer), this.#worked.has(action))
+    if (isFromGateway(action, answer)) throw unavailable(this.url, notLikeS3)
+    this.#worked.add(action)
+    return answer
+  }
+
+  /** If the server refuses the credentials, and their source has others, this tries those. */
   async #send(method: string, path: string, body?: Uint8Array, extra = {}): Promise<Answer> {
-    const { base, region } = this.#place
     const hash = await subtle.digest('SHA-256', body ?? new Uint8Array(0))
-    const request = {
-      service: 's3',
-      region,
-      method,
-      host: base.host,
-      path: base.pathname.replace(/\/$/, '') + path,
-      headers: {
-        ...extra,
-        ...(body && { 'Content-Length': body.length }),
-        'X-Amz-Content-Sha256': Buffer.from(hash).toString('hex'),
-      },
+    const headers = {
+      ...extra,
+      ...(body && { 'Content-Length': body.length }),
+      'X-Amz-Content-Sha256': Buffer.from(hash).toString('hex'),
     }
-    const signed = aws4.sign(request, await this.#currentCredentials())
-    if (this.#isClosed) throw unavailable(this.url, 'the log has closed')
-    return new Promise((resolve, reject) => {
-      const fail = ({ code }: NodeJS.ErrnoException): void => {
-        reject(
-          unavailable(this.url, `the request to ${base.origin} failed (${code ?? 'no answer'})`),
-        )
-      }
-      const { path, headers } = signed
-      const options = { method, path, headers, agent: this.#agent, timeout: silenceMs }
-      const sent = this.#transport.request(base, options, (answer) => {
-        // A server that refuses a write may not have read its body, and then drops the connection.
-        if (answer.statusCode! >= 300 && body !== undefined) sent.shouldKeepAlive = false
-        const chunks: Buffer[] = []
-        answer.on('data', (chunk: Buffer) => chunks.push(chunk))
-        answer.on('error', fail)
-        answer.on('end', () => {
-          resolve({
-            status: answer.statusCode!,
-            headers: answer.headers,
-            body: Buffer.concat(chunks),
-          })
-        })
-      })
-      sent.on('timeout', () => sent.destroy(new Error('timeout')))
-      sent.on('error', fail)
-      sent.end(body)
-    })
+    const request = { method, path, headers, body }
+    const credentials = await this.#credentials.current()
+    const answer = await this.#sendSigned(request, credentials)
+    const kind = answer.status < 300 ? undefined : refusalOf(answer).kind
+    if (kind === 'rights') this.#credentials.doubt(credentials)
+    if (kind !== 'credentials') return answer
+    const others = await this.#credentials.insteadOf(credentials)
+    return others === undefined ? answer : this.#sendSigned(request, others)
   }
 
-  async #currentCredentials(): Promise<aws4.Credentials> {
-    if (this.#credentials === undefined || Date.now() >= this.#credentials.until) {
-      const value = Promise.resolve().then(() => this.#place.credentials())
-      this.#credentials = { value, until: Date.now() + credentialsMs }
+  async #sendSigned(request: Request, credentials: aws4.Credentials): Promise<Answer> {
+    if (this.#isClosed) throw unavailable(this.url, 'the log has closed')
+    const { method, body } = request
+    const { base, region } = this.#place.server()
+    const { path, headers } = aws4.sign(
+      {
+        service: 's3',
+        region,
+        method,
+        host: base.host,
+        path: base.pathname.replace(/\/$/, '') + request.path,
+        headers: { ...request.headers },
+      },
+      credentials,
+    )
+    try {
+      return await this.#connections.send(base, { method, path: path!, headers: headers!, body })
+    } catch (error) {
+      const { code = 'no answer' } = error as NodeJS.ErrnoException
+      throw unavailable(this.url, `the request to ${base.origin} failed (${code})`)
     }
-    const kept = this.#credentials
-    // The error of the function may have a secret.
-    const found = await kept.value.catch(() => undefined)
-    const { accessKeyId, secretAccessKey, sessionToken, expiration } = found ?? {}
-    if (!isPrintable(accessKeyId) || !secretAccessKey || !isPrintable(sessionToken || '-')) {
-      this.#credentials = undefined
-      throw new GoetheError(
-        'GOETHE_UNAUTHENTICATED',
-        `The bucket ${this.url} has no valid credentials: set AWS_ACCESS_KEY_ID and ` +
-          'AWS_SECRET_ACCESS_KEY, or check what the option `credentials` returns',
-      )
-    }
-    if (expiration !== undefined) kept.until = Math.min(kept.until, Number(expiration) - 60_000)
-    return { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) }
   }
 }
 
-function isPrintable(text: unknown): text is string {
-  return typeof text === 'string' && /^[!-~]+$/.test(text)
+/** Some gateways answer every request with 200 and a page. That must count neither as an object nor as a write. */
+function isFromGateway(action: Action, { body, headers }: Answer): boolean {
+  const start = body.subarray(0, 100).toString().trim()
+  if (/^<(!doctype html|html)/i.test(start)) return true
+  return (action === 'create' || action === 'put') && start !== '' && headers.etag === undefined
 }
 
 function encode(text: string): string {
   const escape = (sign: string): string => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
   return encodeURIComponent(text).replaceAll(/[!'()*]/g, escape)
-}
-
-function codeOf({ body }: Answer): string {
-  return /<Code>([A-Z][a-z][A-Za-z]{1,60})<\/Code>/.exec(body.toString())?.[1] ?? ''
-}
-
-/** Prefixes and our names have no sign that XML escapes. */
-function textOf(xml: string, element: string): string {
-  return new RegExp(`<${element}>([^<]*)</${element}>`).exec(xml)?.[1] ?? ''
 }

@@ -41,7 +41,8 @@ export function doctorCommand(shell: Shell): Command {
 has it open, the storage format, and the first and last events. For a server, it checks the
 connection, encryption, the token, the clock and the version. It changes nothing. If it finds a
 problem, the exit code is 1; warnings (!) do not count.`,
-      `For a bucket, and for a server with one, it also warns of versioning, object locks and expiry rules.`,
+      `For a bucket, and for a server with one, it also warns of versioning, object locks, expiry rules and
+archive rules.`,
     ],
     examples: [
       ['goethe doctor --data my-log', 'check a directory'],

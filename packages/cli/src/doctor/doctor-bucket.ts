@@ -76,6 +76,6 @@ function harmful(sentence: string): Finding {
   return warning(
     'bucket',
     `${escapeControls(sentence)}.`,
-    'Use a bucket without versioning, object locks and expiry rules.',
+    'Use a bucket without versioning, object locks, expiry rules and archive rules.',
   )
 }

@@ -7,6 +7,8 @@ export function bucketProblems({ bucket, durability, cluster }: Config): string[
       'durability is bucket': durability === 'bucket',
       'bucket.endpoint is set': bucket?.endpoint !== undefined,
       'bucket.region is set': bucket?.region !== undefined,
+      'bucket.virtualHost is set': bucket?.virtualHost === true,
+      'bucket.instanceRole is set': bucket?.instanceRole === true,
       'bucket.takeOver is set': bucket?.takeOver === true,
       'bucket.replica is set': bucket?.replica === true,
     }

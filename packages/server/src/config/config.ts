@@ -15,6 +15,8 @@ export interface Config {
     url: string | undefined
     endpoint: string | undefined
     region: string | undefined
+    virtualHost?: boolean
+    instanceRole?: boolean
     intervalMs: number
     historyMs: number
     takeOver: boolean

@@ -1,0 +1,150 @@
+/**
+ * Finds credentials with the providers of the AWS SDK. Only a bucket without fixed keys loads this file.
+ *
+ * It does not use the SDK's own chain, which ends at the metadata address of the machine, and which takes another
+ * identity when the intended one fails.
+ */
+import { state } from '@aws-sdk/core/client'
+import { fromHttp } from '@aws-sdk/credential-provider-http'
+import { type FromIniInit, fromIni } from '@aws-sdk/credential-provider-ini'
+import { fromTokenFile, fromWebToken } from '@aws-sdk/credential-provider-web-identity'
+import { fromInstanceMetadata } from '@smithy/credential-provider-imds'
+import { limitCredentialProcesses } from './aws-process.js'
+import { type AwsProfile, readProfile } from './aws-profile.js'
+import { type BucketCredentials, NoCredentials } from './s3-credentials.js'
+
+export interface AwsSearch {
+  readonly instanceRole: boolean
+  /** The region of the bucket, if an option or a variable names it. */
+  readonly region: string | undefined
+}
+
+export interface AwsAccess {
+  readonly credentials: BucketCredentials
+  readonly profile: AwsProfile
+}
+
+interface Source {
+  readonly name: string
+  readonly advice: string
+  /** True if its provider does not tell an outage from a refusal. */
+  readonly mayPass?: boolean
+  ask(): Promise<BucketCredentials>
+}
+
+const timeoutMs = 5000
+const clientConfig = {
+  // With `auto`, which a variable or a profile can set, a client asks the metadata address for its region.
+  defaultsMode: 'standard',
+  requestHandler: {
+    connectionTimeout: timeoutMs,
+    socketTimeout: timeoutMs,
+    requestTimeout: timeoutMs,
+    throwOnRequestTimeout: true,
+  },
+} as const
+const allowInstanceRole = 'pass --bucket-instance-role, or the option `instanceRole`'
+
+/** Each call reads the files again and creates a new provider, so it finds rotated keys and tokens. */
+export async function awsAccess(search: AwsSearch): Promise<AwsAccess> {
+  // The SDK would warn that its later versions drop Node.js 20. The build has a copy of its own, which does not.
+  state.warningEmitted = true
+  const profile = await readProfile()
+  const source = sourceOf(profile, search)
+  try {
+    return { credentials: await source.ask(), profile }
+  } catch (error) {
+    throw failureOf(source, error)
+  }
+}
+
+/** The order is that of the SDK. */
+function sourceOf(profile: AwsProfile, search: AwsSearch): Source {
+  const { env } = process
+  const region = search.region ?? profile.region ?? 'us-east-1'
+  // Without a region, a client would ask the metadata address for one.
+  const clients = { clientConfig, parentClientConfig: { region } }
+  if (profile.hasCredentials) {
+    if (profile.needsInstanceRole) checkInstanceRole(search, `the profile '${profile.name}' needs`)
+    return {
+      name: `the profile '${profile.name}'`,
+      advice: '`aws sts get-caller-identity` tells more',
+      ask: () => askProfile(profile.name, region, clients),
+    }
+  }
+  if (env['AWS_WEB_IDENTITY_TOKEN_FILE']) {
+    return {
+      name: 'the web identity',
+      advice: 'check AWS_WEB_IDENTITY_TOKEN_FILE, AWS_ROLE_ARN and whom the role trusts',
+      ask: () => fromTokenFile(clients)(),
+    }
+  }
+  if (env['AWS_CONTAINER_CREDENTIALS_RELATIVE_URI'] || env['AWS_CONTAINER_CREDENTIALS_FULL_URI']) {
+    return {
+      name: 'the endpoint of the container',
+      advice: 'check the variables AWS_CONTAINER_… and the role of the task or the pod',
+      mayPass: true,
+      ask: () => fromHttp({ timeout: timeoutMs, maxRetries: 0 })(),
+    }
+  }
+  if (!search.instanceRole) {
+    throw new NoCredentials(
+      'set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or provide a profile, a web identity or ' +
+        `the role of a container. For the role of an EC2 instance, ${allowInstanceRole}`,
+    )
+  }
+  checkInstanceRole(search, 'it needs')
+  return {
+    name: 'the metadata service',
+    advice: 'check that the instance has a role, and that its hop limit lets containers ask',
+    mayPass: true,
+    ask: () => fromInstanceMetadata({ maxRetries: 0 })(),
+  }
+}
+
+function checkInstanceRole({ instanceRole }: AwsSearch, whoNeeds: string): void {
+  const need = `${whoNeeds} the role of the instance`
+  if (!instanceRole) throw new NoCredentials(`${need}; ${allowInstanceRole}`)
+  if (!['', 'false'].includes(process.env['AWS_EC2_METADATA_DISABLED'] ?? ''))
+    throw new NoCredentials(`${need}, which AWS_EC2_METADATA_DISABLED forbids`)
+}
+
+function askProfile(
+  profile: string,
+  region: string,
+  clients: Required<Pick<FromIniInit, 'clientConfig' | 'parentClientConfig'>>,
+): Promise<BucketCredentials> {
+  limitCredentialProcesses()
+  const provider = fromIni({
+    profile,
+    ...clients,
+    // The provider does not pass `clientConfig` on to the web identity of a profile.
+    roleAssumerWithWebIdentity: ({ RoleArn, RoleSessionName, WebIdentityToken }) =>
+      fromWebToken({
+        roleArn: RoleArn!,
+        roleSessionName: RoleSessionName!,
+        webIdentityToken: WebIdentityToken!,
+        ...clients,
+      })(),
+  })
+  return provider({ callerClientConfig: { region: () => Promise.resolve(region) } })
+}
+
+/** The message of an error may repeat a token, or what a program has printed. So this takes only its name. */
+function failureOf(source: Source, error: unknown): NoCredentials {
+  const { name, code, $metadata } = Object(error) as {
+    name?: string
+    code?: string
+    $metadata?: { httpStatusCode?: number }
+  }
+  const cause = String(code ?? name)
+  const isTelling = /^[A-Z][A-Za-z_]{2,60}$/.test(cause) && !/^(\w*Provider)?Error$/.test(cause)
+  const mayPass =
+    source.mayPass === true ||
+    ($metadata?.httpStatusCode ?? 0) >= 500 ||
+    /^E(CONN|HOST|NET|NOTFOUND|AI_|PIPE|TIMEDOUT|MFILE)|Timeout|Throttl|IDPCommunication/.test(
+      cause,
+    )
+  const told = isTelling ? ` (${cause})` : ''
+  return new NoCredentials(`${source.name} gives none${told}; ${source.advice}`, mayPass)
+}

@@ -1,0 +1,40 @@
+/** Reads the profile that AWS_PROFILE names, or the default one, from the files of AWS's tools. */
+import { getProfileName, parseKnownFiles } from '@smithy/core/config'
+import { NoCredentials } from './s3-credentials.js'
+
+export interface AwsProfile {
+  readonly name: string
+  readonly hasCredentials: boolean
+  /** True if it, or a profile from which it takes credentials, would ask the metadata address. */
+  readonly needsInstanceRole: boolean
+  readonly region: string | undefined
+  readonly endpoint: string | undefined
+}
+
+type Section = Readonly<Record<string, string | undefined>>
+
+const credentialsKey = /^(aws_access_key_id|role_arn|credential_process|login_session|sso_\w+)$/
+
+/** Also renews the SDK's copy of the files, so its providers see the profile that was checked here. */
+export async function readProfile(): Promise<AwsProfile> {
+  const name = getProfileName({})
+  const sections = new Map<string | undefined, Section>(
+    Object.entries(await parseKnownFiles({ ignoreCache: true })),
+  )
+  if (name !== 'default' && !sections.has(name))
+    throw new NoCredentials(`AWS_PROFILE names the profile '${name}', which does not exist`)
+  const profile = sections.get(name) ?? {}
+  // A loop over a set also visits what it adds.
+  const sources = new Set([profile])
+  for (const source of sources) sources.add(sections.get(source['source_profile']) ?? profile)
+  const services = sections.get(`services.${profile['services']}`)
+  return {
+    name,
+    hasCredentials: Object.keys(profile).some((key) => credentialsKey.test(key)),
+    needsInstanceRole: [...sources].some(
+      (source) => source['credential_source'] === 'Ec2InstanceMetadata',
+    ),
+    region: profile['region'],
+    endpoint: services?.['s3.endpoint_url'] ?? profile['endpoint_url'],
+  }
+}

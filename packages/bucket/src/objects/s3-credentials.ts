@@ -1,0 +1,161 @@
+/** Keeps the credentials of a bucket, and renews them in time. A source that fails or hangs is asked again. */
+import { type Clock, GoetheError } from '@goethe/core'
+import { elapsedMsOf } from '@goethe/core/contract'
+import { unavailable } from './object-store.js'
+
+export interface BucketCredentials {
+  readonly accessKeyId: string
+  readonly secretAccessKey: string
+  readonly sessionToken?: string | undefined
+  /** When they stop working. The log asks for new ones a minute earlier, and at least every five minutes. */
+  readonly expiration?: Date | undefined
+}
+
+export type CredentialsSource = () => BucketCredentials | Promise<BucketCredentials>
+
+export interface SigningKeys {
+  readonly accessKeyId: string
+  readonly secretAccessKey: string
+  readonly sessionToken?: string
+}
+
+/** Why a source has no credentials. Unlike the other errors of a source, it is known to have no secret. */
+export class NoCredentials extends Error {
+  readonly mayPass: boolean
+
+  constructor(reason: string, mayPass = false) {
+    super(reason)
+    this.mayPass = mayPass
+  }
+}
+
+/** How long a request waits for the source. A later answer serves the next request. */
+export const answerMs = 20_000
+const renewalMs = 5 * 60_000
+const earlyMs = 60_000
+/** While the old credentials work, the source gets this rest between two questions. */
+const restMs = 1000
+const invalid =
+  'set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or check what the option `credentials` returns'
+
+/** Times are UNIX milliseconds, because the monotonic clock may stand while a machine sleeps. */
+interface Kept {
+  readonly keys: SigningKeys
+  readonly expiresAt: number
+  renewAt: number
+}
+
+export class RenewedCredentials {
+  readonly #url: string
+  readonly #source: CredentialsSource
+  readonly #clock: Clock
+  readonly #elapsedMs: () => number
+  readonly #waiting = new Set<() => void>()
+  #kept: Kept | undefined
+  #question: { readonly answer: Promise<SigningKeys>; readonly since: number } | undefined
+  #hasWorked = false
+  #isClosed = false
+
+  constructor(url: string, source: CredentialsSource, clock: Clock) {
+    this.#url = url
+    this.#source = source
+    this.#clock = clock
+    this.#elapsedMs = elapsedMsOf(clock)
+  }
+
+  /** No request waits for a renewal while the old credentials work. */
+  async current(): Promise<SigningKeys> {
+    if (this.#isClosed) throw unavailable(this.#url, 'the log has closed')
+    const kept = this.#kept
+    const now = this.#now()
+    if (kept === undefined || now >= kept.expiresAt) return this.#inTime(this.#ask())
+    if (now >= kept.renewAt) {
+      kept.renewAt = now + restMs
+      this.#ask().catch(() => undefined)
+    }
+    return kept.keys
+  }
+
+  /** Has the next request begin a renewal, because other keys may have more rights. */
+  doubt(keys: SigningKeys): void {
+    if (this.#kept?.keys === keys) this.#kept.renewAt = 0
+  }
+
+  /** Resolves with undefined if the source has only the keys that the server has refused. */
+  async insteadOf(refused: SigningKeys): Promise<SigningKeys | undefined> {
+    if (this.#kept?.keys === refused) this.#kept = undefined
+    const keys = await this.current()
+    return JSON.stringify(keys) === JSON.stringify(refused) ? undefined : keys
+  }
+
+  close(): void {
+    this.#isClosed = true
+    for (const stop of this.#waiting) stop()
+  }
+
+  #now(): number {
+    return Number(this.#clock.now() / 1_000_000n)
+  }
+
+  /** Requests share one question, until it is overdue. */
+  #ask(): Promise<SigningKeys> {
+    const since = this.#elapsedMs()
+    if (this.#question === undefined || since - this.#question.since >= answerMs) {
+      const answer: Promise<SigningKeys> = this.#fetch().finally(() => {
+        if (this.#question?.answer === answer) this.#question = undefined
+      })
+      this.#question = { answer, since }
+    }
+    return this.#question.answer
+  }
+
+  async #fetch(): Promise<SigningKeys> {
+    let found: Partial<BucketCredentials> | undefined
+    try {
+      found = await this.#source()
+    } catch (error) {
+      throw this.#failure(error instanceof NoCredentials ? error : new NoCredentials(invalid))
+    }
+    const { accessKeyId, secretAccessKey, sessionToken, expiration } = found ?? {}
+    if (!isPrintable(accessKeyId) || !secretAccessKey || !isPrintable(sessionToken || '-'))
+      throw this.#failure(new NoCredentials(invalid))
+    const keys = { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) }
+    const now = this.#now()
+    const expiresAt = Number(expiration) || Infinity
+    const renewAt = Math.max(Math.min(now + renewalMs, expiresAt - earlyMs), now + restMs)
+    this.#kept = { keys, expiresAt, renewAt }
+    this.#hasWorked = true
+    return keys
+  }
+
+  /** A source that has worked before is in an outage. */
+  #failure({ message, mayPass }: NoCredentials): GoetheError {
+    if (mayPass || this.#hasWorked)
+      return unavailable(this.#url, `it has no credentials: ${message}`)
+    return new GoetheError(
+      'GOETHE_UNAUTHENTICATED',
+      `The bucket ${this.#url} has no valid credentials: ${message}`,
+    )
+  }
+
+  #inTime(answer: Promise<SigningKeys>): Promise<SigningKeys> {
+    return new Promise((resolve, reject) => {
+      const end = (): void => {
+        cancel()
+        this.#waiting.delete(stop)
+      }
+      const stop = (): void => {
+        end()
+        if (this.#question?.answer === answer) this.#question = undefined
+        reject(unavailable(this.#url, 'the source of its credentials does not answer'))
+      }
+      const cancel = this.#clock.setTimer(stop, answerMs)
+      this.#waiting.add(stop)
+      void answer.then(resolve, reject).finally(end)
+    })
+  }
+}
+
+function isPrintable(text: unknown): text is string {
+  return typeof text === 'string' && /^[!-~]+$/.test(text)
+}

@@ -1,0 +1,28 @@
+/** Servers on 127.0.0.1 that stand in for S3 and for those who issue credentials. */
+import { once } from 'node:events'
+import { type IncomingMessage, type ServerResponse, createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { onTestFinished } from 'vitest'
+
+export interface LoopbackServer {
+  readonly endpoint: string
+  readonly port: number
+  readonly requests: IncomingMessage[]
+}
+
+/** The server ends with the test. */
+export async function loopbackServer(
+  answer: (request: IncomingMessage, response: ServerResponse) => unknown,
+): Promise<LoopbackServer> {
+  const requests: IncomingMessage[] = []
+  const server = createServer((request, response) => {
+    requests.push(request)
+    void answer(request, response)
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => {
+    server.close().closeAllConnections()
+  })
+  const { port } = server.address() as AddressInfo
+  return { endpoint: `http://127.0.0.1:${port}`, port, requests }
+}
