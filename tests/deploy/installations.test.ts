@@ -305,3 +305,21 @@ test.skipIf(tools === undefined)('the chart gives members the way to their bucke
     charted('goethe', ...insecure, '--set', `${values},config.durability=bucket`),
   ).rejects.toThrow('would not start')
 })
+
+test.skipIf(tools === undefined)('the chart gives members a role without a secret', async () => {
+  const role = 'arn:aws:iam::111122223333:role/goethe'
+  const values = `config.bucket.url=s3://company/orders,serviceAccount.annotations.eks\\.amazonaws\\.com/role-arn=${role}`
+  const install = async (more: string): Promise<Installation> =>
+    new Installation(objectsIn(await charted('goethe', ...insecure, '--set', values + more)))
+  const egressOf = (installed: Installation): string =>
+    JSON.stringify(installed.the('NetworkPolicy').spec!.egress)
+  const installed = await install('')
+  expect(problemsOf(installed.objects)).toEqual([])
+  expect(installed.container.envFrom).toBeUndefined()
+  expect(installed.the('ServiceAccount').metadata!.annotations).toEqual({
+    'eks.amazonaws.com/role-arn': role,
+  })
+  expect(egressOf(installed)).toContain('169.254.170.23/32')
+  expect(egressOf(installed)).not.toContain('169.254.169.254')
+  expect(egressOf(await install(',config.bucket.instanceRole=true'))).toContain('169.254.169.254')
+})

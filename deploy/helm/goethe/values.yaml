@@ -38,7 +38,8 @@ config:
 
 # For a copy of the log in object storage, which config.bucket.url turns on: docs/bucket.md.
 bucket:
-  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Without one, the members use the role
+  # of their service account.
   secretName: ''
   # Where the server of the bucket listens. The NetworkPolicy lets the members connect there, and
   # to the port of config.bucket.endpoint.
@@ -77,6 +78,7 @@ memberServices:
 
 serviceAccount:
   annotations: {}
+  #  eks.amazonaws.com/role-arn: arn:aws:iam::111122223333:role/goethe
 
 # required: no two members on one node; preferred: if possible; none.
 antiAffinity: required

@@ -72,6 +72,25 @@ spec:
         {{- range append (toStrings .Values.bucket.ports) $named | compact | uniq }}
         - port: {{ . }}
         {{- end }}
+    {{- if not .Values.bucket.secretName }}
+    # STS, which exchanges a web identity for credentials.
+    - ports:
+        - port: 443
+    # The agent of EKS Pod Identity, and the metadata service if the settings allow it.
+    - to:
+        - ipBlock:
+            cidr: 169.254.170.23/32
+        - ipBlock:
+            cidr: fd00:ec2::23/128
+        {{- if dig "bucket" "instanceRole" false .Values.config }}
+        - ipBlock:
+            cidr: 169.254.169.254/32
+        - ipBlock:
+            cidr: fd00:ec2::254/128
+        {{- end }}
+      ports:
+        - port: 80
+    {{- end }}
     {{- end }}
     # The API server, which no selector can name.
     - ports:
