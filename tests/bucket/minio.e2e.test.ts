@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { openLog } from 'goethe'
 import { describe, expect, test } from 'vitest'
+import { objectsAt } from '../../packages/bucket/src/objects/objects-at.js'
 import { startMinio } from '../../packages/bucket/tests-support/minio.js'
 import { tempFolder } from '../../packages/core/tests-support/temp-folder.js'
 import { condaProgram } from '../../scripts/conda-programs.mjs'
@@ -32,6 +33,19 @@ describe.skipIf(program === undefined)('on a real MinIO (CI installs it)', () =>
     await expect(opening({ credentials })).rejects.toMatchObject({ code: 'GOETHE_UNAUTHENTICATED' })
     await expect(opening({ url: 's3://missing/orders' })).rejects.toThrow('does not exist')
     await expect(opening({ url: 's3://goethe/company' })).rejects.toThrow('other objects')
+  })
+
+  test('a listing goes on after foreign keys with signs that XML and addresses escape', async () => {
+    await using folder = await tempFolder()
+    await using minio = await startMinio(program!, folder.path)
+    const objects = objectsAt(minio.place('orders'))
+    const names = ['a & <b>', "c+d='e'", 'f%20😀', 'g']
+    for (const name of names) await objects.put(name, Uint8Array.of(1))
+    for (const [at, name] of names.entries()) {
+      const listing = await objects.list('', name)
+      expect(listing.objects.map((one) => one.name)).toEqual(names.slice(at + 1))
+    }
+    objects.close!()
   })
 
   test("kills and emptied disks lose nothing with durability 'bucket'", async () => {

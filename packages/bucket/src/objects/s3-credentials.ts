@@ -35,6 +35,8 @@ const renewalMs = 5 * 60_000
 const earlyMs = 60_000
 /** While the old credentials work, the source gets this rest between two questions. */
 const restMs = 1000
+const silent =
+  'the source of its credentials does not answer; check the function, the profile or the role'
 const invalid =
   'set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or check what the option `credentials` returns'
 
@@ -147,7 +149,7 @@ export class RenewedCredentials {
       const stop = (): void => {
         end()
         if (this.#question?.answer === answer) this.#question = undefined
-        reject(unavailable(this.#url, 'the source of its credentials does not answer'))
+        reject(unavailable(this.#url, silent))
       }
       const cancel = this.#clock.setTimer(stop, answerMs)
       this.#waiting.add(stop)
