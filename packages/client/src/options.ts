@@ -72,7 +72,10 @@ export interface CommonOptions {
 export interface LocalServer {
   /** Names the server in errors, as the subject of a sentence. */
   readonly name: string
-  /** Resolves with the path for the next connection. If there is none, it waits a while and rejects. */
+  /**
+   * Resolves with the path for the next connection. If there is none, it waits a while and rejects. With
+   * GOETHE_INVALID_STORE, the calls that wait fail at once.
+   */
   locate(): Promise<string>
 }
 

@@ -129,6 +129,7 @@ export class LogParts {
       this.format,
     )
     this.committer = this.#newCommitter(producers, options)
+    store.onFailure((error) => this.committer.fail(error))
     this.labelMerges = new LabelMerges({ store, index: labels, committer: this.committer })
     const rewriting = {
       store,

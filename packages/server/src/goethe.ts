@@ -27,6 +27,7 @@ import type { Config } from './config/config.js'
 import { configWarnings } from './config/config-check.js'
 import { Connections, type ConnectionsOptions } from './limits/connections.js'
 import { type BucketOpener, bucketOpener, warnOfBucket } from './store/configured-bucket.js'
+import { DataDirectory } from './store/data-directory.js'
 import { DiskGuard } from './store/disk-guard.js'
 import { type DiskSpace, diskSpace } from './store/disk-space.js'
 import { startGrpc } from './grpc/grpc-server.js'
@@ -298,13 +299,15 @@ async function startStore(
   steps: StepStack,
 ): Promise<{ store: LogStore; guard: DiskGuard }> {
   const { checkIntervalMs, reserveBytes } = config.disk
+  const directory = new DataDirectory(config.data)
+  steps.done('directory', async () => directory.close())
   let store: LogStore | undefined
   const guard = new DiskGuard({
     directory: config.data,
     reserveBytes,
     checkIntervalMs,
     clock,
-    space,
+    space: () => space(directory.path),
     onCheck: () => {
       void store?.recover()
     },
@@ -327,9 +330,10 @@ async function startStore(
   store = await (config.cluster.mode === 'none'
     ? ServedStore.open({
         ...shared,
-        ...(openLog ? { open: openLog } : openerOf(config, clock, logger, guard)),
+        isReplaced: () => directory.isReplaced,
+        ...(openLog ? { open: openLog } : openerOf(config, directory, { clock, logger, guard })),
       })
-    : openClustered(config, clock, { ...shared, admission }))
+    : openClustered(config, directory, clock, { ...shared, admission }))
   const opened = store
   // Handing over leadership takes a moment, so it gets this time even if the deadline has passed.
   steps.done('log', (deadlineMs) => opened.close(Math.max(deadlineMs, handOverMsMin)))
@@ -339,14 +343,25 @@ async function startStore(
   return { store, guard }
 }
 
+interface OpeningParts {
+  readonly clock: Clock
+  readonly logger: Logger
+  readonly guard: DiskGuard
+}
+
 function openerOf(
   config: Config,
-  clock: Clock,
-  logger: Logger,
-  guard: DiskGuard,
+  directory: DataDirectory,
+  parts: OpeningParts,
 ): BucketOpener | Pick<BucketOpener, 'open'> {
+  const { clock, logger, guard } = parts
   const bucket = bucketOptionsOf(config)
-  if (bucket === undefined) return { open: () => openConfigured(config, clock, logger, guard) }
+  if (bucket === undefined) {
+    return {
+      open: () =>
+        directory.open((data, isFirst) => openConfigured({ ...config, data }, isFirst, parts)),
+    }
+  }
   const options = {
     ...logOptionsOf(config, clock, guard),
     bucket,
@@ -354,18 +369,18 @@ function openerOf(
     readOnly: config.bucket?.replica,
     reserveBytes: config.disk.reserveBytes,
   }
-  return bucketOpener(config.data, options, clock, logger)
+  return bucketOpener(directory, options, clock, logger)
 }
 
 async function openConfigured(
   config: Config,
-  clock: Clock,
-  logger: Logger,
-  guard: DiskGuard,
+  create: boolean,
+  { clock, logger, guard }: OpeningParts,
 ): Promise<EventLog> {
   const { data, durability } = config
   const log = await openStore(data, {
     ...logOptionsOf(config, clock, guard),
+    create,
     durability: durability === 'bucket' ? 'fsync' : durability,
     reserveBytes: config.disk.reserveBytes,
   })
@@ -383,6 +398,7 @@ async function openConfigured(
 /** Loads the cluster code only for members of a cluster. */
 async function openClustered(
   config: Config,
+  directory: DataDirectory,
   clock: Clock,
   shared: Pick<ClusteredStoreOptions, 'logger' | 'onCommit' | 'admission'> & {
     readonly guard: DiskGuard
@@ -401,7 +417,10 @@ async function openClustered(
     forward: config.cluster.forward,
     fewestInSync: fewestInSync(config.cluster),
     logOptions: logOptionsOf(config, clock, guard),
-    open: (listener, features) => openMember({ config, clock, logger, listener, features, guard }),
+    open: (listener, features) =>
+      directory.open((data) =>
+        openMember({ config: { ...config, data }, clock, logger, listener, features, guard }),
+      ),
   })
 }
 

@@ -7,6 +7,7 @@ export {
   hasSegments,
   isShared,
   openLog as openStore,
+  otherUserError,
   replaceFile,
   syncDirectory,
 } from '@goethe/store'

@@ -47,7 +47,7 @@ describe.runIf(!isWindows)('the socket', () => {
   it('stays in a long directory without /proc, through a link in a private folder', async () => {
     await using directory = await SharedDirectory.create('long-'.repeat(40))
     await mkdir(directory.path)
-    const paths = new SocketPaths(directory.path, false)
+    const paths = new SocketPaths(directory.path)
     const name = newSocketName()
     const path = paths.pathOf(name)
     const server = createServer().listen(path)

@@ -4,7 +4,7 @@ import { type Socket, createServer } from 'node:net'
 import { join } from 'node:path'
 import { type EventLog, GoetheError } from '@goethe/core'
 import type { SocketServer, SocketServerOptions } from '@goethe/server'
-import { type SharingLock, lockSharing, openLog } from '@goethe/store'
+import { type PinnedDirectory, type SharingLock, lockSharing, openLog } from '@goethe/store'
 import { inBackground } from './keep-alive.js'
 import { type SharedLogOptions, checkSharedOptions } from './options.js'
 import { type SocketPaths, newSocketName, publishSocket, socketNames } from './socket-files.js'
@@ -21,6 +21,8 @@ export class Owner {
   readonly log: EventLog
   readonly socketName = newSocketName()
   readonly #lock: SharingLock
+  /** Reaches the directory, wherever it is now. The socket and the proofs have names that no other log has. */
+  readonly #address: string
   readonly #served: Omit<SocketServerOptions, 'admits'>
   readonly #listener = createServer((socket) => this.#accept(socket)).unref()
   /** Other processes keep a connection on which they send nothing. Its end tells them to take over. */
@@ -33,23 +35,28 @@ export class Owner {
   private constructor(
     log: EventLog,
     lock: SharingLock,
+    address: string,
     served: Omit<SocketServerOptions, 'admits'>,
   ) {
     this.log = log
     this.#lock = lock
+    this.#address = address
     this.#served = served
   }
 
   /**
    * Resolves with undefined if another process that shares the log owns it, or is about to. Rejects as
-   * `openLog` does.
+   * `openLog` does. `accept` throws if this process must not serve the log that it has found.
    */
   static async open(
-    directory: string,
+    pinned: PinnedDirectory,
     paths: SocketPaths,
     options: SharedLogOptions,
+    accept: (log: EventLog) => void,
   ): Promise<Owner | undefined> {
     const { isTool, ...ofStore } = options
+    const directory = pinned.path
+    const address = pinned.pathOf()
     const lock = await lockSharing(directory, { create: options.create ?? true })
     if (lock === undefined) return undefined
     let owner: Owner | undefined
@@ -58,14 +65,21 @@ export class Owner {
       const clock = inBackground(checked.clock)
       const isAlone = (): boolean => owner === undefined || owner.#silent.size === 0
       const holdScheduled = isTool ? isAlone : options.holdScheduled
+      pinned.check()
       const log = await openLog(directory, { ...ofStore, clock, holdScheduled })
-      owner = new Owner(log, lock, { directory, clock, eventBytesMax: checked.eventBytesMax })
+      owner = new Owner(log, lock, address, {
+        directory,
+        clock,
+        eventBytesMax: checked.eventBytesMax,
+      })
+      pinned.check()
+      accept(log)
       await owner.#listen(paths)
       return owner
     } catch (error) {
       await owner?.close().catch(() => undefined)
       lock.release()
-      throw error
+      throw pinned.explain(error)
     }
   }
 
@@ -77,13 +91,14 @@ export class Owner {
 
   async #listen(paths: SocketPaths): Promise<void> {
     const { directory } = this.#served
+    const address = this.#address
     try {
-      for (const stale of socketNames(directory)) removeIfAllowed(join(directory, stale))
-      this.#tokens = new ProvenTokens(directory)
+      for (const stale of socketNames(address)) removeIfAllowed(join(address, stale))
+      this.#tokens = new ProvenTokens(address)
       // Without `exclusive`, the primary process of `node:cluster` would listen for its worker.
       this.#listener.listen({ path: paths.pathOf(this.socketName), exclusive: true })
       await once(this.#listener, 'listening')
-      publishSocket(directory, this.socketName)
+      publishSocket(address, this.socketName)
     } catch (cause) {
       const message = `The log in ${directory} cannot be shared, because it gets no socket: ${(cause as Error).message}`
       throw new GoetheError('GOETHE_INVALID_STORE', message, { cause })
@@ -129,7 +144,7 @@ export class Owner {
 
   async #close(): Promise<void> {
     this.#listener.close()
-    removeIfAllowed(join(this.#served.directory, this.socketName))
+    removeIfAllowed(join(this.#address, this.socketName))
     for (const socket of this.#silent) socket.destroy()
     const stopped = this.#server?.then((server) => server.stop(answersMs)).catch(() => undefined)
     try {

@@ -3,14 +3,14 @@
  * the owner goes, all others try to take its lock, and those that fail watch the winner.
  */
 import { EventEmitter, once } from 'node:events'
-import { accessSync, constants, statSync } from 'node:fs'
+import { accessSync, constants } from 'node:fs'
 import { type Socket, connect } from 'node:net'
-import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { GoetheError, isGoetheError } from '@goethe/core'
-import { isShared } from '@goethe/store'
+import { type EventLog, GoetheError, isGoetheError } from '@goethe/core'
+import { type PinnedDirectory, isShared, otherUserError, pinForSharing } from '@goethe/store'
 import { type SharedLogOptions, checkSharedOptions } from './options.js'
 import { Owner } from './owner.js'
+import { statusAt } from './owner-status.js'
 import { SocketPaths, socketNames } from './socket-files.js'
 import { warn } from './warn.js'
 import { newToken, writeProof } from './write-proofs.js'
@@ -34,7 +34,13 @@ export interface Patience {
 
 const usualPatience: Patience = { lockedMs: 2000, silentMs: 60_000 }
 
+/** What tells the log of an owner from another one. */
+interface LogIdentity {
+  readonly logId: string
+}
+
 export class Participant {
+  /** Absolute, and without links. */
   readonly directory: string
   /** The bearer token that the owner accepts after `locate`. */
   readonly token = newToken()
@@ -42,22 +48,29 @@ export class Participant {
   options: SharedLogOptions
   /** Runs before this process gives up a log that has failed. */
   beforeStepDown: (() => Promise<unknown>) | undefined
+  readonly #pinned: PinnedDirectory
   readonly #paths: SocketPaths
   readonly #changes = new EventEmitter().setMaxListeners(0)
   #owner: Owner | undefined
   #watch: Socket | undefined
   /** The socket of the present owner, if there is one. */
   #socketName: string | undefined
-  #provenTo: string | undefined
+  /** The last socket whose owner has got the proof of this process, and has shown the right log. */
+  #metAt: string | undefined
+  /** The log that this process has joined. */
+  #identity: LogIdentity | undefined
+  /** Why this process does not go on with the log that it has found last. */
+  #refusal: GoetheError | undefined
   #trouble = 'no process has taken it over yet'
   /** The latest step of a change of the owner. */
   #step: Promise<unknown> | undefined
   #isClosed = false
 
-  private constructor(directory: string, options: SharedLogOptions) {
-    this.directory = resolve(directory)
+  private constructor(pinned: PinnedDirectory, options: SharedLogOptions) {
+    this.#pinned = pinned
+    this.directory = pinned.path
     this.options = options
-    this.#paths = new SocketPaths(this.directory)
+    this.#paths = new SocketPaths(pinned.pathOf())
   }
 
   /** Resolves once the directory has an owner. Rejects as `openLog` does. */
@@ -67,7 +80,9 @@ export class Participant {
     patience = usualPatience,
   ): Promise<Participant> {
     checkSharedOptions(options)
-    const participant = new Participant(directory, options)
+    checkWritable(directory)
+    const pinned = await pinForSharing(directory, { create: options.create ?? true })
+    const participant = new Participant(pinned, options)
     try {
       await participant.#join(patience)
     } catch (error) {
@@ -84,18 +99,32 @@ export class Participant {
     return this.#owner
   }
 
-  /** Resolves with the path of the owner's socket. Rejects with the reason if there is no owner soon. */
+  /**
+   * Notes the log of the first owner. Throws GOETHE_INVALID_STORE if a later one has another log. No call of this
+   * process reaches an owner that has not passed here.
+   */
+  accept(found: LogIdentity): void {
+    const { logId } = (this.#identity ??= found)
+    this.#refusal = undefined
+    if (found.logId === logId) return
+    throw (this.#refusal = new GoetheError(
+      'GOETHE_INVALID_STORE',
+      `The directory ${this.directory} now has the log ${found.logId}, but this process has opened the ` +
+        `log ${logId} there. Open the directory again to use the other log`,
+    ))
+  }
+
+  /**
+   * Resolves with the path of the owner's socket. Rejects with the reason if there is no owner soon, and with
+   * GOETHE_INVALID_STORE if the directory or its log is another one.
+   */
   async locate(): Promise<string> {
+    this.#checkDirectory()
     if (this.#socketName === undefined) await this.#nextOwner()
     const name = this.#socketName
-    if (name === undefined) throw new Error(this.#trouble)
-    try {
-      if (this.#provenTo !== name) writeProof(this.directory, this.token)
-    } catch (error) {
-      await sleep(locateMs)
-      throw error
-    }
-    this.#provenTo = name
+    if (name === undefined) throw this.#refusal ?? new Error(this.#trouble)
+    if (this.#metAt !== name) await this.#meet(name)
+    this.#metAt = name
     return this.#paths.pathOf(name)
   }
 
@@ -110,18 +139,40 @@ export class Participant {
       await this.#owner?.close()
     } finally {
       this.#paths.close()
+      this.#pinned.close()
     }
   }
 
+  #checkDirectory(): void {
+    try {
+      this.#pinned.check()
+    } catch (cause) {
+      throw new GoetheError('GOETHE_INVALID_STORE', (cause as Error).message, { cause })
+    }
+  }
+
+  async #meet(socketName: string): Promise<void> {
+    try {
+      writeProof(this.#pinned.pathOf(), this.token)
+    } catch (cause) {
+      await sleep(locateMs)
+      throw new Error(this.#pinned.explain(cause as Error).message, { cause })
+    }
+    if (this.#identity === undefined || socketName === this.#owner?.socketName) return
+    this.accept(await statusAt(this.#paths.pathOf(socketName), this.token))
+  }
+
   async #join({ lockedMs, silentMs }: Patience): Promise<void> {
-    checkWritable(this.directory)
     const beganMs = performance.now()
     let lockedSinceMs: number | undefined
     for (; ; await sleep(attemptMs)) {
       try {
         // Root first waits for the service, which may be changing its owner just now.
-        const yields = isShared(this.directory) && !mayTakeOver(this.directory)
-        if (await this.#attempt(!yields || performance.now() - beganMs >= lockedMs)) return
+        const { isTool = false } = this.options
+        const refusal = otherUserError(this.directory, { evenIfEmpty: isTool })
+        const waits = isShared(this.directory) && performance.now() - beganMs < lockedMs
+        if (await this.#attempt(refusal === undefined || !(waits || isTool))) return
+        if (refusal !== undefined && isTool && !waits) throw refusal
       } catch (error) {
         if (!isGoetheError(error, 'GOETHE_LOCKED')) throw error
         lockedSinceMs ??= performance.now()
@@ -144,8 +195,10 @@ export class Participant {
       if (delayMs > 0) await sleep(delayMs, undefined, { ref: false })
       if (this.#isClosed) return
       try {
-        if (await (this.#step = this.#attempt(mayTakeOver(this.directory)))) return
-        delayMs = attemptMs
+        const refusal = otherUserError(this.directory, { evenIfEmpty: false })
+        if (await (this.#step = this.#attempt(refusal === undefined))) return
+        if (refusal !== undefined) this.#trouble = refusal.message
+        delayMs = refusal === undefined ? attemptMs : 5 * attemptMs
       } catch (error) {
         const isLocked = isGoetheError(error, 'GOETHE_LOCKED')
         this.#trouble = (error as Error).message
@@ -153,16 +206,21 @@ export class Participant {
         if (!isLocked && !hasWarned) warn(`This process cannot take over: ${this.#trouble}`)
         hasWarned ||= !isLocked
         delayMs = isLocked ? 5 * attemptMs : troubleMs
+        // Each further attempt would open the other log, and keep its own processes waiting.
+        if (error === this.#refusal) return void this.#changes.emit('owner')
       }
     }
   }
 
   /** Resolves with whether this process now owns the directory or watches its owner. */
   async #attempt(mayOwn: boolean): Promise<boolean> {
+    this.#checkDirectory()
     let owner: Owner | undefined
     try {
-      if (mayOwn) owner = await Owner.open(this.directory, this.#paths, this.options)
+      const accept = (log: EventLog): void => this.accept({ logId: log.id })
+      if (mayOwn) owner = await Owner.open(this.#pinned, this.#paths, this.options, accept)
     } catch (error) {
+      if (error === this.#refusal) throw error
       // This user may be unable to open the lock file, or the system may have no such lock.
       if (await this.#watchOwner().catch(() => false)) return true
       throw error
@@ -196,12 +254,12 @@ export class Participant {
   }
 
   async #watchOwner(): Promise<boolean> {
-    for (const name of socketNames(this.directory)) {
+    for (const name of socketNames(this.#pinned.pathOf())) {
       const socket = connect(this.#paths.pathOf(name))
       try {
         await once(socket, 'connect')
       } catch (error) {
-        this.#trouble = (error as Error).message
+        this.#trouble = this.#pinned.explain(error as Error).message
         continue
       }
       this.#watch = socket.unref().resume()
@@ -245,11 +303,6 @@ function checkWritable(directory: string): void {
       { cause },
     )
   }
-}
-
-/** An administrator who looks at the log of a service must not leave files that the service cannot write. */
-function mayTakeOver(directory: string): boolean {
-  return process.geteuid?.() !== 0 || statSync(directory).uid === 0
 }
 
 function notShared(cause: GoetheError): GoetheError {

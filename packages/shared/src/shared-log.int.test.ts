@@ -6,6 +6,7 @@ import { ArgumentError, type EventLogApi } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { SegmentLevel, lockSharing, openLog } from '@goethe/store'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { filesWith } from '../../store/tests-support/files-with.js'
 import { SharedDirectory } from '../tests-support/shared-directory.js'
 import { Participant } from './participant.js'
 import { socketNames } from './socket-files.js'
@@ -90,6 +91,16 @@ describe('when the owner closes its log', () => {
     }
   })
 
+  it('the next owner finishes an erasure for which another process waits', async () => {
+    await using directory = await SharedDirectory.create()
+    const [first, second] = [await directory.open(), await directory.open()]
+    await second.append('orders', 'Gretchen')
+    await second.deleteTopic('orders')
+    await Promise.all([second.waitForErasure(), first.close()])
+    await directory.closeAll()
+    expect(filesWith(directory.path, 'Gretchen')).toEqual([])
+  })
+
   it('the next owner appends what was scheduled', async () => {
     await using directory = await SharedDirectory.create()
     const clock = manualClock()
@@ -132,7 +143,7 @@ describe('when the owner closes its log', () => {
       const warnings = muteWarnings()
       await rm(directory.path, { recursive: true })
       await first.close().catch(() => undefined)
-      await expect.poll(() => second.locate().catch(String)).toMatch(/^Error: .*(no log|ENOENT)/)
+      await expect.poll(() => second.locate().catch(String)).toMatch(/^GoetheError: .* was removed/)
       await expect.poll(() => String(warnings.mock.calls)).toContain('cannot take over')
       await second.close()
       expect(existsSync(directory.path)).toBe(false)

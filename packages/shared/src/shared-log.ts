@@ -127,6 +127,7 @@ export class ForwardingLog implements SharedLog {
       if (!this.#warned.has(message)) warn(message)
       this.#warned.add(message)
     }
+    if (which === 'first') this.#participant.accept(status)
     return status.logId
   }
 }

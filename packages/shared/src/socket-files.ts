@@ -6,12 +6,9 @@
 import { randomBytes } from 'node:crypto'
 import {
   chmodSync,
-  closeSync,
-  existsSync,
   lchownSync,
   lstatSync,
   mkdtempSync,
-  openSync,
   readdirSync,
   rmSync,
   statSync,
@@ -66,15 +63,13 @@ function changeOwner(path: string, uid: number, gid: number): boolean {
   }
 }
 
-/** Gives the sockets of a directory paths that are short enough. */
+/** Gives the sockets of a directory paths that are short enough. On Linux, its address is that already. */
 export class SocketPaths {
   readonly #directory: string
-  readonly #hasProc: boolean
   #shortcut: { readonly path: string; remove(): void } | undefined
 
-  constructor(directory: string, hasProc = existsSync('/proc/self/fd')) {
+  constructor(directory: string) {
     this.#directory = directory
-    this.#hasProc = hasProc
   }
 
   /** The path is valid in this process until `close`. */
@@ -83,18 +78,13 @@ export class SocketPaths {
     const path = join(this.#directory, name)
     // grpc-js reads the path as a URI, which cannot have a line break.
     if (Buffer.byteLength(path) <= pathBytesMax && /^.+$/.test(path)) return path
-    this.#shortcut ??= this.#hasProc ? this.#descriptor() : this.#link()
+    this.#shortcut ??= this.#link()
     return join(this.#shortcut.path, name)
   }
 
   close(): void {
     this.#shortcut?.remove()
     this.#shortcut = undefined
-  }
-
-  #descriptor(): { path: string; remove(): void } {
-    const file = openSync(this.#directory, 'r')
-    return { path: `/proc/self/fd/${file}`, remove: () => closeSync(file) }
   }
 
   #link(): { path: string; remove(): void } {

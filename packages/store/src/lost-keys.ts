@@ -8,7 +8,7 @@ const absentMax = 200_000
 
 /** Looks at the last segments. It stops at one that was freed, whose deletions nobody knows. */
 export async function lostKeys(
-  { index, segments, writer }: StoreParts,
+  { directory, index, segments, writer }: StoreParts,
   segmentsMax = Infinity,
 ): Promise<FileProblem | undefined> {
   const generation = segments.readers.enter()
@@ -46,7 +46,7 @@ export async function lostKeys(
   const [name] = absent
   if (name === undefined) return undefined
   const message =
-    `The tables in ${index.location} are damaged: they lack ${absent.size} of the keys in the segments, ` +
+    `The tables in ${directory.path} are damaged: they lack ${absent.size} of the keys in the segments, ` +
     `such as ${describeKey(Buffer.from(name, 'latin1'))}`
-  return { file: index.location, message, isFatal: false }
+  return { file: directory.path, message, isFatal: false }
 }

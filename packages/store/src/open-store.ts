@@ -1,12 +1,15 @@
 /** Puts the parts of a store together. */
 import { GoetheError } from '@goethe/core'
+import type { DirectoryLock } from '@goethe/directory-lock'
 import { ClassicLevel } from 'classic-level'
 import { damageError } from './damage.js'
 import { HeldGroups } from './held-groups.js'
 import type { Index } from './index-writer.js'
 import { JournalEntries } from './journal-entries.js'
+import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
 import { lostKeys } from './lost-keys.js'
+import type { PinnedDirectory } from './pinned-directory.js'
 import { Pointers } from './pointer.js'
 import { recover } from './recovery.js'
 import { replay } from './replay.js'
@@ -21,6 +24,7 @@ import { Writer, type WriterOptions } from './writer.js'
 export interface OpenStore extends StoreParts {
   readonly upkeep: Upkeep
   readonly tables: OpenTables
+  readonly indexLock: DirectoryLock | undefined
 }
 
 export interface StoreSettings extends Pick<
@@ -53,21 +57,22 @@ const comparedSegments = 3
 
 /** The caller has locked the directory. */
 export async function openStore(
-  location: string,
+  directory: PinnedDirectory,
   { journalPrefix, checkedTableBytes, ownsHold, onDamage, ...settings }: StoreSettings,
   { createIfMissing, errorIfExists }: OpenFlags,
 ): Promise<OpenStore> {
-  const { state, segments, end, hasUnchecked, splits } = await recover(location, checkedTableBytes)
+  const address = unlockedAddress(directory)
+  const { state, segments, end, hasUnchecked, splits } = await recover(directory, checkedTableBytes)
   if (state.hold?.isIncomplete && !ownsHold) {
     await segments.close()
     throw new GoetheError(
       'GOETHE_INVALID_STORE',
-      `The directory ${location} contains an unfinished restore from a bucket: run the restore ` +
+      `The directory ${directory.path} contains an unfinished restore from a bucket: run the restore ` +
         'again, or open the log with its bucket',
     )
   }
   // LevelDB opens by itself in the next turn, so it must not exist before.
-  const index: Index = new ClassicLevel(location, { ...views, writeBufferSize })
+  const index: Index = new ClassicLevel(address, { ...views, writeBufferSize })
   const pointers = new Pointers(state.mark)
   const journal = new JournalEntries(journalPrefix)
   const reached = {
@@ -76,12 +81,13 @@ export async function openStore(
     checkpoint: state.flushed.group,
   }
   const shared = {
+    directory,
     index,
     segments,
     pointers,
     journal,
     held: new HeldGroups(state.hold, end, ownsHold),
-    watermark: new Watermark(location, reached),
+    watermark: new Watermark(directory, reached),
     ...settings,
   }
   const writer = new Writer({
@@ -101,8 +107,10 @@ export async function openStore(
   }
   const upkeep: Upkeep = new Upkeep(parts, state)
   const tables = new OpenTables(index)
+  let indexLock: DirectoryLock | undefined
   try {
     await index.open({ createIfMissing, errorIfExists })
+    indexLock = replaceLock(directory)
     if (!hasUnchecked) await tables.openAll()
     await replay(segments, state.flushed, (segment, groups) => writer.repeat(segment, groups))
     await parts.splitKeys.start(() => upkeep.noteCompaction())
@@ -111,12 +119,12 @@ export async function openStore(
       if (problem !== undefined) throw damageError(problem.message)
     }
   } catch (error) {
-    await closeFiles(parts).catch(() => undefined)
+    await closeFiles({ ...parts, indexLock }).catch(() => undefined)
     throw error
   }
   upkeep.start()
   if (hasUnchecked) upkeep.checkTables(onDamage, () => tables.openAll())
-  return { ...parts, upkeep, tables }
+  return { ...parts, upkeep, tables, indexLock }
 }
 
 export async function closeFiles({
@@ -124,9 +132,11 @@ export async function closeFiles({
   segments,
   watermark,
   splitKeys,
-}: StoreParts): Promise<void> {
+  indexLock,
+}: StoreParts & Pick<OpenStore, 'indexLock'>): Promise<void> {
   splitKeys.close()
   await index.close()
+  indexLock?.release()
   await segments.close()
   watermark.close()
 }

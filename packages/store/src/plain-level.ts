@@ -1,13 +1,35 @@
+import { mkdir } from 'node:fs/promises'
+import type { GoetheError } from '@goethe/core'
+import type { DirectoryLock } from '@goethe/directory-lock'
 import { ClassicLevel } from 'classic-level'
 import type { FileProblem } from './damage.js'
 import { checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
+import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
+import { PinnedDirectory } from './pinned-directory.js'
 
-/** abstract-level calls this method, which the declarations of classic-level leave out. */
-const { _open: openLevel } = ClassicLevel.prototype as unknown as Pick<PlainLevel, '_open'>
+type Method = (...args: unknown[]) => Promise<void>
+
+/** abstract-level calls these methods, which the declarations of classic-level leave out. */
+const classic = ClassicLevel.prototype as unknown as Record<
+  '_open' | '_close' | '_put' | '_del' | '_batch' | '_clear' | 'compactRange',
+  Method
+> & { _chainedBatch(): { _write: Method } }
 
 /** The database of a directory without segments. Any `ClassicLevel` can open what it writes. */
 export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
+  #directory: PinnedDirectory | undefined
+  #lock: DirectoryLock | undefined
+
+  static {
+    for (const name of ['_put', '_del', '_batch', '_clear', 'compactRange'] as const) {
+      const value = function (this: PlainLevel, ...args: unknown[]): Promise<void> {
+        return this.#write(() => classic[name].apply(this, args))
+      }
+      Object.defineProperty(this.prototype, name, { value, writable: true, configurable: true })
+    }
+  }
+
   constructor(location: string, { createIfMissing = true }: { createIfMissing?: boolean } = {}) {
     // LevelDB's default buffer of 4 MiB makes writes of many keys slow.
     const writeBufferSize = 64 * 1024 * 1024
@@ -17,16 +39,81 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
       writeBufferSize,
       createIfMissing,
     })
-    this.hooks.postopen.add(() => new OpenTables(this).openAll())
+    this.hooks.postopen.add(() => new OpenTables(this).openAll(this.#directory!.pathOf()))
   }
 
-  async _open(options: object): Promise<void> {
-    await checkLevelFiles(this.location)
-    await openLevel.call(this, options)
+  /** @internal Calls back if the directory is replaced. The result ends that. */
+  onFailure(listener: (error: GoetheError) => void): () => void {
+    this.on('failure', listener)
+    return () => this.off('failure', listener)
+  }
+
+  async _open(options: { createIfMissing?: boolean }): Promise<void> {
+    if (options.createIfMissing) await mkdir(this.location, { recursive: true })
+    const directory = new PinnedDirectory(this.location)
+    try {
+      const address = unlockedAddress(directory)
+      await checkLevelFiles(address)
+      await classic._open.call(at(this, address), options)
+      this.#lock = replaceLock(directory)
+    } catch (error) {
+      await classic._close.call(this)
+      directory.close()
+      throw directory.explain(error)
+    }
+    this.#directory = directory
+    directory.watch((error) => {
+      queueMicrotask(() => {
+        this.emit('failure', error)
+        // Reads can start a compaction too.
+        this.close().catch(() => undefined)
+      })
+    })
+  }
+
+  async _close(): Promise<void> {
+    await classic._close.call(this)
+    this.#lock?.release()
+    this.#directory?.close()
+    this.#directory = undefined
+  }
+
+  /** @internal */
+  _chainedBatch(): object {
+    const batch = classic._chainedBatch.call(this)
+    const write = batch._write
+    batch._write = (options) => this.#write(() => write.call(batch, options))
+    return batch
   }
 
   /** Yields the damage in the files of LevelDB. */
-  verifyFiles(): AsyncGenerator<FileProblem> {
-    return verifyLevelFiles(this.location)
+  async *verifyFiles(): AsyncGenerator<FileProblem> {
+    const directory = this.#directory
+    directory?.check()
+    for await (const problem of verifyLevelFiles(directory?.path ?? this.location)) {
+      directory?.check()
+      yield problem
+    }
   }
+
+  /** A write may make LevelDB create files, so the check comes before it too. */
+  async #write(write: () => Promise<void>): Promise<void> {
+    const directory = this.#directory
+    directory?.check()
+    try {
+      await write()
+    } catch (error) {
+      throw directory?.explain(error) ?? error
+    } finally {
+      directory?.check()
+    }
+  }
+}
+
+/** Returns the database as it would be with another location, which classic-level keeps under a symbol. */
+function at(level: PlainLevel, location: string): object {
+  const key = Object.getOwnPropertySymbols(level).find((one) => one.description === 'location')
+  return key === undefined
+    ? level
+    : (Object.create(level, { [key]: { value: location } }) as object)
 }

@@ -14,6 +14,7 @@ import {
   listLevelFiles,
 } from './leveldb/check-files.js'
 import type { ListedTable } from './leveldb/manifest.js'
+import type { PinnedDirectory } from './pinned-directory.js'
 import { markBytes } from './pointer.js'
 import { cutToEnd, findEnd } from './replay.js'
 import { Segments } from './segments.js'
@@ -32,9 +33,12 @@ export interface Recovered {
 }
 
 /** Rejects with GOETHE_CORRUPT and GOETHE_FORMAT. */
-export async function recover(location: string, checkedTableBytes: number): Promise<Recovered> {
-  const directory = join(location, 'segments')
-  const found = await readState(directory)
+export async function recover(
+  directory: PinnedDirectory,
+  checkedTableBytes: number,
+): Promise<Recovered> {
+  const location = directory.pathOf()
+  const found = await readState(join(location, 'segments'))
   const reached = await readWatermark(location)
   if (reached !== undefined) checkState(location, found, reached)
   const state = found ?? newState()

@@ -26,6 +26,7 @@ import {
 } from './open-store.js'
 import { Pace } from './pace.js'
 import { OutsideHeap } from './outside-heap.js'
+import { PinnedDirectory } from './pinned-directory.js'
 import { type ByteOperations, SegmentBatch, reportWrite, writeOperations } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
 import { SegmentSnapshot, reading } from './segment-snapshot.js'
@@ -143,7 +144,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   /** True if the directory has no segments, and no upgrade is about to add them. */
   get lacksSegments(): boolean {
     const parts = this.#parts
-    return parts !== undefined && !parts.segments.current && !isAddingSegments(this.location)
+    return parts !== undefined && !parts.segments.current && !isAddingSegments(parts.directory.path)
   }
 
   /** The first damage that the database has met since it opened. It also emits that as `damage`. */
@@ -161,13 +162,28 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     this.#divert = write
   }
 
+  /** @internal Calls back if the directory is replaced. The result ends that. */
+  onFailure(listener: (error: GoetheError) => void): () => void {
+    this.on('failure', listener)
+    return () => this.off('failure', listener)
+  }
+
   async _open(flags: OpenFlags): Promise<void> {
     if (flags.createIfMissing) await mkdir(this.location, { recursive: true })
     if (!this.#isLocked) this.#unlock = lockLevel(this)
     this.#damage = undefined
+    let directory: PinnedDirectory | undefined
     try {
-      this.#parts = await openStore(this.location, this.#settings, flags)
+      directory = new PinnedDirectory(this.location)
+      const { writer } = (this.#parts = await openStore(directory, this.#settings, flags))
+      directory.watch((error) => {
+        writer.distrustIndex(error)
+        // The log may be in the middle of a write.
+        queueMicrotask(() => this.emit('failure', error))
+      })
     } catch (error) {
+      directory?.close()
+      directory?.explain(error)
       this.#unlock()
       // LevelDB's own message says that it is not open, and its cause says why.
       throw (error as Error).cause ?? error
@@ -182,7 +198,10 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       await parts.upkeep.close()
     } finally {
       this.#parts = undefined
-      await closeFiles(parts).finally(this.#unlock)
+      await closeFiles(parts).finally(() => {
+        parts.directory.close()
+        this.#unlock()
+      })
     }
   }
 
@@ -195,7 +214,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     keys: Bytes[],
     { snapshot, emptyIfDamaged }: ReadOptions,
   ): Promise<(Bytes | undefined)[]> {
-    const { index, segments, values, writer } = this.#opened()
+    const { directory, index, segments, values, writer } = this.#opened()
     const generation = segments.readers.enter()
     try {
       let stored = snapshot === undefined ? this.#storedNow(keys) : undefined
@@ -207,6 +226,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       const found = await values.resolve(stored)
       if (emptyIfDamaged !== true) found.forEach(checkIntact)
       return found
+    } catch (error) {
+      throw directory.explain(error)
     } finally {
       segments.readers.leave(generation)
     }
@@ -398,7 +419,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   /** Checks every file, and yields the damage. */
   async *verifyFiles(): AsyncGenerator<FileProblem, void, undefined> {
-    for await (const problem of verifyFiles(this.#opened())) {
+    const parts = this.#opened()
+    parts.directory.check()
+    for await (const problem of verifyFiles(parts)) {
+      // The files of another directory are no damage.
+      parts.directory.check()
       this.#noteDamage(damageError(problem.message))
       if (problem.isFatal) await this.#opened().upkeep.checkAtNextOpening().catch(nothing)
       yield problem

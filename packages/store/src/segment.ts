@@ -58,12 +58,13 @@ export function segmentNumber(name: string): number | undefined {
 export interface SegmentContext {
   readonly mark: Uint8Array
   readonly reads: Pace
-  /** Called before a segment opens a file. */
-  onOpen(segment: Segment): void
+  /** Called before a segment opens its file. Returns the path with which to open it. */
+  onOpen(segment: Segment): string
 }
 
 export class Segment {
   readonly number: number
+  /** For messages. */
   readonly path: string
   /** The start value for the checksums of its groups. */
   readonly salt: number
@@ -264,8 +265,7 @@ export class Segment {
 
   /** Calls `forget` after a failure, so that the next use tries again. */
   #open(flags: number | string, forget: () => void): Promise<number> {
-    this.#context.onOpen(this)
-    return openFile(this.path, flags).catch((error: unknown) => {
+    return openFile(this.#context.onOpen(this), flags).catch((error: unknown) => {
       forget()
       throw hasCode(error, 'ENOENT') ? damageError(missing(this.path)) : error
     })

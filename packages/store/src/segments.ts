@@ -5,6 +5,7 @@ import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { damageError, missing } from './damage.js'
 import { closeFile, openFile, syncDirectory, unlessMissing } from './files.js'
 import { Pace } from './pace.js'
+import type { PinnedDirectory } from './pinned-directory.js'
 import { ReaderCounts } from './reader-counts.js'
 import { Segment, type SegmentContext, damageAt, segmentName, segmentNumber } from './segment.js'
 import { type SegmentFacts, type StoreState, stateName } from './store-state.js'
@@ -15,10 +16,14 @@ const openMax = 64
 /** A segment stays open until it is synced, so writes wait for the disk behind so many. */
 const unsyncedMax = 32
 
+const folderName = 'segments'
+
 export class Segments {
+  /** For messages. Files need `address`. */
   readonly directory: string
   /** Those who read values, which must not disappear meanwhile. */
   readonly readers = new ReaderCounts()
+  readonly #store: PinnedDirectory
   readonly #context: SegmentContext
   /** Those with open files, the one that was opened first at the front. */
   readonly #open = new Set<Segment>()
@@ -40,21 +45,23 @@ export class Segments {
   /** Segments that only earlier readers still need. */
   readonly #removed = new Map<number, Segment>()
 
-  private constructor(directory: string, mark: Uint8Array) {
-    this.directory = directory
+  private constructor(store: PinnedDirectory, mark: Uint8Array) {
+    this.#store = store
+    this.directory = join(store.path, folderName)
     this.#context = { mark, reads: new Pace(2), onOpen: (segment) => this.#noteOpen(segment) }
   }
 
   /**
-   * Finds the segments in a directory. Rejects with GOETHE_CORRUPT if one is missing, or if there are some
+   * Finds the segments of a store. Rejects with GOETHE_CORRUPT if one is missing, or if there are some
    * although the store `isNew`: then it has lost its state.
    */
   static async open(
-    directory: string,
+    store: PinnedDirectory,
     { mark, flushed, erasing = [], segments: known }: StoreState,
     isNew: boolean,
   ): Promise<Segments> {
-    const segments = new Segments(directory, mark)
+    const segments = new Segments(store, mark)
+    const directory = segments.address()
     const names = (await unlessMissing(readdir(directory))) ?? []
     const numbers = names.flatMap((name) => segmentNumber(name) ?? []).sort(by)
     // The state is durable before the first segment begins.
@@ -64,7 +71,7 @@ export class Segments {
     )
     for (const number of numbers) {
       const segment = segments.#add(number)
-      segment.end = sealed.get(number) ?? (await stat(segment.path)).size
+      segment.end = sealed.get(number) ?? (await stat(segments.#addressOf(number))).size
       segment.durable = segment.end
       // A crash may have left a freed segment, which the state no longer names.
       segment.hasUnused = segment.end > 0
@@ -88,6 +95,15 @@ export class Segments {
       )
     }
     return segments
+  }
+
+  /** Returns the path that reaches the folder, and throws, as `PinnedDirectory.pathOf` does. */
+  address(): string {
+    return this.#store.pathOf(folderName)
+  }
+
+  #addressOf(number: number): string {
+    return join(this.address(), segmentName(number))
   }
 
   /** The segment to write to; undefined before the first one. */
@@ -182,13 +198,13 @@ export class Segments {
   async #create(): Promise<number> {
     const number = (this.current?.number ?? 0) + 1
     // The file may exist, without data, after a failure to make its name durable.
-    await closeFile(await openFile(this.pathOf(number), 'w'))
+    await closeFile(await openFile(this.#addressOf(number), 'w'))
     return number
   }
 
   /** Makes the names of all files durable. `last` is the number of the last one that exists. */
   async #syncNames(last: number): Promise<void> {
-    await syncDirectory(this.directory)
+    await syncDirectory(this.address())
     this.#named = Math.max(this.#named, last)
   }
 
@@ -206,9 +222,9 @@ export class Segments {
       this.#segments.delete(segment.number)
       this.#unsynced.delete(segment)
       await segment.close()
-      await rm(segment.path)
+      await this.#removeFile(segment.number)
     }
-    if (segments.length > 0) await syncDirectory(this.directory)
+    if (segments.length > 0) await syncDirectory(this.address())
     this.#current = this.all.at(-1)
   }
 
@@ -247,15 +263,19 @@ export class Segments {
   async #delete(segment: Segment): Promise<void> {
     this.#open.delete(segment)
     await segment.close()
-    await rm(segment.path, { force: true })
+    await this.#removeFile(segment.number)
     this.#removed.delete(segment.number)
+  }
+
+  async #removeFile(number: number): Promise<void> {
+    await rm(this.#addressOf(number), { force: true })
   }
 
   async close(): Promise<void> {
     await this.readers.settled()
     const unused = await this.#prepared
     // If this fails, the next process finds an empty segment.
-    if (unused !== undefined) await rm(this.pathOf(unused)).catch(() => undefined)
+    if (unused !== undefined) await this.#removeFile(unused).catch(() => undefined)
     await this.#current?.trim().catch(() => undefined)
     this.#isClosed = true
     await Promise.all([...this.all, ...this.#removed.values()].map((segment) => segment.close()))
@@ -269,11 +289,12 @@ export class Segments {
     return segment
   }
 
-  #noteOpen(opened: Segment): void {
+  #noteOpen(opened: Segment): string {
     if (this.#isClosed) throw new GoetheError('GOETHE_CLOSED', 'The store was closed')
+    const address = this.#addressOf(opened.number)
     this.#open.add(opened)
     for (const segment of this.#open) {
-      if (this.#open.size <= openMax) return
+      if (this.#open.size <= openMax) break
       // The system may report a failed write only to a file that has stayed open.
       if (
         segment === opened ||
@@ -285,6 +306,7 @@ export class Segments {
       this.#open.delete(segment)
       segment.close().catch(() => undefined)
     }
+    return address
   }
 }
 

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { lockDirectory } from '@goethe/directory-lock'
 import { prepareDirectory } from './open-log.js'
+import { PinnedDirectory } from './pinned-directory.js'
 
 const fileName = 'goethe.shared'
 
@@ -17,6 +18,19 @@ export interface SharingLock {
 /** True if a process has ever shared the log in this directory. */
 export function isShared(directory: string): boolean {
   return existsSync(join(directory, fileName))
+}
+
+/** Rejects with GOETHE_INVALID_STORE as `openLog` does, and then leaves no file in the directory. */
+export async function pinForSharing(
+  directory: string,
+  { create }: { create: boolean },
+): Promise<PinnedDirectory> {
+  if (!isShared(directory)) await prepareDirectory(directory, create)
+  try {
+    return new PinnedDirectory(directory)
+  } catch (cause) {
+    throw notOpened(directory, cause)
+  }
 }
 
 /**
@@ -31,7 +45,11 @@ export async function lockSharing(
   try {
     return lockDirectory(directory, fileName).lock
   } catch (cause) {
-    const message = `The log in ${directory} could not be opened: ${(cause as Error).message}`
-    throw new GoetheError('GOETHE_INVALID_STORE', message, { cause })
+    throw notOpened(directory, cause)
   }
+}
+
+function notOpened(directory: string, cause: unknown): GoetheError {
+  const message = `The log in ${directory} could not be opened: ${(cause as Error).message}`
+  return new GoetheError('GOETHE_INVALID_STORE', message, { cause })
 }

@@ -1,6 +1,7 @@
 import type { HeldGroups } from './held-groups.js'
 import type { Index } from './index-writer.js'
 import type { JournalEntries } from './journal-entries.js'
+import type { PinnedDirectory } from './pinned-directory.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
 import type { SplitKeys } from './split-keys.js'
@@ -10,6 +11,7 @@ import type { Writer } from './writer.js'
 
 /** What an open store consists of. */
 export interface StoreParts {
+  readonly directory: PinnedDirectory
   readonly index: Index
   readonly segments: Segments
   readonly pointers: Pointers

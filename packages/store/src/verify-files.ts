@@ -16,9 +16,9 @@ import { walkReadable } from './walk.js'
 export async function* verifyFiles(
   parts: StoreParts,
 ): AsyncGenerator<FileProblem, void, undefined> {
-  const { index, segments, writer } = parts
+  const { directory, segments, writer } = parts
   let isFatal = false
-  for await (const problem of verifyLevelFiles(index.location)) {
+  for await (const problem of verifyLevelFiles(directory.path)) {
     isFatal = true
     yield problem
   }

@@ -14,6 +14,7 @@ import { closeSync, constants, openSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32Of, putNumber, takeNumber, viewOf } from '@goethe/core/contract'
 import { readIfThere } from './files.js'
+import type { PinnedDirectory } from './pinned-directory.js'
 import { markBytes } from './pointer.js'
 
 export const watermarkName = 'goethe.durable'
@@ -42,13 +43,13 @@ export async function readWatermark(directory: string): Promise<Reached | undefi
 }
 
 export class Watermark {
-  readonly #path: string
+  readonly #directory: PinnedDirectory
   readonly #bytes = Buffer.alloc(fileBytes)
   readonly #view = viewOf(this.#bytes)
   #file: number | undefined
 
-  constructor(directory: string, { mark, durable, checkpoint }: Reached) {
-    this.#path = join(directory, watermarkName)
+  constructor(directory: PinnedDirectory, { mark, durable, checkpoint }: Reached) {
+    this.#directory = directory
     this.#bytes.set(mark)
     putNumber(this.#view, durableAt, durable)
     putNumber(this.#view, checkpointAt, checkpoint)
@@ -71,7 +72,10 @@ export class Watermark {
     putNumber(this.#view, at, group)
     this.#view.setUint32(checksumAt, crc32Of(this.#bytes, 0, checksumAt), true)
     try {
-      this.#file ??= openSync(this.#path, constants.O_WRONLY | constants.O_CREAT)
+      this.#file ??= openSync(
+        this.#directory.pathOf(watermarkName),
+        constants.O_WRONLY | constants.O_CREAT,
+      )
       writeSync(this.#file, this.#bytes, 0, fileBytes, 0)
     } catch {
       // No data depends on this file, and the next sync tries again.

@@ -20,6 +20,7 @@ import type { Operation } from './group.js'
 import type { HeldGroups } from './held-groups.js'
 import { type Index, IndexWriter } from './index-writer.js'
 import type { IndexEntry, PendingEntries } from './pending-entries.js'
+import type { PinnedDirectory } from './pinned-directory.js'
 import { type Segment, smallBytes } from './segment.js'
 import type { Segments } from './segments.js'
 import type { Position, StoreState } from './store-state.js'
@@ -31,6 +32,7 @@ import type { Watermark } from './watermark.js'
 type Flushed = Pick<StoreState, 'flushed' | 'segments'>
 
 export interface WriterOptions extends BatchGroupsOptions {
+  readonly directory: PinnedDirectory
   readonly segments: Segments
   readonly index: Index
   readonly held: HeldGroups
@@ -105,10 +107,10 @@ export class Writer {
     return this.#index.pending
   }
 
-  /** Refuses all further reads and writes, because a file of LevelDB is damaged. */
-  distrustIndex(damage: GoetheError): GoetheError {
+  /** Refuses all further reads and writes, because a file of LevelDB is damaged or the directory was replaced. */
+  distrustIndex(reason: GoetheError): GoetheError {
     this.#index.fail()
-    return (this.#failure = damage)
+    return (this.#failure = reason)
   }
 
   /**
@@ -147,6 +149,7 @@ export class Writer {
     const group = this.#groups.encode(operations, start)
     try {
       if (!segment.appendNow(group.parts, group.bytes, sync)) return false
+      this.#options.directory.check()
     } catch (cause) {
       this.#fail(cause)
       this.exclusively(() => segment.cut(start.offset)).catch(nothing)
@@ -163,6 +166,7 @@ export class Writer {
     const group = this.#group
     try {
       await this.#options.segments.sync()
+      this.#options.directory.check()
     } catch (cause) {
       // A file that could not be opened has lost nothing.
       throw (cause as NodeJS.ErrnoException).syscall === 'open' ? cause : this.#fail(cause)
@@ -318,6 +322,8 @@ export class Writer {
       const begin = segment.end
       try {
         await segment.append(parts, { bytes, sync, segmentBytes })
+        // An open file takes writes also after its removal.
+        this.#options.directory.check()
       } catch (error) {
         // Frees what a full disk has taken, which LevelDB may need.
         await segment.cut(begin).catch(nothing)
@@ -368,6 +374,9 @@ export class Writer {
   }
 
   #fail(cause: unknown): GoetheError {
+    // A replaced directory explains the failure better than a missing file.
+    this.#options.directory.look()
+    this.#options.directory.explain(cause)
     this.#failure ??=
       cause instanceof GoetheError
         ? cause

@@ -47,9 +47,12 @@ export class ForgetfulDisk {
         }
       }
     Object.assign(fs, {
-      open: (path: string, flags: string | number, ...rest: [Callback]) => {
-        if (!String(path).startsWith(folder)) return open(path, flags, ...rest)
-        open(path, flags, (error, descriptor) => {
+      open: (address: string, flags: string | number, ...rest: [Callback]) => {
+        const path = String(address).replace(/^\/proc\/self\/fd\/\d+/, (link) =>
+          fs.readlinkSync(link),
+        )
+        if (!path.startsWith(folder)) return open(address, flags, ...rest)
+        open(address, flags, (error, descriptor) => {
           if (error === null) this.#opened(path, flags, descriptor)
           rest[0](error, descriptor)
         })

@@ -3,7 +3,7 @@
  * reached. It connects when the first call needs it, and all waiting calls share the attempt.
  */
 import { type Client as GrpcClient, Metadata } from '@grpc/grpc-js'
-import { type AbortSignalLike, GoetheError } from '@goethe/core'
+import { type AbortSignalLike, GoetheError, isGoetheError } from '@goethe/core'
 import { onAbort } from '@goethe/core/contract'
 import { type Address, formatAddress, parseAddresses } from './address.js'
 import { AppendGate } from './append-gate.js'
@@ -123,6 +123,7 @@ export class Connection implements CallContext {
       const outcome = await before(this, this.#attempt, end, signal)
       if (outcome !== undefined && !(outcome instanceof Error)) return outcome
       assertGoingOn(this, signal)
+      if (isGoetheError(outcome, 'GOETHE_INVALID_STORE')) throw outcome
       const isHopeless = this.#state === 'new' && this.#lastingFailures >= this.#addresses.length
       if (isHopeless || nowMs() >= end) throw this.#unavailable()
     }

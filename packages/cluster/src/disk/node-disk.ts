@@ -3,17 +3,20 @@ import { dirname, join } from 'node:path'
 import { replaceFile, syncDirectory } from '@goethe/store'
 import type { Disk, DiskFile } from './disk.js'
 
-/** Opens a directory of this machine, and creates it if it does not exist. */
-export async function nodeDisk(directory: string): Promise<Disk> {
+/**
+ * Opens a directory of this machine, and creates it if it does not exist. `reach` returns its path for each later
+ * call, or throws.
+ */
+export async function nodeDisk(directory: string, reach = (): string => directory): Promise<Disk> {
   await mkdir(directory, { recursive: true })
   await syncDirectory(dirname(directory))
   return {
-    list: () => readdir(directory),
+    list: async () => readdir(reach()),
     open: async (name, create = false) =>
-      new NodeFile(await open(join(directory, name), create ? 'wx+' : 'r+')),
-    rename: (from, to) => replaceFile(join(directory, from), join(directory, to)),
-    remove: (name) => rm(join(directory, name)),
-    syncDirectory: () => syncDirectory(directory),
+      new NodeFile(await open(join(reach(), name), create ? 'wx+' : 'r+')),
+    rename: async (from, to) => replaceFile(join(reach(), from), join(reach(), to)),
+    remove: async (name) => rm(join(reach(), name)),
+    syncDirectory: async () => syncDirectory(reach()),
   }
 }
 

@@ -37,14 +37,15 @@ export class MemberStorage {
     let journal: Journal | undefined
     let own: SegmentLevel | undefined
     try {
-      const disk = await nodeDisk(join(options.directory, 'journal'))
+      const { pinned } = stores
+      const disk = await nodeDisk(join(pinned.path, 'journal'), () => pinned.pathOf('journal'))
       const { root, applied, flushedLsn } = stores.current
       const hasSegments = root.space !== undefined
       const { meta, earlier } = await readMeta(disk, {
         storeId: randomUUID(),
         isInStore: hasSegments,
       })
-      const entries = join(options.directory, 'journal', 'entries')
+      const entries = join(pinned.path, 'journal', 'entries')
       // The files of format 1 have all entries, so a database is left from an interrupted move.
       if (earlier !== undefined) await removeFolder(entries)
       if (!meta.isInStore) own = await openEntries(entries)
@@ -75,7 +76,7 @@ export class MemberStorage {
       await journal?.close().catch(() => undefined)
       await own?.close().catch(() => undefined)
       await stores.close().catch(() => undefined)
-      throw error
+      throw stores.pinned.explain(error)
     }
   }
 
@@ -87,7 +88,7 @@ export class MemberStorage {
     if (this.own === undefined || this.stores.current.root.sync !== undefined) return
     await this.journal.closeToFiles()
     await this.own.close()
-    await removeFolder(this.own.location)
+    await removeFolder(this.stores.pinned.pathOf('journal', 'entries'))
   }
 
   async close(): Promise<void> {

@@ -85,13 +85,14 @@ export class MemberUpkeep {
   }
 
   async #run(): Promise<void> {
-    const { clock, damaged, replica } = this.#options
+    const { clock, damaged, replica, storage } = this.#options
     const { signal } = this.#ending
     let failure: string | undefined
     for (;;) {
       this.#tell(failure)
       await pause(clock, checkMs, signal)
       if (signal.aborted || replica.status.role === 'halted') return
+      if (!storage.stores.pinned.look()) return
       try {
         this.#healer?.continue()
         await damaged?.removeIfReplaced(replica.status)

@@ -15,7 +15,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Database, GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
-import { replaceFile, syncDirectory } from '@goethe/store'
+import { PinnedDirectory, replaceFile, syncDirectory } from '@goethe/store'
 import { AppliedStore } from '../applied-store.js'
 import type { Position } from '../replica/position.js'
 import { ownDirectory } from './owned-directory.js'
@@ -39,6 +39,8 @@ interface ReceiveOptions {
 }
 
 export class StoreDirectory {
+  /** The directory of the member. Whatever changes files there takes their paths from it. */
+  readonly pinned: PinnedDirectory
   readonly #options: StoreDirectoryOptions
   readonly #lock: DirectoryLock
   #current: LockedStore
@@ -46,11 +48,13 @@ export class StoreDirectory {
 
   private constructor(
     options: StoreDirectoryOptions,
+    pinned: PinnedDirectory,
     lock: DirectoryLock,
     current: LockedStore,
     isReplaced: boolean,
   ) {
     this.#options = options
+    this.pinned = pinned
     this.#lock = lock
     this.#current = current
     this.#isReplaced = isReplaced
@@ -58,15 +62,17 @@ export class StoreDirectory {
 
   /** Opens the store, or creates an empty one. Rejects with GOETHE_CORRUPT, GOETHE_LOCKED. */
   static async open(options: StoreDirectoryOptions): Promise<StoreDirectory> {
-    const { store, incoming, healed, outgoing } = paths(options.directory)
     const lock = ownDirectory(options.directory)
+    let pinned: PinnedDirectory | undefined
     try {
+      pinned = new PinnedDirectory(options.directory)
+      const { store, incoming, healed, outgoing } = paths(pinned.pathOf())
       // The crash came between the two renames of `replace`, so the snapshot is complete.
       if (!existsSync(store) && existsSync(incoming) && existsSync(outgoing)) {
         await replaceFile(incoming, store)
-        await syncDirectory(options.directory)
+        await syncDirectory(pinned.pathOf())
       }
-      const current = await LockedStore.open(store, options)
+      const current = await LockedStore.open(pathForStore(pinned, 'store'), options)
       try {
         // An empty store would pass for a snapshot, and the member would forget its journal.
         if (existsSync(outgoing) && current.store.applied.lsn === 0) {
@@ -83,10 +89,11 @@ export class StoreDirectory {
         throw error
       }
       lock.noteHolder()
-      return new StoreDirectory(options, lock, current, existsSync(outgoing))
+      return new StoreDirectory(options, pinned, lock, current, existsSync(outgoing))
     } catch (error) {
+      pinned?.close()
       lock.release()
-      throw error
+      throw pinned?.explain(error) ?? error
     }
   }
 
@@ -130,7 +137,7 @@ export class StoreDirectory {
     folder: CopyFolder,
     use: (copy: AppliedStore) => Promise<Result>,
   ): Promise<Result> {
-    const copy = storeAt(join(this.#options.directory, folder), this.#options)
+    const copy = storeAt(pathForStore(this.pinned, folder), this.#options)
     try {
       await copy.open()
       return await use(copy)
@@ -139,13 +146,13 @@ export class StoreDirectory {
     }
   }
 
-  discard(folder: CopyFolder): Promise<void> {
-    return removeFolder(join(this.#options.directory, folder))
+  async discard(folder: CopyFolder): Promise<void> {
+    await removeFolder(this.pinned.pathOf(folder))
   }
 
   /** Replaces the store with the snapshot that was received, and opens it. */
   async replace(folder: CopyFolder = 'incoming'): Promise<void> {
-    const { directory } = this.#options
+    const directory = this.pinned.pathOf()
     const { store, incoming, outgoing } = paths(directory)
     if (folder !== 'incoming') {
       await removeFolder(incoming)
@@ -154,18 +161,19 @@ export class StoreDirectory {
     await syncDirectory(directory)
     // A damaged store may fail to write its last checkpoint, which nobody needs.
     await this.#current.close().catch(() => undefined)
+    this.pinned.check()
     await replaceFile(store, outgoing)
     await syncDirectory(directory)
     await replaceFile(incoming, store)
     await syncDirectory(directory)
     this.#isReplaced = true
-    this.#current = await LockedStore.open(store, this.#options)
+    this.#current = await LockedStore.open(pathForStore(this.pinned, 'store'), this.#options)
   }
 
   /** The journal now begins after the snapshot. Resolves once the disk will remember this. */
   async settle(): Promise<void> {
     if (!this.#isReplaced) return
-    const { directory } = this.#options
+    const directory = this.pinned.pathOf()
     await removeFolder(paths(directory).outgoing)
     await syncDirectory(directory)
     this.#isReplaced = false
@@ -178,6 +186,7 @@ export class StoreDirectory {
     try {
       await this.#current.close()
     } finally {
+      this.pinned.close()
       this.#lock.release()
     }
   }
@@ -223,6 +232,12 @@ function throwLocked(error: unknown): never {
     `Another process already runs a member in this directory: ${message}`,
     { cause: error },
   )
+}
+
+/** A store pins its own folder, so it gets a path that people can read. */
+function pathForStore(pinned: PinnedDirectory, folder: string): string {
+  pinned.check()
+  return join(pinned.path, folder)
 }
 
 function storeAt(path: string, { database }: StoreDirectoryOptions): AppliedStore {

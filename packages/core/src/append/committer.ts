@@ -101,6 +101,11 @@ export class Committer {
     return this.#queue.outside
   }
 
+  /** Ends this committer as a failed write does. */
+  fail(cause: GoetheError): void {
+    this.#fail([], cause)
+  }
+
   /** The write failure that ended this committer. */
   get failure(): GoetheError | undefined {
     return this.#failure

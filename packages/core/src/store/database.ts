@@ -32,6 +32,8 @@ export interface Database {
   readonly bucket?: LogBucket | undefined
   /** Added by Goethe: the log is about to wait for its last writes, so none may wait without an end. */
   beginClose?(): void
+  /** Added by Goethe: calls back if the database fails by itself, and takes no more writes. The result ends that. */
+  onFailure?(listener: (error: GoetheError) => void): () => void
   /** Does nothing if the database is open. */
   open(): Promise<void>
   close(): Promise<void>

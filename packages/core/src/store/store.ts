@@ -59,6 +59,7 @@ export class Store {
   readonly #viewOptions: typeof views | undefined
   #lastWrite: Promise<void> | undefined
   #withNextWrite: StoreOperation | undefined
+  #stopListening: (() => void) | undefined
 
   private constructor(root: Database, prefix: string, durability: 'os' | 'fsync') {
     this.root = root
@@ -191,6 +192,11 @@ export class Store {
     this.root.localCopy?.onDamage?.(error)
   }
 
+  /** Calls back if the database fails by itself, until `release`. */
+  onFailure(listener: (error: GoetheError) => void): void {
+    this.#stopListening = this.root.onFailure?.(listener)
+  }
+
   /** A snapshot of the database, if it supports snapshots. */
   snapshot(): DatabaseSnapshot | undefined {
     if (!this.root.supports.explicitSnapshots) return undefined
@@ -276,6 +282,7 @@ export class Store {
 
   /** Releases the claim without closing the database. */
   release(): void {
+    this.#stopListening?.()
     releaseClaim(this.root, this.#prefix)
   }
 

@@ -2,6 +2,7 @@
 import type { BucketLogOptions, BucketOptions } from '@goethe/bucket'
 import { type Clock, type EventLog, isGoetheError } from '@goethe/core'
 import type { Logger } from '../observe/log-writer.js'
+import type { DataDirectory } from './data-directory.js'
 
 const progressMs = 5000
 
@@ -12,7 +13,7 @@ export interface BucketOpener {
 }
 
 export function bucketOpener(
-  directory: string,
+  directory: DataDirectory,
   options: Omit<BucketLogOptions, 'bucket'> & { bucket: BucketOptions },
   clock: Clock,
   logger: Logger,
@@ -28,7 +29,9 @@ export function bucketOpener(
         toldAt = now()
         logger.info(progress, 'The server downloads the log from its bucket')
       }
-      const log = await openBucketLog(directory, { ...options, bucket, onRestore })
+      const log = await directory.open((path) =>
+        openBucketLog(path, { ...options, bucket, onRestore }),
+      )
       // A replica goes on reporting what it follows.
       toldAt = Infinity
       // A server that comes back after an outage must not push its successor away.

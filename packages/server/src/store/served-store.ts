@@ -19,6 +19,8 @@ interface ServedStoreOptions {
   open(): Promise<EventLog>
   /** Rejects while the bucket does not answer. Until it does, the failed log stays open for its readers. */
   reach?(signal: AbortSignal): Promise<unknown>
+  /** True while the path of the log leads to another directory. The server waits for its own. */
+  isReplaced?(): boolean
   guard: Pick<DiskGuard, 'canReopen' | 'reason' | 'refusal'>
   logger: Logger
   /** The retry delay in refusals while the log is not available. */
@@ -140,7 +142,7 @@ export class ServedStore implements LogStore {
       logger.warn({ error }, 'The failed log could not be closed')
     }
     try {
-      this.#use(await open())
+      this.#use(await this.#sameLog(await open()))
       this.#failure = undefined
       logger.info(`The log was opened again${this.#isReplica ? '' : ' and accepts appends'}`)
     } catch (error) {
@@ -148,6 +150,14 @@ export class ServedStore implements LogStore {
       if (hasSuccessor(error)) this.#fence(this.#failure)
       else logger.error({ error }, 'The log could not be opened again')
     }
+  }
+
+  /** Clients know the log by its id, and their positions mean nothing in another one. */
+  async #sameLog(log: EventLog): Promise<EventLog> {
+    if (log.id === this.log.id) return log
+    await log.close()
+    const message = `The directory now has the log ${log.id} instead of ${this.log.id}: start the server again to serve that one`
+    throw new GoetheError('GOETHE_INVALID_STORE', message)
   }
 
   #fence(error: GoetheError): void {
@@ -237,6 +247,8 @@ export class ServedStore implements LogStore {
   #failureReason(failure: GoetheError): string {
     const { guard } = this.#options
     if (this.#isFenced) return 'Another writer has taken over the bucket, so this server stops'
+    if (this.#options.isReplaced?.())
+      return 'The directory of the log was removed or replaced: put it back, or start the server again'
     if (this.#hasBucketStopped() && guard.canReopen)
       return 'The log has lost its bucket; the server opens it again when the bucket answers'
     if (this.#current !== undefined && isDamage(failure)) {

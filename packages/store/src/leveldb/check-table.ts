@@ -2,7 +2,7 @@
  * Compares a table with its checksums. LevelDB does not, as classic-level opens it: it returns damaged
  * entries, copies them to new tables with valid checksums, or ends the process.
  */
-import { open } from 'node:fs/promises'
+import { open, realpath } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { damagedAt, describeKey, missing } from '../damage.js'
 import { hasCode, readIfThere } from '../files.js'
@@ -61,7 +61,7 @@ async function writeBack(path: string, file: Buffer, offset: number): Promise<vo
     await handle.close()
   }
   process.emitWarning(
-    `Goethe has corrected a flipped bit at offset ${offset} of ${path}; check the disk and the memory`,
+    `Goethe has corrected a flipped bit at offset ${offset} of ${await realpath(path)}; check the disk and the memory`,
     { code: 'GOETHE_CORRECTED' },
   )
 }

@@ -22,8 +22,8 @@ export class OpenTables {
   }
 
   /** Call it only if all tables were checked: a damaged one can end the process. */
-  async openAll(): Promise<void> {
-    const { tables } = (await listLevelFiles(this.#index.location)) as LevelFiles
+  async openAll(directory = this.#index.location): Promise<void> {
+    const { tables } = (await listLevelFiles(directory)) as LevelFiles
     if (tables.length > tablesMax) return
     const keys = tables.map(({ smallest, largest }) => {
       const within = Buffer.concat([smallest, absent])

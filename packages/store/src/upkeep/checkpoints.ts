@@ -1,6 +1,6 @@
 /** Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables reach it. */
 import { mkdir } from 'node:fs/promises'
-import { dirname, resolve } from 'node:path'
+import { dirname } from 'node:path'
 import { Serial } from '@goethe/core/contract'
 import { hasCode, syncDirectory } from '../files.js'
 import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
@@ -31,15 +31,18 @@ export class Checkpoints {
 
   /** Notes on the disk that the store needs recovery unless it is closed. */
   async beforeFirstWrite(): Promise<void> {
-    const { segments, index } = this.#parts
+    const { segments, directory } = this.#parts
     if (segments.current !== undefined) return this.store({ isClean: false })
-    await mkdir(segments.directory, { recursive: true })
-    await syncDirectory(index.location)
-    await syncDirectory(dirname(resolve(index.location))).catch((error: unknown) => {
+    // With `recursive`, Node.js would try for ever in a directory that has just been removed.
+    await mkdir(segments.address()).catch((error: unknown) => {
+      if (!hasCode(error, 'EEXIST')) throw error
+    })
+    await syncDirectory(directory.pathOf())
+    await syncDirectory(dirname(directory.path)).catch((error: unknown) => {
       // Somebody else has created the directory then.
       if (!hasCode(error, 'EACCES', 'EPERM', 'EROFS')) throw error
     })
-    const { firstLog } = (await listLevelFiles(index.location)) as LevelFiles
+    const { firstLog } = (await listLevelFiles(directory.pathOf())) as LevelFiles
     await this.store({ isClean: false, proof: { group: 0, firstLog } })
   }
 
@@ -78,7 +81,7 @@ export class Checkpoints {
     const { segments, held } = this.#parts
     const state = { ...this.#state, ...changes, hold: held.next, erasing: segments.erasing }
     state.segments = state.segments.filter(({ number }) => segments.has(number))
-    await writeState(segments.directory, state)
+    await writeState(segments.address(), state)
     this.#state = state
     held.noteStored(state.hold)
   }

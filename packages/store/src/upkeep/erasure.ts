@@ -62,7 +62,7 @@ export async function erase(
     if (checkpoints.state.erasing !== undefined) await checkpoints.store()
     // A loss of power must not bring back a freed file.
     await segments.readers.settled()
-    if (segments.current !== undefined) await syncDirectory(segments.directory)
+    if (segments.current !== undefined) await syncDirectory(segments.address())
     return last > 0 && needed <= last ? last + 1 : undefined
   } finally {
     await moment.snapshot.close()

@@ -73,9 +73,10 @@ export class Upkeep {
 
   /** Checks all tables in the background. Damage stops reads and writes, and each later opening. */
   checkTables(onDamage: (error: GoetheError) => void, onIntact: () => Promise<void>): void {
-    const { index, writer } = this.#parts
+    const { directory, writer } = this.#parts
     this.#job(async () => {
-      for await (const { message } of verifyLevelFiles(index.location, this.#closing.signal)) {
+      for await (const { message } of verifyLevelFiles(directory.path, this.#closing.signal)) {
+        directory.check()
         onDamage(writer.distrustIndex(damageError(message)))
         return this.checkAtNextOpening()
       }
@@ -148,8 +149,9 @@ export class Upkeep {
 
   /** Ends all writes, and makes a last checkpoint. */
   async close(): Promise<void> {
-    const { writer, segments, segmentBytes } = this.#parts
+    const { directory, writer, segments, segmentBytes } = this.#parts
     await writer.close()
+    directory.look()
     // A command that trims a directory closes it at once.
     if (this.#unusedBytes >= segmentBytes / 16) await this.#free('busy').catch(nothing)
     if (this.#seenGroup !== undefined) await this.#free('quiet', closingStepsMax).catch(nothing)
@@ -175,10 +177,12 @@ export class Upkeep {
   /** Work that began late in a closing could change files after it, when another store may have them. */
   #call<Result>(begin: () => Promise<Result>): Promise<Result> {
     if (this.#closing.signal.aborted) {
-      const message = `The store in ${this.#parts.index.location} is closed`
+      const message = `The store in ${this.#parts.directory.path} is closed`
       return Promise.reject(new GoetheError('GOETHE_CLOSED', message))
     }
-    const work = begin()
+    const work = begin().catch((error: unknown) => {
+      throw this.#parts.directory.explain(error)
+    })
     this.#calls.add(work)
     return work.finally(() => this.#calls.delete(work))
   }

@@ -1,0 +1,28 @@
+/**
+ * LevelDB's lock on its file LOCK keeps only other processes out. Within a process, LevelDB compares paths, so it
+ * does not know a database that was opened through a descriptor. The store therefore puts its own kind of lock on that
+ * file, which keeps out a `ClassicLevel` of this process too.
+ */
+import { type DirectoryLock, lockDirectory } from '@goethe/directory-lock'
+import { lockedError } from '../level-lock.js'
+import type { PinnedDirectory } from '../pinned-directory.js'
+
+/** Returns the path with which LevelDB opens. Throws LEVEL_LOCKED if another LevelDB is open there. */
+export function unlockedAddress(directory: PinnedDirectory): string {
+  if (directory.hasDescriptor) {
+    const lock = take(directory)
+    if (lock === undefined) throw lockedError(directory.path)
+    lock.release()
+  }
+  return directory.pathOf()
+}
+
+/** Call it when LevelDB has opened, and release the result when it has closed. */
+export function replaceLock(directory: PinnedDirectory): DirectoryLock | undefined {
+  // The first attempt meets the lock of LevelDB, and ends it by closing the file.
+  return directory.hasDescriptor ? (take(directory) ?? take(directory)) : undefined
+}
+
+function take(directory: PinnedDirectory): DirectoryLock | undefined {
+  return lockDirectory(directory.pathOf(), 'LOCK').lock
+}

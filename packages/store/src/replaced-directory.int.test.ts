@@ -1,0 +1,194 @@
+import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
+import fs from 'node:fs'
+import { join } from 'node:path'
+import { EventLog, type EventLogApi, GoetheError } from '@goethe/core'
+import { ClassicLevel } from 'classic-level'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { tempFolder } from '../../core/tests-support/temp-folder.js'
+import { filesWith } from '../tests-support/files-with.js'
+import { replaceDirectory, replacements } from '../tests-support/replaced-directory.js'
+import { flip, segmentsIn } from '../tests-support/stored-files.js'
+import { PinnedDirectory, PlainLevel, SegmentLevel, openLog } from './index.js'
+
+let data: string
+let other: string
+
+beforeEach(async () => {
+  const folder = await tempFolder()
+  ;[data, other] = [join(folder.path, 'log'), join(folder.path, 'other')]
+  await using log = await openLog(other)
+  await log.append('orders', 'Werther')
+  return () => folder[Symbol.asyncDispose]()
+})
+
+afterEach(() => {
+  vi.restoreAllMocks()
+})
+
+const isLinux = process.platform === 'linux'
+const replaced = { code: 'GOETHE_WRITE_FAILED', message: expect.stringContaining('or replaced') }
+
+const textsOf = async (log: EventLogApi): Promise<string[]> =>
+  (await log.read('orders').toArray()).map((event) => event.text())
+
+async function textsIn(directory: string): Promise<string[]> {
+  await using log = await openLog(directory, { create: false })
+  return await textsOf(log)
+}
+
+// Windows moves no directory with open files.
+describe.runIf(process.platform !== 'win32').each([
+  ['with fsync', () => openLog(data)],
+  ['without fsync', () => openLog(data, { durability: 'os' })],
+  ['without segments', () => EventLog.open(new PlainLevel(data))],
+])('a log %s', (_, open) => {
+  it.each(replacements)('whose directory was %s fails, and changes nothing there', async (how) => {
+    const log = await open()
+    // Later appends take the short way.
+    for (const text of ['Faust', 'Egmont', 'Tasso']) await log.append('orders', text)
+    const place = replaceDirectory(data, how, other)
+    await expect(log.append('orders', 'Stella')).rejects.toMatchObject(replaced)
+    await expect(log.deleteTopic('orders')).rejects.toMatchObject(replaced)
+    await log.close()
+    expect(place.changes()).toEqual([])
+    place.undo()
+    expect(await textsIn(data)).toEqual(['Faust', 'Egmont', 'Tasso'])
+  })
+
+  it.each(replacements)('whose directory was %s closes without a change there', async (how) => {
+    const log = await open()
+    await log.append('orders', 'Faust')
+    const place = replaceDirectory(data, how, other)
+    await log.close()
+    expect(place.changes()).toEqual([])
+    place.undo()
+    expect(await textsIn(data)).toEqual(['Faust'])
+  })
+
+  it('acknowledges nothing after a removal, and lets a new log begin there', async () => {
+    await using log = await open()
+    await log.append('orders', 'Faust')
+    fs.rmSync(data, { recursive: true })
+    await using fresh = await openLog(data)
+    await fresh.append('orders', 'Egmont')
+    await expect(log.append('orders', 'Tasso')).rejects.toMatchObject(replaced)
+    await log.close()
+    await fresh.close()
+    expect(await textsIn(data)).toEqual(['Egmont'])
+  })
+
+  it('does not finish an erasure while its directory is away', async () => {
+    const log = await open()
+    await log.append('orders', 'Faust')
+    await log.deleteTopic('orders')
+    const place = replaceDirectory(data, 'moved', other)
+    await expect(log.waitForErasure()).rejects.toThrow(GoetheError)
+    await log.close()
+    place.undo()
+    await using again = await open()
+    await again.waitForErasure()
+    expect(filesWith(data, 'Faust')).toEqual([])
+  })
+
+  it('takes a copy of its directory for another one', async () => {
+    await (await open()).close()
+    fs.cpSync(data, `${data}-copy`, { recursive: true })
+    await using log = await open()
+    replaceDirectory(data, 'swapped', `${data}-copy`)
+    await expect(log.append('orders', 'Faust')).rejects.toMatchObject(replaced)
+  })
+
+  it('reports the removal although nobody calls it', async () => {
+    await using log = await open()
+    const failed = new Promise((resolve) => log.once('error', resolve))
+    fs.rmSync(data, { recursive: true })
+    expect(await failed).toMatchObject(replaced)
+    expect(log.status().writable).toBe(false)
+  })
+
+  it('stays with the directory to which a link has led at the opening', async () => {
+    const real = `${data}-real`
+    fs.mkdirSync(real)
+    fs.symlinkSync(real, data)
+    const log = await open()
+    fs.unlinkSync(data)
+    fs.symlinkSync(other, data)
+    await log.append('orders', 'Faust')
+    await log.close()
+    expect([await textsIn(real), await textsIn(other)]).toEqual([['Faust'], ['Werther']])
+  })
+
+  it.runIf(isLinux)('keeps a ClassicLevel of the same process out', async () => {
+    await using _log = await open()
+    await expect(new ClassicLevel(data).open()).rejects.toMatchObject({
+      cause: { code: 'LEVEL_LOCKED' },
+    })
+  })
+
+  it('does not open beside a ClassicLevel of the same process', async () => {
+    await using level = new ClassicLevel(data)
+    await level.open()
+    await expect(open()).rejects.toMatchObject({ code: 'GOETHE_LOCKED' })
+  })
+
+  it.runIf(isLinux)('leaves no descriptor open', async () => {
+    await (await open()).close()
+    const targets = fs.readdirSync('/proc/self/fd').flatMap((name) => {
+      const link = `/proc/self/fd/${name}`
+      return fs.existsSync(link) ? [fs.readlinkSync(link)] : []
+    })
+    expect(targets.filter((target) => target.startsWith(data))).toEqual([])
+  })
+})
+
+it.runIf(isLinux).each([
+  ['with', () => new SegmentLevel<Buffer, Buffer>(data, { valueEncoding: 'buffer' })],
+  ['without', () => new PlainLevel(data)],
+])('a compaction %s segments that has begun stays in its own directory', async (_, create) => {
+  const level = create() as PlainLevel
+  await level.open()
+  await level.put(Buffer.from('a'), randomBytes(100))
+  const { compactRange } = ClassicLevel.prototype
+  let place: ReturnType<typeof replaceDirectory> | undefined
+  vi.spyOn(ClassicLevel.prototype, 'compactRange').mockImplementation(function (
+    this: unknown,
+    ...args
+  ) {
+    place ??= replaceDirectory(data, 'swapped', other)
+    return compactRange.apply(this, args)
+  })
+  await level.compactRange(Buffer.from('a'), Buffer.from('z')).catch(() => undefined)
+  await level.close()
+  expect(place!.changes()).toEqual([])
+  expect(fs.readdirSync(`${data}-away`).filter((name) => name.endsWith('.ldb'))).not.toEqual([])
+})
+
+it.runIf(process.platform !== 'win32')('a replaced directory is no damage', async () => {
+  await using level = new SegmentLevel(data)
+  await level.put('play', 'Faust')
+  replaceDirectory(data, 'swapped', other)
+  const failed = once(level, 'failure')
+  await expect(level.verifyFiles().next()).rejects.toMatchObject(replaced)
+  await failed
+  await expect(level.get('play')).rejects.toMatchObject(replaced)
+  expect(level.damage).toBeUndefined()
+})
+
+it.runIf(isLinux)('without /proc, a store notices too, and changes nothing there', async () => {
+  vi.spyOn(process, 'platform', 'get').mockReturnValueOnce('freebsd')
+  const pinned = new PinnedDirectory(other)
+  expect(pinned.pathOf('CURRENT')).toBe(join(other, 'CURRENT'))
+  fs.renameSync(other, data)
+  expect(() => pinned.pathOf('CURRENT')).toThrow('or replaced')
+  pinned.close()
+})
+
+it('errors name the files by the path of the directory', async () => {
+  const state = join(fs.realpathSync(other), 'segments', 'state')
+  flip(state, 20)
+  await expect(openLog(other)).rejects.toThrow(`${state} is damaged`)
+  flip(state, 20)
+  fs.rmSync(segmentsIn(other)[0]!)
+  await expect(openLog(other)).rejects.toThrow(join(fs.realpathSync(other), 'segments', '0'))
+})
