@@ -12,6 +12,7 @@ import {
 import { featureFacts } from '@goethe/core/contract'
 import { unreadable } from '@goethe/input'
 import type { SharedLogOptions } from '@goethe/shared'
+import { otherUserFailure, refuseOtherUser } from './other-user.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure, messageOf } from './output/failure.js'
 import {
@@ -78,6 +79,7 @@ export async function openDirectory(
   { create, upgrade }: OpenOptions & { upgrade?: boolean },
 ): Promise<EventLog> {
   const { openStore } = await import('@goethe/server/store')
+  await refuseOtherUser(directory)
   let isPlain = false
   const keepFormat = keepPlain(() => isPlain)
   try {
@@ -96,6 +98,7 @@ export async function explainOpening(
   { create }: OpenOptions,
   cause: unknown,
 ): Promise<never> {
+  if (isGoetheError(cause, 'GOETHE_FORBIDDEN')) throw otherUserFailure(cause)
   if (await isFile(directory)) {
     throw new Failure(`${directory} is a file, but a log is a directory`, {
       exitCode: exitCode.notFound,

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { type EventLog, type EventLogApi, isGoetheError } from '@goethe/core'
 import { openLog } from '../open-log.js'
 import { formatDuration } from '../output/duration-text.js'
-import { messageOf } from '../output/failure.js'
+import { Failure, messageOf } from '../output/failure.js'
 import { type Finding, bad, good, warning } from './finding.js'
 import { formatCount, formatSize } from '../output/quantity-text.js'
 
@@ -70,7 +70,13 @@ async function* space(directory: string): AsyncGenerator<Finding> {
 }
 
 async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
-  const { isShared, openStore } = await import('@goethe/server/store')
+  const { isShared, openStore, otherUserError } = await import('@goethe/server/store')
+  const refusal = otherUserError(directory, { evenIfEmpty: true })
+  if (refusal !== undefined) {
+    if (isShared(directory)) yield* throughOwner(directory, signal)
+    else yield notOpened(refusal)
+    return
+  }
   let log: EventLog
   try {
     log = await openStore(directory, { create: false })
@@ -133,6 +139,8 @@ function notOpened(error: unknown): Finding {
 }
 
 function adviceToOpen(error: unknown): string {
+  if (isGoetheError(error instanceof Failure ? error.cause : error, 'GOETHE_FORBIDDEN'))
+    return 'Run goethe doctor as the owner of the log.'
   if (isGoetheError(error, 'GOETHE_FORMAT')) return 'Install a newer version of goethe.'
   if (isGoetheError(error, 'GOETHE_CORRUPT'))
     return 'Run goethe repair, or restore a backup with goethe restore.'
