@@ -20,7 +20,7 @@ const help = `npm run model -- [options]
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
   --without A,B    leaves out these operations of operations/index.ts, or command, exists, idle,
-                   keepTags, lists, reports
+                   keepTags, lists, replace, reports
   --checkout DIR   tests the packages of another installed clone`
 
 interface Report {
@@ -82,6 +82,8 @@ async function runSeeds(): Promise<void> {
       const way = (values.way as WayName | undefined) ?? wayOf(seed)
       child ??= fork(fileURLToPath(import.meta.url), [], {
         env: { ...process.env, TMPDIR: folder },
+        // Shared logs warn of each replaced directory.
+        execArgv: [...process.execArgv, '--disable-warning=GOETHE_SHARED_LOG'],
       })
       const without = values.without?.split(',') ?? []
       const report = await ask(child, { seed, way, without, trace: values.trace })

@@ -24,6 +24,7 @@ async function assertPasses(
 
 it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
   expect(await assertPasses(300, 'memory')).toEqual([
+    'A replaced directory is left alone',
     'Streams continue',
     'Acknowledged events are on two disks',
     'All members have the same order',
@@ -46,6 +47,7 @@ it.each([
   ['grpc', 5],
   ['http', 3],
   ['follower', 2],
+  ['shared', 5],
 ])('the way %s keeps them too', async (way, seeds) => {
   await assertPasses(seeds, way)
 })

@@ -15,6 +15,7 @@ export const guarantees = [
   'Scheduled events come once',
   'Damage is reported',
   'Memory is bounded',
+  'A replaced directory is left alone',
   'Retries are safe',
   'Unknown outcomes have their own codes',
   'Streams continue',
@@ -50,6 +51,9 @@ export type Promised = (typeof guarantees | typeof contracts | typeof ofBuckets)
 
 /** The other promises of docs/guarantees.md: the same check, or the test that has the faults for it. */
 export const checkedOtherwise: Record<string, Promised | `${string}.ts`> = {
+  'A takeover loses nothing': 'Acknowledged events are stored',
+  'A process stays with its log': 'packages/shared/src/replaced-directory.int.test.ts',
+  'Commands of root lock nobody out': 'packages/cli/src/other-user.int.test.ts',
   'Readers see committed events only': 'Readers see stored events only',
   'Unknown outcomes have their own code': 'Unknown outcomes have their own codes',
   'No single clock removes events': 'packages/cluster/src/log/majority-clock.test.ts',

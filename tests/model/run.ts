@@ -6,6 +6,7 @@ import { check } from './check.js'
 import { judgeRead } from './history/answers.js'
 import { describe, verify } from './operations/catalog.js'
 import { type Operation, featuresOf } from './operations/index.js'
+import { replace } from './operations/replacement.js'
 import { Round, type World } from './world.js'
 
 const callsPerRound = 12
@@ -50,6 +51,7 @@ async function inRound(world: World, callers: number, work: () => Promise<unknow
   world.trace('--- round with', callers, 'callers')
   await world.attempt('round', work)
   await Promise.all(round.stops.map((stop) => stop()))
+  await round.beforeReopening?.()
   if (round.isInterrupted) await way.reopen()
   await readHistory(world)
   for (const judge of round.judges) await judge()
@@ -87,6 +89,10 @@ async function callAtRandom(world: World, mix: readonly NamedOperation[]): Promi
 async function strike(world: World, fault: Fault): Promise<void> {
   if (fault === undefined) return
   await world.pause(0.7)
+  // Only on Linux does a compaction that has begun stay in its directory.
+  const place = process.platform === 'linux' ? world.way.replaceable : undefined
+  const mayReplace = place !== undefined && !world.without.includes('replace')
+  if (mayReplace && world.random.chance(0.3)) return replace(world, place)
   world.begin(fault)
   world.round[fault === 'interrupt' ? 'isInterrupted' : 'hasLostConnections'] = true
   await world.way[fault]!()

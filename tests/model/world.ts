@@ -22,11 +22,17 @@ const interruptions: readonly GoetheErrorCode[] = [
 /** The errors of calls that a client cannot repeat after a lost connection. */
 const lostAnswers: readonly GoetheErrorCode[] = ['GOETHE_OUTCOME_UNKNOWN', 'GOETHE_UNAVAILABLE']
 
+/** The further errors of calls that meet a replaced directory. */
+const ofOtherDirectory: readonly GoetheErrorCode[] = ['GOETHE_INVALID_STORE', 'GOETHE_READ_FAILED']
+
 export class Round {
   /** Calls may fail from now on. */
   isInterrupted = false
   /** The client may have sent calls twice. */
   hasLostConnections = false
+  /** The path of the log leads to another directory, or to none. */
+  hasOtherDirectory = false
+  beforeReopening: (() => Promise<void>) | undefined
   /** End the work that runs beside the callers, when these are done. */
   readonly stops: (() => Promise<unknown>)[] = []
   /** Judge answers, when the history has the round. */
@@ -121,6 +127,8 @@ export class World {
 
   isInterruption(error: unknown): boolean {
     if (!isGoetheError(error) || !this.round.hasFault) return false
+    if (this.round.hasOtherDirectory && ofOtherDirectory.includes(error.code)) return true
+    if (this.way.disconnectCodes?.includes(error.code)) return true
     return (this.round.isInterrupted ? interruptions : lostAnswers).includes(error.code)
   }
 

@@ -18,7 +18,8 @@ export const ways = {
 export type WayName = keyof typeof ways | 'bucket'
 export const wayNames = [...Object.keys(ways), 'bucket']
 
-/** Of fifty seeds, one takes each of the slow ways. Only `--way` chooses 'shared' and 'bucket'. */
+/** Of fifty seeds, two take 'shared', and one takes each other slow way. Only `--way` chooses 'bucket'. */
 export function wayOf(seed: number): WayName {
+  if (seed % 25 === 2) return 'shared'
   return (Object.keys(ways) as WayName[])[(seed % 50) / 10] ?? 'memory'
 }

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { deflateRawSync } from 'node:zlib'
 import { EventLog } from '@goethe/core'
-import { SegmentLevel } from '@goethe/store'
+import { PlainLevel, SegmentLevel } from '@goethe/store'
 import { ClassicLevel } from 'classic-level'
 import { ForgetfulDisk } from '../../../packages/store/tests-support/forgetful-disk.js'
 import { smallSegments } from '../../../packages/store/tests-support/small-segments.js'
 import { filesIn } from './files.js'
-import type { Way, WayOptions } from './way.js'
+import type { Replaceable, Way, WayOptions } from './way.js'
 
 /** The mark of the store, and the length of the content. */
 const packHeaderBytes = 16
@@ -31,11 +31,24 @@ export class SegmentsWay implements Way {
 
   /** A program may also open a log on LevelDB alone. */
   #hasSegments = true
+  /** Then it has no guard against a replaced directory. */
+  #isClassic = false
 
   constructor(private readonly options: WayOptions) {}
 
   get embedded(): EventLog {
     return this.log
+  }
+
+  get replaceable(): Replaceable | undefined {
+    if (this.#isClassic) return undefined
+    const close = async (): Promise<void> => {
+      await this.log.close()
+      // The disk knows files by their paths.
+      this.#disk![Symbol.dispose]()
+      this.#disk = new ForgetfulDisk(this.directory)
+    }
+    return { directory: this.directory, close }
   }
 
   async interrupt(): Promise<void> {
@@ -57,6 +70,7 @@ export class SegmentsWay implements Way {
     if (how === 'empty') {
       await this.close()
       this.#hasSegments = random.chance(0.75)
+      this.#isClassic = !this.#hasSegments && random.chance(0.5)
       this.#disk = new ForgetfulDisk(this.directory)
     } else if (this.log !== this.#crashed) await this.log.close()
     const largeBytes = random.pick([64, 200, 1024])
@@ -69,7 +83,9 @@ export class SegmentsWay implements Way {
     }
     const level = this.#hasSegments
       ? new SearchableLevel(this.directory, sizes)
-      : new ClassicLevel(this.directory)
+      : this.#isClassic
+        ? new ClassicLevel(this.directory)
+        : new PlainLevel(this.directory)
     this.log = await EventLog.open(level, logOptions())
   }
 

@@ -1,4 +1,4 @@
-import type { EventLog, EventLogApi, EventLogOptions } from '@goethe/core'
+import type { EventLog, EventLogApi, EventLogOptions, GoetheErrorCode } from '@goethe/core'
 import type { Random } from '../../../packages/core/tests-support/random.js'
 
 /** A way into a log, and the faults that can happen on it. */
@@ -18,10 +18,14 @@ export interface Way {
   readonly isRemote?: boolean
   /** For the report of a seed that hangs. */
   readonly state?: unknown
+  /** Set if the log must notice that its directory is replaced. */
+  readonly replaceable?: Replaceable | undefined
   /** Strikes in the middle of calls, which may fail until `reopen`. */
   interrupt(): Promise<void>
   /** Cuts connections. Reads and consumers must go on. */
-  disconnect?(): void
+  disconnect?(): void | Promise<void>
+  /** What a call that cannot be repeated, such as `verify`, may also fail with after `disconnect`. */
+  readonly disconnectCodes?: readonly GoetheErrorCode[]
   /** Waits until `log` shows all that was acknowledged. */
   catchUp?(): Promise<void>
   /** All that the store has, read past the log. */
@@ -29,6 +33,12 @@ export interface Way {
   /** Closes the log if it is open, and opens it. With 'empty', it opens a new one. */
   reopen(how?: 'empty'): Promise<void>
   close(): Promise<void>
+}
+
+export interface Replaceable {
+  readonly directory: string
+  /** Closes all that has the directory open. `reopen` follows. */
+  readonly close: () => Promise<void>
 }
 
 export interface WayOptions {
