@@ -6,7 +6,7 @@ import { vi } from 'vitest'
 
 /** Returns the keys, values and frames by the names that the page gives them. */
 export async function storedBytes(): Promise<Map<string, Uint8Array>> {
-  // A log's id is random. This makes it 00010203-0405-4607-8809-0a0b0c0d0e0f.
+  // A log's id is random. This makes it 00010203-0405-4607-8809-0a0b0c0d0e0f. So is the name of a span.
   vi.stubGlobal('crypto', {
     getRandomValues: (bytes: Uint8Array) => bytes.map((_, index) => index),
   })
@@ -15,8 +15,8 @@ export async function storedBytes(): Promise<Map<string, Uint8Array>> {
     valueEncoding: 'view',
   })
   const log = await EventLog.open(database, { clock: manualClock() })
-  vi.unstubAllGlobals()
   await fill(log)
+  vi.unstubAllGlobals()
   const named = new Map<string, Uint8Array>()
   for await (const [key, value] of database.iterator()) {
     const name = nameOf(key)
@@ -47,7 +47,7 @@ async function fill(log: EventLog): Promise<void> {
 /** Returns the sublevel of a key, and for `meta` also the name of the entry. */
 function nameOf(key: Uint8Array): string {
   const [, sublevel = '', rest = ''] = new TextDecoder('latin1').decode(key).split('!')
-  return sublevel === 'meta' ? `meta ${rest}` : sublevel
+  return sublevel === 'meta' ? `meta ${rest.split(':')[0]}` : sublevel
 }
 
 /** Exports the log, and returns one frame of each type. */

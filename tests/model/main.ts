@@ -19,8 +19,8 @@ const help = `npm run model -- [options]
   --way NAME       ${wayNames.join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
-  --without A,B    leaves out these operations of operations/index.ts, or command, exists, idle,
-                   keepTags, lists, replace, reports
+  --without A,B    leaves out these operations of operations/index.ts, or branches, command, exists,
+                   idle, keepTags, lists, replace, reports
   --checkout DIR   tests the packages of another installed clone`
 
 interface Report {

@@ -13,6 +13,7 @@ export const guarantees = [
   'Events do not change',
   'Erasure is finished',
   'Scheduled events come once',
+  'Histories do not mix',
   'Damage is reported',
   'Memory is bounded',
   'A replaced directory is left alone',

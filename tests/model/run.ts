@@ -2,6 +2,7 @@
  * The run of one seed, in rounds. In a round, several callers do random things at the same time, and a
  * fault may strike. Then the history takes in what the log has stored, and judges all answers.
  */
+import { runBranches } from './branches/branches.js'
 import { check } from './check.js'
 import { judgeRead } from './history/answers.js'
 import { describe, verify } from './operations/catalog.js'
@@ -43,6 +44,7 @@ export async function run(world: World): Promise<void> {
     await verify(way.forTransfers ?? way.log)
     if (!without.includes('waitForErasure')) await operations.waitForErasure.run()
   })
+  if (!without.includes('branches')) await runBranches(world)
 }
 
 async function inRound(world: World, callers: number, work: () => Promise<unknown>): Promise<void> {
@@ -54,6 +56,7 @@ async function inRound(world: World, callers: number, work: () => Promise<unknow
   await round.beforeReopening?.()
   if (round.isInterrupted) await way.reopen()
   await readHistory(world)
+  await world.points.judge(world.log)
   for (const judge of round.judges) await judge()
 }
 

@@ -3,6 +3,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises'
 import { type EventLogApi, type GoetheErrorCode, isGoetheError } from '@goethe/core'
 import type { ManualClock } from '@goethe/core/testing'
 import type { Random } from '../../packages/core/tests-support/random.js'
+import { Points } from './branches/points.js'
 import { Choices } from './choices.js'
 import { History } from './history/history.js'
 import type { Span } from './history/span.js'
@@ -48,6 +49,7 @@ export class Round {
 export class World {
   readonly history: History
   readonly choose: Choices
+  readonly points = new Points()
   round = new Round(0)
   /** True while the log must leave due events waiting. */
   holdsScheduled = true

@@ -1,8 +1,9 @@
 /** Where `goethe backup` writes: standard output, a file, or a directory that keeps many backups. */
+import { createReadStream } from 'node:fs'
 import { mkdir, readdir, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
-import type { ByteSink, TransferResult } from '@goethe/core'
-import { exportEndBytesMax, recordsHashOf } from '@goethe/core/contract'
+import { type ByteSink, type TransferResult, isGoetheError } from '@goethe/core'
+import { exportEndBytesMax, pointOfExport, recordsHashOf } from '@goethe/core/contract'
 import { type BackupName, backupName, backupsAmong, logStart } from './backup-name.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
@@ -13,6 +14,8 @@ import type { Shell } from './shell.js'
 /** The destination of one backup. */
 interface BackupTarget {
   after: bigint
+  /** The point of the backup that this one continues, if that is known. */
+  since?: string | undefined
   sink: ByteSink
   /**
    * Keeps the written backup, and resolves with its place, or with undefined if it holds nothing
@@ -38,7 +41,7 @@ export async function backupTarget(
     (info) => info.isDirectory(),
     () => path.endsWith('/') || path.endsWith(sep),
   )
-  if (isDirectory || options.sinceLast) return directoryTarget(path, options)
+  if (isDirectory || options.sinceLast) return directoryTarget(shell, path, options)
   const file = await NewFile.create(path)
   return {
     after: options.after ?? 0n,
@@ -74,6 +77,7 @@ function standardOutput({ output }: Shell, { after = 0n, sinceLast }: BackupRang
 }
 
 async function directoryTarget(
+  { notes }: Shell,
   directory: string,
   { after: wanted, sinceLast }: BackupRange,
 ): Promise<BackupTarget> {
@@ -82,12 +86,15 @@ async function directoryTarget(
       cause,
     })
   })
-  const last = sinceLast ? backupsAmong(await readdir(directory)).at(-1) : undefined
+  const newest = backupsAmong(await readdir(directory)).at(-1)
+  const last = sinceLast ? newest : undefined
+  const since = last && (await pointOf(join(directory, last.file)))
   const after = last?.lastId ?? wanted ?? 0n
   const file = await NewFile.create(join(directory, 'goethe'))
   const end = new LastBytes(exportEndBytesMax)
   return {
     after,
+    since,
     sink: (chunk) => {
       end.push(chunk)
       return file.write(chunk)
@@ -98,13 +105,34 @@ async function directoryTarget(
       if (last !== undefined && result.events === 0 && !revision.isNew) return undefined
       const path = join(directory, backupName(result.logId, after, result.lastId, revision.number))
       await file.finish(path)
+      if (newest !== undefined && newest.lastId > result.lastId) {
+        await notes.line(
+          `${newest.file} has later events than this backup, so a restore of ${directory} takes that one. ` +
+            'If the log was restored to an earlier state, use a new directory',
+        )
+      }
       return path
     },
     close: () => file.close(),
   }
 }
 
-/** Throws if the last backup in the directory is of another log, or is newer than this log. */
+async function pointOf(path: string): Promise<string> {
+  try {
+    return await pointOfExport(createReadStream(path))
+  } catch (cause) {
+    if (!isGoetheError(cause, 'GOETHE_CORRUPT')) throw cause
+    throw new Failure(`The last backup, ${path}, is damaged: ${cause.message}`, {
+      advice: 'Make a full backup, without --since-last',
+      cause,
+    })
+  }
+}
+
+/**
+ * Throws if the last backup in the directory is of another log. An earlier server does not compare histories, so
+ * this also throws if that backup is newer than the log.
+ */
 function checkSameLog(
   directory: string,
   last: BackupName,

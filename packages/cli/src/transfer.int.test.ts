@@ -186,6 +186,22 @@ describe('backup and restore', () => {
     expect(await readdir(backups)).toHaveLength(1)
   })
 
+  test('an older copy is not backed up there either when it has new events', async () => {
+    const backups = join(folder, 'backups')
+    await goethe(['append', 'orders', 'Faust'])
+    const earlier = join(folder, 'earlier')
+    await cp(data, earlier, { recursive: true })
+    await goethe(['append', 'orders', 'Egmont'])
+    await goethe(['backup', backups, '--since-last'])
+    data = earlier
+    const full = await goethe(['backup', backups])
+    expect([full.code, full.stderr]).toEqual([0, expect.stringContaining('has later events')])
+    await goethe(['append', 'orders', 'Tasso'])
+    const { code, stderr } = await goethe(['backup', backups, '--since-last'])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('another history')])
+    expect(await readdir(backups)).toHaveLength(2)
+  })
+
   test('backups of different logs are not mixed', async () => {
     const backups = join(folder, 'backups')
     await goethe(['append', 'orders', 'Faust'])

@@ -20,6 +20,8 @@ import type {
   ExportOptions,
   HistogramBucket,
   HistogramOptions,
+  HistoryOptions,
+  HistoryResult,
   ImportOptions,
   LogEvent,
   NewEvent,
@@ -296,6 +298,12 @@ export class Client extends TypedEventEmitter implements EventLogApi {
 
   deleteTopic(topic: string): Promise<void> {
     return this.#operate('deleteTopic', [topic])
+  }
+
+  history(options?: HistoryOptions): Promise<HistoryResult> {
+    return this.#operate('history', [options]).catch((error: unknown) => {
+      throw isUnknownMethod(error) ? unknownToServer('the history of a log') : error
+    })
   }
 
   verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {

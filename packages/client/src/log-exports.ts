@@ -31,6 +31,8 @@ export type {
   FailedEvent,
   HistogramBucket,
   HistogramOptions,
+  HistoryOptions,
+  HistoryResult,
   Interval,
   IdleOptions,
   NackOptions,

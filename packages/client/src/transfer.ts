@@ -58,18 +58,21 @@ export async function exportRemote(
     const client = await connection.acquire(deadline, signal)
     const metadata = await connection.metadata(deadline, signal)
     const request = create(messages.ExportRequestSchema, {
+      // An earlier server knows only the id.
       after,
+      since: options.since ?? '',
       skipDamaged: onDamage !== undefined,
     })
     const stream = openRead(client, eventLogMethods.export, request, metadata)
     let result: TransferResult | undefined
     for await (const message of answersOf<messages.ExportResponse>(connection, signal, stream)) {
-      const { chunk, progress, logId } = message
+      const { chunk, progress, logId, point } = message
       for (const damage of message.damage) onDamage?.(errorFromMessage(damage))
       if (chunk.length > 0) await output.write(chunk)
       if (logId === '') {
         if (progress !== undefined) onProgress?.(progressFromMessage(progress))
-      } else if (progress !== undefined) result = { ...progressFromMessage(progress), logId }
+      } else if (progress !== undefined)
+        result = { ...progressFromMessage(progress), logId, ...(point && { point }) }
     }
     if (result === undefined) throw brokenOff('export')
     await output.close()
@@ -101,11 +104,11 @@ export async function importRemote(
       stream,
       () => state.isAwaited,
     )
-    for await (const { progress, logId } of answers) {
+    for await (const { progress, logId, point } of answers) {
       if (progress === undefined) continue
       const known = progressFromMessage(progress)
       if (logId === '') onProgress?.(known)
-      else result = { ...known, logId }
+      else result = { ...known, logId, ...(point && { point }) }
     }
     if (result === undefined) throw brokenOff('import')
     return result

@@ -33,6 +33,7 @@ import { seekTests } from './seek.js'
 import { severalTopicsTests } from './several-topics.js'
 import { type ConformanceOptions, Suite } from './suite.js'
 import { topicListTests } from './topic-lists.js'
+import { historyTests } from './history.js'
 import { transferTests } from './transfer.js'
 import { trimTests } from './trim.js'
 import { verifyTests } from './verify.js'
@@ -84,6 +85,7 @@ export function eventLogConformance(options: ConformanceOptions): void {
   options.describe(options.name, () => {
     for (const part of parts) part(suite)
     if (suite.has('verify')) verifyTests(suite)
+    historyTests(suite)
     if (suite.has('transfer')) transferTests(suite)
   })
 }

@@ -133,6 +133,30 @@ export function transferTests({ group, test }: Suite): void {
       assertEqual(await everything(restored.log), before)
     })
 
+    test('an export since a point continues the export with that point', async (subject) => {
+      const { log } = subject
+      await fill(log)
+      const restored = await subject.another()
+      const { point } = await restored.log.importFrom(chunksOf(await exportOf(log)))
+      await log.append('a', numbered('more', 3))
+      const chunks: Uint8Array[] = []
+      await log.exportTo((chunk) => chunks.push(chunk), { since: point! })
+      assertEqual((await restored.log.importFrom(chunksOf(chunks))).events, 3)
+      assertEqual(await restored.log.history(), await log.history())
+    })
+
+    test('an export since a point that the log lacks is GOETHE_DIVERGED', async (subject) => {
+      const { log } = subject
+      await fill(log)
+      const restored = await subject.another()
+      await restored.log.importFrom(chunksOf(await exportOf(log)))
+      await log.cursor('a', 'mailer').seek('end')
+      const { point } = await log.exportTo(() => undefined)
+      await restored.log.append('a', payload('own'))
+      const exporting = restored.log.exportTo(() => undefined, { since: point! })
+      await assertRejects('GOETHE_DIVERGED', exporting)
+    })
+
     test('importing the same export again changes nothing', async (subject) => {
       await fill(subject.log)
       const chunks = await exportOf(subject.log)

@@ -68,6 +68,9 @@ export {
   textOfDuration,
 } from './text/duration-text.js'
 export { abortedError, assert, unreachable } from './errors.js'
+export { checkHistory } from './arguments/history-options.js'
+export { pointOfId } from './arguments/history-point.js'
+export { pointOfExport } from './upkeep/export-point.js'
 export { exportEndBytesMax, recordsHashOf } from './upkeep/export-end.js'
 export { type Output, checkExport, outputOf } from './upkeep/export-log.js'
 export { pathOfText } from './arguments/home-path.js'

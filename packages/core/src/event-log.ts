@@ -44,6 +44,8 @@ import type {
   VerifyOptions,
   VerifyStep,
 } from './api/upkeep-api.js'
+import type { HistoryOptions, HistoryResult } from './api/history-api.js'
+import { checkHistory } from './arguments/history-options.js'
 import type { ScheduledOptions } from './api/schedule-api.js'
 import type { WaitingEvent } from './api/waiting-event.js'
 import { optionsToSchedule } from './append/schedule-check.js'
@@ -132,6 +134,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       this.#parts
     try {
       await feed.findEnd()
+      await this.#parts.history.load()
       await labels.load(format.has('attributes'))
       await this.#parts.erasures.load()
     } catch (error) {
@@ -360,6 +363,11 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     await this.#parts.reports.eraseMessages({ type: 'topic', topic })
   }
 
+  async history(options?: HistoryOptions): Promise<HistoryResult> {
+    this.#assertOpen()
+    return this.#parts.history.answer(checkHistory(options))
+  }
+
   verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {
     this.#assertOpen()
     checkOptions(options, ['signal'])
@@ -369,8 +377,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async exportTo(sink: ByteSink, options: ExportOptions = {}): Promise<TransferResult> {
     this.#assertOpen()
-    const { store, feed, format } = this.#parts
-    const exported = { logId: this.id, lastId: feed.lastId, features: format.features }
+    const { store, feed, format, history } = this.#parts
+    const exported = { logId: this.id, lastId: () => feed.lastId, format, history }
     return withJson(await exportLog(store, exported, sink, options))
   }
 

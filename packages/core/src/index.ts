@@ -125,6 +125,7 @@ export type {
   TrimOptions,
   TrimResult,
 } from './api/topic-api.js'
+export type { HistoryOptions, HistoryResult } from './api/history-api.js'
 export type {
   ByteSink,
   ByteSinkWriter,

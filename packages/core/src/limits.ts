@@ -427,3 +427,6 @@ export const countedEventsMax = 10_000
 
 /** Events of a dead-letter topic that the log counts. It reads them again after each trim or replay. */
 export const countedLettersMax = 100_000
+
+/** Spans of its history that a log keeps. Each takes about 30 bytes in a full export. */
+export const historySpansMax = 10_000

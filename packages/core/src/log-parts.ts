@@ -11,6 +11,8 @@ import type { CursorContext } from './cursor/cursor.js'
 import { placeCursor } from './cursor/cursor-placement.js'
 import { CursorStore } from './cursor/cursor-store.js'
 import { GoetheError } from './errors.js'
+import { SpanWriter } from './history/span-writer.js'
+import { StoredHistory } from './history/stored-history.js'
 import type { ImportContext } from './upkeep/import-log.js'
 import { LabelAges } from './state/label-ages.js'
 import { LabelIndex } from './labels/label-index.js'
@@ -48,6 +50,7 @@ import { LetterCounts } from './consumer/letter-counts.js'
 export class LogParts {
   readonly store: Store
   readonly format: StoreFormat
+  readonly history: StoredHistory
   readonly access: LogAccess
   readonly states: TopicStates
   readonly recent: Recent
@@ -79,6 +82,7 @@ export class LogParts {
   readonly counts = { commits: 0, events: 0, bytes: 0, clockBehindMs: 0 }
   readonly #erased = new ErasedTopics()
   readonly #rewrites = new Rewrites()
+  readonly #spans: SpanWriter
   readonly #clock: Clock
   readonly #intervalNs: bigint
   readonly #emitter: TypedEmitter<LogEventMap>
@@ -91,6 +95,12 @@ export class LogParts {
   ) {
     this.store = store
     this.format = new StoreFormat(store, meta.format, options.keepFormat)
+    this.history = new StoredHistory(store, () => this.feed.lastId)
+    this.#spans = new SpanWriter(
+      store,
+      this.history,
+      () => this.access.imported?.complete === false,
+    )
     const cache = new ByteCache(options.cacheBytesMax)
     this.caches = new ReadCaches(cache, this.ages)
     this.labels = new LabelIndex(store, cache)
@@ -116,6 +126,7 @@ export class LogParts {
       removed,
       erased: this.#erased,
       format,
+      history: this.history,
       ages,
       labels,
       caches,
@@ -222,6 +233,8 @@ export class LogParts {
     return {
       store: this.store,
       format: this.format,
+      history: this.history,
+      spans: this.#spans,
       states: this.states,
       committer: this.committer,
       intervalNs: this.#intervalNs,
@@ -246,6 +259,7 @@ export class LogParts {
     return new Committer({
       store: this.store,
       format: this.format,
+      spans: this.#spans,
       ages: this.ages,
       memory: this.feed.memory,
       answers: this.caches.answers,

@@ -2,6 +2,8 @@ import { Readable } from 'node:stream'
 import { EventLog, type EventLogApi } from '@goethe/core'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, test } from 'vitest'
+import { copyOf, withoutHistory } from '../../core/tests-support/copies.js'
+import { steadyLevel } from '../../core/tests-support/unsteady-level.js'
 import { logs } from '../../emmett/tests-support/logs.js'
 import type { Tally } from '../tests-support/tally.js'
 import { levelTally } from '../tests-support/level-tally.js'
@@ -140,4 +142,54 @@ test('a projection stops if a restored log has only an earlier topic of that nam
   const options = levelTally(new MemoryLevel()).projection(1)
   await new Projection(lost, 'orders', options).catchUp()
   await expect(new Projection(restored, 'orders', options).catchUp()).rejects.toMatchObject(missing)
+})
+
+describe('a projection of a topic for each order', () => {
+  const topics = { prefix: 'order-' }
+
+  /** Applies two events, and opens a copy from before the second one, which then gets a new event. */
+  async function branched(options: ProjectionOptions<unknown>): Promise<EventLog> {
+    const level = steadyLevel()
+    await using lost = await EventLog.open(level)
+    await lost.append('order-1', 'kept')
+    const restored = await EventLog.open(await copyOf(level))
+    const { lastId } = await lost.append('order-2', 'undone')
+    await new Projection(lost, topics, options).catchUp()
+    await restored.append('order-3', 'new', { time: lastId + 1n })
+    return restored
+  }
+
+  test('stops in a copy that lacks the topic of its last event', async () => {
+    const options = levelTally(new MemoryLevel()).projection(1)
+    await using restored = await branched(options)
+    await expect(new Projection(restored, topics, options).catchUp()).rejects.toMatchObject(missing)
+    await expect(new Projection(restored, topics, options).lag()).rejects.toMatchObject(missing)
+  })
+
+  test('also stops there if an earlier version has stored its state', async () => {
+    const options = levelTally(new MemoryLevel()).projection(1)
+    await using restored = await branched(options)
+    await options.store.update((state) => {
+      return { version: 1, steps: [], state: state!.replace(/,"point":"[^"]+"/, '') }
+    })
+    expect(await options.store.readState()).not.toContain('point')
+    await expect(new Projection(restored, topics, options).catchUp()).rejects.toMatchObject(missing)
+  })
+
+  test.each([
+    ['this version', () => true],
+    ['an earlier version', withoutHistory],
+  ])('goes on in a copy by %s that lacks only what it has not applied', async (_, keeps) => {
+    const tally = levelTally(new MemoryLevel())
+    const level = steadyLevel()
+    await using lost = await EventLog.open(level)
+    await lost.append('order-1', 'kept')
+    await using restored = await EventLog.open(await copyOf(level, keeps))
+    await lost.append('mails', 'undone')
+    await lost.cursor('mails', 'mailer').seek('end')
+    await new Projection(lost, topics, tally.projection(1)).catchUp()
+    await restored.append('order-2', 'new')
+    await new Projection(restored, topics, tally.projection(1)).catchUp()
+    expect(await tally.read()).toEqual(['1 kept', '1 new'])
+  })
 })

@@ -34,11 +34,14 @@ export class Continuity {
   async checkLog(progress: Progress): Promise<'known' | 'deleted'> {
     const fate = await this.#context.history.fateOf(progress)
     if (fate !== 'foreign') return fate
-    throw new GoetheError(
-      'GOETHE_EVENT_NOT_FOUND',
-      `Projection '${this.#context.name}' has applied event ${progress.lastId}, which this log does not ` +
-        "have: the log was restored or replaced. Give the projection a higher 'version' to build it anew",
-    )
+    throw foreignError(this.#context.name, progress)
+  }
+
+  /** The point to store with an event. Rejects if that event does not continue the history of the read model. */
+  async pointOf({ id }: LogEvent, progress: Progress): Promise<string | undefined> {
+    const answer = await this.#context.history.compare(progress, id)
+    if (answer?.includes === false) throw foreignError(this.#context.name, progress)
+    return answer?.point
   }
 
   /** Call this between reading events and applying them, and without events at the end of a read. */
@@ -78,6 +81,14 @@ export class Continuity {
     const deleted = await history.deletedAfter(lastId > beganId ? lastId : beganId)
     return deleted === undefined ? undefined : { topic: deleted, isCertain: false }
   }
+}
+
+function foreignError(name: string, { lastId }: Progress): GoetheError {
+  return new GoetheError(
+    'GOETHE_EVENT_NOT_FOUND',
+    `Projection '${name}' has applied event ${lastId}, which this log does not have: the log was restored ` +
+      "or replaced. Give the projection a higher 'version' to build it anew",
+  )
 }
 
 function gapError(name: string, { topic, isCertain }: Gap): GoetheError {

@@ -2,12 +2,19 @@
 import {
   ArgumentError,
   type BasicLogApi,
+  type HistoryResult,
   type TopicDescription,
   type ReadTopics,
   type TopicsOptions,
   isGoetheError,
 } from '@goethe/core'
-import { type CheckedSelector, checkSelector, dateOf, isTopicList } from '@goethe/core/contract'
+import {
+  type CheckedSelector,
+  checkSelector,
+  dateOf,
+  isTopicList,
+  pointOfId,
+} from '@goethe/core/contract'
 import type { Progress } from './versions.js'
 
 /** What an embedded log and a client tell beside `BasicLogApi`. */
@@ -16,6 +23,8 @@ interface Status {
   readonly logId?: string
   readonly lastId: bigint
 }
+
+type Fate = 'known' | 'deleted' | 'foreign'
 
 const latest = { consistency: 'linearizable' } as const
 
@@ -76,9 +85,20 @@ export class LogHistory {
       const [topic] = await this.#log.topics({ ...filter, prefix, limit: 1 })
       return selector.type === 'prefix' || topic === prefix ? topic : undefined
     } catch (error) {
-      // An earlier server does not know the option.
-      if (error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT'))
-        return undefined
+      if (isUnknownToServer(error)) return undefined
+      throw error
+    }
+  }
+
+  /**
+   * Asks whether the log has gone through the last applied event, and for the point of the event `at`. Undefined
+   * if an earlier version serves the log.
+   */
+  async compare({ lastId, last }: Progress, at?: bigint): Promise<HistoryResult | undefined> {
+    try {
+      return await this.#log.history?.({ at, includes: last?.point ?? pointOfId(lastId) })
+    } catch (error) {
+      if (isUnknownToServer(error)) return undefined
       throw error
     }
   }
@@ -87,8 +107,20 @@ export class LogHistory {
    * What the log knows of the last applied event: it has or had it, its topic was deleted, or the event
    * is foreign, because the log was restored without it or replaced.
    */
-  async fateOf({ lastId, last }: Progress): Promise<'known' | 'deleted' | 'foreign'> {
+  async fateOf(progress: Progress): Promise<Fate> {
+    const { lastId, last } = progress
     if (lastId === 0n) return 'known'
+    const includes = (await this.compare(progress))?.includes
+    if (includes === undefined) return this.#guessFate(progress)
+    if (!includes) return 'foreign'
+    // Over several topics, only a deletion of events that are not applied yet matters.
+    if (this.#topics !== last?.topic) return 'known'
+    const described = await this.#describe(last.topic)
+    return described === undefined || isCreatedAfter(described, lastId) ? 'deleted' : 'known'
+  }
+
+  /** Looks for the event itself, where the history does not tell: with earlier versions, and after a repair. */
+  async #guessFate({ lastId, last }: Progress): Promise<Fate> {
     if (last === undefined) {
       return (await this.#hasReached(lastId)) ? 'known' : 'foreign'
     }
@@ -133,6 +165,11 @@ export class LogHistory {
       throw error
     }
   }
+}
+
+/** True for the answer of an earlier server to an option or a call that it does not know. */
+function isUnknownToServer(error: unknown): boolean {
+  return error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')
 }
 
 function isCreatedAfter({ createdAt, first }: TopicDescription, id: bigint): boolean {

@@ -244,7 +244,8 @@ export class Projection<
       while (read.length > 0) {
         if (options.signal.aborted) throw abortedError(options.signal)
         const events = read.splice(0, attempts.sizeFor(read))
-        const batch = { events, logId, isOwn: this.#isOwn, mayPublish }
+        const point = await this.#continuity.pointOf(events.at(-1)!, standing.progress)
+        const batch = { events, logId, point, isOwn: this.#isOwn, mayPublish }
         standing = await attempts.with(events, () =>
           this.#model.apply(batch, standing.progress.lastId),
         )

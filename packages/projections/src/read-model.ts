@@ -35,6 +35,8 @@ export interface Standing {
 interface Batch {
   readonly events: readonly LogEvent[]
   readonly logId: string | undefined
+  /** The point of the last event. */
+  readonly point: string | undefined
   /** False for an event that only moves the position. */
   isOwn(event: LogEvent): boolean
   /** True if the version is complete once it has all that the former one shows. */
@@ -79,7 +81,7 @@ export class ReadModel<Transaction> {
    * Applies the events that were not applied yet, which may be none, if another instance was faster.
    * `after` is the id up to which all events must have been applied.
    */
-  apply({ events, logId, isOwn, mayPublish }: Batch, after: bigint): Promise<Standing> {
+  apply({ events, logId, point, isOwn, mayPublish }: Batch, after: bigint): Promise<Standing> {
     return this.#update((stored) => {
       const progress = this.#appliedThrough(stored, after)
       const left = events.filter(({ id }) => id > progress.lastId)
@@ -88,7 +90,7 @@ export class ReadModel<Transaction> {
       const versions = withProgress(stored!, {
         ...progress,
         lastId,
-        last: { topic, sequence, logId },
+        last: { topic, sequence, logId, point },
       })
       const plan = { versions, steps: stepsFor(left.filter(isOwn), this.#options) }
       return (mayPublish ? this.#publication(plan, lastId) : undefined) ?? plan

@@ -30,6 +30,8 @@ interface LastEvent {
   readonly sequence: number
   /** Undefined if the log does not tell its id. */
   readonly logId: string | undefined
+  /** Its point in the history of the log. Missing if an earlier program or server took part. */
+  readonly point?: string | undefined
 }
 
 export function decodeVersions(text: string | undefined): Versions | undefined {

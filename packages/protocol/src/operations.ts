@@ -7,6 +7,7 @@ import type { HistogramOptions, TrimOptions } from '@goethe/core'
 import {
   checkConsistencyOptions,
   checkCursors,
+  checkHistory,
   checkIdOrTime,
   checkOptions,
   checkPosition,
@@ -167,6 +168,24 @@ const table = {
       return create(messages.ListCursorsResponseSchema, { cursors: cursors.map(cursorToMessage) })
     },
     result: ({ cursors }) => cursors.map((cursor) => withJson(cursorFromMessage(cursor))),
+  }),
+
+  history: operation('history', methods.history, {
+    kind: 'read',
+    request(options) {
+      const { at } = checkHistory(options)
+      const includes = options?.includes ?? ''
+      return create(messages.HistoryRequestSchema, { includes, ...(at !== undefined && { at }) })
+    },
+    async serve(log, request) {
+      const options = { at: request.at, includes: request.includes || undefined }
+      const { point, includes } = await log.history(options)
+      return create(messages.HistoryResponseSchema, {
+        point,
+        ...(includes !== undefined && { includes }),
+      })
+    },
+    result: ({ point, includes }) => ({ point, includes }),
   }),
 
   scheduled: scheduledOperation,

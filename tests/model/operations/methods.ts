@@ -54,6 +54,7 @@ export type Methods = [
       exportTo: 'backUp'
       importFrom: 'backUp'
       status: 'run'
+      history: 'run'
       confirm: 'run'
       close: 'run'
     }

@@ -4,6 +4,7 @@ import { countEvents } from '../all-topics.js'
 import { type BackupRange, backupTarget } from '../backup-target.js'
 import { parseEventId } from '../arguments/event-id.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
+import { Failure } from '../output/failure.js'
 import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { Progress } from '../output/progress.js'
@@ -38,8 +39,9 @@ after all of it is on disk.
 
 In a directory, the file name says which events a backup contains. With --since-last, a backup
 contains the new events and the complete state of topics and consumers, including deletions. If
-nothing has changed, the command writes no file. goethe restore accepts the directory and selects the
-files that it needs. Make a full backup (without --since-last) regularly, and delete older ones.`,
+nothing has changed, the command writes no file. It refuses a log that lacks what the last backup has,
+as after a restore to an earlier time. goethe restore accepts the directory and selects the files
+that it needs. Make a full backup (without --since-last) regularly, and delete older ones.`,
     ],
     examples: [
       ['goethe backup orders.backup', 'back up the log to one file'],
@@ -69,7 +71,7 @@ async function backup(
   const damage: string[] = []
   try {
     const result = await log.exportTo(target.sink, {
-      after: target.after,
+      ...(target.since === undefined ? { after: target.after } : { since: target.since }),
       signal,
       onDamage: options.skipDamaged && (({ message }) => damage.push(message)),
       onProgress: ({ events }) => {
@@ -94,6 +96,13 @@ async function backup(
         `last id ${result.lastId}`,
     )
   } catch (cause) {
+    if (isGoetheError(cause, 'GOETHE_DIVERGED') && target.since !== undefined) {
+      throw new Failure(
+        `The backups in ${path} belong to another log, or to another history of this one. A log lacks ` +
+          'changes of its last backup after a restore to an earlier time or a repair with losses, and so does a copy',
+        { advice: 'For this log, make a full backup in a new directory', cause },
+      )
+    }
     if (!isGoetheError(cause, 'GOETHE_CORRUPT') || options.skipDamaged) throw cause
     throw new GoetheError(
       cause.code,

@@ -15,6 +15,8 @@ import type {
   EventShape,
   HistogramBucket,
   HistogramOptions,
+  HistoryOptions,
+  HistoryResult,
   LogEvent,
   NewEvent,
   Payload,
@@ -46,6 +48,7 @@ import {
   checkConsistencyOptions,
   checkCursors,
   checkErasureOptions,
+  checkHistory,
   checkIdOrTime,
   checkOptions,
   checkPosition,
@@ -335,6 +338,13 @@ export class WebClient implements WebLogApi {
   async deleteTopic(topic: string): Promise<void> {
     this.#assertOpen()
     await this.#call({ method: 'DELETE', path: pathOf(topic) })
+  }
+
+  async history(options?: HistoryOptions): Promise<HistoryResult> {
+    this.#assertOpen()
+    const query = { at: checkHistory(options).at?.toString(), includes: options?.includes }
+    const { point, includes } = await this.#call<HistoryResult>({ path: '/history', query })
+    return { point, includes }
   }
 
   /** Waits for the appends in flight, and ends readers and consumers with GOETHE_CLOSED. Idempotent. */

@@ -10,6 +10,7 @@ import type {
 import type { ConsumerApi, ConsumerOptions } from './consumer-api.js'
 import type { CursorApi, CursorDescription, CursorOptions, CursorsOptions } from './cursor-api.js'
 import type { ReplayOptions, ReplayResult } from './dead-letter-api.js'
+import type { HistoryOptions, HistoryResult } from './history-api.js'
 import type { LogEvent } from './log-event.js'
 import type {
   ConsistencyOptions,
@@ -193,6 +194,12 @@ export interface EventLogApi {
    */
   deleteTopic(topic: string): Promise<void>
   /**
+   * Names the point at which the log stands, and tells whether the log has gone through an earlier point. It has
+   * not if it was restored to a time before that point, or if it is a copy that was made before. A restart and a
+   * change of the leader keep all points. Writes nothing.
+   */
+  history(options?: HistoryOptions): Promise<HistoryResult>
+  /**
    * Checks everything that is stored: checksums, order, sequences, commits, index, cursors. Yields
    * its progress and each problem that it finds, and continues after a problem.
    */
@@ -201,7 +208,7 @@ export interface EventLogApi {
    * Writes the log as one checksummed stream. With `after`, the export leaves out the events up to
    * that id but still has the complete state of topics, consumers and producers. If the store has
    * snapshots, the export shows the log at one moment, whatever is appended meanwhile. Rejects with
-   * GOETHE_CORRUPT, GOETHE_ABORTED, and with the errors of the sink.
+   * GOETHE_CORRUPT, GOETHE_DIVERGED, GOETHE_ABORTED, and with the errors of the sink.
    */
   exportTo(sink: ByteSink, options?: ExportOptions): Promise<TransferResult>
   /**
@@ -209,7 +216,9 @@ export interface EventLogApi {
    * same export again; until the import is complete, all other writes reject with
    * GOETHE_IMPORT_INCOMPLETE. Later exports of the same log can follow: after each one this log
    * equals the exported log, so the import also removes topics and consumers that were deleted
-   * there. Rejects with GOETHE_NOT_EMPTY, GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_ABORTED.
+   * there. An export that the log has passed changes nothing. Rejects with GOETHE_NOT_EMPTY if the log
+   * has its own events, waiting events or commits of cursors, or if the export is from another history;
+   * also with GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_ABORTED.
    */
   importFrom(source: AsyncIterable<Uint8Array>, options?: ImportOptions): Promise<TransferResult>
   /**

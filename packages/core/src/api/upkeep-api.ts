@@ -86,6 +86,11 @@ export interface ExportOptions {
    */
   after?: bigint | undefined
   /**
+   * The `point` of the export before, in place of `after`. The export then rejects with GOETHE_DIVERGED if the
+   * log has not gone through that point, because it was restored, repaired or copied. Default: none.
+   */
+  since?: string | undefined
+  /**
    * Makes the export go on after damage, and gets a GOETHE_CORRUPT for each part that it leaves out. Marks
    * of lost events replace damaged ones. Default: the export rejects with the first such error.
    */
@@ -106,4 +111,6 @@ export interface ImportOptions {
 export interface TransferResult extends TransferProgress {
   /** The log that was exported. */
   logId: string
+  /** The point of its history that the export shows. Missing if an earlier version of Goethe took part. */
+  point?: string
 }

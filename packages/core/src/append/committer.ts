@@ -15,6 +15,7 @@ import { Contention } from './contention.js'
 import { CommitsUnderWay } from './commits-under-way.js'
 import type { GoetheError } from '../errors.js'
 import type { CheckedConflict } from './append-part.js'
+import type { SpanWriter } from '../history/span-writer.js'
 import type { BlockMemory } from '../state/block-memory.js'
 import type { LabelAges } from '../state/label-ages.js'
 import type { LogEvent } from '../api/log-event.js'
@@ -42,6 +43,7 @@ export interface Commit {
 interface CommitterOptions {
   store: Store
   format: StoreFormat
+  spans: SpanWriter
   states: TopicStates
   producers: ProducerStates
   memory: BlockMemory
@@ -233,7 +235,7 @@ export class Committer {
   }
 
   #plan(works: readonly Work[], now: bigint): CommitPlan {
-    const { store, format, states, producers, intervalNs } = this.#options
+    const { store, format, spans, states, producers, intervalNs } = this.#options
     const underWay = this.#underWay
     const lastId = underWay.lastId ?? this.#options.lastId()
     this.#checkClock(lastId - now)
@@ -256,12 +258,19 @@ export class Committer {
     })
     this.#conflicts.clear()
     if (plan.events > 0) ages.noteCommit(plan.lastId, plan.blocks)
+    let isChange = false
     for (let index = 0; index < works.length; index++) {
-      const work = works[index]!
+      const { options } = works[index]!
       const outcome = plan.outcomes[index]!
-      if (work.options?.operations === undefined || outcome instanceof Error) continue
-      for (const operation of work.options.operations(outcome)) plan.operations.push(operation)
+      if (options?.operations === undefined || outcome instanceof Error) continue
+      const operations = options.operations(outcome)
+      for (const operation of operations) plan.operations.push(operation)
+      if (plan.events > 0 || options.isLazy?.() || options.isIncidental?.(lastId)) continue
+      isChange ||= spans.changesState(operations)
     }
+    if (isChange) plan.operations.push(...spans.forChange(lastId))
+    else if (plan.events > 0 && spans.awaitsEvent)
+      plan.operations.push(...spans.forEvents(lastId, plan.blocks[0]!.firstId))
     return plan
   }
 

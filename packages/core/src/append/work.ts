@@ -23,6 +23,11 @@ export interface WorkOptions extends AppendRequest {
    * before the write. The commit waits for the disk unless all of its works are lazy.
    */
   isLazy?(): boolean
+  /**
+   * True if the work only notes who uses a cursor. The log's history counts neither that nor a lazy work. `lastId` is
+   * the last id of the log.
+   */
+  isIncidental?(lastId: bigint): boolean
 }
 
 /** A work in the queue, with the callback for its result. */

@@ -120,6 +120,7 @@ export class CursorStore {
     let state!: CursorState
     let changed!: CursorRecord
     let holdsMore = false
+    let before!: CursorRecord
     this.#evict()
     await this.#committer.commit({
       parts,
@@ -132,6 +133,7 @@ export class CursorStore {
         changed = change(state.record)
         this.#checkFormat(topic, changed)
         holdsMore = mayHoldMore(state.record, changed)
+        before = state.record
         state.record = changed
       },
       operations: () => [
@@ -141,6 +143,9 @@ export class CursorStore {
         ),
         ...operations,
       ],
+      // A consumer that waits at an empty log must not keep a backup out of it.
+      isIncidental: (lastId) =>
+        lastId === 0n ? before.hold === changed.hold : hasSameWork(before, changed),
       ...(isLazy && { isLazy }),
     })
     // Only now, because a trim reads the stored records.
@@ -304,3 +309,10 @@ function mayHoldMore(before: CursorRecord, { hold, id, queries }: CursorRecord):
 function payloadBytes(payloads: readonly Uint8Array[]): number {
   return payloads.reduce((sum, payload) => sum + payload.length, 0)
 }
+
+/** True if a change leaves all that says what the cursor has handled and holds. */
+function hasSameWork(before: CursorRecord, after: CursorRecord): boolean {
+  return workFields.every((field) => before[field] === after[field])
+}
+
+const workFields = ['id', 'updatedAt', 'hold', 'acknowledged', 'ahead', 'replays'] as const

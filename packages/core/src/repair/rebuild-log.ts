@@ -9,6 +9,7 @@ import { BatchWriter } from './batch-writer.js'
 import type { Gap } from './block-chain.js'
 import { BlockOrder } from './block-order.js'
 import { writeCommitsAndLabels } from './commits-and-labels.js'
+import { copySpans } from './history-spans.js'
 import { storedFormat, writeMeta } from './meta-entries.js'
 import { restorePackedBlocks } from './packed-blocks.js'
 import { copyCursors, copyProducers } from './positions.js'
@@ -57,6 +58,7 @@ export async function rebuildLog(remains: Remains, options: RebuildOptions): Pro
     await copyProducers(rebuild)
     await copyWaiting(rebuild, survey.lastId)
     const index = await writeMeta(rebuild, format)
+    await copySpans(rebuild, gaps, survey.lastId)
     await target.flush()
     await reindex(target.store, index)
   } finally {

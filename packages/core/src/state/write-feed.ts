@@ -13,6 +13,7 @@ import type { ProducerStates } from './producer-states.js'
 import { ProducerResults } from '../format/producers.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import type { LabelAges } from './label-ages.js'
+import type { StoredHistory } from '../history/stored-history.js'
 import type { Recent } from './recent.js'
 import type { RemovedEvents } from '../store/removed-events.js'
 import type { Store } from '../store/store.js'
@@ -36,6 +37,7 @@ interface WriteFeedContext {
   readonly removed: RemovedEvents
   readonly erased: ErasedTopics
   readonly format: StoreFormat
+  readonly history: StoredHistory
   readonly ages: LabelAges
   readonly labels: LabelIndex
   readonly caches: ReadCaches
@@ -141,7 +143,10 @@ export class WriteFeed {
         if (put !== undefined) this.#committed(key)
         else this.#context.removed.noteCommit(key)
       } else if (labels.owns(key)) this.#context.labels.noteWrite(key, put)
-      else if (put !== undefined && meta.owns(key)) this.#meta(key, put)
+      else if (meta.owns(key)) {
+        this.#context.history.noteWrite(key, put)
+        if (put !== undefined) this.#meta(key, put)
+      }
     }
     if (this.#unobliged.length > 0) this.#obligeForLeader(operations)
     if (blocks.length === 0) return

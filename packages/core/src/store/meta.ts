@@ -26,6 +26,8 @@ export interface ImportMeta {
   /** The last id of the export, or of the part of it that has been imported so far. */
   throughId: bigint
   complete: boolean
+  /** The last span that an import has written; empty if none has. Undefined after an import by an earlier version. */
+  spanName: string | undefined
 }
 
 export interface LogMeta {
@@ -115,14 +117,15 @@ export function indexMetaOperation(store: Store, index: IndexMeta): StoreOperati
 }
 
 export function importMetaOperation(store: Store, imported: ImportMeta): StoreOperation {
-  const { logId, throughId, complete } = imported
+  const { logId, throughId, complete, spanName = '' } = imported
   return put(
     store,
     'import',
     new RecordWriter()
       .text(logId)
       .id(throughId)
-      .number(complete ? 1 : 0),
+      .number(complete ? 1 : 0)
+      .text(spanName),
   )
 }
 
@@ -144,5 +147,10 @@ function readMetaEntry(store: Store, name: string, bytes: Uint8Array): RecordRea
 }
 
 function decodeImport(reader: RecordReader): ImportMeta {
-  return { logId: reader.text(), throughId: reader.id(), complete: reader.number() === 1 }
+  return {
+    logId: reader.text(),
+    throughId: reader.id(),
+    complete: reader.number() === 1,
+    spanName: reader.ended ? undefined : reader.text(),
+  }
 }

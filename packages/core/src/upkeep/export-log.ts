@@ -8,13 +8,7 @@ import { checkOptions, checkSignal } from '../arguments/arguments.js'
 import type { Block } from '../format/block.js'
 import type { BlockName } from '../format/commit-record.js'
 import { contentHash } from '../format/content-hash.js'
-import {
-  ArgumentError,
-  type GoetheError,
-  abortedError,
-  damageError,
-  isGoetheError,
-} from '../errors.js'
+import { ArgumentError, GoetheError, abortedError, damageError, isGoetheError } from '../errors.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
 import { describeValue } from '../arguments/names.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
@@ -27,7 +21,7 @@ import { partsOf } from '../format/block-parts.js'
 import { BlockRange } from '../format/block-range.js'
 import { blocksPerEntryMax } from '../limits.js'
 import { RangeOrder, inReadOrder, neededAt } from '../read/range-order.js'
-import { type LogFeature, exportVersionOf } from '../format/features.js'
+import { exportVersionOf } from '../format/features.js'
 import { dateOf } from '../clock.js'
 import { lostMark } from '../format/lost-mark.js'
 import { blocksOfCommit } from '../store/commit-blocks.js'
@@ -36,11 +30,18 @@ import { ExportMarks } from './export-marks.js'
 import { redactionsPrefix } from '../store/erasure-records.js'
 import { redactedSince } from './erasure/exported-redactions.js'
 import { nameOfKey, partsOfName, waitingRange } from '../store/waiting-entries.js'
+import { checkPoint } from '../arguments/history-options.js'
+import { textOfPoint } from '../arguments/history-point.js'
+import { writeHeader } from '../format/export-header.js'
+import { endPoint } from '../history/lineage.js'
+import { type StoredHistory, spansFrom } from '../history/stored-history.js'
+import type { StoreFormat } from '../store/store-format.js'
 
 interface ExportedLog {
   logId: string
-  lastId: bigint
-  features: readonly LogFeature[]
+  lastId(): bigint
+  format: StoreFormat
+  history: StoredHistory
 }
 
 /** See `EventLog.exportTo`. */
@@ -52,8 +53,10 @@ export async function exportLog(
 ): Promise<TransferResult> {
   const after = checkExport(options)
   const output = outputOf(sink)
-  const exporter = new Exporter(store, log, after, output, options)
+  let exporter: Exporter | undefined
   try {
+    if (options.since !== undefined) await checkContinues(log, options.since)
+    exporter = new Exporter(store, log, after, output, options)
     const result = await exporter.run()
     await output.close()
     return result
@@ -61,18 +64,31 @@ export async function exportLog(
     await output.abort(error)
     throw error
   } finally {
-    await exporter.close()
+    await exporter?.close()
   }
 }
 
 /** Throws ArgumentError for invalid options; returns the id after which the export starts. */
 export function checkExport(options: ExportOptions): bigint {
-  checkOptions(options, ['after', 'onDamage', 'onProgress', 'signal'])
+  checkOptions(options, ['after', 'since', 'onDamage', 'onProgress', 'signal'])
   checkSignal(options.signal)
+  if (options.since !== undefined) {
+    if (options.after === undefined) return checkPoint('since', options.since).lastId
+    throw new ArgumentError("Pass either 'after' or 'since'")
+  }
   const { after = 0n } = options
   if (typeof after === 'bigint' && after >= 0n) return after
   throw new ArgumentError(
     `'after' is the last id of an earlier export; got ${describeValue(after)}`,
+  )
+}
+
+async function checkContinues({ history }: ExportedLog, since: string): Promise<void> {
+  if ((await history.includes(checkPoint('since', since))) !== false) return
+  throw new GoetheError(
+    'GOETHE_DIVERGED',
+    `The log lacks changes that the export before has (point ${since}): it was restored to an earlier state, ` +
+      'repaired with losses, or is an independent copy. Make a full export',
   )
 }
 
@@ -114,6 +130,9 @@ class Exporter {
   readonly #options: ExportOptions
   readonly #snapshot: ReturnType<Store['snapshot']>
   readonly #marks: ExportMarks
+  /** The last id that the log had reported at the start. */
+  readonly #knownId: bigint
+  readonly #features: StoreFormat['features']
   /** Stored blocks that the commits have named. */
   #blockCount = 0
   #events = 0
@@ -134,11 +153,13 @@ class Exporter {
     this.#output = output
     this.#options = options
     this.#snapshot = store.snapshot()
+    this.#knownId = log.lastId()
+    this.#features = log.format.features
     this.#marks = new ExportMarks({
       store,
       snapshot: this.#snapshot,
       after,
-      mark: lostMark(dateOf(log.lastId)),
+      mark: lostMark(dateOf(this.#knownId)),
       onDamage: (error) => this.#leaveOut(error),
     })
   }
@@ -148,14 +169,17 @@ class Exporter {
   }
 
   async run(): Promise<TransferResult> {
-    const { logId, features } = this.#log
+    const { logId } = this.#log
     const lastId = await this.#findLastId()
     const { topics, cursors, producers } = this.#store.keyspaces
     // The marks of damaged events have attributes.
     const forMarks = this.#options.onDamage === undefined ? [] : (['attributes'] as const)
-    const version = exportVersionOf([...features, ...forMarks], this.#after > 0n)
-    const header = new RecordWriter().text('goethe-export').number(version)
-    await this.#write('header', header.text(logId).id(this.#after).id(lastId))
+    const version = exportVersionOf([...this.#features, ...forMarks], this.#after > 0n)
+    const after = this.#after
+    const known = await spansFrom(this.#store, after, this.#snapshot)
+    // Without a snapshot, a span may have begun since.
+    const spans = known.filter(({ afterId }) => afterId <= lastId)
+    await this.#write('header', writeHeader({ version, logId, after, lastId, spans }))
     for await (const [key, value] of this.#scan(topics.range())) {
       reading('topics', key, topics.text(key), () => decodeTopicRecord(value))
       await this.#writeRecord('topic', new RecordWriter().text(topics.text(key)).bytes(value))
@@ -178,7 +202,8 @@ class Exporter {
     await this.#waiting()
     const end = new RecordWriter().number(this.#events).number(this.#bytes).id(lastId)
     await this.#write('end', end.number(this.#recordsHash))
-    return { logId, events: this.#events, bytes: this.#bytes, lastId }
+    const point = textOfPoint(endPoint(spans.at(-1), lastId))
+    return { logId, events: this.#events, bytes: this.#bytes, lastId, point }
   }
 
   /**
@@ -187,7 +212,7 @@ class Exporter {
    */
   async #findLastId(): Promise<bigint> {
     const snapshot = this.#snapshot
-    if (snapshot === undefined) return this.#log.lastId
+    if (snapshot === undefined) return this.#knownId
     const range = this.#store.keyspaces.commits.range()
     const last = await this.#store.first(range, { reverse: true, snapshot })
     return last === undefined ? 0n : trailingId(last[0])

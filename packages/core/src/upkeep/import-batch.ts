@@ -4,6 +4,7 @@ import { queueBytesPerPayload } from '../limits.js'
 import { type ImportMeta, importMetaOperation } from '../store/meta.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
+import type { ImportedSpans } from './import-history.js'
 
 /** Size of a batch in bytes. */
 const batchBytes = 4 * 1024 * 1024
@@ -19,13 +20,15 @@ export interface ImportBatchContext {
 export class ImportBatch {
   readonly #context: ImportBatchContext
   readonly #logId: string
+  readonly #spans: ImportedSpans
   #operations: StoreOperation[] = []
   #bytes = 0
   readonly #features = new Set<LogFeature>()
   /** The id of the last imported event, including the next batch. */
   throughId: bigint
 
-  constructor(context: ImportBatchContext, logId: string, throughId: bigint) {
+  constructor(context: ImportBatchContext, logId: string, throughId: bigint, spans: ImportedSpans) {
+    this.#spans = spans
     this.#context = context
     this.#logId = logId
     this.throughId = throughId
@@ -49,8 +52,14 @@ export class ImportBatch {
   }
 
   async write({ complete }: { complete: boolean }): Promise<void> {
-    const imported = { logId: this.#logId, throughId: this.throughId, complete }
-    const operations = [...this.#operations, importMetaOperation(this.#context.store, imported)]
+    const spans = complete ? this.#spans.rest() : this.#spans.through(this.throughId)
+    const spanName = this.#spans.last?.name ?? ''
+    const imported = { logId: this.#logId, throughId: this.throughId, complete, spanName }
+    const operations = [
+      ...spans,
+      ...this.#operations,
+      importMetaOperation(this.#context.store, imported),
+    ]
     this.#operations = []
     this.#bytes = 0
     await this.#context.committer.commit({

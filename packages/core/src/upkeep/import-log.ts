@@ -12,12 +12,15 @@ import { commitKey, encodeCommitLabels } from '../labels/label-records.js'
 import { encodeCommit } from '../format/commit-record.js'
 import { ArgumentError, GoetheError, abortedError } from '../errors.js'
 import { featuresOfExport } from '../format/features.js'
+import type { SpanWriter } from '../history/span-writer.js'
 import { importedBlocksMax } from '../limits.js'
 import { importedDeletions } from './exported-deletions.js'
 import { ImportBatch, type ImportBatchContext } from './import-batch.js'
 import { RecordsImport, type RecordsContext } from './import-records.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
-import type { ImportMeta } from '../store/meta.js'
+import { textOfPoint } from '../arguments/history-point.js'
+import { readHeader, readVersion } from '../format/export-header.js'
+import { type HistoryContext, importedSpans, pointOfHeader } from './import-history.js'
 import { describeValue } from '../arguments/names.js'
 import { RecordReader } from '../format/record.js'
 import type { StoreOperation } from '../store/store.js'
@@ -29,11 +32,9 @@ import { letterNotes } from '../store/erasure-records.js'
 import { importRedactions } from './erasure/exported-redactions.js'
 import { eraseTrimmedRemains } from './erasure/trimmed-remains.js'
 
-export interface ImportContext extends ImportBatchContext, RecordsContext {
+export interface ImportContext extends ImportBatchContext, RecordsContext, HistoryContext {
+  spans: SpanWriter
   intervalNs: bigint
-  lastId(): bigint
-  /** The import that created this log, if any; it may be incomplete. */
-  imported(): ImportMeta | undefined
   /** Called after stored cursors were replaced. */
   onCursors(): void
 }
@@ -63,6 +64,7 @@ export async function importLog(
       await importer.take(frame)
     }
   } finally {
+    context.spans.resume()
     await importer.close()
   }
   return importer.result()
@@ -78,6 +80,8 @@ interface Target {
 interface Import {
   /** The exported log. */
   logId: string
+  /** Undefined if an earlier version wrote the export. */
+  point: string | undefined
   /** Undefined if the log is ahead of the export, which then has nothing new. */
   into: Target | undefined
 }
@@ -101,11 +105,17 @@ class Importer {
     })
     if (type === 'header') return this.#header(reader)
     if (this.#import === undefined || this.#result !== undefined) throw unordered(type)
-    const { logId, into } = this.#import
+    const { logId, point, into } = this.#import
     if (type === 'end') {
       if (into !== undefined) await this.#end(into)
       const lastId = reading('export', content.subarray(0, 0), undefined, () => lastIdOf(reader))
-      this.#result = { logId, events: this.#events, bytes: this.#bytes, lastId }
+      this.#result = {
+        logId,
+        events: this.#events,
+        bytes: this.#bytes,
+        lastId,
+        ...(point && { point }),
+      }
       return
     }
     if (into === undefined) return
@@ -135,10 +145,7 @@ class Importer {
 
   async #header(reader: RecordReader): Promise<void> {
     if (this.#import !== undefined) throw unordered('header')
-    if (reader.text() !== 'goethe-export') {
-      throw new GoetheError('GOETHE_CORRUPT', 'This is not an export of an event log')
-    }
-    const version = reader.number()
+    const version = readVersion(reader)
     const features = featuresOfExport(version)
     if (features === undefined) {
       throw new GoetheError(
@@ -147,20 +154,28 @@ class Importer {
           'Import it with a newer version',
       )
     }
-    const logId = reader.text()
-    const after = reader.id()
-    const exportLastId = reader.id()
+    const header = reading('export', new Uint8Array(0), undefined, () =>
+      readHeader(reader, version),
+    )
+    const { logId, after, lastId: exportLastId } = header
+    // Writes that the log has accepted before the import count as its own.
+    await this.#context.committer.change(async () => {
+      this.#context.spans.pause()
+      return []
+    })
     const logLastId = this.#context.lastId()
     this.#checkFollows(logId, after, logLastId)
-    // The log has all events of the export, and newer records.
-    if (exportLastId < logLastId) {
-      this.#import = { logId, into: undefined }
+    const spans = await importedSpans(this.#context, header)
+    const exported = pointOfHeader(header)
+    const point = exported && textOfPoint(exported)
+    if (spans === undefined) {
+      this.#import = { logId, point, into: undefined }
       return
     }
-    const batch = new ImportBatch(this.#context, logId, logLastId)
+    const batch = new ImportBatch(this.#context, logId, logLastId, spans)
     for (const feature of features) batch.need(feature)
     const records = new RecordsImport(this.#context, batch, { logLastId, exportLastId })
-    this.#import = { logId, into: { batch, records } }
+    this.#import = { logId, point, into: { batch, records } }
     // Marks the import as incomplete: until the end frame, the log is in an intermediate state.
     await batch.write({ complete: false })
   }

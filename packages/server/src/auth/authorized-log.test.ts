@@ -199,6 +199,7 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
   ],
   status: () => [{ call: (log) => log.status(), needs: [] }],
   waitForErasure: () => [{ call: (log) => log.waitForErasure(), needs: [] }],
+  history: () => [{ call: (log) => log.history(), needs: [] }],
   confirm: () => [{ call: (log) => log.confirm(), needs: [] }],
 }
 

@@ -12,6 +12,8 @@ import {
   type ExportOptions,
   type HistogramBucket,
   type HistogramOptions,
+  type HistoryOptions,
+  type HistoryResult,
   type ImportOptions,
   type LogEvent,
   type LogStatus,
@@ -262,6 +264,11 @@ class AuthorizedLog implements ServedLog {
   /** Allowed for every identified caller, because it names no topic. */
   confirm(): Promise<void> {
     return this.#log.confirm()
+  }
+
+  /** Allowed for every identified caller, because it names no topic. */
+  async history(options?: HistoryOptions): Promise<HistoryResult> {
+    return this.#log.history(options)
   }
 
   /** Needs no right, like `status`: it names no topic, and changes no event. */

@@ -153,6 +153,7 @@ const open = [
   'readPages',
   'listTopics',
   'status',
+  'history',
   'waitForErasure',
 ]
 

@@ -164,6 +164,7 @@ const open = [
   'GET /v1/topics',
   'GET /v1/status',
   'GET /v1/erasure',
+  'GET /v1/history',
   'GET /v1/caller',
   'POST /v1/deliveries/ack',
   'POST /v1/deliveries/nack',

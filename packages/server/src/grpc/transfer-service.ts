@@ -31,7 +31,12 @@ export async function exportLog(
   stream: ServerWritableStream<messages.ExportRequest, messages.ExportResponse>,
 ): Promise<void> {
   const damage: GoetheError[] = []
-  const send = (fields: { chunk?: Uint8Array; progress?: TransferProgress; logId?: string }) => {
+  const send = (fields: {
+    chunk?: Uint8Array
+    progress?: TransferProgress
+    logId?: string
+    point?: string
+  }) => {
     const { progress, ...rest } = fields
     return write(
       stream,
@@ -43,11 +48,12 @@ export async function exportLog(
       signal,
     )
   }
+  const { after, since } = stream.request
   let progress: TransferProgress | undefined
   const result = await log.exportTo(
     (chunk: Uint8Array) => send({ chunk, ...(progress && { progress }) }),
     {
-      after: stream.request.after,
+      ...(since === '' ? { after } : { since }),
       onDamage: stream.request.skipDamaged ? (error) => damage.push(error) : undefined,
       signal,
       onProgress: (reached) => {
@@ -55,7 +61,7 @@ export async function exportLog(
       },
     },
   )
-  await send({ progress: result, logId: result.logId })
+  await send({ progress: result, logId: result.logId, point: result.point ?? '' })
 }
 
 export async function importLog(
@@ -73,7 +79,11 @@ export async function importLog(
       stream.write(create(messages.ImportResponseSchema, { progress: progressToMessage(progress) }))
     },
   })
-  const last = { progress: progressToMessage(result), logId: result.logId }
+  const last = {
+    progress: progressToMessage(result),
+    logId: result.logId,
+    point: result.point ?? '',
+  }
   await write(stream, create(messages.ImportResponseSchema, last), signal)
 }
 

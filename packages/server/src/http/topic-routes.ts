@@ -215,6 +215,26 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       return sendJson(reply, toJson(await logOf(request).redact(topics, options)))
     },
   )
+  app.get<{ Querystring: { at?: string; includes?: string } }>(
+    '/history',
+    {
+      schema: {
+        summary: 'Name the point at which the log stands, and compare an earlier one',
+        tags,
+        querystring: object({
+          at: { ...idSchema, description: 'Asks for the point of this event' },
+          includes: { type: 'string', description: 'A point from an earlier answer' },
+        }),
+        response: answers(object({ point: { type: 'string' }, includes: { type: 'boolean' } })),
+      },
+    },
+    async (request, reply) => {
+      const { at, includes } = request.query
+      const options = { at: at === undefined ? undefined : BigInt(at), includes }
+      const answer = await logOf(request).history(options)
+      return sendJson(reply.header('cache-control', 'no-store'), toJson(answer))
+    },
+  )
   app.get<{ Querystring: { upTo?: string } }>(
     '/erasure',
     {

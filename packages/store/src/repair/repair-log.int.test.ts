@@ -60,6 +60,52 @@ async function texts(kind: StoreKind = 'segments'): Promise<string[]> {
   )
 }
 
+describe('the history', () => {
+  /** The points before, right after, and two openings after the event 'Egmont'. */
+  async function writePoints(): Promise<string[]> {
+    const points: string[] = []
+    for (const texts of [['Faust', large('Egmont')], ['Tasso'], ['Stella']]) {
+      await write(async (log) => {
+        for (const text of texts) {
+          await log.append('orders', text)
+          points.push((await log.history()).point)
+        }
+      })
+    }
+    return points
+  }
+
+  async function included(points: string[]): Promise<unknown[]> {
+    await using log = await openLog(to)
+    const all = [...points, (await log.history()).point]
+    return await Promise.all(
+      all.map(async (includes) => (await log.history({ includes })).includes),
+    )
+  }
+
+  it('stays if nothing is lost', async () => {
+    const points = await writePoints()
+    await repairLog(directory, { to })
+    expect(await included(points)).toEqual([true, true, true, true, true])
+  })
+
+  it('branches before the first lost event', async () => {
+    const points = await writePoints()
+    spoil(directory, /segment$/, 'Egmont')
+    await repairLog(directory, { to })
+    expect(await included(points)).toEqual([true, false, false, false, true])
+  })
+
+  it('leaves it to a projection whether a loss concerns its events', async () => {
+    await writePoints()
+    let point = ''
+    await write(async (log) => void ({ point } = await log.history({ at: log.status().lastId })))
+    spoil(directory, /segment$/, 'Egmont')
+    await repairLog(directory, { to })
+    expect(await included([point])).toEqual([undefined, true])
+  })
+})
+
 describe('lost events', () => {
   it('keep their places and ids, and cursors and producers go on', async () => {
     const producer = { id: 'till', sequence: 1 }

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/transfer.proto.
  */
 export const file_goethe_v1_transfer: GenFile = /*@__PURE__*/
-  fileDesc("Chhnb2V0aGUvdjEvdHJhbnNmZXIucHJvdG8SCWdvZXRoZS52MSJDCg1FeHBvcnRSZXF1ZXN0EhIKBWFmdGVyGAEgASgGSACIAQESFAoMc2tpcF9kYW1hZ2VkGAIgASgIQggKBl9hZnRlciKAAQoORXhwb3J0UmVzcG9uc2USDQoFY2h1bmsYASABKAwSLQoIcHJvZ3Jlc3MYAiABKAsyGy5nb2V0aGUudjEuVHJhbnNmZXJQcm9ncmVzcxIOCgZsb2dfaWQYAyABKAkSIAoGZGFtYWdlGAQgAygLMhAuZ29ldGhlLnYxLkVycm9yIkIKEFRyYW5zZmVyUHJvZ3Jlc3MSDgoGZXZlbnRzGAEgASgEEg0KBWJ5dGVzGAIgASgEEg8KB2xhc3RfaWQYAyABKAYiHgoNSW1wb3J0UmVxdWVzdBINCgVjaHVuaxgBIAEoDCJPCg5JbXBvcnRSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIbLmdvZXRoZS52MS5UcmFuc2ZlclByb2dyZXNzEg4KBmxvZ19pZBgCIAEoCWIGcHJvdG8z", [file_goethe_v1_error]);
+  fileDesc("Chhnb2V0aGUvdjEvdHJhbnNmZXIucHJvdG8SCWdvZXRoZS52MSJSCg1FeHBvcnRSZXF1ZXN0EhIKBWFmdGVyGAEgASgGSACIAQESFAoMc2tpcF9kYW1hZ2VkGAIgASgIEg0KBXNpbmNlGAMgASgJQggKBl9hZnRlciKPAQoORXhwb3J0UmVzcG9uc2USDQoFY2h1bmsYASABKAwSLQoIcHJvZ3Jlc3MYAiABKAsyGy5nb2V0aGUudjEuVHJhbnNmZXJQcm9ncmVzcxIOCgZsb2dfaWQYAyABKAkSIAoGZGFtYWdlGAQgAygLMhAuZ29ldGhlLnYxLkVycm9yEg0KBXBvaW50GAUgASgJIkIKEFRyYW5zZmVyUHJvZ3Jlc3MSDgoGZXZlbnRzGAEgASgEEg0KBWJ5dGVzGAIgASgEEg8KB2xhc3RfaWQYAyABKAYiHgoNSW1wb3J0UmVxdWVzdBINCgVjaHVuaxgBIAEoDCJeCg5JbXBvcnRSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIbLmdvZXRoZS52MS5UcmFuc2ZlclByb2dyZXNzEg4KBmxvZ19pZBgCIAEoCRINCgVwb2ludBgDIAEoCWIGcHJvdG8z", [file_goethe_v1_error]);
 
 /**
  * @generated from message goethe.v1.ExportRequest
@@ -31,6 +31,14 @@ export type ExportRequest = Message<"goethe.v1.ExportRequest"> & {
    * @generated from field: bool skip_damaged = 2;
    */
   skipDamaged: boolean;
+
+  /**
+   * The point of the export before, which counts in place of `after`. The call fails with GOETHE_DIVERGED if the
+   * log has not gone through it.
+   *
+   * @generated from field: string since = 3;
+   */
+  since: string;
 };
 
 /**
@@ -69,6 +77,13 @@ export type ExportResponse = Message<"goethe.v1.ExportResponse"> & {
    * @generated from field: repeated goethe.v1.Error damage = 4;
    */
   damage: Error[];
+
+  /**
+   * In the last message: the point of the log's history that the export shows.
+   *
+   * @generated from field: string point = 5;
+   */
+  point: string;
 };
 
 /**
@@ -143,6 +158,13 @@ export type ImportResponse = Message<"goethe.v1.ImportResponse"> & {
    * @generated from field: string log_id = 2;
    */
   logId: string;
+
+  /**
+   * In the last message: the point of the export. Empty if an earlier version wrote the export.
+   *
+   * @generated from field: string point = 3;
+   */
+  point: string;
 };
 
 /**

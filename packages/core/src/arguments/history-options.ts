@@ -1,0 +1,26 @@
+import type { HistoryOptions } from '../api/history-api.js'
+import { ArgumentError } from '../errors.js'
+import { type Point, pointOfText } from './history-point.js'
+import { checkOptions } from './arguments.js'
+import { describeValue } from './names.js'
+
+export interface CheckedHistory {
+  readonly at: bigint | undefined
+  readonly includes: Point | undefined
+}
+
+export function checkHistory(options: HistoryOptions = {}): CheckedHistory {
+  checkOptions(options, ['at', 'includes'])
+  const { at, includes } = options
+  if (at !== undefined && (typeof at !== 'bigint' || at < 0n || at >= 2n ** 64n))
+    throw new ArgumentError(`'at' is the id of an event; got ${describeValue(at)}`)
+  return { at, includes: includes === undefined ? undefined : checkPoint('includes', includes) }
+}
+
+export function checkPoint(option: string, text: unknown): Point {
+  const point = typeof text === 'string' ? pointOfText(text) : undefined
+  if (point !== undefined) return point
+  throw new ArgumentError(
+    `'${option}' is the 'point' that history() or an export has returned; got ${describeValue(text)}`,
+  )
+}

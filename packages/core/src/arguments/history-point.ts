@@ -1,0 +1,39 @@
+/** A point of a log's history, and the text that programs keep of it. */
+
+export interface Point {
+  /** The number of the span; 0 if the log does not know it. */
+  readonly span: number
+  /** The name of the span; empty if the log does not know it. */
+  readonly name: string
+  readonly lastId: bigint
+  /** The span's changes without an event so far. Undefined if the point stands only for events. */
+  readonly changes: number | undefined
+}
+
+const pattern = /^(\d{1,15})-([0-9a-f]{16}|0)-(\d{1,20})(?:-(\d{1,15}))?$/
+
+/** The point of an event in an unknown span. */
+export function barePoint(lastId: bigint): Point {
+  return { span: 0, name: '', lastId, changes: undefined }
+}
+
+export function textOfPoint({ span, name, lastId, changes }: Point): string {
+  return `${span}-${name || 0}-${lastId}${changes === undefined ? '' : `-${changes}`}`
+}
+
+/** For a program that has kept only the id of an event. A log can deny this point, but never confirm it. */
+export function pointOfId(id: bigint): string {
+  return textOfPoint(barePoint(id))
+}
+
+/** Undefined if the text is no point. */
+export function pointOfText(text: string): Point | undefined {
+  const [, span, name, lastId, changes] = pattern.exec(text) ?? []
+  if (lastId === undefined || BigInt(lastId) >= 2n ** 64n) return undefined
+  return {
+    span: Number(span),
+    name: name === '0' ? '' : name!,
+    lastId: BigInt(lastId),
+    changes: changes === undefined ? undefined : Number(changes),
+  }
+}

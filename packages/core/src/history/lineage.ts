@@ -1,0 +1,90 @@
+/**
+ * Finds and compares points. A history is a row of spans, and a point is a place in one of them. Only one opening
+ * ever writes a span. So two logs that have the same span agree up to the earlier of their ends of it.
+ */
+import { type Point, barePoint } from '../arguments/history-point.js'
+import type { Span } from '../format/span-record.js'
+import { historySpansMax } from '../limits.js'
+
+/** The history of a log or of an export, up to one moment. */
+export interface Lineage {
+  readonly lastId: bigint
+  /** The number of the last span; 0 if there is none. */
+  readonly length: number
+  /** Undefined if that span is dropped or damaged. */
+  spanOf(number: number): Promise<Span | undefined>
+}
+
+/** `spans` are the last ones, without a gap. */
+export function lineageOf(spans: readonly Span[], lastId: bigint): Lineage {
+  const first = spans[0]?.number ?? 1
+  const length = first + spans.length - 1
+  return { lastId, length, spanOf: (number) => Promise.resolve(spans[number - first]) }
+}
+
+/** The point at which a log with this last span stands. */
+export function endPoint(last: Span | undefined, lastId: bigint): Point {
+  if (last === undefined) return barePoint(lastId)
+  // Only an import that is under way stands in a span whose state is lost.
+  const changes = last.lostFromId === undefined ? last.changes : undefined
+  return { span: last.number, name: last.name, lastId, changes }
+}
+
+/** The point that stands for the events up to this id. */
+export async function eventPoint(lineage: Lineage, id: bigint): Promise<Point> {
+  const span = id > lineage.lastId ? undefined : await spanWith(lineage, id)
+  if (span === undefined || id < span.firstId) return barePoint(id)
+  return { span: span.number, name: span.name, lastId: id, changes: undefined }
+}
+
+/** Whether the history goes through the point. Undefined if its spans do not tell. */
+export async function includes(lineage: Lineage, point: Point): Promise<boolean | undefined> {
+  const { lastId, changes } = point
+  if (lastId > lineage.lastId) return false
+  const span = point.name === '' ? undefined : await lineage.spanOf(point.span)
+  if (span?.name !== point.name) return includesUnnamed(lineage, point)
+  if ((changes ?? 0) > span.changes) return false
+  if (span.number < lineage.length) {
+    const next = await lineage.spanOf(span.number + 1)
+    if (next === undefined) return undefined
+    if (lastId > next.afterId) return false
+  }
+  if (!isLost(span, lastId)) return true
+  // The events of the point may all have survived.
+  return changes === undefined ? undefined : false
+}
+
+/** For a point whose span the history does not have. */
+async function includesUnnamed(lineage: Lineage, point: Point): Promise<boolean | undefined> {
+  const { name, lastId, changes } = point
+  if (lastId === 0n) return name === '' || ((await knowsItsStart(lineage)) ? false : undefined)
+  const span = await spanWith(lineage, lastId)
+  if (span === undefined) return undefined
+  if (lastId < span.firstId) return false
+  if (isLost(span, lastId)) return changes === undefined ? undefined : false
+  if (name === '') return undefined
+  // The span of the point may be a later one without events, whose entry is damaged.
+  const mayFollow = point.span > span.number && point.span <= lineage.length
+  return mayFollow && (await lineage.spanOf(point.span)) === undefined ? undefined : false
+}
+
+async function knowsItsStart(lineage: Lineage): Promise<boolean> {
+  return (lineage.length === 0 ? lineage.lastId : (await lineage.spanOf(1))?.afterId) === 0n
+}
+
+function isLost({ lostFromId }: Span, lastId: bigint): boolean {
+  return lostFromId !== undefined && lastId >= lostFromId
+}
+
+/** The last span that began before this id. Undefined if the id is older than the known spans. */
+async function spanWith(lineage: Lineage, id: bigint): Promise<Span | undefined> {
+  let low = Math.max(1, lineage.length - historySpansMax + 1)
+  let found: Span | undefined
+  // Most ids are in the last span, so the search begins there.
+  for (let high = lineage.length, at = high; low <= high; at = Math.floor((low + high) / 2)) {
+    const span = await lineage.spanOf(at)
+    if (span !== undefined && span.afterId >= id) high = at - 1
+    else [low, found] = [at + 1, span]
+  }
+  return found
+}

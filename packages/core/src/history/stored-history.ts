@@ -1,0 +1,99 @@
+/** The history of an open log. Only its last span is in memory. */
+import type { HistoryResult } from '../api/history-api.js'
+import type { CheckedHistory } from '../arguments/history-options.js'
+import { type Point, textOfPoint } from '../arguments/history-point.js'
+import type { Span } from '../format/span-record.js'
+import type { DatabaseSnapshot } from '../store/database.js'
+import { compareBytes } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import { type Lineage, endPoint, eventPoint, includes } from './lineage.js'
+import { numberOfKey, spanKey, spanOfEntry, spansRange } from './span-entries.js'
+
+export class StoredHistory {
+  readonly #store: Store
+  readonly #lastId: () => bigint
+  readonly #range: ReturnType<typeof spansRange>
+  #length = 0
+  #last: Span | undefined
+  #wasWritten = false
+
+  constructor(store: Store, lastId: () => bigint) {
+    this.#store = store
+    this.#lastId = lastId
+    this.#range = spansRange(store)
+  }
+
+  /** The number of the last span. */
+  get length(): number {
+    return this.#length
+  }
+
+  /** Undefined if the log has no span, or if the last one is damaged. */
+  get last(): Span | undefined {
+    return this.#last
+  }
+
+  get point(): Point {
+    return endPoint(this.#last, this.#lastId())
+  }
+
+  /** The history as it is now. Later writes do not change its answers. */
+  get lineage(): Lineage {
+    const [store, length, last] = [this.#store, this.#length, this.#last]
+    const spanOf = async (number: number): Promise<Span | undefined> => {
+      if (number >= length) return number === length ? last : undefined
+      const key = spanKey(store, number)
+      const value = await store.get(key)
+      return value && spanOfEntry(store, [key, value])
+    }
+    return { lastId: this.#lastId(), length, spanOf }
+  }
+
+  /** Call it when the last id is known. A leader's writes may arrive meanwhile. */
+  async load(): Promise<void> {
+    const entry = await this.#store.first(this.#range, { reverse: true })
+    if (entry !== undefined && !this.#wasWritten) this.noteWrite(...entry)
+  }
+
+  /** Takes note of a written or deleted meta entry. An import deletes either all spans or old ones. */
+  noteWrite(key: Uint8Array, value: Uint8Array | undefined): void {
+    if (compareBytes(key, this.#range.gte) < 0 || compareBytes(key, this.#range.lt) >= 0) return
+    const number = numberOfKey(this.#store, key)
+    if (value === undefined ? number !== this.#length : number < this.#length) return
+    this.#wasWritten = true
+    this.#length = value === undefined ? 0 : number
+    this.#last = value && spanOfEntry(this.#store, [key, value])
+  }
+
+  /** See `EventLogApi.history`. */
+  async answer({ at, includes: other }: CheckedHistory): Promise<HistoryResult> {
+    if ((at ?? 0n) > this.#lastId()) await this.#store.confirm()
+    const isIncluded = other && (await this.includes(other))
+    const point = at === undefined ? this.point : await eventPoint(this.lineage, at)
+    return { point: textOfPoint(point), includes: isIncluded }
+  }
+
+  /** A follower may only be behind, so it catches up before it denies a point. */
+  async includes(point: Point): Promise<boolean | undefined> {
+    const answer = await includes(this.lineage, point)
+    if (answer !== false) return answer
+    await this.#store.confirm()
+    return includes(this.lineage, point)
+  }
+}
+
+/** Reads the spans in which the log has had this last id or a later one, as far back as none is missing. */
+export async function spansFrom(
+  store: Store,
+  id: bigint,
+  snapshot: DatabaseSnapshot | undefined,
+): Promise<Span[]> {
+  const spans: Span[] = []
+  for await (const entry of store.scan(spansRange(store), { reverse: true, snapshot })) {
+    const [span, later] = [spanOfEntry(store, entry), spans.at(-1)]
+    if (span === undefined || (later !== undefined && later.number !== span.number + 1)) break
+    spans.push(span)
+    if (span.afterId < id) break
+  }
+  return spans.reverse()
+}
