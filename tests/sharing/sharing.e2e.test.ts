@@ -1,6 +1,6 @@
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -55,6 +55,28 @@ test('an owner stays while its own consumer waits, and exits when it is done', a
   expect(await exited).toEqual([0, null])
   await log.append('later', 'Faust')
   expect((await later).value.text()).toBe('Faust')
+})
+
+test('a process does not go on with older files that replace those of a killed owner', async () => {
+  const older = join(folder, 'older')
+  await using first = await openLog(directory)
+  await first.append('orders', 'Faust')
+  await first.close()
+  cpSync(directory, older, { recursive: true })
+  const owner = spawn(process.execPath, [
+    script(`globalThis.log = await open()
+      console.log('open')
+      process.stdin.resume()`),
+  ])
+  onTestFinished(() => void owner.kill())
+  await once(owner.stdout, 'data')
+  await using log = await openLog(directory, { shared: true })
+  await log.append('orders', 'Egmont')
+  owner.kill('SIGKILL')
+  for (const name of readdirSync(directory)) rmSync(join(directory, name), { recursive: true })
+  cpSync(older, directory, { recursive: true })
+  await expect(log.topics()).rejects.toThrow('lacks changes')
+  await expect(log.append('orders', 'Tasso')).rejects.toThrow('lacks changes')
 })
 
 test('workers of node:cluster share a log, and a client exits without close', async () => {

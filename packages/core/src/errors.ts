@@ -19,7 +19,7 @@ export const errorCodes = {
   GOETHE_DELIVERY_EXPIRED:
     'The delivery timed out or its consumer closed; the event is redelivered.',
   GOETHE_DIVERGED:
-    'The log lacks writes that its bucket, a backup or a process has seen; choose which history to keep.',
+    'The log lacks writes that its bucket or a backup has; choose which history to keep.',
   GOETHE_EVENT_NOT_FOUND:
     'The topic does not have this event; commit only events that you read from it.',
   GOETHE_EVENT_TOO_LARGE:

@@ -7,6 +7,7 @@ import type { SocketServer, SocketServerOptions } from '@goethe/server'
 import { type PinnedDirectory, type SharingLock, lockSharing, openLog } from '@goethe/store'
 import { inBackground } from './keep-alive.js'
 import { type SharedLogOptions, checkSharedOptions } from './options.js'
+import { PointReports, greeting } from './point-reports.js'
 import { type SocketPaths, newSocketName, publishSocket, socketNames } from './socket-files.js'
 import { warn } from './warn.js'
 import { ProvenTokens, removeIfAllowed } from './write-proofs.js'
@@ -25,9 +26,10 @@ export class Owner {
   readonly #address: string
   readonly #served: Omit<SocketServerOptions, 'admits'>
   readonly #listener = createServer((socket) => this.#accept(socket)).unref()
-  /** Other processes keep a connection on which they send nothing. Its end tells them to take over. */
+  /** Other processes keep a connection on which they send no request. Its end tells them to take over. */
   readonly #silent = new Set<Socket>()
   readonly #speaking = new Set<Socket>()
+  readonly #reports: PointReports
   #tokens: ProvenTokens | undefined
   #server: Promise<SocketServer> | undefined
   #closing: Promise<void> | undefined
@@ -39,6 +41,7 @@ export class Owner {
     served: Omit<SocketServerOptions, 'admits'>,
   ) {
     this.log = log
+    this.#reports = new PointReports(log)
     this.#lock = lock
     this.#address = address
     this.#served = served
@@ -46,13 +49,13 @@ export class Owner {
 
   /**
    * Resolves with undefined if another process that shares the log owns it, or is about to. Rejects as
-   * `openLog` does. `accept` throws if this process must not serve the log that it has found.
+   * `openLog` does. `accept` rejects if this process must not serve the log that it has found.
    */
   static async open(
     pinned: PinnedDirectory,
     paths: SocketPaths,
     options: SharedLogOptions,
-    accept: (log: EventLog) => void,
+    accept: (log: EventLog) => Promise<void>,
   ): Promise<Owner | undefined> {
     const { isTool, ...ofStore } = options
     const directory = pinned.path
@@ -73,7 +76,7 @@ export class Owner {
         eventBytesMax: checked.eventBytesMax,
       })
       pinned.check()
-      accept(log)
+      await accept(log)
       await owner.#listen(paths)
       return owner
     } catch (error) {
@@ -112,14 +115,17 @@ export class Owner {
     socket.on('error', () => undefined)
     socket.once('close', () => this.#silent.delete(socket) || this.#speaking.delete(socket))
     this.#silent.add(socket)
+    let first = Buffer.alloc(0)
     const onReadable = (): void => {
-      const first = socket.read(preface.length) as Buffer | null
-      if (first === null) return
+      first = Buffer.concat([first, (socket.read() as Buffer | null) ?? Buffer.alloc(0)])
+      const start = first.toString('latin1', 0, preface.length)
+      if (start !== greeting && start.length < preface.length) return
       socket.off('readable', onReadable)
+      if (start === greeting) return this.#reports.add(socket.resume())
       socket.unshift(first)
       this.#silent.delete(socket)
       this.#speaking.add(socket)
-      this.#serve(socket, first.toString() === preface).catch((error: unknown) => {
+      this.#serve(socket, start === preface).catch((error: unknown) => {
         socket.destroy()
         const message = `Other processes cannot use the log in ${this.#served.directory}: ${(error as Error).message}`
         warn(message)
@@ -145,7 +151,9 @@ export class Owner {
   async #close(): Promise<void> {
     this.#listener.close()
     removeIfAllowed(join(this.#address, this.socketName))
-    for (const socket of this.#silent) socket.destroy()
+    void this.#reports.report().then(() => {
+      for (const socket of this.#silent) socket.destroy()
+    })
     const stopped = this.#server?.then((server) => server.stop(answersMs)).catch(() => undefined)
     try {
       await this.log.close()

@@ -10,7 +10,9 @@ import { type EventLog, GoetheError, isGoetheError } from '@goethe/core'
 import { type PinnedDirectory, isShared, otherUserError, pinForSharing } from '@goethe/store'
 import { type SharedLogOptions, checkSharedOptions } from './options.js'
 import { Owner } from './owner.js'
-import { statusAt } from './owner-status.js'
+import { askOwner } from './ask-owner.js'
+import { listenForPoints } from './point-reports.js'
+import { SeenHistory } from './seen-history.js'
 import { SocketPaths, socketNames } from './socket-files.js'
 import { warn } from './warn.js'
 import { newToken, writeProof } from './write-proofs.js'
@@ -37,6 +39,8 @@ const usualPatience: Patience = { lockedMs: 2000, silentMs: 60_000 }
 /** What tells the log of an owner from another one. */
 interface LogIdentity {
   readonly logId: string
+  /** True if the log lacks something that this process has seen. */
+  readonly isBehind?: boolean
 }
 
 export class Participant {
@@ -48,6 +52,7 @@ export class Participant {
   options: SharedLogOptions
   /** Runs before this process gives up a log that has failed. */
   beforeStepDown: (() => Promise<unknown>) | undefined
+  readonly seen = new SeenHistory()
   readonly #pinned: PinnedDirectory
   readonly #paths: SocketPaths
   readonly #changes = new EventEmitter().setMaxListeners(0)
@@ -57,6 +62,8 @@ export class Participant {
   #socketName: string | undefined
   /** The last socket whose owner has got the proof of this process, and has shown the right log. */
   #metAt: string | undefined
+  /** The last point that an owner has reported. It counts once that owner has shown the right log. */
+  #heard: { socketName: string; point: string } | undefined
   /** The log that this process has joined. */
   #identity: LogIdentity | undefined
   /** Why this process does not go on with the log that it has found last. */
@@ -100,13 +107,20 @@ export class Participant {
   }
 
   /**
-   * Notes the log of the first owner. Throws GOETHE_INVALID_STORE if a later one has another log. No call of this
-   * process reaches an owner that has not passed here.
+   * Notes the log of the first owner. Throws GOETHE_INVALID_STORE if a later one has another log or history. No
+   * call of this process reaches an owner that has not passed here.
    */
   accept(found: LogIdentity): void {
     const { logId } = (this.#identity ??= found)
     this.#refusal = undefined
-    if (found.logId === logId) return
+    if (found.logId === logId && !found.isBehind) return
+    if (found.logId === logId) {
+      throw (this.#refusal = new GoetheError(
+        'GOETHE_INVALID_STORE',
+        `The log in ${this.directory} lacks changes that this process has seen: an older copy has replaced ` +
+          'its files. Open the directory again to use that copy',
+      ))
+    }
     throw (this.#refusal = new GoetheError(
       'GOETHE_INVALID_STORE',
       `The directory ${this.directory} now has the log ${found.logId}, but this process has opened the ` +
@@ -125,6 +139,7 @@ export class Participant {
     if (name === undefined) throw this.#refusal ?? new Error(this.#trouble)
     if (this.#metAt !== name) await this.#meet(name)
     this.#metAt = name
+    this.#keepHeard()
     return this.#paths.pathOf(name)
   }
 
@@ -159,7 +174,14 @@ export class Participant {
       throw new Error(this.#pinned.explain(cause as Error).message, { cause })
     }
     if (this.#identity === undefined || socketName === this.#owner?.socketName) return
-    this.accept(await statusAt(this.#paths.pathOf(socketName), this.token))
+    const identity = await askOwner(this.#paths.pathOf(socketName), this.token, async (client) => {
+      return { logId: (await client.status()).logId, isBehind: await this.seen.isLackedBy(client) }
+    })
+    this.accept(identity)
+  }
+
+  #keepHeard(): void {
+    if (this.#heard?.socketName === this.#metAt) this.seen.point = this.#heard?.point
   }
 
   async #join({ lockedMs, silentMs }: Patience): Promise<void> {
@@ -217,7 +239,8 @@ export class Participant {
     this.#checkDirectory()
     let owner: Owner | undefined
     try {
-      const accept = (log: EventLog): void => this.accept({ logId: log.id })
+      const accept = async (log: EventLog): Promise<void> =>
+        this.accept({ logId: log.id, isBehind: await this.seen.isLackedBy(log) })
       if (mayOwn) owner = await Owner.open(this.#pinned, this.#paths, this.options, accept)
     } catch (error) {
       if (error === this.#refusal) throw error
@@ -244,6 +267,7 @@ export class Participant {
 
   /** After a failed write, a log takes no other until it is opened again. */
   async #stepDown(owner: Owner, failure: Error): Promise<void> {
+    this.seen.point = (await owner.log.history().catch(() => this.seen)).point
     await this.beforeStepDown?.().catch(() => undefined)
     if (this.#isClosed) return
     this.#trouble = failure.message
@@ -264,6 +288,10 @@ export class Participant {
       }
       this.#watch = socket.unref().resume()
       socket.on('error', () => undefined)
+      listenForPoints(socket, (point) => {
+        this.#heard = { socketName: name, point }
+        this.#keepHeard()
+      })
       socket.once('close', () => void this.#replaceOwner(0))
       this.#found(name)
       return true

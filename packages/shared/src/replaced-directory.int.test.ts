@@ -110,6 +110,35 @@ describe('a process that has joined another log than the directory has now', () 
   })
 })
 
+describe('a process that has seen more than the directory has now', () => {
+  it('learns from the owner how far the log has come, also when the owner closes', async () => {
+    const owner = await directory.open()
+    const participant = await Participant.join(directory.path, {})
+    await using _client = await ForwardingLog.open(participant)
+    await owner.schedule('orders', 'Faust', { key: 'later', delayMs: 86_400_000 })
+    await expect.poll(() => participant.seen.point).toBe((await owner.history()).point)
+    await owner.append('orders', 'Egmont')
+    const { point } = await owner.history()
+    await owner.close()
+    await expect.poll(() => participant.owner).toBeDefined()
+    expect(participant.seen.point).toBe(point)
+  })
+
+  it.each(['takes over', 'calls another owner'])('fails before it %s', async (next) => {
+    const owner = await directory.open()
+    const participant = await Participant.join(directory.path, {})
+    participant.accept({ logId: owner.id })
+    await using ahead = await openLog(other)
+    participant.seen.point = (await ahead.history()).point
+    if (next === 'takes over') await owner.close()
+    await expect
+      .poll(() => participant.locate().catch((error: unknown) => error))
+      .toMatchObject(refused('lacks changes'))
+    expect(participant.owner).toBeUndefined()
+    await participant.close()
+  })
+})
+
 describe.runIf(process.geteuid?.() === 0)('root', () => {
   it('takes over from root on a volume of another user', async () => {
     fs.mkdirSync(directory.path)

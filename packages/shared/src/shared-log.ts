@@ -1,5 +1,5 @@
 import type { LocalClient } from '@goethe/client/local'
-import { ArgumentError, EventLog, type EventLogApi } from '@goethe/core'
+import { ArgumentError, EventLog, type EventLogApi, type Receipt } from '@goethe/core'
 import { KeepAlive } from './keep-alive.js'
 import { type SharedLogOptions, inheritedOptions, unmetOptions } from './options.js'
 import type { Participant } from './participant.js'
@@ -101,7 +101,9 @@ export class ForwardingLog implements SharedLog {
     // After a takeover, calls must not overtake those that are still on their way through the socket.
     const isDirect = client === undefined || (client.isQuiet && this.#closing === undefined)
     if (owner !== undefined && isDirect) return this.#keepAlive.call(owner.log, name, args)
-    return Reflect.apply(Reflect.get(client!, name), client, args)
+    const result: unknown = Reflect.apply(Reflect.get(client!, name), client, args)
+    if (name !== 'append' && name !== 'appendAll') return result
+    return (result as Promise<Receipt | Receipt[]>).then(this.#participant.seen.noteReceipts)
   }
 
   /** A process that owns the directory from the start never loads the client. */

@@ -1,8 +1,12 @@
-import type { ServerStatus } from '@goethe/client'
+import type { LocalClient } from '@goethe/client/local'
 import { GoetheError } from '@goethe/core'
 
-/** Asks the owner at one socket for its status, on a connection that carries nothing else. */
-export async function statusAt(path: string, token: string): Promise<ServerStatus> {
+/** Asks the owner at one socket about its log, on a connection that carries nothing else. */
+export async function askOwner<Answer>(
+  path: string,
+  token: string,
+  ask: (client: LocalClient) => Promise<Answer>,
+): Promise<Answer> {
   const { connectLocal } = await import('@goethe/client/local')
   let hasTried = false
   const locate = async (): Promise<string> => {
@@ -13,7 +17,7 @@ export async function statusAt(path: string, token: string): Promise<ServerStatu
   }
   const client = connectLocal({ name: 'The owner', locate }, token)
   try {
-    return await client.status()
+    return await ask(client)
   } catch (cause) {
     // The caller tries the next owner.
     throw new Error((cause as Error).message, { cause })

@@ -1,0 +1,55 @@
+/** Tells the processes that watch the owner how far the log has come, so that they can check the next owner. */
+import type { Socket } from 'node:net'
+import { createInterface } from 'node:readline'
+import type { EventLog } from '@goethe/core'
+
+/** A report for each commit would wake all processes, and slow down appends. */
+const reportMs = 100
+
+/** One byte, which the owner of an earlier version leaves unread. No request begins with it. */
+export const greeting = '?'
+
+/** Asks the owner for its points, on the connection that watches it. */
+export function listenForPoints(socket: Socket, onPoint: (point: string) => void): void {
+  socket.write(greeting)
+  createInterface({ input: socket })
+    .on('line', onPoint)
+    .on('error', () => undefined)
+}
+
+export class PointReports {
+  readonly #log: EventLog
+  /** What each listener has heard last. */
+  readonly #listeners = new Map<Socket, string | undefined>()
+  #timer: NodeJS.Timeout | undefined
+
+  constructor(log: EventLog) {
+    this.#log = log
+  }
+
+  /** Takes a connection that has sent the greeting. */
+  add(socket: Socket): void {
+    this.#listeners.set(socket, undefined)
+    this.#timer ??= setInterval(() => void this.report(), reportMs).unref()
+    socket.once('close', () => this.#remove(socket))
+    void this.report()
+  }
+
+  /** Sends the point at which the log stands at the call. */
+  async report(): Promise<void> {
+    const { point } = (await this.#log.history().catch(() => undefined)) ?? {}
+    for (const [socket, heard] of this.#listeners) {
+      // A frozen process reads nothing, and needs only the latest point.
+      if (point === undefined || point === heard || socket.writableLength > 0) continue
+      socket.write(`${point}\n`)
+      this.#listeners.set(socket, point)
+    }
+  }
+
+  #remove(socket: Socket): void {
+    this.#listeners.delete(socket)
+    if (this.#listeners.size > 0) return
+    clearInterval(this.#timer)
+    this.#timer = undefined
+  }
+}

@@ -1,0 +1,27 @@
+/** What a process knows of the log's history. Each new owner must have all of it. */
+import { type EventLogApi, type Receipt, isGoetheError } from '@goethe/core'
+import { pointOfId } from '@goethe/core/contract'
+
+export class SeenHistory {
+  /** The last point of an owner that this process has accepted. */
+  point: string | undefined
+  /** The last event that this process has appended. A killed owner may not have reported it. */
+  #lastId = 0n
+
+  readonly noteReceipts = <Result extends Receipt | Receipt[]>(result: Result): Result => {
+    if (Array.isArray(result)) for (const receipt of result) this.noteReceipts(receipt)
+    else if (result.count > 0 && result.lastId > this.#lastId) this.#lastId = result.lastId
+    return result
+  }
+
+  async isLackedBy(log: Pick<EventLogApi, 'history'>): Promise<boolean> {
+    try {
+      for (const includes of [this.point, pointOfId(this.#lastId)])
+        if ((await log.history({ includes })).includes === false) return true
+    } catch (error) {
+      // The owner runs an earlier version.
+      if (!isGoetheError(error, 'GOETHE_INVALID_ARGUMENT')) throw error
+    }
+    return false
+  }
+}
