@@ -73,7 +73,10 @@ test('a process does not go on with older files that replace those of a killed o
   await using log = await openLog(directory, { shared: true })
   await log.append('orders', 'Egmont')
   owner.kill('SIGKILL')
-  for (const name of readdirSync(directory)) rmSync(join(directory, name), { recursive: true })
+  // With its lock file, the directory stays the same one.
+  rmSync(join(older, 'goethe.lock'))
+  for (const name of readdirSync(directory))
+    if (name !== 'goethe.lock') rmSync(join(directory, name), { recursive: true })
   cpSync(older, directory, { recursive: true })
   await expect(log.topics()).rejects.toThrow('lacks changes')
   await expect(log.append('orders', 'Tasso')).rejects.toThrow('lacks changes')
