@@ -1,28 +1,33 @@
 /** Uploads wait for timers that keep no process alive, so a program that runs out of work would leave them undone. */
-import type { LogBucket } from '@goethe/core'
 
-const buckets = new Set<LogBucket>()
+interface Writer {
+  readonly isAtRest: boolean
+  rest(): Promise<void>
+}
+
+const writers = new Set<Writer>()
+const busy = new WeakSet<Writer>()
 
 /** Returns the function that takes this back. */
-export function shipBeforeExit(bucket: LogBucket): () => void {
-  if (buckets.size === 0) process.on('beforeExit', shipAll)
-  buckets.add(bucket)
-  return () => {
-    buckets.delete(bucket)
-    if (buckets.size === 0) process.off('beforeExit', shipAll)
+export function restBeforeExit(writer: Writer): () => void {
+  if (writers.size === 0) process.on('beforeExit', restAll)
+  writers.add(writer)
+  return () => forget(writer)
+}
+
+/** The event comes again after each attempt, so a writer that fails gets no second one. */
+function restAll(): void {
+  for (const writer of writers) {
+    if (writer.isAtRest || busy.has(writer)) continue
+    busy.add(writer)
+    writer.rest().then(
+      () => busy.delete(writer),
+      () => forget(writer),
+    )
   }
 }
 
-/** The event comes again after each flush, so a bucket that stays behind gets no second one. */
-function shipAll(): void {
-  for (const bucket of buckets) {
-    if (!isBehind(bucket)) continue
-    const giveUpIfBehind = (): void => void (isBehind(bucket) && buckets.delete(bucket))
-    bucket.flush().then(giveUpIfBehind, giveUpIfBehind)
-  }
-}
-
-function isBehind(bucket: LogBucket): boolean {
-  const { behindBytes, restorableFrom } = bucket.status()
-  return behindBytes > 0 || restorableFrom === undefined
+function forget(writer: Writer): void {
+  writers.delete(writer)
+  if (writers.size === 0) process.off('beforeExit', restAll)
 }

@@ -2,7 +2,12 @@
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 
 const retryMsMax = 30_000
-const outageCodes = ['GOETHE_UNAVAILABLE', 'GOETHE_UNAUTHENTICATED']
+const outageCodes = [
+  'GOETHE_UNAVAILABLE',
+  'GOETHE_UNAUTHENTICATED',
+  'GOETHE_FORBIDDEN',
+  'GOETHE_INVALID_STORE',
+]
 
 export class Jobs {
   /** Called when a job begins to fail, or fails in another way. */
@@ -10,6 +15,8 @@ export class Jobs {
   readonly #clock: Clock
   readonly #errors = new Map<string, GoetheError>()
   readonly #timers = new Map<string, () => void>()
+  /** The jobs that wait for the end of an outage. */
+  readonly #retries = new Map<string, () => void>()
   #isStopped = false
 
   constructor(clock: Clock) {
@@ -27,12 +34,14 @@ export class Jobs {
   repeat(name: string, pauseMs: number, work: () => Promise<void>, delayMs = pauseMs): void {
     if (this.#isStopped) return
     const run = (): void => {
+      this.#retries.delete(name)
       const retryMs = Math.max(pauseMs, 2 * delayMs)
       this.run(name, work).then(
         () => this.repeat(name, pauseMs, work),
-        ({ code }: GoetheError) => {
-          const longestMs = outageCodes.includes(code) ? retryMsMax : Math.max(pauseMs, retryMsMax)
+        (error: unknown) => {
+          const longestMs = mayPass(error) ? retryMsMax : Math.max(pauseMs, retryMsMax)
           this.repeat(name, pauseMs, work, Math.min(retryMs, longestMs))
+          if (mayPass(error)) this.#retries.set(name, () => this.repeat(name, pauseMs, work, 0))
         },
       )
     }
@@ -53,6 +62,14 @@ export class Jobs {
     }
   }
 
+  /** Ends the backoff of the jobs that an outage has stopped. */
+  retryNow(): void {
+    for (const [name, retry] of this.#retries) {
+      this.#timers.get(name)?.()
+      retry()
+    }
+  }
+
   /** Drops the error of a job whose work another one has done. */
   forget(name: string): void {
     this.#errors.delete(name)
@@ -62,6 +79,11 @@ export class Jobs {
     this.#isStopped = true
     for (const cancel of this.#timers.values()) cancel()
   }
+}
+
+/** True if the bucket may let a later attempt in, by itself or after an operator has changed a setting. */
+export function mayPass(error: unknown): boolean {
+  return isGoetheError(error) && outageCodes.includes(error.code)
 }
 
 export function asGoetheError(cause: unknown): GoetheError {

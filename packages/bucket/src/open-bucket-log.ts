@@ -1,8 +1,8 @@
 import { ArgumentError, EventLog, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import { checkLogOptions } from '@goethe/core/contract'
-import { type OpenLogOptions, type Position, hasSegments } from '@goethe/store'
+import { type OpenLogOptions, type Position, takesWritesOffline } from '@goethe/store'
 import type { BucketLevel } from './directory/bucket-level.js'
-import { shipBeforeExit } from './before-exit.js'
+import { restBeforeExit } from './before-exit.js'
 import { HeldDirectory, anotherLog, diverged } from './directory/held-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { type Link, getLink } from './format/link.js'
@@ -11,7 +11,7 @@ import type { Bucket } from './objects/bucket.js'
 import { unusable } from './objects/object-store.js'
 import { type BucketOptions, type BucketSettings, bucketSettings } from './options.js'
 import { ChainReader, type RestoreProgress } from './reading/chain-reader.js'
-import { firstLink, newestCheckpoint } from './reading/checkpoints.js'
+import { firstLink, intactCheckpoints } from './reading/checkpoints.js'
 import { Replica } from './reading/replica.js'
 import { claim } from './writing/claim.js'
 import { Shipper } from './writing/shipper.js'
@@ -53,18 +53,16 @@ export async function openBucketLog(
   if (refusal !== undefined) throw refusal
   const { bucket } = settings
   let level: BucketLevel | undefined
-  let running: Shipper<Position> | Replica | undefined
-  try {
+  const open = async (): Promise<BucketLog> => {
     const first = await firstLink(bucket)
     if (first === undefined && readOnly) throw unusable(bucket.url, 'it has no log')
     level = await openDirectory(directory, { upgrade, reserveBytes, segmentBytes })
     const held = new HeldDirectory(level, bucket.url)
     const mustExist = !create || readOnly !== undefined
     const reader = await caughtUp(bucket, held, { directory, first, mustExist, onRestore })
-    running = readOnly
+    const running = readOnly
       ? await beginReplica(settings, level, held, reader)
       : await beginWriter(settings, level, held, reader, durability === 'bucket')
-    level.bucket = running
     const isNew = (await held.logId()) === undefined
     const log = await EventLog.open(level, options)
     running.onError = (error) => {
@@ -79,8 +77,11 @@ export async function openBucketLog(
       await log.close().catch(() => undefined)
       throw error
     }
-    if (!readOnly) level.onClose = shipBeforeExit(running)
+    if (running instanceof Shipper) level.onClose = restBeforeExit(running)
     return log as BucketLog
+  }
+  try {
+    return await bucket.awaited(open)
   } catch (error) {
     bucket.end()
     await level?.close().catch(() => undefined)
@@ -90,7 +91,7 @@ export async function openBucketLog(
 
 /** Only the bucket knows whether another writer has continued the log, so the application must take that risk. */
 async function withAdvice(cause: GoetheError, directory: string): Promise<GoetheError> {
-  if (!(await hasSegments(directory).catch(() => false))) return cause
+  if (!(await takesWritesOffline(directory).catch(() => false))) return cause
   const advice =
     'If no other writer has used the bucket, you can open the directory without the option `bucket`; ' +
     'its writes follow at the next opening with it'
@@ -126,7 +127,7 @@ async function caughtUp(
   const reached = await held.load()
   // A directory that has a log may have written the first links, and needs no checkpoint to begin with.
   const isAuthor =
-    reached === undefined && first !== undefined && held.hasWritten(first) && !isIncomplete
+    reached === undefined && first?.number === 1 && held.hasWritten(first) && !isIncomplete
   if (first !== undefined) held.adopts(first)
   const reader = new ChainReader(bucket, held, {
     reached: isAuthor ? { link: first, gap: 0 } : reached,
@@ -141,7 +142,7 @@ async function caughtUp(
 }
 
 async function logIdIn(bucket: Bucket, first: Link): Promise<string | undefined> {
-  const known = first.log ?? (await newestCheckpoint(bucket))?.link.log
+  const known = first.log ?? (await intactCheckpoints(bucket)).at(-1)?.link.log
   return known ?? (await getLink(bucket, 3))?.link.log ?? (await getLink(bucket, 2))?.link.log
 }
 
@@ -155,11 +156,12 @@ async function beginReplica(
   await held.follow()
   await remember()
   held.isLive = true
-  level.becomeReplica()
+  const replica = new Replica(settings, reader, remember)
+  level.becomeReplica(replica)
   // Erasure deletes keys of this copy alone.
   level.divert((operations) => held.hold.write(operations))
   held.hold.onWaiting(() => held.hold.moveToEnd().catch(() => undefined))
-  return new Replica(settings, reader, remember)
+  return replica
 }
 
 async function beginWriter(
@@ -173,13 +175,17 @@ async function beginWriter(
     token: await held.beginTurn(reader.reached),
     logId: await held.logId(),
     needsCheckpoint: () => held.needsCheckpoint,
-    succeeds: (link) => held.hasWritten(link),
+    isComplete: (last) => held.isComplete(last),
   })
   await held.remember(chain.reached)
+  // The claim has taken the number of any link in doubt.
+  if (held.hold.state!.mayLag) await held.hold.change({ mayLag: undefined })
   const shipper = new Shipper(settings, chain, held.source(), held)
   shipper.onStop = ({ code, message }) =>
     level.divert(() => Promise.reject(new GoetheError(code, message)))
-  held.hold.onWaiting(() => shipper.flush().catch(() => undefined))
+  level.becomeWriter(shipper)
+  // The erasure tries again later, so an outage does not keep a finished program running.
+  held.hold.onWaiting(() => shipper.shipSoon())
   if (!acknowledges) return shipper
   await shipper.flush()
   level.divert(

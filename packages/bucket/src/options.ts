@@ -28,6 +28,10 @@ const limits = {
   /** How often a writer looks for a knock, and how long a newcomer waits for its answer. */
   knockMs: 2000,
   silenceMs: 10_000,
+  /** How long a newcomer waits for a writer that answers, but has not shipped its last writes. */
+  handoverMs: 10 * 60_000,
+  /** How often a writer checks that the bucket has its new links. */
+  auditMs: 60_000,
   /** How long a writer keeps its segments for a bucket that does not answer. */
   holdMs: 24 * 3_600_000,
   closeMs: 30_000,

@@ -5,10 +5,11 @@ import { unusable } from './objects/object-store.js'
 import type { BucketOptions } from './options.js'
 import { ChainReader, type RestoreProgress } from './reading/chain-reader.js'
 import { firstLink } from './reading/checkpoints.js'
+import { RestorePoint } from './reading/restore-point.js'
 import { type BucketCallOptions, withBucket } from './with-bucket.js'
 
 export interface RestoreOptions extends BucketCallOptions {
-  /** Restores the log as it was at this time, or up to one `interval` before. Default: the latest state. */
+  /** Restores the log as it was at this time; see `mayLackFrom`. Default: the latest state. */
   at?: Date | undefined
   /**
    * Whether the directory forgets the bucket, so that it needs a new prefix. Otherwise `openLog` can continue
@@ -24,6 +25,11 @@ export interface RestoreResult {
   time: Date
   /** True if the log had later writes, which the bucket lacks because their checkpoint is unfinished. */
   endsAtGap: boolean
+  /**
+   * Only with `at`: writes that were acknowledged between this time and `at` may be missing. They reached the bucket
+   * together with later ones, or not at all. Undefined if the restore has every write that was acknowledged by `at`.
+   */
+  mayLackFrom?: Date | undefined
 }
 
 /**
@@ -46,14 +52,17 @@ export async function restoreLog(
         throw new GoetheError('GOETHE_NOT_EMPTY', `The directory ${directory} has a log already`)
       await held.join(true)
       await held.load()
-      const reader = new ChainReader(bucket, held, { at: at?.getTime(), onProgress })
+      const point = at && new RestorePoint(bucket, at.getTime())
+      const reader = new ChainReader(bucket, held, { point, onProgress })
       await reader.catchUp()
       const logId = await held.logId()
       if (logId === undefined)
         throw unusable(bucket.url, 'it has no complete copy of a log at that time')
       await (at !== undefined || independent ? held.hold.drop() : held.remember(reader.reached))
       const { link, gap } = reader.reached!
-      return { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
+      const result = { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
+      const lacksFrom = point?.mayLackFrom(link)
+      return lacksFrom === undefined ? result : { ...result, mayLackFrom: new Date(lacksFrom) }
     } finally {
       await level.close()
     }

@@ -143,7 +143,7 @@ test('a missing or damaged object is an error, and the unfinished directory does
   await log.close()
   const { objects } = world.memory
   const needed = [...world.memory.names('parts/'), world.memory.names('chain/').at(-2)!]
-  for (const name of [...needed, ...world.memory.names('checkpoints/'), 'chain/0000000000000001']) {
+  for (const name of [...needed, ...world.memory.names('checkpoints/')]) {
     const intact = objects.get(name)!
     for (const bytes of [undefined, intact.bytes.subarray(0, -1)]) {
       if (bytes === undefined) objects.delete(name)

@@ -1,7 +1,7 @@
 /** Faults that other programs have had, which keep a log in object storage. */
 import { GoetheError } from '@goethe/core'
 import { expect, test } from 'vitest'
-import { type Opening, type World, entriesIn, newWorld, textsOf } from '../tests-support/world.js'
+import { entriesIn, newWorld, textsOf } from '../tests-support/world.js'
 import type { BucketLog } from './open-bucket-log.js'
 
 async function ship(log: BucketLog, ...texts: string[]): Promise<void> {
@@ -10,43 +10,6 @@ async function ship(log: BucketLog, ...texts: string[]): Promise<void> {
     await log.bucket.flush()
   }
 }
-
-/** Opens a second writer, whose knock the first one hears. */
-function knocking(world: World, options: Opening) {
-  const connection = world.memory.connect()
-  let hasKnocked = false
-  connection.fault = async ({ method, name }) => {
-    if (hasKnocked && name.startsWith('chain/')) {
-      hasKnocked = false
-      world.time.advance(2000)
-      const last = (): string =>
-        world.memory.objects.get(world.memory.names('chain/').at(-1)!)!.bytes.toString()
-      await world.memory.until(() => last().includes('"answers"'))
-    }
-    hasKnocked ||= method === 'put'
-    return undefined
-  }
-  return world.open('two', { ...options, connection })
-}
-
-test('a running writer stays', async () => {
-  await using world = await newWorld()
-  const log = await world.open('one')
-  await expect(knocking(world, {})).rejects.toMatchObject({ code: 'GOETHE_LOCKED' })
-  await ship(log, 'a')
-})
-
-test('a handover loses nothing', async () => {
-  await using world = await newWorld()
-  const log = await world.open('one', { bucket: { interval: '1h' } })
-  await log.append('t', 'a')
-  const next = await knocking(world, { bucket: { takeOver: true } })
-  await expect(log.append('t', 'late')).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
-  await log.close()
-  await ship(next, 'b')
-  await next.close()
-  expect(await textsOf(await world.open('one'))).toEqual(['a', 'b'])
-})
 
 test('trap: two writers ruin a backup', async () => {
   await using world = await newWorld()
@@ -174,6 +137,10 @@ test('trap: listing dominates the bill', async () => {
   await using world = await newWorld()
   const log = await world.open('one')
   const replica = await world.open('two', { readOnly: true })
+  // The upkeep of the opening lists.
+  world.time.advance(1)
+  await log.bucket.purge()
+  await replica.bucket.flush()
   for (const { connection } of [log, replica]) connection.requests.length = 0
   await ship(log, 'a', 'b', 'c')
   world.time.advance(2000)

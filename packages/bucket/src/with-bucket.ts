@@ -20,7 +20,7 @@ export async function withBucket<Result>(
   signal?.addEventListener('abort', abort)
   if (signal?.aborted) abort()
   try {
-    return await work(bucket)
+    return await bucket.awaited(() => work(bucket))
   } finally {
     signal?.removeEventListener('abort', abort)
     bucket.end()

@@ -104,6 +104,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   readonly id: string
   readonly #parts: LogParts
   readonly #indexIntervalMs: number
+  #hasUpkeep = false
   #closing: Promise<void> | undefined
 
   private constructor(opened: OpenedLog, options: CheckedOptions) {
@@ -130,8 +131,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async #begin({ readOnly }: CheckedOptions): Promise<void> {
-    const { feed, time, retention, committer, space, labels, labelMerges, blockMerges, format } =
-      this.#parts
+    const { feed, time, committer, space, labels, format, store } = this.#parts
     try {
       await feed.findEnd()
       await this.#parts.history.load()
@@ -143,13 +143,22 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       throw error
     }
     space.start()
-    if (readOnly === undefined) {
-      time.begin(feed.lastId)
-      retention.start()
-      labelMerges.start()
-      blockMerges.start()
-      this.#findWaiting()
-    } else void committer.close(readOnly)
+    if (readOnly !== undefined) return void committer.close(readOnly)
+    time.begin(feed.lastId)
+    if (store.root.offline === undefined) this.#startUpkeep()
+    else store.root.on('write', this.#startUpkeep)
+  }
+
+  /** Starts the work that writes by itself. */
+  readonly #startUpkeep = (): void => {
+    const { store, retention, labelMerges, blockMerges } = this.#parts
+    if (this.#hasUpkeep || this.#closing !== undefined) return
+    this.#hasUpkeep = true
+    store.root.off('write', this.#startUpkeep)
+    retention.start()
+    labelMerges.start()
+    blockMerges.start()
+    this.#findWaiting()
   }
 
   append(
@@ -215,6 +224,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
    */
   async appendDue(): Promise<void> {
     this.#assertWritable()
+    this.#startUpkeep()
     await this.#parts.dueTimer.appendDue()
   }
 
@@ -478,7 +488,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   #findWaiting(): void {
-    if (this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
+    if (this.#hasUpkeep && this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
   }
 
   #assertOpen(): void {

@@ -30,6 +30,14 @@ const until = (check: () => unknown) => vi.waitFor(check, { timeout: 120_000, in
 const disconnect = () => rename(parent, `${parent}-away`)
 const reconnect = () => rename(`${parent}-away`, parent)
 
+const system = systemClock()
+/** The pauses between two attempts take a fiftieth of their time. */
+const hurried: Clock = {
+  ...system,
+  setTimer: (callback, delayMs, kind) =>
+    system.setTimer(callback, delayMs < 5000 ? delayMs / 50 : delayMs, kind),
+}
+
 test('a replica follows the writer, and refuses writes', async () => {
   await using writer = await serve({ durability: 'bucket' })
   await using replica = await serve({ 'bucket.replica': true })
@@ -44,7 +52,6 @@ test('a replica follows the writer, and refuses writes', async () => {
 })
 
 test('a server hands its bucket over, and ends with the reason', async () => {
-  const system = systemClock()
   const minutes: (() => void)[] = []
   /** Writers look for a knock every 20 ms, and a minute passes when the test says so. */
   const clock: Clock = {
@@ -82,7 +89,7 @@ test('an outage shows in status, metrics and log, with details only for operator
     },
     { name: 'clerk', sha256: hashToken('clerk'), grants: [] },
   ]
-  await using served = await serve({ 'auth.tokens': tokens })
+  await using served = await serve({ 'auth.tokens': tokens }, hurried)
   const get = (path: string, token: string) =>
     served.get(path, { authorization: `Bearer ${token}` })
   await disconnect()
@@ -107,24 +114,20 @@ test('an outage shows in status, metrics and log, with details only for operator
 })
 
 test('with durability bucket, a server serves reads during an outage, and writes after it', async () => {
-  await using served = await serve({ durability: 'bucket' })
+  await using served = await serve({ durability: 'bucket' }, hurried)
   const { log } = served.server
   await log.append('orders', 'Faust')
   await disconnect()
-  await expect(log.append('orders', 'lost')).rejects.toMatchObject({
-    code: 'GOETHE_OUTCOME_UNKNOWN',
-  })
-  await until(() => expect(JSON.stringify(served.lines)).toContain('waits for its bucket'))
-  expect(served.server.storeState.type).toBe('read-only')
+  const appended = log.append('orders', 'Egmont')
+  await until(() => expect(JSON.stringify(served.lines)).toContain('the bucket failed'))
   expect(await texts(served)).toEqual(['Faust'])
   await reconnect()
-  await until(() => expect(served.server.storeState.type).toBe('open'))
-  await log.append('orders', 'Egmont')
+  await appended
   expect(await texts(served)).toEqual(['Faust', 'Egmont'])
 })
 
 test('a server that stops before the bucket has its writes says so', async () => {
-  await using served = await serve({ 'bucket.intervalMs': '1h' })
+  await using served = await serve({ 'bucket.intervalMs': '1h' }, hurried)
   await served.server.log.append('orders', 'Faust')
   await disconnect()
   await served.server.stop()

@@ -38,6 +38,12 @@ export async function hasBucket(directory: string): Promise<boolean> {
   return (await readState(join(directory, 'segments')))?.hold !== undefined
 }
 
+/** True if the directory has a log that can be written without its bucket. */
+export async function takesWritesOffline(directory: string): Promise<boolean> {
+  const state = await readState(join(directory, 'segments'))
+  return state !== undefined && !state.hold?.mayLag && !state.hold?.isIncomplete
+}
+
 /** A directory that cannot be listed does not count as empty. */
 async function namesIn(directory: string): Promise<string[]> {
   try {

@@ -16,7 +16,7 @@ export class HeldGroups {
   readonly isOwned: boolean
   /** What the next `state` gets. */
   next: HoldState | undefined
-  /** Asks the owner to move the hold. Does not reject. */
+  /** Moves the hold as far as it can go now. Does not reject. */
   catchUp: () => Promise<void> = () => Promise.resolve()
   #stored: HoldState | undefined
 

@@ -92,6 +92,25 @@ export class Hold {
     await this.change({ position: await this.end() })
   }
 
+  /** For a store that is open without its bucket: it need not hold groups that the bucket would not get. */
+  async skipCopies(): Promise<void> {
+    const position = await this.endOfCopies(this.state!.position)
+    if (position !== undefined) await this.change({ position })
+  }
+
+  /** Resolves with the end of the store, or with undefined if it may have a write of its own behind the position. */
+  async endOfCopies(
+    after: Position,
+    isOwn: (operations: readonly Operation[]) => boolean = () => true,
+  ): Promise<Position | undefined> {
+    const end = await this.end()
+    let hasOwn = false
+    let position: Position | undefined = after
+    do position = await this.read(position, end, windowBytes, (batch) => (hasOwn ||= isOwn(batch)))
+    while (position !== undefined && position !== end && !hasOwn)
+    return hasOwn ? undefined : position
+  }
+
   /** Gives up the held groups. Only a snapshot can continue the copy. */
   async lapse(): Promise<void> {
     const { held, upkeep } = this.#store

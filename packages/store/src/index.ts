@@ -1,4 +1,10 @@
-export { checkMemberDirectory, contentOf, hasBucket, hasSegments } from './data-directory.js'
+export {
+  checkMemberDirectory,
+  contentOf,
+  hasBucket,
+  hasSegments,
+  takesWritesOffline,
+} from './data-directory.js'
 export type { Hold } from './hold.js'
 export type { Position, Turn } from './store-state.js'
 export type { WriteOperation } from './batch-groups.js'

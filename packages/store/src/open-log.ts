@@ -68,7 +68,12 @@ export async function openLog(
     }
     if (!(database instanceof PlainLevel) && isAddingSegments(directory))
       await finishAddingSegments(database)
-    return await EventLog.open(database, options)
+    const mayLag = !(database instanceof PlainLevel) && database.offline?.mayLag === true
+    const refuse = (): GoetheError => lagError(directory)
+    return await EventLog.open(
+      database,
+      mayLag && !readOnly ? { ...options, readOnly: refuse } : options,
+    )
   } catch (cause) {
     await database.close()
     throw openingError(directory, cause)
@@ -103,6 +108,14 @@ async function movesToSegments(
   }
   if (upgrade) await beginAddingSegments(database)
   return upgrade
+}
+
+function lagError(directory: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_READ_ONLY',
+    `The log in ${directory} was not closed, and its bucket may have a write that the directory lacks. Open ` +
+      'it with its bucket, or with a new prefix, before you write to it',
+  )
 }
 
 function noLog(directory: string): GoetheError {

@@ -34,6 +34,7 @@ import { type LendPart, checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
 import type { WriteOperation } from './batch-groups.js'
 import type { WriteOptions } from './writer.js'
+import { WriteDelays } from './write-delays.js'
 import { WrittenOnce } from './written-once.js'
 
 export interface SegmentLevelOptions {
@@ -90,6 +91,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   #parts: OpenStore | undefined
   #damage: GoetheError | undefined
   #divert: ((operations: readonly WriteOperation[]) => Promise<void>) | undefined
+  readonly #delays = new WriteDelays()
   #unlock: () => void = () => undefined
 
   constructor(
@@ -168,6 +170,23 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return () => this.off('failure', listener)
   }
 
+  /** @internal Asks a function before each batch. If it returns a promise, this batch and all later ones wait. */
+  delayWrites(ask: () => Promise<void> | undefined): void {
+    this.#delays.ask = ask
+  }
+
+  /** Defined while a directory that has a bucket is open without it. */
+  get offline():
+    | { mayLag: boolean; removeLocally(keys: readonly Bytes[]): Promise<void> }
+    | undefined {
+    const state = this.#settings.ownsHold ? undefined : this.#parts?.held.next
+    if (state === undefined) return undefined
+    return {
+      mayLag: state.mayLag === true,
+      removeLocally: (keys) => this.hold().write(keys.map((key) => ({ type: 'del', key }))),
+    }
+  }
+
   async _open(flags: OpenFlags): Promise<void> {
     if (flags.createIfMissing) await mkdir(this.location, { recursive: true })
     if (!this.#isLocked) this.#unlock = lockLevel(this)
@@ -181,6 +200,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         // The log may be in the middle of a write.
         queueMicrotask(() => this.emit('failure', error))
       })
+      if (this.offline) this.hold().onWaiting(() => this.hold().skipCopies().catch(nothing))
     } catch (error) {
       directory?.close()
       directory?.explain(error)
@@ -339,7 +359,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
    * waiting, or has failed: the caller must then write the same operations with `batch`, in the same turn.
    */
   writeNow(operations: ByteOperations, sync: boolean): boolean {
-    if (this.#divert !== undefined) return false
+    if (this.#divert !== undefined || this.#delays.current() !== undefined) return false
     const written = this.status === 'open' ? writeOperations(this, operations) : undefined
     if (written === undefined || !this.#opened().writer.writeInline(written, sync)) return false
     reportWrite(this, written)
@@ -451,7 +471,9 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   #write(operations: readonly WriteOperation[], options: WriteOptions): Promise<void> {
     if (operations.length === 0) return Promise.resolve()
-    return this.#divert?.(operations) ?? this.#opened().writer.write(operations, options)
+    return this.#delays.run(
+      () => this.#divert?.(operations) ?? this.#opened().writer.write(operations, options),
+    )
   }
 }
 

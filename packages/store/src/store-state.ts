@@ -53,6 +53,8 @@ export interface HoldState {
   readonly isLapsed?: boolean | undefined
   /** True while a restore is unfinished. */
   readonly isIncomplete?: boolean | undefined
+  /** True while the bucket may have a write that the store lacks. A write without the bucket would contradict it. */
+  readonly mayLag?: true | undefined
   readonly turns: readonly Turn[]
   /** What the owner of the hold remembers, as JSON. */
   readonly note: unknown

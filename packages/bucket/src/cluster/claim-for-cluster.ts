@@ -8,7 +8,8 @@ import type { BucketSettings } from '../options.js'
 import { ChainReader, type RestoreProgress, type Target } from '../reading/chain-reader.js'
 import { firstLink } from '../reading/checkpoints.js'
 import { lastLink } from '../reading/last-link.js'
-import { claim, locked } from '../writing/claim.js'
+import { locked } from '../writing/ask-writer.js'
+import { claim } from '../writing/claim.js'
 import { Shipper } from '../writing/shipper.js'
 import { JournalSource } from './journal-source.js'
 import {
@@ -73,7 +74,10 @@ export async function restoreAndClaim(
     const position = positionOf(journal, journal.applied())
     return reached && reached.link.gap > reached.gap ? { ...position, isOwed: true } : position
   })
-  await target.finish()
+  await target.finish().catch(async (error: unknown) => {
+    await shipper.abandon()
+    throw error
+  })
   return shipper
 }
 
@@ -115,7 +119,7 @@ async function claimAt(
     token: newToken(journal),
     logId: await source.logId(),
     needsCheckpoint: () => current().isOwed === true,
-    succeeds: (link) => (epochOfWriter(journal, link) ?? Infinity) <= journal.epoch,
+    isHeir: (link) => (epochOfWriter(journal, link) ?? Infinity) <= journal.epoch,
     positionOf({ kind, opensGap }, last) {
       if (kind === 'claim') return current()
       return opensGap ? { ...source.renewedAt, isOwed: true } : last!.position
@@ -127,5 +131,9 @@ async function claimAt(
     needsCheckpoint: isOwed === true,
   })
   shipper.givesWay = false
+  // A copy of the cluster has the same id, so only the other members can tell it from the next leader.
+  shipper.isSuccessor = async ({ from = '' }) =>
+    epochOfWriter(journal, { writer: from }) !== undefined &&
+    !(await settings.bucket.within(settings.knockMs, () => journal.leads()).catch(() => false))
   return shipper
 }

@@ -91,23 +91,25 @@ export class LeaderTurn implements BucketTurn {
     await this.#shipper?.abandon()
     const restores = !this.#isReady && (await lacksLog(settings, journal))
     if (!restores) this.#ready()
-    const shipper = await (
+    const claim = (): Promise<Shipper<ClusterPosition>> =>
       restores
         ? restoreAndClaim(settings, journal, {
             onProgress: (progress) => this.#listener.onRestore(progress),
             wasRefused: this.#wasRefused,
           })
         : continueAndClaim(settings, journal)
-    ).catch((error: unknown) => {
+    const shipper = await settings.bucket.awaited(claim).catch((error: unknown) => {
       this.#wasRefused ||= isGoetheError(error, 'GOETHE_LOCKED')
       // No entry of the journal can follow what that bucket has, so none has to wait for it.
       if (isGoetheError(error, 'GOETHE_DIVERGED')) journal.shipped(journal.applied().lsn)
       throw error
     })
-    await shipper.start()
-    if (this.#ended !== undefined) {
+    try {
+      await settings.bucket.awaited(() => shipper.start())
+      if (this.#ended !== undefined) throw this.#ended
+    } catch (error) {
       await shipper.abandon()
-      throw this.#ended
+      throw error
     }
     shipper.onError = (error) => this.#listener.onError(error)
     // The late claim of an earlier leader stops a shipper too, so the next attempt looks who it was.

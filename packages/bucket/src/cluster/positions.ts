@@ -23,7 +23,10 @@ export function newToken({ clusterId, epoch }: LeaderJournal): string {
 }
 
 /** The epoch of the leader that wrote the link. Undefined if it was no leader of this cluster. */
-export function epochOfWriter({ clusterId }: LeaderJournal, { writer }: Link): number | undefined {
+export function epochOfWriter(
+  { clusterId }: LeaderJournal,
+  { writer }: Pick<Link, 'writer'>,
+): number | undefined {
   return writer.startsWith(`${clusterId}/`) ? Number(writer.split('/').at(-2)) : undefined
 }
 

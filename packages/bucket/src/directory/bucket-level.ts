@@ -1,10 +1,18 @@
-import { GoetheError, type LogBucket } from '@goethe/core'
+import type { LogBucket } from '@goethe/core'
 import { writtenOncePrefixes } from '@goethe/core/contract'
 import { SegmentLevel, type SegmentLevelOptions } from '@goethe/store'
 
+/** What the log does with its bucket: it writes it, or follows it. */
+interface Role extends LogBucket {
+  /** See `Database.confirm`. */
+  confirm(): Promise<void>
+  beginClose?(): void
+  close(): Promise<void>
+}
+
 /** The database of a log with a bucket. */
 export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
-  bucket: (LogBucket & { beginClose?(): void; close(): Promise<void> }) | undefined
+  bucket: Role | undefined
   /** With this, the log erases its own files although it is read-only. */
   declare localCopy?: { database: BucketLevel; prefix: Uint8Array }
   onClose: () => void = () => undefined
@@ -13,17 +21,21 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
   constructor(directory: string, options: SegmentLevelOptions) {
     const views = { keyEncoding: 'view', valueEncoding: 'view' }
     super(directory, { ...options, ...views, writtenOnce: writtenOncePrefixes, ownsHold: true })
-  }
-
-  becomeReplica(): void {
-    this.localCopy = { database: this, prefix: new Uint8Array(0) }
     Object.assign(this.supports, { confirm: true })
   }
 
+  becomeWriter(writer: Role & { beforeWrite(): Promise<void> | undefined }): void {
+    this.bucket = writer
+    this.delayWrites(() => writer.beforeWrite())
+  }
+
+  becomeReplica(replica: Role): void {
+    this.bucket = replica
+    this.localCopy = { database: this, prefix: new Uint8Array(0) }
+  }
+
   confirm(): Promise<void> {
-    const message =
-      'A replica may lack the latest events, so it cannot read linearizably: ask the writer'
-    return Promise.reject(new GoetheError('GOETHE_READ_ONLY', message))
+    return this.bucket!.confirm()
   }
 
   beginClose(): void {

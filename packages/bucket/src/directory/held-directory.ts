@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
 import { logIdOfEntry, obligationForBlocks } from '@goethe/core/contract'
 import type { Hold, Position, Turn, WriteOperation } from '@goethe/store'
-import { Changes, type Operation, isDerived, textOfKey } from '../format/changes.js'
+import { type Operation, isDerived, textOfKey } from '../format/changes.js'
 import type { Link } from '../format/link.js'
 import { unusable } from '../objects/object-store.js'
 import type { Reached, Target } from '../reading/chain-reader.js'
@@ -18,7 +18,6 @@ export interface Note extends Shipped {
   readonly isMixed?: boolean
 }
 
-const readBytesMax = 8 * 1024 * 1024
 const turnsMax = 8
 
 /** An open replica takes a checkpoint in one batch, of at most this size. */
@@ -117,15 +116,16 @@ export class HeldDirectory implements Target {
   async follow(link?: Link): Promise<void> {
     if (this.#isFollowing) return
     const covered = link?.position === undefined ? undefined : this.#turnOf(link)?.end
-    let position: Position | undefined =
+    const position =
       covered !== undefined && covered.group > this.position.group ? covered : this.position
-    const changes = new Changes()
-    const end = await this.hold.end()
-    do position = await this.hold.read(position, end, readBytesMax, (batch) => changes.add(batch))
-    while (position !== undefined && position !== end && changes.isEmpty)
-    if (this.needsCheckpoint || position === undefined || !changes.isEmpty)
-      throw diverged(this.#level.location, this.#url)
+    if (await this.#hasWritesAfter(position)) throw diverged(this.#level.location, this.#url)
     this.#isFollowing = true
+  }
+
+  /** True if the bucket lacks no write that was acknowledged, here or by the writer of its last link. */
+  async isComplete(last: Link): Promise<boolean> {
+    if (last.kind !== 'released' && !last.acknowledges && !this.hasWritten(last)) return false
+    return this.#isFollowing || !(await this.#hasWritesAfter(this.position))
   }
 
   async apply(operations: readonly Operation[], reached: Reached, link: Link): Promise<void> {
@@ -185,9 +185,16 @@ export class HeldDirectory implements Target {
       snapshot: (renewed) => hold.snapshot(renewed && noteOf(renewed)),
       hold: (position, shipped) => hold.change({ position, note: noteOf(shipped) }),
       release: () => hold.lapse(),
+      noteLag: (mayLag) => hold.change({ mayLag: mayLag || undefined }),
       bytesAfter: (position) => hold.bytesAfter(position),
       bytes: () => hold.bytes(),
     }
+  }
+
+  async #hasWritesAfter(position: Position): Promise<boolean> {
+    if (this.needsCheckpoint) return true
+    const isShipped = ({ key }: Operation): boolean => !isDerived(textOfKey(key))
+    return (await this.hold.endOfCopies(position, (batch) => batch.some(isShipped))) === undefined
   }
 
   #turnOf({ writer }: Link): Turn | undefined {

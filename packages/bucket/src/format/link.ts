@@ -8,7 +8,7 @@ export interface LinkHeader {
   readonly number: number
   /**
    * Only 'data' has a body. 'claim' begins the turn of a writer, and 'released' ends it. 'staying' refuses a
-   * knock. 'checkpoint' says that the checkpoint with this number may follow.
+   * knock, or takes a release back. 'checkpoint' says that the checkpoint with this number may follow.
    */
   readonly kind: 'data' | 'claim' | 'released' | 'staying' | 'checkpoint'
   /** A random name that all links of this chain share. */
@@ -17,18 +17,26 @@ export interface LinkHeader {
   readonly log?: string | undefined
   /** The token of the writer's turn. */
   readonly writer: string
-  /** In UNIX milliseconds. All writes in the link happened before. */
+  /** In UNIX milliseconds of the writer's clock. All writes in the link happened before. */
   readonly time: number
+  /** The links before this one have all writes that were acknowledged before this time. */
+  readonly since?: number | undefined
+  /** True if the writer acknowledges a write only when the chain has it. */
+  readonly acknowledges?: true | undefined
   /** The hash of the link before. */
   readonly previous: string
   /** The last link before which writes are missing, or 0. Data follows it only when a checkpoint has them. */
   readonly gap: number
   /** How much the links since the last checkpoint weigh, in bytes. */
   readonly weight: number
+  /** A collection has deleted what precedes the checkpoint with this number. */
+  readonly collected?: number | undefined
   /** How far the chain has the writes of its source. Undefined if the source gets these writes from the link. */
   readonly position?: unknown
   /** The id of the knock that the link answers. */
   readonly answers?: string | undefined
+  /** How many turns in a row have ended before their checkpoint or collection did. */
+  readonly unfinished?: number | undefined
 }
 
 /** A header with its hash, which also covers the body. */
@@ -49,6 +57,9 @@ export interface Checkpoint {
   /** Bytes of all parts. */
   readonly bytes: number
 }
+
+/** Clocks that differ by less agree. The times of links ascend, except behind one that is further ahead. */
+export const skewMsMax = 2000
 
 const format = 1
 const hashLength = 32

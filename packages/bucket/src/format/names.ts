@@ -1,4 +1,5 @@
 /** The names of the objects. Numbers have 16 digits, so that names sort in their order. */
+import { randomUUID } from 'node:crypto'
 
 const digits = (number: number): string => String(number).padStart(16, '0')
 
@@ -9,6 +10,12 @@ export const names = {
   checkpoint: (number: number) => `checkpoints/${digits(number)}`,
   part: (number: number, index: number) => `parts/${digits(number)}-${digits(index)}`,
   knock: 'knock',
+  scratch: () => `scratch/${randomUUID()}`,
+}
+
+/** True for a name that `names.scratch` may have returned. */
+export function isScratch(name: string): boolean {
+  return /^scratch\/[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(name)
 }
 
 /** The first number in a name, or with `place` 1 the second. NaN for a foreign name. */

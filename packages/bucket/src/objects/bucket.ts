@@ -6,13 +6,16 @@ import { type ListedObject, type Listing, type ObjectStore, unavailable } from '
 /** The pauses between these attempts take about ten seconds. */
 const attemptsMax = 8
 const pauseMsMax = 4000
+const timerMsMax = 2 ** 31 - 1
 
 export class Bucket {
   readonly url: string
   readonly clock: Clock
   readonly #objects: ObjectStore
   readonly #waiting = new Set<(error: GoetheError) => void>()
+  readonly #pauses = new Set<() => void>()
   #ended: GoetheError | undefined
+  #awaitedCalls = 0
 
   constructor(objects: ObjectStore, clock: Clock) {
     this.url = objects.url
@@ -23,6 +26,30 @@ export class Bucket {
   /** The time of this machine, in UNIX milliseconds. */
   now(): number {
     return Number(this.clock.now() / 1_000_000n)
+  }
+
+  /**
+   * Runs work for which the program waits. Only such work keeps the process alive, so that an outage cannot keep a
+   * finished program running. It also ends the pauses of the background work that it may be queued behind.
+   */
+  async awaited<Result>(work: () => Promise<Result>): Promise<Result> {
+    const keepAlive = setTimeout(() => undefined, timerMsMax)
+    if (this.#awaitedCalls++ === 0) for (const end of this.#pauses) end()
+    try {
+      return await work()
+    } finally {
+      this.#awaitedCalls--
+      clearTimeout(keepAlive)
+    }
+  }
+
+  /** Returns calls that make one attempt, and reject with GOETHE_UNAVAILABLE after `deadlineMs`. */
+  once(deadlineMs: number): Pick<Bucket, 'get' | 'put'> {
+    return {
+      get: (name) => this.within(deadlineMs, (signal) => this.#objects.get(name, signal)),
+      put: (name, bytes) =>
+        this.within(deadlineMs, (signal) => this.#objects.put(name, bytes, signal)),
+    }
   }
 
   get(name: string): Promise<Buffer | undefined> {
@@ -74,10 +101,17 @@ export class Bucket {
   }
 
   async pause(ms: number): Promise<void> {
-    let cancel: (() => void) | undefined
-    await this.#unlessEnded(
-      () => new Promise<void>((resolve) => (cancel = this.clock.setTimer(resolve, ms))),
-    ).finally(() => cancel?.())
+    let end!: () => void
+    const ended = new Promise<void>((resolve) => (end = resolve))
+    const cancel = this.clock.setTimer(end, ms, this.#awaitedCalls > 0 ? undefined : 'background')
+    this.#pauses.add(end)
+    try {
+      await this.#unlessEnded(() => ended)
+    } finally {
+      this.#pauses.delete(end)
+      cancel()
+      end()
+    }
   }
 
   /** Rejects all calls in progress, and all later ones. */
@@ -104,6 +138,24 @@ export class Bucket {
         if (!isGoetheError(error, 'GOETHE_UNAVAILABLE') || failures + 1 >= attemptsMax) throw error
         await this.pause(backoffMs(failures, Math.random, pauseMsMax, 100))
       }
+    }
+  }
+
+  /** Rejects with GOETHE_UNAVAILABLE after `deadlineMs`. The work may go on. */
+  async within<Result>(
+    deadlineMs: number,
+    attempt: (signal: AbortSignal) => Promise<Result>,
+  ): Promise<Result> {
+    const late = new AbortController()
+    const cancel = this.clock.setTimer(() => late.abort(), deadlineMs, 'background')
+    const timeout = new Promise<never>((_, reject) => {
+      const reason = `it has not answered within ${deadlineMs} ms`
+      late.signal.addEventListener('abort', () => reject(unavailable(this.url, reason)))
+    })
+    try {
+      return await this.#unlessEnded(() => Promise.race([timeout, attempt(late.signal)]))
+    } finally {
+      cancel()
     }
   }
 

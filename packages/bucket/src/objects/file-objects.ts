@@ -1,6 +1,9 @@
-/** A directory as a bucket. Its parent must exist, so that a missing mount does not count as empty. */
+/**
+ * A directory as a bucket. A missing mount must not count as empty. So the parent must exist at first, and the folder
+ * of the links from the moment that it was seen.
+ */
 import { randomUUID } from 'node:crypto'
-import { link, mkdir, open, readFile, readdir, rm, stat } from 'node:fs/promises'
+import { link, mkdir, open, readFile, readdir, rm, stat, unlink } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { replaceFile, syncDirectory } from '@goethe/store'
@@ -13,54 +16,66 @@ import {
   unusable,
 } from './object-store.js'
 
+const chainFolder = 'chain'
+/** A call on a network drive may never end. */
+const deadlineMs = 60_000
+/** Each such call blocks one of the four threads that the log needs for its own files. */
+const overdueCallsMax = 2
+
 export class FileObjects implements ObjectStore {
   readonly url: string
   readonly #root: string
+  #hasChain = false
+  #overdueCalls = 0
 
   constructor(url: string, root: string) {
     this.url = url
     this.#root = root
   }
 
-  get(name: string): Promise<Buffer | undefined> {
-    return this.#attempt(() => this.#unlessMissing(readFile(join(this.#root, name))))
+  get(name: string, signal?: AbortSignal): Promise<Buffer | undefined> {
+    return this.#attempt(async () => {
+      const bytes = await this.#unlessMissing(() => readFile(join(this.#root, name)))
+      if (bytes !== undefined) this.#noteFound(name)
+      return bytes
+    }, signal)
   }
 
   create(name: string, bytes: Uint8Array): Promise<boolean> {
     return this.#write(name, bytes, link)
   }
 
-  async put(name: string, bytes: Uint8Array): Promise<void> {
-    await this.#write(name, bytes, replaceFile)
+  async put(name: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void> {
+    await this.#write(name, bytes, replaceFile, signal)
   }
 
   delete(name: string): Promise<void> {
-    return this.#attempt(() => rm(join(this.#root, name), { force: true }))
+    return this.#attempt(() => this.#unlessMissing(() => unlink(join(this.#root, name))))
   }
 
   list(folder: string, after = ''): Promise<Listing> {
     return this.#attempt(async () => {
-      const names = (await this.#namesIn(folder)).filter((name) => name > after).sort()
+      const all = (await this.#namesIn(folder)).filter((name) => name > after).sort()
       const objects: ListedObject[] = []
       let at = 0
-      for (; at < names.length && objects.length < pageObjectsMax; at++) {
-        const name = names[at]!
-        const found = await this.#unlessMissing(stat(join(this.#root, name)))
+      for (; at < all.length && objects.length < pageObjectsMax; at++) {
+        const name = all[at]!
+        const found = await this.#unlessMissing(() => stat(join(this.#root, name)))
         if (found !== undefined) objects.push({ name, bytes: found.size, time: found.mtimeMs })
       }
-      return { objects, hasMore: at < names.length, now: Date.now() }
+      return { objects, hasMore: at < all.length, now: Date.now() }
     })
   }
 
   async #namesIn(folder: string): Promise<string[]> {
-    const reading = readdir(join(this.#root, folder), { withFileTypes: true })
-    const names: string[][] = []
+    const reading = () => readdir(join(this.#root, folder), { withFileTypes: true })
+    const found: string[][] = []
     for (const entry of (await this.#unlessMissing(reading)) ?? []) {
       const name = folder + entry.name
       if (entry.name.startsWith('.') || name === 'lost+found') continue
-      names.push(entry.isDirectory() ? await this.#namesIn(`${name}/`) : [name])
+      found.push(entry.isDirectory() ? await this.#namesIn(`${name}/`) : [name])
     }
-    return names.flat()
+    return found.flat()
   }
 
   /** An object gets its name only when it is complete and durable. */
@@ -68,10 +83,12 @@ export class FileObjects implements ObjectStore {
     name: string,
     bytes: Uint8Array,
     publish: (from: string, to: string) => Promise<void>,
+    signal?: AbortSignal,
   ): Promise<boolean> {
     return this.#attempt(async () => {
       const path = join(this.#root, name)
       const fresh = join(this.#root, 'scratch', randomUUID())
+      await this.#checkMounted()
       await this.#makeFolder(dirname(fresh))
       await this.#makeFolder(dirname(path))
       try {
@@ -84,41 +101,72 @@ export class FileObjects implements ObjectStore {
         }
         const isNew = await unlessExists(publish(fresh, path))
         await syncDirectory(dirname(path))
+        this.#noteFound(name)
         return isNew
       } finally {
         await rm(fresh, { force: true })
       }
-    })
+    }, signal)
   }
 
   async #makeFolder(path: string): Promise<void> {
-    if ((await this.#unlessMissing(stat(path))) !== undefined) return
+    if ((await this.#unlessMissing(() => stat(path))) !== undefined) return
     if (path !== this.#root) await this.#makeFolder(dirname(path))
     await unlessExists(mkdir(path))
     await syncDirectory(dirname(path))
   }
 
-  async #unlessMissing<Result>(work: Promise<Result>): Promise<Result | undefined> {
-    try {
-      return await work
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
-      const parent = dirname(this.#root)
-      await stat(parent).catch(() => {
-        throw unusable(this.url, `the directory ${parent} does not exist; create it first`)
-      })
-      return undefined
-    }
+  #noteFound(name: string): void {
+    this.#hasChain ||= name.startsWith(`${chainFolder}/`)
   }
 
-  async #attempt<Result>(work: () => Promise<Result>): Promise<Result> {
+  /** Tries twice, because the mount may have been gone only for the first attempt. */
+  async #unlessMissing<Result>(work: () => Promise<Result>): Promise<Result | undefined> {
+    for (let attempts = this.#hasChain ? 2 : 1; attempts > 0; attempts--) {
+      try {
+        return await work()
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+        await this.#checkMounted()
+      }
+    }
+    return undefined
+  }
+
+  async #checkMounted(): Promise<void> {
+    const needed = this.#hasChain ? join(this.#root, chainFolder) : dirname(this.#root)
+    await stat(needed).catch(() => {
+      if (!this.#hasChain)
+        throw unusable(this.url, `the directory ${needed} does not exist; create it first`)
+      const advice = 'mount it again. If it was deleted, create it, and the log sends a full copy'
+      throw unavailable(this.url, `the directory ${needed} has gone; ${advice}`)
+    })
+  }
+
+  async #attempt<Result>(work: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
+    const late = () => unavailable(this.url, 'its file system does not answer')
+    if (this.#overdueCalls >= overdueCallsMax) throw late()
+    const running = work()
+    let giveUp!: () => void
+    const overdue = new Promise<never>((_, reject) => {
+      giveUp = () => {
+        this.#overdueCalls++
+        void running.catch(() => undefined).then(() => this.#overdueCalls--)
+        reject(late())
+      }
+    })
+    const timer = setTimeout(giveUp, deadlineMs).unref()
+    signal?.addEventListener('abort', giveUp)
     try {
-      return await work()
+      return await Promise.race([running, overdue])
     } catch (error) {
       if (isGoetheError(error)) throw error
       const { code = '', message } = error as NodeJS.ErrnoException
       const lasts = ['EACCES', 'EPERM', 'EROFS', 'ENOTDIR', 'EISDIR', 'ENOTSUP'].includes(code)
       throw (lasts ? unusable : unavailable)(this.url, message)
+    } finally {
+      clearTimeout(timer)
+      signal?.removeEventListener('abort', giveUp)
     }
   }
 }

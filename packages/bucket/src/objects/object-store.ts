@@ -17,16 +17,17 @@ export interface Listing {
 
 /**
  * The objects below one prefix. Each call is one attempt. It rejects with GOETHE_UNAVAILABLE if another attempt
- * may succeed; a write may then have happened, or may still happen.
+ * may succeed; a write may then have happened, or may still happen. A `signal` tells that nobody
+ * waits for the answer any more.
  */
 export interface ObjectStore {
   /** Names the place in errors. It has no credentials. */
   readonly url: string
   /** Resolves with undefined only if the bucket exists, and says that the object does not. */
-  get(name: string): Promise<Buffer | undefined>
+  get(name: string, signal?: AbortSignal): Promise<Buffer | undefined>
   /** Resolves with false if the object exists. */
   create(name: string, bytes: Uint8Array): Promise<boolean>
-  put(name: string, bytes: Uint8Array): Promise<void>
+  put(name: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void>
   delete(name: string): Promise<void>
   /** One page of the objects in a folder, such as `chain/`, whose names follow `after`. */
   list(folder: string, after?: string): Promise<Listing>

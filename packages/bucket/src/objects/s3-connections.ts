@@ -9,6 +9,7 @@ export interface Request {
   readonly path: string
   readonly headers: http.OutgoingHttpHeaders
   readonly body: Uint8Array | undefined
+  readonly signal?: AbortSignal | undefined
 }
 
 export interface Answer {
@@ -71,6 +72,8 @@ export class S3Connections {
         if (step.length < rest.length) sent.write(step, onTaken)
         else sent.end(step, onTaken)
       }
+      // `Bucket` keeps the process alive while the program waits.
+      sent.on('socket', (socket) => socket.unref())
       sent.on('error', fail)
       sent.on('response', (answer) => {
         const status = answer.statusCode!

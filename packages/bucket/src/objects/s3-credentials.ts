@@ -151,7 +151,7 @@ export class RenewedCredentials {
         if (this.#question?.answer === answer) this.#question = undefined
         reject(unavailable(this.#url, silent))
       }
-      const cancel = this.#clock.setTimer(stop, answerMs)
+      const cancel = this.#clock.setTimer(stop, answerMs, 'background')
       this.#waiting.add(stop)
       void answer.then(resolve, reject).finally(end)
     })

@@ -40,20 +40,23 @@ export class S3Objects implements ObjectStore {
     this.#credentials = new RenewedCredentials(place.url, place.credentials, clock)
   }
 
-  async get(name: string): Promise<Buffer | undefined> {
-    const answer = await this.#send('GET', this.#path(name))
+  async get(name: string, signal?: AbortSignal): Promise<Buffer | undefined> {
+    const answer = await this.#send('GET', this.#path(name), { signal })
     return this.#isMissing('get', answer) ? undefined : this.#accepted('get', answer).body
   }
 
   async create(name: string, bytes: Uint8Array): Promise<boolean> {
-    const answer = await this.#send('PUT', this.#path(name), bytes, { 'If-None-Match': '*' })
+    const answer = await this.#send('PUT', this.#path(name), {
+      body: bytes,
+      headers: { 'If-None-Match': '*' },
+    })
     if (answer.status === 412) return false
     this.#accepted('create', answer)
     return true
   }
 
-  async put(name: string, bytes: Uint8Array): Promise<void> {
-    this.#accepted('put', await this.#send('PUT', this.#path(name), bytes))
+  async put(name: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void> {
+    this.#accepted('put', await this.#send('PUT', this.#path(name), { body: bytes, signal }))
   }
 
   async delete(name: string): Promise<void> {
@@ -129,14 +132,18 @@ export class S3Objects implements ObjectStore {
   }
 
   /** If the server refuses the credentials, and their source has others, this tries those. */
-  async #send(method: string, path: string, body?: Uint8Array, extra = {}): Promise<Answer> {
+  async #send(
+    method: string,
+    path: string,
+    { body, headers: extra, signal }: Partial<Request> = {},
+  ): Promise<Answer> {
     const hash = await subtle.digest('SHA-256', body ?? new Uint8Array(0))
     const headers = {
       ...extra,
       ...(body && { 'Content-Length': body.length }),
       'X-Amz-Content-Sha256': Buffer.from(hash).toString('hex'),
     }
-    const request = { method, path, headers, body }
+    const request = { method, path, headers, body, signal }
     const credentials = await this.#credentials.current()
     const answer = await this.#sendSigned(request, credentials)
     const kind = answer.status < 300 ? undefined : refusalOf(answer).kind
@@ -148,7 +155,7 @@ export class S3Objects implements ObjectStore {
 
   async #sendSigned(request: Request, credentials: aws4.Credentials): Promise<Answer> {
     if (this.#isClosed) throw unavailable(this.url, 'the log has closed')
-    const { method, body } = request
+    const { method, body, signal } = request
     const { base, region } = this.#place.server()
     const { path, headers } = aws4.sign(
       {
@@ -162,7 +169,13 @@ export class S3Objects implements ObjectStore {
       credentials,
     )
     try {
-      return await this.#connections.send(base, { method, path: path!, headers: headers!, body })
+      return await this.#connections.send(base, {
+        method,
+        path: path!,
+        headers: headers!,
+        body,
+        signal,
+      })
     } catch (error) {
       const { code = 'no answer' } = error as NodeJS.ErrnoException
       throw unavailable(this.url, `the request to ${base.origin} failed (${code})`)

@@ -14,7 +14,14 @@ import { names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
 import type { ListedObject } from '../objects/object-store.js'
 import { type Download, ahead } from './ahead.js'
-import { checkpointNumbers, earliestTime, newestCheckpoint, partsOf } from './checkpoints.js'
+import {
+  checkpointNumbers,
+  earliestTime,
+  ifDamaged,
+  intactCheckpoints,
+  partsOf,
+} from './checkpoints.js'
+import type { RestorePoint } from './restore-point.js'
 
 /** How far a copy has followed the chain. */
 export interface Reached {
@@ -41,8 +48,8 @@ export interface RestoreProgress {
 
 export interface ReaderOptions {
   readonly reached?: Reached | undefined
-  /** Leaves out the links after this time, in UNIX milliseconds. */
-  readonly at?: number | undefined
+  /** Leaves out the links after this point. */
+  readonly point?: RestorePoint | undefined
   readonly onProgress?: ((progress: RestoreProgress) => void) | undefined
 }
 
@@ -56,16 +63,16 @@ export class ChainReader {
   onLink: (link: Link) => void = () => undefined
   readonly #bucket: Bucket
   readonly #target: Target
-  readonly #at: number
+  readonly #point: RestorePoint | undefined
   readonly #onProgress: ReaderOptions['onProgress']
   #bytes = 0
   #totalBytes = 0
 
-  constructor(bucket: Bucket, target: Target, { reached, at, onProgress }: ReaderOptions = {}) {
+  constructor(bucket: Bucket, target: Target, { reached, point, onProgress }: ReaderOptions = {}) {
     this.#bucket = bucket
     this.#target = target
     this.reached = reached
-    this.#at = at ?? Infinity
+    this.#point = point
     this.#onProgress = onProgress
   }
 
@@ -73,10 +80,14 @@ export class ChainReader {
   async checkReached(): Promise<void> {
     if (this.reached === undefined) return
     const { number, hash } = this.reached.link
-    const found = await getLink(this.#bucket, number)
-    if (found?.link.hash === hash) return
+    const found = await getLink(this.#bucket, number).catch(ifDamaged(null))
+    // The next link tells whether a damaged one was the same.
+    if (found === null || found?.link.hash === hash) return
+    // Only a late claim can take the number of a link that was collected.
+    if (found !== undefined && found.link.kind !== 'claim') throw otherHistory(this.#bucket)
     if ((await checkpointNumbers(this.#bucket, number + 1)).length > 0) return
-    throw this.#bucket.damage(names.link(number), found ? 'was replaced' : 'is missing')
+    if (found !== undefined) throw otherHistory(this.#bucket)
+    throw this.#bucket.damage(names.link(number), 'is missing')
   }
 
   /** Lists the chain, and so notices every missing link that has a successor. */
@@ -98,43 +109,67 @@ export class ChainReader {
     return reached && reached.link.gap > reached.gap ? reached.link.gap : undefined
   }
 
-  /** Continues at a newer checkpoint if links or parts are gone, which a collection may do at any time. */
+  /**
+   * Continues at another checkpoint if links or parts are gone or damaged. A collection may delete them at any time.
+   * A copy that has a state goes only forward; an empty one also tries older checkpoints.
+   */
   async #withCheckpoints(walk: () => Promise<void>): Promise<void> {
-    const bucket = this.#bucket
-    let checkpoint = this.reached === undefined ? await this.#begin() : undefined
-    let tried = 0
+    const tried = new Set<number>()
+    /** An earlier checkpoint would lead to the same damage. */
+    let first = 1
+    /** The chain is known to go at least as far as this. */
+    let last = 0
+    let damage: unknown
+    let checkpoint = this.reached === undefined ? await this.#best(first, tried) : undefined
     for (;;) {
       try {
-        if (checkpoint !== undefined) {
-          tried = checkpoint.link.number
-          await this.#load(checkpoint)
-        }
+        if (checkpoint !== undefined) await this.#load(checkpoint)
+        else if (this.reached === undefined) await this.#beginWithNothing()
         await walk()
+        if (this.#next <= last) throw damage
         const gap = this.#openGap
-        checkpoint = gap === undefined ? undefined : await getCheckpoint(bucket, gap)
+        checkpoint = gap === undefined ? undefined : await getCheckpoint(this.#bucket, gap)
         if (checkpoint === undefined || this.#target.adopts(checkpoint.link)) return
       } catch (error) {
         if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-        const first = Math.max(tried + 1, this.#openGap ?? this.#next)
-        checkpoint = await newestCheckpoint(bucket, first, this.#at)
-        if (checkpoint === undefined) throw error
+        if (this.#point?.endsAtDamage(this.reached?.link)) return
+        damage ??= error
+        const hadCheckpoint = checkpoint !== undefined
+        last = Math.max(last, checkpoint?.link.number ?? 0)
+        if (checkpoint !== undefined) tried.add(checkpoint.link.number)
+        if (this.reached !== undefined) first = Math.max(first, this.#openGap ?? this.#next)
+        checkpoint = await this.#best(first, tried)
+        if (checkpoint === undefined && !(hadCheckpoint && this.reached === undefined))
+          throw this.#withAdvice(damage)
       }
     }
   }
 
-  async #begin(): Promise<Checkpoint | undefined> {
-    const checkpoint = await newestCheckpoint(this.#bucket, 1, this.#at)
-    if (checkpoint !== undefined) return checkpoint
+  async #best(first: number, tried: ReadonlySet<number>): Promise<Checkpoint | undefined> {
+    const intact = await intactCheckpoints(this.#bucket, first)
+    const chain = this.reached?.link.chain
+    if (chain !== undefined && intact.some(({ link }) => link.chain !== chain))
+      throw otherHistory(this.#bucket)
+    return (this.#point?.sort(intact) ?? intact).findLast(({ link }) => !tried.has(link.number))
+  }
+
+  async #beginWithNothing(): Promise<void> {
     const earliest = await earliestTime(this.#bucket)
-    if (earliest === undefined || earliest <= this.#at) {
-      // The chain begins with nothing, but the copy may have the remains of an unfinished restore.
-      await this.#target.replace(this.#decoded([]), undefined)
-      return undefined
+    if (earliest !== undefined && earliest > (this.#point?.at ?? Infinity)) {
+      throw new GoetheError(
+        'GOETHE_INVALID_ARGUMENT',
+        `The bucket ${this.#bucket.url} reaches back only to ${new Date(earliest).toISOString()}`,
+      )
     }
-    throw new GoetheError(
-      'GOETHE_INVALID_ARGUMENT',
-      `The bucket ${this.#bucket.url} reaches back only to ${new Date(earliest).toISOString()}`,
-    )
+    // The copy may have the remains of an unfinished restore.
+    await this.#target.replace(this.#decoded([]), undefined)
+  }
+
+  #withAdvice(cause: unknown): unknown {
+    const link = this.reached?.link
+    if (link?.log === undefined || !isGoetheError(cause)) return cause
+    const message = `${cause.message}. The bucket is intact up to ${new Date(link.time).toISOString()}`
+    return new GoetheError(cause.code, message, { cause })
   }
 
   async #load(checkpoint: Checkpoint): Promise<void> {
@@ -219,9 +254,10 @@ export class ChainReader {
 
   /** Resolves with false if the link is too late. */
   async #take({ link, body }: LoadedLink): Promise<boolean> {
+    if (link.chain !== (this.reached?.link.chain ?? link.chain)) throw otherHistory(this.#bucket)
     if (link.previous !== (this.reached?.link.hash ?? ''))
       throw this.#bucket.damage(names.link(link.number), 'does not follow the link before it')
-    if (link.time > this.#at) return false
+    if (this.#point && !(await this.#point.admits(link, this.reached?.link))) return false
     const gap = this.reached?.gap ?? 0
     const isOwn = this.#target.adopts(link)
     const reached = { link, gap: link.kind === 'data' ? link.gap : gap }
@@ -238,4 +274,12 @@ export class ChainReader {
     this.#bytes += bytes
     this.#onProgress?.({ bytes: this.#bytes, totalBytes: Math.max(this.#bytes, this.#totalBytes) })
   }
+}
+
+function otherHistory({ url }: Bucket): GoetheError {
+  return new GoetheError(
+    'GOETHE_DIVERGED',
+    `The bucket ${url} now has another history than the one that this directory has followed. Both are ` +
+      'unchanged. To keep the bucket, use an empty directory. To keep the directory, use a new prefix',
+  )
 }

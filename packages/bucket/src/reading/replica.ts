@@ -1,12 +1,13 @@
 /** Keeps a read-only log at the end of the chain. */
 import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
+import { names } from '../format/names.js'
 import { Jobs } from '../jobs.js'
 import type { BucketSettings } from '../options.js'
 import type { ChainReader } from './chain-reader.js'
-import { earliestTime } from './checkpoints.js'
+import { checkpointNumbers, earliestTime } from './checkpoints.js'
 
-/** Only a listing shows that the next link was collected, or lost. */
+/** Only a listing shows that the next link was lost. */
 const listingMs = 60_000
 
 export class Replica implements LogBucket {
@@ -19,6 +20,8 @@ export class Replica implements LogBucket {
   #completeAt: number
   #listedAt: number
   #restorableFrom: number | undefined
+  /** The newest checkpoint that the replica has passed. A collection deletes it before any later link. */
+  #anchor: { readonly name: string; readonly bytes: Buffer } | undefined
   #stopped: GoetheError | undefined
   #isClosed = false
 
@@ -34,14 +37,20 @@ export class Replica implements LogBucket {
 
   async start(): Promise<void> {
     const { bucket, intervalMs } = this.#settings
-    this.#restorableFrom = await earliestTime(bucket)
+    await this.#noteCheckpoints()
     const follow = (): Promise<void> =>
       this.#follow(Math.abs(bucket.now() - this.#listedAt) >= listingMs)
     this.#jobs.repeat('follow', intervalMs, follow)
   }
 
   flush(): Promise<void> {
-    return this.#jobs.run('follow', () => this.#follow(true))
+    return this.#settings.bucket.awaited(() => this.#jobs.run('follow', () => this.#follow(true)))
+  }
+
+  confirm(): Promise<void> {
+    const message =
+      'A replica may lack the latest events, so it cannot read linearizably: ask the writer'
+    return Promise.reject(new GoetheError('GOETHE_READ_ONLY', message))
   }
 
   purge(): Promise<void> {
@@ -79,18 +88,38 @@ export class Replica implements LogBucket {
       const begun = bucket.now()
       const before = this.#reader.reached
       try {
+        if (!lists) await this.#reader.follow()
+        // A missing link is the end of the chain only if nothing has deleted it.
+        lists ||= !(await this.#hasAnchor())
         if (lists) await this.#reader.checkReached()
-        await (lists ? this.#reader.catchUp() : this.#reader.follow())
+        if (lists) await this.#reader.catchUp()
       } catch (error) {
-        if (isGoetheError(error, 'GOETHE_LIMIT')) this.#stopped = error
+        if (isGoetheError(error, 'GOETHE_LIMIT') || isGoetheError(error, 'GOETHE_DIVERGED'))
+          this.#stopped = error
         throw error
       }
       if (this.#reader.reached !== before) await this.#remember()
       const { link, gap } = this.#reader.reached!
       if (link.gap === gap) this.#completeAt = begun
       if (!lists) return
-      this.#restorableFrom = await earliestTime(bucket)
+      await this.#noteCheckpoints()
       this.#listedAt = begun
     })
+  }
+
+  async #hasAnchor(): Promise<boolean> {
+    const anchor = this.#anchor
+    if (anchor === undefined) return false
+    return (await this.#settings.bucket.get(anchor.name))?.equals(anchor.bytes) === true
+  }
+
+  async #noteCheckpoints(): Promise<void> {
+    const { bucket } = this.#settings
+    this.#restorableFrom = await earliestTime(bucket)
+    const reached = this.#reader.reached!.link.number
+    const number = (await checkpointNumbers(bucket)).findLast((one) => one <= reached)
+    const name = names.checkpoint(number ?? 0)
+    const bytes = number === undefined ? undefined : await bucket.get(name)
+    this.#anchor = bytes && { name, bytes }
   }
 }

@@ -2,7 +2,15 @@
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
-import { type Link, type LinkHeader, encodeRoll, noBody, seal } from '../format/link.js'
+import {
+  type Link,
+  type LinkHeader,
+  decodeLink,
+  encodeRoll,
+  noBody,
+  seal,
+  skewMsMax,
+} from '../format/link.js'
 import { names } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
 import type { Reached } from '../reading/chain-reader.js'
@@ -25,8 +33,16 @@ export class ChainWriter {
   readonly token: string
   reached: Reached | undefined
   logId: string | undefined
-  /** See `LinkHeader`. */
+  /** `LinkHeader` explains these five. */
   weight: number
+  since: number
+  collected: number
+  unfinished: number
+  acknowledges = false
+  /** The link with which this writer has begun. */
+  claim: { readonly number: number; readonly bytes: Buffer } | undefined
+  /** True once the bucket has the last link of this writer. */
+  hasEnded = false
   /** Gets copies of runs of small links. */
   onRoll: (name: string, bytes: Buffer) => void = () => undefined
   /** Gives a position to the links that have none. */
@@ -44,6 +60,9 @@ export class ChainWriter {
     this.reached = reached
     this.logId = reached?.link.log
     this.weight = reached?.link.weight ?? 0
+    this.collected = reached?.link.collected ?? 0
+    this.unfinished = reached?.link.unfinished ?? 0
+    this.since = reached?.link.since ?? reached?.link.time ?? 0
     this.#rollLinks = rollLinks
   }
 
@@ -51,8 +70,12 @@ export class ChainWriter {
   append(draft: Draft): Promise<Link> {
     return this.#turns.run(async () => {
       await this.#send()
-      const { kind, position, answers, content, opensGap, time = this.#bucket.now() } = draft
+      if (this.hasEnded) throw new GoetheError('GOETHE_CLOSED', 'The log has released its bucket')
+      const { kind, position, answers, content, opensGap } = draft
       const last = this.reached?.link
+      const now = this.#bucket.now()
+      const earliest = last !== undefined && last.time <= now + skewMsMax ? last.time : 0
+      const time = Math.max(Math.min(draft.time ?? now, now), earliest)
       const number = (last?.number ?? 0) + 1
       if (content !== undefined) this.weight += content.bytes + linkWeight
       const header: LinkHeader = {
@@ -61,12 +84,16 @@ export class ChainWriter {
         chain: last?.chain ?? randomUUID(),
         log: this.logId,
         writer: this.token,
-        time: Math.max(time, last?.time ?? 0),
+        time,
+        since: this.acknowledges ? time : Math.min(this.since, time),
+        acknowledges: this.acknowledges || undefined,
         previous: last?.hash ?? '',
         gap: opensGap ? number : (last?.gap ?? 0),
         weight: this.weight,
         position: position ?? this.positionOf?.(draft, last),
         answers,
+        collected: this.collected || undefined,
+        unfinished: this.unfinished || undefined,
       }
       const { bytes, hash } = seal(header, content?.body ?? noBody)
       const link = { ...header, hash }
@@ -74,6 +101,28 @@ export class ChainWriter {
       await this.#send()
       return link
     })
+  }
+
+  /** Appends the last link of this writer. It may be called again after it has rejected. */
+  async end(answers?: string): Promise<void> {
+    await this.settle()
+    if (this.hasEnded) return
+    await this.append({ kind: 'released', answers, onStored: () => (this.hasEnded = true) })
+  }
+
+  /**
+   * Rejects with GOETHE_FENCED if another writer had claimed the chain before the call. That claim has the number
+   * behind this writer's last link, and no collection deletes it.
+   */
+  async checkTurn(objects: Pick<Bucket, 'get'> = this.#bucket): Promise<void> {
+    const { number } = this.reached!.link
+    for (const next of [number + 1, number + 2]) {
+      const bytes = await objects.get(names.link(next))
+      if (bytes === undefined || this.reached!.link.number > next) return
+      // The first one may be this writer's link in doubt. It creates the second one only after the call has begun.
+      if (decodeLink(this.#bucket, next, bytes).link.writer !== this.token)
+        throw fenced(this.#bucket)
+    }
   }
 
   /** Resolves when no link is in doubt. */
@@ -84,13 +133,9 @@ export class ChainWriter {
   async #send(): Promise<void> {
     if (this.#pending === undefined) return
     const { link, bytes, draft } = this.#pending
-    if (!(await this.#bucket.create(names.link(link.number), bytes))) {
-      throw new GoetheError(
-        'GOETHE_FENCED',
-        `Another writer has taken over the bucket ${this.#bucket.url}, so this log takes no more writes`,
-      )
-    }
+    if (!(await this.#bucket.create(names.link(link.number), bytes))) throw fenced(this.#bucket)
     this.#pending = undefined
+    this.claim ??= { number: link.number, bytes }
     this.reached = { link, gap: link.kind === 'data' ? link.gap : (this.reached?.gap ?? 0) }
     draft.onStored?.()
     this.#roll(link, bytes)
@@ -107,4 +152,11 @@ export class ChainWriter {
       this.onRoll(names.roll(last - length + 1, last), encodeRoll(this.#run))
     this.#run = []
   }
+}
+
+export function fenced({ url }: Bucket): GoetheError {
+  return new GoetheError(
+    'GOETHE_FENCED',
+    `Another writer has taken over the bucket ${url}, so this log takes no more writes`,
+  )
 }

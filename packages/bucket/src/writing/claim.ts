@@ -1,36 +1,33 @@
 /** Begins the turn of a writer. Its claim takes the number of the earlier writer's next link, which stops that one. */
-import { randomUUID } from 'node:crypto'
-import { GoetheError, isGoetheError } from '@goethe/core'
+import { isGoetheError } from '@goethe/core'
 import { type Link, noBody, seal } from '../format/link.js'
 import { names } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
-import { probe } from '../objects/probe.js'
 import type { BucketSettings } from '../options.js'
 import type { ChainReader } from '../reading/chain-reader.js'
 import { checkpointNumbers } from '../reading/checkpoints.js'
+import { askWriter, locked } from './ask-writer.js'
 import { ChainWriter } from './chain-writer.js'
-
-/** A newcomer's request to the writer. */
-export interface Knock {
-  readonly id: string
-  /** The token of the writer. */
-  readonly to: string
-  readonly takeOver: boolean
-}
+import { probe } from './probe.js'
 
 export interface Claimant {
   readonly token: string
   readonly logId: string | undefined
   /** True if the claimant has writes that no link will have. */
   needsCheckpoint(): boolean
-  /** True if the writer of the link has certainly stopped, so that no knock is needed. */
-  succeeds(link: Link): boolean
+  /** Resolves with true if no acknowledged write is missing behind this last link. Default: some may be. */
+  isComplete?(last: Link): Promise<boolean>
+  /** True if the claimant has the better right to follow the writer of the link, and so waits less than others. */
+  isHeir?(link: Link): boolean
   readonly positionOf?: ChainWriter['positionOf']
 }
 
 const attemptsMax = 8
 
-/** `reader` has caught up, or the prefix is empty. Rejects with GOETHE_LOCKED if a running writer stays. */
+/**
+ * `reader` has caught up, or the prefix is empty. Rejects with GOETHE_LOCKED if a running writer stays. It always
+ * asks, because nothing that a disk has stored can tell a restart from a copy of that disk.
+ */
 export async function claim(
   settings: BucketSettings,
   reader: ChainReader,
@@ -40,14 +37,16 @@ export async function claim(
   await probe(bucket, reader.reached === undefined ? 3 : 1)
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const seen = reader.reached?.link
-    // The last link of a killed process may arrive late. More of them mean that it runs.
-    const isFree = !seen || seen.kind === 'released' || (attempt < 2 && claimant.succeeds(seen))
-    if (!isFree && !(await knock(settings, reader))) continue
+    if (seen !== undefined && seen.kind !== 'released') {
+      const silenceMs = settings.silenceMs / (claimant.isHeir?.(seen) ? 2 : 1)
+      if (!(await askWriter({ ...settings, silenceMs }, reader, claimant.token))) continue
+    }
     const last = reader.reached?.link
     if (last?.kind === 'claim') await noteClaim(bucket, last)
     const chain = new ChainWriter(bucket, claimant.token, reader.reached, rollLinks)
     chain.positionOf = claimant.positionOf
     chain.logId ??= claimant.logId
+    if (last === undefined || (await claimant.isComplete?.(last))) chain.since = bucket.now()
     try {
       const link = await chain.append({ kind: 'claim', opensGap: claimant.needsCheckpoint() })
       await noteClaim(bucket, link)
@@ -68,41 +67,4 @@ export async function claim(
 /** The note keeps the claim from collection. */
 async function noteClaim(bucket: Bucket, { number }: Link): Promise<void> {
   await bucket.create(names.claim(number), noBody)
-}
-
-/** Resolves with true if the writer has released the bucket, or has written nothing for a while. */
-async function knock(
-  { bucket, takeOver, knockMs, silenceMs }: BucketSettings,
-  reader: ChainReader,
-): Promise<boolean> {
-  const before = reader.reached!.link
-  const request: Knock = { id: randomUUID(), to: before.writer, takeOver }
-  let isRefused = false
-  reader.onLink = ({ kind, answers }) =>
-    (isRefused ||= kind === 'staying' && answers === request.id)
-  await bucket.put(names.knock, seal(request).bytes)
-  const stepMs = knockMs / 8
-  for (let waitedMs = 0; waitedMs < silenceMs; waitedMs += stepMs) {
-    await bucket.pause(stepMs)
-    await reader.follow()
-    if (isRefused) {
-      throw locked(
-        bucket,
-        takeOver
-          ? 'retry when its checkpoint is complete. If it is a cluster, stop it first'
-          : 'stop it, or pass `takeOver`',
-      )
-    }
-    const { kind, writer } = reader.reached!.link
-    if (kind === 'released') return true
-    if (writer !== request.to) return false
-  }
-  return reader.reached!.link.number === before.number
-}
-
-export function locked(bucket: Bucket, advice: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_LOCKED',
-    `Another log writes to the bucket ${bucket.url}: ${advice}`,
-  )
 }

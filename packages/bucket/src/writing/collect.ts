@@ -1,32 +1,39 @@
 /** Deletes what no restore needs. Garbage stays garbage, so this is harmless also after another writer took over. */
 import { getCheckpoint } from '../format/link.js'
-import { names, numberIn } from '../format/names.js'
+import { isScratch, names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
-import type { ListedObject } from '../objects/object-store.js'
-import { partsOf } from '../reading/checkpoints.js'
+import { listCheckpoints, partsOf } from '../reading/checkpoints.js'
 
-/** Deletes all that precedes the checkpoint `base`, except claims. It first verifies that checkpoint. */
-export async function collect(bucket: Bucket, base: ListedObject): Promise<void> {
-  const first = numberIn(base.name)
+/**
+ * Deletes all that precedes the checkpoint `base`, except claims. It first verifies that checkpoint. It deletes no
+ * object whose name a log would not give.
+ */
+export async function collect(bucket: Bucket, base: number): Promise<void> {
+  const listed = (await listCheckpoints(bucket)).find(({ name }) => numberIn(name) === base)
+  if (listed === undefined) throw bucket.damage(names.checkpoint(base), 'is missing')
   const claims = new Set([1, ...(await bucket.list('claims/')).map(({ name }) => numberIn(name))])
+  let begunAt = 0
   let isVerified = false
-  // Checkpoints go first, so that none lacks its parts or links.
+  // Checkpoints go first, so that none lacks its parts or links. Replicas rely on that too.
   for (const folder of ['checkpoints/', 'parts/', 'rolls/', 'chain/']) {
     for await (const objects of bucket.pages(folder)) {
+      begunAt = objects.find(({ name }) => name === names.link(1))?.time ?? begunAt
       const garbage = objects
         .map(({ name }) => name)
         .filter(
-          (name) => numberIn(name) < first && !(folder === 'chain/' && claims.has(numberIn(name))),
+          (name) => numberIn(name) < base && !(folder === 'chain/' && claims.has(numberIn(name))),
         )
       if (garbage.length > 0 && !isVerified) {
-        await verify(bucket, first)
+        await verify(bucket, base)
         isVerified = true
       }
       await bucket.delete(garbage)
-      if (objects.some(({ name }) => numberIn(name) >= first)) break
+      if (objects.some(({ name }) => numberIn(name) >= base)) break
     }
   }
-  const leftovers = (await bucket.list('scratch/')).filter(({ time }) => time < base.time)
+  const leftovers = (await bucket.list('scratch/')).filter(
+    ({ name, time }) => isScratch(name) && time >= begunAt && time < listed.time,
+  )
   await bucket.delete(leftovers.map(({ name }) => name))
 }
 

@@ -1,25 +1,24 @@
-/** Runs the turn of a writer: it ships at intervals, answers knocks, takes checkpoints, and collects garbage. */
+/** Runs the turn of a writer, from its claim to its release: it starts the jobs, and decides how the turn ends. */
 import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
-import { Serial } from '@goethe/core/contract'
-import { Changes, type Operation } from '../format/changes.js'
-import { unseal } from '../format/link.js'
-import { names, numberIn } from '../format/names.js'
-import { Jobs, asGoetheError } from '../jobs.js'
-import type { ListedObject } from '../objects/object-store.js'
+import type { Operation } from '../format/changes.js'
+import type { Knock } from '../format/knock.js'
+import { Jobs, asGoetheError, mayPass } from '../jobs.js'
 import type { BucketSettings } from '../options.js'
-import type { Reached } from '../reading/chain-reader.js'
 import { earliestTime } from '../reading/checkpoints.js'
+import { Audit } from './audit.js'
 import type { ChainWriter } from './chain-writer.js'
-import type { Knock } from './claim.js'
-import { collect } from './collect.js'
+import { Doorkeeper } from './doorkeeper.js'
 import type { Source } from './source.js'
+import { Tenure } from './tenure.js'
+import { Upkeep } from './upkeep.js'
 import { type Start, Uploads } from './uploads.js'
+import { WriteAhead, type WriteAheadHost } from './write-ahead.js'
 
-const upkeepMsMax = 3_600_000
-/** The first upkeep comes this soon, and so does the next checkpoint after one has failed. */
+const sweepMsMax = 3_600_000
+/** The next checkpoint after one has failed comes this soon. */
 const soonMs = 60_000
-/** A write that waits for the bucket tries again after these errors. */
-const passingCodes = ['GOETHE_UNAVAILABLE', 'GOETHE_UNAUTHENTICATED', 'GOETHE_FORBIDDEN']
+/** After so many turns that were too short for their upkeep, an opening waits for it. */
+const unfinishedMax = 2
 const retryMs = 1000
 
 export class Shipper<Position> implements LogBucket {
@@ -29,25 +28,27 @@ export class Shipper<Position> implements LogBucket {
   onError: (error: GoetheError) => void = () => undefined
   /** False if the writer refuses every knock. */
   givesWay = true
+  /** Resolves with true if the newcomer has already replaced this writer, which then stays silent. */
+  isSuccessor: (request: Knock) => Promise<boolean> = () => Promise.resolve(false)
   readonly #settings: BucketSettings
   readonly #chain: ChainWriter
-  readonly #source: Source<Position>
   readonly #uploads: Uploads<Position>
+  readonly #audit: Audit
+  readonly #upkeep: Upkeep<Position>
+  readonly #doorkeeper: Doorkeeper
   readonly #jobs: Jobs
-  /** Rolls, checkpoints and collections take turns, so that none leaves an object behind a purge. */
-  readonly #upkeep = new Serial()
+  readonly #tenure: Tenure
+  #hasStarted = false
+  #hasSwept = false
+  #loss: GoetheError | undefined
+  #checkpointAfter = 0
+  #isStaying = false
   #stopped: GoetheError | undefined
-  #releasing: Promise<void> | undefined
+  #handover: Promise<void> | undefined
   #closing: Promise<void> | undefined
   #cancelDeadline: (() => void) | undefined
-  #answered: string | undefined
-  #restorableFrom: number | undefined
-  #checkpointAfter = 0
-  #collected = 0
-  #ahead: ((operations: readonly Operation[], reached: Reached) => Promise<void>) | undefined
-  #gathered: { batches: (readonly Operation[])[]; written: Promise<void> } | undefined
-  #unwritten: GoetheError | undefined
 
+  /** The writer answers knocks from now on. End it with `close` or `abandon`. */
   constructor(
     settings: BucketSettings,
     chain: ChainWriter,
@@ -56,131 +57,260 @@ export class Shipper<Position> implements LogBucket {
   ) {
     this.#settings = settings
     this.#chain = chain
-    this.#source = source
-    this.#uploads = new Uploads(settings, chain, source, start)
     this.#jobs = new Jobs(settings.bucket.clock)
     this.#jobs.onError = (error) => this.onError(error)
+    this.#uploads = new Uploads(settings, chain, source, start)
+    this.#audit = new Audit(settings.bucket, chain, {
+      needsCheckpoint: () => this.#uploads.needsCheckpoint,
+      onLoss: (error) => this.#mend(error),
+    })
+    this.#upkeep = new Upkeep(settings, chain, source, this.#uploads, this.#audit)
     this.#uploads.onCheckpoint = ({ time }) => {
-      this.#restorableFrom ??= time
+      this.#upkeep.restorableFrom ??= time
+      this.#loss = undefined
       this.#jobs.forget('checkpoint')
     }
-    chain.onRoll = (name, bytes) => {
-      const upload = async (): Promise<void> => {
-        if (numberIn(name) > this.#collected) await settings.bucket.create(name, bytes)
-      }
-      // Without its roll, a restore only takes longer.
-      this.#upkeep.run(upload).catch(() => undefined)
-    }
+    this.#doorkeeper = new Doorkeeper(settings, chain, {
+      answer: (request) => this.#answer(request),
+      onSuspicion: () => {
+        this.#audit.suspect()
+        this.#run('audit', () => this.#audit.check()).catch(() => undefined)
+      },
+      onReturn: () => this.#jobs.retryNow(),
+      watch: (look) => this.#run('knock', look),
+    })
+    this.#tenure = new Tenure(settings, chain, this.#doorkeeper, {
+      resume: async () => {
+        if (this.#stopped === undefined) await this.#run('ship', () => this.#uploads.resume())
+      },
+      guarded: (work) => this.#guarded(work),
+    })
+    void this.#doorkeeper.look()
   }
 
+  /** Call it when the source has its log. */
   async start(): Promise<void> {
-    const { bucket, intervalMs, knockMs, historyMs } = this.#settings
-    this.#restorableFrom = await earliestTime(bucket)
-    const upkeepMs = Math.min(historyMs / 8, upkeepMsMax)
-    const firstMs = this.#uploads.needsCheckpoint ? 0 : intervalMs
-    this.#jobs.repeat('ship', intervalMs, () => this.#ship(), firstMs)
-    this.#jobs.repeat('knock', knockMs, () => this.#guarded(() => this.#answerKnock()))
-    this.#jobs.repeat('sweep', upkeepMs, () => this.#sweep(), Math.min(upkeepMs, soonMs))
+    const { bucket, intervalMs, auditMs, historyMs } = this.#settings
+    this.#upkeep.restorableFrom = await earliestTime(bucket)
+    if (this.#chain.unfinished >= unfinishedMax) await this.#sweep().catch(() => undefined)
+    const repeat = (name: string, ms: number, work: () => Promise<void>, firstMs = ms): void =>
+      this.#jobs.repeat(name, ms, () => this.#guarded(work), firstMs)
+    repeat('ship', intervalMs, () => this.#ship(), this.#uploads.needsCheckpoint ? 0 : intervalMs)
+    repeat('audit', auditMs, () => this.#audit.check())
+    repeat('sweep', Math.min(historyMs / 8, sweepMsMax), () => this.#sweep(), 0)
+    this.#hasStarted = true
   }
 
-  async flush(): Promise<void> {
-    await this.#releasing?.catch(() => undefined)
-    if (this.#stopped === undefined) return this.#jobs.run('ship', () => this.#ship())
-    if (this.#closing !== undefined || !(await this.#uploads.isComplete())) throw this.#stopped
-  }
-
-  purge(): Promise<void> {
-    return this.#inUpkeep(async () => {
-      const { number } = await this.#uploads.checkpoint()
-      const checkpoints = await this.#settings.bucket.list('checkpoints/')
-      const base = checkpoints.find(({ name }) => numberIn(name) === number)
-      if (base === undefined)
-        throw this.#settings.bucket.damage(names.checkpoint(number), 'is missing')
-      await this.#collect(base)
+  flush(): Promise<void> {
+    return this.#settings.bucket.awaited(async () => {
+      if (this.#stopped === undefined) {
+        await Promise.all([this.#run('ship', () => this.#ship()), this.#doorkeeper.look()])
+        if (this.#audit.isSuspicious) await this.#run('audit', () => this.#audit.check())
+        if (this.#loss !== undefined) await this.#run('ship', () => this.#ship())
+      } else if (this.#closing !== undefined) throw this.#stopped
+      else if (this.#handover !== undefined) await this.#uploads.flush()
+      else if (!(await this.#uploads.isComplete())) throw this.#stopped
     })
   }
 
+  /** Like `flush`, but stops waiting after `closeMs`. Never rejects. */
+  async shipSoon(): Promise<void> {
+    const { bucket, closeMs } = this.#settings
+    const ship = async (): Promise<void> => {
+      if (this.#stopped === undefined) await this.#run('ship', () => this.#ship())
+    }
+    await bucket.awaited(() => bucket.within(closeMs, ship)).catch(() => undefined)
+  }
+
+  purge(): Promise<void> {
+    if (this.#stopped !== undefined) return Promise.reject(this.#stopped)
+    return this.#settings.bucket.awaited(() => this.#guarded(() => this.#upkeep.purge()))
+  }
+
   status(): BucketStatus {
-    const error = this.#closing === undefined ? (this.#stopped ?? this.#jobs.error) : undefined
-    const acknowledges = this.#ahead !== undefined
+    const trouble = this.#stopped ?? this.#loss ?? this.#jobs.error
+    const error = this.#closing === undefined ? trouble : undefined
+    const { acknowledges } = this.#chain
+    const { restorableFrom } = this.#upkeep
     return {
       url: this.#settings.bucket.url,
       role: this.#stopped === undefined ? 'writer' : 'stopped',
       acknowledges,
-      ...(acknowledges ? { behindMs: 0, behindBytes: 0 } : this.#uploads.behind),
-      restorableFrom:
-        this.#restorableFrom === undefined ? undefined : new Date(this.#restorableFrom),
+      ...(acknowledges && !this.#loss ? { behindMs: 0, behindBytes: 0 } : this.#uploads.behind),
+      restorableFrom: restorableFrom === undefined ? undefined : new Date(restorableFrom),
       error: error && { code: error.code, message: error.message },
     }
   }
 
+  /** Returns the function that takes all writes from now on. It uploads them, and then has `apply` store them. */
+  writeAhead(apply: WriteAheadHost['apply']): (operations: readonly Operation[]) => Promise<void> {
+    const { bucket } = this.#settings
+    this.#chain.acknowledges = true
+    const ahead = new WriteAhead(this.#uploads, {
+      apply,
+      persist: (work) => this.#persist('write', work),
+      fail: (error) => this.#fail(error),
+    })
+    return (operations) => bucket.awaited(() => ahead.write(operations))
+  }
+
+  /** See `Tenure`. */
+  beforeWrite(): Promise<void> | undefined {
+    return this.#stopped === undefined ? this.#tenure.beforeWrite() : undefined
+  }
+
+  /** Rejects if another writer may have acknowledged writes. */
+  async confirm(): Promise<void> {
+    if (this.#stopped === undefined) await this.#tenure.beforeRead()
+    const cause = this.#stopped
+    if (cause === undefined) return
+    if (cause.code === 'GOETHE_FENCED' || cause.code === 'GOETHE_CLOSED') throw cause
+    const message = `The log has stopped, and another writer may have continued it: ${cause.message}`
+    throw new GoetheError('GOETHE_UNAVAILABLE', message, { cause })
+  }
+
+  /** True if the process may end without another request. */
+  get isAtRest(): boolean {
+    if (this.#stopped === undefined) return this.#tenure.isResting
+    return this.#handover === undefined || this.#chain.hasEnded
+  }
+
   /**
-   * Returns the function that takes all writes from now on. It uploads them, and only then has `apply` give them to
-   * the source. Batches that arrive during an upload share the next one.
+   * Does what `close` does, for a program that has run out of work. So the next opening need not wait. If the
+   * program goes on after all, the writer takes its release back.
    */
-  writeAhead(
-    apply: (operations: readonly Operation[], reached: Reached) => Promise<void>,
-  ): (operations: readonly Operation[]) => Promise<void> {
-    this.#ahead = apply
-    return (operations) => {
-      this.#gathered ??= this.#gather()
-      this.#gathered.batches.push(operations)
-      return this.#gathered.written
+  async rest(): Promise<void> {
+    const { bucket, closeMs } = this.#settings
+    const windUp = async (): Promise<void> => {
+      if (this.#handover !== undefined) return this.#handover
+      await this.#windUp()
+      await this.#tenure.rest(() => this.#uploads.rest())
+    }
+    try {
+      await bucket.awaited(() => bucket.within(closeMs, () => this.#guarded(windUp)))
+    } catch (error) {
+      if (this.status().behindBytes > 0 || this.#uploads.needsCheckpoint)
+        this.onError(this.#lateError(error))
+      throw error
     }
   }
 
   /** From now on, the bucket has `closeMs` for all that is left. */
   beginClose(): void {
     const { bucket, closeMs } = this.#settings
-    const advice = this.#ahead
-      ? ''
-      : '. They are in the directory, and follow when the log opens again'
-    const message = `The bucket ${bucket.url} did not get the last writes in time${advice}`
-    const end = (): void => bucket.end(new GoetheError('GOETHE_UNAVAILABLE', message))
-    this.#cancelDeadline ??= bucket.clock.setTimer(end, closeMs)
+    this.#cancelDeadline ??= bucket.clock.setTimer(() => bucket.end(this.#lateError()), closeMs)
   }
 
   /** Ships the rest and releases the bucket. Rejects if the bucket lacks writes. */
   close(): Promise<void> {
-    return (this.#closing ??= this.#close())
+    return (this.#closing ??= this.#settings.bucket.awaited(() => this.#close()))
   }
 
   /** Ends at once, without another request. */
-  async abandon(reason = new GoetheError('GOETHE_CLOSED', 'The log is closed')): Promise<void> {
-    this.#stop(reason)
-    this.#settings.bucket.end(reason)
+  async abandon(reason = closed()): Promise<void> {
+    this.#end(reason)
     await this.#upkeep.settled()
     await this.#uploads.settled()
   }
 
-  #gather(): { batches: (readonly Operation[])[]; written: Promise<void> } {
-    const batches: (readonly Operation[])[] = []
-    let isSent = false
-    const take = (): Changes => {
-      this.#gathered = undefined
-      if (this.#unwritten !== undefined) throw this.#unwritten
-      const changes = new Changes()
-      for (const batch of batches) changes.add(batch)
-      isSent = true
-      return changes
+  async #close(): Promise<void> {
+    this.beginClose()
+    try {
+      if (this.#handover !== undefined) return await this.#handover
+      if (this.#stopped !== undefined) throw this.#stopped
+      this.#stop(closed())
+      await this.#windUp()
+      await this.#uploads.release()
+    } catch (error) {
+      if (!(await this.#uploads.isComplete().catch(() => false))) throw asGoetheError(error)
+    } finally {
+      this.#cancelDeadline!()
+      await this.abandon()
+      await this.#uploads.noteCaughtUp().catch(() => undefined)
     }
-    const apply = (reached: Reached): Promise<void> => this.#ahead!(batches.flat(), reached)
-    const persist = (work: () => Promise<void>): Promise<void> => this.#persist(work)
-    const written = this.#uploads.writeAhead(take, apply, persist).catch((cause: unknown) => {
-      const error = asGoetheError(cause)
-      // The source lacks a link that the bucket may have, so nothing may follow it.
-      this.#unwritten ??= error
-      this.#fail(error)
-      if (!isSent || error.code === 'GOETHE_FENCED') throw error
-      const message = `${error.message}. The bucket may have this write: open the log again to find out`
-      throw new GoetheError('GOETHE_OUTCOME_UNKNOWN', message, { cause: error })
-    })
-    return { batches, written }
   }
 
-  /** A failed write would stop the log for good, so this waits out an outage, and reports it meanwhile. */
-  async #persist(work: () => Promise<void>): Promise<void> {
-    const mayPass = (error: unknown): boolean => passingCodes.includes(asGoetheError(error).code)
+  /** Ships the rest, and gives the audit and the upkeep some time. */
+  async #windUp(): Promise<void> {
+    const { bucket, closeMs } = this.#settings
+    await this.#uploads.flush()
+    if (!this.#hasStarted) return
+    const finish = async (): Promise<void> => {
+      await this.#doorkeeper.look()
+      await this.#audit.check()
+      await this.#upkeep.settled()
+      if (!this.#hasSwept) await this.#sweep()
+    }
+    await bucket.within(closeMs / 5, finish).catch((error: unknown) => {
+      if (isGoetheError(error, 'GOETHE_FENCED')) throw error
+      if (isGoetheError(error, 'GOETHE_UNAVAILABLE')) this.#chain.unfinished++
+      else this.onError(asGoetheError(error))
+    })
+  }
+
+  #mend(loss: GoetheError): void {
+    this.#loss = loss
+    this.#upkeep.restorableFrom = undefined
+    this.#uploads.needsCheckpoint = true
+    this.onError(loss)
+    if (this.#stopped === undefined) this.#run('ship', () => this.#ship()).catch(() => undefined)
+  }
+
+  async #ship(): Promise<void> {
+    await this.#uploads.flush()
+    const { bucket } = this.#settings
+    if (!this.#upkeep.isHeavy || bucket.now() < this.#checkpointAfter || this.#stopped) return
+    this.#checkpointAfter = Infinity
+    this.#run('checkpoint', () => this.#upkeep.checkpointIfHeavy()).then(
+      () => (this.#checkpointAfter = 0),
+      () => (this.#checkpointAfter = bucket.now() + soonMs),
+    )
+  }
+
+  async #sweep(): Promise<void> {
+    this.#hasSwept = true
+    try {
+      await this.#upkeep.sweep()
+      this.#chain.unfinished = 0
+    } catch (error) {
+      this.#hasSwept = false
+      throw error
+    }
+  }
+
+  async #answer(request: Knock): Promise<Knock['answer']> {
+    if (await this.isSuccessor(request)) return undefined
+    const mayLeave = this.givesWay && this.#hasStarted && !this.#uploads.needsCheckpoint
+    if (request.takeOver && mayLeave && this.#stopped === undefined) this.#handOver(request)
+    if (this.#stopped !== undefined)
+      return request.takeOver || this.#handover === undefined ? 'leaving' : 'staying'
+    if (!this.#isStaying) void this.#stay(request)
+    return 'staying'
+  }
+
+  /** A newcomer of release 98bba52 sees only this link. It also stops a claim that is on its way. */
+  async #stay({ id }: Knock): Promise<void> {
+    this.#isStaying = true
+    const append = () => this.#chain.append({ kind: 'staying', answers: id })
+    await this.#guarded(append).catch(() => undefined)
+    this.#isStaying = false
+  }
+
+  #handOver({ id }: Knock): void {
+    const message = `This log has handed the bucket ${this.#settings.bucket.url} over to another writer, and takes no more writes`
+    const reason = new GoetheError('GOETHE_FENCED', message)
+    this.#stop(reason)
+    this.#handover = this.#persist('ship', () => this.#uploads.release(id))
+    void this.#handover
+      .then(() => reason, asGoetheError)
+      .then((error) => {
+        this.#doorkeeper.stop()
+        if (this.#closing === undefined) this.onError(error)
+      })
+  }
+
+  /** A failure would lose writes or stop the log for good, so this waits out an outage, and reports it meanwhile. */
+  async #persist(job: string, work: () => Promise<void>): Promise<void> {
     const attempt = (): Promise<void> =>
       work().catch((error: unknown) => {
         if (!mayPass(error)) this.#fail(asGoetheError(error))
@@ -188,7 +318,7 @@ export class Shipper<Position> implements LogBucket {
       })
     for (;;) {
       try {
-        return await this.#jobs.run('write', attempt)
+        return await this.#jobs.run(job, attempt)
       } catch (error) {
         if (!mayPass(error)) throw error
         await this.#settings.bucket.pause(retryMs)
@@ -196,24 +326,28 @@ export class Shipper<Position> implements LogBucket {
     }
   }
 
-  async #close(): Promise<void> {
-    this.beginClose()
+  #lateError(cause?: unknown): GoetheError {
+    const advice = this.#chain.acknowledges
+      ? ''
+      : '. They are in the directory, and follow when the log opens again'
+    const message = `The bucket ${this.#settings.bucket.url} did not get the last writes in time${advice}`
+    return new GoetheError('GOETHE_UNAVAILABLE', message, { cause })
+  }
+
+  #run(job: string, work: () => Promise<void>): Promise<void> {
+    return this.#jobs.run(job, () => this.#guarded(work))
+  }
+
+  async #guarded(work: () => Promise<unknown>): Promise<void> {
     try {
-      if (this.#releasing === undefined && this.#stopped !== undefined) throw this.#stopped
-      await this.#release(new GoetheError('GOETHE_CLOSED', 'The log is closed'))
+      await work()
     } catch (error) {
-      if (!(await this.#uploads.isComplete().catch(() => false))) throw asGoetheError(error)
-    } finally {
-      this.#cancelDeadline!()
-      await this.abandon()
+      if (isGoetheError(error, 'GOETHE_FENCED') && !this.#chain.hasEnded) this.#fail(error)
+      throw error
     }
   }
 
-  #release(reason: GoetheError, answers?: string): Promise<void> {
-    this.#stop(reason)
-    return (this.#releasing ??= this.#uploads.release(answers))
-  }
-
+  /** The source takes no more writes. The writer still answers knocks, because it may have writes to ship. */
   #stop(reason: GoetheError): void {
     if (this.#stopped !== undefined) return
     this.#stopped = reason
@@ -221,74 +355,19 @@ export class Shipper<Position> implements LogBucket {
     this.onStop(reason)
   }
 
+  #end(reason: GoetheError): void {
+    this.#stop(reason)
+    this.#doorkeeper.stop()
+    this.#settings.bucket.end(reason)
+  }
+
   #fail(error: GoetheError): void {
     const isNews = this.#stopped === undefined
-    this.#stop(error)
-    this.#settings.bucket.end(error)
+    this.#end(error)
     if (isNews) this.onError(error)
   }
+}
 
-  async #guarded(work: () => Promise<void>): Promise<void> {
-    if (this.#stopped !== undefined) throw this.#stopped
-    try {
-      await work()
-    } catch (error) {
-      if (isGoetheError(error, 'GOETHE_FENCED')) this.#fail(error)
-      throw error
-    }
-  }
-
-  #inUpkeep(work: () => Promise<void>): Promise<void> {
-    return this.#upkeep.run(() => this.#guarded(work))
-  }
-
-  async #ship(): Promise<void> {
-    await this.#guarded(() => this.#uploads.flush())
-    const { bucket, checkpointBytes } = this.#settings
-    if (this.#chain.weight < checkpointBytes || bucket.now() < this.#checkpointAfter) return
-    this.#checkpointAfter = Infinity
-    const checkpointIfDue = async (): Promise<void> => {
-      if (this.#chain.weight > 2 * (await this.#source.bytes())) await this.#uploads.checkpoint()
-    }
-    this.#jobs
-      .run('checkpoint', () => this.#inUpkeep(checkpointIfDue))
-      .then(
-        () => (this.#checkpointAfter = 0),
-        () => (this.#checkpointAfter = bucket.now() + soonMs),
-      )
-  }
-
-  async #answerKnock(): Promise<void> {
-    const { bucket } = this.#settings
-    const bytes = await bucket.get(names.knock)
-    const knock = bytes && unseal<Knock>(bucket, names.knock, bytes).header
-    if (knock?.to !== this.#chain.token || knock.id === this.#answered || this.#stopped) return
-    if (knock.takeOver && this.givesWay && !this.#uploads.needsCheckpoint) {
-      const message = `This log has handed the bucket ${bucket.url} over to another writer, and takes no more writes`
-      const reason = new GoetheError('GOETHE_FENCED', message)
-      await this.#release(reason, knock.id).then(
-        () => this.onError(reason),
-        (error: unknown) => this.onError(asGoetheError(error)),
-      )
-    } else await this.#chain.append({ kind: 'staying', answers: knock.id })
-    this.#answered = knock.id
-  }
-
-  /** Takes a checkpoint once per `history` if anything has changed, and deletes what is older. */
-  #sweep(): Promise<void> {
-    const { bucket, historyMs } = this.#settings
-    return this.#inUpkeep(async () => {
-      const { now } = await bucket.page('scratch/')
-      const checkpoints = await bucket.list('checkpoints/')
-      const base = checkpoints.findLast(({ time }) => time <= now - historyMs)
-      if (base === checkpoints.at(-1) && this.#chain.weight > 0) await this.#uploads.checkpoint()
-      if (base !== undefined && numberIn(base.name) > this.#collected) await this.#collect(base)
-    })
-  }
-
-  async #collect(base: ListedObject): Promise<void> {
-    await collect(this.#settings.bucket, base)
-    this.#collected = numberIn(base.name)
-    this.#restorableFrom = await earliestTime(this.#settings.bucket)
-  }
+function closed(): GoetheError {
+  return new GoetheError('GOETHE_CLOSED', 'The log is closed')
 }

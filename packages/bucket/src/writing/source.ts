@@ -42,6 +42,8 @@ export interface Source<Position> {
   hold(position: Position, shipped: Shipped): Promise<void>
   /** The source need not keep any batch until the next renewal. */
   release(): Promise<void>
+  /** Remembers whether the bucket may have a write that the source lacks. */
+  noteLag?(mayLag: boolean): Promise<void>
   bytesAfter(position: Position): number
   /** About how many bytes a snapshot has. */
   bytes(): Promise<number>

@@ -18,6 +18,8 @@ export interface Start<Position> {
 
 export class Uploads<Position> {
   needsCheckpoint: boolean
+  /** The number of the last checkpoint that this writer has completed. */
+  lastCheckpoint = 0
   /** Called with the link of each complete checkpoint. */
   onCheckpoint: (link: Link) => void = () => undefined
   readonly #settings: BucketSettings
@@ -29,9 +31,10 @@ export class Uploads<Position> {
   /** The bucket has all writes before this time. */
   #completeAt: number
   #held = ''
-  #isReleased = false
   /** True while the bucket may have a link that the source lacks. The source must not remember it as reached. */
   #isAhead = false
+  /** What the source has stored about that. */
+  #mayLag = false
 
   constructor(
     settings: BucketSettings,
@@ -77,6 +80,7 @@ export class Uploads<Position> {
   ): Promise<void> {
     return this.#turns.run(async () => {
       if (this.needsCheckpoint) await persist(() => this.#flush())
+      if (!this.#mayLag) await this.#source.noteLag?.((this.#mayLag = true))
       const changes = take()
       this.#isAhead = true
       let reached = this.#chain.reached!
@@ -127,9 +131,33 @@ export class Uploads<Position> {
   release(answers?: string): Promise<void> {
     return this.#turns.run(async () => {
       await this.#flush()
-      await this.#append({ kind: 'released', answers })
-      this.#isReleased = true
+      this.#chain.logId ??= await this.#source.logId()
+      await this.#chain.end(answers)
       await this.#hold()
+    })
+  }
+
+  /** Lets the next writer begin without a knock, until `resume` or any other link takes that back. */
+  async rest(): Promise<void> {
+    await this.#turns.run(async () => {
+      await this.#flush()
+      await this.#append({ kind: 'released' })
+      await this.#hold()
+    })
+    await this.noteCaughtUp()
+  }
+
+  resume(): Promise<void> {
+    return this.#turns.run(async () => {
+      await this.#chain.settle()
+      if (this.#chain.reached!.link.kind === 'released') await this.#append({ kind: 'staying' })
+    })
+  }
+
+  /** Has the source remember that the bucket has no write that it lacks, if so. */
+  noteCaughtUp(): Promise<void> {
+    return this.#turns.run(async () => {
+      if (this.#mayLag && !this.#isAhead) await this.#source.noteLag?.((this.#mayLag = false))
     })
   }
 
@@ -158,7 +186,7 @@ export class Uploads<Position> {
       const begun = this.#settings.bucket.now()
       const end = await this.#source.end()
       if (!(await this.#shipThrough(end, this.#settings.bucket.now()))) continue
-      this.#completeAt = begun
+      this.#chain.since = this.#completeAt = begun
       return this.#hold()
     }
   }
@@ -219,11 +247,11 @@ export class Uploads<Position> {
   async #upload(link: Link, snapshot: Snapshot<Position>): Promise<void> {
     await writeCheckpoint(this.#settings.bucket, link, snapshot, this.#settings.objectBytes)
     this.#chain.weight = Math.max(this.#chain.weight - link.weight, 0)
+    this.lastCheckpoint = link.number
     this.onCheckpoint(link)
   }
 
   async #append(draft: Draft): Promise<Link> {
-    if (this.#isReleased) throw new GoetheError('GOETHE_CLOSED', 'The log has released its bucket')
     this.#chain.logId ??= await this.#source.logId()
     return this.#chain.append(draft)
   }

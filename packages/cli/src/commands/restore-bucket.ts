@@ -41,6 +41,12 @@ export async function restoreBucket(
     restoreLog(bucket, directory, { at, independent, onProgress, signal }),
   ).catch(explainBucket)
   if (result.endsAtGap) await notes.line(gapNote)
+  if (result.mayLackFrom !== undefined) {
+    await notes.line(
+      `Writes between ${formatTime(result.mayLackFrom)} and ${formatTime(at!)} may be missing. ` +
+        'They reached the bucket together with later ones, or not at all.',
+    )
+  }
   if (isJson(options, output)) return output.json({ ...result, directory, independent })
   await output.lines([
     `The log ${result.logId} is restored in ${directory}, as it was at ${formatTime(result.time)}.`,

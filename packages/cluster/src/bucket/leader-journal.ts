@@ -36,6 +36,7 @@ export function leaderJournal({
     clusterId: clusterId!,
     epoch,
     recoveryEpoch: recovery?.epoch ?? 0,
+    leads: () => replica.confirm().then(leads, () => false),
     applied: () => store.applied,
     base: () => journal.epochs.base,
     epochAt: (lsn) => journal.epochs.epochAt(lsn),

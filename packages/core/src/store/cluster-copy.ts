@@ -27,6 +27,8 @@ export interface LeaderJournal {
   readonly epoch: number
   /** The epoch that the last `goethe cluster recover` has begun, or 0. */
   readonly recoveryEpoch: number
+  /** Resolves with true if the in-sync members confirm that this member still leads. */
+  leads(): Promise<boolean>
   applied(): JournalPlace
   /** The last entry that the journal no longer has. */
   base(): JournalPlace

@@ -121,6 +121,16 @@ export interface Database {
     /** Called when the log finds damage in this copy. */
     onDamage?(error: GoetheError): void
   }
+  /**
+   * Only for a directory that is open without its bucket. Another writer may continue the log there, so this one
+   * must write nothing by itself until the program has written.
+   */
+  readonly offline?:
+    | {
+        /** Deletes keys in a way that does not count as a write of the log. */
+        removeLocally(keys: readonly Uint8Array[]): Promise<void>
+      }
+    | undefined
 }
 
 /** The features of a database: abstract-level's manifest, and some that Goethe adds. */

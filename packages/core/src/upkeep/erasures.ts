@@ -213,7 +213,9 @@ export class Erasures {
 
   async #remove(keys: readonly Uint8Array[]): Promise<void> {
     this.#assertActive()
+    const { offline } = this.#context.store.root
     if (this.#isReplica) await this.#compaction!.removeLocally(keys)
+    else if (offline !== undefined) await offline.removeLocally(keys)
     else await this.#context.committer.change(async () => keys.map((key) => ({ type: 'del', key })))
   }
 

@@ -1,6 +1,7 @@
 import { CoordinatorMemory } from '@goethe/cluster'
 import { type Clock, systemClock } from '@goethe/core'
 import { expect, test } from 'vitest'
+import { seal } from '../../../bucket/src/format/link.js'
 import type { Fault, Request } from '../../../bucket/tests-support/memory-objects.js'
 import { newWorld, textsOf } from '../../../bucket/tests-support/world.js'
 import { filesWith } from '../../../store/tests-support/files-with.js'
@@ -26,7 +27,7 @@ function stopAt(
   })
 }
 
-test('each leader continues the chain where the last one stopped, without a knock or a checkpoint', async () => {
+test('each leader continues the chain where the last one stopped, without a checkpoint', async () => {
   await using world = await newWorld()
   await using cluster = new BucketCluster(world)
   await cluster.start()
@@ -64,8 +65,20 @@ test('each leader continues the chain where the last one stopped, without a knoc
     behindBytes: 0,
     error: undefined,
   })
-  expect(world.memory.names('knock')).toEqual([])
   expect(world.memory.names('checkpoints/')).toHaveLength(1)
+})
+
+test('a leader refuses a copy of its cluster that has a later epoch', async () => {
+  await using world = await newWorld()
+  await using cluster = new BucketCluster(world)
+  await cluster.start({ bucketLimits: { knockMs: 600_000 } })
+  await cluster.log.bucket.flush()
+  const knock = (): string => world.memory.objects.get('knock')!.bytes.toString()
+  const { writer } = JSON.parse(knock().slice(32)) as { writer: string }
+  const from = `${writer.split('/')[0]}/1000/copy`
+  await world.memory.connect().put('knock', seal({ id: 'asks', to: writer, from }).bytes)
+  await cluster.log.bucket.flush()
+  expect(knock()).toContain('"answer":"staying"')
 })
 
 test('in an outage the cluster acknowledges, changes its leader, and keeps what the bucket lacks', async () => {

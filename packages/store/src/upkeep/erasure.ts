@@ -39,11 +39,10 @@ export async function erase(
   try {
     const last = due.reduce((most, { segment }) => Math.max(most, segment.number), 0)
     if (last === segments.current?.number) await writer.rotate()
-    if (held.firstSegment <= last) {
-      if (held.isOwned) await held.catchUp()
-      // Nobody copies the groups now. The bucket gets a checkpoint instead.
-      else if (release !== undefined && held.lapse()) await checkpoints.store()
-    }
+    if (held.firstSegment <= last) await held.catchUp()
+    // Nobody copies the groups now. The bucket gets a checkpoint instead.
+    if (held.firstSegment <= last && !held.isOwned && release !== undefined && held.lapse())
+      await checkpoints.store()
     if (last > 0 && (await writer.firstNeeded()) <= last) await release?.()
     await readersLeft
     const needed = await writer.firstNeeded()

@@ -54,8 +54,10 @@ export class Reclaim {
       occasion === 'short' ||
       freeBytes < Math.max(roomSegmentsMin * segmentBytes, reservesMin * reserveBytes)
     const isFull = freeBytes < Math.max(2 * segmentBytes, reservesMin * reserveBytes)
-    const isDue = held.isOverdue(segments.current?.number ?? 0, isFull || occasion === 'short')
-    if (isDue && held.lapse()) await forget()
+    const isDue = (): boolean =>
+      held.isOverdue(segments.current?.number ?? 0, isFull || occasion === 'short')
+    if (isDue() && !held.isOwned) await held.catchUp()
+    if (isDue() && held.lapse()) await forget()
     if (isShort && this.#isWasteful(segments.current)) await writer.rotate()
     else if (occasion === 'quiet' && (await this.#isWorthEnding())) await writer.rotate()
     const chosen = this.#choose(await writer.firstNeeded(), isShort ? 'short' : occasion)

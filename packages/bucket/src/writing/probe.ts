@@ -1,13 +1,13 @@
-import { randomUUID } from 'node:crypto'
-import type { Bucket } from './bucket.js'
-import { unusable } from './object-store.js'
+import { names } from '../format/names.js'
+import type { Bucket } from '../objects/bucket.js'
+import { unusable } from '../objects/object-store.js'
 
 const racers = 8
 
 /** Rejects unless exactly one of several writers creates an object. Some servers fail only in a race. */
 export async function probe(bucket: Bucket, races: number): Promise<void> {
   for (let race = 0; race < races; race++) {
-    const name = `scratch/${randomUUID()}`
+    const name = names.scratch()
     const results = await Promise.all(
       Array.from({ length: racers }, (_, racer) => bucket.create(name, Uint8Array.of(racer))),
     )

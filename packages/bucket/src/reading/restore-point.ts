@@ -1,0 +1,93 @@
+/**
+ * Decides where a restore to a time ends, and what it may lack. A link has the time of its writer's clock. Where that
+ * looks wrong, the time at which the bucket has stored the link decides.
+ */
+import { type Checkpoint, type Link, skewMsMax } from '../format/link.js'
+import { names, numberIn } from '../format/names.js'
+import type { Bucket } from '../objects/bucket.js'
+import { intactLink } from './checkpoints.js'
+
+export class RestorePoint {
+  /** In UNIX milliseconds. */
+  readonly at: number
+  readonly #bucket: Bucket
+  /** The links up to this number are known to be in time, whatever they say. */
+  #through = 0
+  /** The first link that the restore leaves out. Its `since` is missing if its clock may have been wrong. */
+  #next: Pick<Link, 'since'> | undefined
+
+  constructor(bucket: Bucket, at: number) {
+    this.#bucket = bucket
+    this.at = at
+  }
+
+  /** Returns the checkpoints that may begin the restore, with the best one last. */
+  sort(checkpoints: readonly Checkpoint[]): Checkpoint[] {
+    const sorted: Checkpoint[] = []
+    // One whose clock was behind is not as early as it says.
+    for (const checkpoint of checkpoints) {
+      const { time } = checkpoint.link
+      if (time <= this.at && time >= (sorted.at(-1)?.link.time ?? 0)) sorted.push(checkpoint)
+    }
+    return sorted
+  }
+
+  /** Resolves with false if the restore must end before the link. `before` is the last link that it has. */
+  async admits(link: Link, before: Link | undefined): Promise<boolean> {
+    const isInOrder = link.time >= (before?.time ?? 0)
+    if (link.number <= this.#through || (isInOrder && link.time <= this.at)) return true
+    const stored = await this.#lastStored(link.number, isInOrder ? (before?.time ?? 0) : 0)
+    const trusted = await this.#firstTrusted(link)
+    if (stored !== undefined && (stored.time <= this.at || this.#isInFuture(stored)))
+      this.#through = stored.number
+    else if (isInOrder && trusted !== undefined && trusted.time <= this.at)
+      this.#through = trusted.time >= (before?.time ?? 0) ? trusted.number : 0
+    if (link.number <= this.#through) return true
+    const isDoubtful = !isInOrder || stored !== undefined || trusted !== link
+    this.#next = isDoubtful ? {} : link
+    return false
+  }
+
+  /** True if the restore can end with this link, although the next one is damaged. */
+  endsAtDamage(last: Link | undefined): boolean {
+    if (last?.time !== this.at) return false
+    this.#next = {}
+    return true
+  }
+
+  /** Returns the time from which on acknowledged writes may be missing in a restore that ends with this link. */
+  mayLackFrom(last: Link): number | undefined {
+    if (this.#next === undefined && (last.kind === 'released' || last.acknowledges))
+      return undefined
+    const since = this.#next?.since ?? last.since ?? last.time
+    return since < this.at ? since : since > this.#bucket.now() ? 0 : undefined
+  }
+
+  #isInFuture({ time }: Link): boolean {
+    return time > Math.max(this.#bucket.now(), this.at) + skewMsMax
+  }
+
+  /** The last link from the number `first` on that the bucket has stored between `earliest` and the point. */
+  async #lastStored(first: number, earliest: number): Promise<Link | undefined> {
+    if (this.at > this.#bucket.now() + skewMsMax) return undefined
+    let last: number | undefined
+    for await (const objects of this.#bucket.pages('chain/', names.link(first - 1))) {
+      for (const { name, time } of objects) {
+        if (time >= earliest - skewMsMax && time < this.at - skewMsMax)
+          last = numberIn(name) || last
+      }
+    }
+    return last === undefined ? undefined : this.#link(last)
+  }
+
+  /** The first link from this one on whose time has come. */
+  async #firstTrusted(from: Link): Promise<Link | undefined> {
+    let link: Link | undefined = from
+    while (link !== undefined && this.#isInFuture(link)) link = await this.#link(link.number + 1)
+    return link
+  }
+
+  async #link(number: number): Promise<Link | undefined> {
+    return intactLink(this.#bucket, number, await this.#bucket.get(names.link(number)))
+  }
+}

@@ -1,0 +1,212 @@
+/** Who writes to a bucket: knocks, handovers, copies of a directory, and writers that were replaced. */
+import { cpSync } from 'node:fs'
+import { GoetheError, decide } from '@goethe/core'
+import { expect, test } from 'vitest'
+import type { Fault } from '../tests-support/memory-objects.js'
+import { ProcessClock, pass } from '../tests-support/process-clock.js'
+import { type Opening, type World, newWorld, textsOf } from '../tests-support/world.js'
+import { seal } from './format/link.js'
+import { describeBucket } from './inspect.js'
+
+const locked = { code: 'GOETHE_LOCKED' }
+const fenced = { code: 'GOETHE_FENCED' }
+const linearizable = { consistency: 'linearizable' } as const
+const count = { initial: () => 0, evolve: (events: number) => events + 1 }
+/** A handover waits for real files, while the pauses of these tests take no time. */
+const takingOver = { bucket: { takeOver: true, limits: { handoverMs: Infinity } } }
+
+/** The pauses of this log move the time, so the other logs hear its knock. */
+async function start(world: World, name: string, options?: Opening) {
+  const clock = new ProcessClock(world.time)
+  return Object.assign(await world.open(name, { clock, ...options }), { clock })
+}
+
+/** Returns a fault that keeps each link on its way until `end` is called. */
+function slowLinks() {
+  let end!: () => void
+  const ended = new Promise<undefined>((resolve) => (end = () => resolve(undefined)))
+  return {
+    end,
+    fault: ({ method }: { method: string }) => (method === 'create' ? ended : undefined),
+  }
+}
+
+test('a running writer stays', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  await expect(start(world, 'two')).rejects.toMatchObject(locked)
+  await log.append('t', 'a')
+  await log.bucket.flush()
+})
+
+test('a handover loses nothing', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one', { bucket: { interval: '1h' } })
+  await log.append('t', 'a')
+  const next = await start(world, 'two', takingOver)
+  await expect(log.append('t', 'late')).rejects.toMatchObject(fenced)
+  await log.close()
+  await next.append('t', 'b')
+  await next.close()
+  expect(await textsOf(await world.open('one'))).toEqual(['a', 'b'])
+})
+
+test('a copy of a directory does not replace its running original', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one', { durability: 'bucket' })
+  await log.append('t', 'a')
+  await log.bucket.flush()
+  cpSync(world.path('one'), world.path('copy'), { recursive: true })
+  await expect(start(world, 'copy')).rejects.toMatchObject(locked)
+  await log.append('t', 'b')
+})
+
+test('a restart waits ten seconds after a kill, and not at all after a close', async () => {
+  await using world = await newWorld()
+  await world.kill(await start(world, 'one'))
+  let before = world.time.elapsedMs()
+  const log = await start(world, 'one')
+  expect(world.time.elapsedMs() - before).toBe(10_000)
+  await log.close()
+  before = world.time.elapsedMs()
+  await start(world, 'one')
+  expect(world.time.elapsedMs()).toBe(before)
+})
+
+test.each<[string, (world: World) => Fault | Promise<Fault>]>([
+  ['are refused', () => 'refused'],
+  ['are forbidden', () => new GoetheError('GOETHE_FORBIDDEN', 'no')],
+  ['hang', ({ time }) => new Promise((end) => time.setTimer(() => end('refused'), 60_000))],
+])('a writer answers in time after its requests %s for minutes', async (_, fault) => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  log.connection.fault = () => fault(world)
+  await pass(world.time, 180_000)
+  expect(log.status().bucket!.error).toBeDefined()
+  log.connection.fault = () => undefined
+  await expect(start(world, 'two')).rejects.toMatchObject(locked)
+  world.time.advance(60_000)
+})
+
+test('a writer answers during a slow upload', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  const { end, fault } = slowLinks()
+  log.connection.fault = fault
+  await log.append('t', 'a')
+  const flushed = log.bucket.flush()
+  await expect(start(world, 'two')).rejects.toMatchObject(locked)
+  end()
+  await flushed
+})
+
+test('a newcomer with takeOver waits for an upload that takes a minute', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  const { end, fault } = slowLinks()
+  log.connection.fault = fault
+  await log.append('t', 'a')
+  world.time.setTimer(end, 60_000)
+  expect(await textsOf(await start(world, 'two', takingOver))).toEqual(['a'])
+})
+
+test('a newcomer knocks again if a late request has replaced its own', async () => {
+  await using world = await newWorld()
+  await start(world, 'one')
+  const connection = world.memory.connect()
+  connection.fault = async ({ method, name }) => {
+    if (method !== 'get' || name !== 'knock') return undefined
+    connection.fault = () => undefined
+    await connection.put('knock', seal({ id: 'old', to: 'an earlier writer' }).bytes)
+    return undefined
+  }
+  await expect(start(world, 'two', { connection })).rejects.toMatchObject(locked)
+})
+
+test('several newcomers at once leave a running writer alone', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  const results = await Promise.allSettled(['a', 'b', 'c'].map((name) => start(world, name)))
+  expect(results).toMatchObject([{ reason: locked }, { reason: locked }, { reason: locked }])
+  await log.confirm()
+})
+
+test.each(['fsync', 'bucket'] as const)(
+  'a writer that has handed over answers no linearizable read and no decision, with %s',
+  async (durability) => {
+    await using world = await newWorld()
+    const log = await start(world, 'one', { durability })
+    await log.append('t', 'a')
+    await log.read('t', linearizable).toArray()
+    await start(world, 'two', takingOver)
+    await expect(log.read('t', linearizable).toArray()).rejects.toMatchObject(fenced)
+    await expect(decide(log, 't', count, () => [])).rejects.toMatchObject(fenced)
+    expect(await textsOf(log)).toEqual(['a'])
+  },
+)
+
+test.each([
+  ['fsync', []],
+  ['fsync', 'b'],
+  ['bucket', []],
+  ['bucket', 'b'],
+] as const)(
+  'a frozen writer that was replaced answers no decision when it wakes, with %s and the events %j',
+  async (durability, events) => {
+    await using world = await newWorld()
+    const log = await start(world, 'one', { durability })
+    log.clock.freeze()
+    await start(world, 'two')
+    await expect(decide(log, 't', count, () => events)).rejects.toMatchObject(fenced)
+  },
+)
+
+test('a writer that was cut off and replaced reads linearizably no more', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  log.connection.fault = () => 'refused'
+  await start(world, 'two')
+  log.connection.fault = () => undefined
+  await expect(log.confirm()).rejects.toMatchObject(fenced)
+})
+
+test("in an outage, decisions go on by default, and fail with durability 'bucket'", async () => {
+  for (const durability of ['fsync', 'bucket'] as const) {
+    await using world = await newWorld()
+    const log = await start(world, 'one', { durability })
+    log.connection.fault = () => 'refused'
+    await pass(world.time, 20_000)
+    const decided = decide(log, 't', count, () => [])
+    if (durability === 'fsync') await decided
+    else await expect(decided).rejects.toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
+  }
+})
+
+test('by default, a linearizable read sends no request', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  const { length } = log.connection.requests
+  await log.confirm()
+  expect(log.connection.requests).toHaveLength(length)
+})
+
+test.each(['fsync', 'bucket'] as const)(
+  'a program that runs out of work releases its bucket, and takes it back if it goes on, with %s',
+  async (durability) => {
+    await using world = await newWorld()
+    const log = await start(world, 'one', { durability })
+    const rest = async (): Promise<void> => {
+      process.emit('beforeExit', 0)
+      await expect.poll(() => describeBucket(world.place())).toMatchObject({ isReleased: true })
+      await log.bucket.flush()
+    }
+    await log.append('t', 'a')
+    await rest()
+    await log.append('t', 'b')
+    await expect(start(world, 'two')).rejects.toMatchObject(locked)
+    await rest()
+    log.clock.freeze()
+    expect(await textsOf(await start(world, 'two'))).toEqual(['a', 'b'])
+    await expect(log.append('t', 'c')).rejects.toMatchObject(fenced)
+  },
+)

@@ -1,0 +1,133 @@
+/** Checks that the bucket still has every object that a restore of the latest state needs. */
+import { GoetheError } from '@goethe/core'
+import { Serial } from '@goethe/core/contract'
+import { getCheckpoint, noBody } from '../format/link.js'
+import { names, numberIn } from '../format/names.js'
+import type { Bucket } from '../objects/bucket.js'
+import { checkpointNumbers, ifDamaged, intactLink } from '../reading/checkpoints.js'
+import { type ChainWriter, fenced } from './chain-writer.js'
+
+export interface AuditHost {
+  /** True while the bucket lacks a full copy anyway. */
+  needsCheckpoint(): boolean
+  /** The host must send a full copy. */
+  onLoss(error: GoetheError): void
+}
+
+export class Audit {
+  readonly #bucket: Bucket
+  readonly #chain: ChainWriter
+  readonly #host: AuditHost
+  readonly #turns = new Serial()
+  /** The last link that a check has found. With 0, the next check begins at the newest checkpoint. */
+  #through = 0
+  #suspicions = 0
+  #checkedSuspicions = 0
+  #firstLink: Buffer | undefined
+
+  constructor(bucket: Bucket, chain: ChainWriter, host: AuditHost) {
+    this.#bucket = bucket
+    this.#chain = chain
+    this.#host = host
+  }
+
+  get isSuspicious(): boolean {
+    return this.#suspicions > this.#checkedSuspicions
+  }
+
+  /** Has the next check look at everything. */
+  suspect(): void {
+    this.#suspicions++
+  }
+
+  /** Rejects with GOETHE_FENCED if the prefix belongs to another writer. */
+  check(scope: 'new links' | 'all' = 'new links'): Promise<void> {
+    return this.#turns.run(async () => {
+      const suspicions = this.#suspicions
+      const { number } = this.#chain.reached!.link
+      const isKnown = scope !== 'all' && this.#through > 0 && !this.isSuspicious
+      // A checkpoint may have made the missing link needless.
+      if (isKnown && (await this.#missingLink(this.#through, number)) === undefined)
+        this.#through = number
+      else await this.#checkAll()
+      this.#checkedSuspicions = suspicions
+    })
+  }
+
+  async #checkAll(): Promise<void> {
+    this.#through = 0
+    await this.#keepClaims()
+    while (!this.#host.needsCheckpoint()) {
+      const { number, gap } = this.#chain.reached!.link
+      const base = await this.#newestCheckpoint()
+      const missing =
+        base < gap
+          ? names.checkpoint(gap)
+          : ((await this.#missingPart(base)) ?? (await this.#missingLink(base, number)))
+      if (missing === undefined) return void (this.#through = number)
+      await this.#chain.checkTurn()
+      // Otherwise a collection may have deleted it meanwhile.
+      if (base === (await this.#newestCheckpoint()) && !this.#host.needsCheckpoint())
+        return this.#host.onLoss(lost(this.#bucket, missing))
+    }
+  }
+
+  /** The first link keeps other logs out of the prefix, and this writer's claim stops the one before. */
+  async #keepClaims(): Promise<void> {
+    const bucket = this.#bucket
+    const { link } = this.#chain.reached!
+    const claim = this.#chain.claim!
+    const bytes = await bucket.get(names.link(1))
+    if ((intactLink(bucket, 1, bytes)?.chain ?? link.chain) !== link.chain) throw fenced(bucket)
+    this.#firstLink ??= claim.number === 1 ? claim.bytes : bytes
+    if (bytes === undefined && this.#firstLink !== undefined)
+      if (!(await bucket.create(names.link(1), this.#firstLink))) throw fenced(bucket)
+    if ((await bucket.get(names.link(claim.number))) !== undefined) return
+    await bucket.create(names.claim(claim.number), noBody)
+    if (!(await bucket.create(names.link(claim.number), claim.bytes))) throw fenced(bucket)
+  }
+
+  async #newestCheckpoint(): Promise<number> {
+    return (await checkpointNumbers(this.#bucket)).at(-1) ?? 0
+  }
+
+  async #missingPart(number: number): Promise<string | undefined> {
+    if (number === 0) return undefined
+    const checkpoint = await getCheckpoint(this.#bucket, number).catch(ifDamaged(undefined))
+    if (checkpoint === undefined) return names.checkpoint(number)
+    const nameOf = (index: number): string => names.part(number, index)
+    return this.#missing('parts/', 0, checkpoint.parts.length - 1, nameOf)
+  }
+
+  #missingLink(after: number, last: number): Promise<string | undefined> {
+    return this.#missing('chain/', after + 1, last, names.link)
+  }
+
+  /** Resolves with the first of these names that a listing lacks. */
+  async #missing(
+    folder: string,
+    first: number,
+    last: number,
+    nameOf: (number: number) => string,
+  ): Promise<string | undefined> {
+    if (first > last) return undefined
+    let next = first
+    const before = first > 0 ? nameOf(first - 1) : nameOf(first).slice(0, -1)
+    for await (const objects of this.#bucket.pages(folder, before)) {
+      for (const { name, bytes } of objects) {
+        if (Number.isNaN(numberIn(name))) continue
+        if (name !== nameOf(next) || bytes === 0) return nameOf(next)
+        if (++next > last) return undefined
+      }
+    }
+    return nameOf(next)
+  }
+}
+
+function lost({ url }: Bucket, name: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_CORRUPT',
+    `The bucket ${url} has lost ${name}. The log sends a full copy, and restores may fail until that is ` +
+      'complete. Find out what deletes objects there, such as an expiry rule',
+  )
+}

@@ -1,0 +1,106 @@
+/** Keeps restores fast and the bucket small: uploads rolls, takes checkpoints, and collects garbage. */
+import { isGoetheError } from '@goethe/core'
+import { Serial } from '@goethe/core/contract'
+import { numberIn } from '../format/names.js'
+import type { BucketSettings } from '../options.js'
+import { earliestTime, listCheckpoints } from '../reading/checkpoints.js'
+import type { Audit } from './audit.js'
+import type { ChainWriter } from './chain-writer.js'
+import { collect } from './collect.js'
+import type { Source } from './source.js'
+import type { Uploads } from './uploads.js'
+
+/** A checkpoint that is further ahead of the bucket's clock would not grow old in time. */
+const futureMsMax = 60_000
+
+export class Upkeep<Position> {
+  /** See `BucketStatus`. In UNIX milliseconds. */
+  restorableFrom: number | undefined
+  readonly #settings: BucketSettings
+  readonly #chain: ChainWriter
+  readonly #source: Source<Position>
+  readonly #uploads: Uploads<Position>
+  /** Runs before each collection, so that nothing is deleted from a prefix in which another log has begun. */
+  readonly #audit: Audit
+  /** The work takes turns, so that none leaves an object behind a purge. */
+  readonly #turns = new Serial()
+
+  constructor(
+    settings: BucketSettings,
+    chain: ChainWriter,
+    source: Source<Position>,
+    uploads: Uploads<Position>,
+    audit: Audit,
+  ) {
+    this.#settings = settings
+    this.#chain = chain
+    this.#source = source
+    this.#uploads = uploads
+    this.#audit = audit
+    chain.onRoll = (name, bytes) => {
+      const upload = async (): Promise<void> => {
+        if (numberIn(name) > chain.collected) await settings.bucket.create(name, bytes)
+      }
+      // Without its roll, a restore only takes longer.
+      this.#turns.run(upload).catch(() => undefined)
+    }
+  }
+
+  /** True if the links since the last checkpoint may be worth a new one. */
+  get isHeavy(): boolean {
+    return this.#chain.weight >= this.#settings.checkpointBytes
+  }
+
+  checkpointIfHeavy(): Promise<void> {
+    return this.#turns.run(() => this.#checkpointIfHeavy())
+  }
+
+  /** Takes a checkpoint once per `history` if anything has changed, and deletes what is older. */
+  sweep(): Promise<void> {
+    const { bucket, historyMs } = this.#settings
+    return this.#turns.run(async () => {
+      await this.#audit.check('all')
+      const { now } = await bucket.page('scratch/')
+      const checkpoints = await listCheckpoints(bucket)
+      const newest = checkpoints.at(-1)
+      const base = checkpoints.findLast(({ time }) => time <= now - historyMs)
+      const isOld = base === newest || (now > 0 && newest!.time > now + futureMsMax)
+      if (isOld && this.#chain.weight > 0) await this.#uploads.checkpoint()
+      else await this.#checkpointIfHeavy()
+      if (base === undefined || numberIn(base.name) <= this.#chain.collected) return
+      await this.#collect(numberIn(base.name)).catch(async (error: unknown) => {
+        // Otherwise an idle log would never get an intact base.
+        if (isGoetheError(error, 'GOETHE_CORRUPT') && base === newest && !this.#hasNewer(base.name))
+          await this.#uploads.checkpoint()
+        throw error
+      })
+    })
+  }
+
+  purge(): Promise<void> {
+    return this.#turns.run(async () => {
+      await this.#audit.check('all')
+      await this.#collect((await this.#uploads.checkpoint()).number)
+    })
+  }
+
+  settled(): Promise<void> {
+    return this.#turns.settled()
+  }
+
+  #hasNewer(name: string): boolean {
+    return this.#uploads.lastCheckpoint > numberIn(name)
+  }
+
+  async #checkpointIfHeavy(): Promise<void> {
+    if (this.isHeavy && this.#chain.weight > 2 * (await this.#source.bytes()))
+      await this.#uploads.checkpoint()
+  }
+
+  async #collect(base: number): Promise<void> {
+    const { bucket } = this.#settings
+    await collect(bucket, base)
+    this.#chain.collected = base
+    this.restorableFrom = await earliestTime(bucket)
+  }
+}
