@@ -40,11 +40,15 @@ export const contracts = [
   'verify finds nothing',
 ] as const
 
-/** The promises of docs/bucket.md. */
+/** The promises of docs/guarantees.md for a log with a bucket. */
 export const ofBuckets = [
   'A copy equals the log at some moment',
   'A copy has all that was confirmed',
   'A replaced writer confirms nothing',
+  'A running writer keeps its bucket',
+  'The writer notices what the bucket loses',
+  'A restore to a time says what it lacks',
+  'Looking changes no history',
   'A purge leaves no secret',
 ] as const
 

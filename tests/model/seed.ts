@@ -61,10 +61,14 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
   }
 }
 
-async function runBucketSeed({ seed, trace }: SeedOptions): Promise<string | undefined> {
+async function runBucketSeed({ seed, trace, without }: SeedOptions): Promise<string | undefined> {
   shrinkLimits(seed)
   const over = new AbortController()
-  const running = runOnBucket(new Random(seed), (...facts) => trace && console.log(show(facts)))
+  const running = runOnBucket(
+    new Random(seed),
+    (...facts) => trace && console.log(show(facts)),
+    without,
+  )
   const hanging = setTimeout(hangMs, 'The seed hangs', over)
   try {
     return (await Promise.race([running, hanging, uncaught(over.signal)])) ?? undefined

@@ -1,5 +1,6 @@
 /** What an application does with a log that has a bucket. */
 import type { BucketLog } from '../../../packages/bucket/src/open-bucket-log.js'
+import type { ProcessClock } from '../../../packages/bucket/tests-support/process-clock.js'
 import type { World } from '../../../packages/bucket/tests-support/world.js'
 import type { Random } from '../../../packages/core/tests-support/random.js'
 import { check } from '../check.js'
@@ -12,12 +13,18 @@ export interface Scene {
   readonly moments: Moments
   /** The secret of each event that has a tag for redactions, by its id. */
   readonly secrets: Map<bigint, string>
+  /** Times at which the log had a moment, and whether the bucket had it too. */
+  marks: { at: number; moment: number; isShipped: boolean }[]
+  hasLostObjects: boolean
+  copies: number
   trace(...facts: unknown[]): void
 }
 
 export interface Writer {
   readonly log: BucketLog
+  readonly directory: string
   readonly network: Network
+  readonly clock: ProcessClock
   readonly durability: 'os' | 'fsync' | 'bucket'
 }
 

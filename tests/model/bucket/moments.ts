@@ -80,6 +80,11 @@ export class Moments {
     )
   }
 
+  /** True if the log has had the state at one of these moments. */
+  has(found: State, first: number, last = this.last): boolean {
+    return this.#all.slice(first, last + 1).some((isSame) => isSame(found))
+  }
+
   judge(found: State, first = this.shipped ?? 0): void {
     const at = this.#all.findLastIndex((isSame) => isSame(found))
     check('A copy equals the log at some moment', at >= 0, found, 'but the log had', this.state)

@@ -2,27 +2,59 @@
  * One seed of the way `bucket`. Writers follow each other on one bucket in memory. Each makes random calls until it
  * closes, is killed at a request, or is replaced while it runs. The next one has its disk or an empty one.
  */
-import { type GoetheErrorCode, isGoetheError } from '@goethe/core'
+import { isGoetheError } from '@goethe/core'
+import { openLog } from '@goethe/store'
+import { ProcessClock } from '../../../packages/bucket/tests-support/process-clock.js'
 import { entriesIn, newWorld } from '../../../packages/bucket/tests-support/world.js'
 import { problemsOf } from '../../../packages/core/tests-support/problems.js'
 import type { Random } from '../../../packages/core/tests-support/random.js'
 import { ForgetfulDisk } from '../../../packages/store/tests-support/forgetful-disk.js'
-import { check, checkEqual } from '../check.js'
+import { BrokenPromise, check, checkEqual } from '../check.js'
 import { type Scene, type Writer, others, writes } from './calls.js'
 import { Moments, stateOf } from './moments.js'
-import { Network } from './network.js'
+import { Network, excuse } from './network.js'
+import { checkReplaced, newcomer } from './newcomers.js'
+import { lose, markTime, restoreToTime, standby } from './restores.js'
 
-const calls = { ...writes, ...others }
-const weights = { append: 9, redact: 2, trim: 2, commit: 1, flush: 2, purge: 1, wait: 2, outage: 1 }
+const calls = { ...writes, ...others, newcomer, lose, markTime, restoreToTime, standby }
+const weights = {
+  append: 9,
+  redact: 2,
+  trim: 2,
+  commit: 1,
+  flush: 2,
+  purge: 1,
+  wait: 2,
+  outage: 1,
+  newcomer: 1,
+  lose: 1,
+  markTime: 2,
+  restoreToTime: 2,
+  standby: 2,
+}
 const mix = Object.entries(weights).flatMap(([name, weight]) =>
   new Array<keyof typeof calls>(weight).fill(name as keyof typeof calls),
 )
 
-export async function runOnBucket(random: Random, trace: Scene['trace']): Promise<void> {
+/** `without` names calls to leave out, or 'offline', 'wrongClock' and 'replaced'. */
+export async function runOnBucket(
+  random: Random,
+  trace: Scene['trace'],
+  without: readonly string[],
+): Promise<void> {
   await using world = await newWorld()
   using disk = new ForgetfulDisk(world.path(''))
   const moments = new Moments()
-  const scene: Scene = { world, random, moments, secrets: new Map(), trace }
+  const scene: Scene = {
+    world,
+    random,
+    moments,
+    secrets: new Map(),
+    marks: [],
+    hasLostObjects: false,
+    copies: 0,
+    trace,
+  }
   world.memory.pageObjects = random.pick([2, 1000])
   let directory = 0
   /** The first moment that the directory may show, if that is later than the bucket's. */
@@ -32,21 +64,31 @@ export async function runOnBucket(random: Random, trace: Scene['trace']): Promis
     const writer = await open(scene, `${directory}`, { isLast: turns === 0, earlier })
     if (writer === undefined) {
       turns = Math.max(turns, 1)
+      earlier?.clock.thaw()
       if (earlier !== undefined) await close(scene, earlier)
       earlier = undefined
       continue
     }
     const state = await stateOf(writer.log)
-    if (earlier !== undefined) await checkFenced(scene, earlier)
+    earlier?.clock.thaw()
+    if (earlier !== undefined) {
+      const closes = random.chance(0.4) || without.includes('replaced')
+      await (closes ? close(scene, earlier) : checkReplaced(scene, earlier))
+    }
     moments.judge(state, Math.max(stored, moments.shipped ?? 0))
     moments.add(state)
     if (turns === 0) return await finish(scene, writer, `${directory}`)
-    stored = await work(scene, writer)
-    if (random.chance(0.2)) await checkReplica(scene)
+    stored = await work(scene, writer, without)
     const end = writer.network.isKilled ? 'kill' : random.pick(['close', 'kill', 'go on'])
     trace(end)
     earlier = end === 'go on' ? writer : undefined
-    if (end === 'close' && (await close(scene, writer))) await checkEntries(scene, `${directory}`)
+    if (earlier !== undefined && random.chance(0.4)) earlier.clock.freeze()
+    const hasClosed = end === 'close' && (await close(scene, writer))
+    if (hasClosed) await checkEntries(scene, `${directory}`)
+    // The next writer may lack writes that were not shipped.
+    else scene.marks = scene.marks.filter(({ isShipped }) => isShipped)
+    if (hasClosed && random.chance(0.3) && !without.includes('wrongClock'))
+      await startWithWrongClock(scene, `${directory}`)
     if (end === 'kill') {
       disk.fail('end')
       await world.killAll()
@@ -54,6 +96,8 @@ export async function runOnBucket(random: Random, trace: Scene['trace']): Promis
       disk.fail()
     }
     if (end === 'go on' || random.chance(0.5)) [directory, stored] = [directory + 1, 0]
+    else if (random.chance(0.4) && !without.includes('offline'))
+      stored = (await writeOffline(scene, `${directory}`, stored)) ?? stored
   }
 }
 
@@ -64,48 +108,41 @@ async function open(
   { isLast, earlier }: { isLast: boolean; earlier: Writer | undefined },
 ): Promise<Writer | undefined> {
   const network = new Network(world, random)
-  if (!isLast && random.chance(0.5)) network.killAt = random.int(1, 90)
+  if (!isLast && random.chance(0.5)) network.killAt = random.int(1, 80)
   const durability = random.pick(['os', 'fsync', 'bucket'] as const)
   const limits = {
     objectBytes: random.pick([1, 2000, 1e6]),
     checkpointBytes: random.pick([1, 1e9]),
     rollLinks: random.pick([2, 8]),
-    silenceMs: earlier === undefined ? 250 : 5000,
   }
   const bucket = { limits, history: random.pick([40_000, '7d']), takeOver: random.chance(0.7) }
   trace('open', directory, durability, bucket, 'to be killed at', network.killAt)
   const { connection } = network
-  const { fault } = connection
-  if (earlier !== undefined && random.chance(0.6)) {
-    // The earlier writer looks for the knock.
-    connection.fault = async (request) => {
-      const result = await fault(request)
-      if (request.name === 'knock') setImmediate(() => world.time.advance(2000))
-      return result
-    }
-  }
+  const clock = new ProcessClock(world.time)
   const segmentBytes = random.pick([2048, 32_768])
   try {
-    const log = await world.open(directory, { connection, bucket, durability, segmentBytes })
-    return { log, network, durability }
+    const log = await world.open(directory, { connection, clock, bucket, durability, segmentBytes })
+    return { log, directory, network, clock, durability }
   } catch (error) {
     trace('fails', String(error))
+    check('Looking changes no history', !isGoetheError(error, 'GOETHE_DIVERGED'), String(error))
     if (earlier === undefined || !isGoetheError(error, 'GOETHE_LOCKED')) excuse(error, network)
     return undefined
   }
 }
 
 /** Resolves with the last moment that the disk is sure to have. */
-async function work(scene: Scene, writer: Writer): Promise<number> {
+async function work(scene: Scene, writer: Writer, without: readonly string[]): Promise<number> {
   const { random, moments, trace } = scene
   let stored = 0
   for (let left = random.int(3, 14); left > 0 && !writer.network.isKilled; left--) {
-    const name = random.pick(mix)
+    const name = random.pick(mix.filter((one) => !without.includes(one)))
     trace(moments.last, name)
     try {
       await calls[name](scene, writer)
     } catch (error) {
       trace('fails', String(error))
+      if (error instanceof BrokenPromise) throw error
       if (name in writes && !writer.network.isKilled) throw error
       excuse(error, writer.network)
       continue
@@ -132,32 +169,29 @@ async function close({ moments, trace }: Scene, { log, network }: Writer): Promi
   }
 }
 
-/** The bucket takes nothing from a writer that was replaced. If that lacks no write, neither does its successor. */
-async function checkFenced(scene: Scene, earlier: Writer): Promise<void> {
-  const { log, durability } = earlier
-  if (scene.random.chance(0.5)) return void (await close(scene, earlier))
-  const isConfirmed = await log
-    .append('a', 'from a writer that was replaced')
-    .then(() => (durability === 'bucket' ? undefined : log.bucket.flush()))
-    .then(
-      () => true,
-      () => false,
-    )
-  check('A replaced writer confirms nothing', !isConfirmed)
-  await log.close().catch(() => undefined)
+/** A machine starts with its clock a year ahead, and writes nothing. */
+async function startWithWrongClock({ world, trace }: Scene, directory: string): Promise<void> {
+  trace('a start with a wrong clock')
+  const clock = new ProcessClock(world.time)
+  clock.offsetMs = 365 * 86_400_000
+  await (await world.open(directory, { clock })).close()
 }
 
-async function checkReplica({ world, random, moments, trace }: Scene): Promise<void> {
-  if (moments.shipped === undefined) return
-  trace('restore beside the writer')
-  const network = new Network(world, random)
-  try {
-    const { connection } = network
-    await using replica = await world.open('replica', { readOnly: true, connection })
-    moments.judge(await stateOf(replica))
-  } catch (error) {
-    excuse(error, network)
-  }
+/** Does what the docs advise for an outage. Resolves with the moment that the disk has, unless the log refuses. */
+async function writeOffline(
+  { world, moments, trace }: Scene,
+  directory: string,
+  stored: number,
+): Promise<number | undefined> {
+  trace('write without the bucket')
+  await using log = await openLog(world.path(directory), { create: false, clock: world.clock })
+  if (!log.status().writable) return undefined
+  const state = await stateOf(log)
+  moments.judge(state, stored)
+  moments.add(state)
+  await log.append('a', 'offline')
+  moments.add(await stateOf(log))
+  return moments.last
 }
 
 async function finish(scene: Scene, { log, network }: Writer, directory: string): Promise<void> {
@@ -175,13 +209,4 @@ async function checkEntries({ world }: Scene, directory: string): Promise<void> 
   const surplus = copy.filter((entry) => !original.includes(entry))
   const missing = original.filter((entry) => !copy.includes(entry))
   check('A restore equals its source', surplus.length + missing.length === 0, { surplus, missing })
-}
-
-/** Throws the error unless the faults explain it. */
-function excuse(error: unknown, { isKilled }: Network): void {
-  // A kill may hit a background write first, after which each call of the dead process fails.
-  const codes: GoetheErrorCode[] = isKilled
-    ? ['GOETHE_UNAVAILABLE', 'GOETHE_ABORTED', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WRITE_FAILED']
-    : ['GOETHE_UNAVAILABLE']
-  if (!codes.some((code) => isGoetheError(error, code))) throw error
 }
