@@ -3,6 +3,8 @@
 //     npm run bucket-kills                  100 rounds
 //     npm run bucket-kills -- --rounds 10
 //     npm run bucket-kills -- --cluster     three servers lose all their disks; needs etcd
+//     npm run bucket-kills -- --outage 10   an outage of 10 minutes on a small disk; needs root
+//     npm run bucket-kills -- --idle 60     counts the requests of an idle hour
 import './check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.

@@ -16,7 +16,7 @@ export async function killAndCheck(program: string, rounds: number): Promise<str
   // A newcomer would wait ten seconds for the answer of a killed writer.
   const bucket = {
     ...minio.place('orders'),
-    limits: { knockMs: 400, silenceMs: 100, rollLinks: 8 },
+    limits: { knockMs: 400, silenceMs: 1000, rollLinks: 8 },
   }
   const directory = join(folder.path, 'log')
   const acknowledged: string[] = []

@@ -19,10 +19,10 @@ const diskBytes = 4 * 1024 * 1024
 const zeros = new Uint8Array(diskBytes)
 
 /** Needs root on Linux. */
-export function mountDisk(folder: string): Disposable {
+export function mountDisk(folder: string, bytes = diskBytes): Disposable {
   const disk = join(folder, 'disk')
   mkdirSync(disk)
-  execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${diskBytes}`, 'tmpfs', disk])
+  execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${bytes}`, 'tmpfs', disk])
   return { [Symbol.dispose]: () => void execFileSync('umount', ['-l', disk]) }
 }
 
