@@ -26,6 +26,7 @@ const pages = [
   'docs/schedule.md',
   'docs/sharing.md',
   'docs/bucket.md',
+  'docs/history.md',
 ].map((path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'))
 
 describe.each(files)('%s', (name) => {

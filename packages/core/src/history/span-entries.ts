@@ -34,7 +34,10 @@ export function spansRange({ keyspaces }: Keys): Required<Pick<KeyRange, 'gte' |
 }
 
 export function numberOfKey({ keyspaces }: Keys, key: Uint8Array): number {
-  return Number(keyspaces.meta.text(key).slice(keyStart.length)) || 0
+  let number = 0
+  for (let at = keyspaces.meta.prefix.length + keyStart.length; at < key.length; at++)
+    number = 10 * number + (key[at]! & 0xf)
+  return number
 }
 
 /** Undefined if the entry is damaged. That costs the log only an answer about its history. */
@@ -43,9 +46,13 @@ export function spanOfEntry(store: Keys, [key, value]: StoreEntry): Span | undef
   return span instanceof Error ? undefined : span
 }
 
-export function putSpan(store: Keys, span: Span): StoreOperation {
+export function putSpan(
+  store: Keys,
+  span: Span,
+  key: Uint8Array = spanKey(store, span.number),
+): StoreOperation {
   const value = writeSpan(new RecordWriter(), span).seal()
-  return { type: 'put', key: spanKey(store, span.number), value }
+  return { type: 'put', key, value }
 }
 
 /** Stores a span, and drops the one that is now too old. */

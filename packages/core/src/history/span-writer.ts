@@ -4,23 +4,29 @@
  * their ids tell the place.
  */
 import type { Span } from '../format/span-record.js'
-import { isReportKey } from '../store/projection-keys.js'
+import { isWithin, within } from '../store/keyspace.js'
+import { isReportKey, reportsRange } from '../store/projection-keys.js'
 import type { Store, StoreOperation } from '../store/store.js'
-import { isWaitingKey } from '../store/waiting-entries.js'
-import { addSpan, newSpan, putSpan } from './span-entries.js'
+import { waitingKey } from '../store/waiting-entries.js'
+import { addSpan, newSpan, putSpan, spanKey } from './span-entries.js'
 import type { StoredHistory } from './stored-history.js'
 
 export class SpanWriter {
   readonly #store: Store
   readonly #history: StoredHistory
   readonly #isHalfImported: () => boolean
+  readonly #reports: ReturnType<typeof within>
+  readonly #waiting: ReturnType<typeof within>
   #isPaused = false
   /** As it is after the commits in flight. */
   #own: Span | undefined
+  #key: Uint8Array | undefined
 
   constructor(store: Store, history: StoredHistory, isHalfImported: () => boolean) {
     this.#store = store
     this.#history = history
+    this.#reports = reportsRange(store)
+    this.#waiting = within(waitingKey(store, ''))
     this.#isHalfImported = isHalfImported
   }
 
@@ -53,13 +59,10 @@ export class SpanWriter {
 
   /** True if an operation changes a cursor or a waiting event. */
   changesState(operations: readonly StoreOperation[]): boolean {
-    const store = this.#store
-    const { cursors, meta } = store.keyspaces
     return operations.some(({ key, options }) => {
       if (options?.sublevel !== undefined || !(key instanceof Uint8Array)) return false
-      return cursors.owns(key)
-        ? !isReportKey(store, key)
-        : meta.owns(key) && isWaitingKey(store, key)
+      if (!this.#store.keyspaces.cursors.owns(key)) return isWithin(key, this.#waiting)
+      return !isWithin(key, this.#reports) || !isReportKey(this.#store, key)
     })
   }
 
@@ -70,6 +73,8 @@ export class SpanWriter {
   #write(span: Span): StoreOperation[] {
     const isNew = this.#own === undefined
     this.#own = span
-    return isNew ? addSpan(this.#store, span) : [putSpan(this.#store, span)]
+    if (!isNew) return [putSpan(this.#store, span, this.#key)]
+    this.#key = spanKey(this.#store, span.number)
+    return addSpan(this.#store, span)
   }
 }

@@ -4,7 +4,7 @@ import type { CheckedHistory } from '../arguments/history-options.js'
 import { type Point, textOfPoint } from '../arguments/history-point.js'
 import type { Span } from '../format/span-record.js'
 import type { DatabaseSnapshot } from '../store/database.js'
-import { compareBytes } from '../store/keyspace.js'
+import { isWithin } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { type Lineage, endPoint, eventPoint, includes } from './lineage.js'
 import { numberOfKey, spanKey, spanOfEntry, spansRange } from './span-entries.js'
@@ -14,7 +14,8 @@ export class StoredHistory {
   readonly #lastId: () => bigint
   readonly #range: ReturnType<typeof spansRange>
   #length = 0
-  #last: Span | undefined
+  /** Each commit of a cursor writes it again, so it is decoded only on demand. */
+  #lastValue: Uint8Array | undefined
   #wasWritten = false
 
   constructor(store: Store, lastId: () => bigint) {
@@ -30,16 +31,17 @@ export class StoredHistory {
 
   /** Undefined if the log has no span, or if the last one is damaged. */
   get last(): Span | undefined {
-    return this.#last
+    const value = this.#lastValue
+    return value && spanOfEntry(this.#store, [spanKey(this.#store, this.#length), value])
   }
 
   get point(): Point {
-    return endPoint(this.#last, this.#lastId())
+    return endPoint(this.last, this.#lastId())
   }
 
   /** The history as it is now. Later writes do not change its answers. */
   get lineage(): Lineage {
-    const [store, length, last] = [this.#store, this.#length, this.#last]
+    const [store, length, last] = [this.#store, this.#length, this.last]
     const spanOf = async (number: number): Promise<Span | undefined> => {
       if (number >= length) return number === length ? last : undefined
       const key = spanKey(store, number)
@@ -57,12 +59,12 @@ export class StoredHistory {
 
   /** Takes note of a written or deleted meta entry. An import deletes either all spans or old ones. */
   noteWrite(key: Uint8Array, value: Uint8Array | undefined): void {
-    if (compareBytes(key, this.#range.gte) < 0 || compareBytes(key, this.#range.lt) >= 0) return
+    if (!isWithin(key, this.#range)) return
     const number = numberOfKey(this.#store, key)
     if (value === undefined ? number !== this.#length : number < this.#length) return
     this.#wasWritten = true
     this.#length = value === undefined ? 0 : number
-    this.#last = value && spanOfEntry(this.#store, [key, value])
+    this.#lastValue = value && new Uint8Array(value)
   }
 
   /** See `EventLogApi.history`. */

@@ -152,6 +152,10 @@ export function within(prefix: Uint8Array): Required<Pick<KeyRange, 'gte' | 'lt'
   return { gte: prefix, lt: successor(prefix) }
 }
 
+export function isWithin(key: Uint8Array, { gte, lt }: ReturnType<typeof within>): boolean {
+  return compareBytes(key, gte) >= 0 && compareBytes(key, lt) < 0
+}
+
 /** The smallest key after all keys that start with `prefix`, whose last byte is not 0xff. */
 function successor(prefix: Uint8Array): Uint8Array {
   const next = prefix.slice()
