@@ -210,6 +210,15 @@ describe('an import', () => {
     expect(await waitingIn(standby)).toEqual(['original'])
   })
 
+  test('refuses a branch with fewer events and another waiting event', async () => {
+    await append(log, 'a')
+    const copy = await open(await copyOf(level))
+    await log.schedule('orders', 'b', { key: 'original', ...tomorrow })
+    await append(copy, 'new')
+    const standby = await restore(await open(), await exportOf(copy))
+    await expect(restore(standby, await exportOf(log))).rejects.toMatchObject(notEmpty)
+  })
+
   test('takes a branch that begins behind the exports so far', async () => {
     const lastId = await append(log, 'a')
     const standby = await restore(await open(), await exportOf(log))

@@ -35,8 +35,10 @@ export async function importedSpans(
   const { spans = [], lastId } = header
   const theirs = pointOfHeader(header)
   if (lastId < context.lastId()) {
-    const events = theirs && { ...theirs, changes: undefined }
-    if (events && (await history.includes(events)) === false) throw otherHistory(events, history)
+    // Until an import ends, the spans of the log count only its events.
+    const isHalfway = context.imported()?.complete === false
+    const point = theirs && isHalfway ? { ...theirs, changes: undefined } : theirs
+    if (point && (await history.includes(point)) === false) throw otherHistory(theirs!, history)
     return undefined
   }
   if (await hasOwnChanges(context)) throw ownChanges()
