@@ -15,15 +15,12 @@ export function restBeforeExit(writer: Writer): () => void {
   return () => forget(writer)
 }
 
-/** The event comes again after each attempt, so a writer that fails gets no second one. */
+/** The event comes again after each attempt. */
 function restAll(): void {
   for (const writer of writers) {
     if (writer.isAtRest || busy.has(writer)) continue
     busy.add(writer)
-    writer.rest().then(
-      () => busy.delete(writer),
-      () => forget(writer),
-    )
+    void writer.rest().then(() => busy.delete(writer))
   }
 }
 

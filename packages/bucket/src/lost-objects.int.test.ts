@@ -1,5 +1,5 @@
 /** A bucket that loses objects, or has foreign ones. */
-import { mkdirSync, readdirSync, renameSync } from 'node:fs'
+import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { randomUUID } from 'node:crypto'
 import { openLog } from '@goethe/store'
 import { expect, test } from 'vitest'
@@ -94,6 +94,7 @@ test('a writer stops if another log has begun in its emptied prefix', async () =
   await ship(other, 'x')
   await other.close()
   await expect(log.bucket.purge()).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
+  await expect(log.close()).rejects.toThrow('lacks its events')
   expect(await restoredTexts(world)).toEqual(['x'])
 })
 
@@ -217,4 +218,40 @@ test('a replica stops when its prefix gets another history of the same log', asy
   await expect(replica.bucket.flush()).rejects.toMatchObject({ code: 'GOETHE_DIVERGED' })
   expect(replica.status().bucket!.role).toBe('stopped')
   expect(await textsOf(replica)).toEqual(['a', 'b'])
+})
+
+test('flush and close reject if a directory as a bucket has gone', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one', { bucket: { url: world.url('bucket') } })
+  await ship(log, 'a')
+  rmSync(world.path('bucket'), { recursive: true })
+  await expect(log.bucket.flush()).rejects.toThrow('has gone')
+  await expect(log.close()).rejects.toThrow('has gone')
+})
+
+test('a writer sends its full copy again if the bucket is emptied meanwhile', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one')
+  await ship(log, 'a')
+  world.memory.objects.clear()
+  log.connection.fault = async ({ method, name }) => {
+    if (method !== 'create' || !name.startsWith('checkpoints/')) return undefined
+    log.connection.fault = () => undefined
+    world.memory.objects.clear()
+    await pass(world.time, 4000)
+    return undefined
+  }
+  await log.bucket.flush()
+  expect(await restoredTexts(world)).toEqual(['a'])
+})
+
+test('a replica notices a hole within a few looks', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one')
+  const replica = await world.open('two', { readOnly: true })
+  await ship(log, 'a', 'b')
+  await world.kill(log)
+  world.memory.objects.delete(world.memory.names('chain/').at(-2)!)
+  await pass(world.time, 10_000)
+  expect(replica.status().bucket!.error).toMatchObject({ code: 'GOETHE_CORRUPT' })
 })

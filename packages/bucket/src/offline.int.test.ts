@@ -1,5 +1,5 @@
 /** A directory that is opened without its bucket. */
-import { renameSync } from 'node:fs'
+import { cpSync, renameSync } from 'node:fs'
 import { openLog } from '@goethe/store'
 import { expect, test } from 'vitest'
 import { problemsOf } from '../../core/tests-support/problems.js'
@@ -22,7 +22,10 @@ test('a standby still follows after it was read, verified and erased, whatever w
   renameSync(await world.restore(), world.path('standby'))
   expect(filesWith(world.path('standby'), 'Gretchen')).not.toEqual([])
 
-  const looking = await openLog(world.path('standby'), { clock: world.clock })
+  const looking = await openLog(world.path('standby'), {
+    clock: world.clock,
+    index: { interval: '1m' },
+  })
   await pass(world.time, 180_000, 30_000)
   expect(await problemsOf(looking)).toEqual([])
   await looking.waitForErasure()
@@ -77,4 +80,19 @@ test("a log with durability 'bucket' that closes in an outage takes writes witho
   await offline.close()
   await (await world.open('one', { durability: 'bucket' })).close()
   expect(await textsOf(await world.open('two'))).toEqual(['a', 'b'])
+})
+
+test('a snapshot with a redaction that was not shipped yet still follows after it was read', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one')
+  await log.append('people', secret)
+  await log.bucket.flush()
+  await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+  cpSync(world.path('one'), world.path('snapshot'), { recursive: true })
+  await log.append('t', 'later')
+  await log.close()
+  const looking = await openLog(world.path('snapshot'))
+  expect(await textsOf(looking)).toEqual([''])
+  await looking.close()
+  expect(await textsOf(await world.open('snapshot'))).toEqual(['', 'later'])
 })

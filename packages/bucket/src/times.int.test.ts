@@ -146,3 +146,19 @@ test('a checkpoint from the future does not put off the next one', async () => {
   await run(world, [])
   expect(world.memory.names('checkpoints/')).toHaveLength(2)
 })
+
+test.each([8000, -300_000])(
+  "a writer whose clock is off by %i ms goes by the bucket's",
+  async (offsetMs) => {
+    await using world = await newWorld()
+    const clock = new ProcessClock(world.time)
+    clock.offsetMs = offsetMs
+    const log = await world.open('one', { clock, durability: 'bucket' })
+    await log.append('t', 'a')
+    const at = new Date(Number(world.time.now() / 1_000_000n) + 1000)
+    world.time.advance(2000)
+    await log.append('t', 'b')
+    await log.close()
+    expect(await restoreTo(world, at)).toEqual({ texts: ['a'] })
+  },
+)

@@ -4,9 +4,11 @@ import { GoetheError, decide } from '@goethe/core'
 import { expect, test } from 'vitest'
 import type { Fault } from '../tests-support/memory-objects.js'
 import { ProcessClock, pass } from '../tests-support/process-clock.js'
-import { type Opening, type World, newWorld, textsOf } from '../tests-support/world.js'
-import { seal } from './format/link.js'
+import { type Opening, type World, killed, newWorld, textsOf } from '../tests-support/world.js'
+import { type LinkHeader, seal, unseal } from './format/link.js'
+import { names } from './format/names.js'
 import { describeBucket } from './inspect.js'
+import { Bucket } from './objects/bucket.js'
 
 const locked = { code: 'GOETHE_LOCKED' }
 const fenced = { code: 'GOETHE_FENCED' }
@@ -210,3 +212,124 @@ test.each(['fsync', 'bucket'] as const)(
     await expect(log.append('t', 'c')).rejects.toMatchObject(fenced)
   },
 )
+
+test('a writer whose requests are slow has newcomers wait for its answer', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  log.connection.fault = () => new Promise((end) => world.time.setTimer(() => end(undefined), 6000))
+  await pass(world.time, 40_000)
+  await expect(start(world, 'two')).rejects.toMatchObject(locked)
+  log.connection.fault = () => undefined
+  await pass(world.time, 20_000)
+})
+
+test('a newcomer does not begin its wait anew for each further one', async () => {
+  await using world = await newWorld()
+  await world.kill(await start(world, 'one'))
+  const first = world.memory.connect()
+  first.fault = ({ name }) =>
+    name === 'knock' && world.memory.objects.get(name)!.bytes.includes('"to"') ? killed : undefined
+  await expect(start(world, 'two', { connection: first })).rejects.toBe(killed)
+  const { connection } = await start(world, 'three')
+  const puts = connection.requests.filter(({ method }) => method === 'put')
+  const claim = connection.requests.find(({ name }) => name.startsWith('claims/'))!
+  expect(puts.filter(({ number }) => number < claim.number)).toEqual([])
+})
+
+test('one failed request after a freeze does not count as an outage', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  log.clock.freeze()
+  await start(world, 'two')
+  const failing = log.connection.requests.length + 1
+  log.connection.fault = ({ number }) => (number === failing ? 'refused' : undefined)
+  await expect(log.append('t', 'late')).rejects.toMatchObject(fenced)
+})
+
+test('a writer notices a claim that came without a knock', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  const bucket = new Bucket(world.memory.connect(), world.clock)
+  const name = world.memory.names('chain/').at(-1)!
+  const { header, hash } = unseal<LinkHeader>(bucket, name, (await bucket.get(name))!)
+  const claim = {
+    ...header,
+    number: header.number + 1,
+    kind: 'claim',
+    writer: 'other',
+    previous: hash,
+  }
+  await bucket.create(names.link(claim.number), seal(claim).bytes)
+  await pass(world.time, 12_000)
+  await expect(log.confirm()).rejects.toMatchObject(fenced)
+})
+
+test('a replaced writer does not upload again what its successor has purged', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one', { durability: 'bucket' })
+  await log.append('t', 'a')
+  let reconnect!: () => void
+  const outage = new Promise<'refused'>((resolve) => (reconnect = () => resolve('refused')))
+  log.connection.fault = ({ method }) => {
+    if (method !== 'create') return undefined
+    log.connection.fault = () => outage
+    return 'lost'
+  }
+  const doubtful = log.append('people', { payload: 'Gretchen', tags: ['person:1'] })
+  const links = world.memory.names('chain/').length
+  await world.memory.until(() => world.memory.names('chain/').length > links)
+  const next = await start(world, 'two')
+  await next.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+  await next.bucket.purge()
+  log.connection.fault = () => undefined
+  const confirmed = log.confirm()
+  reconnect()
+  await expect(confirmed).rejects.toMatchObject(fenced)
+  await doubtful.catch(() => undefined)
+  expect(await world.objectsWith('Gretchen')).toEqual([])
+})
+
+test('a program that has failed to ship at its end tries again after more work', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one', { bucket: { interval: '1h' } })
+  await log.append('t', 'a')
+  log.connection.fault = () => new GoetheError('GOETHE_FORBIDDEN', 'no')
+  process.emit('beforeExit', 0)
+  await new Promise((resolve) => log.once('error', resolve))
+  log.connection.fault = () => undefined
+  await log.append('t', 'b')
+  process.emit('beforeExit', 0)
+  await expect.poll(() => describeBucket(world.place())).toMatchObject({ isReleased: true })
+})
+
+test("an opening with durability 'bucket' rejects if an outage begins after its claim", async () => {
+  await using world = await newWorld()
+  const connection = world.memory.connect()
+  connection.fault = ({ method, name }) =>
+    method === 'create' && name === names.link(2) ? 'refused' : undefined
+  await expect(start(world, 'one', { connection, durability: 'bucket' })).rejects.toThrow('refused')
+  await (await start(world, 'one', { durability: 'bucket' })).append('t', 'a')
+})
+
+test('a handover mends a bucket that has lost the last upload', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one', { durability: 'bucket' })
+  world.time.advance(1)
+  await log.bucket.purge()
+  await log.append('t', 'a')
+  world.memory.objects.delete(world.memory.names('chain/').at(-1)!)
+  expect(await textsOf(await start(world, 'two', takingOver))).toEqual(['a'])
+})
+
+test('appends do not wait for a bucket whose requests hang', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  let end!: () => void
+  const outage = new Promise<'refused'>((resolve) => (end = () => resolve('refused')))
+  log.connection.fault = () => outage
+  for (let second = 0; second < 30; second++) {
+    await pass(world.time, 1000)
+    await log.append('t', 'a')
+  }
+  end()
+})

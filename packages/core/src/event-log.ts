@@ -145,7 +145,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     space.start()
     if (readOnly !== undefined) return void committer.close(readOnly)
     time.begin(feed.lastId)
-    if (store.root.offline === undefined) this.#startUpkeep()
+    if (!store.root.isOffline) this.#startUpkeep()
     else store.root.on('write', this.#startUpkeep)
   }
 
@@ -155,6 +155,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     if (this.#hasUpkeep || this.#closing !== undefined) return
     this.#hasUpkeep = true
     store.root.off('write', this.#startUpkeep)
+    this.#parts.erasures.insist()
     retention.start()
     labelMerges.start()
     blockMerges.start()

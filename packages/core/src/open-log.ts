@@ -27,7 +27,8 @@ export async function openLog<Log>(
   const store = await Store.open(database, options.durability)
   try {
     let meta = (await readMeta(store)) ?? (await create(store, options))
-    const intervalMs = options.intervalMs ?? meta.index.intervalMs
+    const intervalMs =
+      (store.root.isOffline ? undefined : options.intervalMs) ?? meta.index.intervalMs
     checkStoreReads(store, meta.format)
     if (options.readOnly !== undefined) checkReadable(meta)
     else {

@@ -68,7 +68,7 @@ export async function openLog(
     }
     if (!(database instanceof PlainLevel) && isAddingSegments(directory))
       await finishAddingSegments(database)
-    const mayLag = !(database instanceof PlainLevel) && database.offline?.mayLag === true
+    const mayLag = !(database instanceof PlainLevel) && database.hold().state?.mayLag === true
     const refuse = (): GoetheError => lagError(directory)
     return await EventLog.open(
       database,

@@ -175,16 +175,15 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     this.#delays.ask = ask
   }
 
-  /** Defined while a directory that has a bucket is open without it. */
-  get offline():
-    | { mayLag: boolean; removeLocally(keys: readonly Bytes[]): Promise<void> }
-    | undefined {
-    const state = this.#settings.ownsHold ? undefined : this.#parts?.held.next
-    if (state === undefined) return undefined
-    return {
-      mayLag: state.mayLag === true,
-      removeLocally: (keys) => this.hold().write(keys.map((key) => ({ type: 'del', key }))),
-    }
+  /** True while a directory that has a bucket is open without it. */
+  get isOffline(): boolean {
+    return !this.#settings.ownsHold && this.#parts?.held.next !== undefined
+  }
+
+  /** Defined if the directory has a bucket. Deletes keys so that the bucket does not get that write. */
+  get removeLocally(): ((keys: readonly Bytes[]) => Promise<void>) | undefined {
+    if (this.#parts?.held.next === undefined) return undefined
+    return (keys) => this.hold().write(keys.map((key) => ({ type: 'del', key })))
   }
 
   async _open(flags: OpenFlags): Promise<void> {
@@ -200,7 +199,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         // The log may be in the middle of a write.
         queueMicrotask(() => this.emit('failure', error))
       })
-      if (this.offline) this.hold().onWaiting(() => this.hold().skipCopies().catch(nothing))
+      if (this.isOffline) this.hold().onWaiting(() => this.hold().skipCopies().catch(nothing))
     } catch (error) {
       directory?.close()
       directory?.explain(error)

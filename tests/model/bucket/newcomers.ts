@@ -14,6 +14,8 @@ export function newcomer(scene: Scene, writer: Writer): Promise<void> {
   return network.calm(async () => {
     await world.memory.deliver()
     await log.bucket.flush()
+    // The time has jumped, which the writer takes for a freeze.
+    await log.confirm()
     const directory = 'newcomer'
     if (random.chance(0.5)) copy(world.path(writer.directory), world.path(directory))
     const kind = random.pick([...outages, 'slow', undefined] as const)

@@ -143,7 +143,9 @@ async function work(scene: Scene, writer: Writer, without: readonly string[]): P
     } catch (error) {
       trace('fails', String(error))
       if (error instanceof BrokenPromise) throw error
-      if (name in writes && !writer.network.isKilled) throw error
+      // A removal that finds nothing asks the bucket, like a linearizable read.
+      const mayAsk = writer.durability === 'bucket' && (name === 'redact' || name === 'trim')
+      if (name in writes && !mayAsk && !writer.network.isKilled) throw error
       excuse(error, writer.network)
       continue
     }

@@ -6,13 +6,15 @@ import { names } from './names.js'
 
 export interface Knock {
   /** Random. An answer has the id of its request. */
-  readonly id?: string
+  readonly id?: string | undefined
   /** In a request: the token of the writer that it asks, and that of the newcomer. */
-  readonly to?: string | undefined
+  readonly to?: string
   readonly from?: string
   readonly takeOver?: boolean
   /** The token of the writer that has put the object. Without an answer, it only marks the bucket as its own. */
   readonly writer?: string
+  /** How much longer than usual the writer may need for an answer. A request passes it on to other newcomers. */
+  readonly patienceMs?: number | undefined
   /** 'leaving' says that the writer ships its last writes, and will then release the bucket. */
   readonly answer?: 'staying' | 'leaving'
 }

@@ -58,9 +58,6 @@ export interface Checkpoint {
   readonly bytes: number
 }
 
-/** Clocks that differ by less agree. The times of links ascend, except behind one that is further ahead. */
-export const skewMsMax = 2000
-
 const format = 1
 const hashLength = 32
 export const noBody = Buffer.alloc(0)

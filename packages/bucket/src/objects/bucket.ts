@@ -1,6 +1,7 @@
 /** Adds to an object store what every user of it needs: retries, and an end to all waiting. */
 import { type Clock, GoetheError, isGoetheError } from '@goethe/core'
 import { backoffMs } from '@goethe/core/contract'
+import { BucketTime } from './bucket-time.js'
 import { type ListedObject, type Listing, type ObjectStore, unavailable } from './object-store.js'
 
 /** The pauses between these attempts take about ten seconds. */
@@ -12,6 +13,7 @@ export class Bucket {
   readonly url: string
   readonly clock: Clock
   readonly #objects: ObjectStore
+  readonly #time: BucketTime
   readonly #waiting = new Set<(error: GoetheError) => void>()
   readonly #pauses = new Set<() => void>()
   #ended: GoetheError | undefined
@@ -21,11 +23,12 @@ export class Bucket {
     this.url = objects.url
     this.#objects = objects
     this.clock = clock
+    this.#time = new BucketTime(clock)
   }
 
-  /** The time of this machine, in UNIX milliseconds. */
+  /** See `BucketTime`. */
   now(): number {
-    return Number(this.clock.now() / 1_000_000n)
+    return this.#time.now()
   }
 
   /**
@@ -56,9 +59,13 @@ export class Bucket {
     return this.#retried(() => this.#objects.get(name))
   }
 
-  /** Resolves with false if the object exists with other bytes. Equal ones stem from an attempt whose answer was lost. */
-  create(name: string, bytes: Uint8Array): Promise<boolean> {
+  /**
+   * Resolves with false if the object exists with other bytes. Equal ones stem from an attempt whose answer was lost.
+   * `wasStored` is asked before each attempt.
+   */
+  create(name: string, bytes: Uint8Array, wasStored?: () => Promise<boolean>): Promise<boolean> {
     return this.#retried(async () => {
+      if (wasStored !== undefined && (await wasStored())) return true
       if (await this.#objects.create(name, bytes)) return true
       const found = await this.#objects.get(name)
       if (found === undefined) throw unavailable(this.url, `${name} came and went`)
@@ -78,7 +85,8 @@ export class Bucket {
   }
 
   page(folder: string, after?: string): Promise<Listing> {
-    return this.#retried(() => this.#objects.list(folder, after))
+    const list = (): Promise<Listing> => this.#objects.list(folder, after)
+    return this.#retried(this.#objects.lacksClock ? list : () => this.#time.compare(list))
   }
 
   async *pages(folder: string, after?: string): AsyncGenerator<readonly ListedObject[], void> {

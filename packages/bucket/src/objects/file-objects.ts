@@ -12,6 +12,7 @@ import {
   type Listing,
   type ObjectStore,
   pageObjectsMax,
+  placeGone,
   unavailable,
   unusable,
 } from './object-store.js'
@@ -24,6 +25,7 @@ const overdueCallsMax = 2
 
 export class FileObjects implements ObjectStore {
   readonly url: string
+  readonly lacksClock = true
   readonly #root: string
   #hasChain = false
   #overdueCalls = 0
@@ -139,7 +141,7 @@ export class FileObjects implements ObjectStore {
       if (!this.#hasChain)
         throw unusable(this.url, `the directory ${needed} does not exist; create it first`)
       const advice = 'mount it again. If it was deleted, create it, and the log sends a full copy'
-      throw unavailable(this.url, `the directory ${needed} has gone; ${advice}`)
+      throw placeGone(this.url, `the directory ${needed} has gone; ${advice}`)
     })
   }
 

@@ -23,6 +23,8 @@ export interface Listing {
 export interface ObjectStore {
   /** Names the place in errors. It has no credentials. */
   readonly url: string
+  /** True if listings have the time of this machine. */
+  readonly lacksClock?: boolean
   /** Resolves with undefined only if the bucket exists, and says that the object does not. */
   get(name: string, signal?: AbortSignal): Promise<Buffer | undefined>
   /** Resolves with false if the object exists. */
@@ -38,9 +40,21 @@ export interface ObjectStore {
 }
 
 export const pageObjectsMax = 1000
+const gonePlaces = new WeakSet<GoetheError>()
 
 export function unavailable(url: string, reason: string): GoetheError {
   return new GoetheError('GOETHE_UNAVAILABLE', `The bucket ${url} is unavailable: ${reason}`)
+}
+
+/** The whole place of a log is missing. It may come back, like a mount, but nothing proves that it will. */
+export function placeGone(url: string, reason: string): GoetheError {
+  const error = unavailable(url, reason)
+  gonePlaces.add(error)
+  return error
+}
+
+export function isPlaceGone(error: GoetheError): boolean {
+  return gonePlaces.has(error)
 }
 
 export function unusable(url: string, reason: string): GoetheError {

@@ -35,8 +35,11 @@ export async function intactCheckpoints(bucket: Bucket, first = 1): Promise<Chec
 }
 
 /** The earliest time to which the log can be restored, in UNIX milliseconds. */
-export async function earliestTime(bucket: Bucket): Promise<number | undefined> {
-  for (const number of await checkpointNumbers(bucket)) {
+export async function earliestTime(
+  bucket: Bucket,
+  known?: readonly number[],
+): Promise<number | undefined> {
+  for (const number of known ?? (await checkpointNumbers(bucket))) {
     const checkpoint = await getCheckpoint(bucket, number).catch(ifDamaged(undefined))
     if (checkpoint !== undefined) return checkpoint.link.time
   }

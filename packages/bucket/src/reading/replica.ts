@@ -7,8 +7,9 @@ import type { BucketSettings } from '../options.js'
 import type { ChainReader } from './chain-reader.js'
 import { checkpointNumbers, earliestTime } from './checkpoints.js'
 
-/** Only a listing shows that the next link was lost. */
+/** Only a listing shows that several links in a row were lost. */
 const listingMs = 60_000
+const looksPerProbe = 5
 
 export class Replica implements LogBucket {
   onError: (error: GoetheError) => void = () => undefined
@@ -19,6 +20,7 @@ export class Replica implements LogBucket {
   readonly #turns = new Serial()
   #completeAt: number
   #listedAt: number
+  #looks = 0
   #restorableFrom: number | undefined
   /** The newest checkpoint that the replica has passed. A collection deletes it before any later link. */
   #anchor: { readonly name: string; readonly bytes: Buffer } | undefined
@@ -90,7 +92,7 @@ export class Replica implements LogBucket {
       try {
         if (!lists) await this.#reader.follow()
         // A missing link is the end of the chain only if nothing has deleted it.
-        lists ||= !(await this.#hasAnchor())
+        lists ||= !(await this.#hasAnchor()) || (await this.#seesHole())
         if (lists) await this.#reader.checkReached()
         if (lists) await this.#reader.catchUp()
       } catch (error) {
@@ -113,11 +115,19 @@ export class Replica implements LogBucket {
     return (await this.#settings.bucket.get(anchor.name))?.equals(anchor.bytes) === true
   }
 
+  /** Now and then, asks for the link after the missing one. */
+  async #seesHole(): Promise<boolean> {
+    if (++this.#looks % looksPerProbe !== 0 && this.#jobs.error === undefined) return false
+    const { number } = this.#reader.reached!.link
+    return (await this.#settings.bucket.get(names.link(number + 2))) !== undefined
+  }
+
   async #noteCheckpoints(): Promise<void> {
     const { bucket } = this.#settings
-    this.#restorableFrom = await earliestTime(bucket)
     const reached = this.#reader.reached!.link.number
-    const number = (await checkpointNumbers(bucket)).findLast((one) => one <= reached)
+    const numbers = await checkpointNumbers(bucket)
+    this.#restorableFrom = await earliestTime(bucket, numbers)
+    const number = numbers.findLast((one) => one <= reached)
     const name = names.checkpoint(number ?? 0)
     const bytes = number === undefined ? undefined : await bucket.get(name)
     this.#anchor = bytes && { name, bytes }

@@ -2,8 +2,9 @@
  * Decides where a restore to a time ends, and what it may lack. A link has the time of its writer's clock. Where that
  * looks wrong, the time at which the bucket has stored the link decides.
  */
-import { type Checkpoint, type Link, skewMsMax } from '../format/link.js'
+import type { Checkpoint, Link } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
+import { skewMsMax } from '../objects/bucket-time.js'
 import type { Bucket } from '../objects/bucket.js'
 import { intactLink } from './checkpoints.js'
 
@@ -60,7 +61,7 @@ export class RestorePoint {
     if (this.#next === undefined && (last.kind === 'released' || last.acknowledges))
       return undefined
     const since = this.#next?.since ?? last.since ?? last.time
-    return since < this.at ? since : since > this.#bucket.now() ? 0 : undefined
+    return since < this.at ? since : since > this.#bucket.now() + skewMsMax ? 0 : undefined
   }
 
   #isInFuture({ time }: Link): boolean {

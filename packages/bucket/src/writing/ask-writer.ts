@@ -20,35 +20,44 @@ export async function askWriter(
   const before = reader.reached!.link
   const to = before.writer
   const asked = new Set<string | undefined>()
-  const knock = async (): Promise<Knock> => {
-    const request: Knock = { id: randomUUID(), to, from, takeOver }
+  // A writer of release 98bba52 answers only after its backoff and its upload, and leaves each request in place.
+  const isEarlier = before.since === undefined
+  let patienceMs = isEarlier ? 3 * silenceMs : 0
+  const look = async (): Promise<Knock | undefined> => {
+    const found = decodeKnock(bucket, await bucket.get(names.knock))
+    if ((found?.writer ?? found?.to) === to)
+      patienceMs = Math.max(patienceMs, found!.patienceMs ?? 0)
+    return found
+  }
+  /** An open request of another newcomer serves as well. Otherwise each would begin the wait of the others anew. */
+  const knock = async (found: Knock | undefined): Promise<Knock> => {
+    if (found?.to === to && (!isEarlier || asked.size > 0)) return found
+    const request: Knock = { id: randomUUID(), to, from, takeOver, patienceMs }
     asked.add(request.id)
     await bucket.put(names.knock, seal(request).bytes)
     return request
   }
   let isRefused = false
-  // A writer of release 98bba52 answers only with a link.
   reader.onLink = ({ kind, answers }) => (isRefused ||= kind === 'staying' && asked.has(answers))
-  let standing = await knock()
+  let standing = await knock(await look())
   const stepMs = knockMs / 8
   // Only pauses count as silence. Time in failed requests does not, because the writer may have that outage too.
   for (let waitedMs = 0, silentMs = 0; waitedMs < handoverMs; waitedMs += stepMs) {
     await bucket.pause(stepMs)
-    const found = decodeKnock(bucket, await bucket.get(names.knock))
-    // Only a listing shows a newer writer whose collection has deleted the next link.
-    await (found?.writer !== undefined && found.writer !== to ? reader.catchUp() : reader.follow())
+    const found = await look()
+    const isOpen = found?.to === to && found.id === standing.id
+    silentMs = isOpen ? silentMs + stepMs : 0
+    const isSilent = silentMs >= silenceMs + patienceMs
+    // Only a listing shows the links behind one that was collected or lost.
+    const lists = isSilent || (found?.writer !== undefined && found.writer !== to)
+    await (lists ? reader.catchUp() : reader.follow())
     const { kind, writer, number } = reader.reached!.link
     if (kind === 'released') return true
     if (isRefused || (found?.answer === 'staying' && asked.has(found.id)))
       throw locked(bucket, takeOver ? refusedTakeOver : 'stop it, or pass `takeOver`')
     if (writer !== to) return false
-    if (found?.id === standing.id && found?.to === to) silentMs += stepMs
-    else {
-      // The request of another newcomer serves as well as this one's.
-      standing = found?.to === to ? found : await knock()
-      silentMs = 0
-    }
-    if (silentMs >= silenceMs) return number === before.number
+    if (isSilent) return number === before.number
+    if (!isOpen) standing = await knock(found)
   }
   throw locked(bucket, 'it has not shipped its last writes yet; try again')
 }

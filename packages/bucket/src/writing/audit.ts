@@ -5,7 +5,7 @@ import { getCheckpoint, noBody } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
 import { checkpointNumbers, ifDamaged, intactLink } from '../reading/checkpoints.js'
-import { type ChainWriter, fenced } from './chain-writer.js'
+import type { ChainWriter } from './chain-writer.js'
 
 export interface AuditHost {
   /** True while the bucket lacks a full copy anyway. */
@@ -50,7 +50,8 @@ export class Audit {
       if (isKnown && (await this.#missingLink(this.#through, number)) === undefined)
         this.#through = number
       else await this.#checkAll()
-      this.#checkedSuspicions = suspicions
+      // During a full copy, a suspicion has to wait.
+      if (this.#through > 0) this.#checkedSuspicions = suspicions
     })
   }
 
@@ -63,7 +64,9 @@ export class Audit {
       const missing =
         base < gap
           ? names.checkpoint(gap)
-          : ((await this.#missingPart(base)) ?? (await this.#missingLink(base, number)))
+          : ((await this.#missingPart(base)) ??
+            (await this.#missingLink(base, number)) ??
+            (await this.#replacedLink(base, number)))
       if (missing === undefined) return void (this.#through = number)
       await this.#chain.checkTurn()
       // Otherwise a collection may have deleted it meanwhile.
@@ -78,13 +81,14 @@ export class Audit {
     const { link } = this.#chain.reached!
     const claim = this.#chain.claim!
     const bytes = await bucket.get(names.link(1))
-    if ((intactLink(bucket, 1, bytes)?.chain ?? link.chain) !== link.chain) throw fenced(bucket)
+    if ((intactLink(bucket, 1, bytes)?.chain ?? link.chain) !== link.chain)
+      throw this.#chain.fence(true)
     this.#firstLink ??= claim.number === 1 ? claim.bytes : bytes
     if (bytes === undefined && this.#firstLink !== undefined)
-      if (!(await bucket.create(names.link(1), this.#firstLink))) throw fenced(bucket)
+      if (!(await bucket.create(names.link(1), this.#firstLink))) throw this.#chain.fence(true)
     if ((await bucket.get(names.link(claim.number))) !== undefined) return
     await bucket.create(names.claim(claim.number), noBody)
-    if (!(await bucket.create(names.link(claim.number), claim.bytes))) throw fenced(bucket)
+    if (!(await bucket.create(names.link(claim.number), claim.bytes))) throw this.#chain.fence(true)
   }
 
   async #newestCheckpoint(): Promise<number> {
@@ -97,6 +101,13 @@ export class Audit {
     if (checkpoint === undefined) return names.checkpoint(number)
     const nameOf = (index: number): string => names.part(number, index)
     return this.#missing('parts/', 0, checkpoint.parts.length - 1, nameOf)
+  }
+
+  /** A newcomer that found a hole at the end of the chain has put its claim there. */
+  async #replacedLink(after: number, last: number): Promise<string | undefined> {
+    const first = Math.max(after, this.#chain.claim!.number)
+    const [claim] = await this.#bucket.list('claims/', names.claim(first))
+    return claim && numberIn(claim.name) <= last ? names.link(numberIn(claim.name)) : undefined
   }
 
   #missingLink(after: number, last: number): Promise<string | undefined> {

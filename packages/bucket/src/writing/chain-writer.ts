@@ -2,16 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
-import {
-  type Link,
-  type LinkHeader,
-  decodeLink,
-  encodeRoll,
-  noBody,
-  seal,
-  skewMsMax,
-} from '../format/link.js'
+import { type Link, type LinkHeader, decodeLink, encodeRoll, noBody, seal } from '../format/link.js'
 import { names } from '../format/names.js'
+import { skewMsMax } from '../objects/bucket-time.js'
 import type { Bucket } from '../objects/bucket.js'
 import type { Reached } from '../reading/chain-reader.js'
 
@@ -28,6 +21,7 @@ export interface Draft extends Pick<LinkHeader, 'kind' | 'position' | 'answers'>
 /** A request costs a restore about as much time as these bytes. */
 const linkWeight = 4096
 const rolledBytesMax = 16 * 1024
+const requestMsMax = 20_000
 
 export class ChainWriter {
   readonly token: string
@@ -43,6 +37,8 @@ export class ChainWriter {
   claim: { readonly number: number; readonly bytes: Buffer } | undefined
   /** True once the bucket has the last link of this writer. */
   hasEnded = false
+  /** True once the prefix has a chain that lacks this writer's links. */
+  isOrphaned = false
   /** Gets copies of runs of small links. */
   onRoll: (name: string, bytes: Buffer) => void = () => undefined
   /** Gives a position to the links that have none. */
@@ -51,7 +47,7 @@ export class ChainWriter {
   readonly #rollLinks: number
   readonly #turns = new Serial()
   /** A link that the bucket may have. No other bytes may get its number. */
-  #pending: { link: Link; bytes: Buffer; draft: Draft } | undefined
+  #pending: { link: Link; bytes: Buffer; draft: Draft; wasSent?: true } | undefined
   #run: Buffer[] = []
 
   constructor(bucket: Bucket, token: string, reached: Reached | undefined, rollLinks: number) {
@@ -115,14 +111,28 @@ export class ChainWriter {
    * behind this writer's last link, and no collection deletes it.
    */
   async checkTurn(objects: Pick<Bucket, 'get'> = this.#bucket): Promise<void> {
-    const { number } = this.reached!.link
-    for (const next of [number + 1, number + 2]) {
-      const bytes = await objects.get(names.link(next))
-      if (bytes === undefined || this.reached!.link.number > next) return
-      // The first one may be this writer's link in doubt. It creates the second one only after the call has begun.
-      if (decodeLink(this.#bucket, next, bytes).link.writer !== this.token)
-        throw fenced(this.#bucket)
+    const own = [this.reached!.link, ...(this.#pending ? [this.#pending.link] : [])]
+    const found = await Promise.all(own.map(({ number }) => this.#get(number + 1, objects)))
+    for (const [at, next] of found.entries()) {
+      // A late claim may take a number that this writer has collected meanwhile.
+      if (
+        next === undefined ||
+        next.writer === this.token ||
+        next.number <= this.reached!.link.number
+      )
+        continue
+      throw this.fence(next.previous !== own[at]!.hash)
     }
+  }
+
+  /** Returns the error that stops this writer. */
+  fence(isOrphaned: boolean): GoetheError {
+    this.isOrphaned ||= isOrphaned
+    const lack = isOrphaned ? '. The bucket lacks its events: give this directory a new prefix' : ''
+    return new GoetheError(
+      'GOETHE_FENCED',
+      `Another writer has taken over the bucket ${this.#bucket.url}, so this log takes no more writes${lack}`,
+    )
   }
 
   /** Resolves when no link is in doubt. */
@@ -132,13 +142,32 @@ export class ChainWriter {
 
   async #send(): Promise<void> {
     if (this.#pending === undefined) return
-    const { link, bytes, draft } = this.#pending
-    if (!(await this.#bucket.create(names.link(link.number), bytes))) throw fenced(this.#bucket)
+    const pending = this.#pending
+    const { link, bytes, draft } = pending
+    // A successor may have taken the link and purged it. Another attempt would bring its events back.
+    const wasStored = async (): Promise<boolean> => {
+      const next =
+        pending.wasSent && (await this.#get(link.number + 1, this.#bucket.once(requestMsMax)))
+      pending.wasSent = true
+      return next?.previous === link.hash
+    }
+    if (!(await this.#bucket.create(names.link(link.number), bytes, wasStored))) {
+      const rival = await this.#get(link.number).catch(() => undefined)
+      throw this.fence(rival !== undefined && rival.previous !== link.previous)
+    }
     this.#pending = undefined
     this.claim ??= { number: link.number, bytes }
     this.reached = { link, gap: link.kind === 'data' ? link.gap : (this.reached?.gap ?? 0) }
     draft.onStored?.()
     this.#roll(link, bytes)
+  }
+
+  async #get(
+    number: number,
+    objects: Pick<Bucket, 'get'> = this.#bucket,
+  ): Promise<Link | undefined> {
+    const bytes = await objects.get(names.link(number))
+    return bytes && decodeLink(this.#bucket, number, bytes).link
   }
 
   /** No roll spans a checkpoint, so a collection can delete each as a whole. */
@@ -152,11 +181,4 @@ export class ChainWriter {
       this.onRoll(names.roll(last - length + 1, last), encodeRoll(this.#run))
     this.#run = []
   }
-}
-
-export function fenced({ url }: Bucket): GoetheError {
-  return new GoetheError(
-    'GOETHE_FENCED',
-    `Another writer has taken over the bucket ${url}, so this log takes no more writes`,
-  )
 }

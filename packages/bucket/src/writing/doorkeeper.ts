@@ -3,10 +3,11 @@
  * answer. The same looks tell the writer that it was replaced, or that the bucket has lost its objects.
  */
 import { randomUUID } from 'node:crypto'
-import { isGoetheError } from '@goethe/core'
+import { type GoetheError, isGoetheError } from '@goethe/core'
 import { type Knock, decodeKnock } from '../format/knock.js'
 import { seal } from '../format/link.js'
 import { names } from '../format/names.js'
+import { isPlaceGone } from '../objects/object-store.js'
 import type { BucketSettings } from '../options.js'
 import type { ChainWriter } from './chain-writer.js'
 
@@ -24,15 +25,28 @@ export interface DoorkeeperHost {
 /** A suspended machine stops its monotonic clock, and the other one may be set back. */
 type Moment = readonly [wallMs: number, elapsedMs: number]
 
+/** After a stall, so many looks must fail before that counts as an outage. */
+const stallLooksMax = 5
+/** Release 98bba52 may claim without a knock, so one in so many looks checks the chain too. */
+const looksPerCheck = 5
+
 export class Doorkeeper {
+  /** Set while the place of the bucket does not exist. */
+  gone: GoetheError | undefined
   readonly #settings: BucketSettings
   readonly #chain: ChainWriter
   readonly #host: DoorkeeperHost
-  /** When the last look has begun, and the last one that found no successor. */
-  #lookedAt: Moment
+  /** When the last look has begun or ended. */
+  #activeAt: Moment
+  /** When the last look that found no successor has begun. */
   #sureAt: Moment
-  /** The id of what this writer has put. While it stays, nobody has knocked, so nobody has taken over. */
-  #mark: string | undefined
+  /** The id of this writer's object. While that stays, nobody has knocked, so nobody has taken over. */
+  #checked: string | undefined
+  #looks = 0
+  #stallLooksLeft = 0
+  /** How much longer than usual the bucket tells newcomers to wait, because requests are slow. */
+  #patienceMs = 0
+  #hasFailed = false
   #isHanging = false
   #looking: Promise<void> | undefined
   #cancelNext: (() => void) | undefined
@@ -42,12 +56,12 @@ export class Doorkeeper {
     this.#settings = settings
     this.#chain = chain
     this.#host = host
-    this.#lookedAt = this.#sureAt = this.#now()
+    this.#activeAt = this.#sureAt = this.#now()
   }
 
   /** True if the process has stood still for so long that a newcomer may have replaced it. */
   get hasStalled(): boolean {
-    return this.#isLongAgo(this.#lookedAt)
+    return !this.#isStopped && (this.#stallLooksLeft > 0 || this.#isLongAgo(this.#activeAt))
   }
 
   /** True if a newcomer may have replaced this writer, and a look would soon tell. */
@@ -58,10 +72,17 @@ export class Doorkeeper {
   /** Looks now, and from then on at intervals. Never rejects. */
   look(): Promise<void> {
     if (this.#isStopped) return Promise.resolve()
-    // A look from before a stall says nothing about the present.
-    if (this.#looking !== undefined && this.hasStalled)
-      return this.#looking.then(() => this.#looking ?? this.look())
     return (this.#looking ??= this.#lookAndRepeat())
+  }
+
+  /** Looks until a stall is explained: the writer is in place, was replaced, or is cut off. Never rejects. */
+  async makeSure(): Promise<void> {
+    const { bucket, knockMs } = this.#settings
+    await this.look()
+    for (let looks = 0; this.hasStalled && looks < stallLooksMax; looks++) {
+      await bucket.pause(knockMs / 8).catch(() => undefined)
+      await this.look()
+    }
   }
 
   stop(): void {
@@ -72,23 +93,29 @@ export class Doorkeeper {
   async #lookAndRepeat(): Promise<void> {
     const { bucket, knockMs, silenceMs } = this.#settings
     this.#cancelNext?.()
-    const begun = this.#now()
+    const begun = this.#noteActivity()
     let delayMs = knockMs
     const look = async (): Promise<void> => {
       try {
-        await this.#look()
-        if (this.#sureAt !== this.#lookedAt) this.#host.onReturn()
+        // A look that hangs must not delay the next one. It goes on, because it may only be slow.
+        await bucket.within((silenceMs + this.#patienceMs) / 2, () => this.#look())
+        if (this.#hasFailed) this.#host.onReturn()
         this.#sureAt = begun
+        this.gone = undefined
       } catch (error) {
         if (!isGoetheError(error, 'GOETHE_UNAVAILABLE')) throw error
         delayMs = knockMs / 4
+        if (isPlaceGone(error)) this.gone = error
         // One lost request is not an outage.
-        if (this.#isLongAgo(this.#sureAt)) throw error
+        if (this.gone !== undefined || this.#isLongAgo(this.#sureAt)) throw error
       }
     }
     await this.#host.watch(look).catch(() => undefined)
-    this.#lookedAt = begun
-    this.#isHanging = this.#sureAt !== begun && this.#ageMs(begun) >= silenceMs / 4
+    this.#hasFailed = this.#sureAt !== begun
+    this.#isHanging = this.#hasFailed && this.#ageMs(begun) >= silenceMs / 4
+    if (this.#hasFailed && !this.#isHanging) this.#stallLooksLeft--
+    else this.#stallLooksLeft = 0
+    this.#noteActivity()
     this.#looking = undefined
     if (!this.#isStopped)
       this.#cancelNext = bucket.clock.setTimer(() => void this.look(), delayMs, 'background')
@@ -97,18 +124,32 @@ export class Doorkeeper {
   async #look(): Promise<void> {
     const { bucket, silenceMs } = this.#settings
     const { token } = this.#chain
-    const objects = bucket.once(silenceMs / 2)
+    const objects = bucket.once(2 * silenceMs)
+    const begun = this.#now()
     const found = decodeKnock(bucket, await objects.get(names.knock))
-    if (found?.writer === token && found.id === this.#mark) return
-    let mark: Knock = { id: randomUUID(), writer: token }
+    // An answer takes two such requests, and may have to wait for a look of three.
+    const tookMs = Math.min(this.#ageMs(begun), 2 * silenceMs)
+    const patienceMs =
+      tookMs < silenceMs / 5 ? undefined : silenceMs * Math.ceil((5 * tookMs) / silenceMs)
+    if (patienceMs === undefined) this.#patienceMs = 0
+    let mark: Knock = { id: randomUUID(), writer: token, patienceMs }
     if (found?.to === token) {
       const answer = await this.#host.answer(found)
       if (answer === undefined) return
-      mark = { ...found, to: undefined, writer: token, answer }
-    } else if (found?.to === undefined && this.#mark !== undefined) this.#host.onSuspicion()
-    await objects.put(names.knock, seal(mark).bytes)
-    await this.#chain.checkTurn(objects)
-    this.#mark = mark.id
+      mark = { id: found.id, writer: token, patienceMs, answer }
+    } else if (found?.writer === token) {
+      if (found.patienceMs === patienceMs) mark = found
+    } else if (found?.to === undefined && this.#checked !== undefined) this.#host.onSuspicion()
+    if (mark !== found) await objects.put(names.knock, seal(mark).bytes)
+    this.#patienceMs = patienceMs ?? 0
+    const isKnown = mark === found && mark.id === this.#checked
+    if (!isKnown || ++this.#looks % looksPerCheck === 0) await this.#chain.checkTurn(objects)
+    this.#checked = mark.id
+  }
+
+  #noteActivity(): Moment {
+    if (this.#isLongAgo(this.#activeAt)) this.#stallLooksLeft = stallLooksMax
+    return (this.#activeAt = this.#now())
   }
 
   #now(): Moment {
@@ -122,6 +163,6 @@ export class Doorkeeper {
   }
 
   #isLongAgo(moment: Moment): boolean {
-    return this.#ageMs(moment) > 0.8 * this.#settings.silenceMs
+    return this.#ageMs(moment) > 0.8 * this.#settings.silenceMs + this.#patienceMs / 2
   }
 }

@@ -20,6 +20,8 @@ const soonMs = 60_000
 /** After so many turns that were too short for their upkeep, an opening waits for it. */
 const unfinishedMax = 2
 const retryMs = 1000
+/** A bucket that loses so many full copies in a row is not worth another. */
+const mendRoundsMax = 3
 
 export class Shipper<Position> implements LogBucket {
   /** Called once, when the source must refuse all further writes with this error. */
@@ -40,6 +42,8 @@ export class Shipper<Position> implements LogBucket {
   readonly #tenure: Tenure
   #hasStarted = false
   #hasSwept = false
+  /** True from a failed `rest` until the next write. */
+  #hasGivenUp = false
   #loss: GoetheError | undefined
   #checkpointAfter = 0
   #isStaying = false
@@ -105,8 +109,7 @@ export class Shipper<Position> implements LogBucket {
     return this.#settings.bucket.awaited(async () => {
       if (this.#stopped === undefined) {
         await Promise.all([this.#run('ship', () => this.#ship()), this.#doorkeeper.look()])
-        if (this.#audit.isSuspicious) await this.#run('audit', () => this.#audit.check())
-        if (this.#loss !== undefined) await this.#run('ship', () => this.#ship())
+        await this.#run('audit', () => this.#dispelDoubts())
       } else if (this.#closing !== undefined) throw this.#stopped
       else if (this.#handover !== undefined) await this.#uploads.flush()
       else if (!(await this.#uploads.isComplete())) throw this.#stopped
@@ -156,6 +159,7 @@ export class Shipper<Position> implements LogBucket {
 
   /** See `Tenure`. */
   beforeWrite(): Promise<void> | undefined {
+    this.#hasGivenUp = false
     return this.#stopped === undefined ? this.#tenure.beforeWrite() : undefined
   }
 
@@ -171,13 +175,14 @@ export class Shipper<Position> implements LogBucket {
 
   /** True if the process may end without another request. */
   get isAtRest(): boolean {
+    if (this.#hasGivenUp) return true
     if (this.#stopped === undefined) return this.#tenure.isResting
     return this.#handover === undefined || this.#chain.hasEnded
   }
 
   /**
    * Does what `close` does, for a program that has run out of work. So the next opening need not wait. If the
-   * program goes on after all, the writer takes its release back.
+   * program goes on after all, the writer takes its release back. Never rejects.
    */
   async rest(): Promise<void> {
     const { bucket, closeMs } = this.#settings
@@ -189,9 +194,9 @@ export class Shipper<Position> implements LogBucket {
     try {
       await bucket.awaited(() => bucket.within(closeMs, () => this.#guarded(windUp)))
     } catch (error) {
+      this.#hasGivenUp = true
       if (this.status().behindBytes > 0 || this.#uploads.needsCheckpoint)
         this.onError(this.#lateError(error))
-      throw error
     }
   }
 
@@ -222,7 +227,9 @@ export class Shipper<Position> implements LogBucket {
       await this.#windUp()
       await this.#uploads.release()
     } catch (error) {
-      if (!(await this.#uploads.isComplete().catch(() => false))) throw asGoetheError(error)
+      const isDoubted = this.#doorkeeper.gone !== undefined || this.#audit.isSuspicious
+      if (isDoubted || !(await this.#uploads.isComplete().catch(() => false)))
+        throw asGoetheError(error)
     } finally {
       this.#cancelDeadline!()
       await this.abandon()
@@ -246,6 +253,17 @@ export class Shipper<Position> implements LogBucket {
       if (isGoetheError(error, 'GOETHE_UNAVAILABLE')) this.#chain.unfinished++
       else this.onError(asGoetheError(error))
     })
+    await this.#dispelDoubts()
+  }
+
+  /** Resolves when the bucket is not known to lack anything. */
+  async #dispelDoubts(): Promise<void> {
+    for (let rounds = 0; this.#audit.isSuspicious || this.#loss !== undefined; rounds++) {
+      if (rounds >= mendRoundsMax && this.#loss !== undefined) throw this.#loss
+      await this.#uploads.flush()
+      await this.#audit.check()
+    }
+    if (this.#doorkeeper.gone !== undefined) throw this.#doorkeeper.gone
   }
 
   #mend(loss: GoetheError): void {
@@ -258,6 +276,9 @@ export class Shipper<Position> implements LogBucket {
 
   async #ship(): Promise<void> {
     await this.#uploads.flush()
+    // A suspicion during a full copy has had to wait.
+    if (this.#audit.isSuspicious)
+      this.#run('audit', () => this.#audit.check()).catch(() => undefined)
     const { bucket } = this.#settings
     if (!this.#upkeep.isHeavy || bucket.now() < this.#checkpointAfter || this.#stopped) return
     this.#checkpointAfter = Infinity
@@ -300,7 +321,12 @@ export class Shipper<Position> implements LogBucket {
     const message = `This log has handed the bucket ${this.#settings.bucket.url} over to another writer, and takes no more writes`
     const reason = new GoetheError('GOETHE_FENCED', message)
     this.#stop(reason)
-    this.#handover = this.#persist('ship', () => this.#uploads.release(id))
+    this.#handover = this.#persist('ship', async () => {
+      await this.#uploads.flush()
+      await this.#audit.check()
+      await this.#dispelDoubts()
+      await this.#uploads.release(id)
+    })
     void this.#handover
       .then(() => reason, asGoetheError)
       .then((error) => {
@@ -311,16 +337,18 @@ export class Shipper<Position> implements LogBucket {
 
   /** A failure would lose writes or stop the log for good, so this waits out an outage, and reports it meanwhile. */
   async #persist(job: string, work: () => Promise<void>): Promise<void> {
+    // An opening has nobody to report to, so it fails.
+    const waits = (error: unknown): boolean => this.#hasStarted && mayPass(error)
     const attempt = (): Promise<void> =>
       work().catch((error: unknown) => {
-        if (!mayPass(error)) this.#fail(asGoetheError(error))
+        if (!waits(error)) this.#fail(asGoetheError(error))
         throw error
       })
     for (;;) {
       try {
         return await this.#jobs.run(job, attempt)
       } catch (error) {
-        if (!mayPass(error)) throw error
+        if (!waits(error)) throw error
         await this.#settings.bucket.pause(retryMs)
       }
     }

@@ -64,7 +64,7 @@ export class Tenure {
   }
 
   #look(): Promise<void> {
-    return this.#settings.bucket.awaited(() => this.#doorkeeper.look())
+    return this.#settings.bucket.awaited(() => this.#doorkeeper.makeSure())
   }
 
   #resume(): Promise<void> {

@@ -164,7 +164,7 @@ export class Uploads<Position> {
   /** Resolves with true if the bucket lacks no write. Sends no request. */
   isComplete(): Promise<boolean> {
     return this.#turns.run(async () => {
-      if (this.needsCheckpoint) return false
+      if (this.needsCheckpoint || this.#chain.isOrphaned) return false
       const changes = new Changes()
       const end = await this.#source.end()
       let position: Position | undefined = this.#position

@@ -122,15 +122,12 @@ export interface Database {
     onDamage?(error: GoetheError): void
   }
   /**
-   * Only for a directory that is open without its bucket. Another writer may continue the log there, so this one
+   * True for a directory that is open without its bucket. Another writer may continue the log there, so this one
    * must write nothing by itself until the program has written.
    */
-  readonly offline?:
-    | {
-        /** Deletes keys in a way that does not count as a write of the log. */
-        removeLocally(keys: readonly Uint8Array[]): Promise<void>
-      }
-    | undefined
+  readonly isOffline?: boolean
+  /** Only for a directory that has a bucket: deletes keys in a way that does not count as a write of the log. */
+  readonly removeLocally?: ((keys: readonly Uint8Array[]) => Promise<void>) | undefined
 }
 
 /** The features of a database: abstract-level's manifest, and some that Goethe adds. */

@@ -82,8 +82,9 @@ export class StoreCompaction {
   }
 
   /** See `Database.erase`; true for a store without segments. */
-  async eraseSegments(): Promise<boolean> {
-    return this.#database.erase?.(async () => this.#root.localCopy?.releaseJournal?.()) ?? true
+  async eraseSegments(insists: boolean): Promise<boolean> {
+    const release = async (): Promise<void> => this.#root.localCopy?.releaseJournal?.()
+    return this.#database.erase?.(insists ? release : undefined) ?? true
   }
 
   snapshot(): DatabaseSnapshot | undefined {

@@ -12,6 +12,8 @@ import { type StoreCompaction, unusedKey } from '../store/store-compaction.js'
 
 export interface FileErasure {
   compaction: StoreCompaction
+  /** False if the store must not give up what it keeps for a bucket. */
+  insists: boolean
   /** Resolves when the log's reads have ended that began before. */
   endReads(): Promise<void>
   /** Deletes keys of the local database. */
@@ -38,10 +40,10 @@ export async function eraseFiles(
 }
 
 /** A store with segments waits for all earlier reads, also for those of which the log does not know. */
-async function eraseSegments({ compaction, endReads }: FileErasure): Promise<boolean> {
+async function eraseSegments({ compaction, endReads, insists }: FileErasure): Promise<boolean> {
   await endReads()
   // Readers may have opened new scans meanwhile.
-  const [isErased] = await Promise.all([compaction.eraseSegments(), endReads()])
+  const [isErased] = await Promise.all([compaction.eraseSegments(insists), endReads()])
   return isErased
 }
 

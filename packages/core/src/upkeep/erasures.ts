@@ -69,6 +69,7 @@ export class Erasures {
   #delayMs = compactionDelayMs
   #cancelNext: (() => void) | undefined
   #isRunning = false
+  #insists: boolean
 
   constructor(context: ErasuresContext) {
     const { store, clock, readOnly } = context
@@ -76,11 +77,20 @@ export class Erasures {
     this.#compaction = StoreCompaction.of(store.root)
     this.#isReplica = store.root.localCopy !== undefined
     this.#refusal = this.#isReplica ? undefined : readOnly
+    this.#insists = store.root.isOffline !== true
     this.#pauses = new StepPauses(clock)
   }
 
   get pending(): number {
     return this.#pending.size
+  }
+
+  /**
+   * From now on, a directory that is open without its bucket gives up the writes that it keeps for it, if they are in
+   * the way. It can then no longer follow another writer, so a program that only looks must not cause that.
+   */
+  insist(): void {
+    this.#insists = true
   }
 
   /** Finds the stored obligations. */
@@ -113,6 +123,7 @@ export class Erasures {
     const names = [...this.#pending].flatMap(([name, { atId }]) => (atId <= upTo ? name : []))
     if (names.length === 0) return
     if (this.#refusal !== undefined) throw this.#refusal()
+    this.insist()
     await new Promise<void>((resolve, reject) => {
       const stopListening = signal && onAbort(signal, () => waiter.end(abortedError(signal)))
       const waiter: Waiter = {
@@ -138,7 +149,8 @@ export class Erasures {
     this.#pauses.end()
     if (this.pending > 0 && !this.#isReplica && store.openReads.snapshots === 0) {
       const cancel = clock.setTimer(() => this.stop(), closingErasureMs)
-      await this.wait().catch(() => undefined)
+      if (this.#insists) await this.wait().catch(() => undefined)
+      else if (this.#refusal === undefined) await this.#run()
       cancel()
     }
     this.stop()
@@ -194,6 +206,7 @@ export class Erasures {
     const isErased = await eraseFiles(
       {
         compaction: this.#compaction!,
+        insists: this.#insists,
         endReads: async () => {
           releaseReaders()
           await store.openReads.ended()
@@ -213,9 +226,9 @@ export class Erasures {
 
   async #remove(keys: readonly Uint8Array[]): Promise<void> {
     this.#assertActive()
-    const { offline } = this.#context.store.root
+    const { removeLocally } = this.#context.store.root
     if (this.#isReplica) await this.#compaction!.removeLocally(keys)
-    else if (offline !== undefined) await offline.removeLocally(keys)
+    else if (removeLocally !== undefined) await removeLocally(keys)
     else await this.#context.committer.change(async () => keys.map((key) => ({ type: 'del', key })))
   }
 
