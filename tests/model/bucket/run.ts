@@ -72,7 +72,7 @@ export async function runOnBucket(
     const state = await stateOf(writer.log)
     earlier?.clock.thaw()
     if (earlier !== undefined) {
-      const closes = random.chance(0.4) || without.includes('replaced')
+      const closes = random.chance(0.4) || earlier.network.isKilled || without.includes('replaced')
       await (closes ? close(scene, earlier) : checkReplaced(scene, earlier))
     }
     moments.judge(state, Math.max(stored, moments.shipped ?? 0))
