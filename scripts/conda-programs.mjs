@@ -1,4 +1,4 @@
-// Installs the programs that tests and benchmarks of buckets need. Debian has neither, so they come
+// Installs programs that tests and benchmarks need. Debian has none of them, so they come
 // from conda-forge, with micromamba. Also a command: node scripts/conda-programs.mjs minio
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,7 +6,13 @@ import { fileURLToPath } from 'node:url'
 import { Skip, run } from './run.mjs'
 import { cacheFolder } from './unless-done.mjs'
 
-const packages = { minio: 'minio-server=2025.01.20', litestream: 'litestream=0.5.10' }
+const kubernetes = 'kubernetes-server=1.34.3'
+const packages = {
+  minio: 'minio-server=2025.01.20',
+  litestream: 'litestream=0.5.10',
+  'kube-apiserver': kubernetes,
+  'kube-controller-manager': kubernetes,
+}
 
 /** @typedef {keyof typeof packages} Program */
 

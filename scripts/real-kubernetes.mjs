@@ -1,9 +1,9 @@
-// `npm run kubernetes`: tests the code that talks to Kubernetes with a real API server and the
-// leader election of client-go.
+// `npm run kubernetes`: tests the code that talks to Kubernetes with a real API server.
 //
-//     npm run kubernetes                   builds both once (15 minutes), and runs the tests
-//     npm run kubernetes -- --serve        starts them, prints how to connect, and waits for Ctrl-C
-//     npm run kubernetes -- --cache DIR    keeps the built programs in this folder
+//     npm run kubernetes                   installs the server once, and runs the tests
+//     npm run kubernetes -- --serve        starts it, prints how to connect, and waits for Ctrl-C
+//     npm run kubernetes -- --client-go    also builds the elector of client-go, and compares with it
+//     npm run kubernetes -- --cache DIR    keeps that elector and its sources in this folder
 import './check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
@@ -11,7 +11,10 @@ const { mkdtempSync, rmSync } = await import('node:fs')
 const { homedir, tmpdir } = await import('node:os')
 const { join } = await import('node:path')
 const { parseArgs } = await import('node:util')
-const { buildKubernetes } = await import('./kubernetes/build.mjs')
+const { installCondaProgram } = await import('./conda-programs.mjs')
+const { installDebian } = await import('./install-debian.mjs')
+const { fetchKubernetesTools } = await import('./kubernetes-tools.mjs')
+const { buildElector } = await import('./kubernetes/client-go.mjs')
 const { ControlPlane } = await import('./kubernetes/control-plane.mjs')
 const { runTool } = await import('./run.mjs')
 const { setUpTools } = await import('./set-up.mjs')
@@ -20,26 +23,38 @@ const { step } = await import('./step.mjs')
 const cacheDefault = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'goethe')
 const options = /** @type {const} */ ({
   serve: { type: 'boolean', default: false },
+  'client-go': { type: 'boolean', default: false },
   cache: { type: 'string', default: join(cacheDefault, 'kubernetes') },
 })
-const { serve, cache } = parseArgs({ options }).values
+const { serve, cache, 'client-go': withClientGo } = parseArgs({ options }).values
 
-/** @type {Awaited<ReturnType<typeof buildKubernetes>> | undefined} */
+/** @type {{ apiServer: string, controllers: string } | undefined} */
 let programs
+/** @type {string | undefined} */
+let elector
 const reports = [
   await setUpTools(),
-  await step('kubernetes', 'Building Kubernetes', async () => {
-    programs = await buildKubernetes(cache)
-    return cache
+  await step('kubernetes', 'Installing Kubernetes', async () => {
+    await installDebian(['etcd-server', 'openssl'])
+    await fetchKubernetesTools()
+    programs = {
+      apiServer: await installCondaProgram('kube-apiserver'),
+      controllers: await installCondaProgram('kube-controller-manager'),
+    }
+    return programs.apiServer
   }),
 ]
+if (withClientGo) {
+  const build = async () => (elector = await buildElector(cache))
+  reports.push(await step('client-go', 'Building the elector of client-go', build))
+}
 if (programs === undefined || reports.some(({ result }) => result !== 'ok')) process.exit(1)
 
 const folder = mkdtempSync(join(tmpdir(), 'goethe-kubernetes-'))
 const plane = await ControlPlane.start(programs, folder)
 const variables = {
   GOETHE_TEST_KUBECONFIG: plane.kubeconfig,
-  GOETHE_TEST_CLIENT_GO: programs.elector,
+  ...(elector !== undefined && { GOETHE_TEST_CLIENT_GO: elector }),
 }
 try {
   if (serve) {
@@ -50,7 +65,7 @@ try {
   } else {
     const files = ['kubernetes/', 'coordinator/lease-', 'discovery/kubernetes-']
     const paths = files.map((path) => `packages/cluster/src/${path}`)
-    const args = ['run', '--reporter=verbose', ...paths]
+    const args = ['run', '--reporter=verbose', ...paths, 'tests/deploy/installations']
     const env = { ...process.env, ...variables }
     await runTool('vitest/vitest.mjs', args, { env, loud: true }).catch(() => {
       process.exitCode = 1

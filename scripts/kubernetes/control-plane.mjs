@@ -13,9 +13,6 @@ import { makeCertificates } from './certificates.mjs'
 /** The namespace that the kubeconfig names. */
 const namespace = 'goethe'
 
-/** A feature that is always on in later versions. */
-const featureGates = 'EndpointSliceTerminatingCondition=true'
-
 /** How long each process may take to start, in milliseconds. */
 const startMsMax = 120_000
 
@@ -109,18 +106,16 @@ export class ControlPlane {
       ['--service-account-issuer', 'https://kubernetes.default.svc'],
       ['--service-account-key-file', this.#path('server.key')],
       ['--service-account-signing-key-file', this.#path('server.key')],
-      ['--feature-gates', featureGates],
     ])
     await this.#until(() => this.#ask('/readyz'))
   }
 
   #startControllers() {
     this.#start('kube-controller-manager', this.#programs.controllers, [
-      ['--kubeconfig', this.kubeconfig, '--leader-elect=false', '--port', '0'],
+      ['--kubeconfig', this.kubeconfig, '--leader-elect=false'],
       ['--bind-address', '127.0.0.1', '--secure-port', '0'],
       ['--root-ca-file', this.#path('ca.crt')],
       ['--service-account-private-key-file', this.#path('server.key')],
-      ['--feature-gates', featureGates],
     ])
   }
 

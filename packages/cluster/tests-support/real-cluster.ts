@@ -36,15 +36,3 @@ export async function removeObject(
   const path = pathOf(resource, client.namespace, name)
   await client.connection.call({ method: 'DELETE', path }, client.limits)
 }
-
-/**
- * Makes a client use `v1beta1` of EndpointSlices if the server is older than 1.21 and has only
- * that. The fields that the discovery reads are the same.
- */
-export async function askForOlderSlices({ connection, limits }: KubernetesClient): Promise<void> {
-  const path = '/apis/discovery.k8s.io/v1'
-  if ((await connection.call({ method: 'GET', path }, limits)).status !== 404) return
-  const open = connection.open.bind(connection)
-  connection.open = (request, handler) =>
-    open({ ...request, path: request.path.replace(path, `${path}beta1`) }, handler)
-}

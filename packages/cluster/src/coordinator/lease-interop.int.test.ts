@@ -42,7 +42,7 @@ if (cluster !== undefined) {
   leaseInterop("the stand-in for client-go's elector on a real API server", cluster, standIn)
 }
 
-// The path of the program that `npm run kubernetes` builds.
+// The path of the program that `npm run kubernetes -- --client-go` builds.
 const program = process.env['GOETHE_TEST_CLIENT_GO'] ?? ''
 if (program !== '') {
   const onFake = join(folder.path, 'kubeconfig')

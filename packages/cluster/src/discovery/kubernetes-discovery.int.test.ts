@@ -2,12 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { TcpProxy } from '../../../client/tests-support/tcp-proxy.js'
 import { FakeApiServer } from '../../tests-support/fake-api-server.js'
-import {
-  askForOlderSlices,
-  realCluster,
-  removeObject,
-  throughProxy,
-} from '../../tests-support/real-cluster.js'
+import { realCluster, removeObject, throughProxy } from '../../tests-support/real-cluster.js'
 import { KubernetesClient } from '../kubernetes/kubernetes-client.js'
 import { endpointSlices } from '../kubernetes/resource.js'
 import type { Peer } from './discovery.js'
@@ -108,7 +103,6 @@ if (cluster !== undefined) {
       const [direct, client] = [cluster, throughProxy(cluster, proxy.port)].map((access) =>
         KubernetesClient.open(access),
       ) as [KubernetesClient, KubernetesClient]
-      await Promise.all([direct, client].map(askForOlderSlices))
       const slice = (name: string, pod: string, address: string): EndpointSlice =>
         sliceOf(`${service}-${name}`, [{ pod, address }], { service })
       const names = ['a', 'b']

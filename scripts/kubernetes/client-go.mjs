@@ -1,6 +1,5 @@
-// Builds a real API server, its controllers, and the leader election of client-go, from the sources
-// in Debian 12: Kubernetes 1.20 with all its dependencies. Nothing else is downloaded. Later
-// versions of Debian do not have the complete sources.
+// Builds an elector with client-go, from the sources in Debian 12: Kubernetes 1.20 with all its
+// dependencies. Nothing else is downloaded. Later versions of Debian do not have the complete sources.
 import {
   cpSync,
   existsSync,
@@ -19,39 +18,19 @@ const version = '1.20.2'
 const electorSources = join(root, 'packages/cluster/tests-support/client-go')
 
 /**
- * The Debian packages that this needs: the API server's store, a compiler, and a tool for
- * certificates.
- */
-const packages = ['etcd-server', 'golang-go', 'openssl']
-
-/**
- * Resolves with the paths of the programs in a folder. Builds them first if they are missing, which
- * takes about a quarter of an hour. Throws a Skip with the reason if that is impossible.
+ * Builds the elector in a folder, and resolves with its path. Throws a Skip with the reason if that
+ * is impossible.
  *
  * @param {string} folder
  */
-export async function buildKubernetes(folder) {
-  await installDebian(packages)
+export async function buildElector(folder) {
+  await installDebian(['golang-go'])
   const sources = join(folder, `kubernetes-${version}`)
   if (!existsSync(sources)) await unpackSources(folder, sources)
-  const go = goIn(sources)
-  await generateOpenApi(sources, go)
   addElector(sources)
-  const programs = {
-    apiServer: join(folder, 'kube-apiserver'),
-    controllers: join(folder, 'kube-controller-manager'),
-    elector: join(folder, 'client-go-elector'),
-  }
-  // Leaves out the support for cloud providers, which is half of the code and not needed here.
-  const options = ['-tags=providerless', '-trimpath', versionFlags()]
-  for (const [output, main] of [
-    [programs.apiServer, './cmd/kube-apiserver'],
-    [programs.controllers, './cmd/kube-controller-manager'],
-    [programs.elector, './cmd/client-go-elector'],
-  ]) {
-    await go('go', ['build', ...options, '-o', String(output), String(main)])
-  }
-  return programs
+  const elector = join(folder, 'client-go-elector')
+  await goIn(sources)('go', ['build', '-trimpath', '-o', elector, './cmd/client-go-elector'])
+  return elector
 }
 
 /**
@@ -95,41 +74,6 @@ async function debianSources() {
   return [...lines].map((line) => `deb-src ${line}\n`).join('')
 }
 
-/**
- * Generates the OpenAPI definitions that the server publishes and uses to check objects. They are
- * the only generated sources that are missing.
- *
- * @param {string} sources
- * @param {ReturnType<typeof goIn>} go
- */
-async function generateOpenApi(sources, go) {
-  const output = 'pkg/generated/openapi'
-  if (existsSync(join(sources, output, 'zz_generated.openapi.go'))) return
-  const generator = join(sources, '_gopath/openapi-gen')
-  await go('go', ['build', '-o', generator, './vendor/k8s.io/kube-openapi/cmd/openapi-gen'])
-  const marked = await run(
-    'grep',
-    ['-rl', '--include=*.go', '^// *+k8s:openapi-gen=', 'pkg', 'staging/src/k8s.io'],
-    { cwd: sources },
-  )
-  const directories = marked
-    .trim()
-    .split('\n')
-    .map(dirname)
-    .filter((name) => !/\/(?:code-generator|sample-apiserver)\//.test(name))
-    .map((name) => `k8s.io/kubernetes/${name.replace(/^staging\/src/, 'vendor')}`)
-  await go(
-    generator,
-    [
-      ['--input-dirs', [...new Set(directories)].join(',')],
-      ['--output-package', `k8s.io/kubernetes/${output}`],
-      ['--output-file-base', 'zz_generated.openapi'],
-      ['--report-filename', join(sources, '_gopath/report')],
-      ['--go-header-file', 'vendor/k8s.io/code-generator/hack/boilerplate.go.txt'],
-    ].flat(),
-  )
-}
-
 /** @param {string} sources */
 function addElector(sources) {
   const main = join(sources, 'cmd/client-go-elector')
@@ -155,16 +99,4 @@ function goIn(sources) {
   const env = { ...process.env, CGO_ENABLED: '0', GO111MODULE: 'off', GOPATH: path, PWD: cwd }
   /** @param {string} command @param {string[]} args */
   return (command, args) => run(command, args, { cwd, env })
-}
-
-/** Without these flags, the server reports no version, which confuses clients. */
-function versionFlags() {
-  const [major, minor] = version.split('.')
-  const values = { gitVersion: `v${version}`, gitMajor: major, gitMinor: minor }
-  const flags = Object.entries(values).flatMap(([name, value]) =>
-    ['client-go/pkg', 'component-base'].map(
-      (path) => `-X k8s.io/kubernetes/vendor/k8s.io/${path}/version.${name}=${value}`,
-    ),
-  )
-  return `-ldflags=-s -w ${flags.join(' ')}`
 }
