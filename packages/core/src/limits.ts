@@ -22,6 +22,9 @@ export const appendEventsMax = 5_000_000
 export const queryItemsMax = 10_000
 export const queryTermsMax = 50_000
 
+/** Up to so many types and tags, comparing each with an event is faster than an index of the query. */
+export const comparedTermsMax = 32
+
 /** Depth of an event's metadata. The log and its readers copy it by recursion. */
 export const metadataDepthMax = 256
 
@@ -389,6 +392,10 @@ export const dueEventsMax = 1000
 export const dueBytesMax = 4 * 1024 * 1024
 export const dueConditionsMax = 100
 
+/** Once its conditions have had so many types and tags, or taken so long, a commit takes no further due event. */
+export const dueTermsMax = 1000
+export const dueConditionsMsMax = 20
+
 /** While events wait, the log looks at the clock this often, because the clock may jump. */
 export const dueCheckMs = 1000
 
@@ -419,11 +426,20 @@ export const projectionsMax = 1000
 /** Characters of the name of a projection, which each of its reports stores. */
 export const projectionNameMax = 255
 
+/** Characters of a query that a report stores: some 800 tags. Each list of projections reads all reports. */
+export const reportedQueryMax = 8 * 1024
+
 /** While an update runs two versions of a projection, the lower one reports only after so much silence. */
 export const lowerVersionMs = 60_000
 
 /** Events that a list reads for one count. The console asks for the list every few seconds. */
 export const countedEventsMax = 10_000
+
+/** Events and topics that one list of projections looks at. The projections share them evenly. */
+export const listedLagStepsMax = 100_000
+
+/** A large event counts as one more event for each so many bytes. */
+export const lagStepBytes = 4096
 
 /** Events of a dead-letter topic that the log counts. It reads them again after each trim or replay. */
 export const countedLettersMax = 100_000

@@ -147,8 +147,9 @@ export interface EventLogApi {
   /**
    * Notes how a projection stands; null removes it from the list. `Projection` calls this by itself.
    * A projection is known by its topics and its name. For a minute after a report, the log ignores
-   * those of lower versions. A power failure may undo the last report. Rejects with GOETHE_LIMIT
-   * beyond 1,000 projections, and as `append` does if the log takes no writes.
+   * those of lower versions. A power failure may undo the last report. In a full list of 1,000, a new
+   * projection takes a place from the topics with the most; it rejects with GOETHE_LIMIT if those are its
+   * own, and as `append` does if the log takes no writes.
    */
   reportProjection(
     topics: ReadTopics,

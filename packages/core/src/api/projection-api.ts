@@ -51,7 +51,7 @@ export interface ProjectionDescription {
   state: ProjectionState
   /** Number of events that are not applied yet. */
   lag: number
-  /** True if there may be more: with a query, the log looks at 10,000 events at most. */
+  /** True if there may be more: the log limits the work of a list, and keeps only a part of a large query. */
   isLagPartial: boolean
   /** Age of the oldest of them in milliseconds; 0 if there is none. */
   lagMs: number

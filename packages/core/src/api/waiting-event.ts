@@ -23,6 +23,7 @@ export class WaitingEvent {
   readonly type: string | undefined
   readonly tags: readonly string[]
   readonly payload: Uint8Array
+  /** A server leaves it out for a caller that may not read its topics. */
   readonly unless: ConflictingEvents | undefined
   readonly #event: LogEvent
 

@@ -1,5 +1,5 @@
 import type { LogEvent } from '../api/log-event.js'
-import { type CheckedQuery, type QueryTerms, type Term, isMatch } from './event-query.js'
+import { type CheckedQuery, type QueryTerms, type Term, isMatch, queryOf } from './event-query.js'
 import { bytesOfText } from '../text/utf8.js'
 
 /** Whether a query matches an event; undefined matches all. */
@@ -14,7 +14,7 @@ export function anyOf(queries: readonly (CheckedQuery | undefined)[]): CheckedQu
     if (query === undefined) return undefined
     items.push(...query.items)
   }
-  return { items }
+  return queryOf(items)
 }
 
 /** A text that is equal for equal queries. */
@@ -41,5 +41,5 @@ export function queryOfText(text: string): CheckedQuery | undefined {
       const tags = types.pop()!.split('\u0002').slice(0, -1)
       return { types: types.length === 0 ? undefined : types.map(termOf), tags: tags.map(termOf) }
     })
-  return { items }
+  return queryOf(items)
 }

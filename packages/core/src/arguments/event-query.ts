@@ -2,10 +2,11 @@ import type { EventAttributes } from '../api/event-attributes.js'
 import { mapped } from '../mapped.js'
 import type { EventQuery, EventQueryItem } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
-import { queryItemsMax, queryTermsMax } from '../limits.js'
+import { comparedTermsMax, queryItemsMax, queryTermsMax } from '../limits.js'
 import { checkOptions } from './arguments.js'
 import { checkLabel } from './event-label.js'
 import { describeValue } from './names.js'
+import { QueryIndex } from './query-index.js'
 import { bytesOfText } from '../text/utf8.js'
 
 /** A type or a tag, also in UTF-8, as blocks store it. */
@@ -24,6 +25,8 @@ export interface QueryTerms {
 /** A query that does not match all events. An event matches if it matches one of the items. */
 export interface CheckedQuery {
   readonly items: readonly QueryTerms[]
+  /** Returns the index of a large query, and builds it with the first call. Small queries have none. */
+  readonly index?: () => QueryIndex
 }
 
 /** Throws ArgumentError for a wrong query; returns undefined for one that matches all events. */
@@ -37,14 +40,29 @@ export function checkQuery(match: EventQuery | undefined): CheckedQuery | undefi
   const items = mapped(list, checkItem)
   return items.some(({ types, tags }) => types === undefined && tags.length === 0)
     ? undefined
-    : { items }
+    : queryOf(items)
+}
+
+/** Gives a large query its index. */
+export function queryOf(items: readonly QueryTerms[]): CheckedQuery {
+  if (termsOf(items) <= comparedTermsMax) return { items }
+  let index: QueryIndex | undefined
+  return { items, index: () => (index ??= new QueryIndex(items)) }
+}
+
+/** The number of types and tags in the items of a query. */
+export function termsOf(items: readonly (QueryTerms | EventQueryItem)[]): number {
+  let terms = 0
+  for (const item of items) terms += (item?.types?.length ?? 0) + (item?.tags?.length ?? 0)
+  return terms
 }
 
 /** True if an event with these attributes matches the query. */
-export function isMatch({ items }: CheckedQuery, attributes: EventAttributes | undefined): boolean {
+export function isMatch(query: CheckedQuery, attributes: EventAttributes | undefined): boolean {
   if (attributes === undefined) return false
   const { type, tags } = attributes
-  return items.some(
+  if (query.index !== undefined) return query.index().matches(type, tags)
+  return query.items.some(
     (item) =>
       (item.types === undefined || item.types.some(({ text }) => text === type)) &&
       item.tags.every(({ text }) => tags.includes(text)),
@@ -55,8 +73,7 @@ function checkSize(items: readonly EventQueryItem[]): void {
   if (items.length > queryItemsMax) {
     throw new ArgumentError(`A query can have at most ${queryItemsMax} items; got ${items.length}`)
   }
-  let terms = 0
-  for (const item of items) terms += (item?.types?.length ?? 0) + (item?.tags?.length ?? 0)
+  const terms = termsOf(items)
   if (terms > queryTermsMax) {
     throw new ArgumentError(
       `A query can have at most ${queryTermsMax} types and tags; got ${terms}`,

@@ -10,28 +10,37 @@ import type { TopicState, TopicStates } from '../state/topic-state.js'
 
 type Several = CheckedSelector & { type: 'prefix' }
 
+interface Count {
+  count: number
+  /** True if there are further topics. */
+  isPartial: boolean
+  /** The commits and topics that the count has looked at. */
+  steps: number
+}
+
+/** Looks at `stepsMax` commits at most, and at as many topics. */
 export async function countAfter(
   store: Store,
   states: TopicStates,
   selector: CheckedTopics,
   id: bigint,
-): Promise<number> {
-  let count = 0
-  for await (const topic of await topicsToCount(store, selector, id)) {
+  stepsMax = Infinity,
+): Promise<Count> {
+  const counted: Count = { count: 0, isPartial: false, steps: 0 }
+  let topics: Iterable<string> | AsyncIterable<string>
+  if (selector.type === 'prefix') {
+    const named = await topicsAfter(store, selector, id, Math.min(stepsMax, lagCommitsMax))
+    counted.steps = named.commits
+    topics = named.topics ?? allTopics(store, selector)
+  } else topics = selector.type === 'topic' ? [selector.topic] : selector.topics
+  let left = stepsMax
+  for await (const topic of topics) {
+    if (left-- === 0) return { ...counted, isPartial: true }
+    counted.steps++
     const state = await states.load(topic)
-    if (state.lastId > id) count += await countInTopic(store, state, id)
+    if (state.lastId > id) counted.count += await countInTopic(store, state, id)
   }
-  return count
-}
-
-async function topicsToCount(
-  store: Store,
-  selector: CheckedTopics,
-  id: bigint,
-): Promise<Iterable<string> | AsyncIterable<string>> {
-  if (selector.type === 'topic') return [selector.topic]
-  if (selector.type === 'list') return selector.topics
-  return (await topicsAfter(store, selector, id)) ?? allTopics(store, selector)
+  return counted
 }
 
 /**
@@ -42,18 +51,19 @@ async function topicsAfter(
   store: Store,
   selector: Several,
   id: bigint,
-): Promise<Set<string> | undefined> {
+  commitsMax: number,
+): Promise<{ topics: Set<string> | undefined; commits: number }> {
   const { commits } = store.keyspaces
   const range = { ...commits.range(), gte: commits.idKey(id + 1n) }
   const topics = new Set<string>()
   let count = 0
-  for await (const entry of store.scan(range, { limit: lagCommitsMax + 1 })) {
-    if (++count > lagCommitsMax) return undefined
+  for await (const entry of store.scan(range, { limit: commitsMax + 1 })) {
+    if (++count > commitsMax) return { topics: undefined, commits: commitsMax }
     for (const { topic, lastId } of await blocksOfCommit(store, entry)) {
       if (lastId > id && selector.matches(topic)) topics.add(topic)
     }
   }
-  return topics
+  return { topics, commits: count }
 }
 
 async function* allTopics(store: Store, { prefix }: Several): AsyncGenerator<string> {

@@ -58,6 +58,8 @@ export async function listCursors(
     const track = trackOf(context, topics)
     const record = reading('cursors', key, of, () => decodeCursor(of, value))
     if (record.report !== undefined) continue
+    // Reads from memory would keep timers and sockets waiting.
+    await store.root.dueTurn?.()
     const delivered = track.delivered(record)
     const retrying = delivered.retrying + (await countDelayed(context, topics, name, record))
     const inFlight = Math.max(delivered.inFlight, retrying)

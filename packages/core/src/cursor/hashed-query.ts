@@ -2,7 +2,7 @@
 import { EventAttributes } from '../api/event-attributes.js'
 import type { LogEvent } from '../api/log-event.js'
 import { queryOfText, textOfQuery } from '../arguments/event-match.js'
-import { type CheckedQuery, type QueryTerms, isMatch } from '../arguments/event-query.js'
+import { type CheckedQuery, type QueryTerms, isMatch, queryOf } from '../arguments/event-query.js'
 import { labelHash } from '../format/label-hash.js'
 import { bytesOfText } from '../text/utf8.js'
 
@@ -29,7 +29,7 @@ export class HashedQuery {
   /** What a reader can search for: the query without its tags. */
   get wider(): CheckedQuery | undefined {
     const items = this.#items.map(({ types }) => ({ types, tags: [] }))
-    return items.some(({ types }) => types === undefined) ? undefined : { items }
+    return items.some(({ types }) => types === undefined) ? undefined : queryOf(items)
   }
 
   /** Takes the result of `hashedLabels`. */

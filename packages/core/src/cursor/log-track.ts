@@ -74,8 +74,8 @@ export class LogTrack implements Track {
     return Math.max((await this.#countAfter(id)) - ahead, 0)
   }
 
-  #countAfter(id: bigint): Promise<number> {
-    return countAfter(this.#context.store, this.#context.states, this.#selector, id)
+  async #countAfter(id: bigint): Promise<number> {
+    return (await countAfter(this.#context.store, this.#context.states, this.#selector, id)).count
   }
 }
 

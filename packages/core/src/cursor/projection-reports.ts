@@ -31,6 +31,8 @@ import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { decoded } from '../store/stored-entry.js'
 import { HashedQuery } from './hashed-query.js'
+import { crowdedPlaces } from './report-places.js'
+import { reportedQuery } from './reported-query.js'
 
 interface ReportsContext {
   store: Store
@@ -48,10 +50,27 @@ export interface ReportEntry {
   readonly report: StoredReport
 }
 
+/** A place in the list, by its key as text. */
+interface Place {
+  readonly name: string
+  readonly topics: ReadTopics
+}
+
+interface StoredPlace extends Place {
+  readonly entry: ReportEntry
+}
+
+interface Arrival extends Place {
+  readonly displaced: readonly StoredPlace[]
+}
+
+type Places = Map<string, StoredPlace | Arrival>
+
 export class ProjectionReports {
   readonly #context: ReportsContext
   /** The first reports of projections that are being written. They count for the limit. */
-  readonly #arriving = new Set<CheckedReport | null>()
+  readonly #arriving = new Map<CheckedReport | null, Arrival>()
+  #reading: Promise<Places> | undefined
 
   constructor(context: ReportsContext) {
     this.#context = context
@@ -79,6 +98,7 @@ export class ProjectionReports {
     const { format, committer } = this.#context
     const refusal = checked === null ? undefined : format.refusal('attributes')
     if (refusal !== undefined) throw refusal
+    const query = reportedQuery(HashedQuery.of(checked?.match).text)
     let operations: StoreOperation[] = []
     const stored = committer.commit({
       parts: [],
@@ -87,7 +107,7 @@ export class ProjectionReports {
       // Another report of the same commit would not know of the message.
       alone: checked === null || checked.error !== undefined,
       prepare: async () => {
-        operations = await this.#plan(sorted(selector), name, checked)
+        operations = await this.#plan(sorted(selector), name, checked, query)
       },
       operations: () =>
         checked === null ? operations : [...format.add('attributes'), ...operations],
@@ -119,35 +139,67 @@ export class ProjectionReports {
     topics: ReadTopics,
     name: string,
     checked: CheckedReport | null,
+    query: string,
   ): Promise<StoreOperation[]> {
-    const { store, clock, oblige } = this.#context
+    const { store, clock } = this.#context
     const key = reportKey(store, JSON.stringify(topics), name)
     const value = await store.get(key)
     const before = value && entryOf(key, value)
     if (before !== undefined) checkSame(before.report, topics, name)
-    if (checked === null) {
-      const hasMessage = before?.report.error?.message !== undefined
-      return [{ type: 'del', key }, ...(hasMessage ? oblige([reportsSpan]) : [])]
-    }
-    if (value === undefined) await this.#admit(checked)
-    const { version, lastId = before?.report.lastId ?? 0n, state, match } = checked
+    if (checked === null) return this.#removal(key, before)
+    const removals = value === undefined ? await this.#admit(checked, key, topics) : []
+    const { version, lastId = before?.report.lastId ?? 0n, state } = checked
     const now = clock.now()
     const isLower = before !== undefined && version < before.report.version
     if (isLower && now - before.updatedAt < BigInt(lowerVersionMs) * 1_000_000n) return []
     const error = checked.error ? await this.#storedError(checked.error, now) : before?.report.error
-    const query = HashedQuery.of(match).text
-    return [put(key, now, { name, topics, version, lastId, state, query, error })]
+    return [...removals, put(key, now, { name, topics, version, lastId, state, query, error })]
   }
 
-  async #admit(report: CheckedReport): Promise<void> {
-    const { length } = await this.all()
-    if (length + this.#arriving.size >= projectionsMax) {
-      throw new GoetheError(
-        'GOETHE_LIMIT',
-        `The log lists ${projectionsMax} projections already; remove those that no longer run`,
-      )
+  /** Finds a place for the first report of a projection. Returns the operations that free it. */
+  async #admit(
+    report: CheckedReport,
+    key: Uint8Array,
+    topics: ReadTopics,
+  ): Promise<StoreOperation[]> {
+    // The reports of one commit share the read, for which appends wait.
+    this.#reading ??= this.#storedPlaces().finally(() => (this.#reading = undefined))
+    const places = new Map(await this.#reading)
+    for (const arrival of this.#arriving.values()) {
+      for (const { name } of arrival.displaced) places.delete(name)
+      places.set(arrival.name, arrival)
     }
-    this.#arriving.add(report)
+    const name = this.#context.store.keyspaces.cursors.text(key)
+    places.delete(name)
+    const displaced: StoredPlace[] = []
+    while (places.size >= projectionsMax) {
+      const crowded = crowdedPlaces([...places.values()], topics)
+      const [place] = crowded.filter((one) => 'entry' in one).sort(byDispensability)
+      if (place === undefined) {
+        throw new GoetheError(
+          'GOETHE_LIMIT',
+          `The log lists ${projectionsMax} projections already; remove those that no longer run`,
+        )
+      }
+      places.delete(place.name)
+      displaced.push(place)
+    }
+    this.#arriving.set(report, { name, topics, displaced })
+    return displaced.flatMap(({ entry }) => this.#removal(entry.key, entry))
+  }
+
+  async #storedPlaces(): Promise<Places> {
+    const places: Places = new Map()
+    for (const entry of await this.all()) {
+      const name = this.#context.store.keyspaces.cursors.text(entry.key)
+      places.set(name, { name, topics: entry.report.topics, entry })
+    }
+    return places
+  }
+
+  #removal(key: Uint8Array, entry: ReportEntry | undefined): StoreOperation[] {
+    const hasMessage = entry?.report.error?.message !== undefined
+    return [{ type: 'del', key }, ...(hasMessage ? this.#context.oblige([reportsSpan]) : [])]
   }
 
   /** The projection may have read the event before its redaction. */
@@ -176,7 +228,15 @@ const goneMessage = 'The event is redacted or removed, so the log keeps no messa
 function entryOf(key: Uint8Array, value: Uint8Array): ReportEntry | undefined {
   const record = decoded(() => decodeLogCursorRecord(value))
   if (record instanceof Error || record.report === undefined) return undefined
-  return { key, updatedAt: record.updatedAt, report: record.report }
+  // Earlier versions have stored queries of any size.
+  const report = { ...record.report, query: reportedQuery(record.report.query) }
+  return { key, updatedAt: record.updatedAt, report }
+}
+
+/** Projections that work go before those with a failure, and silent ones first. */
+function byDispensability({ entry: one }: StoredPlace, { entry: other }: StoredPlace): number {
+  const failures = Number(one.report.state !== 'ok') - Number(other.report.state !== 'ok')
+  return failures || Number(one.updatedAt - other.updatedAt)
 }
 
 function put(key: Uint8Array, updatedAt: bigint, report: StoredReport): StoreOperation {

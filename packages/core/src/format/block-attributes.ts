@@ -16,7 +16,7 @@
 import { EventAttributes } from '../api/event-attributes.js'
 import { BlockError } from './block-error.js'
 import { labelHash } from './label-hash.js'
-import type { CheckedQuery, QueryTerms } from '../arguments/event-query.js'
+import { type CheckedQuery, type QueryTerms, isMatch } from '../arguments/event-query.js'
 import { repeatedText, textOfBytes } from '../text/utf8.js'
 import { FieldReader, type Places } from './attribute-fields.js'
 
@@ -166,15 +166,23 @@ export class BlockAttributes {
   }
 
   /**
-   * The events that match a query, as indexes from `from` up to `to`, which is excluded. Does not
-   * decode any text.
+   * The events that match a query, as indexes from `from` up to `to`, which is excluded. Decodes
+   * texts only for a large query.
    */
   matching(query: CheckedQuery, from: number, to: number): number[] {
+    if (query.index !== undefined) return this.#matchingEach(query, from, to)
     if (this.#searches++ < searchesMax || query.items.some(({ tags }) => tags.length === 0)) {
       return this.#search(query, from, to)
     }
     this.#index ??= new TermIndex(this.terms(), this.#decodeNumbers(), this.#count)
     return this.#index.matching(query).filter((index) => index >= from && index < to)
+  }
+
+  #matchingEach(query: CheckedQuery, from: number, to: number): number[] {
+    const events = this.#events ?? this.#decodeEvents()
+    const found: number[] = []
+    for (let index = from; index < to; index++) if (isMatch(query, events[index])) found.push(index)
+    return found
   }
 
   #search({ items }: CheckedQuery, from: number, to: number): number[] {

@@ -42,6 +42,8 @@ export class LabelSearch {
   readonly #index: LabelIndex
   readonly #items: readonly HashedItem[]
   readonly #hashes: number[] = []
+  /** The place of each hash in `#hashes`. A query with one label needs none. */
+  #places: Map<number, number> | undefined
 
   constructor(store: Store, index: LabelIndex, { items }: CheckedQuery) {
     this.#store = store
@@ -120,7 +122,12 @@ export class LabelSearch {
 
   #add(kind: 'type' | 'tag', { bytes }: Term): number {
     const hash = labelHash(kind, bytes)
-    if (!this.#hashes.includes(hash)) this.#hashes.push(hash)
+    const hashes = this.#hashes
+    if (hashes.length === 0) hashes.push(hash)
+    else {
+      this.#places ??= new Map([[hashes[0]!, 0]])
+      if (!this.#places.has(hash)) this.#places.set(hash, hashes.push(hash) - 1)
+    }
     return hash
   }
 
@@ -142,7 +149,7 @@ export class LabelSearch {
     const spans: BlockSpan[] = []
     sections.forEach((section, at) => {
       const found = this.#spans((hash) => {
-        const { postings } = parts[at]![this.#hashes.indexOf(hash)]!
+        const { postings } = parts[at]![this.#places?.get(hash) ?? 0]!
         return section.isDamaged || postings instanceof Error
           ? [this.#wholeOf(section)]
           : spansOf(postings!, hash)
@@ -162,12 +169,14 @@ export class LabelSearch {
   /** The part of a section for each label of the query. Adds those to `unread` that are not in memory. */
   #partsOf(section: KnownSection, unread: SearchedPart[]): SearchedPart[] {
     const parts: SearchedPart[] = []
+    const byNumber = new Map<number, SearchedPart>()
     for (const hash of this.#hashes) {
       const number = partOf(hash, section.partBits)
-      let part = parts.find((other) => other.number === number)
+      let part = byNumber.get(number)
       if (part === undefined) {
         const postings = this.#index.cache.get(section.cacheKey - number) as Postings | undefined
         part = { section, number, postings }
+        byNumber.set(number, part)
         if (postings === undefined) unread.push(part)
       }
       parts.push(part)
@@ -222,12 +231,19 @@ export class LabelSearch {
   /** The blocks that may match, in their order. `find` returns the blocks with a label. */
   #spans(find: (hash: number) => BlockSpan[]): BlockSpan[] {
     if (this.#hashes.length === 1) return united(find(this.#hashes[0]!))
-    const found = this.#items.flatMap((item) => {
-      const each = item.map((alternatives) => alternatives.flatMap(find))
-      // Every label has to be in the block, so the rarest one is enough to find it.
-      return each.reduce((rarest, spans) => (weight(spans) < weight(rarest) ? spans : rarest))
-    })
-    return united(found)
+    // Thousands of items may share a label, so each label is searched once and taken once.
+    const labels = new Map<number, { spans: BlockSpan[]; weight: number }>()
+    for (const hash of this.#hashes) {
+      const spans = find(hash)
+      labels.set(hash, { spans, weight: weight(spans) })
+    }
+    const weightOf = (alternatives: readonly number[]): number =>
+      alternatives.reduce((sum, hash) => sum + labels.get(hash)!.weight, 0)
+    // Every label has to be in the block, so the rarest one is enough to find it.
+    const taken = this.#items.flatMap((item) =>
+      item.reduce((rarest, other) => (weightOf(other) < weightOf(rarest) ? other : rarest)),
+    )
+    return united([...new Set(taken)].flatMap((hash) => labels.get(hash)!.spans))
   }
 }
 

@@ -6,11 +6,18 @@ import type { LogEvent } from '../api/log-event.js'
 import type { AppendPart, CheckedConflict } from '../append/append-part.js'
 import { checkConflict } from '../append/conflict-check.js'
 import { FreshEvents } from '../append/fresh-events.js'
-import type { Clock } from '../clock.js'
+import { termsOf } from '../arguments/event-query.js'
+import { type Clock, elapsedMsOf } from '../clock.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
 import type { BytePool } from '../format/byte-pool.js'
 import { decodeWaiting } from '../format/waiting-record.js'
-import { dueBytesMax, dueConditionsMax, dueEventsMax } from '../limits.js'
+import {
+  dueBytesMax,
+  dueConditionsMax,
+  dueConditionsMsMax,
+  dueEventsMax,
+  dueTermsMax,
+} from '../limits.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
@@ -44,7 +51,8 @@ export class DueStep {
   readonly #context: DueContext
   /** Undefined before the first condition. */
   #fresh: FreshEvents | undefined
-  #conditions = 0
+  /** What the conditions have cost so far. */
+  readonly #spent = { conditions: 0, terms: 0, ms: 0 }
   readonly #pool: BytePool
 
   constructor(context: DueContext) {
@@ -60,7 +68,8 @@ export class DueStep {
     const records = await store.getMany(keys)
     const now = clock.now()
     for (const [index, due] of dues.entries()) {
-      if (this.#conditions === dueConditionsMax) {
+      const { conditions, terms, ms } = this.#spent
+      if (conditions === dueConditionsMax || terms >= dueTermsMax || ms >= dueConditionsMsMax) {
         this.next = due
         return
       }
@@ -126,13 +135,16 @@ export class DueStep {
   }
 
   async #isPrevented(conflict: CheckedConflict): Promise<boolean> {
-    this.#conditions++
+    const elapsedMs = elapsedMsOf(this.#context.clock)
+    const begunMs = elapsedMs()
+    this.#spent.conditions++
+    this.#spent.terms += termsOf(conflict.query?.items ?? [])
     if (this.#fresh === undefined) {
       this.#fresh = new FreshEvents()
       for (const part of this.parts) this.#fresh.add(part)
     }
-    return (
-      (this.#fresh.find(conflict) ?? (await this.#context.findConflict(conflict))) !== undefined
-    )
+    const found = this.#fresh.find(conflict) ?? (await this.#context.findConflict(conflict))
+    this.#spent.ms += elapsedMs() - begunMs
+    return found !== undefined
   }
 }

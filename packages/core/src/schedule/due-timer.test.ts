@@ -5,7 +5,13 @@ import { FaultyLevel } from '../../tests-support/faulty-level.js'
 import { problemsOf } from '../../tests-support/problems.js'
 import type { GoetheError } from '../errors.js'
 import { EventLog } from '../event-log.js'
-import { dueConditionsMax, dueEventsMax, sortedWaitingMax } from '../limits.js'
+import {
+  dueConditionsMax,
+  dueConditionsMsMax,
+  dueEventsMax,
+  dueTermsMax,
+  sortedWaitingMax,
+} from '../limits.js'
 import type { EventLogOptions } from '../options.js'
 import { holdFormat } from '../store/keep-format.js'
 import { bytesOfText } from '../text/utf8.js'
@@ -183,4 +189,18 @@ test('a page of large events ends early', async () => {
   await using log = await setUp().open()
   await log.append('a', [], { schedule: entries(10, { event: new Uint8Array(256 * 1024) }) })
   expect(await log.scheduled('a')).toHaveLength(8)
+})
+
+test.for(['large', 'slow'])('an append gets its turn between %s conditions', async (kind) => {
+  const { clock, level } = setUp()
+  let slowMs = 0
+  const elapsedMs = (): number => (slowMs += kind === 'slow' ? dueConditionsMsMax : 0)
+  await using log = await EventLog.open(level, { clock: { ...clock, elapsedMs } })
+  const match = range(1, kind === 'large' ? dueTermsMax : 1).map((at) => ({
+    tags: [`order:${at}`],
+  }))
+  await log.append('a', [], { schedule: entries(3, { unless: { match } }) })
+  log.once('append', () => void log.append('a', 'between'))
+  clock.advance(3)
+  expect(await appendedTexts(log)).toEqual(['1', 'between', '2', '3'])
 })
