@@ -68,7 +68,7 @@ import type {
 } from '../store/served-log.js'
 import { allows, allowsAll, allowsSomewhere, patternsOf } from '../grants.js'
 import { cursorsWithin, topicsWithin } from './visible-lists.js'
-import { seesWork, visibleCursor, visibleProjections } from './visible-work.js'
+import { seesWork, visibleCursor, visibleProjections, visibleWaiting } from './visible-work.js'
 
 const allRights: readonly Right[] = ['read', 'append', 'consume', 'admin']
 
@@ -134,7 +134,8 @@ class AuthorizedLog implements ServedLog {
 
   async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
     this.#checkSelector('read', checkSelector(topics))
-    return this.#log.scheduled(topics, options)
+    const events = await this.#log.scheduled(topics, options)
+    return events.map((event) => visibleWaiting(this.#grants, event))
   }
 
   read<Shape extends EventShape = never>(

@@ -91,3 +91,20 @@ test('the metrics name only the work that a scraper may list, and count all', as
     'goethe_projection_retrying{topics="",projection=""} 1',
   ])
 })
+
+test('a caller sees the condition of a waiting event if it may read all its topics', async () => {
+  const { log } = limited.server.server
+  const conditions = { own: 'orders-2', hidden: 'secret', mixed: ['orders-2', 'secret'], all: '*' }
+  for (const [key, topics] of Object.entries(conditions)) {
+    const unless = { in: topics, match: { tags: ['patient:4711'] } }
+    await log.schedule('orders-1', 'remind', { key, delayMs: 86_400_000, unless })
+  }
+  const { json } = await get('/v1/scheduled?topic=orders-1', limited.token)
+  const listed = json['events'] as { key: string; unless?: object }[]
+  expect(listed.map(({ key, unless }) => [key, unless !== undefined])).toEqual([
+    ['own', true],
+    ['hidden', false],
+    ['mixed', false],
+    ['all', false],
+  ])
+})

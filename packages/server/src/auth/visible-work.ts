@@ -1,6 +1,6 @@
-/** What a caller sees of consumers and projections. */
+/** What a caller sees of consumers, projections and waiting events. */
 import type { CursorDescription, ProjectionDescription } from '@goethe/core'
-import { type CheckedTopics, checkReadTopics } from '@goethe/core/contract'
+import { type CheckedTopics, WaitingEvent, checkReadTopics } from '@goethe/core/contract'
 import { allows, allowsSelector } from '../grants.js'
 import type { Grant } from '../identity.js'
 
@@ -32,4 +32,11 @@ export function visibleProjections(
     delete lastError.message
     return { ...projection, lastError }
   })
+}
+
+/** A condition names topics, types and tags, so it is only for those who may read its topics. */
+export function visibleWaiting(grants: readonly Grant[], event: WaitingEvent): WaitingEvent {
+  const { topic, key, at, position, payload, attributes, unless } = event
+  if (allowsSelector(grants, 'read', checkReadTopics(unless?.in ?? topic))) return event
+  return new WaitingEvent({ topic, key, at, position, payload, attributes, unless: undefined })
 }

@@ -9,9 +9,9 @@ import { servesReads } from '../store/log-store.js'
 import { storeReason } from '../store/store-reason.js'
 import { identifyCallers, identityOf, presentsCredential, sendJson } from './call.js'
 import { isForeignHost } from './host.js'
-import { type Work, workMetrics } from '../observe/work-metrics.js'
+import { WorkList } from '../observe/work-list.js'
+import { workMetrics } from '../observe/work-metrics.js'
 import { seesWork } from '../auth/visible-work.js'
-import { isGoetheError } from '@goethe/core'
 
 export interface Readiness {
   ready: boolean
@@ -62,31 +62,18 @@ export function healthRoutes(app: FastifyInstance, context: ServerContext): void
 /** Serves the metrics to every identified caller, or to everybody with `http.publicMetrics`. */
 export async function metricsRoute(app: FastifyInstance, context: ServerContext): Promise<void> {
   if (!context.config.http.publicMetrics) identifyCallers(app, context)
-  let listing: Promise<Work> | undefined
+  const workList = new WorkList(() => context.logFor(everybody), context.clock)
   app.get('/metrics', hide, async (request, reply) => {
     const { registry } = context.metrics
     const identity = request.call.identity ?? (await knownOf(request, context))
     const totals = await registry.metrics()
-    // Scrapers that ask at the same time share the reads.
-    listing ??= listWork(context).finally(() => (listing = undefined))
-    const work = await workMetrics(await listing, (topics) =>
+    const work = await workMetrics(await workList.get(), (topics) =>
       seesWork(identity?.grants ?? [], topics),
     )
     const seesMembers = identity !== undefined && isOperator(identity)
     const metrics = seesMembers ? totals : withMemberNumbers(totals)
     return reply.type(registry.contentType).send(`${metrics}\n${work}`)
   })
-}
-
-/** Lists nothing while the log cannot be read: the other metrics tell why. */
-async function listWork(context: ServerContext): Promise<Work> {
-  try {
-    const log = context.logFor(everybody)
-    return { cursors: await log.cursors(), projections: await log.projections() }
-  } catch (error) {
-    if (isGoetheError(error)) return { cursors: [], projections: [] }
-    throw error
-  }
 }
 
 /**

@@ -2,19 +2,10 @@
  * The metrics of consumers and projections. Names are only for callers that may list them: what the
  * others have is in one series with empty labels, so that every scraper can raise an alarm.
  */
-import type { CursorDescription, ProjectionDescription } from '@goethe/core'
-import {
-  type CheckedTopics,
-  checkCursorTopics,
-  checkReadTopics,
-  replayConsumer,
-} from '@goethe/core/contract'
+import type { ProjectionDescription } from '@goethe/core'
+import { type CheckedTopics, checkCursorTopics, checkReadTopics } from '@goethe/core/contract'
 import { Gauge, Registry } from 'prom-client'
-
-export interface Work {
-  readonly cursors: readonly CursorDescription[]
-  readonly projections: readonly ProjectionDescription[]
-}
+import type { CursorCounts, Work } from './work-list.js'
 
 interface Measure<Item> {
   readonly name: string
@@ -24,7 +15,7 @@ interface Measure<Item> {
   readonly join?: (one: number, other: number) => number
 }
 
-const ofConsumers: Measure<CursorDescription>[] = [
+const ofConsumers: Measure<CursorCounts>[] = [
   { name: 'lag_events', help: 'Events that a consumer has not handled.', of: ({ lag }) => lag },
   {
     name: 'delayed_events',
@@ -66,7 +57,7 @@ const ofProjections: Measure<ProjectionDescription>[] = [
 
 /** Returns the metrics as text. `sees` tells whether the caller may list the work on these topics. */
 export function workMetrics(
-  { cursors, projections }: Work,
+  { cursors, furtherCursors, projections }: Work,
   sees: (topics: CheckedTopics) => boolean,
 ): Promise<string> {
   const registry = new Registry()
@@ -74,11 +65,8 @@ export function workMetrics(
     kind: string,
     measures: readonly Measure<Item>[],
     items: readonly Item[],
-    nameOf: (item: Item) => readonly [CheckedTopics, string],
+    labels: readonly string[],
   ): void => {
-    const labels = items.map(nameOf).map(([topics, name]) => {
-      return JSON.stringify(sees(topics) ? [topicsLabel(topics), name] : ['', ''])
-    })
     for (const { name, help, of, join = (one: number, other: number) => one + other } of measures) {
       const values = new Map<string, number>()
       labels.forEach((key, at) => values.set(key, join(values.get(key) ?? 0, of(items[at]!))))
@@ -92,13 +80,27 @@ export function workMetrics(
       for (const [key, value] of values) gauge.labels(...(JSON.parse(key) as string[])).set(value)
     }
   }
-  // That cursor notes which dead letters went back, so its lag is not work that waits.
-  const consumers = cursors.filter(({ consumer }) => consumer !== replayConsumer)
-  add('consumer', ofConsumers, consumers, (one) => [
-    checkCursorTopics(one.topic).selector,
-    one.consumer,
-  ])
-  add('projection', ofProjections, projections, (one) => [checkReadTopics(one.topics), one.name])
+  const unnamed = JSON.stringify(['', ''])
+  const labelsOf = (topics: CheckedTopics, name: string): string =>
+    sees(topics) ? JSON.stringify([topicsLabel(topics), name]) : unnamed
+  const further = furtherCursors === undefined ? [] : [furtherCursors]
+  add(
+    'consumer',
+    ofConsumers,
+    [...cursors, ...further],
+    [
+      ...cursors.map(({ topic, consumer }) =>
+        labelsOf(checkCursorTopics(topic).selector, consumer),
+      ),
+      ...further.map(() => unnamed),
+    ],
+  )
+  add(
+    'projection',
+    ofProjections,
+    projections,
+    projections.map(({ topics, name }) => labelsOf(checkReadTopics(topics), name)),
+  )
   return registry.metrics()
 }
 

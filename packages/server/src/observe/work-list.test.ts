@@ -1,0 +1,59 @@
+import type { CursorDescription, CursorsOptions } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
+import { expect, test } from 'vitest'
+import { WorkList, listWaitMs, namedCursorsMax, pausePerListMs, slowListMs } from './work-list.js'
+import { workMetrics } from './work-metrics.js'
+
+function setUp(cursors: Partial<CursorDescription>[] = []) {
+  const clock = manualClock()
+  const log = {
+    lists: 0,
+    meanwhile: (): unknown => undefined,
+    async cursors({ after, limit }: CursorsOptions = {}) {
+      const from = cursors.findIndex(({ consumer }) => consumer === after?.consumer) + 1
+      return cursors.slice(from, from + limit!) as CursorDescription[]
+    },
+    async projections() {
+      log.lists++
+      await log.meanwhile()
+      return []
+    },
+  }
+  return { clock, log, list: new WorkList(() => log, clock) }
+}
+
+test('the cursors of one caller do not hide the failures of another', async () => {
+  const many = Array.from({ length: 2 * namedCursorsMax }, (_, at) => `run-${at}`)
+  const { list } = setUp([
+    ...many.map((consumer) => ({ topic: 'mine', consumer, lag: 0 })),
+    { topic: 'orders', consumer: 'billing', lag: 0, failed: 3 },
+  ])
+  const text = await workMetrics(await list.get(), () => true)
+  expect(text).toContain('goethe_consumer_failed_events{topics="",consumer=""} 3')
+  expect(text.match(/^goethe_consumer_failed_events/gm)).toHaveLength(namedCursorsMax + 1)
+})
+
+test('each scrape gets a new list, until one is slow', async () => {
+  const { clock, log, list } = setUp()
+  await list.get()
+  log.meanwhile = () => clock.advance(slowListMs)
+  await list.get()
+  clock.advance(pausePerListMs * slowListMs - 1)
+  await list.get()
+  expect(log.lists).toBe(2)
+  clock.advance(1)
+  await list.get()
+  expect(log.lists).toBe(3)
+})
+
+test('a scrape gets the last list if the new one takes too long, and starts no second one', async () => {
+  const { clock, log, list } = setUp([{ topic: 'orders', consumer: 'billing', lag: 1 }])
+  const last = await list.get()
+  log.meanwhile = () => new Promise(() => undefined)
+  for (let scrape = 0; scrape < 2; scrape++) {
+    const answer = list.get()
+    clock.advance(listWaitMs)
+    expect(await answer).toBe(last)
+  }
+  expect(log.lists).toBe(2)
+})
