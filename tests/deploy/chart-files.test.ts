@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { describeClusterMetrics } from '@goethe/server'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
@@ -17,6 +17,29 @@ if (process.env['UPDATE'] === 'schema') {
 test('the chart accepts exactly the settings that the server has', () => {
   const { properties } = JSON.parse(readFileSync(schemaFile, 'utf8'))
   expect(properties.config).toEqual(settingsSchema())
+})
+
+test('each template gets the defaults of the values that the first release lacked', () => {
+  type Values = Record<string, any>
+  const valuesIn = (url: URL): Values => parse(readFileSync(url, 'utf8'))
+  const added = (now: Values, first: Values): Values =>
+    Object.fromEntries(
+      Object.entries(now).flatMap(([key, value]) => {
+        if (!(key in first)) return [[key, value]]
+        const within = value?.constructor === Object ? added(value, first[key]) : {}
+        return Object.keys(within).length > 0 ? [[key, within]] : []
+      }),
+    )
+  expect(valuesIn(new URL('files/added-values.yaml', chart))).toEqual(
+    added(
+      valuesIn(new URL('values.yaml', chart)),
+      valuesIn(new URL('first-values.yaml', import.meta.url)),
+    ),
+  )
+  for (const name of readdirSync(new URL('templates', chart))) {
+    const text = readFileSync(new URL(`templates/${name}`, chart), 'utf8')
+    if (!name.startsWith('_')) expect(text, name).toMatch(/^{{- include "goethe.completeValues"/)
+  }
 })
 
 describe('alerts and dashboard', async () => {
@@ -41,6 +64,12 @@ describe('alerts and dashboard', async () => {
     for (const name of names) {
       expect(documented.has(name) || clusterMetrics.includes(name)).toBe(true)
     }
+  })
+
+  test('the chart has an alert for each metric that the manual recommends one for', () => {
+    const [recommended] = /^Alert on:\n\n(?: {4}.*\n)+/m.exec(operating)!
+    const alerted = JSON.stringify(alerts).match(/goethe_[a-z_]+/g)
+    expect(alerted).toEqual(expect.arrayContaining(recommended.match(/goethe_[a-z_]+/g)!))
   })
 
   test('the component for kustomize has the same alerts', () => {

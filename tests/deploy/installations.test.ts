@@ -1,8 +1,8 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { kubernetesTools } from '../../scripts/kubernetes-tools.mjs'
 import { run } from '../../scripts/run.mjs'
 import { Installation } from './installation.js'
@@ -183,6 +183,21 @@ describe.skipIf(tools === undefined)('the chart (CI fetches kubectl and helm)', 
     expect(made).toEqual(plain(objectsIn(theirs)))
   })
 
+  test.each(['trial', 'full'])(
+    'an upgrade with --reuse-values from the first release gives the same objects (%s)',
+    async (name) => {
+      // That option puts the earlier values in place of values.yaml.
+      const reused = await mkdtemp(join(tmpdir(), 'goethe-chart-'))
+      onTestFinished(() => rm(reused, { recursive: true }))
+      await cp(chart, reused, { recursive: true })
+      await cp(new URL('first-values.yaml', import.meta.url), join(reused, 'values.yaml'))
+      const args = [...valuesOf(name), '--set', 'members.secretName=mine']
+      expect(
+        await run(tools!.helm, ['template', 'goethe', reused, '--namespace', 'weimar', ...args]),
+      ).toBe(await charted('goethe', ...args))
+    },
+  )
+
   test('it asks for the missing values if the server would not start without them', async () => {
     await expect(charted('goethe')).rejects.toThrow(
       /set tls\.secretName, members\.tlsSecretName and config\.auth, or say insecure: true/,
@@ -239,7 +254,8 @@ function declareOnRealCluster(installed: () => Installation): void {
     try {
       const path = join(scratch, 'objects.json')
       const items = installed()
-        .objects.filter(({ kind }) => kind !== 'ServiceMonitor')
+        // Only a cluster with the Prometheus operator knows these.
+        .objects.filter(({ apiVersion }) => !apiVersion.startsWith('monitoring.coreos.com/'))
         .map((object) => ({ ...object, metadata: { ...object.metadata, namespace: undefined } }))
       await writeFile(path, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
       const strict = ['--dry-run=server', '--validate=strict']

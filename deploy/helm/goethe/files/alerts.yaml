@@ -36,6 +36,14 @@ groups:
         annotations:
           summary: The coordinator of {{ $labels.job }} does not answer, so no member can take over.
           action: Check etcd or the Kubernetes API server. Reads and writes continue meanwhile.
+      - alert: GoetheClusterHasAProblem
+        expr: goethe_cluster_problem > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Member {{ $labels.pod }} reports a problem, such as a lost Lease. Perhaps no member can take over.
+          action: Run `goethe cluster status`. It names the cause. After a lost Lease, run `goethe cluster recover` at the leader.
       - alert: GoetheDiskIsNearlyFull
         expr: goethe_disk_free_bytes < 2 * goethe_disk_reserve_bytes
         for: 5m
@@ -79,6 +87,38 @@ groups:
         annotations:
           summary: The clock of {{ $labels.pod }} is behind the last event.
           action: Check the time synchronisation of the nodes.
+      - alert: GoetheRetentionIsHeld
+        expr: goethe_log_retention_held_seconds > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The clock of {{ $labels.pod }} has jumped ahead, and retention by age will follow it within a day.
+          action: Check the clock, and correct it before retention removes events too early.
+      - alert: GoetheErasureDoesNotEnd
+        expr: min_over_time(goethe_log_pending_erasures[1h]) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Redacted or deleted data has stayed in the files of {{ $labels.pod }} for an hour.
+          action: Look at the log of the server, and run `goethe verify`.
+      - alert: GoetheScheduledEventsAreLate
+        expr: goethe_log_scheduled_overdue_seconds > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A scheduled event of {{ $labels.job }} is more than a minute overdue.
+          action: Run `goethe doctor`, and check the clocks and the free disk space.
+      - alert: GoetheFilesAreDamaged
+        expr: goethe_log_damaged_segments > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The log of {{ $labels.pod }} has damaged files.
+          action: Run `goethe verify`, and check the disk.
       - alert: GoetheBucketFails
         expr: goethe_bucket_failing > 0
         for: 5m

@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 {{- if .Values.backup.enabled }}
 {{- $name := printf "%s-backup" (include "goethe.name" .) }}
 # `goethe backup` writes what is new into a file of its own each time.

@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 {{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "goethe.name" .) }}
 {{- if and $set (ne $set.spec.podManagementPolicy "OrderedReady") }}
 {{- fail (printf "The StatefulSet %s has another podManagementPolicy, which Kubernetes does not change. Delete the StatefulSet without its pods, and upgrade again: kubectl -n %s delete statefulset %s --cascade=orphan" $set.metadata.name .Release.Namespace $set.metadata.name) }}

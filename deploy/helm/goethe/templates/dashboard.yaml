@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 {{- if .Values.dashboard.enabled }}
 # Grafana's sidecar finds dashboards by a label.
 apiVersion: v1

@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 {{- if .Values.memberServices.enabled }}
 {{- range $index := until (int .Values.replicas) }}
 {{- $name := printf "%s-%d" (include "goethe.name" $) $index }}

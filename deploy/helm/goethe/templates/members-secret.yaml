@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 {{- if not .Values.members.secretName }}
 {{- $name := include "goethe.membersSecret" . }}
 {{- $there := lookup "v1" "Secret" .Release.Namespace $name }}

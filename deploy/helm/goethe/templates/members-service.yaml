@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 # The members, by name.
 apiVersion: v1
 kind: Service

@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 # Drains of nodes take one member at a time, as a majority of three is two.
 apiVersion: policy/v1
 kind: PodDisruptionBudget

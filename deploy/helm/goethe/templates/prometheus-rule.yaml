@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 {{- if .Values.prometheusRule.enabled }}
 # Alerts; files/alerts.yaml explains them.
 apiVersion: monitoring.coreos.com/v1

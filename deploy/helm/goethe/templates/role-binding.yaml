@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 # What a member asks of the API server, and nothing else.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

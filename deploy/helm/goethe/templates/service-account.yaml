@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 {{- if .Values.serviceMonitor.enabled }}
 # Each member by itself: its metrics are its own.
 apiVersion: monitoring.coreos.com/v1

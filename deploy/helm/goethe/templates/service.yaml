@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 # Where clients begin: any member that is ready.
 apiVersion: v1
 kind: Service

@@ -1,3 +1,4 @@
+{{- include "goethe.completeValues" . -}}
 {{- $scheme := ternary "HTTPS" "HTTP" (ne .Values.tls.secretName "") }}
 apiVersion: apps/v1
 kind: StatefulSet

@@ -81,6 +81,11 @@ function observeReplica(registry: Registry, cluster: Observed): void {
       return (state.coordinator?.silentMs ?? Number.NaN) / 1000
     },
   )
+  gauge(
+    'problem',
+    '1 while this member has a problem that its status names, such as a lost Lease or record.',
+    ({ problem }) => Number(problem !== undefined),
+  )
   gauge('last_lsn', 'The last entry in the journal of this member.', ({ lastLsn }) => lastLsn)
   gauge('durable_lsn', 'The last entry on the disk of this member.', ({ durableLsn }) => durableLsn)
   gauge('commit_lsn', 'The last entry that this member knows to be committed.', ({ commitLsn }) => {
