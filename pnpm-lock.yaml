@@ -380,6 +380,9 @@ importers:
         specifier: ^1.1.1
         version: 1.1.1
     devDependencies:
+      '@goethe/store':
+        specifier: workspace:^
+        version: link:../store
       '@types/cli-progress':
         specifier: 3.11.6
         version: 3.11.6

@@ -6,6 +6,7 @@ import {
   type EventLog,
   type EventLogApi,
   type KeepFormat,
+  GoetheError,
   holdFormat,
   isGoetheError,
 } from '@goethe/core'
@@ -49,9 +50,9 @@ export async function withLog(
 export async function openLog(place: LogPlace, options: OpenOptions): Promise<EventLogApi> {
   if (place.type === 'server') return openServer(place)
   const { directory } = place
-  const { isShared } = await import('@goethe/server/store')
+  const { isShared, isUnwritable } = await import('@goethe/server/store')
   // Also while no application runs, so that one can start beside the command.
-  if (!isShared(directory)) return openDirectory(directory, options)
+  if (!isShared(directory) || isUnwritable(directory)) return openDirectory(directory, options)
   const { openSharedLog } = await import('@goethe/shared')
   return openSharedLog(directory, await sharedOptions(directory, options)).catch((cause: unknown) =>
     explainOpening(directory, options, cause),
@@ -78,13 +79,23 @@ export async function openDirectory(
   directory: string,
   { create, upgrade }: OpenOptions & { upgrade?: boolean },
 ): Promise<EventLog> {
-  const { openStore } = await import('@goethe/server/store')
+  const { isUnwritable, openStore } = await import('@goethe/server/store')
   await refuseOtherUser(directory)
   let isPlain = false
   const keepFormat = keepPlain(() => isPlain)
+  const refuseWrite = (): GoetheError =>
+    new GoetheError('GOETHE_READ_ONLY', `This process can only read the directory ${directory}`)
+  const isNew = create && !existsSync(join(directory, 'CURRENT'))
+  const readOnly = !isNew && isUnwritable(directory) ? refuseWrite : undefined
   try {
     // A command must not append due events to a copy that further backups will follow.
-    const log = await openStore(directory, { create, upgrade, keepFormat, holdScheduled: true })
+    const log = await openStore(directory, {
+      create,
+      upgrade,
+      keepFormat,
+      readOnly,
+      holdScheduled: true,
+    })
     isPlain = log.status().features?.includes('segments') === false
     return log
   } catch (cause) {

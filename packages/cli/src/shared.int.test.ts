@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 // The owner would load this within the deadline of a call, which takes long from the sources.
 import '@goethe/server'
@@ -55,6 +57,21 @@ describe('beside an application that shares its directory', () => {
     expect(await runGoethe(['open', '--data', join(temporary.folder, 'none')])).toMatchObject({
       stderr: expect.stringContaining('There is no log'),
     })
+  })
+
+  it('open uses the port that the user names, and says if that is taken', async () => {
+    const other = createServer()
+    await once(other.listen(0, '127.0.0.1'), 'listening')
+    const { port } = other.address() as AddressInfo
+    const environment = { BROWSER: join(temporary.folder, 'no-browser') }
+    const open = (...args: string[]) =>
+      runGoethe(['open', ...args], { environment, interruptAt: 'key=' })
+    const args = ['--data', data, '--port', String(port)]
+    expect((await open(...args)).stderr).toContain(`port ${port}: another program uses it`)
+    await once(other.close(), 'close')
+    expect((await open(...args)).stdout).toContain(`http://127.0.0.1:${port}/?key=`)
+    expect(await open('--port', '8080')).toMatchObject({ code: 2 })
+    expect(await open('--data', data, '--port', '65536')).toMatchObject({ code: 2 })
   })
 
   it('a repair waits until the application has ended, and ignores the files of sharing', async () => {

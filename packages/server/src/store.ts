@@ -6,6 +6,7 @@ export { diskSpace } from './store/disk-space.js'
 export {
   hasSegments,
   isShared,
+  isUnwritable,
   openLog as openStore,
   otherUserError,
   replaceFile,

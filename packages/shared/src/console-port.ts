@@ -22,13 +22,18 @@ export interface ConsolePort extends AsyncDisposable {
   close(): Promise<void>
 }
 
+export interface ConsolePortOptions extends SharedLogOptions {
+  /** The port on 127.0.0.1. Default: a free one. */
+  port?: number | undefined
+}
+
 const ownerWaitMs = 30_000
 const retryMs = 50
 
-/** Listens on a free port. Rejects as `openSharedLog` does. */
+/** Rejects as `openSharedLog` does, and with the error of the system if it cannot listen on the port. */
 export async function openConsolePort(
   directory: string,
-  options: SharedLogOptions = {},
+  { port = 0, ...options }: ConsolePortOptions = {},
 ): Promise<ConsolePort> {
   const participant = await Participant.join(directory, options)
   const log = await ForwardingLog.open(participant)
@@ -54,10 +59,12 @@ export async function openConsolePort(
     server.closeAllConnections()
     await log.close()
   }
-  await once(server.listen(0, '127.0.0.1'), 'listening').catch(async (error: unknown) => {
+  try {
+    await once(server.listen(port, '127.0.0.1'), 'listening')
+  } catch (error) {
     await close()
     throw error
-  })
+  }
   const linkWith = (secret: string): URL =>
     new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}/?key=${secret}`)
   const links = { link: linkWith(key), singleUseLink: linkWith(singleUseKey) }

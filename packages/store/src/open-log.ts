@@ -17,6 +17,7 @@ import {
 } from './data-directory.js'
 import { logDatabase } from './log-database.js'
 import { PlainLevel } from './plain-level.js'
+import { WorkingCopy, isUnwritable } from './working-copy.js'
 
 /** Options for opening a directory as a log. */
 export interface OpenLogOptions extends EventLogOptions {
@@ -32,17 +33,42 @@ export interface OpenLogOptions extends EventLogOptions {
 }
 
 /**
- * Opens the log in a directory, and creates one if the directory is empty. Rejects as `EventLog.open` does,
- * and with:
+ * Opens the log in a directory, and creates one if the directory is empty. With `readOnly`, the directory may be
+ * read-only too. Rejects as `EventLog.open` does, and with:
  *
  * - GOETHE_LOCKED if the log is already open, in this process or another one.
  * - GOETHE_CORRUPT if the store is damaged.
  * - GOETHE_INVALID_STORE if the store cannot be opened, if the directory has other contents, or if
  *   it is empty and `create` is false.
  */
-export async function openLog(
+export async function openLog(directory: string, options: OpenLogOptions = {}): Promise<EventLog> {
+  if (!options.readOnly || !isUnwritable(directory)) return openDirectory(directory, options)
+  await prepareDirectory(directory, false)
+  try {
+    return await openCopy(await WorkingCopy.of(directory, { mayLink: true }), options)
+  } catch (error) {
+    // The opening has tried to correct a linked file.
+    if (!isGoetheError(error, 'GOETHE_INVALID_STORE') || !refusedWrite.test(error.message))
+      throw error
+    return openCopy(await WorkingCopy.of(directory, { mayLink: false }), options)
+  }
+}
+
+const refusedWrite = /EROFS|EACCES|EPERM|Read-only file system|Permission denied/
+
+async function openCopy(copy: WorkingCopy, options: OpenLogOptions): Promise<EventLog> {
+  try {
+    return await openDirectory(copy.path, { ...options, create: false }, copy)
+  } catch (error) {
+    copy.remove()
+    throw copy.explain(error)
+  }
+}
+
+async function openDirectory(
   directory: string,
-  { create = true, upgrade = false, reserveBytes, ...options }: OpenLogOptions = {},
+  { create = true, upgrade = false, reserveBytes, ...options }: OpenLogOptions,
+  copy?: WorkingCopy,
 ): Promise<EventLog> {
   const { keepFormat, readOnly } = checkLogOptions(options)
   const refusal = readOnly?.() ?? keepFormat('segments')
@@ -68,6 +94,7 @@ export async function openLog(
     }
     if (!(database instanceof PlainLevel) && isAddingSegments(directory))
       await finishAddingSegments(database)
+    copy?.serve(database)
     const mayLag = !(database instanceof PlainLevel) && database.hold().state?.mayLag === true
     const refuse = (): GoetheError => lagError(directory)
     return await EventLog.open(
@@ -129,7 +156,9 @@ function openingError(directory: string, cause: unknown): unknown {
   if (!isGoetheError(cause)) return cause
   if (isDamage(cause)) return damaged(directory, cause.message, cause)
   if (cause.code !== 'GOETHE_INVALID_STORE' && cause.code !== 'GOETHE_LOCKED') return cause
-  const remedy = cause.code === 'GOETHE_LOCKED' ? `, ${unlessShared}` : ''
+  let remedy = cause.code === 'GOETHE_LOCKED' ? `, ${unlessShared}` : ''
+  if (isUnwritable(directory))
+    remedy = '. To read a read-only directory, open it with `readOnly: true`'
   const message = cause.message.replace(/^The store/, `The log in ${directory}`) + remedy
   return message === cause.message ? cause : new GoetheError(cause.code, message, { cause })
 }

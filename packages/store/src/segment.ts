@@ -1,5 +1,5 @@
 /** One file of groups. Its name is its number. */
-import { constants } from 'node:fs'
+import { constants, lstatSync } from 'node:fs'
 import { crc32 } from 'node:zlib'
 import type { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
@@ -265,10 +265,18 @@ export class Segment {
 
   /** Calls `forget` after a failure, so that the next use tries again. */
   #open(flags: number | string, forget: () => void): Promise<number> {
-    return openFile(this.#context.onOpen(this), flags).catch((error: unknown) => {
-      forget()
-      throw hasCode(error, 'ENOENT') ? damageError(missing(this.path)) : error
-    })
+    const path = this.#context.onOpen(this)
+    return openFile(path, flags)
+      .catch((error: unknown) => {
+        // A working copy has links to segments that it only reads.
+        const isRefused = flags === 'r+' && hasCode(error, 'EROFS', 'EACCES', 'EPERM')
+        if (isRefused && lstatSync(path).isSymbolicLink()) return openFile(path, 'r')
+        throw error
+      })
+      .catch((error: unknown) => {
+        forget()
+        throw hasCode(error, 'ENOENT') ? damageError(missing(this.path)) : error
+      })
   }
 
   async #using<Result>(

@@ -17,11 +17,17 @@ export function openCommand(shell: Shell): Command {
     .description('Show the log of a server or a directory in the browser.')
     .argument('[address]', 'HTTP address of the server', parseAddress, new URL(defaultAddress))
     .option('-d, --data <directory>', 'log directory, in place of a server')
-    .action(async (address: URL, { data }: { data?: string }) => {
-      if (data === undefined) {
+    .option('--port <number>', 'with --data: port on 127.0.0.1; default: a free one', parsePort)
+    .action(async (address: URL, { data, port }: { data?: string; port?: number }) => {
+      if (data === undefined && port !== undefined) {
+        throw new Failure('--port needs --data', {
+          advice: `Name the port of a server in its address, such as ${defaultAddress}`,
+          exitCode: exitCode.wrongUsage,
+        })
+      } else if (data === undefined) {
         await checkConsole(address)
         await show(shell, address)
-      } else if (command.args.length === 0) await showDirectory(shell, data)
+      } else if (command.args.length === 0) await showDirectory(shell, data, port)
       else {
         throw new Failure(
           'Use either a directory or a server: --data and an address are both set',
@@ -36,7 +42,7 @@ export function openCommand(shell: Shell): Command {
     details: [
       `The page shows topics, events, consumers and the cluster. It asks for an access token if the server
 needs one. The variable BROWSER chooses another program than the usual browser.`,
-      `With --data, the command serves the page on a free port of 127.0.0.1 until you press Ctrl-C. It works
+      `With --data, the command serves the page on a port of 127.0.0.1 until you press Ctrl-C. It works
 beside programs that have opened the directory with { shared: true }. Keep the printed link secret: it
 allows everything.`,
     ],
@@ -44,15 +50,29 @@ allows everything.`,
       ['goethe open', 'show the log of the server on this machine'],
       ['goethe open https://log.example.com:1338', 'show that of another server'],
       ['goethe open --data my-log', 'show the log in a directory'],
+      ['goethe open --data my-log --port 8080', 'on a port that you forward with ssh'],
     ],
   })
 }
 
-async function showDirectory(shell: Shell, directory: string): Promise<void> {
+async function showDirectory(
+  shell: Shell,
+  directory: string,
+  number: number | undefined,
+): Promise<void> {
   const { openConsolePort } = await import('@goethe/shared')
   const options = { create: false }
-  const port = await openConsolePort(directory, await sharedOptions(directory, options)).catch(
-    (cause: unknown) => explainOpening(directory, options, cause),
+  const shared = await sharedOptions(directory, options)
+  const port = await openConsolePort(directory, { ...shared, port: number }).catch(
+    (cause: unknown) => {
+      const { syscall, code } = cause as NodeJS.ErrnoException
+      if (syscall !== 'listen') return explainOpening(directory, options, cause)
+      const reason = code === 'EADDRINUSE' ? 'another program uses it' : `the system says ${code}`
+      throw new Failure(`The page cannot use port ${number ?? 0}: ${reason}`, {
+        advice: 'Name another port, or leave out --port to get a free one',
+        cause,
+      })
+    },
   )
   try {
     await show(shell, port.link, port.singleUseLink)
@@ -67,6 +87,11 @@ async function show(shell: Shell, printed: URL, opened = printed): Promise<void>
   await shell.output.line(printed.href)
   if (await openBrowser(opened, shell.environment['BROWSER'])) return
   await shell.notes.line('No browser could be started here: open the address yourself')
+}
+
+function parsePort(text: string): number {
+  if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text)
+  throw new InvalidArgumentError('It should be a number from 0 to 65535.')
 }
 
 function parseAddress(text: string): URL {
