@@ -36,10 +36,11 @@ test('each template gets the defaults of the values that the first release lacke
       valuesIn(new URL('first-values.yaml', import.meta.url)),
     ),
   )
-  for (const name of readdirSync(new URL('templates', chart))) {
+  const incomplete = readdirSync(new URL('templates', chart)).filter((name) => {
     const text = readFileSync(new URL(`templates/${name}`, chart), 'utf8')
-    if (!name.startsWith('_')) expect(text, name).toMatch(/^{{- include "goethe.completeValues"/)
-  }
+    return !name.startsWith('_') && !text.startsWith('{{- include "goethe.completeValues"')
+  })
+  expect(incomplete).toEqual([])
 })
 
 describe('alerts and dashboard', async () => {

@@ -85,6 +85,7 @@ describe.runIf(process.platform === 'linux')('a read-only directory', () => {
     await using _open = await written(join(folder, 'open'))
     cpSync(join(folder, 'open'), data, { recursive: true })
     protect(mode)
+    expect(paths(data).filter((path) => path.endsWith('.segment')).length).toBeGreaterThan(2)
     expectWhole()
   })
 

@@ -1,0 +1,63 @@
+/** Keeps docs/records.md complete: a new kind of record, or a new timer, must appear there. */
+import { readFileSync, readdirSync } from 'node:fs'
+import { expect, test } from 'vitest'
+
+const root = new URL('../../', import.meta.url)
+const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
+const [records = '', jobs = ''] = read('docs/records.md').split('## Background jobs')
+
+function sourcesIn(folder: string): string[] {
+  return readdirSync(new URL(`packages/${folder}`, root), { recursive: true, encoding: 'utf8' })
+    .map((name) => `packages/${folder}/${name.replaceAll('\\', '/')}`)
+    .filter((path) => path.endsWith('.ts') && !/\.test\.ts$|\/simulation\//.test(path))
+}
+
+function namesIn(text: string, pattern: RegExp): string[] {
+  return Array.from(text.matchAll(pattern), ([, name]) => name!)
+}
+
+/** Their timers end or repeat one call or one connection, or only pass on a clock. */
+const withoutJobs = [
+  /^core\/src\/(clock|options|testing|consumer\/handler-watch|decide\/)/,
+  /^bucket\/src\/(objects\/(bucket|s3-connections)|writing\/tenure)/,
+  /^cluster\/src\/(call-limits|member\/pause|(coordinator|discovery|etcd|kubernetes|transport)\/)/,
+  /^durable-streams\/src\/stream-watch/,
+  /^server\/src\/(goethe|(auth|cluster|consume|grpc|http|limits)\/)/,
+  /^shared\/src\/keep-alive/,
+]
+
+test('the page has each sublevel, and each kind of key in meta', () => {
+  const keyspace = read('packages/core/src/store/keyspace.ts')
+  const sublevels = namesIn(/keyspaceNames = \[[^\]]*/.exec(keyspace)![0], /'(\w+)'/g)
+  const writers = sourcesIn('core/src')
+    .map(read)
+    .filter((text) => /meta\.(key|prefix|rangeOf)\b/.test(text))
+    .join('\n')
+  const kinds = [
+    /meta\.(?:key|rangeOf)\(\s*[`']([a-z-]+)/g,
+    /put\(\s*store,\s*'(\w+)'/g,
+    /'([a-z-]+):'/g,
+  ]
+  const stored = [...sublevels, ...kinds.flatMap((pattern) => namesIn(writers, pattern))]
+  expect(stored).toEqual(expect.arrayContaining(['events', 'waiting', 'repack', 'time']))
+  const listed = namesIn(namesIn(records, /^\| ([^|]*)/gm).join(), /`(\w+)`/g)
+  expect(stored.filter((name) => name !== 'meta' && !listed.includes(name))).toEqual([])
+})
+
+test('the page has each file that starts work by a timer', () => {
+  const packages = ['core', 'store', 'bucket', 'cluster', 'server', 'shared', 'durable-streams']
+  const unlisted = packages
+    .flatMap((name) => sourcesIn(`${name}/src`))
+    .filter((path) => /setTimer\(|setInterval\(|new (StepPauses|BackgroundJob)\(/.test(read(path)))
+    .filter((path) => !jobs.includes(`(../${path})`))
+    .filter((path) => !withoutJobs.some((pattern) => pattern.test(path.slice('packages/'.length))))
+  expect(unlisted).toEqual([])
+})
+
+test('each row is filled, and each limit that it names exists', () => {
+  const page = records + jobs
+  expect(page).not.toMatch(/\|[ ]*\|/)
+  const limits = namesIn(read('packages/core/src/limits.ts'), /export const (\w+)/g)
+  const named = namesIn(page, /`(\w+(?:Max|Ms|Blocks|Per[A-Z]\w+))`/g)
+  expect(named.filter((name) => !limits.includes(name))).toEqual([])
+})
