@@ -95,7 +95,9 @@ async function openDirectory(
     if (!(database instanceof PlainLevel) && isAddingSegments(directory))
       await finishAddingSegments(database)
     copy?.serve(database)
-    const mayLag = !(database instanceof PlainLevel) && database.hold().state?.mayLag === true
+    // A database that has just got its segments is not open yet, and has no bucket.
+    const mayLag =
+      !isPlain && !(database instanceof PlainLevel) && database.hold().state?.mayLag === true
     const refuse = (): GoetheError => lagError(directory)
     return await EventLog.open(
       database,
