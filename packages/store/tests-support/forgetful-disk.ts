@@ -53,7 +53,7 @@ export class ForgetfulDisk {
         )
         if (!path.startsWith(folder)) return open(address, flags, ...rest)
         open(address, flags, (error, descriptor) => {
-          if (error === null) this.#opened(path, flags, descriptor)
+          if (error === null) this.#opened(path, address, flags, descriptor)
           rest[0](error, descriptor)
         })
       },
@@ -115,9 +115,10 @@ export class ForgetfulDisk {
     syncBuiltinESMExports()
   }
 
-  #opened(path: string, flags: string | number, descriptor: number): void {
+  /** The directory may have moved during the opening. Then only `address` still leads to the file. */
+  #opened(path: string, address: string, flags: string | number, descriptor: number): void {
     if (String(flags).startsWith('w') || !this.#files.has(path)) {
-      this.#files.set(path, { durable: fs.readFileSync(path), unsynced: [] })
+      this.#files.set(path, { durable: fs.readFileSync(address), unsynced: [] })
     }
     this.#open.set(descriptor, {
       file: this.#files.get(path)!,
