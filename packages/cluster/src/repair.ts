@@ -16,8 +16,8 @@ import { decodeOperations } from './operation-codec.js'
  * which may also be that of a cluster member. Rejects with:
  *
  * - GOETHE_LOCKED if the log is open.
- * - GOETHE_INVALID_STORE if `directory` has no log, if `to` is not empty, or if the system refuses to read or
- *   write a file.
+ * - GOETHE_INVALID_STORE if `directory` has no log, if `to` is not empty, if one of them is replaced meanwhile, or
+ *   if the system refuses to read or write a file.
  * - GOETHE_FORMAT if the log needs a newer version.
  */
 export function repairLog(directory: string, options: RepairOptions): Promise<RepairReport> {

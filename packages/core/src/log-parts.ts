@@ -140,7 +140,7 @@ export class LogParts {
       this.format,
     )
     this.committer = this.#newCommitter(producers, options)
-    store.onFailure((error) => this.committer.fail(error))
+    store.onFailure((error) => this.#fail(error))
     this.labelMerges = new LabelMerges({ store, index: labels, committer: this.committer })
     const rewriting = {
       store,
@@ -251,6 +251,13 @@ export class LogParts {
         this.cursors.reload()
       },
     }
+  }
+
+  /** The store is gone, so no event will come for those who wait. */
+  #fail(error: GoetheError): void {
+    this.committer.fail(error)
+    this.groups.close(error).catch(() => undefined)
+    this.recent.close(error)
   }
 
   #newCommitter(producers: ProducerStates, options: CheckedOptions): Committer {

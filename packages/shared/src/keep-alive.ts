@@ -15,15 +15,22 @@ export class KeepAlive {
     throw this.#resolved(error)
   }
 
-  until<Value>(promise: Promise<Value>): Promise<Value> {
+  readonly #ended: (error: unknown) => never
+
+  /** `explain` chooses the error with which a reader, a cursor or a consumer rejects. */
+  constructor(explain: (error: unknown) => unknown) {
+    this.#ended = (error) => this.#rejected(explain(error))
+  }
+
+  until<Value>(promise: Promise<Value>, rejected = this.#rejected): Promise<Value> {
     if (this.#waiting++ === 0) this.#timer.ref()
-    return promise.then(this.#resolved, this.#rejected)
+    return promise.then(this.#resolved, rejected)
   }
 
   /** Calls a method. If that returns a reader, a cursor or a consumer, their calls count too. */
-  call(target: object, name: PropertyKey, args: unknown[]): unknown {
+  call(target: object, name: PropertyKey, args: unknown[], rejected = this.#rejected): unknown {
     const result: unknown = Reflect.apply(Reflect.get(target, name), target, args)
-    if (result instanceof Promise) return this.until(result)
+    if (result instanceof Promise) return this.until(result, rejected)
     if (typeof result !== 'object' || result === null) return result
     // Such a read waits only for the disk, and a proxy would slow down each of its events.
     if (name === 'read' && !args.some(asksToFollow)) return result
@@ -31,7 +38,7 @@ export class KeepAlive {
       get: (object, key): unknown => {
         const value: unknown = Reflect.get(object, key)
         if (typeof value !== 'function' || key === 'constructor') return value
-        return (...given: unknown[]) => this.call(object, key, given)
+        return (...given: unknown[]) => this.call(object, key, given, this.#ended)
       },
     })
   }

@@ -26,6 +26,14 @@ const troubleMs = 1000
 /** How long `locate` waits for an owner. */
 const locateMs = 1000
 
+/** How the readers of a log end when it loses its directory. */
+const ofLostLog: ReadonlySet<string> = new Set([
+  'GOETHE_CLOSED',
+  'GOETHE_READ_FAILED',
+  'GOETHE_UNAVAILABLE',
+  'GOETHE_WRITE_FAILED',
+])
+
 /** How long `join` waits. */
 export interface Patience {
   /** For a holder that does not share. It may be a short command, or an owner that is just dying. */
@@ -155,6 +163,17 @@ export class Participant {
     } finally {
       this.#paths.close()
       this.#pinned.close()
+    }
+  }
+
+  /** Gives a failure of this process's own log the code that the other processes get for a replaced directory. */
+  explain(error: unknown): unknown {
+    if (this.#isClosed || !isGoetheError(error) || !ofLostLog.has(error.code)) return error
+    try {
+      this.#checkDirectory()
+      return error
+    } catch (replaced) {
+      return replaced
     }
   }
 

@@ -62,6 +62,14 @@ describe.runIf(process.platform !== 'win32')('a shared log', () => {
     expect(fs.existsSync(directory.path)).toBe(false)
   })
 
+  it('ends the readers of the owner with the same code', async () => {
+    const owner = await directory.open()
+    const ended = owner.read('orders', { follow: true }).toArray()
+    await owner.topics()
+    fs.rmSync(directory.path, { recursive: true })
+    await expect(ended).rejects.toMatchObject(refused('or replaced'))
+  })
+
   it('does not join the owner of a new log at the same path', async () => {
     const [owner, client] = [await directory.open(), await directory.open()]
     fs.rmSync(directory.path, { recursive: true })

@@ -34,7 +34,7 @@ export class ForwardingLog implements SharedLog {
   readonly #participant: Participant
   /** What this process has asked for. */
   readonly #options: SharedLogOptions
-  readonly #keepAlive = new KeepAlive()
+  readonly #keepAlive = new KeepAlive((error) => this.#participant.explain(error))
   readonly #warned = new Set<string>()
   #id = ''
   #client: LocalClient | undefined

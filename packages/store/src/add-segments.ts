@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import type { Database } from '@goethe/core'
 import { storeFeature } from '@goethe/core/contract'
 import { syncDirectory } from './files.js'
+import { PinnedDirectory } from './pinned-directory.js'
 import type { PlainLevel } from './plain-level.js'
 
 const markName = 'goethe.upgrade'
@@ -18,16 +19,29 @@ export function isAddingSegments(directory: string): boolean {
 }
 
 export async function beginAddingSegments(database: PlainLevel): Promise<void> {
-  await writeFile(join(database.location, markName), '')
-  await syncDirectory(database.location)
+  await writeFile(database.directory.pathOf(markName), '')
+  await syncDirectory(database.directory.pathOf())
   await storeFeature(database, 'segments')
 }
 
+/** Closes the database, and resolves with the path that still leads to its directory. */
+export async function closeForSegments(database: PlainLevel): Promise<string> {
+  const pinned = new PinnedDirectory(database.directory.path, { withLock: false })
+  try {
+    database.directory.check()
+    await database.close()
+    pinned.check()
+    return pinned.path
+  } finally {
+    pinned.close()
+  }
+}
+
 export async function finishAddingSegments(
-  database: Database & { readonly location: string },
+  database: Database & { readonly directory: PinnedDirectory },
 ): Promise<void> {
   // This write creates the first segment.
   await storeFeature(database, 'segments')
-  await rm(join(database.location, markName))
-  await syncDirectory(database.location)
+  await rm(database.directory.pathOf(markName))
+  await syncDirectory(database.directory.pathOf())
 }

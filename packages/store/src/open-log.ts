@@ -7,7 +7,12 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { checkLogOptions, storedFeatures } from '@goethe/core/contract'
-import { beginAddingSegments, finishAddingSegments, isAddingSegments } from './add-segments.js'
+import {
+  beginAddingSegments,
+  closeForSegments,
+  finishAddingSegments,
+  isAddingSegments,
+} from './add-segments.js'
 import { damageError } from './damage.js'
 import {
   type DirectoryContent,
@@ -89,10 +94,10 @@ async function openDirectory(
       database instanceof PlainLevel &&
       (await movesToSegments(database, features, { upgrade, isHeld: refusal !== undefined }))
     ) {
-      await database.close()
-      database = logDatabase(directory, { ...creation, reserveBytes })
+      database = logDatabase(await closeForSegments(database), { ...creation, reserveBytes })
+      await storedFeatures(database)
     }
-    if (!(database instanceof PlainLevel) && isAddingSegments(directory))
+    if (!(database instanceof PlainLevel) && isAddingSegments(database.directory.path))
       await finishAddingSegments(database)
     copy?.serve(database)
     // A database that has just got its segments is not open yet, and has no bucket.
@@ -132,7 +137,7 @@ async function movesToSegments(
   if (features === undefined)
     return !isHeld && (await database.keys({ limit: 1 }).all()).length === 0
   if (features.includes('segments')) {
-    if (isAddingSegments(database.location)) return true
+    if (isAddingSegments(database.directory.path)) return true
     throw new GoetheError('GOETHE_CORRUPT', 'its folder `segments` is missing or empty')
   }
   if (upgrade) await beginAddingSegments(database)

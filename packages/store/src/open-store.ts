@@ -111,6 +111,9 @@ export async function openStore(
   try {
     await index.open({ createIfMissing, errorIfExists })
     indexLock = replaceLock(directory)
+    // LevelDB writes this file anew at each opening, and never in between.
+    directory.pin('CURRENT')
+    segments.pinCurrent()
     if (!hasUnchecked) await tables.openAll()
     await replay(segments, state.flushed, (segment, groups) => writer.repeat(segment, groups))
     await parts.splitKeys.start(() => upkeep.noteCompaction())

@@ -1,46 +1,47 @@
 /**
  * The directory that a path led to at an opening. The path may lead elsewhere later: after `rm -r`, `mv`, or the end
- * of a mount. The lock file identifies the directory, so one that was emptied counts as another one too.
+ * of a mount. Some files are pinned with it, so it also counts as another one after it was emptied, or after `rsync`.
  *
- * Open descriptors keep the system from giving the same inode to another file. On Linux, the descriptor of the
- * directory is also its address, which LevelDB's own threads cannot follow into another directory.
+ * On Linux, the descriptor of the directory is also its address, which LevelDB's own threads cannot follow into
+ * another directory.
  */
-import { closeSync, constants, existsSync, openSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { clearInterval, setInterval } from 'node:timers'
 import { GoetheError } from '@goethe/core'
 import { lockDirectory } from '@goethe/directory-lock'
-import { hasCode } from './files.js'
+import { PinnedInode } from './pinned-inode.js'
 
-const lockName = 'goethe.lock'
+export const lockName = 'goethe.lock'
 
 /** How soon an idle store notices. Each write checks by itself. */
 const watchMs = 1000
-
-/** O_PATH of Linux needs no right to read the file. */
-const pathOnly = 0o10000000
 
 export class PinnedDirectory {
   /** Absolute, and without links. Use it in messages, and `pathOf` for files. */
   readonly path: string
   readonly #address: string
-  readonly #lockPath: string
-  readonly #identity: { readonly dev: bigint; readonly ino: bigint }
-  readonly #descriptors: number[] = []
+  readonly #directory: PinnedInode
+  readonly #files = new Set<PinnedInode>()
+  /** The one of `#files` that takes the writes. */
+  #written: PinnedInode | undefined
   #onReplaced: ((error: GoetheError) => void) | undefined
   #timer: NodeJS.Timeout | undefined
   #isClosed = false
 
-  /** The directory must exist. Throws the errors of the file system. */
-  constructor(directory: string) {
+  /**
+   * The directory must exist. With `withLock`, this pins its lock file too, and creates one if necessary. Throws the
+   * errors of the file system.
+   */
+  constructor(directory: string, { withLock = true }: { withLock?: boolean } = {}) {
     this.path = realpathSync(directory)
-    this.#lockPath = join(this.path, lockName)
+    const isLinux = process.platform === 'linux'
+    this.#directory = new PinnedInode(this.path)
+    this.#address = (isLinux ? this.#directory.link() : undefined) ?? this.path
+    if (!withLock) return
     try {
-      this.#address = this.#openAddress() ?? this.path
-      const lock = join(this.#address, lockName)
-      if (!existsSync(lock)) lockDirectory(this.#address).lock?.release()
-      this.#keepOpen(lock)
-      this.#identity = statSync(lock, { bigint: true })
+      if (!existsSync(join(this.#address, lockName))) lockDirectory(this.#address).lock?.release()
+      this.pin(lockName)
     } catch (error) {
       this.close()
       throw error
@@ -52,9 +53,31 @@ export class PinnedDirectory {
     return this.#address !== this.path
   }
 
-  /** Throws GOETHE_WRITE_FAILED unless the path still leads to this directory. It takes one system call. */
+  /** From now on, the directory counts as replaced once this file is gone or another one. */
+  pin(...names: string[]): void {
+    this.#pin(names)
+  }
+
+  /** Like `pin`, for the file that takes the writes. It releases the file that has taken them before. */
+  pinWritten(...names: string[]): void {
+    const before = this.#written
+    this.#written = this.#pin(names)
+    if (before === undefined) return
+    this.#files.delete(before)
+    before.close()
+  }
+
+  /** Throws GOETHE_WRITE_FAILED unless the path still leads to this directory and its pinned files. */
   check(): void {
-    if (!this.#isAt(this.#lockPath)) throw this.#replaced()
+    if (!this.#isInPlace()) throw this.#replaced()
+  }
+
+  /**
+   * Throws as `check` does unless the next opening at the path would find what was just written. It takes one system
+   * call, unless the file has a hard link: then a copy of the directory could have it too.
+   */
+  checkWritten(): void {
+    if (this.#written?.isOnlyAtPath() !== true) this.check()
   }
 
   /**
@@ -64,7 +87,7 @@ export class PinnedDirectory {
   pathOf(...names: string[]): string {
     if (this.#isClosed)
       throw new GoetheError('GOETHE_CLOSED', `The store in ${this.path} is closed`)
-    if (!this.#isAt(join(this.#address, lockName))) throw this.#replaced()
+    if (!(this.hasDescriptor ? this.#hasOwnFiles() : this.#isInPlace())) throw this.#replaced()
     return join(this.#address, ...names)
   }
 
@@ -76,7 +99,7 @@ export class PinnedDirectory {
 
   /** Like `check`, but returns false instead of throwing. */
   look(): boolean {
-    if (this.#isAt(this.#lockPath)) return true
+    if (this.#isInPlace()) return true
     this.#replaced()
     return false
   }
@@ -99,37 +122,23 @@ export class PinnedDirectory {
     this.#isClosed = true
     this.#onReplaced = undefined
     clearInterval(this.#timer)
-    for (const descriptor of this.#descriptors.splice(0)) closeSync(descriptor)
+    for (const inode of [this.#directory, ...this.#files]) inode.close()
+    this.#files.clear()
   }
 
-  #openAddress(): string | undefined {
-    if (process.platform !== 'linux') return undefined
-    const address = `/proc/self/fd/${this.#keepOpen(this.path)}`
-    try {
-      const [found, own] = [address, this.path].map((path) => statSync(path, { bigint: true }))
-      return found!.ino === own!.ino && found!.dev === own!.dev ? address : undefined
-    } catch {
-      // This system has no /proc, or this process may not use it.
-      return undefined
-    }
+  #pin(names: readonly string[]): PinnedInode {
+    const file = new PinnedInode(join(this.path, ...names), this.pathOf(...names))
+    this.#files.add(file)
+    return file
   }
 
-  /** Windows needs no descriptor: it moves no directory with open files, and its file ids have a counter. */
-  #keepOpen(path: string): number | undefined {
-    if (process.platform === 'win32') return undefined
-    const descriptor = openSync(path, process.platform === 'linux' ? pathOnly : constants.O_RDONLY)
-    this.#descriptors.push(descriptor)
-    return descriptor
+  #isInPlace(): boolean {
+    return this.#directory.isAtPath() && this.#hasOwnFiles()
   }
 
-  #isAt(lock: string): boolean {
-    try {
-      const { dev, ino } = statSync(lock, { bigint: true })
-      return ino === this.#identity.ino && dev === this.#identity.dev
-    } catch (error) {
-      // A process that has given up its rights may be unable to look.
-      return hasCode(error, 'EACCES', 'EPERM')
-    }
+  #hasOwnFiles(): boolean {
+    for (const file of this.#files) if (!file.isAtAddress()) return false
+    return true
   }
 
   #replaced(): GoetheError {

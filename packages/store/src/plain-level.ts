@@ -42,6 +42,11 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     this.hooks.postopen.add(() => new OpenTables(this).openAll(this.#directory!.pathOf()))
   }
 
+  /** @internal The directory of the open database. */
+  get directory(): PinnedDirectory {
+    return this.#directory!
+  }
+
   /** @internal Calls back if the directory is replaced. The result ends that. */
   onFailure(listener: (error: GoetheError) => void): () => void {
     this.on('failure', listener)
@@ -55,6 +60,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
       const address = unlockedAddress(directory)
       await checkLevelFiles(address)
       await classic._open.call(at(this, address), options)
+      directory.pin('CURRENT')
       this.#lock = replaceLock(directory)
     } catch (error) {
       await classic._close.call(this)

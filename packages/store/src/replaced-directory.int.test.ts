@@ -1,15 +1,18 @@
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import fs from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { EventLog, type EventLogApi, GoetheError } from '@goethe/core'
 import { ClassicLevel } from 'classic-level'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { filesWith } from '../tests-support/files-with.js'
-import { replaceDirectory, replacements } from '../tests-support/replaced-directory.js'
+import { filesIn } from '../tests-support/repair-sample.js'
+import { ForgetfulDisk } from '../tests-support/forgetful-disk.js'
+import { replaceDirectory, replacements, syncFiles } from '../tests-support/replaced-directory.js'
 import { flip, segmentsIn } from '../tests-support/stored-files.js'
-import { PinnedDirectory, PlainLevel, SegmentLevel, openLog } from './index.js'
+import { closeFile, openFile } from './files.js'
+import { PinnedDirectory, PlainLevel, SegmentLevel, openLog, repairLog } from './index.js'
 
 let data: string
 let other: string
@@ -97,6 +100,43 @@ describe.runIf(process.platform !== 'win32').each([
     await using log = await open()
     replaceDirectory(data, 'swapped', `${data}-copy`)
     await expect(log.append('orders', 'Faust')).rejects.toMatchObject(replaced)
+  })
+
+  it('takes a copy of hard links for another directory', async () => {
+    await using log = await open()
+    for (const text of ['Faust', 'Egmont']) await log.append('orders', text)
+    for (const name of filesIn(data)) {
+      fs.mkdirSync(dirname(join(`${data}-links`, name)), { recursive: true })
+      fs.linkSync(join(data, name), join(`${data}-links`, name))
+    }
+    await log.append('orders', 'Tasso')
+    replaceDirectory(data, 'swapped', `${data}-links`)
+    await expect(log.append('orders', 'Stella')).rejects.toMatchObject(replaced)
+  })
+
+  it.each([0, 3])('fails when rsync brings a copy back after %i appends', async (count) => {
+    await using first = await open()
+    await first.append('orders', 'Faust')
+    await first.close()
+    fs.cpSync(data, `${data}-copy`, { recursive: true })
+    const log = await open()
+    for (let made = 0; made < count; made++) await log.append('orders', 'Egmont')
+    syncFiles(`${data}-copy`, data)
+    await expect(log.append('orders', 'Tasso')).rejects.toMatchObject(replaced)
+    await log.close()
+    expect(await textsIn(data)).toEqual(['Faust'])
+  })
+
+  it('ends the readers and consumers that wait when its directory goes', async () => {
+    await using log = await open()
+    const reading = log.read('orders', { follow: true }).toArray()
+    const consuming = log.consumer('orders', 'mailer')[Symbol.asyncIterator]().next()
+    const ends = Promise.allSettled([reading, consuming])
+    await log.append('plays', 'Faust')
+    await log.topics()
+    replaceDirectory(data, 'moved', other)
+    await expect(log.append('orders', 'Faust')).rejects.toMatchObject(replaced)
+    expect(await ends).toMatchObject([{ status: 'rejected' }, { status: 'rejected' }])
   })
 
   it('reports the removal although nobody calls it', async () => {
@@ -192,3 +232,80 @@ it('errors name the files by the path of the directory', async () => {
   fs.rmSync(segmentsIn(other)[0]!)
   await expect(openLog(other)).rejects.toThrow(join(fs.realpathSync(other), 'segments', '0'))
 })
+
+describe.runIf(isLinux && process.geteuid?.() === 0)(
+  'a process that has given up its rights',
+  () => {
+    function isInPlaceForNobody(pinned: PinnedDirectory): boolean {
+      process.seteuid!(65534)
+      try {
+        return pinned.look()
+      } finally {
+        process.seteuid!(0)
+      }
+    }
+
+    it.each([0o700, 0o755])('tells its directory from a private one, below mode %i', (mode) => {
+      fs.chmodSync(dirname(other), mode)
+      fs.chmodSync(other, 0o700)
+      const pinned = new PinnedDirectory(other)
+      expect(isInPlaceForNobody(pinned)).toBe(true)
+      fs.renameSync(other, data)
+      fs.mkdirSync(other, { mode: 0o700 })
+      expect(isInPlaceForNobody(pinned)).toBe(false)
+      pinned.close()
+    })
+  },
+)
+
+describe.runIf(process.platform !== 'win32')('a repair', () => {
+  const refused = { ...replaced, code: 'GOETHE_INVALID_STORE' }
+  let to: string
+
+  beforeEach(async () => {
+    to = `${data}-repaired`
+    await using log = await openLog(data)
+    await log.append('orders', 'Faust')
+  })
+
+  it.runIf(isLinux).each(replacements)('whose target was %s changes nothing there', async (how) => {
+    let place: ReturnType<typeof replaceDirectory> | undefined
+    const onProgress = (): void => void (place ??= replaceDirectory(to, how, other))
+    await expect(repairLog(data, { to, onProgress })).rejects.toMatchObject(refused)
+    expect(place!.changes()).toEqual([])
+  })
+
+  it.each(replacements)('whose original was %s fails, and leaves no log', async (how) => {
+    let place: unknown
+    const onProgress = (): void => void (place ??= replaceDirectory(data, how, other))
+    await expect(repairLog(data, { to, onProgress })).rejects.toMatchObject(refused)
+    expect(fs.readdirSync(to)).toEqual([])
+  })
+
+  it('stays with the directories to which links have led at its start', async () => {
+    const links = [`${data}-link`, `${to}-link`] as const
+    fs.mkdirSync(to)
+    fs.symlinkSync(data, links[0])
+    fs.symlinkSync(to, links[1])
+    const onProgress = (): void => {
+      for (const link of links) {
+        fs.unlinkSync(link)
+        fs.symlinkSync(other, link)
+      }
+    }
+    await repairLog(links[0], { to: links[1], onProgress })
+    expect([await textsIn(to), await textsIn(other)]).toEqual([['Faust'], ['Werther']])
+  })
+})
+
+it.runIf(isLinux)(
+  'the disk of the model follows a directory that moves while a file opens',
+  async () => {
+    using _disk = new ForgetfulDisk(fs.realpathSync(other))
+    const pinned = new PinnedDirectory(other)
+    const opening = openFile(pinned.pathOf('segments', 'state.new'), 'wx')
+    fs.renameSync(other, data)
+    await expect(opening.then(closeFile)).resolves.toBeUndefined()
+    pinned.close()
+  },
+)

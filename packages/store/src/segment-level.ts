@@ -154,6 +154,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return this.#damage
   }
 
+  /** @internal The directory of the open database. */
+  get directory(): PinnedDirectory {
+    return this.#opened().directory
+  }
+
   /** @internal Returns the means to copy the writes of the open database to another place. */
   hold(): Hold {
     return new Hold(this.#opened(), this.#settings.writtenOnce)
@@ -217,7 +222,9 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       await parts.upkeep.close()
     } finally {
       this.#parts = undefined
-      await closeFiles(parts).finally(() => {
+      await closeFiles(parts).finally(async () => {
+        // A hold may still be writing the state, through the descriptor of the directory.
+        await parts.upkeep.checkpoints.settled()
         parts.directory.close()
         this.#unlock()
       })

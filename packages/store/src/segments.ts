@@ -181,7 +181,14 @@ export class Segments {
     if (this.#unsynced.size >= unsyncedMax) await this.sync()
     const number = (await this.#prepared) ?? (await this.#create())
     this.#prepared = undefined
+    this.#store.pinWritten(folderName, segmentName(number))
     return this.#add(number)
+  }
+
+  /** Call it after the recovery, which may drop segments. `begin` pins the later ones. */
+  pinCurrent(): void {
+    if (this.#current !== undefined)
+      this.#store.pinWritten(folderName, segmentName(this.#current.number))
   }
 
   async #prepare(): Promise<number | undefined> {

@@ -149,7 +149,7 @@ export class Writer {
     const group = this.#groups.encode(operations, start)
     try {
       if (!segment.appendNow(group.parts, group.bytes, sync)) return false
-      this.#options.directory.check()
+      this.#options.directory.checkWritten()
     } catch (cause) {
       this.#fail(cause)
       this.exclusively(() => segment.cut(start.offset)).catch(nothing)
@@ -323,7 +323,7 @@ export class Writer {
       try {
         await segment.append(parts, { bytes, sync, segmentBytes })
         // An open file takes writes also after its removal.
-        this.#options.directory.check()
+        this.#options.directory.checkWritten()
       } catch (error) {
         // Frees what a full disk has taken, which LevelDB may need.
         await segment.cut(begin).catch(nothing)

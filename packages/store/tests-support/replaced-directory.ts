@@ -1,6 +1,15 @@
 /** Replaces the directory of an open log, at once and in the ways of an operator. */
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, statSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from 'node:fs'
 import { join } from 'node:path'
 
 /** After 'moved' the path leads nowhere. After 'emptied' it leads to the same directory, with other files. */
@@ -32,6 +41,13 @@ export function replaceDirectory(directory: string, how: Replacement, other: str
       move(away, directory)
     },
   }
+}
+
+/** Does what `rsync -a --delete` does: all files become new ones, except the lock file, which never changes. */
+export function syncFiles(from: string, to: string): void {
+  for (const name of readdirSync(to))
+    if (name !== 'goethe.lock') rmSync(join(to, name), { recursive: true })
+  cpSync(from, to, { recursive: true, force: false })
 }
 
 function moveFiles(from: string, to: string): void {

@@ -7,12 +7,14 @@ import { basename, dirname, join, resolve, sep } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { checkNotUnfinished, isAnybodys, unfinishedRepair } from '../data-directory.js'
 import { syncDirectory, unlessMissing } from '../files.js'
+import { PinnedDirectory } from '../pinned-directory.js'
+import { checkPlace } from './check-place.js'
 
 export class NewDirectory {
-  readonly #path: string
+  readonly #pinned: PinnedDirectory
 
-  private constructor(path: string) {
-    this.#path = path
+  private constructor(pinned: PinnedDirectory) {
+    this.#pinned = pinned
   }
 
   /** Rejects with GOETHE_INVALID_STORE unless the directory is empty or new, and outside of the original. */
@@ -23,13 +25,20 @@ export class NewDirectory {
     await checkNotUnfinished(path)
     // The copy must not be open to more users than the original.
     await mkdir(path, { recursive: true, mode: ((await stat(original)).mode & 0o777) | 0o700 })
-    if (!(await readdir(path)).every(isAnybodys)) {
-      throw invalid(`The directory ${path} is not empty: use an empty or new directory`)
+    const pinned = new PinnedDirectory(path, { withLock: false })
+    try {
+      if (!(await readdir(pinned.pathOf())).every(isAnybodys)) {
+        throw invalid(`The directory ${path} is not empty: use an empty or new directory`)
+      }
+      await syncPath(pinned.pathOf('CURRENT'), 'wx')
+      pinned.pin('CURRENT')
+      await mkdir(pinned.pathOf(unfinishedRepair))
+      await syncDirectory(pinned.pathOf())
+      return new NewDirectory(pinned)
+    } catch (error) {
+      pinned.close()
+      throw pinned.explain(error)
     }
-    await syncPath(join(path, 'CURRENT'), 'wx')
-    await mkdir(join(path, unfinishedRepair))
-    await syncDirectory(path)
-    return new NewDirectory(path)
   }
 
   /** Where the log is until `finish`. */
@@ -38,29 +47,45 @@ export class NewDirectory {
   }
 
   temporary(name: string): string {
-    return join(this.#path, unfinishedRepair, name)
+    return this.#pinned.pathOf(unfinishedRepair, name)
+  }
+
+  /** Throws GOETHE_INVALID_STORE if the path leads to another directory now. */
+  check(): void {
+    checkPlace(this.#pinned)
+  }
+
+  /** See `PinnedDirectory.explain`. */
+  explain(error: unknown): unknown {
+    return this.#pinned.explain(error)
   }
 
   /** All databases must be closed. Resolves when the new log would survive a loss of power. */
   async finish(): Promise<void> {
-    const path = this.#path
+    const pinned = this.#pinned
     for (const entry of await readdir(this.log, { withFileTypes: true })) {
       const from = join(this.log, entry.name)
       if (entry.isFile()) await syncPath(from, 'r+')
-      await rename(from, join(path, entry.name === 'CURRENT' ? 'CURRENT.new' : entry.name))
+      await rename(from, pinned.pathOf(entry.name === 'CURRENT' ? 'CURRENT.new' : entry.name))
     }
     // The temporary databases have deleted data, so they go first.
-    await rm(join(path, unfinishedRepair), { recursive: true })
+    await rm(pinned.pathOf(unfinishedRepair), { recursive: true })
+    const path = pinned.pathOf()
     await syncDirectory(path)
+    this.check()
     await rename(join(path, 'CURRENT.new'), join(path, 'CURRENT'))
     await syncDirectory(path)
-    await syncDirectory(dirname(resolve(path)))
+    await syncDirectory(dirname(pinned.path))
   }
 
-  /** Removes what a failed repair has written before `finish`. */
+  /** Removes what a failed repair has written before `finish`. Rejects if the files there are another log's. */
   async discard(): Promise<void> {
-    await rm(join(this.#path, unfinishedRepair), { recursive: true, force: true })
-    await rm(join(this.#path, 'CURRENT'), { force: true })
+    await rm(this.#pinned.pathOf(unfinishedRepair), { recursive: true, force: true })
+    await rm(this.#pinned.pathOf('CURRENT'), { force: true })
+  }
+
+  close(): void {
+    this.#pinned.close()
   }
 }
 

@@ -1,4 +1,5 @@
 /** The directory of the damaged store. A repair only reads it. */
+import { existsSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { GoetheError } from '@goethe/core'
@@ -6,6 +7,8 @@ import type { RepairReport } from '@goethe/core/contract'
 import { type DirectoryLock, lockForReading } from '@goethe/directory-lock'
 import { checkNotUnfinished } from '../data-directory.js'
 import { closeFile, openFile, readBytes, unlessMissing } from '../files.js'
+import { PinnedDirectory, lockName } from '../pinned-directory.js'
+import { checkPlace } from './check-place.js'
 
 const ofStore = /^(CURRENT|MANIFEST-\d+|segments|\d{6,}\.(log|ldb|sst))$/
 const openMax = 32
@@ -15,31 +18,50 @@ export class Original {
   readonly directory: string
   readonly report: RepairReport = { events: 0, lost: [], unknown: [], damage: [], changes: [] }
   readonly #lock: DirectoryLock
-  readonly #root: string
+  readonly #pinned: PinnedDirectory
   readonly #files = new Map<string, number>()
   readonly #damaged = new Set<string>()
 
-  private constructor(root: string, directory: string, lock: DirectoryLock) {
-    this.#root = root
+  private constructor(pinned: PinnedDirectory, directory: string, lock: DirectoryLock) {
+    this.#pinned = pinned
     this.directory = directory
     this.#lock = lock
   }
 
   /** Keeps others from opening the log until `close`. Rejects with GOETHE_INVALID_STORE and GOETHE_LOCKED. */
   static async open(root: string): Promise<Original> {
-    await checkNotUnfinished(root)
-    const directory = await findStore(root)
-    const { lock, refusal } = lockForReading(root)
-    if (refusal === undefined) return new Original(root, directory, lock)
-    const holder = refusal.holder === undefined ? '' : ` in ${refusal.holder}`
-    throw new GoetheError(
-      'GOETHE_LOCKED',
-      `The log in ${root} is open${holder}. Close it before the repair`,
-    )
+    if ((await unlessMissing(stat(root))) === undefined) throw noLog(root)
+    const pinned = new PinnedDirectory(root, { withLock: false })
+    try {
+      await checkNotUnfinished(pinned.path)
+      const directory = await findStore(pinned.path, root)
+      for (const name of [lockName, relative(pinned.path, join(directory, 'CURRENT'))])
+        if (existsSync(pinned.pathOf(name))) pinned.pin(name)
+      const { lock, refusal } = lockForReading(pinned.path)
+      if (refusal === undefined) return new Original(pinned, directory, lock)
+      const holder = refusal.holder === undefined ? '' : ` in ${refusal.holder}`
+      throw new GoetheError(
+        'GOETHE_LOCKED',
+        `The log in ${root} is open${holder}. Close it before the repair`,
+      )
+    } catch (error) {
+      pinned.close()
+      throw pinned.explain(error)
+    }
+  }
+
+  /** The directory that the caller has named, without links. */
+  get root(): string {
+    return this.#pinned.path
+  }
+
+  /** Throws GOETHE_INVALID_STORE if the repair may have read the files of another directory. */
+  check(): void {
+    checkPlace(this.#pinned)
   }
 
   get isOfMember(): boolean {
-    return relative(this.#root, this.directory) !== ''
+    return relative(this.root, this.directory) !== ''
   }
 
   async list(folder: string): Promise<string[]> {
@@ -81,6 +103,7 @@ export class Original {
 
   async close(): Promise<void> {
     this.#lock.release()
+    this.#pinned.close()
     await this.#closeFiles()
   }
 
@@ -94,16 +117,17 @@ export class Original {
     if (this.#files.size === openMax) await this.#closeFiles()
     const file = await unlessMissing(openFile(join(this.directory, name), 'r'))
     if (file !== undefined) this.#files.set(name, file)
+    this.check()
     return file
   }
 
   #pathOf(name: string): string {
-    return relative(this.#root, join(this.directory, name)) || '.'
+    return relative(this.root, join(this.directory, name)) || '.'
   }
 }
 
 /** A member has its store in a folder. While a snapshot replaces it, that is `incoming` for a moment. */
-async function findStore(root: string): Promise<string> {
+async function findStore(root: string, name: string): Promise<string> {
   const namesIn = async (folder: string): Promise<string[]> =>
     (await unlessMissing(readdir(join(root, folder)))) ?? []
   if (basename(resolve(root)) === 'store' && (await namesIn('../journal')).includes('meta')) {
@@ -112,9 +136,13 @@ async function findStore(root: string): Promise<string> {
   }
   const isReplacing = (await namesIn('.')).includes('outgoing')
   for (const folder of ['.', 'store', ...(isReplacing ? ['incoming'] : [])]) {
-    if ((await namesIn(folder)).some((name) => ofStore.test(name))) return join(root, folder)
+    if ((await namesIn(folder)).some((one) => ofStore.test(one))) return join(root, folder)
   }
-  throw new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${root}`)
+  throw noLog(name)
+}
+
+function noLog(directory: string): GoetheError {
+  return new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${directory}`)
 }
 
 export async function unlessUnreadable<Result>(

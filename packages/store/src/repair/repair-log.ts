@@ -26,8 +26,8 @@ export interface RepairOptions {
  * That of a cluster member needs `member`, which `@goethe/cluster/repair` passes. Rejects with:
  *
  * - GOETHE_LOCKED if the log is open.
- * - GOETHE_INVALID_STORE if `directory` has no log, if `to` is not empty, or if the system refuses to read or
- *   write a file.
+ * - GOETHE_INVALID_STORE if `directory` has no log, if `to` is not empty, if one of them is replaced meanwhile, or
+ *   if the system refuses to read or write a file.
  * - GOETHE_FORMAT if the log needs a newer version.
  */
 export async function repairLog(
@@ -46,8 +46,14 @@ export async function repairLog(
         const message = `${directory} belongs to a cluster member: use repairLog of the package goethe`
         throw new GoetheError('GOETHE_INVALID_STORE', message)
       }
-      const to = await NewDirectory.create(options.to, directory)
-      await repair(original, to, original.isOfMember ? member : undefined, options)
+      const to = await NewDirectory.create(options.to, original.root)
+      try {
+        await repair(original, to, original.isOfMember ? member : undefined, options)
+      } catch (error) {
+        throw to.explain(error)
+      } finally {
+        to.close()
+      }
     } finally {
       await original.close()
     }
@@ -66,14 +72,24 @@ async function repair(
   { onProgress, signal }: RepairOptions,
 ): Promise<void> {
   let entries = 0
+  const check = (): void => {
+    original.check()
+    to.check()
+  }
   try {
     await copyStore(original, to, member, (count) => {
       if (signal?.aborted) throw abortedError(signal)
       entries += count
       onProgress?.({ entries })
     })
+    check()
   } catch (error) {
-    await to.discard()
+    try {
+      // A replaced directory explains the failure better than a missing file.
+      check()
+    } finally {
+      await to.discard().catch(() => undefined)
+    }
     throw error
   }
   await to.finish()

@@ -1,0 +1,12 @@
+import { GoetheError } from '@goethe/core'
+import type { PinnedDirectory } from '../pinned-directory.js'
+
+/** Throws GOETHE_INVALID_STORE if a directory of the repair has become another one. */
+export function checkPlace(directory: PinnedDirectory): void {
+  if (directory.look()) return
+  throw new GoetheError(
+    'GOETHE_INVALID_STORE',
+    `The directory ${directory.path} was removed, moved, emptied or replaced during the repair: ` +
+      'run the repair again',
+  )
+}
