@@ -1,4 +1,4 @@
-import { mkdirSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { EventLog } from '@goethe/core'
@@ -8,7 +8,11 @@ import { ClassicLevel } from 'classic-level'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { FaultyLevel } from '../../core/tests-support/faulty-level.js'
 import { freePort } from '../../cluster/tests-support/free-ports.js'
-import { replaceDirectory, replacements } from '../../store/tests-support/replaced-directory.js'
+import {
+  replaceDirectory,
+  replacements,
+  syncFiles,
+} from '../../store/tests-support/replaced-directory.js'
 import { tempFolder } from '../tests-support/temp-folder.js'
 import { type TestServer, startTestServer } from '../tests-support/test-server.js'
 
@@ -98,6 +102,16 @@ test.runIf(process.platform !== 'win32')(
     expect(await textsOf(server)).toEqual(['Faust', 'Tasso'])
   },
 )
+
+test.runIf(process.platform !== 'win32')('a server does not go on with an older copy', async () => {
+  cpSync(other, data, { recursive: true })
+  await using server = await startTestServer({ flags: { data, ...often } })
+  expect(await append(server, 'Faust')).toBe(200)
+  syncFiles(other, data)
+  expect(await append(server, 'Egmont')).toBeGreaterThanOrEqual(500)
+  await refusesToReopen(server, 'lacks changes')
+  expect(await append(server, 'Tasso')).toBe(503)
+})
 
 test('a server does not go on with a log that has another id', async () => {
   const clock = manualClock(new Date())

@@ -43,6 +43,8 @@ export class ServedStore implements LogStore {
   #hasBucketFailed = false
   #current: EventLog | undefined
   #failure: GoetheError | undefined
+  /** The point of the last log that this server has served. */
+  #served: string | undefined
   #reopening: Promise<void> | undefined
   #closing: Promise<void> | undefined
 
@@ -136,6 +138,8 @@ export class ServedStore implements LogStore {
     }
     const before = this.#current
     this.#current = undefined
+    // A closed log tells no point.
+    this.#served = (await before?.history().catch(() => undefined))?.point ?? this.#served
     try {
       await before?.close()
     } catch (error) {
@@ -152,12 +156,20 @@ export class ServedStore implements LogStore {
     }
   }
 
-  /** Clients know the log by its id, and their positions mean nothing in another one. */
+  /** The positions of clients mean nothing in another log, or in an older copy of this one. */
   async #sameLog(log: EventLog): Promise<EventLog> {
-    if (log.id === this.log.id) return log
-    await log.close()
-    const message = `The directory now has the log ${log.id} instead of ${this.log.id}: start the server again to serve that one`
-    throw new GoetheError('GOETHE_INVALID_STORE', message)
+    try {
+      if (log.id !== this.log.id)
+        throw anotherLog(`The directory now has the log ${log.id} instead of ${this.log.id}`)
+      if ((await log.history({ includes: this.#served })).includes === false)
+        throw anotherLog(
+          'The directory now has a copy of the log that lacks changes of this server',
+        )
+      return log
+    } catch (error) {
+      await log.close()
+      throw error
+    }
   }
 
   #fence(error: GoetheError): void {
@@ -262,6 +274,11 @@ export class ServedStore implements LogStore {
       : 'the server waits for free disk space'
     return `A write to the log failed; ${next}`
   }
+}
+
+function anotherLog(what: string): GoetheError {
+  const message = `${what}: start the server again to serve that one`
+  return new GoetheError('GOETHE_INVALID_STORE', message)
 }
 
 function causeOf({ cause, message }: GoetheError): string {
