@@ -1,4 +1,4 @@
-import { type FileHandle, open, rm } from 'node:fs/promises'
+import { type FileHandle, open, rm, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Failure } from './output/failure.js'
 
@@ -10,6 +10,8 @@ export class NewFile {
   readonly #handle: FileHandle
   readonly #partial: string
   #done = false
+  /** True once `finish` has found the file in its place. */
+  #isOwn = false
 
   private constructor(handle: FileHandle, partial: string) {
     this.#handle = handle
@@ -34,6 +36,12 @@ export class NewFile {
   /** Waits until the file is on disk, and then gives it its name. */
   async finish(path: string): Promise<void> {
     await this.#handle.sync()
+    if (!(await this.#isInPlace())) {
+      throw new Failure(`${this.#partial} was removed, moved or replaced while it was written`, {
+        advice: 'Run the command again',
+      })
+    }
+    this.#isOwn = true
     await this.#handle.close()
     const { replaceFile, syncDirectory } = await import('@goethe/server/store')
     await replaceFile(this.#partial, path)
@@ -47,7 +55,15 @@ export class NewFile {
   /** Removes the temporary file, unless `finish` has renamed it. */
   async close(): Promise<void> {
     if (this.#done) return
+    const isOwn = this.#isOwn || (await this.#isInPlace())
     await this.#handle.close()
-    await rm(this.#partial, { force: true })
+    if (isOwn) await rm(this.#partial, { force: true })
+  }
+
+  /** In a directory that has taken the place of this file's, the name may belong to another backup. */
+  async #isInPlace(): Promise<boolean> {
+    const own = await this.#handle.stat({ bigint: true })
+    const found = await stat(this.#partial, { bigint: true }).catch(() => undefined)
+    return found?.ino === own.ino && found.dev === own.dev
   }
 }

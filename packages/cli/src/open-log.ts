@@ -13,7 +13,8 @@ import {
 import { featureFacts } from '@goethe/core/contract'
 import { unreadable } from '@goethe/input'
 import type { SharedLogOptions } from '@goethe/shared'
-import { otherUserFailure, refuseOtherUser } from './other-user.js'
+import { openStore } from './directory-openers.js'
+import { otherUserFailure } from './other-user.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure, messageOf } from './output/failure.js'
 import {
@@ -79,8 +80,7 @@ export async function openDirectory(
   directory: string,
   { create, upgrade }: OpenOptions & { upgrade?: boolean },
 ): Promise<EventLog> {
-  const { isUnwritable, openStore } = await import('@goethe/server/store')
-  await refuseOtherUser(directory)
+  const { isUnwritable } = await import('@goethe/server/store')
   let isPlain = false
   const keepFormat = keepPlain(() => isPlain)
   const refuseWrite = (): GoetheError =>
@@ -109,6 +109,7 @@ export async function explainOpening(
   { create }: OpenOptions,
   cause: unknown,
 ): Promise<never> {
+  if (cause instanceof Failure) throw cause
   if (isGoetheError(cause, 'GOETHE_FORBIDDEN')) throw otherUserFailure(cause)
   if (await isFile(directory)) {
     throw new Failure(`${directory} is a file, but a log is a directory`, {

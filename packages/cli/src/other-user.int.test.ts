@@ -1,6 +1,7 @@
 import { chownSync, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { openBucketLog } from '@goethe/bucket'
 // The owner would load this within the deadline of a call, which takes long from the sources.
 import '@goethe/server'
 import { openSharedLog } from '@goethe/shared'
@@ -55,6 +56,13 @@ describe.runIf(process.geteuid?.() === 0)('a command of root', () => {
     ])
       await expectRefusal(args)
     expect(readdirSync(folder)).toEqual(['log'])
+  })
+
+  it('does not purge the bucket of another user', async () => {
+    const bucket = pathToFileURL(join(folder, 'bucket')).href
+    await (await openBucketLog(data, { bucket })).close()
+    giveToService()
+    await expectRefusal(['bucket', 'purge', bucket, '--yes'])
   })
 
   it('begins no log in the empty directory of another user', async () => {

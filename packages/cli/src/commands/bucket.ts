@@ -8,6 +8,7 @@ import {
   withBucketOptions,
 } from '../bucket-place.js'
 import { confirm } from '../confirm.js'
+import { openBucketLog } from '../directory-openers.js'
 import { clusterOf } from '../doctor/doctor-cluster.js'
 import { leaderBucket } from '../leader-bucket.js'
 import {
@@ -231,7 +232,7 @@ async function purgeDirectory(
   if (await isVacant(directory)) {
     throw new Failure(`There is no log in ${directory}`, { exitCode: exitCode.notFound })
   }
-  const { describeBucket, openBucketLog } = await import('@goethe/bucket')
+  const { describeBucket } = await import('@goethe/bucket')
   try {
     // Otherwise a mistyped address would move the log to a new prefix.
     await describeBucket(bucket, { signal: shell.signal })

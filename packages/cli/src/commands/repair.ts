@@ -1,7 +1,7 @@
 import { isGoetheError } from '@goethe/core'
 import type { RepairNote, RepairReport } from '@goethe/core/contract'
 import { Command } from 'commander'
-import { refuseOtherUser } from '../other-user.js'
+import { repairLog } from '../directory-openers.js'
 import { formatCount, plural } from '../output/quantity-text.js'
 import { type FormatOptions, formatOptions, isJson } from '../log-command.js'
 import { placeOf } from '../log-place.js'
@@ -50,9 +50,6 @@ async function repair(shell: Shell, options: RepairCommandOptions): Promise<Repa
       exitCode: exitCode.wrongUsage,
     })
   }
-  // The new log takes the place of the damaged one, so it needs the same owner.
-  for (const directory of [place.directory, options.to]) await refuseOtherUser(directory)
-  const { repairLog } = await import('@goethe/server/store')
   const progress = new Progress(shell, { title: 'Repairing', unit: 'entries' })
   try {
     return await repairLog(place.directory, {

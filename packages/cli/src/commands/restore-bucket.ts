@@ -2,7 +2,7 @@ import { type BucketPlaceOptions, bucketOf, explainBucket } from '../bucket-plac
 import { formatTime } from '../arguments/time.js'
 import { type LogCommandOptions, isJson } from '../log-command.js'
 import { placeOf } from '../log-place.js'
-import { refuseOtherUser } from '../other-user.js'
+import { restoreLog } from '../directory-openers.js'
 import { withDownload } from '../output/bucket-progress.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure } from '../output/failure.js'
@@ -32,8 +32,6 @@ export async function restoreBucket(
     })
   }
   const { directory } = place
-  await refuseOtherUser(directory)
-  const { restoreLog } = await import('@goethe/bucket')
   const bucket = bucketOf(sources[0], options, environment)
   const at = options.at === undefined ? undefined : new Date(Number(options.at / 1_000_000n))
   const independent = at !== undefined || options.independent === true

@@ -2,7 +2,7 @@ import { isGoetheError } from '@goethe/core'
 import type { Config, Server } from '@goethe/server'
 import { Command } from 'commander'
 import { bucketFailure, isAboutBucket } from '../bucket-place.js'
-import { refuseOtherUser } from '../other-user.js'
+import { startServer } from '../directory-openers.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
 import { fired } from '../fired.js'
@@ -95,12 +95,10 @@ async function serve(
   const { environment, output, notes, signal } = shell
   // npm puts the program where npx finds it, but a terminal may not find it.
   const command = environment['npm_command'] === undefined ? 'goethe' : 'npx goethe'
-  // Root in a container may begin a log on a volume of another user.
-  await refuseOtherUser(config.data, environment['SUDO_UID'] !== undefined)
   const logger = server.createLogger(config.log, output.stream)
   let running: Server
   try {
-    running = await server.startServer(config, { logger })
+    running = await startServer(config, { logger }, environment)
   } catch (error) {
     if (isAboutBucket(error)) throw bucketFailure(error)
     throw isGoetheError(error, 'GOETHE_LOCKED') ? locked(error) : explained(server, error)

@@ -5,6 +5,7 @@ import { type EventLog, type EventLogApi, isGoetheError } from '@goethe/core'
 import { openLog } from '../open-log.js'
 import { formatDuration } from '../output/duration-text.js'
 import { Failure, messageOf } from '../output/failure.js'
+import { openStore } from '../directory-openers.js'
 import { type Finding, bad, good, warning } from './finding.js'
 import { formatCount, formatSize } from '../output/quantity-text.js'
 
@@ -70,7 +71,7 @@ async function* space(directory: string): AsyncGenerator<Finding> {
 }
 
 async function* inside(directory: string, signal: AbortSignal): AsyncGenerator<Finding> {
-  const { isShared, openStore, otherUserError } = await import('@goethe/server/store')
+  const { isShared, otherUserError } = await import('@goethe/server/store')
   const refusal = otherUserError(directory, { evenIfEmpty: true })
   if (refusal !== undefined) {
     if (isShared(directory)) yield* throughOwner(directory, signal)

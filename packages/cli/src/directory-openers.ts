@@ -1,0 +1,46 @@
+/**
+ * All ways in which a command opens or creates a log in a directory. Each refuses the directory of another user
+ * first, and a test keeps commands from going around this file. A shared log has that check itself.
+ */
+import type * as Bucket from '@goethe/bucket'
+import type * as Server from '@goethe/server'
+import type * as Store from '@goethe/server/store'
+import { otherUserFailure } from './other-user.js'
+import type { Shell } from './shell.js'
+
+export const openStore: typeof Store.openStore = async (directory, options) => {
+  await refuseOtherUser(directory)
+  return (await import('@goethe/server/store')).openStore(directory, options)
+}
+
+export const repairLog: typeof Store.repairLog = async (directory, options) => {
+  // The new log takes the place of the damaged one, so it needs the same owner.
+  for (const one of [directory, options.to]) await refuseOtherUser(one)
+  return (await import('@goethe/server/store')).repairLog(directory, options)
+}
+
+export const openBucketLog: typeof Bucket.openBucketLog = async (directory, options) => {
+  await refuseOtherUser(directory)
+  return (await import('@goethe/bucket')).openBucketLog(directory, options)
+}
+
+export const restoreLog: typeof Bucket.restoreLog = async (bucket, directory, options) => {
+  await refuseOtherUser(directory)
+  return (await import('@goethe/bucket')).restoreLog(bucket, directory, options)
+}
+
+export async function startServer(
+  config: Server.Config,
+  dependencies: Server.ServerDependencies,
+  environment: Shell['environment'],
+): Promise<Server.Server> {
+  // Root in a container may begin a log on a volume of another user.
+  await refuseOtherUser(config.data, environment['SUDO_UID'] !== undefined)
+  return (await import('@goethe/server')).startServer(config, dependencies)
+}
+
+async function refuseOtherUser(directory: string, evenIfEmpty = true): Promise<void> {
+  const { otherUserError } = await import('@goethe/server/store')
+  const refusal = otherUserError(directory, { evenIfEmpty })
+  if (refusal !== undefined) throw otherUserFailure(refusal)
+}

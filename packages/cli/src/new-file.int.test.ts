@@ -1,0 +1,22 @@
+import { mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { temporaryFolder } from '../tests-support/temporary-folder.js'
+import { NewFile } from './new-file.js'
+
+it.runIf(process.platform !== 'win32')(
+  'a backup whose directory was replaced fails, and leaves the other one alone',
+  async () => {
+    const temporary = await temporaryFolder()
+    onTestFinished(() => temporary.remove())
+    const backups = join(temporary.folder, 'backups')
+    mkdirSync(backups)
+    const file = await NewFile.create(join(backups, 'goethe'))
+    renameSync(backups, `${backups}-away`)
+    mkdirSync(backups)
+    writeFileSync(join(backups, 'goethe.partial'), 'of another backup')
+    await expect(file.finish(join(backups, 'full'))).rejects.toThrow('or replaced')
+    await file.close()
+    expect(readdirSync(backups)).toEqual(['goethe.partial'])
+  },
+)
