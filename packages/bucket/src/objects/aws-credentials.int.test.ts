@@ -1,3 +1,4 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import dns from 'node:dns'
 import { mkdir } from 'node:fs/promises'
 import { createHash } from 'node:crypto'
@@ -125,7 +126,7 @@ test('a profile assumes a role, with keys or with a web identity', async () => {
   expect(aws.metadata.requests).toHaveLength(0)
 })
 
-test('a profile uses the login of SSO', async () => {
+async function useSso(): Promise<void> {
   const cache = join('.aws', 'sso', 'cache')
   await mkdir(join(aws.folder, cache), { recursive: true })
   await aws.write(
@@ -137,8 +138,40 @@ test('a profile uses the login of SSO', async () => {
     '[default]\nsso_session = work\nsso_account_id = 111122223333\nsso_role_name = goethe\n' +
       `[sso-session work]\nsso_region = eu-west-1\nsso_start_url = ${aws.issuer.endpoint}`,
   )
+}
+
+test('a profile uses the login of SSO', async () => {
+  await useSso()
   expect(await signerWith()).toBe('SSO us-east-1')
   expect(aws.metadata.requests).toHaveLength(0)
+})
+
+test.each([
+  ['cuts the connection', undefined, 'GOETHE_UNAVAILABLE'],
+  ['is busy', 503, 'GOETHE_UNAVAILABLE'],
+  ['refuses the login', 401, 'GOETHE_UNAUTHENTICATED'],
+])('a portal of SSO that %s (%s) is %s', async (_, status, code) => {
+  await useSso()
+  const portal = await loopbackServer(({ socket }, response) =>
+    status === undefined ? socket.destroy() : response.writeHead(status).end('{}'),
+  )
+  vi.stubEnv('AWS_ENDPOINT_URL', portal.endpoint)
+  await expect(signerWith()).rejects.toMatchObject({ code })
+  expect(portal.requests).not.toEqual([])
+})
+
+test('an answer of a source that stops in the middle is given up', async () => {
+  const deadline = new AbortController()
+  const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(deadline.signal)
+  const onHead = (): void => void setImmediate(() => deadline.abort())
+  subscribe('http.client.response.finish', onHead)
+  onTestFinished(() => {
+    timeout.mockRestore()
+    unsubscribe('http.client.response.finish', onHead)
+  })
+  const { endpoint } = await loopbackServer((_, response) => response.write('{'))
+  vi.stubEnv('AWS_CONTAINER_CREDENTIALS_FULL_URI', endpoint)
+  await expect(signerWith()).rejects.toThrow('the container gives none')
 })
 
 test('a profile runs its credential_process', async () => {

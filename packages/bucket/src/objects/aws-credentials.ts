@@ -11,6 +11,7 @@ import { fromTokenFile, fromWebToken } from '@aws-sdk/credential-provider-web-id
 import { fromInstanceMetadata } from '@smithy/credential-provider-imds'
 import { limitCredentialProcesses } from './aws-process.js'
 import { type AwsProfile, readProfile } from './aws-profile.js'
+import { ProviderRequests } from './aws-requests.js'
 import { type BucketCredentials, NoCredentials } from './s3-credentials.js'
 
 export interface AwsSearch {
@@ -51,10 +52,11 @@ export async function awsAccess(search: AwsSearch): Promise<AwsAccess> {
   state.warningEmitted = true
   const profile = await readProfile()
   const source = sourceOf(profile, search)
+  const requests = new ProviderRequests()
   try {
-    return { credentials: await source.ask(), profile }
+    return { credentials: await requests.during(source.ask), profile }
   } catch (error) {
-    throw failureOf(source, error)
+    throw failureOf(source, error, requests.hasMetOutage)
   }
 }
 
@@ -131,7 +133,7 @@ function askProfile(
 }
 
 /** The message of an error may repeat a token, or what a program has printed. So this takes only its name. */
-function failureOf(source: Source, error: unknown): NoCredentials {
+function failureOf(source: Source, error: unknown, hasMetOutage: boolean): NoCredentials {
   const { name, code, $metadata } = Object(error) as {
     name?: string
     code?: string
@@ -140,6 +142,7 @@ function failureOf(source: Source, error: unknown): NoCredentials {
   const cause = String(code ?? name)
   const isTelling = /^[A-Z][A-Za-z_]{2,60}$/.test(cause) && !/^(\w*Provider)?Error$/.test(cause)
   const mayPass =
+    hasMetOutage ||
     source.mayPass === true ||
     ($metadata?.httpStatusCode ?? 0) >= 500 ||
     /^E(CONN|HOST|NET|NOTFOUND|AI_|PIPE|TIMEDOUT|MFILE)|Timeout|Throttl|IDPCommunication/.test(

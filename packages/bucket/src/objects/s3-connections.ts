@@ -1,8 +1,10 @@
 /** Sends HTTP requests, and ends each one that stops moving: at the lookup, the handshake, the upload or the answer. */
 import http from 'node:http'
 import https from 'node:https'
-import type { Clock } from '@goethe/core'
+import { type Socket, isIP } from 'node:net'
+import { type Clock, systemClock } from '@goethe/core'
 import { elapsedMsOf } from '@goethe/core/contract'
+import { ConnectGaps } from './connect-gaps.js'
 
 export interface Request {
   readonly method: string
@@ -29,25 +31,51 @@ const uploadStepBytes = 64 * 1024
  */
 export const uploadStepMs = 2000
 
+const gapsOfProcess = new ConnectGaps(systemClock())
+
 export class S3Connections {
+  readonly #gaps: ConnectGaps
   readonly #clock: Clock
   readonly #elapsedMs: () => number
   readonly #plain = new http.Agent({ keepAlive: true })
   readonly #secure = new https.Agent({ keepAlive: true })
+  #isClosed = false
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, gaps = gapsOfProcess) {
+    this.#gaps = gaps
     this.#clock = clock
     this.#elapsedMs = elapsedMsOf(clock)
   }
 
   /** Rejects with an error of the network. Its `code` is ETIMEDOUT if the request has stopped moving. */
-  send(server: URL, { body, ...options }: Request): Promise<Answer> {
+  async send(server: URL, request: Request): Promise<Answer> {
+    const deadline = this.#elapsedMs() + silenceMs
+    for (;;) {
+      if (this.#gaps.gap !== undefined) await this.#gaps.gap
+      if (this.#isClosed)
+        throw Object.assign(new Error('The log has closed'), { code: 'ECANCELED' })
+      const answer = await this.#attempt(server, request, deadline)
+      if (answer !== undefined) return answer
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#plain.destroy()
+    this.#secure.destroy()
+  }
+
+  /** Resolves with undefined if a gap has interrupted the connect. */
+  #attempt(
+    server: URL,
+    { body, ...options }: Request,
+    deadline: number,
+  ): Promise<Answer | undefined> {
     return new Promise((resolve, reject) => {
       const sent =
         server.protocol === 'https:'
           ? https.request(server, { agent: this.#secure, ...options })
           : http.request(server, { agent: this.#plain, ...options })
-      let deadline = this.#elapsedMs() + silenceMs
       let cancel: (() => void) | undefined
       let isAnswered = false
       const fail = (error: Error): void => {
@@ -74,6 +102,13 @@ export class S3Connections {
       }
       // `Bucket` keeps the process alive while the program waits.
       sent.on('socket', (socket) => socket.unref())
+      sent.on('socket', (socket) => {
+        this.#noteConnect(server, socket, () => {
+          cancel?.()
+          resolve(undefined)
+          sent.destroy()
+        })
+      })
       sent.on('error', fail)
       sent.on('response', (answer) => {
         const status = answer.statusCode!
@@ -104,8 +139,14 @@ export class S3Connections {
     })
   }
 
-  close(): void {
-    this.#plain.destroy()
-    this.#secure.destroy()
+  /** A slow lookup must not count: nothing can interrupt it, and the next one would be as slow. */
+  #noteConnect({ hostname }: URL, socket: Socket, interrupt: () => void): void {
+    if (!socket.connecting) return
+    const note = (): void => {
+      const forget = this.#gaps.add(interrupt)
+      socket.once('connect', forget).once('close', forget)
+    }
+    if (hostname.startsWith('[') || isIP(hostname) !== 0) note()
+    else socket.once('lookup', note)
   }
 }

@@ -16,6 +16,7 @@ import { type BucketAddress, objectsAt } from './objects-at.js'
 const url = 's3://company/orders'
 const credentials = { accessKeyId: 'AKIAFAUST', secretAccessKey: 'mephisto', sessionToken: 'pudel' }
 const bytes = Buffer.from('a')
+const tagged = { etag: '"1"' }
 
 function opened(endpoint: string, more?: Partial<BucketAddress>): ObjectStore {
   const objects = objectsAt({ url, endpoint, credentials, ...more })
@@ -43,7 +44,7 @@ function listing(keys: readonly string[], token?: string): string {
 }
 
 test('trap: checksum headers break other providers', async () => {
-  const server = await loopbackServer((_, response) => response.end())
+  const server = await loopbackServer((_, response) => response.writeHead(200, tagged).end())
   await opened(server.endpoint).create('chain/1', bytes)
   const { url: path, headers } = server.requests[0]!
   expect(path).toBe('/company/orders/chain/1')
@@ -69,6 +70,8 @@ test.each([
   [409, 'ConditionalRequestConflict', 'GOETHE_UNAVAILABLE', '409'],
   [503, 'SlowDown', 'GOETHE_UNAVAILABLE', 'SlowDown'],
   [502, '', 'GOETHE_UNAVAILABLE', '502'],
+  [401, '', 'GOETHE_UNAVAILABLE', 'endpoint'],
+  [403, '', 'GOETHE_UNAVAILABLE', 'endpoint'],
   [404, '', 'GOETHE_UNAVAILABLE', 'endpoint'],
   [307, 'TemporaryRedirect', 'GOETHE_UNAVAILABLE', 'endpoint'],
 ])('%i %s is %s, names "%s" and has no credentials', async (status, told, code, named) => {
@@ -82,7 +85,9 @@ test.each([
 
 test('a missing bucket is an outage only for a kind of request that has worked', async () => {
   const server = await loopbackServer((request, response) =>
-    server.requests.length === 1 ? response.end() : refuse(request, response, 404, 'NoSuchBucket'),
+    server.requests.length === 1
+      ? response.writeHead(200, tagged).end()
+      : refuse(request, response, 404, 'NoSuchBucket'),
   )
   const objects = opened(server.endpoint)
   await objects.put('knock', bytes)
@@ -101,6 +106,15 @@ test('the 200 of a gateway is no object, no listing and no write', async () => {
   await expect(objects.create('chain/1', bytes)).rejects.toMatchObject(error)
 })
 
+test.each(['', 'OK'])('a 200 with %j and no header of S3 is no success', async (text) => {
+  const objects = opened((await loopbackServer((_, response) => response.end(text))).endpoint)
+  const error = { code: 'GOETHE_UNAVAILABLE' }
+  await expect(objects.get('chain/1')).rejects.toMatchObject(error)
+  await expect(objects.create('chain/1', bytes)).rejects.toMatchObject(error)
+  await expect(objects.put('knock', bytes)).rejects.toMatchObject(error)
+  await expect(objects.delete('chain/1')).rejects.toMatchObject(error)
+})
+
 test("writes with durability 'bucket' survive answers that pass", async () => {
   const stored = new Map<string, Buffer>()
   let refusal: readonly [number, string] | undefined
@@ -115,13 +129,13 @@ test("writes with durability 'bucket' survive answers that pass", async () => {
       const keys = [...stored.keys()].filter((one) => one.startsWith(query.get('prefix')!))
       response.end(listing(keys.sort()))
     } else if (request.method === 'GET') {
-      if (stored.has(key)) response.end(stored.get(key))
+      if (stored.has(key)) response.writeHead(200, tagged).end(stored.get(key))
       else refuse(request, response, 404, 'NoSuchKey')
     } else if (request.headers['if-none-match'] && stored.has(key)) response.writeHead(412).end()
     else {
       if (request.method === 'PUT') stored.set(key, body)
       else stored.delete(key)
-      response.end()
+      response.writeHead(200, tagged).end()
     }
   })
   const directory = await mkdtemp(join(tmpdir(), 'goethe-s3-'))
@@ -176,7 +190,9 @@ test('a busy server is no reason for a warning', async () => {
 })
 
 test('a virtual host has the bucket in its name', async () => {
-  const { port, requests } = await loopbackServer((_, response) => response.end(listing([])))
+  const { port, requests } = await loopbackServer((_, response) =>
+    response.writeHead(200, tagged).end(listing([])),
+  )
   const lookup = vi.spyOn(dns, 'lookup').mockImplementation((...all: unknown[]) => {
     const done = all.at(-1) as (error: null, found: dns.LookupAddress[]) => void
     process.nextTick(done, null, [{ address: '127.0.0.1', family: 4 }])

@@ -183,11 +183,14 @@ export class S3Objects implements ObjectStore {
   }
 }
 
-/** Some gateways answer every request with 200 and a page. That must count neither as an object nor as a write. */
-function isFromGateway(action: Action, { body, headers }: Answer): boolean {
-  const start = body.subarray(0, 100).toString().trim()
-  if (/^<(!doctype html|html)/i.test(start)) return true
-  return (action === 'create' || action === 'put') && start !== '' && headers.etag === undefined
+/**
+ * Some gateways answer every request with 200, and a page or nothing. That must count neither as an object nor as a
+ * write or a deletion. So a success needs a sign of S3. A listing has one in its text.
+ */
+function isFromGateway(action: Action, { status, body, headers }: Answer): boolean {
+  if (/^\s*<(!doctype html|html)/i.test(body.subarray(0, 100).toString())) return true
+  if (action === 'list' || (action === 'delete' && status === 204)) return false
+  return headers.etag === undefined && headers['x-amz-request-id'] === undefined
 }
 
 function encode(text: string): string {

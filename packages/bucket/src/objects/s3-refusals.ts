@@ -94,19 +94,20 @@ export const notLikeS3 = 'it does not answer like S3, so check its endpoint'
 export function refusalOf(answer: Answer): Refusal {
   const { status, headers } = answer
   const code = codeOf(answer)
-  const { kind, advice } =
-    rules.find(({ codes }) => codes?.includes(code)) ??
-    rules.find(({ statuses }) => statuses?.includes(status)) ??
-    ruleForOthers(status, code)
+  const { kind, advice } = ruleFor(status, code)
   const region = String(headers['x-amz-bucket-region'] ?? '')
   const hint = advice === checkPlace && /^[\w-]{1,40}$/.test(region) ? `, which is ${region}` : ''
   const told = `it answers ${status}${code === '' ? '' : ` ${code}`}`
   return { kind, reason: advice === undefined ? told : `${told}; ${advice}${hint}` }
 }
 
-function ruleForOthers(status: number, code: string): Rule {
+function ruleFor(status: number, code: string): Rule {
+  const rule =
+    rules.find(({ codes }) => codes?.includes(code)) ??
+    rules.find(({ statuses }) => statuses?.includes(status))
+  if (rule !== undefined && (code !== '' || rule.kind === 'passing')) return rule
   if (status >= 500) return { kind: 'passing' }
-  // S3 always names a code. A gateway without a backend does not.
+  // S3 always names a code. A gateway does not, whether it lacks a backend or limits a rate.
   if (code === '') return { kind: 'passing', advice: notLikeS3 }
   return { kind: 'setup', advice: checkPlace }
 }
