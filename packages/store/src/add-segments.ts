@@ -19,6 +19,7 @@ export function isAddingSegments(directory: string): boolean {
 }
 
 export async function beginAddingSegments(database: PlainLevel): Promise<void> {
+  await database.open()
   await writeFile(database.directory.pathOf(markName), '')
   await syncDirectory(database.directory.pathOf())
   await storeFeature(database, 'segments')

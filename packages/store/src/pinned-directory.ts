@@ -22,6 +22,7 @@ export class PinnedDirectory {
   readonly path: string
   readonly #address: string
   readonly #directory: PinnedInode
+  readonly #lock: PinnedInode | undefined
   readonly #files = new Set<PinnedInode>()
   /** The one of `#files` that takes the writes. */
   #written: PinnedInode | undefined
@@ -41,7 +42,7 @@ export class PinnedDirectory {
     if (!withLock) return
     try {
       if (!existsSync(join(this.#address, lockName))) lockDirectory(this.#address).lock?.release()
-      this.pin(lockName)
+      this.#lock = this.#pin([lockName])
     } catch (error) {
       this.close()
       throw error
@@ -70,6 +71,11 @@ export class PinnedDirectory {
   /** Throws GOETHE_WRITE_FAILED unless the path still leads to this directory and its pinned files. */
   check(): void {
     if (!this.#isInPlace()) throw this.#replaced()
+  }
+
+  /** Like `check`, but of the files only the lock file counts. The caller looks at the others itself. */
+  checkDirectory(): void {
+    if (!this.#directory.isAtPath() || this.#lock?.isAtAddress() === false) throw this.#replaced()
   }
 
   /**

@@ -95,9 +95,9 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
   /** Yields the damage in the files of LevelDB. */
   async *verifyFiles(): AsyncGenerator<FileProblem> {
     const directory = this.#directory
-    directory?.check()
+    directory?.checkDirectory()
     for await (const problem of verifyLevelFiles(directory?.path ?? this.location)) {
-      directory?.check()
+      directory?.checkDirectory()
       yield problem
     }
   }

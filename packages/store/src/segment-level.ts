@@ -446,10 +446,10 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   /** Checks every file, and yields the damage. */
   async *verifyFiles(): AsyncGenerator<FileProblem, void, undefined> {
     const parts = this.#opened()
-    parts.directory.check()
+    parts.directory.checkDirectory()
     for await (const problem of verifyFiles(parts)) {
       // The files of another directory are no damage.
-      parts.directory.check()
+      parts.directory.checkDirectory()
       this.#noteDamage(damageError(problem.message))
       if (problem.isFatal) await this.#opened().upkeep.checkAtNextOpening().catch(nothing)
       yield problem

@@ -25,6 +25,12 @@ export async function* verifyFiles(
   // Before its first write, a store has no other files.
   if (isFatal || segments.current === undefined) return
   yield* await stateProblems(segments.directory)
+  // Without its current segment, the store refuses to read the others.
+  const { path } = segments.current
+  if ((await unlessMissing(stat(path))) === undefined && segments.current.path === path) {
+    yield { file: path, message: missing(path), isFatal: false }
+    return
+  }
   await writer.afterWrites(() => undefined)
   let isWhole = true
   for (const segment of segments.all) {
