@@ -63,6 +63,7 @@ describe.runIf(process.geteuid?.() === 0)('a command of root', () => {
     await (await openBucketLog(data, { bucket })).close()
     giveToService()
     await expectRefusal(['bucket', 'purge', bucket, '--yes'])
+    expect(readdirSync(folder).sort()).toEqual(['bucket', 'log'])
   })
 
   it('begins no log in the empty directory of another user', async () => {

@@ -222,12 +222,14 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       await parts.upkeep.close()
     } finally {
       this.#parts = undefined
-      await closeFiles(parts).finally(async () => {
+      try {
+        await closeFiles(parts)
+      } finally {
         // A hold may still be writing the state, through the descriptor of the directory.
         await parts.upkeep.checkpoints.settled()
         parts.directory.close()
         this.#unlock()
-      })
+      }
     }
   }
 
