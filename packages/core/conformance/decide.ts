@@ -4,7 +4,7 @@ import { decide } from '../src/decide/decide.js'
 import { manualClock } from '../src/testing.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
 import type { Suite } from './suite.js'
-import { eventsOf, range } from './support.js'
+import { eventsOf, iterate, nextOf, range } from './support.js'
 
 const match = { tags: ['course:1'] }
 const booked = { type: 'Booked', ...match }
@@ -148,6 +148,63 @@ export function decideTests({ group, test }: Suite): void {
         const { state, receipt } = await decide(log, 'courses', { ...options, ...count }, deleting)
         assertEqual([state, receipt?.firstSequence], [inOthers, 1])
       }
+    })
+
+    test('it begins again if its topic is deleted and made anew', async ({ log }) => {
+      for (const [at, options] of [{}, { match }, { match, in: '*' }].entries()) {
+        const topic = `courses${at}`
+        const before = options.in === undefined ? 0 : 1
+        await log.append(topic, [booked, booked])
+        const renewing = overtakenBy(async () => {
+          await log.deleteTopic(topic)
+          await log.append(topic, { tags: ['course:2'] })
+        })
+        if (before === 1) await log.append('other', booked)
+        const { state } = await decide(log, topic, { ...options, ...count }, renewing)
+        assertEqual(state, options.match === undefined ? 1 : before, topic)
+        await log.deleteTopic(topic)
+      }
+    })
+
+    test('a later event of another topic does not hide that its topic was deleted', async ({
+      log,
+    }) => {
+      await log.append('courses', [booked, booked])
+      await log.append('other', booked)
+      const renewing = overtakenBy(async () => {
+        await log.deleteTopic('courses')
+        await log.append('courses', 'plain')
+        await log.append('other', booked)
+      })
+      const { state } = await decide(log, 'courses', { match, in: '*', ...count }, renewing)
+      assertEqual(state, 2)
+    })
+
+    test('a condition may name an event that is older than its topic', async ({ log }) => {
+      const { lastId: after } = await log.append('other', booked)
+      await log.append('courses', 'plain')
+      await log.append('courses', booked, { expect: 'exists', unless: { match, in: '*', after } })
+    })
+
+    test('it counts an event once, whatever dead letters it has', async ({ log }) => {
+      await log.append('bank-in', booked)
+      for (const [topic, deadLetter] of [
+        ['bank-in', 'bank-failed'],
+        ['bank-in', 'outside'],
+        ['outside', 'bank-failed-twice'],
+      ] as const) {
+        const consumer = log.consumer(topic, deadLetter, { maxAttempts: 1, deadLetter })
+        await (await nextOf(iterate(consumer))).nack()
+        await consumer.close()
+      }
+      for (const topics of [{ prefix: 'bank-' }, ['bank-in', 'bank-failed'], '*', 'outside']) {
+        for (const options of [{}, { match }]) {
+          const { state } = await decide(log, 'a', { in: topics, ...options, ...count }, () => [])
+          assertEqual(state, 1, JSON.stringify([topics, options]))
+        }
+      }
+      const paid = await decide(log, 'a', { in: { prefix: 'bank-' }, ...count }, () => 'paid')
+      assertEqual([paid.state, paid.attempts], [1, 1])
     })
 
     test('a retry begins again if its last event was redacted', async ({ log }) => {

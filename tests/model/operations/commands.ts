@@ -51,13 +51,13 @@ async function runCommand(
     }),
   )
   round.judges.push(() => {
-    judgeRead(promise, history, question, state, span)
+    // Neither the state nor the condition counts dead letters of events in the same topics.
+    const facts = { ...question, withoutCopies: true }
+    judgeRead(promise, history, facts, state, span)
     if (receipt === undefined) return
     const lastId = state.at(-1)?.id ?? 0n
-    // A condition does not count dead letters of events in its own topics.
-    const forbidden = { ...question, withoutCopies: true }
     const missed = history.events.find((event) => {
-      return event.id > lastId && event.id < receipt.firstId && event.staysIn(forbidden, span)
+      return event.id > lastId && event.id < receipt.firstId && event.staysIn(facts, span)
     })
     check(promise, missed === undefined, receipt, 'was decided without', missed)
   })

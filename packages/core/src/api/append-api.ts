@@ -69,7 +69,8 @@ export interface ConflictingEvents {
   readonly in?: ReadTopics | undefined
   /**
    * Only events after this id conflict. Usually the id of the last event that the decision is based
-   * on. Default: 0n, so that all events conflict.
+   * on. With `expect: 'exists'`, it is also a conflict if the topic of the append is one of these
+   * topics and was deleted after this id. Default: 0n, so that all events conflict.
    */
   readonly after?: bigint | undefined
 }

@@ -15,6 +15,7 @@ import { Contention } from './contention.js'
 import { CommitsUnderWay } from './commits-under-way.js'
 import type { GoetheError } from '../errors.js'
 import type { CheckedConflict } from './append-part.js'
+import { wasDeletedSince } from '../store/deletion-notes.js'
 import type { SpanWriter } from '../history/span-writer.js'
 import type { BlockMemory } from '../state/block-memory.js'
 import type { LabelAges } from '../state/label-ages.js'
@@ -88,6 +89,8 @@ export class Committer {
       answers,
       lastId: () => this.#underWay.lastId ?? options.lastId(),
       headOf: (topic) => this.#underWay.head(topic) ?? states.peek(topic),
+      createdIdOf: (topic) => states.peek(topic)?.record?.createdId,
+      wasDeletedSince: (topic, id) => wasDeletedSince(options.store, topic, id),
       find: findConflict,
     })
     this.#preparation = new WorkPreparation(states, producers, this.#conflicts)

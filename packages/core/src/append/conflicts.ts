@@ -3,6 +3,7 @@
  * enough to know that there are none. Otherwise the log reads them before it plans the commit.
  */
 import type { AppendPart, CheckedConflict } from './append-part.js'
+import { readsTopic } from '../arguments/position.js'
 import { mapped } from '../mapped.js'
 import { GoetheError } from '../errors.js'
 import type { LabelAges } from '../state/label-ages.js'
@@ -18,6 +19,9 @@ interface ConflictsContext {
   lastId(): bigint
   /** The end of a topic after the commits in flight; undefined if it is not known. */
   headOf(topic: string): Pick<TopicHead, 'lastId'> | undefined
+  /** The first id that a topic has had; undefined if the topic is not stored. */
+  createdIdOf(topic: string): bigint | undefined
+  wasDeletedSince(topic: string, id: bigint): Promise<boolean>
   /** Finds the first conflicting event that is stored. */
   find(conflict: CheckedConflict): Promise<LogEvent | undefined>
 }
@@ -26,14 +30,18 @@ export class Conflicts {
   readonly #context: ConflictsContext
   /** What the log has read for the next commit; undefined if it has found no event. */
   readonly #found = new Map<CheckedConflict, LogEvent | undefined>()
+  /** The conditions of the next commit that rest on a topic which was deleted since. */
+  readonly #outlived = new Set<CheckedConflict>()
 
   constructor(context: ConflictsContext) {
     this.#context = context
   }
 
   /** True if memory is enough to know that no event conflicts with the part. */
-  isFree({ unless }: AppendPart): boolean {
+  isFree(part: AppendPart): boolean {
+    const { unless } = part
     if (unless === undefined) return true
+    if (this.#mayOutliveTopic(part)) return false
     const { ages, answers, lastId, headOf } = this.#context
     const { selector, query, after } = unless
     ages.start(lastId())
@@ -49,13 +57,18 @@ export class Conflicts {
 
   /** Reads what `refusal` needs. No commit may be in flight. */
   async load(part: AppendPart): Promise<void> {
-    if (part.unless === undefined || this.isFree(part)) return
-    this.#found.set(part.unless, await this.#context.find(part.unless))
+    const { topic, unless } = part
+    if (unless === undefined || this.isFree(part)) return
+    if (this.#mayOutliveTopic(part) && (await this.#context.wasDeletedSince(topic, unless.after))) {
+      this.#outlived.add(unless)
+    } else this.#found.set(unless, await this.#context.find(unless))
   }
 
   /** The reason to refuse a part because of a stored event, if there is one. */
   refusal({ topic, unless }: AppendPart): GoetheError | undefined {
-    const event = unless && this.#found.get(unless)
+    if (unless === undefined) return undefined
+    if (this.#outlived.has(unless)) return deletedSince(topic, unless.after)
+    const event = this.#found.get(unless)
     return event && conflictWith(topic, event)
   }
 
@@ -85,7 +98,24 @@ export class Conflicts {
   /** Drops what was read. Call this after each planned commit. */
   clear(): void {
     if (this.#found.size > 0) this.#found.clear()
+    if (this.#outlived.size > 0) this.#outlived.clear()
   }
+
+  /** True if the part wants the topic that its caller has read, and that topic began later. */
+  #mayOutliveTopic({ topic, expect, unless }: AppendPart): boolean {
+    if (expect !== 'exists' || unless === undefined || unless.after === 0n) return false
+    const createdId = this.#context.createdIdOf(topic)
+    const isYounger = createdId === undefined || createdId > unless.after
+    return isYounger && readsTopic(unless.selector, topic)
+  }
+}
+
+function deletedSince(topic: string, after: bigint): GoetheError {
+  return new GoetheError(
+    'GOETHE_CONFLICT',
+    `Topic '${topic}' was deleted after event ${after}: read it, and decide again`,
+    { details: { topic } },
+  )
 }
 
 /** Creates the error for an append that an event prevents. */

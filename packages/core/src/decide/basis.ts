@@ -3,22 +3,25 @@ import type { AppendOptions } from '../api/append-api.js'
 import type { DecideOptions, DecidedWrite, DecisionLog } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
+import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
+import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
 
 export class Basis<State> {
   readonly topics: ReadTopics
   state!: State
   /** True if the state has everything that was acknowledged before the decision began. */
   isCurrent = false
-  /** The last event in the state. */
+  /** The last event that was read. */
   last: LogEvent | undefined
   readonly #log: DecisionLog
   readonly #topic: string
   readonly #options: DecideOptions<State>
   #count = 0
   #redactedCount = 0
-  /** True if the state has an event of the topic that the decision appends to. */
-  #hasOwnEvent = false
+  /** The last event that was read from the topic that the decision appends to. */
+  #ownId: bigint | undefined
+  #selector: CheckedTopics | undefined
 
   constructor(log: DecisionLog, topic: string, options: DecideOptions<State>) {
     this.topics = options.in === undefined ? topic : options.in
@@ -38,17 +41,20 @@ export class Basis<State> {
     this.state = checkState('initial', this.#options.initial())
     this.last = undefined
     this.#count = this.#redactedCount = 0
-    this.#hasOwnEvent = false
+    this.#ownId = undefined
     this.#add(events, 0)
   }
 
   /** Adds the events after the last one, as far as the nearest member has them. Resolves to false if none came. */
   async catchUp(): Promise<boolean> {
-    const from = this.last?.id
+    const lastId = this.last?.id
+    // Later events of other topics must not hide that the decision's own topic was deleted.
+    const from = this.#ownId ?? lastId
     const events = await this.read('local', from).toArray()
     // The read begins with a known event. Without it, the history was removed, redacted or restored.
-    if (from !== undefined && events[0]?.id !== from) return this.confirm()
-    return this.#add(events, from === undefined ? 0 : 1)
+    if (from === undefined) return this.#add(events, 0)
+    const known = events.findIndex(({ id }) => id === lastId) + 1
+    return events[0]?.id === from && known > 0 ? this.#add(events, known) : this.confirm()
   }
 
   /**
@@ -76,7 +82,7 @@ export class Basis<State> {
       return { expect: after, schedule, unschedule, signal }
     }
     // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
-    const expect = this.#hasOwnEvent ? 'exists' : undefined
+    const expect = this.#ownId === undefined ? undefined : 'exists'
     return { expect, unless: { match, in: this.#options.in, after }, schedule, unschedule, signal }
   }
 
@@ -84,13 +90,23 @@ export class Basis<State> {
   #add(events: readonly LogEvent[], first: number): boolean {
     for (let at = first; at < events.length; at++) {
       const event = events[at]!
-      this.state = checkState('evolve', this.#options.evolve(this.state, event))
+      if (!this.#isCopy(event)) {
+        this.state = checkState('evolve', this.#options.evolve(this.state, event))
+      }
       this.#count++
       if (event.redacted !== undefined) this.#redactedCount++
-      this.#hasOwnEvent ||= event.topic === this.#topic
+      if (event.topic === this.#topic) this.#ownId = event.id
       this.last = event
     }
     return events.length > first
+  }
+
+  /** A dead letter repeats a fact of these topics, also if it came through other dead-letter topics. */
+  #isCopy(event: LogEvent): boolean {
+    const selector = (this.#selector ??= checkReadTopics(this.topics))
+    if (isCopyWithin(selector, event)) return true
+    if (event.attributes?.metadataJson === undefined) return false
+    return originsOf(event).some(({ topic }) => readsTopic(selector, topic))
   }
 }
 

@@ -59,6 +59,14 @@ export async function deletedTopics(
   return page()
 }
 
+/** Whether the topic was deleted when the log had this id or a later one. */
+export async function wasDeletedSince(store: Store, topic: string, id: bigint): Promise<boolean> {
+  for await (const note of store.scan(deletionNotesFrom(store, id))) {
+    if (deletionOf(store, note).topic === topic) return true
+  }
+  return false
+}
+
 /** The notes since the log has had this last id. */
 export function deletionNotesFrom(store: Store, atId: bigint): KeyRange {
   return { gte: noteKey(store, atId), lt: within(store.keyspaces.meta.key(keyStart)).lt }

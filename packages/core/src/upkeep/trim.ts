@@ -22,7 +22,7 @@ import {
   lettersPrefix,
   redactionsPrefix,
 } from '../store/erasure-records.js'
-import { hasWaiting, removeWaitingOf, waitingRemains } from './erasure/waiting-events.js'
+import { eraseFormerWaiting, hasWaiting, removeWaitingOf, waitingRemains } from './erasure/waiting-events.js'
 import type { TrimContext } from './trim-context.js'
 
 /** Removes the events with an id up to `throughId`, but none that a consumer holds. */
@@ -85,7 +85,12 @@ export async function deleteTopic(
   { keepsReplays = false, eraseCopies }: DeleteSteps = {},
 ): Promise<void> {
   const mayWait = (): boolean => context.format.has('schedules')
-  if (!mayWait() || !(await hasWaiting(context, topic))) await existingTopic(context.states, topic)
+  if (!mayWait() || !(await hasWaiting(context, topic))) {
+    // A topic that never had an event may still have old copies of waiting events in the files.
+    const isMissing = (await context.states.load(topic)).record === undefined
+    if (isMissing && mayWait()) await eraseFormerWaiting(context, topic)
+    await existingTopic(context.states, topic)
+  }
   let done = false
   while (!done) {
     const { lastId } = await context.states.load(topic)
