@@ -20,12 +20,16 @@ const ofOrder = { schema: Order, tags: ({ id, item }: Order) => [`order:${id}`, 
 
 /** Declares what can happen, and the tags by which the shop finds it. */
 export function withEvents(log: BasicLogApi) {
-  return withSchemas(log, {
-    CopiesArrived: { schema: Copies, tags: ({ item }) => [`item:${item}`] },
-    OrderPlaced: ofOrder,
-    OrderPaid: ofOrder,
-    OrderCancelled: ofOrder,
-  })
+  return withSchemas(
+    log,
+    {
+      CopiesArrived: { schema: Copies, tags: ({ item }) => [`item:${item}`] },
+      OrderPlaced: ofOrder,
+      OrderPaid: ofOrder,
+      OrderCancelled: ofOrder,
+    },
+    { exact: true },
+  )
 }
 
 export type ShopLog = ReturnType<typeof withEvents>

@@ -1,7 +1,9 @@
 import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import { withMetadata } from '../new-events.js'
+import { dataOfJson } from './data-fields.js'
 import type { EventSchema } from './event-schema.js'
+import type { Exactness } from './exactness.js'
 import { SchemaError } from './schema-error.js'
 
 declare class TextDecoder {
@@ -11,11 +13,12 @@ declare class TextDecoder {
 const decoder = new TextDecoder()
 
 /**
- * Returns an event to append with its declared tags and the version of its schema. Throws ArgumentError if
- * its type has no schema, or its data does not match.
+ * Returns an event to append with its defaults, its declared tags and the version of its schema. Throws
+ * ArgumentError if its type has no schema, or its data does not match.
  */
 export function checkedNewEvent(
   schemas: ReadonlyMap<string, EventSchema>,
+  exactness: Exactness,
   event: Payload | NewEvent,
 ): Payload | NewEvent {
   const { type } = (event ?? {}) as NewEvent
@@ -27,14 +30,27 @@ export function checkedNewEvent(
     )
   }
   const subject = `The data of an event '${type}'`
+  const given = event as NewEvent
+  const [json, input] = storedData(given, subject)
   let data: unknown
   try {
-    data = schema.validate(storedData(event as NewEvent, subject), subject)
+    data = schema.validate(input, subject)
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error
     throw new ArgumentError(error.message, { cause: error })
   }
-  return withVersion(withTags(event as NewEvent, schema.tagsOf(data)), schema.version)
+  const stored = exactness.jsonToStore(type!, json, data, (other) =>
+    schema.validate(other, subject),
+  )
+  const fixed = stored === json ? given : withJson(given, stored)
+  return withVersion(withTags(fixed, schema.tagsOf(data)), schema.version)
+}
+
+function withJson(event: NewEvent, json: string): NewEvent {
+  // The log refuses an event with both `data` and `payload`.
+  return event.data === undefined
+    ? { ...event, payload: json }
+    : { ...event, data: dataOfJson(json) }
 }
 
 function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
@@ -55,11 +71,11 @@ function withVersion(event: NewEvent, version: number): Payload | NewEvent {
   )
 }
 
-/** Returns the data as readers get it from JSON, in which a Date, for example, is text. */
-function storedData(event: NewEvent, subject: string): unknown {
+/** Returns the JSON, and the data as readers get it from there, where a Date, for example, is text. */
+function storedData(event: NewEvent, subject: string): [json: string, data: unknown] {
   try {
     const json = jsonOf(event)
-    return json === '' ? undefined : JSON.parse(json)
+    return [json, dataOfJson(json)]
   } catch (cause) {
     throw new ArgumentError(`${subject} is not JSON: ${(cause as Error).message}`, { cause })
   }

@@ -101,6 +101,12 @@ export interface SchemaOptions<Strict extends boolean = boolean> {
    * Default: false.
    */
   readonly strict?: Strict | undefined
+  /**
+   * True: an append stores no field that the schema strips. It rejects with ArgumentError if the schema demands
+   * a text and then leaves it out, or if its output would change from read to read. False: an append stores
+   * all of these. Default: it stores them, and warns once for each type.
+   */
+  readonly exact?: boolean | undefined
 }
 
 type Payloads<Schemas extends EventSchemas> =
@@ -221,10 +227,15 @@ export interface CheckedMethods<
    * As `read` of the log. `data` of an event is the output of its schema, and throws SchemaError if
    * the stored data does not match. Events whose type has no schema come as they are.
    */
-  read<Shape extends EventShape = CheckedShape<Schemas>, const Match extends AnyQuery = AnyQuery>(
+  read<
+    Shape extends EventShape = Strict extends true ? never : CheckedShape<Schemas>,
+    const Match extends AnyQuery = AnyQuery,
+  >(
     topics: ReadTopics,
     options?: WithMatch<ReadOptions, KnownQuery<Match, QueryType<Schemas, Strict>>>,
-  ): EventReader<Matching<Strict extends true ? Event : EventOf<Shape>, Match, keyof Schemas>>
+  ): EventReader<
+    Matching<Strict extends true ? Event & EventOf<Shape> : EventOf<Shape>, Match, keyof Schemas>
+  >
   /** As `seek` of the log, with a checked event. */
   seek(topic: string, position: Position, options?: SeekOptions): Promise<Event | undefined>
   /** As `cursor` of the log, with checked events. */

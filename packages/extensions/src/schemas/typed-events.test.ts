@@ -269,6 +269,34 @@ test('a typed log is still a log, also in generic code', () => {
   for (const one of logs) expect(one).toBeInstanceOf(EventLog)
 })
 
+test('a strict log works with decide, projections and traces', async () => {
+  const strict = withSchemas(stored, { Noted: z.string(), Counted: z.number() }, { strict: true })
+  await withTracing(strict).append('a', { type: 'Counted', data: 2 })
+  const { state } = await decide(
+    strict,
+    'a',
+    {
+      match: { types: ['Counted'] },
+      initial: () => 0,
+      evolve: (sum, event) => {
+        expectTypeOf(event.data).toEqualTypeOf<number | undefined>()
+        return event.redacted === undefined ? sum + event.data : sum
+      },
+    },
+    () => ({ type: 'Noted', data: 'seen' }),
+  )
+  const notes: string[] = []
+  const projection = new Projection(strict, 'a', {
+    store: levelStore(new MemoryLevel(), 'notes'),
+    match: { types: ['Noted'] },
+    apply(events) {
+      for (const event of events) if (event.redacted === undefined) notes.push(event.data)
+    },
+  })
+  await projection.catchUp()
+  expect([state, notes]).toEqual([2, ['seen']])
+})
+
 /** The type check fails if one of these lines compiles. */
 export async function misspelt(): Promise<void> {
   const fold = { initial: () => 0, evolve: () => 0 }

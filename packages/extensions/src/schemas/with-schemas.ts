@@ -12,6 +12,7 @@ import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
 import { EventSchema, type SchemaDefinition } from './event-schema.js'
+import { Exactness } from './exactness.js'
 import { mappedIterator, mappedReader } from './mapped-reader.js'
 import type {
   CheckedMethods,
@@ -23,7 +24,7 @@ import type {
 
 /**
  * Returns the log with checks: it appends only events that match the schema of their type, and
- * gives them their declared tags. Readers get the output of that schema as `data`. All other methods
+ * gives them their defaults and their declared tags. Readers get the output of that schema as `data`. All other methods
  * are those of the log, which can still be used without checks.
  */
 export function withSchemas<
@@ -34,7 +35,7 @@ export function withSchemas<
 >(
   log: Log,
   definitions: Schemas & WithTypedTags<Bare>,
-  { strict }: SchemaOptions<Strict> = {},
+  { strict, exact }: SchemaOptions<Strict> = {},
 ): SchemaLog<Log, Schemas, Strict> {
   const schemas = new Map(
     Object.entries<SchemaDefinition>(definitions).map(([type, schema]) => [
@@ -42,8 +43,9 @@ export function withSchemas<
       new EventSchema(type, schema),
     ]),
   )
+  const exactness = new Exactness(exact)
   const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
-    checkedNewEvent(schemas, event)
+    checkedNewEvent(schemas, exactness, event)
   const checkedNew = (events: NewEvents): NewEvents => mapEvents(events, checkedOne)
   const checked = (event: LogEvent): LogEvent => {
     if (strict && event.redacted !== undefined) return event

@@ -1,0 +1,69 @@
+/** Finds the fields in which the input and the output of a schema differ, and changes fields of JSON. */
+import { isObject } from './same-output.js'
+
+type Path = readonly string[]
+
+/** A field of the data. Within an array, it has a place in each element. */
+export interface Field {
+  /** Such as `data.items[].price`. */
+  readonly name: string
+  readonly places: { readonly path: Path; readonly value: unknown }[]
+}
+
+/** The fields that `data` has and `other` lacks. With `isDeep`, each is followed by the fields within it. */
+export function fieldsBeyond(data: unknown, other: unknown, isDeep: boolean): Field[] {
+  const fields = new Map<string, Field>()
+  const visit = (value: unknown, counterpart: unknown, path: Path, name: string): void => {
+    if (value === undefined) return
+    const isField = isDeep ? path.length > 0 && !name.endsWith('[]') : true
+    if (counterpart === undefined && isField) {
+      if (!fields.has(name)) fields.set(name, { name, places: [] })
+      fields.get(name)!.places.push({ path, value })
+    }
+    if (!isObject(value) || !(isDeep || isObject(counterpart))) return
+    const isList = Array.isArray(value)
+    for (const [key, inner] of Object.entries(value)) {
+      visit(
+        inner,
+        valueAt(counterpart, [key]),
+        [...path, key],
+        isList ? `${name}[]` : `${name}.${key}`,
+      )
+    }
+  }
+  visit(data, other, [], 'data')
+  return [...fields.values()]
+}
+
+export function valueAt(data: unknown, path: Path): unknown {
+  return path.reduce(
+    (value, key) => (isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined),
+    data,
+  )
+}
+
+/** No data is empty text, as in the payload of an event. */
+export function dataOfJson(json: string): unknown {
+  return json === '' ? undefined : JSON.parse(json)
+}
+
+/** Returns the JSON with other values in these fields. Undefined removes a field. */
+export function withFields(
+  json: string,
+  fields: readonly Field[],
+  replace: (value: unknown) => unknown,
+): string {
+  const root = { data: dataOfJson(json) }
+  // A field within a new value is a part of that value, which belongs to the caller.
+  const replaced = new Set<unknown>()
+  for (const { path, value } of fields.flatMap(({ places }) => places)) {
+    const keys = ['data', ...path]
+    const parent = valueAt(root, keys.slice(0, -1))
+    if (!isObject(parent) || replaced.has(parent)) continue
+    // An assignment to `__proto__` would not make a field.
+    const field = { value: replace(value), enumerable: true, configurable: true, writable: true }
+    replaced.add(field.value)
+    Object.defineProperty(parent, keys.at(-1)!, field)
+  }
+  return JSON.stringify(root.data) ?? ''
+}

@@ -1,0 +1,32 @@
+/** Whether two outputs of a schema are equal, as far as a program can see from outside. */
+export function isSameOutput(one: unknown, other: unknown, seen = new Set<unknown>()): boolean {
+  if (Object.is(one, other)) return true
+  if (typeof one === 'function') return typeof other === 'function'
+  if (!isObject(one) || !isObject(other)) return false
+  // A transform may return a circle.
+  if (seen.has(one)) return true
+  const [own, others] = [contentOf(one), contentOf(other)]
+  if (!isObject(own) || !isObject(others)) return Object.is(own, others)
+  if (Array.isArray(own) !== Array.isArray(others)) return false
+  const keys = keysOf(own)
+  seen.add(one)
+  const isSame =
+    keys.length === keysOf(others).length &&
+    keys.every((key) => isSameOutput(own[key], others[key], seen))
+  seen.delete(one)
+  return isSame
+}
+
+export function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null
+}
+
+function contentOf(value: Record<string, unknown>): unknown {
+  if (value instanceof Map || value instanceof Set) return [...value]
+  const { toJSON } = value
+  return typeof toJSON === 'function' ? toJSON.call(value) : value
+}
+
+function keysOf(value: Record<string, unknown>): string[] {
+  return Object.keys(value).filter((key) => value[key] !== undefined)
+}

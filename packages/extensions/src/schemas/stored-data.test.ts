@@ -1,0 +1,181 @@
+import { randomUUID } from 'node:crypto'
+import { ArgumentError, EventLog } from '@goethe/core'
+import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { type } from 'arktype'
+import { MemoryLevel } from 'memory-level'
+import * as v from 'valibot'
+import { type MockInstance, beforeEach, describe, expect, test, vi } from 'vitest'
+import { z } from 'zod'
+import { withSchemas } from './with-schemas.js'
+
+let stored: EventLog
+let warn: MockInstance<typeof console.warn>
+
+beforeEach(async () => {
+  stored = await EventLog.open(new MemoryLevel())
+  warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
+  return async () => {
+    warn.mockRestore()
+    await stored.close()
+  }
+})
+
+/** Appends the data. Checks that two reads get the output from which the tags came, and returns what is stored. */
+async function store(schema: StandardSchemaV1, data: unknown, exact?: boolean): Promise<unknown> {
+  let output: unknown
+  const tags = (seen: unknown): string[] => ((output = seen), [])
+  const log = withSchemas(stored, { A: { schema, tags } }, { exact })
+  await log.append('a', { type: 'A', data })
+  for (const _ of [1, 2])
+    expect((await log.seek('a', 'end', { nearest: 'previous' }))!.data).toEqual(output)
+  return (await stored.read('a').toArray()).at(-1)!.data
+}
+
+const id = z.string().default(() => randomUUID())
+const text: unknown = expect.any(String)
+const cents = z.number().transform((euros) => euros * 100)
+
+describe.each([undefined, true, false])('with exact: %s', (exact) => {
+  test.each<[string, StandardSchemaV1, unknown, unknown]>([
+    ['a generated default of zod', z.object({ id }), {}, { id: text }],
+    [
+      'one of valibot',
+      v.object({ id: v.optional(v.string(), () => randomUUID()) }),
+      {},
+      { id: text },
+    ],
+    ['one of arktype', type({ id: ['string', '=', () => randomUUID()] }), {}, { id: text }],
+    ['a constant default', z.object({ n: z.number().default(1) }), {}, { n: 1 }],
+    [
+      'the present time',
+      z.object({ at: z.coerce.date().default(() => new Date()) }),
+      {},
+      { at: text },
+    ],
+    [
+      'defaults in a list',
+      z.array(z.object({ id })),
+      [{}, { id: 'b' }],
+      [{ id: text }, { id: 'b' }],
+    ],
+    ['a default for all data', id, undefined, text],
+    [
+      'a generated replacement',
+      z.object({ id: z.string().catch(() => randomUUID()) }),
+      { id: 5 },
+      { id: text },
+    ],
+    [
+      'the input of a transform',
+      z.object({ id, price: cents }),
+      { price: 2 },
+      { id: text, price: 2 },
+    ],
+    [
+      'no default that a transform changes',
+      z.object({ id, price: cents.prefault(3) }),
+      {},
+      { id: text },
+    ],
+    [
+      'no computed field',
+      z.strictObject({ id, a: z.number() }).transform((data) => ({ ...data, b: BigInt(data.a) })),
+      { a: 1 },
+      { id: text, a: 1 },
+    ],
+    [
+      'a renamed field',
+      z.object({ a: z.string() }).transform(({ a }) => ({ b: a })),
+      { a: 'x' },
+      { a: 'x' },
+    ],
+  ])('an append stores %s', async (_, schema, data, expected) => {
+    expect(await store(schema, data, exact)).toEqual(expected)
+    expect(warn).not.toHaveBeenCalled()
+  })
+})
+
+describe('a field that the schema strips', () => {
+  const user = z.object({ name: z.string(), keys: z.array(z.object({ id: z.number() })) })
+  const data = { name: 'Ada', password: 'secret', keys: [{ id: 1, secret: { pem: 'x' } }] }
+  const known = { name: 'Ada', keys: [{ id: 1 }] }
+
+  test('is not stored with exact, also behind a transform', async () => {
+    expect(await store(user, data, true)).toEqual(known)
+    expect(
+      await store(
+        user.transform((all) => ({ all })),
+        data,
+        true,
+      ),
+    ).toEqual(known)
+    expect(
+      await store(
+        user.transform(({ name, keys }) => name + keys.length),
+        data,
+        true,
+      ),
+    ).toEqual(known)
+  })
+
+  test('is not stored in a waiting event or from a payload either', async () => {
+    const log = withSchemas(stored, { A: user }, { exact: true })
+    await log.schedule('a', { type: 'A', data }, { key: 'k', delayMs: 1e9 })
+    await log.append('a', { type: 'A', payload: JSON.stringify(data) } as never)
+    const events = [...(await stored.scheduled('a')), ...(await stored.read('a').toArray())]
+    expect(events.map((event) => event.data)).toEqual([known, known])
+  })
+
+  test('is stored by default, with one warning that names it and not its value', async () => {
+    const log = withSchemas(stored, { A: user })
+    await log.append('a', [
+      { type: 'A', data },
+      { type: 'A', data },
+    ])
+    expect((await stored.read('a').toArray())[1]!.data).toEqual(data)
+    expect(warn.mock.calls).toEqual([
+      [expect.stringMatching(/data\.password, data\.keys\[]\.secret.*exact: true/)],
+    ])
+    expect(warn.mock.calls[0]![0]).not.toContain('Ada')
+  })
+
+  test('is stored in silence if exact is false', async () => {
+    expect(await store(user, data, false)).toEqual(data)
+    expect(warn).not.toHaveBeenCalled()
+  })
+})
+
+test.each<[string, StandardSchemaV1, object, string]>([
+  [
+    'a text that a transform drops',
+    z.object({ name: z.string(), password: z.string() }).transform(({ name }) => ({ name })),
+    { data: { name: 'Ada', password: 'secret' } },
+    'demands data.password',
+  ],
+  [
+    'a value that a transform generates',
+    z.object({}).transform(() => ({ id: randomUUID() })),
+    { data: {} },
+    'generates',
+  ],
+  [
+    'a default that is no JSON',
+    z.object({ at: z.date().default(() => new Date()) }),
+    { data: {} },
+    'generates',
+  ],
+  [
+    'a payload that would lose digits',
+    z.object({ id, n: z.number() }),
+    { payload: '{"n":12345678901234567891}' },
+    'digits',
+  ],
+])('exact refuses %s, and the default warns', async (_, schema, content, message) => {
+  const event = { type: 'A', ...content } as never
+  const refused = withSchemas(stored, { A: schema }, { exact: true }).append('a', event)
+  await expect(refused).rejects.toThrow(ArgumentError)
+  await expect(refused).rejects.toThrow(message)
+  expect(await stored.topics()).toEqual([])
+  await withSchemas(stored, { A: schema }).append('a', event)
+  expect(warn.mock.calls).toEqual([[expect.stringContaining(message)]])
+})
