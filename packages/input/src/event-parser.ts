@@ -34,12 +34,15 @@ export interface ParserContext {
 
 export class EventParser {
   readonly parse: RecordParser
+  /** True if `parse` refuses records that are not JSON. */
+  readonly needsJson: boolean
   readonly #fields: AttributeFields | undefined
   readonly #onNote: OnNote
 
   /** Throws for options that contradict each other. */
   constructor(options: EventOptions, { topic, isImport, attributes, onNote }: ParserContext) {
     this.#onNote = onNote
+    this.needsJson = options.format === 'events' || hasFields(options) || topic === undefined
     if (options.format === 'events') {
       checkNoFields(options)
       this.parse = writtenEventParser({ topic, keepsTimes: isImport, attributes })

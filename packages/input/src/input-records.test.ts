@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { openInput } from './input.js'
 import { type InputOptions, recordsOf } from './input-records.js'
+import { jsonObjectOf } from './json-fields.js'
 
 const lines = '{"a":1.0}\n{"a":"ä"}\n'
 
@@ -172,6 +173,71 @@ async function recordsIn(
 `),
   )
 }
+
+describe('a line that is no data is named', () => {
+  const csv = { format: 'csv' } as const
+  const table = 'item,cents\nFaust,5\nEgmont,7\n'
+
+  test.each<[string, InputOptions, number, string]>([
+    ['```json\n{"a":1}\n```', {}, 3, 'Line 1 of standard input looks like a Markdown fence'],
+    ['{"a":1}\n// next\n# last', {}, 3, 'Line 2 of standard input looks like a comment'],
+    [
+      `\`\`\`csv\n${table}`,
+      csv,
+      2,
+      'Line 1 of standard input is a Markdown fence above the header',
+    ],
+    [
+      `# by Anna, Weimar, 2026\n${table}`,
+      csv,
+      2,
+      'Line 1 of standard input is a comment above the header',
+    ],
+    [`${table}# checked, twice`, csv, 3, 'Line 4 of standard input looks like a comment'],
+    [`${table}Total,12\n\n`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
+    [`${table},"1,200.00"`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
+    [
+      `${table}Gesamtsumme:,12\nMwSt,2`,
+      csv,
+      4,
+      'Line 4 of standard input looks like a row of totals',
+    ],
+  ])('in a note: %j', async (input, options, count, note) => {
+    for (const chunkBytes of [1, Infinity]) {
+      const notes: string[] = []
+      expect(await read(input, options, chunkBytes, notes)).toHaveLength(count)
+      expect(notes).toEqual([expect.stringContaining(note)])
+    }
+  })
+
+  test.each<[string, InputOptions, string]>([
+    ['```json\n[{"a":1}]\n```', { format: 'json' }, 'Line 1 of standard input is a Markdown fence'],
+    ['[\n{"a":1},\n// next\n{"a":2}\n]', {}, 'Line 3 of standard input is a comment'],
+    ['{\n  // the "id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
+    ['{\n  # id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
+    [`${table}\`\`\``, csv, 'Line 4 of standard input is a Markdown fence'],
+    [`${table}# the end`, csv, 'Line 4 of standard input is a comment'],
+    ['a,b,c\n1,2,3\nTotal,3\n', csv, 'Line 3 of standard input is a row of totals'],
+  ])('in an error: %j', async (input, options, message) => {
+    await expect(read(input, options)).rejects.toThrow(message)
+  })
+
+  test.each<[string, InputOptions]>([
+    ['#,colour\n#ff0000,red\n#00ff00,green', csv],
+    [`${table}Totally new,3`, csv],
+    ['#1 is done\n-5\n/var/log\n<b>', {}],
+    ['```\n{"a":NaN}', { needsJson: true }],
+  ])('but not in %j', async (input, options) => {
+    const notes: string[] = []
+    await read(input, options, undefined, notes)
+    expect(notes).toEqual([])
+  })
+
+  test('if its fields are needed', () => {
+    const record = { payload: Buffer.from('```json'), place: 'Line 1' }
+    expect(() => jsonObjectOf(record)).toThrow('Line 1 is a Markdown fence, not JSON')
+  })
+})
 
 /** Returns the payloads of an input as text. The input arrives in chunks of `chunkBytes`. */
 async function read(

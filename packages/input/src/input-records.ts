@@ -8,6 +8,7 @@ import { type InputFormat, formatOfName, recognizeText } from './input-format.js
 import type { InputRecord } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { linesOf } from './lines.js'
+import { remarkOfBytes } from './remarks.js'
 import { tableRecordsOf } from './table-records.js'
 import { bytesEncoding, utf8TextOf } from './utf8-text.js'
 
@@ -16,6 +17,8 @@ export interface InputOptions {
   format?: InputFormat
   encoding?: string
   delimiter?: string
+  /** True if the caller refuses a line that is not JSON, so that no note may say that it is stored. */
+  needsJson?: boolean
 }
 
 /** Gets a remark for people, such as which format was detected. Reading waits for it. */
@@ -24,7 +27,7 @@ export type OnNote = (note: string) => Promise<void>
 /** Yields the records of an input, as many at a time as have arrived. */
 export async function* recordsOf(
   input: Input,
-  { format: asked = 'auto', encoding, delimiter }: InputOptions,
+  { format: asked = 'auto', encoding, delimiter, needsJson = false }: InputOptions,
   onNote: OnNote,
 ): AsyncGenerator<InputRecord[]> {
   const { name } = input
@@ -46,9 +49,9 @@ export async function* recordsOf(
       return
     }
     if (note !== undefined) await onNote(note)
-    yield* found === 'json'
-      ? jsonRecordsOf(all, name)
-      : withoutSilence(lineRecordsOf(all, name), onNote)
+    if (found === 'json') yield* jsonRecordsOf(all, name)
+    else if (needsJson) yield* lineRecordsOf(all, name)
+    else yield* withoutSilence(lineRecordsOf(all, name), onNote)
   }
 }
 
@@ -68,15 +71,22 @@ async function* lineRecordsOf(
 }
 
 /**
- * Reports the first line that looks like invalid JSON, because it is stored as text, with its
- * mistake.
+ * Reports the first line that looks like invalid JSON, and the first remark of each kind, because they are
+ * stored as text.
  */
 async function* withoutSilence(
   lines: AsyncIterable<InputRecord[]>,
   say: OnNote,
 ): AsyncGenerator<InputRecord[]> {
   let isTold = false
+  const told = new Set<string>()
   for await (const records of lines) {
+    for (const { payload, place } of records) {
+      const remark = remarkOfBytes(payload)
+      if (remark === undefined || told.has(remark)) continue
+      told.add(remark)
+      await say(`${place} looks like ${remark}. Such lines are stored as text, like all others`)
+    }
     const wrong = isTold ? undefined : records.find(isWrongJson)
     if (wrong !== undefined) {
       isTold = true

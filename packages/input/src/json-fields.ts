@@ -2,6 +2,7 @@
 import { elementsOfJson, membersOfJson, textOf } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
 import { InputError } from './input-error.js'
+import { refuseRemark } from './remarks.js'
 
 /** A JSON object, and its text, in which numbers keep all their digits. */
 export interface JsonObject {
@@ -16,6 +17,7 @@ export function jsonObjectOf({ payload, place }: InputRecord): JsonObject {
   try {
     value = JSON.parse(text)
   } catch (cause) {
+    refuseRemark(text, place, 'JSON')
     throw new InputError(`${place} is not JSON`, {
       advice: /^[{[]/.test(text)
         ? `It starts like JSON: ${(cause as Error).message.replaceAll(/\s+/g, ' ')}`

@@ -7,6 +7,7 @@ import { compactJson } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { InputError } from './input-error.js'
+import { refuseRemark } from './remarks.js'
 
 const quote = 0x22
 const comma = 0x2c
@@ -42,6 +43,9 @@ type Place =
   /** In an array of objects, after an object. */
   | 'behind'
 
+/** Between values, one byte tells a remark, because JSON has none of these there. */
+const remarkStarts = new Map(['```', '~~~', '#', '//'].map((start) => [start.charCodeAt(0), start]))
+
 class JsonSplitter {
   readonly #name: string
   #place: Place = 'outside'
@@ -69,8 +73,10 @@ class JsonSplitter {
         if (!this.#endsValue(byte)) continue
         this.#keep(chunk.subarray(start, at + 1))
         records.push(this.#record())
-      } else if (!isSpace(byte) && this.#begins(byte)) {
-        start = at
+      } else if (!isSpace(byte)) {
+        if (remarkStarts.has(byte))
+          refuseRemark(remarkStarts.get(byte)!, this.#placeOf(this.#line), 'JSON')
+        if (this.#begins(byte)) start = at
       }
     }
     if (this.#place === 'value') this.#keep(chunk.subarray(start))
@@ -80,6 +86,7 @@ class JsonSplitter {
   end(): void {
     if (this.#place === 'outside') return
     const line = this.#place === 'value' ? this.#startLine : this.#line
+    if (this.#place === 'value') this.#refuseRemarks(String(Buffer.concat(this.#parts)))
     throw this.#wrong(line, 'the input ends within a JSON document')
   }
 
@@ -152,10 +159,22 @@ class JsonSplitter {
     try {
       JSON.parse(text)
     } catch (cause) {
+      this.#refuseRemarks(text)
       throw this.#wrong(this.#startLine, (cause as Error).message.replaceAll(/\s+/g, ' '), cause)
     }
     const place = `The event in line ${this.#startLine} of ${this.#name}`
     return { payload: Buffer.from(compactJson(text)), place }
+  }
+
+  /** Throws if a line of the current value, which is not valid, is a remark. */
+  #refuseRemarks(text: string): void {
+    for (const [at, line] of text.split('\n').entries()) {
+      refuseRemark(line, this.#placeOf(this.#startLine + at), 'JSON')
+    }
+  }
+
+  #placeOf(line: number): string {
+    return `Line ${line} of ${this.#name}`
   }
 
   #wrong(line: number, what: string, cause?: unknown): InputError {

@@ -8,6 +8,8 @@ import { lineBytesMax } from './lines.js'
 import { lookAhead } from './look-ahead.js'
 import { type TableShape, columnsOfTable, isSpaced, shapeOfTable } from './table-delimiter.js'
 import { InputError } from './input-error.js'
+import { refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
+import { TotalsRow, hasTotalsLabel } from './totals-row.js'
 
 /** This many bytes or rows are enough to detect the shape of a table. */
 const sampleBytes = 64 * 1024
@@ -16,7 +18,7 @@ const sampleRows = 20
 interface TableOptions {
   /** The character between columns. Detected if undefined. */
   delimiter?: string | undefined
-  /** Receives a sentence about each part of the input that was left out. */
+  /** Receives a sentence about each part of the input that was left out, or that may be no data. */
   onNote: (note: string) => Promise<void>
 }
 
@@ -29,7 +31,8 @@ export async function* tableRecordsOf(
   const sample = String(start)
   // Excel reads the delimiter from a first line such as `sep=;`.
   const [first = '', named] = /^sep=(.)\r?\n?/i.exec(sample) ?? []
-  const shape = shapeOf(sample.slice(first.length), delimiter ?? named, isSample(start), name)
+  const regular = withoutOddLines(sample.slice(first.length))
+  const shape = shapeOf(regular, delimiter ?? named, isSample(start), name)
   const table = new Table(name, shape, first === '' ? 0 : 1)
   const parser = parse({
     delimiter: shape.delimiter,
@@ -37,7 +40,7 @@ export async function* tableRecordsOf(
     max_record_size: lineBytesMax,
     // Some files mix line endings.
     record_delimiter: sample.includes('\n') ? ['\r\n', '\n'] : ['\r'],
-    ltrim: isSpaced(sample, shape),
+    ltrim: isSpaced(regular, shape),
     relax_column_count: true,
     relax_quotes: true,
     from_line: first === '' ? 1 : 2,
@@ -56,8 +59,7 @@ export async function* tableRecordsOf(
     const records = [...rows()]
     await written
     records.push(...rows())
-    if (table.note !== undefined) await onNote(table.note)
-    table.note = undefined
+    for (const note of table.notes.splice(0)) await onNote(note)
     if (records.length > 0) yield records
     if (failure !== undefined) throw table.wrong(failure as CsvError)
   }
@@ -66,9 +68,17 @@ export async function* tableRecordsOf(
   const records = [...rows()]
   await ended
   records.push(...rows())
-  if (table.note !== undefined) await onNote(table.note)
+  if (failure === undefined) table.end()
+  for (const note of table.notes) await onNote(note)
   if (records.length > 0) yield records
   if (failure !== undefined) throw table.wrong(failure as CsvError)
+}
+
+/** Remarks, and totals at the end, need not have the shape of the table. */
+function withoutOddLines(sample: string): string {
+  const lines = sample.split(/(?<=\n)/).filter((line) => remarkOf(line) === undefined)
+  const last = lines.findLastIndex((line) => line.trim() !== '')
+  return lines.filter((line, at) => at < 2 || at !== last || !hasTotalsLabel(line)).join('')
 }
 
 function isSample(start: Uint8Array): boolean {
@@ -97,8 +107,10 @@ interface Row {
 }
 
 class Table {
-  /** A note about the last rows, to be shown to the user. */
-  note: string | undefined
+  /** Notes about the last rows, to be shown to the user. */
+  readonly notes: string[] = []
+  readonly #totals = new TotalsRow()
+  #hasToldRemark = false
   readonly #name: string
   readonly #shape: TableShape
   /** The column names as JSON, each with a colon. Undefined for a column without a name. */
@@ -118,18 +130,49 @@ class Table {
     if (record.every((value) => value.trim() === '')) return undefined
     const place = `Line ${line} of ${this.#name}`
     if (this.#names !== undefined) {
-      return { payload: this.#object(record, place), place, isRow: true }
+      const payload = this.#object(record, place)
+      this.#noteRemark(record, place, 'a row')
+      this.#totals.take(record, place)
+      return { payload, place, isRow: true }
     }
-    if (this.#isTitle(record)) {
-      this.note = `${place} is a title above the header and is skipped: ${record[0]!.slice(0, 60)}`
+    const skipped = this.#whyNoHeader(record)
+    if (skipped !== undefined) {
+      this.notes.push(
+        `${place} is ${skipped} above the header and is skipped: ${record[0]!.slice(0, 60)}`,
+      )
     } else {
       this.#names = namesOf(record, place)
+      this.#noteRemark(record, place, 'the header')
     }
     return undefined
   }
 
+  /** Call this after the last row. */
+  end(): void {
+    const { place } = this.#totals
+    if (place === undefined) return
+    this.notes.push(
+      `${place} looks like a row of totals, but is read as an event like the other rows`,
+    )
+  }
+
   wrong(error: CsvError): InputError {
     return new InputError(`${this.#name} is not a valid table: ${error.message}`, { cause: error })
+  }
+
+  #noteRemark([first]: readonly string[], place: string, role: string): void {
+    const remark = this.#hasToldRemark ? undefined : remarkOf(first!)
+    if (remark === undefined) return
+    this.#hasToldRemark = true
+    this.notes.push(`${place} looks like ${remark}, but is read as ${role} of the table`)
+  }
+
+  #whyNoHeader(record: readonly string[]): string | undefined {
+    if (this.#isTitle(record)) return remarkOfRefused(record[0]!) ?? 'a title'
+    const remark = remarkOf(record[0]!)
+    // A header may begin like a comment: `# id,name`.
+    const mayBeHeader = remark === 'a comment' && record.length === this.#shape.columns
+    return mayBeHeader ? undefined : remark
   }
 
   #isTitle(record: readonly string[]): boolean {
@@ -141,6 +184,16 @@ class Table {
   #object(record: readonly string[], place: string): Uint8Array {
     const names = this.#names!
     if (record.length < names.length) {
+      if (record.length === 1 || remarkOf(record[0]!))
+        refuseRemark(record[0]!, place, 'a row of the table')
+      if (hasTotalsLabel(record.join(','))) {
+        throw new InputError(
+          `${place} is a row of totals with ${record.length} values for ${names.length} columns`,
+          {
+            advice: 'Remove the row',
+          },
+        )
+      }
       throw new InputError(`${place} has ${record.length} values for ${names.length} columns`, {
         advice: 'Correct the row, or pass the right --delimiter',
       })
@@ -149,6 +202,7 @@ class Table {
       const name = names[column]
       if (name !== undefined) return [name + JSON.stringify(value)]
       if (value.trim() === '') return []
+      if (remarkOf(record[0]!)) refuseRemark(record[0]!, place, 'a row of the table')
       throw new InputError(`${place} has a value in column ${column + 1}, which has no name`, {
         advice: 'Add the column name to the header, or quote values that contain the delimiter',
       })

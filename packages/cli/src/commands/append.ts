@@ -242,7 +242,8 @@ function appendInput(
     const appender = new BatchAppender(log, { expect, unless: conflictOf(options) })
     let seen = 0
     try {
-      for await (const records of recordsOf(input, options, (note) => notes.line(note))) {
+      const written = { ...options, needsJson: parser.needsJson }
+      for await (const records of recordsOf(input, written, (note) => notes.line(note))) {
         for (const record of records) {
           seen++
           if (seen > skip) await appender.add(parser.parse(record))

@@ -120,7 +120,8 @@ async function run(
         total: input.sizeBytes,
       })
       try {
-        for await (const records of recordsOf(input, options, (note) => shell.notes.line(note))) {
+        const written = { ...options, needsJson: parser.needsJson }
+        for await (const records of recordsOf(input, written, (note) => shell.notes.line(note))) {
           for (const record of records) {
             const event = parser.parse(record)
             const expect = await plan.expectationFor(event, record.place)
