@@ -261,6 +261,18 @@ describe.skipIf(!hasChromium)('the console', () => {
     expect(await page.locator('.problem').count()).toBe(0)
   })
 
+  test('a long tag stays on one line, so that its beginning comes first', async () => {
+    const tag = 'request:e5f8d0c4-536a-40ca-b26e-ec558d4bb752'
+    await log.append('ledger', { type: 'Transferred', tags: ['account:a', 'account:b', tag] })
+    await open('topics/ledger')
+    const shown = page.locator('.events .labels').getByText(tag)
+    const lines = await shown.evaluate(
+      (span) => new Set([...span.getClientRects()].map(({ top }) => top)).size,
+    )
+    expect(lines).toBe(1)
+    await log.deleteTopic('ledger')
+  })
+
   test('names and payloads stay text', async () => {
     const script = '<img src=x onerror="document.title=1"><script>document.title=2</script>'
     const topic = script.replaceAll('/', '')

@@ -55,7 +55,11 @@ export class EventConsumer implements GoetheEventConsumer {
     options: ReactorOptions<EventType, GoetheReadEventMetadata, GoetheHandlerContext>,
   ): AnyProcessor {
     const checkpoints = new CursorCheckpoints(this.#log, options.processorId, options.canHandle)
-    return this.#add(reactor({ ...options, checkpoints: checkpoints.checkpointer }), checkpoints)
+    return this.#add(
+      reactor({ ...options, checkpoints: checkpoints.checkpointer }),
+      checkpoints,
+      options.canHandle,
+    )
   }
 
   projector<EventType extends AnyEvent = AnyEvent>(
@@ -67,6 +71,7 @@ export class EventConsumer implements GoetheEventConsumer {
     return this.#add(
       projector({ ...options, processorId, checkpoints: checkpoints.checkpointer }),
       checkpoints,
+      canHandle,
     )
   }
 
@@ -87,8 +92,12 @@ export class EventConsumer implements GoetheEventConsumer {
     return this.stop()
   }
 
-  #add(processor: AnyProcessor, checkpoints: CursorCheckpoints): AnyProcessor {
-    this.#subscriptions.push(new EventSubscription(processor, checkpoints))
+  #add(
+    processor: AnyProcessor,
+    checkpoints: CursorCheckpoints,
+    types: readonly string[] | undefined,
+  ): AnyProcessor {
+    this.#subscriptions.push(new EventSubscription(processor, checkpoints, types === undefined))
     return processor
   }
 

@@ -20,10 +20,13 @@ export interface EventSource {
 export class EventSubscription {
   readonly processor: AnyProcessor
   readonly #source: EventSource
+  readonly #takesAny: boolean
   #reader: EventReader | undefined
   #isStopped = false
 
-  constructor(processor: AnyProcessor, source: EventSource) {
+  /** `takesAny` is true if the processor names no types, and so gets the events of other programs too. */
+  constructor(processor: AnyProcessor, source: EventSource, takesAny = false) {
+    this.#takesAny = takesAny
     this.processor = processor
     this.#source = source
   }
@@ -39,7 +42,7 @@ export class EventSubscription {
         // Dead letters are copies of other events.
         const own = events.filter((event) => originOf(event) === undefined)
         await this.#handle(
-          own.flatMap((event) => readEventOf(event, replaceRedacted) ?? []),
+          own.flatMap((event) => readEventOf(event, replaceRedacted, this.#takesAny) ?? []),
           context,
         )
         if (!this.processor.isActive) return

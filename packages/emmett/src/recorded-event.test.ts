@@ -43,6 +43,24 @@ test('a payload that is not JSON stops only a processor that asks for it', async
   expect(seen).toEqual([5])
 })
 
+test('a reactor without types gets a payload that is not JSON as text or bytes', async () => {
+  await using log = await memoryLog()
+  await log.append('mixed', [
+    { type: 'Noted', payload: 'plain text' },
+    { type: 'Scanned', payload: Uint8Array.of(255) },
+    { type: 'Added', data: 5 },
+  ])
+  const seen: unknown[] = []
+  const consumer = getGoetheEventStore(log).consumer()
+  consumer.reactor({
+    processorId: 'audit',
+    eachMessage: ({ data }) => void seen.push(data instanceof Uint8Array ? [...data] : data),
+    stopAfter: ({ type }) => type === 'Added',
+  })
+  await consumer.start()
+  expect(seen).toEqual(['plain text', [255], 5])
+})
+
 test('an event for which a handler returns an error is not handled', async () => {
   await using log = await memoryLog()
   await log.append('mails', [{ type: 'Good' }, { type: 'Bad' }])

@@ -50,10 +50,14 @@ export function newEventOf(event: Event, tags: readonly string[] | undefined): N
   }
 }
 
-/** Returns a stored event, or undefined if it has no type or `replaceRedacted` leaves it out. */
+/**
+ * Returns a stored event, or undefined if it has no type or `replaceRedacted` leaves it out. With `takesAny`, a payload
+ * that is not JSON comes as text or bytes.
+ */
 export function readEventOf<EventType extends Event>(
   event: LogEvent,
   replaceRedacted: ReplaceRedacted | undefined,
+  takesAny = false,
 ): GoetheReadEvent<EventType> | undefined {
   const { id, sequence, topic, type, metadata } = event
   const place = [streamOf(topic), id, sequence] as const
@@ -65,7 +69,12 @@ export function readEventOf<EventType extends Event>(
   if (type === undefined) return undefined
   try {
     return recorded({ type, data: event.data, metadata }, ...place)
-  } catch {
+  } catch (error) {
+    if (takesAny && error instanceof SyntaxError) {
+      const { payload } = event
+      const text = event.text()
+      return recorded({ type, data: text.includes('\ufffd') ? payload : text, metadata }, ...place)
+    }
     // Another program's payload need not be JSON. It fails only those that ask for its data.
     const foreign = recorded<EventType>({ type, data: undefined, metadata }, ...place)
     return Object.defineProperty(foreign, 'data', { enumerable: false, get: () => event.data })
