@@ -52,6 +52,71 @@ export function consumerIdleTests({ group, test }: Suite): void {
       await Promise.all([consumer.close(), other.close()])
     })
 
+    test('changes nothing for the workers, whatever its query and order', async ({ log }) => {
+      const worker = log.consumer('orders', 'billing', {
+        match: { types: ['Paid'] },
+        orderBy: 'topic',
+      })
+      const deliveries = iterate(worker)
+      await log.append('orders', { type: 'Paid' })
+      await (await nextOf(deliveries)).ack()
+      for (const options of [{}, { match: { types: ['Placed'] }, orderBy: 'customer' }]) {
+        const script = log.consumer('orders', 'billing', options)
+        await script.idle()
+        await script.close()
+      }
+      await log.append('orders', [{ type: 'Placed' }, { type: 'Paid' }])
+      assertEqual((await nextOf(deliveries)).event.sequence, 3)
+      await worker.close()
+    })
+
+    test('passes over no event and stores no cursor while no worker runs', async ({ log }) => {
+      await log.append('orders', { type: 'Paid' })
+      for (const topics of ['orders', '*']) {
+        const script = log.consumer(topics, 'billing', { match: { types: ['Placed'] } })
+        await script.idle()
+        await script.close()
+      }
+      assertEqual(await log.cursors(), [])
+      const worker = log.consumer('orders', 'billing')
+      assertEqual((await nextOf(iterate(worker))).event.type, 'Paid')
+      await worker.close()
+    })
+
+    test('does not take the cursor from its reader', async ({ log }) => {
+      await appendTexts(log, 'mails', 'one', 'two')
+      const cursor = log.cursor('mails', 'mailer')
+      const [first, second] = await cursor.read().toArray()
+      await cursor.commit(first!)
+      const script = log.consumer('mails', 'mailer', { match: { types: ['None'] } })
+      await script.idle()
+      await script.close()
+      await cursor.commit(second!)
+    })
+
+    test('waits for workers that come and go', async ({ log }) => {
+      await appendTexts(log, 'mails', 'one', 'two')
+      const script = log.consumer('mails', 'mailer')
+      const lag = script.idle().then(() => log.cursor('mails', 'mailer').lag())
+      for (let turn = 0; turn < 2; turn++) {
+        await appendTexts(log, 'other', 'turn')
+        const worker = log.consumer('mails', 'mailer')
+        await (await nextOf(iterate(worker))).ack()
+        await worker.close()
+      }
+      assertEqual(await lag, 0)
+      await script.close()
+    })
+
+    test('stores the start that it names, if the consumer has none', async ({ log }) => {
+      await appendTexts(log, 'mails', 'old')
+      const consumer = log.consumer('mails', 'mailer', { from: 'end' })
+      await consumer.idle()
+      await appendTexts(log, 'mails', 'new')
+      assertEqual((await nextOf(iterate(consumer))).event.text(), 'new')
+      await consumer.close()
+    })
+
     test('waits for retries that are due, and for the dead letter', async ({ log }) => {
       await appendTexts(log, 'mails', 'bad')
       const options = { maxAttempts: 3, deadLetter: 'dead', retryDelayMs: 0 }

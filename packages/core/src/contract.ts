@@ -145,3 +145,4 @@ export {
   restoreMarkKey,
 } from './store/cluster-copy.js'
 export { logIdOfEntry, obligationForBlocks, replicatedFormatEntry } from './store/copied-entries.js'
+export { RunningHandlers } from './consumer/running-handlers.js'

@@ -255,9 +255,18 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#assertOpen()
     const { topics, from, ...settings } = checkConsumerOptions(selector, options)
     nameBytes('consumer', consumer)
-    return new Consumer(topics.name, consumer, settings, this.#parts.forCursors.clock, () => {
-      this.#assertOpen()
-      return this.#parts.groups.group(topics, consumer, from)
+    const { groups, forCursors } = this.#parts
+    return new Consumer(topics.name, consumer, settings, forCursors.clock, {
+      handlers: groups.handlers,
+      group: () => {
+        this.#assertOpen()
+        return groups.group(topics, consumer, from)
+      },
+      watch: () => {
+        // Only the log that writes knows the instances.
+        this.#assertWritable()
+        return groups.watch(topics, consumer, from, settings)
+      },
     })
   }
 

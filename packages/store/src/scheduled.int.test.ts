@@ -44,6 +44,15 @@ it.for([
   expect(filesWith(directory, secret)).toEqual([])
 })
 
+it('deleteTopic erases what has waited in a topic that never had an event', async () => {
+  await using log = await stores.segments()
+  await log.schedule('people', event, { key: 'removed', at: later })
+  await log.unschedule('people', 'removed')
+  await expect(log.deleteTopic('people')).rejects.toMatchObject({ code: 'GOETHE_TOPIC_NOT_FOUND' })
+  await log.waitForErasure()
+  expect(filesWith(directory, secret)).toEqual([])
+})
+
 it('a repair keeps waiting events with their order, and reports a damaged one', async () => {
   const first = await stores.ClassicLevel()
   const schedule = ['c', 'b', 'a'].map((key) => ({ event: key, key, at: later }))

@@ -3,8 +3,8 @@ import type { AppendConditions, Expectation, Receipt } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import { promiseFor } from './answers.js'
 import type { Append, History } from './history.js'
-import { isBefore } from './span.js'
-import type { Content, Selection, StoredEvent } from './stored-event.js'
+import { type Span, isBefore } from './span.js'
+import { type Content, type Selection, type StoredEvent, selects } from './stored-event.js'
 
 export interface Entry extends AppendConditions {
   topic: string
@@ -63,7 +63,7 @@ export function judgeNotStored(
       last = undefined
     }
     if (answer === 'GOETHE_CONFLICT') {
-      if (!isMet(entry.expect, last)) return true
+      if (!isMet(entry.expect, last) || mayOutliveTopic(history, entry, span)) return true
       return eventsAfter(history, entry).some((event) => event.mayBeIn(forbidden(entry), span))
     }
     const produced = producedUpTo(history, entry, last)
@@ -84,6 +84,15 @@ function isMet(expect: Expectation | undefined, last: StoredEvent | undefined): 
   if (expect === 'empty' || expect === 0) return last === undefined
   if (expect === 'exists') return last !== undefined
   return expect === undefined || expect === last?.sequence || expect === last?.id
+}
+
+/** Whether the topic of an entry may have been deleted after the last event that its caller knows. */
+function mayOutliveTopic(history: History, entry: Entry, call: Span): boolean {
+  const { topic, expect, unless } = entry
+  if (expect !== 'exists' || !unless?.after || !selects(forbidden(entry).topics, topic))
+    return false
+  const known = history.events.find(({ id }) => id === unless.after)
+  return history.mayBeDeleted(topic, { begun: known?.stored.begun ?? 0, ended: call.ended })
 }
 
 function forbidden({ topic, unless }: Entry): Selection {

@@ -3,7 +3,7 @@ import * as core from '@goethe/core'
 import type { AppendOptions, DecisionLog, LogEvent } from '@goethe/core'
 import { check } from '../check.js'
 import { type Question, judgeRead } from '../history/answers.js'
-import type { Content } from '../history/stored-event.js'
+import type { Content, StoredEvent } from '../history/stored-event.js'
 import type { World } from '../world.js'
 import { append } from './appends.js'
 
@@ -55,12 +55,23 @@ async function runCommand(
     const facts = { ...question, withoutCopies: true }
     judgeRead(promise, history, facts, state, span)
     if (receipt === undefined) return
+    const own = state.find((event) => event.topic === topic)
+    const topicOf = (id: bigint) => firstOfTopic(history.events.find((event) => event.id === id))
+    const [readIn, storedIn] = [own && topicOf(own.id), topicOf(receipt.firstId)]
+    const isKept = !readIn || !storedIn || readIn === storedIn
+    check(promise, isKept, receipt, 'rests on a deleted topic with', readIn)
     const lastId = state.at(-1)?.id ?? 0n
     const missed = history.events.find((event) => {
       return event.id > lastId && event.id < receipt.firstId && event.staysIn(facts, span)
     })
     check(promise, missed === undefined, receipt, 'was decided without', missed)
   })
+}
+
+/** The first event since the topic was made, if the history knows the event. */
+function firstOfTopic(event: StoredEvent | undefined): StoredEvent | undefined {
+  while (event?.previous !== undefined) event = event.previous
+  return event
 }
 
 /** The history learns of each attempt, and judges it as any other append. */

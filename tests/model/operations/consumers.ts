@@ -62,6 +62,23 @@ export class Consumers {
     await world.pause(0.85)
   }
 
+  /** Waits for a consumer as a script does, which knows neither its query nor its order. */
+  async look(): Promise<void> {
+    const { world } = this
+    if (world.without.includes('idle')) return
+    const { topics, name } = world.random.pick(this.#works).consumer
+    const span = world.begin('look', name)
+    const watcher = this.#log.consumer(topics, name, {
+      match: world.choose.maybe(0.5, () => world.choose.query()),
+    })
+    const looking = world.attempt(`looking at ${name}`, () =>
+      world.end(span, orCode(watcher.idle(), ...tooLate)),
+    )
+    await world.pause(0.85)
+    await watcher.close()
+    await looking
+  }
+
   async replay(isOfAll = this.world.random.chance(0.5)): Promise<number> {
     const { world } = this
     const { random, choose, history } = world

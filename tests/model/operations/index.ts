@@ -49,6 +49,7 @@ export function featuresOf(world: World) {
     verify: { weight: 1, run: () => verify(world.way.forTransfers ?? world.log) },
     cursor: { weight: 5, run: () => cursors.use() },
     consume: { weight: 8, run: () => consumers.start() },
+    look: { weight: 2, run: () => consumers.look() },
     replay: { weight: 4, run: () => consumers.replay() },
     project: { weight: 1, run: () => projections.start() },
     catchUp: { weight: 3, run: () => projections.catchUp() },

@@ -28,6 +28,7 @@ import {
   unknownToServer,
 } from '@goethe/protocol'
 import type { Connection } from '../connection/connection.js'
+import { handlersOf } from './client-handlers.js'
 import { consumeOpen, emptyCommand } from './consume-command.js'
 import { ConsumeStream } from './consume-stream.js'
 import { settlementError } from './delivery-shell.js'
@@ -101,7 +102,10 @@ export class RemoteConsumer extends ConsumerShell {
   ) {
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
-    super(checked.topics.name, consumer, connection.options.clock, checked.ackTimeoutMs)
+    super(checked.topics.name, consumer, connection.options.clock, checked.ackTimeoutMs, {
+      handlers: handlersOf(connection),
+      orderBy: checked.orderBy,
+    })
     this.#onEnd = onEnd
     this.#maxInFlight = checked.maxInFlight
     this.#selects = checked.match !== undefined || checked.orderBy !== undefined

@@ -12,7 +12,7 @@ export interface ConsumerOptions {
   match?: EventQuery | undefined
   /**
    * Delivers events one after the other that have the same topic ('topic'), or the same tag of this
-   * name: with 'customer', those with the tag `customer:4`. A later event waits until the earlier one
+   * name: with 'customer', and not 'customer:', those with the tag `customer:4`. A later event waits until the earlier one
    * is acknowledged or set aside, also while that waits for a retry, and whichever instances there
    * are. All other events are delivered at the same time. Default: no order.
    */
@@ -38,7 +38,8 @@ export interface ConsumerOptions {
   retryDelayMsMax?: number | undefined
   /**
    * Deliveries of one event before it goes to `deadLetter`. If the program crashes, each event that
-   * it had received has used up one of them. Requires `deadLetter`. Default: no limit.
+   * it had received has used up one of them. If a server restarts during the last one, that one comes
+   * again. Requires `deadLetter`. Default: no limit.
    */
   maxAttempts?: number | undefined
   /**
@@ -77,7 +78,7 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
    * topics is acknowledged, is a dead letter, or waits for a retry that is not due, and that is stored.
    * This covers what handlers append to these topics, scheduled events that are due at the call, and all
    * instances with this name. It handles no event itself, so it waits until somebody does; do not await it
-   * in a handler. Rejects with GOETHE_CLOSED when this instance is closed, and as the loop over the consumer does.
+   * in a handler. It changes nothing for other instances. Rejects with GOETHE_CLOSED when this instance is closed, and as the loop over the consumer does.
    */
   idle(options?: IdleOptions): Promise<void>
   /**

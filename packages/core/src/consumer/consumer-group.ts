@@ -23,7 +23,13 @@ import { Dispatcher } from './dispatcher.js'
 import { DeliverySource, type DeliverySourceContext } from './delivery-source.js'
 import { GoetheError } from '../errors.js'
 import { GroupCursor, type GroupCursorContext } from './group-cursor.js'
-import { type GroupInstance, type Held, type InstanceOptions, lose } from './group-instance.js'
+import {
+  type GroupInstance,
+  type Held,
+  type InstanceOptions,
+  isCounted,
+  lose,
+} from './group-instance.js'
 import { deliveriesPerTurn } from '../limits.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
@@ -46,7 +52,8 @@ export interface GroupContext extends GroupCursorContext, DeliverySourceContext 
     attempts: number,
     error: string | undefined,
   ): void
-  onEnd(group: ConsumerGroup): void
+  /** `stored` settles after the last write of the group. */
+  onEnd(group: ConsumerGroup, stored: Promise<void>): void
 }
 
 export class ConsumerGroup {
@@ -67,6 +74,7 @@ export class ConsumerGroup {
     isIdle: (waitForRetries) => this.#isIdle(waitForRetries),
   })
   #failure: unknown
+  #hasMadeWay = false
 
   constructor(
     context: GroupContext,
@@ -126,8 +134,19 @@ export class ConsumerGroup {
     return this.#failure
   }
 
+  /** True if the group has ended without a fault, so that another one may go on. */
+  get hasMadeWay(): boolean {
+    return this.#hasMadeWay
+  }
+
   join(options: InstanceOptions): GroupInstance {
-    const instance: GroupInstance = { options, held: 0, unstoredAcks: 0, nextAcks: 0 }
+    const instance: GroupInstance = {
+      options,
+      isRemote: false,
+      held: 0,
+      unstoredAcks: 0,
+      nextAcks: 0,
+    }
     this.#instances.add(instance)
     this.#wanted.update(this.#instances)
     const { orderBy } = options
@@ -147,7 +166,7 @@ export class ConsumerGroup {
     const begun = all.filter(({ stage }) => stage === 'begun')
     const why = 'The consumer was closed before an ack'
     await Promise.allSettled(begun.map((held) => this.#giveBack(held, 0, why)))
-    if (this.#instances.size === 0) await this.end(reason)
+    if (this.#instances.size === 0) await this.makeWay(reason)
     else {
       this.#wanted.update(this.#instances)
       this.#dispatcher.serve()
@@ -173,13 +192,14 @@ export class ConsumerGroup {
   }
 
   /** See `ConsumerApi.idle`. */
-  idle(
-    instance: GroupInstance,
-    waitForRetries: boolean,
-    signal: AbortSignalLike | undefined,
-  ): Promise<void> {
+  idle(owner: object, waitForRetries: boolean, signal: AbortSignalLike | undefined): Promise<void> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
-    return this.#idleWaits.add(instance, waitForRetries, signal)
+    return this.#idleWaits.add(owner, waitForRetries, signal)
+  }
+
+  /** Rejects the calls of `idle` that have this owner. */
+  stopIdle(owner: object, reason: unknown): void {
+    this.#idleWaits.fail(reason, owner)
   }
 
   /**
@@ -188,7 +208,7 @@ export class ConsumerGroup {
   send(held: Held): void {
     if (held.stage !== 'reserved' || held.outcome !== undefined) return
     held.stage = 'sent'
-    this.#cursor.progressOf(held.task).delivered(held.task, held.attempt)
+    if (isCounted(held)) this.#cursor.progressOf(held.task).delivered(held.task, held.attempt)
     this.#unsettled.setDeadline(held, this.#deadlineMs(held))
   }
 
@@ -231,7 +251,8 @@ export class ConsumerGroup {
     held.outcome = 'lost'
     this.#unsettled.release(held)
     const { task, attempt, stage } = held
-    if (stage !== 'reserved') this.#cursor.progressOf(task).takeBack(task, attempt)
+    if (stage !== 'reserved' && isCounted(held))
+      this.#cursor.progressOf(task).takeBack(task, attempt)
     this.#unsettled.retry(task, attempt, 0)
     // Instances release many events in one turn. Waits until all are released, so that the first
     // one is delivered first.
@@ -272,6 +293,12 @@ export class ConsumerGroup {
     void this.end(error)
   }
 
+  /** Ends the group as `end` does, because no instance needs it any more. */
+  async makeWay(reason: GoetheError): Promise<void> {
+    this.#hasMadeWay ||= this.#failure === undefined
+    await this.end(reason)
+  }
+
   /**
    * Ends the group as `fail` does. Resolves when the acknowledgements are stored and the group has
    * stopped reading the topic.
@@ -279,10 +306,15 @@ export class ConsumerGroup {
   async end(reason: unknown): Promise<void> {
     if (this.#failure !== undefined) return
     this.#failure = reason
-    this.#context.onEnd(this)
+    const stored = this.#stop(reason)
+    this.#context.onEnd(this, stored)
+    await stored
+  }
+
+  async #stop(reason: unknown): Promise<void> {
     // Events that the program has received count as an attempt, also after a restart.
     const { held } = this.#unsettled
-    for (const { task, attempt, stage } of held) {
+    for (const { task, attempt, stage } of held.filter(isCounted)) {
       if (stage === 'sent') this.#cursor.progressOf(task).takeBack(task, attempt)
     }
     const { progress, hasPassed, isOwned } = this.#cursor

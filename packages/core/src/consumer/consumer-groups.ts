@@ -1,7 +1,12 @@
 import type { CursorTopics } from '../arguments/cursor-topics.js'
 import { elapsedMsOf } from '../clock.js'
 import { ConsumerGroup, type GroupContext } from './consumer-group.js'
+import { consumerClosedError } from './consumer-shell.js'
+import { cursorPreview } from './cursor-preview.js'
 import type { GoetheError } from '../errors.js'
+import type { InstanceOptions } from './group-instance.js'
+import type { WatchedConsumer } from './idle-watcher.js'
+import { RunningHandlers } from './running-handlers.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
 import type { Redactor } from '../format/redaction-mark.js'
@@ -23,9 +28,15 @@ interface GroupsContext extends Omit<
 
 /** The consumers of a log that have instances in this process. */
 export class ConsumerGroups {
+  readonly handlers = new RunningHandlers()
   readonly #context: GroupsContext
   readonly #elapsedMs: () => number
   readonly #groups = new Map<string, ConsumerGroup>()
+  /** The last writes of groups that have ended. */
+  readonly #endings = new Map<string, Promise<unknown>>()
+  /** Groups that only look at the cursor of a consumer without instances, with the name of that consumer. */
+  readonly #previews = new Map<ConsumerGroup, string>()
+  #closed: GoetheError | undefined
 
   constructor(context: GroupsContext) {
     this.#context = context
@@ -50,13 +61,47 @@ export class ConsumerGroups {
       onDeadLetter: (event, deadLetter, attempts, error) => {
         this.#context.onDeadLetter({ event, consumer, deadLetter, attempts, error })
       },
-      onEnd: (group) => {
+      onEnd: (group, stored) => {
         if (this.#groups.get(name) === group) this.#groups.delete(name)
+        const ending = Promise.allSettled([this.#endings.get(name), stored]).then(() => {
+          if (this.#endings.get(name) === ending) this.#endings.delete(name)
+        })
+        this.#endings.set(name, ending)
       },
     }
     const group = new ConsumerGroup(context, topics, consumer, from)
     this.#groups.set(name, group)
+    for (const [preview, previewed] of this.#previews) {
+      if (previewed === name) void preview.makeWay(consumerClosedError())
+    }
     return group
+  }
+
+  /** Returns the group of a consumer without joining it. If there is none, returns one that stores nothing. */
+  async watch(
+    topics: CursorTopics,
+    consumer: string,
+    from: CheckedPosition,
+    options: InstanceOptions,
+  ): Promise<WatchedConsumer> {
+    const name = `${topics.name}:${consumer}`
+    while (this.#endings.has(name) && !this.#groups.has(name)) await this.#endings.get(name)
+    if (this.#closed !== undefined) throw this.#closed
+    const known = this.#groups.get(name)
+    if (known !== undefined) return { group: known, release: async () => undefined }
+    const context: GroupContext = {
+      ...this.#context,
+      elapsedMs: this.#elapsedMs,
+      onFull: () => undefined,
+      onNarrowed: () => undefined,
+      onDeadLetter: () => undefined,
+      onEnd: (ended) => void this.#previews.delete(ended),
+    }
+    const previewing = { ...context, ...cursorPreview(context, options.match === undefined) }
+    const group = new ConsumerGroup(previewing, topics, consumer, from)
+    this.#previews.set(group, name)
+    group.join(options)
+    return { group, release: () => group.makeWay(consumerClosedError()) }
   }
 
   /** Redacts the events that consumers have in memory: all consumers, or those that read one of these topics. */
@@ -68,6 +113,8 @@ export class ConsumerGroups {
 
   /** Ends all groups with this error, and stores their pending acknowledgements. */
   async close(reason: GoetheError): Promise<void> {
-    await Promise.all([...this.#groups.values()].map((group) => group.end(reason)))
+    this.#closed = reason
+    const groups = [...this.#groups.values(), ...this.#previews.keys()]
+    await Promise.all(groups.map((group) => group.end(reason)))
   }
 }

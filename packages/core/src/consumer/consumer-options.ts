@@ -5,7 +5,7 @@ import { checkLabel } from '../arguments/event-label.js'
 import { checkQuery } from '../arguments/event-query.js'
 import type { TopicSelector } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
-import { nameBytes } from '../arguments/names.js'
+import { describeValue, nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { InstanceOptions } from './group-instance.js'
@@ -41,7 +41,7 @@ export function checkConsumerOptions(
     'signal',
   ])
   checkSignal(options.signal)
-  if (options.orderBy !== undefined) checkLabel("'orderBy'", options.orderBy)
+  if (options.orderBy !== undefined) checkOrder(options.orderBy)
   const { deadLetter, maxAttempts } = options
   if (deadLetter !== undefined) {
     nameBytes('topic', deadLetter)
@@ -81,6 +81,15 @@ export function checkConsumerOptions(
     deadLetter,
     signal: options.signal,
   }
+}
+
+function checkOrder(name: string): void {
+  checkLabel("'orderBy'", name)
+  if (!/[:*]$/.test(name)) return
+  throw new ArgumentError(
+    `'orderBy' is 'topic' or the name of a tag, such as 'account' for 'account:7'; got ${describeValue(name)}, ` +
+      'which names no tag and would keep no order',
+  )
 }
 
 /** Throws ArgumentError for invalid options of `nack`. */

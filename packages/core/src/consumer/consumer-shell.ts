@@ -7,9 +7,18 @@ import type {
 } from '../api/consumer-api.js'
 import type { Clock } from '../clock.js'
 import { HandlerLoop } from './handler-loop.js'
+import type { LogEvent } from '../api/log-event.js'
+import type { RunningHandlers } from './running-handlers.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import { checkBoolean, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { GoetheError, abortedError } from '../errors.js'
+
+/** Keeps `run` from starting a handler beside one for the same event or the same order. */
+export interface HandlerOrder {
+  /** The same for all instances on one log or client. */
+  readonly handlers: RunningHandlers
+  readonly orderBy: string | undefined
+}
 
 /** The methods of `ConsumerApi`, for every log. A subclass supplies the deliveries. */
 export abstract class ConsumerShell<Delivered extends Delivery = Delivery> implements ConsumerApi {
@@ -17,9 +26,17 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   readonly consumer: string
   readonly #clock: Clock
   readonly #ackTimeoutMs: number
+  readonly #order: HandlerOrder | undefined
   #loop: HandlerLoop | undefined
 
-  constructor(topic: string, consumer: string, clock: Clock, ackTimeoutMs: number) {
+  constructor(
+    topic: string,
+    consumer: string,
+    clock: Clock,
+    ackTimeoutMs: number,
+    order?: HandlerOrder,
+  ) {
+    this.#order = order
     this.topic = topic
     this.consumer = consumer
     this.#clock = clock
@@ -39,11 +56,14 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   }
 
   async run(handler: EventHandler, options?: RunOptions): Promise<void> {
+    const order = this.#order
+    const name = `${this.topic}:${this.consumer}`
     const source = {
       clock: this.#clock,
       ackTimeoutMs: this.#ackTimeoutMs,
       next: () => this.nextDelivery(),
       end: () => this.closeNow(),
+      turnOf: (event: LogEvent) => order?.handlers.enter(name, event, order.orderBy),
     }
     this.#loop = new HandlerLoop(source, handler, options)
     await this.#loop.run()

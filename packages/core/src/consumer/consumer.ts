@@ -5,29 +5,43 @@ import { type ConsumerSettings, checkNack } from './consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { type GoetheError, abortedError } from '../errors.js'
 import { ConsumerShell, consumerClosedError } from './consumer-shell.js'
-import type { GroupInstance, Held } from './group-instance.js'
+import { type GroupInstance, type Held, isLastAttempt } from './group-instance.js'
+import { IdleWatcher, type WatchedConsumer } from './idle-watcher.js'
+import type { RunningHandlers } from './running-handlers.js'
 import { ownEvents } from '../format/own-events.js'
 import type { LogEvent } from '../api/log-event.js'
+
+/** How an instance gets to the others with its name. */
+interface GroupAccess {
+  readonly handlers: RunningHandlers
+  /** Returns the group to join; the first delivery calls it. */
+  group(): ConsumerGroup
+  watch(): Promise<WatchedConsumer>
+}
 
 /** One instance of a consumer; see `ConsumerApi`. */
 export class Consumer extends ConsumerShell<OwnDelivery> {
   readonly #settings: ConsumerSettings
-  readonly #group: () => ConsumerGroup
+  readonly #access: GroupAccess
+  #watcher: IdleWatcher | undefined
   #joined: { group: ConsumerGroup; instance: GroupInstance } | undefined
   #closed = false
   readonly #stopListening: (() => void) | undefined
 
-  /** @internal `group` returns the group to join; the first delivery or `idle` calls it. */
+  /** @internal */
   constructor(
     topic: string,
     consumer: string,
     settings: ConsumerSettings,
     clock: Clock,
-    group: () => ConsumerGroup,
+    access: GroupAccess,
   ) {
-    super(topic, consumer, clock, settings.ackTimeoutMs)
+    super(topic, consumer, clock, settings.ackTimeoutMs, {
+      handlers: access.handlers,
+      orderBy: settings.orderBy,
+    })
     this.#settings = settings
-    this.#group = group
+    this.#access = access
     const { signal } = settings
     this.#stopListening = signal && onAbort(signal, () => void this.#leave(abortedError(signal)))
   }
@@ -58,6 +72,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     const joined = this.#join()
     if (joined === undefined) return []
     const { group, instance } = joined
+    instance.isRemote = true
     const ready = group.takeReady(instance, countMax)
     if (ready.length > 0) return ready.map((held) => new GroupDelivery(group, held))
     const held = await this.#unlessClosed(group.take(instance))
@@ -93,9 +108,13 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     waitForRetries: boolean,
     signal: AbortSignalLike | undefined,
   ): Promise<void> {
-    const joined = this.#join()
-    if (joined === undefined) throw consumerClosedError()
-    await joined.group.idle(joined.instance, waitForRetries, signal)
+    const own = this.#settings.signal
+    if (own?.aborted) throw abortedError(own)
+    if (this.#closed) throw consumerClosedError()
+    const joined = this.#joined
+    if (joined !== undefined) return joined.group.idle(joined.instance, waitForRetries, signal)
+    this.#watcher ??= new IdleWatcher(this.#access.watch)
+    await this.#watcher.idle(waitForRetries, signal)
   }
 
   /** Joins the group with this instance; undefined if the consumer is closed. */
@@ -104,7 +123,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     if (signal?.aborted) throw abortedError(signal)
     if (this.#closed) return undefined
     if (this.#joined === undefined) {
-      const group = this.#group()
+      const group = this.#access.group()
       this.#joined = { group, instance: group.join(this.#settings) }
     }
     return this.#joined
@@ -124,12 +143,15 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
   }
 
   async #leave(reason: GoetheError): Promise<void> {
+    this.#watcher?.end(reason)
     await this.#joined?.group.leave(this.#joined.instance, reason)
   }
 }
 
 /** A delivery of an embedded log. */
 export interface OwnDelivery extends Delivery {
+  /** True if the program has received the event, and a failure would make it a dead letter. */
+  readonly isLastAttempt?: boolean
   /**
    * Records that the event is on its way to a program that waits for it; its timeout starts now.
    * The attempt counts when the timeout has passed, but not if the instance ends before `begin`.
@@ -166,6 +188,10 @@ class GroupDelivery implements OwnDelivery {
     this.attempt = held.attempt
     this.#group = group
     this.#held = held
+  }
+
+  get isLastAttempt(): boolean {
+    return this.#held.stage === 'begun' && isLastAttempt(this.#held)
   }
 
   send(): void {

@@ -26,7 +26,7 @@ export interface GroupCursorContext {
   clock: Clock
   /** The monotonic time of the clock. */
   elapsedMs(): number
-  cursors: CursorStore
+  cursors: Pick<CursorStore, 'read' | 'change' | 'listen'>
   /** Writes the first cursor of a consumer that has no stored position. */
   placeCursor(
     topics: CursorTopics,
@@ -34,6 +34,11 @@ export interface GroupCursorContext {
     position: CheckedPosition,
     placement: Placement,
   ): Promise<CursorRecord>
+}
+
+/** True for a record that only has a session or settings so far. */
+export function hasNoPosition({ updatedAt, sequence }: CursorRecord): boolean {
+  return updatedAt === 0n && sequence === 0
 }
 
 export class GroupCursor {
@@ -129,7 +134,7 @@ export class GroupCursor {
     const { cursors, clock, placeCursor } = this.#context
     const { name } = this.#topics
     const stored = await cursors.read(name, this.#consumer)
-    const isNew = stored === undefined || (stored.updatedAt === 0n && stored.sequence === 0)
+    const isNew = stored === undefined || hasNoPosition(stored)
     const record = isNew
       ? await placeCursor(this.#topics, this.#consumer, from, (before, place) => ({
           ...before,

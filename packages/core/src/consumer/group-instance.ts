@@ -18,6 +18,8 @@ export interface InstanceOptions extends RetryDelays {
 /** One instance of a consumer, as its group sees it. */
 export interface GroupInstance {
   readonly options: InstanceOptions
+  /** True if its program runs in another process, and so outlives the log. */
+  isRemote: boolean
   /** Number of unacknowledged deliveries. */
   held: number
   /** Its acknowledgements that are not stored yet, and how many of them go with the next commit. */
@@ -54,6 +56,19 @@ export interface Held {
   outcome: Promise<void> | 'lost' | undefined
   /** Called if the delivery ends without an action of its instance. */
   onLost: ((why: unknown) => void) | undefined
+}
+
+/** True if the event becomes a dead letter when this attempt fails. */
+export function isLastAttempt({ attempt, instance }: Held): boolean {
+  return attempt >= instance.options.maxAttempts
+}
+
+/**
+ * Whether the cursor counts the attempt before it ends. The next log would make a dead letter of a counted last
+ * attempt, although a program in another process may be about to finish it.
+ */
+export function isCounted(held: Held): boolean {
+  return !held.instance.isRemote || !isLastAttempt(held)
 }
 
 /** Ends a delivery without an action of its instance. */

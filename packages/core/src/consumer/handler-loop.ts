@@ -10,6 +10,8 @@ import { type Clock, systemClock } from '../clock.js'
 import { ArgumentError, abortedError } from '../errors.js'
 import { handlerTimeoutMsDefault } from '../limits.js'
 import { ackTimeoutMsDefault } from './consumer-options.js'
+import type { LogEvent } from '../api/log-event.js'
+import type { HandlerTurn } from './running-handlers.js'
 import { HandlerWatch } from './handler-watch.js'
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 
@@ -22,6 +24,8 @@ interface HandledConsumer {
   next(): Promise<IteratorResult<Delivery, undefined>>
   /** Ends the consumer and gives its events to others. */
   end(): Promise<void>
+  /** Default: no handler waits for another. */
+  turnOf?(event: LogEvent): HandlerTurn | undefined
 }
 
 declare const console: { error(...values: unknown[]): void }
@@ -147,6 +151,7 @@ export class HandlerLoop {
   }
 
   async #handle(delivery: Delivery): Promise<void> {
+    const turn = this.#consumer.turnOf?.(delivery.event)
     let isSettled = false
     const own: Delivery = {
       event: delivery.event,
@@ -157,14 +162,17 @@ export class HandlerLoop {
       },
       ack: () => {
         isSettled = true
+        turn?.end()
         return delivery.ack()
       },
       nack: (options) => {
         isSettled = true
+        turn?.end()
         return delivery.nack(options)
       },
     }
     try {
+      if (turn?.ready !== undefined && !(await this.#staysUntil(turn.ready, delivery))) return
       const work = this.#handler(delivery.event, own)
       await (work === undefined ? work : this.#watch.watch(delivery, work))
       if (!isSettled) this.#store(delivery, delivery.ack())
@@ -172,8 +180,20 @@ export class HandlerLoop {
       this.#report(error, delivery)
       if (!isSettled) this.#store(delivery, delivery.nack({ error }))
     } finally {
+      turn?.end()
       this.#watch.forget(delivery)
       if (isSettled) this.#lateEnds++
+    }
+  }
+
+  /** Keeps a delivery while other handlers end. Resolves to false if the log has taken it back meanwhile. */
+  async #staysUntil(ready: Promise<unknown>, delivery: Delivery): Promise<boolean> {
+    await this.#watch.keep(delivery, ready)
+    try {
+      delivery.extend()
+      return true
+    } catch {
+      return false
     }
   }
 

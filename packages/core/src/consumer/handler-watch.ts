@@ -33,6 +33,13 @@ export class HandlerWatch {
     })
   }
 
+  /** Extends the delivery until the wait ends. That has no limit, because each handler before it has one. */
+  async keep(delivery: Delivery, wait: Promise<unknown>): Promise<void> {
+    this.#watched.set(delivery, { sinceMs: Infinity, reject: () => undefined })
+    this.#schedule()
+    await wait
+  }
+
   /** The handler shows that it does not hang, so its time begins again. */
   renew(delivery: Delivery): void {
     const watched = this.#watched.get(delivery)

@@ -1,7 +1,6 @@
 /** The calls of `idle` that wait for a consumer group. Each looks again whenever the group has changed. */
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 import { abortedError } from '../errors.js'
-import type { GroupInstance } from './group-instance.js'
 
 interface WatchedGroup {
   /** Resolves when the log has everything that was acknowledged before. */
@@ -11,7 +10,8 @@ interface WatchedGroup {
 }
 
 interface IdleWait {
-  readonly instance: GroupInstance
+  /** The instance or the watcher that waits. */
+  readonly owner: object
   wake: (() => void) | undefined
   hasChanged: boolean
   fail(error: unknown): void
@@ -25,18 +25,14 @@ export class IdleWaits {
     this.#group = group
   }
 
-  add(
-    instance: GroupInstance,
-    waitForRetries: boolean,
-    signal: AbortSignalLike | undefined,
-  ): Promise<void> {
+  add(owner: object, waitForRetries: boolean, signal: AbortSignalLike | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       if (signal?.aborted) throw abortedError(signal)
       const fail = (error: unknown): void => {
         end()
         reject(error as Error)
       }
-      const wait: IdleWait = { instance, wake: undefined, hasChanged: false, fail }
+      const wait: IdleWait = { owner, wake: undefined, hasChanged: false, fail }
       const stopListening = signal && onAbort(signal, () => fail(abortedError(signal)))
       const end = (): void => {
         stopListening?.()
@@ -58,10 +54,10 @@ export class IdleWaits {
     }
   }
 
-  /** Rejects the waits of one instance, or of all. */
-  fail(error: unknown, instance?: GroupInstance): void {
+  /** Rejects the waits of one owner, or of all. */
+  fail(error: unknown, owner?: object): void {
     for (const wait of this.#waits) {
-      if (instance === undefined || wait.instance === instance) wait.fail(error)
+      if (owner === undefined || wait.owner === owner) wait.fail(error)
     }
   }
 

@@ -55,7 +55,7 @@ export class Lanes {
 
   /** Puts an event behind all others of its lanes. Returns true if there are none. */
   enter(task: Task, event: LogEvent): boolean {
-    const lanes = this.#lanesOf(event)
+    const lanes = lanesOf(event, this.#names)
     if (lanes.length === 0) return true
     const entry: Entry = { task, event: undefined, places: [], before: 0 }
     for (const lane of lanes) {
@@ -99,14 +99,15 @@ export class Lanes {
       this.#kept--
     }
   }
+}
 
-  #lanesOf(event: LogEvent): string[] {
-    const lanes: string[] = []
-    for (const name of this.#names) {
-      // No tag contains a line break.
-      if (name === 'topic') lanes.push(`topic\n${event.topic}`)
-      else lanes.push(...event.tags.filter((tag) => tag.startsWith(`${name}:`)))
-    }
-    return lanes
+/** The lanes of an event, for 'topic' and names of tags. */
+export function lanesOf(event: LogEvent, names: Iterable<string>): string[] {
+  const lanes: string[] = []
+  for (const name of names) {
+    // No tag contains a line break.
+    if (name === 'topic') lanes.push(`topic\n${event.topic}`)
+    else lanes.push(...event.tags.filter((tag) => tag.startsWith(`${name}:`)))
   }
+  return lanes
 }

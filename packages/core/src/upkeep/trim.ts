@@ -22,7 +22,12 @@ import {
   lettersPrefix,
   redactionsPrefix,
 } from '../store/erasure-records.js'
-import { eraseFormerWaiting, hasWaiting, removeWaitingOf, waitingRemains } from './erasure/waiting-events.js'
+import {
+  eraseFormerWaiting,
+  hasWaiting,
+  removeWaitingOf,
+  waitingRemains,
+} from './erasure/waiting-events.js'
 import type { TrimContext } from './trim-context.js'
 
 /** Removes the events with an id up to `throughId`, but none that a consumer holds. */

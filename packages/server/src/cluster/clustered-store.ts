@@ -93,7 +93,12 @@ export class ClusteredStore implements LogStore {
       close: () => this.close(0),
     }
     this.log = new ReopenableLog(logOptions)
-    const forwarder = new Forwarder({ target: () => this.#forwardTarget(), clock, retryDelayMs })
+    const forwarder = new Forwarder({
+      target: () => this.#forwardTarget(),
+      isClosed: () => this.#memberLog.isClosed,
+      clock,
+      retryDelayMs,
+    })
     this.forwarded = forwarder.results
     this.forwardingLog = options.forward ? new ForwardingLog(logOptions, forwarder) : undefined
     this.#requests = new ForwardedRequests({

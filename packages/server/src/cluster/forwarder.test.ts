@@ -195,6 +195,21 @@ describe('a request that has to wait for a leader', () => {
     }
   })
 
+  it('goes on after a log has closed, unless this member stops', async () => {
+    const { clock, forwarder, target } = forwarding()
+    const closed = new GoetheError('GOETHE_CLOSED', 'The log is closed')
+    let attempts = 0
+    const work = forwarder.whenLed(async () => (++attempts < 3 ? Promise.reject(closed) : 'done'))
+    expect(await (await over(clock, work)).done).toBe('done')
+    const stopping = new Forwarder({
+      target: () => target,
+      isClosed: () => true,
+      clock,
+      retryDelayMs: 200,
+    })
+    await expect(stopping.whenLed(() => Promise.reject(closed))).rejects.toBe(closed)
+  })
+
   it('waits ten seconds at most', async () => {
     const { clock, forwarder } = forwarding()
     const { done, passedMs } = await over(

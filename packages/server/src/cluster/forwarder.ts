@@ -30,6 +30,8 @@ export interface ForwardTarget {
 interface ForwarderOptions {
   /** Returns undefined if this member cannot forward requests or need not do so. */
   target(): ForwardTarget | undefined
+  /** True once this member stops. Default: never. */
+  isClosed?(): boolean
   readonly clock: Clock
   /** The retry delay in refusals. */
   readonly retryDelayMs: number
@@ -119,6 +121,8 @@ export class Forwarder {
       // which does not change.
       return error !== target?.refusal
     }
+    // A member closes its log when it gives up the lead or takes it.
+    if (isGoetheError(error, 'GOETHE_CLOSED')) return this.#options.isClosed?.() !== true
     const { retryDelayMs } = this.#options
     return (
       isGoetheError(error, 'GOETHE_UNAVAILABLE') &&

@@ -5,7 +5,7 @@ import type { ServedLog } from '../store/served-log.js'
 
 /**
  * Whether the consumer becomes idle within the time of one request. It asks through an instance that takes no
- * events, because the caller's own instance may not have arrived yet.
+ * events and so changes nothing for the others. The caller's own instance may not have arrived yet.
  */
 export async function pollIdle(
   log: ServedLog,

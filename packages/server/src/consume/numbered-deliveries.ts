@@ -54,6 +54,15 @@ export class NumberedDeliveries {
     return Array.from(this.#open.entries(), ([number]) => number).filter((one) => one > received)
   }
 
+  /** The numbers of the deliveries whose failure would make a dead letter, and that are not settled. */
+  get lastAttempts(): number[] {
+    const numbers: number[] = []
+    for (const [number, { delivery, stored }] of this.#open.entries()) {
+      if (delivery.isLastAttempt === true && stored === undefined) numbers.push(number)
+    }
+    return numbers
+  }
+
   /** Acknowledges or rejects deliveries, each at most once. `ended` are those that had ended before. */
   settle(
     numbers: readonly number[],
@@ -99,6 +108,15 @@ export class NumberedDeliveries {
       released.push(entry.delivery)
     }
     releaseAll(released)
+  }
+
+  /** Gives an event back at once, unless it is settled. Its attempt counts. */
+  fail(number: number): void {
+    const entry = this.#open.get(number)
+    if (entry === undefined || entry.stored !== undefined) return
+    this.lose(number)
+    // An error while storing ends the consumer.
+    entry.delivery.nack({ delayMs: 0 }).catch(() => undefined)
   }
 
   /** Ends a delivery without an ack or nack. Returns false if it had ended before. */

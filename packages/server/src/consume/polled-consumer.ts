@@ -142,6 +142,11 @@ export class PolledConsumer {
     return expired
   }
 
+  /** Gives back the last attempts, because the server stops. That is no failure of their programs. */
+  interrupt(): void {
+    this.#deliveries.release(this.#deliveries.lastAttempts)
+  }
+
   /** Ends the instance. Other instances get its deliveries. */
   async close(): Promise<void> {
     this.#stopTimer?.()

@@ -72,6 +72,7 @@ export class PolledConsumers {
   }
 
   async close(): Promise<void> {
+    for (const { instance } of this.#byId.values()) instance.interrupt()
     await Promise.all([...this.#byId.values()].map((known) => this.#remove(known)))
   }
 

@@ -59,6 +59,7 @@ export async function consume(
     // If the instance continues on another connection, this stream must not end it.
     if (consumer.isAttached(send)) {
       const isOver = ended || consumer.hasFailed || call.context.stopping.aborted
+      if (!ended && call.context.stopping.aborted) consumer.interrupt()
       if (isOver) await consumers.remove(consumer)
       else consumer.detach(() => void consumers.remove(consumer))
     }

@@ -24,6 +24,12 @@ import type { ServedConsumer } from '../store/served-log.js'
 const returnMs = 10_000
 
 /**
+ * How much longer it keeps last attempts, within their timeouts. A program that has only lost its connection may
+ * finish them, and a dead letter cannot be taken back.
+ */
+const lastAttemptsMs = 5 * 60_000
+
+/**
  * The most deliveries in one message, so that the program handles some while the next are on their
  * way.
  */
@@ -65,6 +71,8 @@ export class StreamedConsumer {
   #leaving = false
   #sending: Promise<void> | undefined
   #stopTimer: (() => void) | undefined
+  /** Ends the instance. It is set while the instance stays only for the last attempts of an absent program. */
+  #expire: (() => void) | undefined
 
   constructor(instance: string, consumer: ServedConsumer, clock: Clock) {
     this.instance = instance
@@ -84,6 +92,7 @@ export class StreamedConsumer {
     { tellsBegun = false, selects = false } = {},
   ): Promise<never> {
     this.#stopTimer?.()
+    this.#expire = undefined
     this.#fail?.(
       new GoetheError('GOETHE_CANCELLED', 'The consumer continues on another connection'),
     )
@@ -122,7 +131,12 @@ export class StreamedConsumer {
     this.#fail = undefined
     this.#credit = 0
     this.#stopTimer?.()
-    this.#stopTimer = this.#clock.setTimer(expire, returnMs, 'background')
+    this.#stopTimer = this.#clock.setTimer(() => this.#giveUp(expire), returnMs, 'background')
+  }
+
+  /** Gives back the last attempts, because the server stops. That is no failure of the program. */
+  interrupt(): void {
+    this.#deliveries.release(this.#deliveries.lastAttempts)
   }
 
   /**
@@ -177,6 +191,17 @@ export class StreamedConsumer {
     await this.#consumer.close()
   }
 
+  /** Gives the events of an absent program to others, except those that would become dead letters. */
+  #giveUp(expire: () => void): void {
+    const kept = new Set(this.#deliveries.lastAttempts)
+    if (kept.size === 0) return expire()
+    this.#expire = expire
+    const others = this.#deliveries.after(0).filter((number) => !kept.has(number))
+    this.#deliveries.release(others.filter((number) => number > this.#begunTo))
+    for (const number of others) this.#deliveries.fail(number)
+    this.#stopTimer = this.#clock.setTimer(expire, lastAttemptsMs, 'background')
+  }
+
   /** Takes deliveries while there is credit. Only one run is active at a time. */
   #take(): void {
     if (this.#taking || this.#credit <= 0) return
@@ -202,7 +227,7 @@ export class StreamedConsumer {
         else throw new GoetheError('GOETHE_CLOSED', 'The consumer was closed')
         return
       }
-      if (this.#leaving) {
+      if (this.#leaving || this.#expire !== undefined) {
         releaseAll(taken)
         return
       }
@@ -223,6 +248,7 @@ export class StreamedConsumer {
     const number = this.#deliveries.add(delivery)
     delivery.onLost((why) => {
       if (this.#deliveries.lose(number)) this.#settled([number], goetheError(why))
+      if (this.#expire !== undefined && this.#deliveries.lastAttempts.length === 0) this.#expire()
     })
     if (this.#send !== undefined) this.#report.deliveries.push(this.#message(number, delivery))
   }

@@ -46,6 +46,7 @@ export class StreamedConsumers {
   }
 
   async close(): Promise<void> {
+    for (const { consumer } of this.#consumers.values()) consumer.interrupt()
     await Promise.all([...this.#consumers.values()].map(({ consumer }) => this.remove(consumer)))
   }
 }

@@ -19,6 +19,7 @@ import {
   onAbort,
 } from '@goethe/core/contract'
 import { asThrown } from '../../connection/error-kinds.js'
+import { handlersOf } from '../../consume/client-handlers.js'
 import { afterSilence } from '../answers.js'
 import { matchText, positionText, topicsQuery } from '../query.js'
 import { type EventJson, eventOfJson } from '../read/event-json.js'
@@ -88,7 +89,10 @@ export class WebConsumer extends ConsumerShell {
   ) {
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
-    super(checked.topics.name, consumer, requests.options.clock, checked.ackTimeoutMs)
+    super(checked.topics.name, consumer, requests.options.clock, checked.ackTimeoutMs, {
+      handlers: handlersOf(requests),
+      orderBy: checked.orderBy,
+    })
     this.#requests = requests
     this.#options = options
     this.#ackTimeoutMs = checked.ackTimeoutMs

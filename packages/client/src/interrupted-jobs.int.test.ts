@@ -1,0 +1,160 @@
+/** A restart of the log or a lost connection is no failure of the job that a worker handles meanwhile. */
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { type BasicLogApi, type Delivery, EventLog, type LogEvent } from '@goethe/core'
+import { type ManualClock, manualClock } from '@goethe/core/testing'
+import { MemoryLevel } from 'memory-level'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { steadyClock } from '../../core/tests-support/steady-clock.js'
+import { TcpProxy } from '../tests-support/tcp-proxy.js'
+import { TestServer } from '../tests-support/test-server.js'
+import { WebServer } from '../tests-support/web-server.js'
+import { connect } from './index.js'
+import { connect as connectWeb } from './web/index.js'
+
+const lastAttempt = { maxAttempts: 1, deadLetter: 'dead' }
+
+let clock: ManualClock
+let level: MemoryLevel
+let log: EventLog
+let server: TestServer | WebServer
+let proxy: TcpProxy
+let client: BasicLogApi
+
+async function serve(way: string): Promise<number> {
+  log = await EventLog.open(level, { clock })
+  server = await (way === 'gRPC'
+    ? TestServer.start(log, {}, clock)
+    : WebServer.start(log, { clock }))
+  return Number(new URL('url' in server ? server.url : server.address).port)
+}
+
+async function start(way: string): Promise<void> {
+  clock = manualClock()
+  level = new MemoryLevel()
+  proxy = await TcpProxy.start(await serve(way))
+  const options = { clock: steadyClock() }
+  client =
+    way === 'gRPC'
+      ? connect(proxy.address, options)
+      : connectWeb(proxy.address.replace('goethe:', 'http:'), options)
+}
+
+/** `first` says what ends first. A log that ends before its server is like one whose process was killed. */
+async function restart(way: string, first: 'server' | 'log' = 'server'): Promise<void> {
+  if (first === 'log') await log.close()
+  await server.stop(0)
+  await log.close()
+  await level.open()
+  proxy.target = await serve(way)
+}
+
+async function next(deliveries: AsyncIterator<Delivery>): Promise<Delivery> {
+  return (await deliveries.next()).value as Delivery
+}
+
+/** Resolves when the server has heard that the program has its deliveries: an ack follows that news. */
+async function acknowledgeAnother(deliveries: AsyncIterator<Delivery>): Promise<void> {
+  await log.append('jobs', 'another')
+  await (await next(deliveries)).ack()
+}
+
+afterEach(async () => {
+  proxy.heal()
+  await client.close()
+  await proxy.stop()
+  await server.stop(0)
+  await log.close()
+})
+
+describe.each(['gRPC', 'HTTP'])('over %s', (way) => {
+  beforeEach(() => start(way))
+
+  it.each(['server', 'log'] as const)(
+    'a last attempt comes again if the %s ends during it',
+    async (first) => {
+      await log.append('jobs', 'pay')
+      const deliveries = client.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]()
+      await next(deliveries)
+      await acknowledgeAnother(deliveries)
+      await restart(way, first)
+      await log.append('jobs', 'later')
+      const again = await next(deliveries)
+      expect([again.event.text(), again.attempt]).toEqual(['pay', 1])
+      expect(await log.topics()).toEqual(['jobs'])
+      await again.nack()
+      expect(await log.topics()).toEqual(['dead', 'jobs'])
+    },
+  )
+
+  it.each([
+    ['one instance', 1, { orderBy: 'customer' }],
+    ['two instances', 2, { orderBy: 'customer' }],
+    ['no order', 1, {}],
+  ])('no handler starts beside one that outlives a restart, with %s', async (_, count, options) => {
+    await log.append('jobs', { payload: 'slow', tags: ['customer:4'] })
+    const trace: string[] = []
+    const [begun, passed, released] = [signal(), signal(), signal()]
+    const handle = async (event: LogEvent): Promise<void> => {
+      trace.push(`begin ${event.text()}`)
+      if (event.text() === 'other') passed.give()
+      else if (trace.length === 1) await (begun.give(), released.given)
+      trace.push(`end ${event.text()}`)
+    }
+    const workers = Array.from({ length: count }, () => client.consumer('jobs', 'bank', options))
+    const runs = workers.map((one) => one.run(handle, { concurrency: 5, onError: () => undefined }))
+    await begun.given
+    await restart(way)
+    await log.append('jobs', 'other')
+    await passed.given
+    expect(trace.filter((step) => step.endsWith('slow'))).toEqual(['begin slow'])
+    released.give()
+    await workers[0]!.idle()
+    await Promise.all([...workers.map((one) => one.close()), ...runs])
+    expect(trace.filter((step) => step.endsWith('slow')).slice(0, 2)).toEqual([
+      'begin slow',
+      'end slow',
+    ])
+    expect(await log.cursor('jobs', 'bank').lag()).toBe(0)
+  })
+})
+
+describe('while the connection is lost', () => {
+  let deliveries: AsyncIterator<Delivery>
+  let held: Delivery
+
+  beforeEach(async () => {
+    await start('gRPC')
+    await log.append('jobs', 'pay')
+    const options = { ...lastAttempt, ackTimeoutMs: 120_000 }
+    deliveries = client.consumer('jobs', 'bank', options)[Symbol.asyncIterator]()
+    held = await next(deliveries)
+    await acknowledgeAnother(deliveries)
+    proxy.refuse()
+    proxy.cut()
+  })
+
+  async function pass(seconds: number): Promise<void> {
+    for (let passed = 0; passed < seconds; passed++) {
+      clock.advance(1000)
+      await nextTurn()
+    }
+  }
+
+  it('a last attempt stays with its program', async () => {
+    await pass(100)
+    proxy.heal()
+    await held.ack()
+    expect(await log.topics()).toEqual(['jobs'])
+  })
+
+  it('a last attempt becomes a dead letter after its timeout', async () => {
+    await pass(121)
+    await log.consumer('jobs', 'bank').idle()
+    expect(await log.topics()).toEqual(['dead', 'jobs'])
+  })
+})
+
+function signal(): { given: Promise<void>; give: () => void } {
+  let give!: () => void
+  return { given: new Promise<void>((resolve) => (give = resolve)), give }
+}

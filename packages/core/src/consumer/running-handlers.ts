@@ -1,0 +1,49 @@
+/**
+ * The handlers of one consumer that work in this process. A log that has restarted or lost a connection does not know
+ * of them, and delivers their events again. Such an event waits here, and so does one that must follow it.
+ */
+import type { LogEvent } from '../api/log-event.js'
+import { lanesOf } from './lanes.js'
+
+/** The place of a handler among those with the same event or the same order. */
+export interface HandlerTurn {
+  /** Resolves when the handlers before it have ended; undefined if there are none. */
+  readonly ready: Promise<unknown> | undefined
+  /** Lets the next ones begin. Idempotent. */
+  end(): void
+}
+
+interface Place {
+  isOver: boolean
+  readonly next: (() => void)[]
+}
+
+export class RunningHandlers {
+  /** The last place of each lane of each consumer. */
+  readonly #consumers = new Map<string, Map<string | bigint, Place>>()
+
+  /** `consumer` names the consumer with its topics. */
+  enter(consumer: string, event: LogEvent, orderBy: string | undefined): HandlerTurn {
+    let last = this.#consumers.get(consumer)
+    if (last === undefined) this.#consumers.set(consumer, (last = new Map()))
+    const ordered = orderBy === undefined ? undefined : lanesOf(event, [orderBy])
+    const lanes = ordered?.length ? new Set(ordered) : [event.id]
+    const place: Place = { isOver: false, next: [] }
+    let waits: Promise<void>[] | undefined
+    for (const lane of lanes) {
+      const before = last.get(lane)
+      if (before !== undefined) (waits ??= []).push(new Promise((go) => before.next.push(go)))
+      last.set(lane, place)
+    }
+    const ready = waits && Promise.all(waits)
+    const leave = (): void => {
+      if (place.isOver) return
+      place.isOver = true
+      for (const lane of lanes) if (last.get(lane) === place) last.delete(lane)
+      if (last.size === 0) this.#consumers.delete(consumer)
+      for (const go of place.next) go()
+    }
+    // A handler that gives up its wait must not let the next one pass those before it.
+    return { ready, end: ready === undefined ? leave : () => void ready.then(leave) }
+  }
+}
