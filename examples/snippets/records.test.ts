@@ -19,7 +19,7 @@ function namesIn(text: string, pattern: RegExp): string[] {
 /** Their timers end or repeat one call or one connection, or only pass on a clock. */
 const withoutJobs = [
   /^core\/src\/(clock|options|testing|consumer\/handler-watch|decide\/)/,
-  /^bucket\/src\/(objects\/(bucket|s3-connections)|writing\/tenure)/,
+  /^bucket\/src\/(objects\/(bucket|connect-gaps|s3-connections)|writing\/tenure)/,
   /^cluster\/src\/(call-limits|member\/pause|(coordinator|discovery|etcd|kubernetes|transport)\/)/,
   /^durable-streams\/src\/stream-watch/,
   /^server\/src\/(goethe|(auth|cluster|consume|grpc|http|limits)\/)/,
