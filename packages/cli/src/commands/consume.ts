@@ -7,6 +7,7 @@ import {
 } from '@goethe/core'
 import { type Command, Option } from 'commander'
 import { runDeliveries } from '../delivery-loop.js'
+import { DeliveryTurns } from '../delivery-turns.js'
 import { parseDuration, parsePositiveDuration } from '../arguments/duration.js'
 import { formatDuration } from '../output/duration-text.js'
 import { runForEvent } from '../event-command.js'
@@ -189,8 +190,9 @@ function printer(
 function runner(
   { environment, notes }: Shell,
   command: string,
-  { ackTimeout, retryDelay, maxAttempts, deadLetter }: Options,
+  { ackTimeout, retryDelay, maxAttempts, deadLetter, orderBy }: Options,
 ): (delivery: Delivery) => Promise<void> {
+  const turns = new DeliveryTurns(orderBy)
   return async (delivery) => {
     const extension = setInterval(() => {
       try {
@@ -199,9 +201,13 @@ function runner(
         // The delivery has ended, which its ack reports.
       }
     }, ackTimeout / 3)
-    const failure = await runForEvent(command, delivery, environment).finally(() => {
-      clearInterval(extension)
-    })
+    const ran = await turns
+      .run(delivery, () => runForEvent(command, delivery, environment))
+      .finally(() => {
+        clearInterval(extension)
+      })
+    if (ran === undefined) return
+    const failure = ran.result
     if (failure === undefined) return acknowledge(delivery, notes)
     const { event, attempt } = delivery
     const isLast = maxAttempts !== undefined && attempt >= maxAttempts
