@@ -155,12 +155,18 @@ export class Owner {
       for (const socket of this.#silent) socket.destroy()
     })
     const stopped = this.#server?.then((server) => server.stop(answersMs)).catch(() => undefined)
+    const cutOff = (): void => {
+      for (const socket of this.#speaking) socket.destroy()
+    }
+    // The server waits for the end of each connection, which a stopped process never sends.
+    const cancel = this.#served.clock.setTimer(cutOff, answersMs)
     try {
       await this.log.close()
     } finally {
       this.#lock.release()
       await stopped
-      for (const socket of this.#speaking) socket.destroy()
+      cancel()
+      cutOff()
     }
   }
 }

@@ -1,5 +1,7 @@
+import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
+import { createConnection } from 'node:net'
 import { join } from 'node:path'
 import { connect } from '@goethe/client'
 import { ArgumentError, type EventLogApi } from '@goethe/core'
@@ -40,6 +42,26 @@ it('gives a new directory one owner if several open it at once', async () => {
 })
 
 describe('when the owner closes its log', () => {
+  it.skipIf(process.platform === 'win32')('it does not wait for a stopped process', async () => {
+    await using directory = await SharedDirectory.create()
+    const clock = manualClock()
+    const owner = await directory.open({ clock })
+    const path = join(directory.path, socketNames(directory.path)[0]!)
+    // This connection begins HTTP/2, and then neither reads nor ends.
+    const stopped = createConnection({ path, allowHalfOpen: true }).on('error', () => undefined)
+    stopped.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0')
+    await once(stopped, 'readable')
+    let isClosed = false
+    const closing = owner.close().then(() => (isClosed = true))
+    while (!isClosed) {
+      clock.advance(1000)
+      await new Promise((resolve) => setImmediate(resolve))
+    }
+    await closing
+    stopped.destroy()
+    await expect(owner.append('orders', 'Faust')).rejects.toMatchObject({ code: 'GOETHE_CLOSED' })
+  })
+
   it('another takes over without a call', async () => {
     await using directory = await SharedDirectory.create()
     const [first, second] = [await directory.open(), await directory.open()]
