@@ -48,6 +48,13 @@ test('a backup without new events is left out if a later one has all its records
   expect(ranges([0n, 5n], [5n, 5n, 2], [0n, 5n, 3])).toEqual([[0n, 5n, 3]])
 })
 
+test('of two full backups with the same last event, the later one begins the chain', () => {
+  expect(ranges([0n, 5n], [0n, 5n, 2], [5n, 9n])).toEqual([
+    [0n, 5n, 2],
+    [5n, 9n],
+  ])
+})
+
 test('the tenth revision is newer than the second', () => {
   expect(named([5n, 5n, 10], [5n, 5n, 2]).at(-1)).toMatchObject({ revision: 10 })
 })

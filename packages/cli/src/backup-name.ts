@@ -67,7 +67,8 @@ export function backupChain(backups: readonly BackupName[]): BackupName[] | unde
     const next = backups
       .filter(({ after, lastId }) => after <= reached && lastId > reached)
       .reduce<BackupName | undefined>((best, backup) => {
-        return best === undefined || backup.lastId > best.lastId ? backup : best
+        // Of two with the same last event, the later one may be a full backup of another history.
+        return best === undefined || backup.lastId >= best.lastId ? backup : best
       }, undefined)
     if (next === undefined) return undefined
     chain.push(next)

@@ -18,6 +18,7 @@ import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { Progress } from '../output/progress.js'
 import { formatSize, plural } from '../output/quantity-text.js'
+import { restoreChain } from '../restore-chain.js'
 import type { Shell } from '../shell.js'
 import { type RestoreOptions, restoreBucket } from './restore-bucket.js'
 
@@ -40,9 +41,10 @@ export function restoreCommand(shell: Shell): Command {
           exitCode: exitCode.wrongUsage,
         })
       }
-      const files = await filesOf(sources)
+      const chains = await chainsOf(sources)
       await withLog(shell, options, { create: true }, async (log) => {
-        for (const file of files) await restore(shell, log, file, options)
+        for (const chain of chains)
+          await restoreChain(chain, (file) => restore(shell, log, file, options))
       })
     })
   return withManual(withBucketOptions(command), {
@@ -114,12 +116,12 @@ function noBackup(name: string, cause: GoetheError): Failure {
 }
 
 /** Replaces each directory by the backups in it that have to be restored. */
-async function filesOf(sources: readonly string[]): Promise<string[]> {
-  const files: string[] = []
+async function chainsOf(sources: readonly string[]): Promise<string[][]> {
+  const chains: string[][] = []
   for (const source of sources) {
     const info = source === '-' ? undefined : await stat(source).catch(() => undefined)
     if (info?.isDirectory() !== true) {
-      files.push(source)
+      chains.push([source])
       continue
     }
     const backups = backupsAmong(await readdir(source))
@@ -132,7 +134,7 @@ async function filesOf(sources: readonly string[]): Promise<string[]> {
         advice: 'The directory needs a full backup and every incremental backup after it',
       })
     }
-    files.push(...chain.map(({ file }) => join(source, file)))
+    chains.push(chain.map(({ file }) => join(source, file)))
   }
-  return files
+  return chains
 }
