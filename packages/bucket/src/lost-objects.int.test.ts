@@ -193,6 +193,26 @@ test('a replica follows a purge at its next look', async () => {
   expect(await first).toHaveLength(2)
 })
 
+test('a replica denies a point of another history, but not one that it may still reach', async () => {
+  await using world = await newWorld()
+  await using otherWorld = await newWorld()
+  const [log, other] = [await world.open('one'), await otherWorld.open('one')]
+  await ship(other, 'x')
+  await ship(log, 'a')
+  const replica = await world.open('two', { readOnly: true })
+  await log.append('t', 'b')
+  for (const [source, includes, code] of [
+    [other, false, 'GOETHE_DIVERGED'],
+    [log, undefined, 'GOETHE_UNAVAILABLE'],
+  ] as const) {
+    const { point } = await source.history()
+    expect((await replica.history({ includes: point })).includes).toBe(includes)
+    await expect(replica.exportTo(() => undefined, { since: point })).rejects.toMatchObject({
+      code,
+    })
+  }
+})
+
 test('a replica of an emptied bucket says that it is behind', async () => {
   await using world = await newWorld()
   await (await world.open('one')).close()

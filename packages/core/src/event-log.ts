@@ -328,7 +328,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const { states, readers, forTrims } = this.#parts
     await existingTopic(states, topic)
     const firstKept = await readers.firstIdAt(topic, before)
-    const result = await trimTopic(forTrims, topic, firstKept - 1n)
+    const result = await trimTopic(forTrims, topic, firstKept - 1n, 'edit')
     if (result.count > 0) this.emit('trim', { topic, ...result })
     return this.#confirmed(result)
   }
@@ -366,7 +366,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async enforceRetention(): Promise<void> {
     this.#assertWritable()
     this.#parts.time.confirm()
-    await this.#parts.retention.enforce()
+    await this.#parts.retention.enforce('edit')
   }
 
   async deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void> {

@@ -296,6 +296,52 @@ describe('an import', () => {
     expect(await standby.cursors()).toEqual(await source.cursors())
   })
 
+  test('leaves out an export that is older only by a retention', async () => {
+    const lastId = await append(log, 'a')
+    await log.setRetention('orders', { count: 5 })
+    const older = await exportOf(log)
+    await reopen()
+    await log.setRetention('orders', null)
+    const standby = await restore(await open(), older, await exportOf(log, lastId), older)
+    expect(await standby.describe('orders')).toEqual(await log.describe('orders'))
+  })
+
+  test('has all points of the export after an interruption', async () => {
+    await append(log, 'a')
+    await log.schedule('orders', 'b', { key: 'fee', ...tomorrow })
+    const older = await pointOf(log)
+    await reopen()
+    for (const text of ['b', 'c', 'd']) await append(log, text.repeat(3_000_000))
+    const frames = await exportOf(log)
+    const standby = await open()
+    await expect(restore(standby, frames.slice(0, -3))).rejects.toThrow('incomplete')
+    expect(await has(await restore(standby, frames), older)).toBe(true)
+  })
+
+  test('by an earlier version makes the log deny no point of its events', async () => {
+    await append(log, 'a')
+    const imported = steadyLevel()
+    const standby = await restore(await open(imported), await exportOf(log))
+    const firstSpan = (await imported.get(spanKey(keys, 1)))!
+    await log.cursor('orders', 'mailer').seek('end')
+    const points = [await pointOf(log)]
+    await reopen()
+    const lastId = await append(log, 'b')
+    points.push(await pointOf(log), await pointOf(log, lastId))
+    await restore(standby, await exportOf(log))
+    await standby.close()
+    await imported.open()
+    // Such a version leaves the spans as they were, and notes none.
+    await imported.del(spanKey(keys, 2))
+    await imported.put(spanKey(keys, 1), firstSpan)
+    const note = new RecordWriter().text(log.id).id(lastId).number(1).seal()
+    await imported.put(keys.keyspaces.meta.key('import'), note)
+    const upgraded = await open(imported)
+    for (const point of points) expect(await has(upgraded, point)).toBeUndefined()
+    for (const at of [lastId, undefined])
+      expect(await has(log, await pointOf(upgraded, at))).not.toBe(false)
+  })
+
   test('refuses an export from before an upgrade if only its records may be older', async () => {
     const lastId = await append(log, 'a')
     const source = await open(await copyOf(level, withoutHistory))
@@ -345,4 +391,66 @@ describe('an import', () => {
     const [header] = await exportOf(log, lastId)
     expect(header!.length).toBeLessThan(120)
   })
+})
+
+describe.each<[string, (of: EventLog) => Promise<unknown>]>([
+  ['a trim', (of) => of.trim('orders', { before: of.status().lastId + 1n })],
+  ['a deletion', (of) => of.deleteTopic('orders')],
+  ['a redaction', (of) => of.redact('orders', { match: { types: ['Placed'] }, reason: 'asked' })],
+  ['a retention', (of) => of.setRetention('orders', { count: 5 })],
+  [
+    'an enforced retention',
+    (of) => {
+      clock.advance(2000)
+      return of.enforceRetention()
+    },
+  ],
+])('%s', (_, edit) => {
+  let lastId: bigint
+
+  beforeEach(async () => {
+    lastId = (await log.append('orders', { type: 'Placed', data: 1 })).lastId
+    await log.setRetention('orders', { ageMs: 1000 })
+    await log.cursor('orders', 'mailer').seek('end')
+  })
+
+  test.each([
+    ['this version', () => true],
+    ['an earlier version', withoutHistory],
+  ])('that is undone ends the backups of a log that %s has begun', async (_, keeps) => {
+    const source = await open(await copyOf(level, keeps))
+    const copy = await open(await copyOf(level, keeps))
+    await edit(source)
+    const { point: since } = await source.exportTo(() => undefined)
+    const standby = await restore(await open(), await exportOf(source))
+    await append(copy, 'new')
+    await expect(copy.exportTo(() => undefined, { since })).rejects.toMatchObject({
+      code: 'GOETHE_DIVERGED',
+    })
+    await expect(restore(standby, await exportOf(copy, lastId))).rejects.toMatchObject(notEmpty)
+    await source.exportTo(() => undefined, { since })
+  })
+
+  test('does not lock a standby out of imports', async () => {
+    const imported = steadyLevel()
+    const first = await restore(await open(imported), await exportOf(log))
+    await edit(first)
+    expect(await pointOf(first)).toBe(await pointOf(log))
+    await first.close()
+    const standby = await open(imported)
+    await edit(log)
+    await restore(standby, await exportOf(log, lastId))
+    await append(log, 'b')
+    await restore(standby, await exportOf(log, lastId))
+    expect(await pointOf(standby)).toBe(await pointOf(log))
+  })
+})
+
+test('a retention that is set again does not move the point of exports', async () => {
+  await append(log, 'a')
+  await log.setRetention('orders', { count: 5 })
+  const { point } = await log.exportTo(() => undefined)
+  await reopen()
+  await log.setRetention('orders', { count: 5 })
+  expect(await log.exportTo(() => undefined)).toMatchObject({ point })
 })

@@ -95,7 +95,11 @@ export class LogParts {
   ) {
     this.store = store
     this.format = new StoreFormat(store, meta.format, options.keepFormat)
-    this.history = new StoredHistory(store, () => this.feed.lastId)
+    this.history = new StoredHistory(
+      store,
+      () => this.feed.lastId,
+      () => this.access.imported,
+    )
     this.#spans = new SpanWriter(
       store,
       this.history,

@@ -42,7 +42,7 @@ it('gives a new directory one owner if several open it at once', async () => {
 })
 
 describe('when the owner closes its log', () => {
-  it.skipIf(process.platform === 'win32')('it does not wait for a stopped process', async () => {
+  it.skipIf(process.platform === 'win32')('a stopped process does not delay that', async () => {
     await using directory = await SharedDirectory.create()
     const clock = manualClock()
     const owner = await directory.open({ clock })

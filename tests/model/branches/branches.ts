@@ -9,10 +9,11 @@ import { steadyLevel } from '../../../packages/core/tests-support/unsteady-level
 import { check, checkEqual } from '../check.js'
 import { type World, orCode } from '../world.js'
 import { type Changes, Copy, begins } from './copy.js'
+import { type Edit, edit, notes } from './edits.js'
 
 const promise = 'Histories do not mix'
 const topics = { prefix: 'order-' }
-const steps = 24
+const steps = 36
 
 interface Backup extends TransferResult {
   readonly frames: readonly Uint8Array[]
@@ -50,12 +51,16 @@ class Branches {
     const actions: Record<string, [weight: number, run: () => unknown]> = {
       append: [5, () => this.#append()],
       change: [4, () => this.#change(this.live)],
+      note: [4, () => this.#note()],
+      edit: [5, () => this.#edit()],
+      editStandby: [2, () => this.#chain && this.#editStandby(this.#chain.standby)],
+      erase: [1, () => (this.#chain?.standby ?? this.live).log.waitForErasure?.()],
       restart: [2, () => this.live.reopen()],
       moveClock: [1, () => this.world.moveClock()],
       snapshot: [3, async () => this.#others.push(await this.live.snapshot())],
       putBack: [3, () => this.#putBack()],
       restore: [1, () => this.#restore()],
-      backUp: [4, () => this.#backUp()],
+      backUp: [6, () => this.#backUp()],
       importAgain: [2, () => this.#importAgain()],
       useStandby: [1, () => this.#chain && this.#change(this.#chain.standby)],
       project: [4, () => this.#project()],
@@ -73,6 +78,35 @@ class Branches {
     const name = `event${++this.#count}`
     await this.live.log.append(`order-${this.world.random.pick([0, this.#count])}`, name)
     this.live.changes = [...this.live.changes, name]
+  }
+
+  async #note(): Promise<void> {
+    const name = `note${++this.#count}`
+    const topic = `${notes.prefix}${this.world.random.int(1, 2)}`
+    const { without } = this.world
+    await this.live.log.append(
+      topic,
+      without.includes('redact') ? name : { type: name, data: name },
+    )
+    this.live.changes = [...this.live.changes, name]
+  }
+
+  async #edit(): Promise<void> {
+    const kind = this.#pick(['trim', 'deleteTopic', 'redact', 'setRetention'])
+    if (kind === undefined || !(await edit(this.world, this.live.log, kind, ++this.#count))) return
+    this.live.changes = [...this.live.changes, `${kind}${this.#count}`]
+  }
+
+  /** This is no change of its history, so the standby must take the same backups as before. */
+  async #editStandby({ log, erased }: Copy): Promise<void> {
+    const kind = this.#pick(['trim', 'redact', 'setRetention'])
+    const gone = kind && (await edit(this.world, log, kind, ++this.#count))
+    for (const text of gone ?? []) erased.add(text)
+  }
+
+  #pick(kinds: readonly Edit[]): Edit | undefined {
+    const kind = this.world.random.pick(kinds)
+    return this.world.without.includes(kind) ? undefined : kind
   }
 
   /** Changes a waiting event or a cursor. */
@@ -148,7 +182,8 @@ class Branches {
     const isTaken = outcome !== 'GOETHE_NOT_EMPTY'
     const isNewer = begins(into.changes, changes)
     const what = `an import of ${changes.join()} into ${into.changes.join()}`
-    checkEqual(promise, what, await into.content(), isNewer ? content : before)
+    const kept = content.filter((text) => !into.erased.has(text))
+    checkEqual(promise, what, await into.content(), isNewer ? kept : before)
     // A log that is ahead may refuse the backup, or leave it out.
     if (isNewer || !begins(changes, into.changes))
       check(promise, isTaken === isNewer, what, isTaken ? 'succeeds' : 'is refused')

@@ -12,6 +12,8 @@ export function begins(start: Changes, all: Changes): boolean {
 
 export class Copy {
   log!: EventLog
+  /** The events that a standby has removed by itself. No import brings them back. */
+  readonly erased = new Set<string>()
 
   private constructor(
     private readonly level: ByteLevel,
@@ -39,13 +41,20 @@ export class Copy {
     return Copy.open(this.options, await copyOf(this.level), this.changes)
   }
 
-  /** The events, the waiting events and the cursors. */
+  /** The events, the waiting events, the retentions and the cursors. */
   async content(): Promise<string[]> {
     const events = await this.log.read('*').toArray()
     // An earlier release has no waiting events.
     const waiting = (await this.log.scheduled?.('*')) ?? []
+    const retentions: string[] = []
+    for (const topic of await this.log.topics()) {
+      const { retention } = await this.log.describe(topic)
+      if (retention) retentions.push(`${topic} keeps ${retention.count}`)
+    }
     return [
-      ...events.map((event) => event.text()),
+      // A redacted event has no text.
+      ...events.map((event) => event.text()).filter((text) => text !== ''),
+      ...retentions,
       ...waiting.map(({ key }) => key),
       ...(await this.log.cursors())
         .map(({ consumer }) => consumer)

@@ -9,7 +9,7 @@ export interface HistoryOptions {
 }
 
 export interface HistoryResult {
-  /** A short text that names a state of the log. Keep it as it is: only the log can compare points. */
+  /** A short text that names the log's events, cursors and waiting events. Keep it as it is: only the log can compare points. */
   point: string
   /**
    * True if the log has gone through the point of the option `includes`. False if it lacks a change that led

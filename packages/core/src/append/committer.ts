@@ -16,7 +16,7 @@ import { CommitsUnderWay } from './commits-under-way.js'
 import type { GoetheError } from '../errors.js'
 import type { CheckedConflict } from './append-part.js'
 import { wasDeletedSince } from '../store/deletion-notes.js'
-import type { SpanWriter } from '../history/span-writer.js'
+import type { Effect, SpanWriter } from '../history/span-writer.js'
 import type { BlockMemory } from '../state/block-memory.js'
 import type { LabelAges } from '../state/label-ages.js'
 import type { LogEvent } from '../api/log-event.js'
@@ -130,7 +130,10 @@ export class Committer {
   }
 
   /** Writes what `plan` returns. No other commit is in progress meanwhile, so it sees the latest state. */
-  async change(plan: () => Promise<StoreOperation[]>): Promise<void> {
+  async change(
+    plan: () => Promise<StoreOperation[]>,
+    effect: () => Effect | undefined = () => undefined,
+  ): Promise<void> {
     let operations: StoreOperation[] = []
     await this.commit({
       parts: [],
@@ -140,6 +143,7 @@ export class Committer {
         operations = await plan()
       },
       operations: () => operations,
+      effect,
     })
   }
 
@@ -261,17 +265,18 @@ export class Committer {
     })
     this.#conflicts.clear()
     if (plan.events > 0) ages.noteCommit(plan.lastId, plan.blocks)
-    let isChange = false
+    let effect: Effect | undefined
     for (let index = 0; index < works.length; index++) {
       const { options } = works[index]!
       const outcome = plan.outcomes[index]!
       if (options?.operations === undefined || outcome instanceof Error) continue
       const operations = options.operations(outcome)
       for (const operation of operations) plan.operations.push(operation)
-      if (plan.events > 0 || options.isLazy?.() || options.isIncidental?.(lastId)) continue
-      isChange ||= spans.changesState(operations)
+      if (plan.events > 0 || operations.length === 0 || options.isLazy?.()) continue
+      // An edit has a commit of its own.
+      effect ??= options.effect?.(lastId)
     }
-    if (isChange) plan.operations.push(...spans.forChange(lastId))
+    if (effect !== undefined) plan.operations.push(...spans.forEffect(effect, lastId))
     else if (plan.events > 0 && spans.awaitsEvent)
       plan.operations.push(...spans.forEvents(lastId, plan.blocks[0]!.firstId))
     return plan

@@ -2,6 +2,7 @@ import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { Receipt } from '../api/append-api.js'
 import type { AppendPart, AppendRequest } from './append-part.js'
 import { rejectionAtCaller } from '../caller-stack.js'
+import type { Effect } from '../history/span-writer.js'
 import type { StoreOperation } from '../store/store.js'
 
 /** Data to write in one atomic batch: events, other entries, or both. */
@@ -24,10 +25,10 @@ export interface WorkOptions extends AppendRequest {
    */
   isLazy?(): boolean
   /**
-   * True if the work only notes who uses a cursor. The log's history counts neither that nor a lazy work. `lastId` is
-   * the last id of the log.
+   * What the entries of `operations` mean for the log's history, if anything. The history counts no lazy work.
+   * `lastId` is the last id of the log.
    */
-  isIncidental?(lastId: bigint): boolean
+  effect?(lastId: bigint): Effect | undefined
 }
 
 /** A work in the queue, with the callback for its result. */

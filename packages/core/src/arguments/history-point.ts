@@ -8,17 +8,20 @@ export interface Point {
   readonly lastId: bigint
   /** The span's changes without an event so far. Undefined if the point stands only for events. */
   readonly changes: number | undefined
+  /** The span's edits so far. Only the point of an export counts them. */
+  readonly edits: number
 }
 
-const pattern = /^(\d{1,15})-([0-9a-f]{16}|0)-(\d{1,20})(?:-(\d{1,15}))?$/
+const pattern = /^(\d{1,15})-([0-9a-f]{16}|0)-(\d{1,20})(?:-(\d{1,15})(?:-(\d{1,15}))?)?$/
 
 /** The point of an event in an unknown span. */
 export function barePoint(lastId: bigint): Point {
-  return { span: 0, name: '', lastId, changes: undefined }
+  return { span: 0, name: '', lastId, changes: undefined, edits: 0 }
 }
 
-export function textOfPoint({ span, name, lastId, changes }: Point): string {
-  return `${span}-${name || 0}-${lastId}${changes === undefined ? '' : `-${changes}`}`
+export function textOfPoint({ span, name, lastId, changes, edits }: Point): string {
+  const counts = changes === undefined ? [] : edits === 0 ? [changes] : [changes, edits]
+  return [span, name || 0, lastId, ...counts].join('-')
 }
 
 /** For a program that has kept only the id of an event. A log can deny this point, but never confirm it. */
@@ -28,12 +31,13 @@ export function pointOfId(id: bigint): string {
 
 /** Undefined if the text is no point. */
 export function pointOfText(text: string): Point | undefined {
-  const [, span, name, lastId, changes] = pattern.exec(text) ?? []
+  const [, span, name, lastId, changes, edits = 0] = pattern.exec(text) ?? []
   if (lastId === undefined || BigInt(lastId) >= 2n ** 64n) return undefined
   return {
     span: Number(span),
     name: name === '0' ? '' : name!,
     lastId: BigInt(lastId),
     changes: changes === undefined ? undefined : Number(changes),
+    edits: Number(edits),
   }
 }

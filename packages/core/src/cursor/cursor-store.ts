@@ -144,8 +144,10 @@ export class CursorStore {
         ...operations,
       ],
       // A consumer that waits at an empty log must not keep a backup out of it.
-      isIncidental: (lastId) =>
-        lastId === 0n ? before.hold === changed.hold : hasSameWork(before, changed),
+      effect: (lastId) => {
+        const isSame = lastId === 0n ? before.hold === changed.hold : hasSameWork(before, changed)
+        return isSame ? undefined : 'change'
+      },
       ...(isLazy && { isLazy }),
     })
     // Only now, because a trim reads the stored records.
@@ -168,6 +170,7 @@ export class CursorStore {
         for (const [index, state] of states.entries()) state.record = changed[index]!
       },
       operations: () => states.flatMap((state) => this.#put(state)),
+      effect: () => 'change',
     })
     this.#holds++
   }
@@ -197,6 +200,7 @@ export class CursorStore {
         this.forget(topic, consumer)
         return [{ type: 'del', key: this.#key(topic, consumer) }]
       },
+      effect: () => 'change',
     })
   }
 

@@ -12,30 +12,45 @@ export interface Span {
   readonly firstId: bigint
   /** Number of its commits that have changed cursors or waiting events, and had no event. */
   readonly changes: number
+  /** Number of its commits that have trimmed, redacted or deleted events, or have set a retention. */
+  readonly edits: number
   /** A repair has lost something that the log had from this last id on. */
   readonly lostFromId: bigint | undefined
 }
 
 export const spanNameBytes = 8
 
+/** Bits that tell which fields follow. */
+const hasLoss = 1
+const hasEdits = 2
+
 export function writeSpan(writer: RecordWriter, span: Span): RecordWriter {
-  const { name, afterId, firstId, changes, lostFromId } = span
+  const { name, afterId, firstId, changes, edits, lostFromId } = span
   writer
     .id(BigInt(`0x${name}`))
     .id(afterId)
     .id(firstId)
     .number(changes)
-  return lostFromId === undefined ? writer.number(0) : writer.number(1).id(lostFromId)
+    .number((lostFromId === undefined ? 0 : hasLoss) | (edits === 0 ? 0 : hasEdits))
+  if (lostFromId !== undefined) writer.id(lostFromId)
+  return edits === 0 ? writer : writer.number(edits)
 }
 
 export function readSpan(reader: RecordReader, number: number): Span {
   const name = reader.id().toString(16)
+  const [afterId, firstId, changes, fields] = [
+    reader.id(),
+    reader.id(),
+    reader.number(),
+    reader.number(),
+  ]
   return {
     number,
     name: name.padStart(2 * spanNameBytes, '0'),
-    afterId: reader.id(),
-    firstId: reader.id(),
-    changes: reader.number(),
-    lostFromId: reader.number() === 0 ? undefined : reader.id(),
+    afterId,
+    firstId,
+    changes,
+    lostFromId: (fields & hasLoss) === 0 ? undefined : reader.id(),
+    edits: (fields & hasEdits) === 0 ? 0 : reader.number(),
   }
 }

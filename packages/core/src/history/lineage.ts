@@ -11,6 +11,8 @@ export interface Lineage {
   readonly lastId: bigint
   /** The number of the last span; 0 if there is none. */
   readonly length: number
+  /** An earlier version took part in the import of the events up to this id, so the spans may not tell of them. */
+  readonly untoldThroughId?: bigint | undefined
   /** Undefined if that span is dropped or damaged. */
   spanOf(number: number): Promise<Span | undefined>
 }
@@ -26,15 +28,53 @@ export function lineageOf(spans: readonly Span[], lastId: bigint): Lineage {
 export function endPoint(last: Span | undefined, lastId: bigint): Point {
   if (last === undefined) return barePoint(lastId)
   // Only an import that is under way stands in a span whose state is lost.
-  const changes = last.lostFromId === undefined ? last.changes : undefined
-  return { span: last.number, name: last.name, lastId, changes }
+  if (last.lostFromId !== undefined) return eventPointIn(last, lastId)
+  return { span: last.number, name: last.name, lastId, changes: last.changes, edits: last.edits }
+}
+
+/** True if the opening has changed no cursor and no waiting event, and has appended nothing. */
+export function hasOnlyEdits({ firstId, changes, edits }: Span): boolean {
+  return edits > 0 && changes === 0 && firstId === 0n
+}
+
+/** Leaves out the last spans that have only edits, back to the span with this name. */
+export async function beforeEdits(lineage: Lineage, keptName?: string): Promise<Lineage> {
+  let { length } = lineage
+  for (; length > 0; length--) {
+    const span = await lineage.spanOf(length)
+    if (span === undefined || span.name === keptName || !hasOnlyEdits(span)) break
+  }
+  return { ...lineage, length }
 }
 
 /** The point that stands for the events up to this id. */
 export async function eventPoint(lineage: Lineage, id: bigint): Promise<Point> {
   const span = id > lineage.lastId ? undefined : await spanWith(lineage, id)
-  if (span === undefined || id < span.firstId) return barePoint(id)
-  return { span: span.number, name: span.name, lastId: id, changes: undefined }
+  if (span === undefined || id < span.firstId || isUntold(lineage, span, id)) return barePoint(id)
+  return eventPointIn(span, id)
+}
+
+function eventPointIn({ number, name }: Span, lastId: bigint): Point {
+  return { span: number, name, lastId, changes: undefined, edits: 0 }
+}
+
+/** True if an import may have brought the log to this id, and has left the span as it was. */
+export function isUntold(
+  { untoldThroughId }: Lineage,
+  span: Span | undefined,
+  id: bigint,
+): boolean {
+  if (untoldThroughId === undefined || untoldThroughId === 0n || id > untoldThroughId) return false
+  return span === undefined || span.afterId < untoldThroughId
+}
+
+/** Whether a log that is only behind could still reach the point. */
+export async function mayReach(lineage: Lineage, { span, name, lastId }: Point): Promise<boolean> {
+  if (lastId < lineage.lastId) return false
+  if (name === '') return lastId > lineage.lastId
+  return span === lineage.length
+    ? (await lineage.spanOf(span))?.name === name
+    : span > lineage.length
 }
 
 /** Whether the history goes through the point. Undefined if its spans do not tell. */
@@ -42,8 +82,10 @@ export async function includes(lineage: Lineage, point: Point): Promise<boolean 
   const { lastId, changes } = point
   if (lastId > lineage.lastId) return false
   const span = point.name === '' ? undefined : await lineage.spanOf(point.span)
-  if (span?.name !== point.name) return includesUnnamed(lineage, point)
-  if ((changes ?? 0) > span.changes) return false
+  if (span?.name !== point.name)
+    return isUntold(lineage, undefined, lastId) ? undefined : includesUnnamed(lineage, point)
+  if ((changes ?? 0) > span.changes || point.edits > span.edits)
+    return isUntold(lineage, span, lastId) ? undefined : false
   if (span.number < lineage.length) {
     const next = await lineage.spanOf(span.number + 1)
     if (next === undefined) return undefined
@@ -59,7 +101,9 @@ async function includesUnnamed(lineage: Lineage, point: Point): Promise<boolean 
   const { name, lastId, changes } = point
   if (lastId === 0n) return name === '' || ((await knowsItsStart(lineage)) ? false : undefined)
   const span = await spanWith(lineage, lastId)
-  if (span === undefined) return undefined
+  // The first thing that a log does after an upgrade may be an edit.
+  if (span === undefined)
+    return point.edits > 0 && (await beginsBehind(lineage, lastId)) ? false : undefined
   if (lastId < span.firstId) return false
   if (isLost(span, lastId)) return changes === undefined ? undefined : false
   if (name === '') return undefined
@@ -70,6 +114,11 @@ async function includesUnnamed(lineage: Lineage, point: Point): Promise<boolean 
 
 async function knowsItsStart(lineage: Lineage): Promise<boolean> {
   return (lineage.length === 0 ? lineage.lastId : (await lineage.spanOf(1))?.afterId) === 0n
+}
+
+/** True if no span of the log has an event up to this id, and none is missing. */
+async function beginsBehind(lineage: Lineage, id: bigint): Promise<boolean> {
+  return lineage.length === 0 || ((await lineage.spanOf(1))?.afterId ?? -1n) >= id
 }
 
 function isLost({ lostFromId }: Span, lastId: bigint): boolean {

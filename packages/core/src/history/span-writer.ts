@@ -4,19 +4,22 @@
  * their ids tell the place.
  */
 import type { Span } from '../format/span-record.js'
-import { isWithin, within } from '../store/keyspace.js'
-import { isReportKey, reportsRange } from '../store/projection-keys.js'
 import type { Store, StoreOperation } from '../store/store.js'
-import { waitingKey } from '../store/waiting-entries.js'
 import { addSpan, newSpan, putSpan, spanKey } from './span-entries.js'
 import type { StoredHistory } from './stored-history.js'
+
+/**
+ * What a commit without events means for the history:
+ *
+ * - `change`: it changes a cursor or a waiting event. An import would undo that, so it refuses the log.
+ * - `edit`: a caller trims, redacts, deletes a topic or sets a retention. Only the points of exports count that.
+ */
+export type Effect = 'change' | 'edit'
 
 export class SpanWriter {
   readonly #store: Store
   readonly #history: StoredHistory
   readonly #isHalfImported: () => boolean
-  readonly #reports: ReturnType<typeof within>
-  readonly #waiting: ReturnType<typeof within>
   #isPaused = false
   /** As it is after the commits in flight. */
   #own: Span | undefined
@@ -25,8 +28,6 @@ export class SpanWriter {
   constructor(store: Store, history: StoredHistory, isHalfImported: () => boolean) {
     this.#store = store
     this.#history = history
-    this.#reports = reportsRange(store)
-    this.#waiting = within(waitingKey(store, ''))
     this.#isHalfImported = isHalfImported
   }
 
@@ -40,10 +41,11 @@ export class SpanWriter {
     return this.#write({ ...this.#spanAfter(afterId), firstId })
   }
 
-  /** The operations for a commit without events that changes the state. */
-  forChange(lastId: bigint): StoreOperation[] {
+  /** The operations for a commit without events that has an effect. */
+  forEffect(effect: Effect, lastId: bigint): StoreOperation[] {
     if (this.#isPaused || this.#isHalfImported()) return []
     const span = this.#spanAfter(lastId)
+    if (effect === 'edit') return this.#write({ ...span, edits: span.edits + 1 })
     return this.#write({ ...span, changes: span.changes + 1 })
   }
 
@@ -55,15 +57,6 @@ export class SpanWriter {
 
   resume(): void {
     this.#isPaused = false
-  }
-
-  /** True if an operation changes a cursor or a waiting event. */
-  changesState(operations: readonly StoreOperation[]): boolean {
-    return operations.some(({ key, options }) => {
-      if (options?.sublevel !== undefined || !(key instanceof Uint8Array)) return false
-      if (!this.#store.keyspaces.cursors.owns(key)) return isWithin(key, this.#waiting)
-      return !isWithin(key, this.#reports) || !isReportKey(this.#store, key)
-    })
   }
 
   #spanAfter(lastId: bigint): Span {

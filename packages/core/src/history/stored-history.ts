@@ -1,24 +1,39 @@
 /** The history of an open log. Only its last span is in memory. */
 import type { HistoryResult } from '../api/history-api.js'
 import type { CheckedHistory } from '../arguments/history-options.js'
-import { type Point, textOfPoint } from '../arguments/history-point.js'
+import { type Point, barePoint, textOfPoint } from '../arguments/history-point.js'
+import { GoetheError, isGoetheError } from '../errors.js'
 import type { Span } from '../format/span-record.js'
 import type { DatabaseSnapshot } from '../store/database.js'
 import { isWithin } from '../store/keyspace.js'
+import type { ImportMeta } from '../store/meta.js'
 import type { Store } from '../store/store.js'
-import { type Lineage, endPoint, eventPoint, includes } from './lineage.js'
+import {
+  type Lineage,
+  beforeEdits,
+  endPoint,
+  eventPoint,
+  hasOnlyEdits,
+  includes,
+  isUntold,
+  mayReach,
+} from './lineage.js'
 import { numberOfKey, spanKey, spanOfEntry, spansRange } from './span-entries.js'
 
 export class StoredHistory {
   readonly #store: Store
   readonly #lastId: () => bigint
+  readonly #imported: () => ImportMeta | undefined
   readonly #range: ReturnType<typeof spansRange>
   #length = 0
   /** Each commit of a cursor writes it again, so it is decoded only on demand. */
   #lastValue: Uint8Array | undefined
   #wasWritten = false
+  /** The last span with more than edits, as seen from the span with this name. The search may be long. */
+  #beforeEdits: { name: string; span: Span | undefined } | undefined
 
-  constructor(store: Store, lastId: () => bigint) {
+  constructor(store: Store, lastId: () => bigint, imported: () => ImportMeta | undefined) {
+    this.#imported = imported
     this.#store = store
     this.#lastId = lastId
     this.#range = spansRange(store)
@@ -48,7 +63,9 @@ export class StoredHistory {
       const value = await store.get(key)
       return value && spanOfEntry(store, [key, value])
     }
-    return { lastId: this.#lastId(), length, spanOf }
+    const imported = this.#imported()
+    const untoldThroughId = imported?.spanName ? undefined : imported?.throughId
+    return { lastId: this.#lastId(), length, untoldThroughId, spanOf }
   }
 
   /** Call it when the last id is known. A leader's writes may arrive meanwhile. */
@@ -69,18 +86,57 @@ export class StoredHistory {
 
   /** See `EventLogApi.history`. */
   async answer({ at, includes: other }: CheckedHistory): Promise<HistoryResult> {
-    if ((at ?? 0n) > this.#lastId()) await this.#store.confirm()
-    const isIncluded = other && (await this.includes(other))
-    const point = at === undefined ? this.point : await eventPoint(this.lineage, at)
-    return { point: textOfPoint(point), includes: isIncluded }
+    if ((at ?? 0n) > this.#lastId()) await this.#catchUp()
+    const isIncluded = other && (await this.#compare(other))
+    const point = await (at === undefined ? this.#statePoint() : eventPoint(this.lineage, at))
+    return { point: textOfPoint(point), includes: isIncluded === 'behind' ? undefined : isIncluded }
+  }
+
+  /** Rejects with GOETHE_UNAVAILABLE on a replica that may only be behind. */
+  async includes(point: Point): Promise<boolean | undefined> {
+    const answer = await this.#compare(point)
+    if (answer !== 'behind') return answer
+    throw new GoetheError(
+      'GOETHE_UNAVAILABLE',
+      `This replica has not reached the point ${textOfPoint(point)}: try again later, or ask the writer`,
+    )
   }
 
   /** A follower may only be behind, so it catches up before it denies a point. */
-  async includes(point: Point): Promise<boolean | undefined> {
-    const answer = await includes(this.lineage, point)
-    if (answer !== false) return answer
-    await this.#store.confirm()
-    return includes(this.lineage, point)
+  async #compare(point: Point): Promise<boolean | undefined | 'behind'> {
+    const first = await includes(this.lineage, point)
+    if (first !== false) return first
+    const isCurrent = await this.#catchUp()
+    const { lineage } = this
+    const answer = await includes(lineage, point)
+    return answer === false && !isCurrent && (await mayReach(lineage, point)) ? 'behind' : answer
+  }
+
+  /** Resolves with false on a replica of a bucket, which cannot ask its writer. */
+  async #catchUp(): Promise<boolean> {
+    try {
+      await this.#store.confirm()
+      return true
+    } catch (error) {
+      if (isGoetheError(error, 'GOETHE_READ_ONLY')) return false
+      throw error
+    }
+  }
+
+  /** The point of the events, cursors and waiting events. Edits do not move it. */
+  async #statePoint(): Promise<Point> {
+    const { lineage } = this
+    let span = this.last
+    if (span !== undefined && hasOnlyEdits(span)) {
+      const { name } = span
+      if (this.#beforeEdits?.name === name) span = this.#beforeEdits.span
+      else {
+        span = await lineage.spanOf((await beforeEdits(lineage)).length)
+        this.#beforeEdits = { name, span }
+      }
+    }
+    if (isUntold(lineage, span, lineage.lastId)) return barePoint(lineage.lastId)
+    return { ...endPoint(span, lineage.lastId), edits: 0 }
   }
 }
 

@@ -44,6 +44,8 @@ export interface DueContext {
 export class DueStep {
   readonly parts: AppendPart[] = []
   readonly operations: StoreOperation[] = []
+  /** True if the step removes a waiting event, also one that it does not append. */
+  removesWaiting = false
   /** The first event that the step leaves for later; undefined if there is none. */
   next: Due | undefined
   /** Why the step has passed over an event, which goes on waiting. */
@@ -131,6 +133,7 @@ export class DueStep {
       this.parts.push(part)
       this.#fresh?.add(part)
     }
+    this.removesWaiting = true
     this.operations.push(...deleteWaiting(store, name, position, this.#pool))
   }
 

@@ -170,6 +170,7 @@ export class DueTimer {
         this.#from = step.next?.position ?? end
       },
       operations: () => step.operations,
+      effect: () => (step.removesWaiting ? 'change' : undefined),
     })
     if (step.damage === undefined) return
     this.#retryAtMs = Math.min(this.#retryAtMs, this.#elapsedMs() + dueRetryMs)

@@ -60,6 +60,7 @@ export class ScheduleWriter {
       },
       // The event of a repeated append may have been appended or unscheduled since.
       operations: ([receipt]) => (receipt!.repeated ? [] : this.#plan(parts, stored)),
+      effect: () => 'change',
     }
   }
 

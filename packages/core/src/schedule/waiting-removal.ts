@@ -19,17 +19,20 @@ export async function removeWaiting(
 ): Promise<number> {
   let count = 0
   for await (const keys of findWaiting(store, nameStart, accepts)) {
-    await committer.change(async () => {
-      // An event may have been appended or replaced meanwhile.
-      const records = await store.getMany(keys)
-      const operations = records.flatMap((record, index) => {
-        if (record === undefined || !accepts(record)) return []
-        count++
-        const name = nameOfKey(store, keys[index]!)
-        return deleteWaiting(store, name, storedPosition(name, record))
-      })
-      return operations.length === 0 ? [] : [...operations, ...beside()]
-    })
+    await committer.change(
+      async () => {
+        // An event may have been appended or replaced meanwhile.
+        const records = await store.getMany(keys)
+        const operations = records.flatMap((record, index) => {
+          if (record === undefined || !accepts(record)) return []
+          count++
+          const name = nameOfKey(store, keys[index]!)
+          return deleteWaiting(store, name, storedPosition(name, record))
+        })
+        return operations.length === 0 ? [] : [...operations, ...beside()]
+      },
+      () => 'change',
+    )
   }
   return count
 }

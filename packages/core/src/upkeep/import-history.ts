@@ -3,8 +3,8 @@ import { type Point, barePoint, textOfPoint } from '../arguments/history-point.j
 import { GoetheError } from '../errors.js'
 import type { ExportHeader } from '../format/export-header.js'
 import type { Span } from '../format/span-record.js'
-import { endPoint, includes, lineageOf } from '../history/lineage.js'
-import { addSpan, spansRange } from '../history/span-entries.js'
+import { type Lineage, beforeEdits, endPoint, includes, lineageOf } from '../history/lineage.js'
+import { addSpan, putSpan, spanKey, spansRange } from '../history/span-entries.js'
 import type { StoredHistory } from '../history/stored-history.js'
 import type { ImportMeta } from '../store/meta.js'
 import type { Store, StoreOperation } from '../store/store.js'
@@ -37,16 +37,26 @@ export async function importedSpans(
   if (lastId < context.lastId()) {
     // Until an import ends, the spans of the log count only its events.
     const isHalfway = context.imported()?.complete === false
-    const point = theirs && isHalfway ? { ...theirs, changes: undefined } : theirs
+    const point = theirs && isHalfway ? { ...theirs, changes: undefined, edits: 0 } : theirs
     if (point && (await history.includes(point)) === false) throw otherHistory(theirs!, history)
     return undefined
   }
-  if (await hasOwnChanges(context)) throw ownChanges()
-  const isKnown = context.imported()?.spanName !== undefined
-  const own = isKnown ? history.point : barePoint(context.lastId())
+  // A standby may trim and erase by itself. The spans of the export take the place of those edits.
+  const spanName = context.imported()?.spanName
+  const base = await beforeEdits(history.lineage, spanName)
+  const last = await base.spanOf(base.length)
+  if (await hasOwnChanges(context, last)) throw ownChanges()
+  const own = spanName === undefined ? barePoint(base.lastId) : endPoint(last, base.lastId)
   const continues = theirs && (await includes(lineageOf(spans, lastId), own))
-  if (continues === true) return new ImportedSpans(store, spans, history.last)
-  if (lastId === context.lastId() && (await isAhead(history, theirs, lastId))) return undefined
+  if (continues === true) {
+    const edits: StoreOperation[] = []
+    for (let number = base.length + 1; number <= history.length; number++)
+      edits.push({ type: 'del', key: spanKey(store, number) })
+    // The open log learns its last span from a write.
+    if (edits.length > 0 && last !== undefined) edits.push(putSpan(store, last))
+    return new ImportedSpans(store, spans, last, edits)
+  }
+  if (lastId === context.lastId() && (await isAhead(history, theirs, base))) return undefined
   if (continues === false) throw otherHistory(theirs!, history)
   // An earlier version took part, so the spans of the log may not tell how it came to the state of the export.
   const stale: StoreOperation[] = []
@@ -81,7 +91,10 @@ export class ImportedSpans {
   through(id: bigint): StoreOperation[] {
     const from = this.#next
     while ((this.#spans[this.#next]?.afterId ?? id) < id) this.#next++
-    return this.#add(this.#spans.slice(from, this.#next).map((span) => ({ ...span, changes: 0 })))
+    if (this.#next === from) return this.#add([])
+    // A resumed import writes no span before its last one again, so those get their counts now.
+    const passed = this.#spans.slice(Math.max(0, from - 1), this.#next - 1)
+    return this.#add([...passed, { ...this.#spans[this.#next - 1]!, changes: 0, edits: 0 }])
   }
 
   /** The operations for the last batch. */
@@ -96,12 +109,11 @@ export class ImportedSpans {
 }
 
 /** Whether the log has changed cursors or waiting events since it was created, or since its last import. */
-async function hasOwnChanges(context: HistoryContext): Promise<boolean> {
+async function hasOwnChanges(context: HistoryContext, last: Span | undefined): Promise<boolean> {
   const { store, history } = context
   const imported = context.imported()
   if (imported === undefined)
     return history.length > 0 || (await store.first(waitingRange(store))) !== undefined
-  const { last } = history
   if (last === undefined || last.name === imported.spanName) return false
   // An earlier version notes no span, and leaves those of the imports before.
   return imported.spanName !== undefined || last.afterId === imported.throughId
@@ -111,10 +123,10 @@ async function hasOwnChanges(context: HistoryContext): Promise<boolean> {
 async function isAhead(
   history: StoredHistory,
   theirs: Point | undefined,
-  lastId: bigint,
+  base: Lineage,
 ): Promise<boolean> {
   if (theirs !== undefined && theirs.name !== '') return (await history.includes(theirs)) === true
-  if ((await history.lineage.spanOf(1))?.afterId !== lastId) return false
+  if (base.length === 0 || (await base.spanOf(1))?.afterId !== base.lastId) return false
   if (theirs !== undefined) return true
   throw new GoetheError(
     'GOETHE_NOT_EMPTY',

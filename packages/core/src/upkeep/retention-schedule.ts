@@ -7,6 +7,7 @@ import { beyondRetention } from './retention-bounds.js'
 import type { RetentionTime } from './retention-time.js'
 import { reading } from '../store/stored-entry.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
+import type { Effect } from '../history/span-writer.js'
 import { trimTopic } from './trim.js'
 import type { TrimContext } from './trim-context.js'
 
@@ -71,9 +72,12 @@ export class RetentionSchedule {
     else this.#topics?.add(topic)
   }
 
-  /** Trims every topic to its retention now. */
-  enforce(): Promise<void> {
-    this.#running ??= this.#enforce().finally(() => {
+  /**
+   * Trims every topic to its retention now. The regular runs have no effect on the history, because each copy of
+   * the log repeats them.
+   */
+  enforce(effect?: Effect): Promise<void> {
+    this.#running ??= this.#enforce(effect).finally(() => {
       this.#running = undefined
     })
     return this.#running
@@ -100,7 +104,7 @@ export class RetentionSchedule {
     this.#cancel = this.#clock.setTimer(tick, this.#intervalMs, 'background')
   }
 
-  async #enforce(): Promise<void> {
+  async #enforce(effect: Effect | undefined): Promise<void> {
     this.#topics ??= await this.#find()
     this.#time.arrived(this.#context.lastId())
     let isHeld = false
@@ -112,7 +116,7 @@ export class RetentionSchedule {
       )
       isHeld ||= beyond.isHeld
       if (beyond.throughId === undefined) continue
-      const result = await trimTopic(this.#context, topic, beyond.throughId)
+      const result = await trimTopic(this.#context, topic, beyond.throughId, effect)
       if (result.count > 0) this.#on.trim(topic, result)
     }
     const wasHeld = this.#heldMs > 0

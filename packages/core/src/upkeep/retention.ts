@@ -5,6 +5,7 @@ import { ArgumentError, assert } from '../errors.js'
 import { describeValue } from '../arguments/names.js'
 import { existingTopic } from '../read/topic-catalog.js'
 import { encodeTopicRecord } from '../format/topic-record.js'
+import { compareBytes } from '../store/keyspace.js'
 import type { TrimContext } from './trim-context.js'
 
 /** Throws ArgumentError for an invalid retention. */
@@ -34,9 +35,16 @@ export async function storeRetention(
   retention: Retention | null,
 ): Promise<void> {
   const key = store.keyspaces.topics.key(topic)
-  await committer.change(async () => {
-    const { record } = await existingTopic(states, topic)
-    assert(record !== undefined, 'an existing topic has a record')
-    return [{ type: 'put', key, value: encodeTopicRecord({ ...record, retention }) }]
-  })
+  // Many programs set the same retention at each start.
+  let isNew = false
+  await committer.change(
+    async () => {
+      const { record } = await existingTopic(states, topic)
+      assert(record !== undefined, 'an existing topic has a record')
+      const value = encodeTopicRecord({ ...record, retention })
+      isNew = compareBytes(value, encodeTopicRecord(record)) !== 0
+      return [{ type: 'put', key, value }]
+    },
+    () => (isNew ? 'edit' : undefined),
+  )
 }

@@ -7,6 +7,7 @@ import type { TrimResult } from '../api/topic-api.js'
 import { planTrim } from './trim-plan.js'
 import { firstHold, firstReplayHold } from './trim-holds.js'
 import { GoetheError } from '../errors.js'
+import type { Effect } from '../history/span-writer.js'
 import { noteDeletion } from '../store/deletion-notes.js'
 import { within } from '../store/keyspace.js'
 import { deletesPerBatch, producerExpiryMs, queueBytesPerPayload } from '../limits.js'
@@ -35,6 +36,7 @@ export async function trimTopic(
   context: TrimContext,
   topic: string,
   throughId: bigint,
+  effect: Effect | undefined,
 ): Promise<TrimResult> {
   await existingTopic(context.states, topic)
   let count = 0
@@ -46,7 +48,7 @@ export async function trimTopic(
     const through = heldBy === undefined ? throughId : hold!.id
     const mayTrim = (): boolean => context.holds() === holds
     while (mayTrim() && !isDone) {
-      const step = await trimStep(context, topic, through, mayTrim)
+      const step = await trimStep(context, topic, through, effect, mayTrim)
       count += step.count
       isDone = step.isDone
     }
@@ -62,7 +64,7 @@ export async function trimThrough(
   topic: string,
   throughId: bigint,
 ): Promise<void> {
-  while (!(await trimStep(context, topic, throughId)).isDone);
+  while (!(await trimStep(context, topic, throughId, 'edit')).isDone);
   await removeExpiredProducers(context, topic)
 }
 
@@ -104,6 +106,7 @@ export async function deleteTopic(
     if (mayWait()) await removeWaitingOf(context, topic)
     await eraseCopies?.(lastId)
     let operations: StoreOperation[] = []
+    let removesWaiting = false
     await context.committer.commit({
       parts: [],
       bytes: queueBytesPerPayload,
@@ -113,11 +116,13 @@ export async function deleteTopic(
         done = state.lastId === lastId && state.trimmed.sequence === state.lastSequence
         operations = done ? await remains(context, state) : []
         if (done && mayWait()) operations = operations.concat(await waitingRemains(context, topic))
+        removesWaiting = done && mayWait() && (await hasWaiting(context, topic))
       },
       operations: () => {
         if (done) context.forgetCursors(topic)
         return operations
       },
+      effect: () => (removesWaiting ? 'change' : 'edit'),
     })
   }
 }
@@ -139,7 +144,8 @@ async function trimUnlessReplayed(
         { details: { topic, consumer } },
       )
     }
-    isDone = (await trimStep(context, topic, throughId, () => context.holds() === holds)).isDone
+    isDone = (await trimStep(context, topic, throughId, 'edit', () => context.holds() === holds))
+      .isDone
   }
 }
 
@@ -163,6 +169,7 @@ function trimStep(
   context: TrimContext,
   topic: string,
   throughId: bigint,
+  effect: Effect | undefined,
   mayTrim = (): boolean => true,
 ): Promise<TrimStep> {
   const { store, states, committer, rewrites } = context
@@ -170,13 +177,16 @@ function trimStep(
     const plan = await planTrim(context, await states.load(topic), throughId)
     if (plan === undefined) return { count: 0, isDone: true }
     let step: TrimStep = { count: 0, isDone: false }
-    await committer.change(async () => {
-      const { record } = await states.load(topic)
-      if (record === undefined || !mayTrim()) return []
-      step = { count: plan.trimmed.sequence - record.trimmed.sequence, isDone: plan.isLast }
-      const value = encodeTopicRecord({ ...record, trimmed: plan.trimmed })
-      return [...plan.operations, { type: 'put', key: store.keyspaces.topics.key(topic), value }]
-    })
+    await committer.change(
+      async () => {
+        const { record } = await states.load(topic)
+        if (record === undefined || !mayTrim()) return []
+        step = { count: plan.trimmed.sequence - record.trimmed.sequence, isDone: plan.isLast }
+        const value = encodeTopicRecord({ ...record, trimmed: plan.trimmed })
+        return [...plan.operations, { type: 'put', key: store.keyspaces.topics.key(topic), value }]
+      },
+      () => effect,
+    )
     return step
   })
 }

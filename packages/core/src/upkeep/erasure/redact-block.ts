@@ -3,6 +3,7 @@ import type { LogEvent } from '../../api/log-event.js'
 import type { Block } from '../../format/block.js'
 import { encodeEvents } from '../../format/block-parts.js'
 import { encodeTopicRecord } from '../../format/topic-record.js'
+import type { Effect } from '../../history/span-writer.js'
 import { decodeBlock } from '../../read/topic-scan.js'
 import type { TopicState } from '../../state/topic-state.js'
 import { type EventSpan, redactionNote } from '../../store/erasure-records.js'
@@ -39,9 +40,13 @@ export async function redactStored(
         return redacted ?? event
       })
       if (count === before) return
-      await rewrite(context, block, events, (span, bytes) => [
-        redactionNote(store, context.lastId(), span, bytes),
-      ])
+      await rewrite(
+        context,
+        block,
+        events,
+        (span, bytes) => [redactionNote(store, context.lastId(), span, bytes)],
+        'edit',
+      )
     })
   }
   return count
@@ -63,6 +68,7 @@ export async function rewrite(
   block: Block,
   events: readonly LogEvent[],
   notes: (span: EventSpan, bytes: Uint8Array) => StoreOperation[] = () => [],
+  effect?: Effect,
 ): Promise<void> {
   const { topic, firstId, lastId, isMerged } = block
   const span = { topic, firstId, lastId }
@@ -72,19 +78,22 @@ export async function rewrite(
     block.payloadBytes,
   )
   const withoutPack = await packs.without([span])
-  await committer.change(async () => {
-    const state = await states.load(topic)
-    const { record } = state
-    if (record === undefined) return []
-    // The payloads that are gone no longer count as bytes of the topic.
-    const trimmed = { ...record.trimmed, bytes: record.trimmed.bytes + removedBytes }
-    const value = encodeTopicRecord({ ...record, trimmed })
-    return [
-      replaceBlock(state.eventKey(lastId), bytes),
-      { type: 'put', key: store.keyspaces.topics.key(topic), value },
-      ...withoutPack,
-      ...erasures.oblige([span]),
-      ...notes(span, bytes),
-    ]
-  })
+  await committer.change(
+    async () => {
+      const state = await states.load(topic)
+      const { record } = state
+      if (record === undefined) return []
+      // The payloads that are gone no longer count as bytes of the topic.
+      const trimmed = { ...record.trimmed, bytes: record.trimmed.bytes + removedBytes }
+      const value = encodeTopicRecord({ ...record, trimmed })
+      return [
+        replaceBlock(state.eventKey(lastId), bytes),
+        { type: 'put', key: store.keyspaces.topics.key(topic), value },
+        ...withoutPack,
+        ...erasures.oblige([span]),
+        ...notes(span, bytes),
+      ]
+    },
+    () => effect,
+  )
 }
