@@ -275,3 +275,28 @@ test('a replica notices a hole within a few looks', async () => {
   await pass(world.time, 10_000)
   expect(replica.status().bucket!.error).toMatchObject({ code: 'GOETHE_CORRUPT' })
 })
+
+test('flush does not take a failed look for proof', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one')
+  await ship(log, 'a')
+  world.memory.objects.clear()
+  log.connection.fault = ({ name }) => (name === 'knock' ? 'refused' : undefined)
+  await log.bucket.flush()
+  expect(await restoredTexts(world)).toEqual(['a'])
+})
+
+test('close checks the new links, however long that takes', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one')
+  await ship(log, 'a', 'b')
+  world.memory.objects.delete(world.memory.names('chain/').at(-2)!)
+  log.connection.fault = ({ method }) => {
+    if (method !== 'list') return undefined
+    log.connection.fault = () => undefined
+    world.time.advance(7000)
+    return undefined
+  }
+  await log.close()
+  expect(await restoredTexts(world)).toEqual(['a', 'b'])
+})

@@ -1,7 +1,7 @@
 /** A directory that is opened without its bucket. */
 import { cpSync, renameSync } from 'node:fs'
 import { openLog } from '@goethe/store'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { problemsOf } from '../../core/tests-support/problems.js'
 import { filesWith } from '../../store/tests-support/files-with.js'
 import { pass } from '../tests-support/process-clock.js'
@@ -91,6 +91,8 @@ test('a snapshot with a redaction that was not shipped yet still follows after i
   cpSync(world.path('one'), world.path('snapshot'), { recursive: true })
   await log.append('t', 'later')
   await log.close()
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 2 * 86_400_000 })
+  onTestFinished(() => void vi.useRealTimers())
   const looking = await openLog(world.path('snapshot'))
   expect(await textsOf(looking)).toEqual([''])
   await looking.close()

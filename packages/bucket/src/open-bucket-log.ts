@@ -14,6 +14,7 @@ import { ChainReader, type RestoreProgress } from './reading/chain-reader.js'
 import { firstLink, intactCheckpoints } from './reading/checkpoints.js'
 import { Replica } from './reading/replica.js'
 import { claim } from './writing/claim.js'
+import { probe } from './writing/probe.js'
 import { Shipper } from './writing/shipper.js'
 
 /** Options for opening a directory as a log with a bucket. */
@@ -118,6 +119,8 @@ async function caughtUp(
       throw bucket.damage(names.link(1), 'is missing, and so is all that the log has shipped')
     if (isIncomplete || (mustExist && logId === undefined))
       throw unusable(bucket.url, 'it has no log')
+    // A mistyped address must not cost the directory its place in the right bucket.
+    if (note !== undefined && note.url !== bucket.url) await probe(bucket, 1)
     if (note?.url !== bucket.url) await held.join(false)
   } else if (note === undefined && logId === undefined) await held.join(true)
   else if (note === undefined || (note.reached?.link.chain ?? first.chain) !== first.chain) {

@@ -152,8 +152,9 @@ test.each([8000, -300_000])(
   async (offsetMs) => {
     await using world = await newWorld()
     const clock = new ProcessClock(world.time)
-    clock.offsetMs = offsetMs
+    clock.offsetMs = -offsetMs
     const log = await world.open('one', { clock, durability: 'bucket' })
+    clock.offsetMs = offsetMs
     await log.append('t', 'a')
     const at = new Date(Number(world.time.now() / 1_000_000n) + 1000)
     world.time.advance(2000)

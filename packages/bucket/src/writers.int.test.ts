@@ -2,9 +2,16 @@
 import { cpSync } from 'node:fs'
 import { GoetheError, decide } from '@goethe/core'
 import { expect, test } from 'vitest'
-import type { Fault } from '../tests-support/memory-objects.js'
+import { type Fault, MemoryObjects } from '../tests-support/memory-objects.js'
 import { ProcessClock, pass } from '../tests-support/process-clock.js'
-import { type Opening, type World, killed, newWorld, textsOf } from '../tests-support/world.js'
+import {
+  type Opening,
+  type World,
+  entriesIn,
+  killed,
+  newWorld,
+  textsOf,
+} from '../tests-support/world.js'
 import { type LinkHeader, seal, unseal } from './format/link.js'
 import { names } from './format/names.js'
 import { describeBucket } from './inspect.js'
@@ -331,5 +338,78 @@ test('appends do not wait for a bucket whose requests hang', async () => {
     await pass(world.time, 1000)
     await log.append('t', 'a')
   }
+  expect(await textsOf(log)).toHaveLength(30)
   end()
+})
+
+test('a snapshot that was refused does not ship its old writes later', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one', { bucket: { interval: '1h' } })
+  await log.append('people', { payload: 'Gretchen', tags: ['person:1'] })
+  cpSync(world.path('one'), world.path('snapshot'), { recursive: true })
+  await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+  const connection = world.memory.connect()
+  connection.fault = async ({ method }) => void (method === 'put' && (await log.bucket.flush()))
+  await expect(start(world, 'snapshot', { connection })).rejects.toMatchObject(locked)
+  await log.close()
+  await (await start(world, 'snapshot')).close()
+  expect(await entriesIn(await world.restore())).toEqual(await entriesIn(world.path('one')))
+})
+
+test('a release belongs to the newcomer that has asked for it', async () => {
+  await using world = await newWorld()
+  await start(world, 'one')
+  const [heir, bystander] = [world.memory.connect(), world.memory.connect()]
+  heir.fault = async ({ method, name }) => {
+    if (method !== 'create' || !name.startsWith('chain/')) return undefined
+    heir.fault = () => undefined
+    let looks = 0
+    bystander.fault = (request) => (request.name === name && ++looks > 5 ? killed : undefined)
+    await expect(start(world, 'three', { connection: bystander })).rejects.toBe(killed)
+    expect(world.memory.objects.has(name)).toBe(false)
+    return undefined
+  }
+  await (await start(world, 'two', { ...takingOver, connection: heir })).confirm()
+})
+
+test('an outage of writes alone is no silence', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  const connection = world.memory.connect()
+  let endMs: number | undefined
+  connection.fault = log.connection.fault = ({ method }) => {
+    if (method !== 'put' && method !== 'create') return undefined
+    if (endMs !== undefined) return world.time.elapsedMs() < endMs ? 'refused' : undefined
+    if (method === 'put') endMs = world.time.elapsedMs() + 12_000
+    return undefined
+  }
+  await expect(start(world, 'two', { connection })).rejects.toThrow(/Another log|unavailable/)
+  await log.confirm()
+})
+
+test('a writer that has handed over does not go on with its checkpoint', async () => {
+  await using world = await newWorld()
+  const log = await start(world, 'one')
+  await log.append('t', 'a')
+  let end!: () => void
+  const slow = new Promise<undefined>((resolve) => (end = () => resolve(undefined)))
+  const begun = new Promise<void>((resolve) => {
+    log.connection.fault = ({ method, name }) =>
+      method === 'create' && name.startsWith('parts/') ? (resolve(), slow) : undefined
+  })
+  const purged = log.bucket.purge().catch((error: unknown) => error)
+  await begun
+  await start(world, 'two', takingOver)
+  end()
+  expect(await purged).toMatchObject(fenced)
+})
+
+test('a directory continues its bucket after an opening with a forbidden prefix', async () => {
+  await using world = await newWorld()
+  await (await start(world, 'one')).close()
+  const connection = new MemoryObjects(world.time).connect('memory://mistyped')
+  connection.fault = ({ method }) =>
+    method === 'create' ? new GoetheError('GOETHE_FORBIDDEN', 'no') : undefined
+  await expect(start(world, 'one', { connection })).rejects.toThrow('no')
+  await start(world, 'one')
 })

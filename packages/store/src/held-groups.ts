@@ -18,6 +18,8 @@ export class HeldGroups {
   next: HoldState | undefined
   /** Moves the hold as far as it can go now. Does not reject. */
   catchUp: () => Promise<void> = () => Promise.resolve()
+  /** False until the program writes. One that only looks at a directory must not cost it its hold. */
+  isWritten = false
   #stored: HoldState | undefined
 
   /** `end` is the end of the store that is opening. */
@@ -36,7 +38,7 @@ export class HeldGroups {
   isOverdue(current: number, isDiskFull: boolean): boolean {
     if (this.next === undefined || this.firstSegment >= current) return false
     const stillMs = Date.now() - this.next.movedAt
-    if (!this.isOwned) return isDiskFull || stillMs > forgottenMs
+    if (!this.isOwned) return this.isWritten && (isDiskFull || stillMs > forgottenMs)
     return isDiskFull && (stillMs > stuckMs || current - this.firstSegment > laggingSegmentsMax)
   }
 

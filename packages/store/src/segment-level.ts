@@ -204,7 +204,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         // The log may be in the middle of a write.
         queueMicrotask(() => this.emit('failure', error))
       })
-      if (this.isOffline) this.hold().onWaiting(() => this.hold().skipCopies().catch(nothing))
+      if (this.isOffline) this.#keepHold(this.#opened().held)
     } catch (error) {
       directory?.close()
       directory?.explain(error)
@@ -212,6 +212,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       // LevelDB's own message says that it is not open, and its cause says why.
       throw (error as Error).cause ?? error
     }
+  }
+
+  #keepHold(held: OpenStore['held']): void {
+    held.catchUp = () => this.hold().skipCopies().catch(nothing)
+    this.once('write', () => (held.isWritten = true))
   }
 
   async _close(): Promise<void> {

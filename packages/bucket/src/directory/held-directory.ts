@@ -102,7 +102,8 @@ export class HeldDirectory implements Target {
     if (this.#isFollowing || !this.hasWritten(link)) return false
     if (link.kind !== 'data') return this.needsCheckpoint
     if (link.position === undefined) return false
-    this.position = link.position as Position
+    const position = link.position as Position
+    if (position.group > this.position.group) this.position = position
     // Data follows a gap only when its checkpoint is complete.
     if (link.gap > (this.note!.reached?.gap ?? 0))
       this.needsCheckpoint = this.hold.state!.isLapsed === true
@@ -119,6 +120,9 @@ export class HeldDirectory implements Target {
     const position =
       covered !== undefined && covered.group > this.position.group ? covered : this.position
     if (await this.#hasWritesAfter(position)) throw diverged(this.#level.location, this.#url)
+    // Otherwise an opening that ends now would leave these writes to be shipped again, over later ones.
+    await this.hold.moveToEnd()
+    this.position = this.hold.state!.position
     this.#isFollowing = true
   }
 

@@ -10,8 +10,9 @@ const roundingMs = 500
 
 export class BucketTime {
   readonly #clock: Clock
-  /** `bootMs` is the wall clock minus the monotonic one, which changes when somebody sets the clock. */
-  #correction: { readonly ms: number; readonly bootMs: number } | undefined
+  #correctionMs = 0
+  /** The wall clock minus the monotonic one, at the last comparison. */
+  #comparedBootMs: number | undefined
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -19,10 +20,12 @@ export class BucketTime {
 
   /** In UNIX milliseconds. */
   now(): number {
-    const ownMs = this.#ownMs()
-    if (this.#correction === undefined) return ownMs
-    const { ms, bootMs } = this.#correction
-    return Math.abs(this.#bootMs() - bootMs) > skewMsMax ? ownMs : ownMs + ms
+    return this.#ownMs() + (this.#correctionMs === 0 || this.hasJumped ? 0 : this.#correctionMs)
+  }
+
+  /** True if somebody has set the clock since the last comparison, or the machine has slept. */
+  get hasJumped(): boolean {
+    return Math.abs(this.#bootMs() - (this.#comparedBootMs ?? this.#bootMs())) > skewMsMax
   }
 
   /** Runs a request whose answer has the time of the bucket, or 0. */
@@ -33,7 +36,8 @@ export class BucketTime {
     if (Math.abs(ended - begun) > skewMsMax) return answer
     const ms = Math.round(answer.now + (answer.now % 1000 === 0 ? roundingMs : 0) - ended)
     const isWrong = Math.abs(ms) > skewMsMax && Math.abs(ms) <= correctionMsMax
-    this.#correction = isWrong ? { ms, bootMs: this.#bootMs() } : undefined
+    this.#correctionMs = isWrong ? ms : 0
+    this.#comparedBootMs = this.#bootMs()
     return answer
   }
 

@@ -31,6 +31,13 @@ export class Bucket {
     return this.#time.now()
   }
 
+  /** Compares the clocks again if that of this machine has jumped. Never rejects. */
+  async checkTime(): Promise<void> {
+    if (!this.#time.hasJumped) return
+    const compare = () => this.#time.compare(() => this.#objects.list('scratch/'))
+    await this.within(pauseMsMax, compare).catch(() => undefined)
+  }
+
   /**
    * Runs work for which the program waits. Only such work keeps the process alive, so that an outage cannot keep a
    * finished program running. It also ends the pauses of the background work that it may be queued behind.

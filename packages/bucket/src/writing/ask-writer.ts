@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
 import { type Knock, decodeKnock } from '../format/knock.js'
-import { seal } from '../format/link.js'
+import { noBody, seal } from '../format/link.js'
 import { names } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
 import type { BucketSettings } from '../options.js'
@@ -44,6 +44,7 @@ export async function askWriter(
   // Only pauses count as silence. Time in failed requests does not, because the writer may have that outage too.
   for (let waitedMs = 0, silentMs = 0; waitedMs < handoverMs; waitedMs += stepMs) {
     await bucket.pause(stepMs)
+    if (waitedMs % knockMs === knockMs - stepMs) await tryWrite(bucket)
     const found = await look()
     const isOpen = found?.to === to && found.id === standing.id
     silentMs = isOpen ? silentMs + stepMs : 0
@@ -60,6 +61,31 @@ export async function askWriter(
     if (!isOpen) standing = await knock(found)
   }
   throw locked(bucket, 'it has not shipped its last writes yet; try again')
+}
+
+/**
+ * Leaves the newcomer that has asked for this release some time for its claim. Resolves with false if the chain has
+ * gone on meanwhile.
+ */
+export async function yieldToHeir(
+  { bucket, takeOver, knockMs, silenceMs }: BucketSettings,
+  reader: ChainReader,
+): Promise<boolean> {
+  const { answers, time, number } = reader.reached!.link
+  if (takeOver || answers === undefined || bucket.now() - time > 3 * silenceMs) return true
+  for (let waitedMs = 0; waitedMs < silenceMs; waitedMs += knockMs / 4) {
+    await bucket.pause(knockMs / 4)
+    await reader.follow()
+    if (reader.reached!.link.number !== number) return false
+  }
+  return true
+}
+
+/** A bucket may refuse only writes. The writer cannot answer then. */
+async function tryWrite(bucket: Bucket): Promise<void> {
+  const name = names.scratch()
+  await bucket.create(name, noBody)
+  await bucket.delete([name])
 }
 
 const refusedTakeOver =

@@ -55,6 +55,13 @@ export class Audit {
     })
   }
 
+  /** Looks only at this writer's new links and the one before, so it takes little time. A hole raises a suspicion. */
+  async checkOwnLinks(): Promise<void> {
+    const { claim, collected, reached } = this.#chain
+    const first = Math.max(this.#through, claim!.number, collected)
+    if ((await this.#missingLink(first - 1, reached!.link.number)) !== undefined) this.suspect()
+  }
+
   async #checkAll(): Promise<void> {
     this.#through = 0
     await this.#keepClaims()

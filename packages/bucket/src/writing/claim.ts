@@ -6,7 +6,7 @@ import type { Bucket } from '../objects/bucket.js'
 import type { BucketSettings } from '../options.js'
 import type { ChainReader } from '../reading/chain-reader.js'
 import { checkpointNumbers } from '../reading/checkpoints.js'
-import { askWriter, locked } from './ask-writer.js'
+import { askWriter, locked, yieldToHeir } from './ask-writer.js'
 import { ChainWriter } from './chain-writer.js'
 import { probe } from './probe.js'
 
@@ -42,6 +42,7 @@ export async function claim(
       if (!(await askWriter({ ...settings, silenceMs }, reader, claimant.token))) continue
     }
     const last = reader.reached?.link
+    if (last?.kind === 'released' && !(await yieldToHeir(settings, reader))) continue
     if (last?.kind === 'claim') await noteClaim(bucket, last)
     const chain = new ChainWriter(bucket, claimant.token, reader.reached, rollLinks)
     chain.positionOf = claimant.positionOf

@@ -33,6 +33,8 @@ const looksPerCheck = 5
 export class Doorkeeper {
   /** Set while the place of the bucket does not exist. */
   gone: GoetheError | undefined
+  /** True if the last look has failed. */
+  hasFailed = false
   readonly #settings: BucketSettings
   readonly #chain: ChainWriter
   readonly #host: DoorkeeperHost
@@ -46,7 +48,6 @@ export class Doorkeeper {
   #stallLooksLeft = 0
   /** How much longer than usual the bucket tells newcomers to wait, because requests are slow. */
   #patienceMs = 0
-  #hasFailed = false
   #isHanging = false
   #looking: Promise<void> | undefined
   #cancelNext: (() => void) | undefined
@@ -99,7 +100,7 @@ export class Doorkeeper {
       try {
         // A look that hangs must not delay the next one. It goes on, because it may only be slow.
         await bucket.within((silenceMs + this.#patienceMs) / 2, () => this.#look())
-        if (this.#hasFailed) this.#host.onReturn()
+        if (this.hasFailed) this.#host.onReturn()
         this.#sureAt = begun
         this.gone = undefined
       } catch (error) {
@@ -111,9 +112,9 @@ export class Doorkeeper {
       }
     }
     await this.#host.watch(look).catch(() => undefined)
-    this.#hasFailed = this.#sureAt !== begun
-    this.#isHanging = this.#hasFailed && this.#ageMs(begun) >= silenceMs / 4
-    if (this.#hasFailed && !this.#isHanging) this.#stallLooksLeft--
+    this.hasFailed = this.#sureAt !== begun
+    this.#isHanging = this.hasFailed && this.#ageMs(begun) >= silenceMs / 4
+    if (this.hasFailed && !this.#isHanging) this.#stallLooksLeft--
     else this.#stallLooksLeft = 0
     this.#noteActivity()
     this.#looking = undefined

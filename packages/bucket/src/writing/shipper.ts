@@ -109,7 +109,10 @@ export class Shipper<Position> implements LogBucket {
     return this.#settings.bucket.awaited(async () => {
       if (this.#stopped === undefined) {
         await Promise.all([this.#run('ship', () => this.#ship()), this.#doorkeeper.look()])
-        await this.#run('audit', () => this.#dispelDoubts())
+        await this.#run('audit', async () => {
+          if (this.#doorkeeper.hasFailed) await this.#audit.checkOwnLinks()
+          await this.#dispelDoubts()
+        })
       } else if (this.#closing !== undefined) throw this.#stopped
       else if (this.#handover !== undefined) await this.#uploads.flush()
       else if (!(await this.#uploads.isComplete())) throw this.#stopped
@@ -237,14 +240,14 @@ export class Shipper<Position> implements LogBucket {
     }
   }
 
-  /** Ships the rest, and gives the audit and the upkeep some time. */
+  /** Ships the rest, checks that the bucket has it, and gives the upkeep some time. */
   async #windUp(): Promise<void> {
     const { bucket, closeMs } = this.#settings
     await this.#uploads.flush()
     if (!this.#hasStarted) return
+    await Promise.all([this.#doorkeeper.look(), this.#audit.checkOwnLinks()])
+    await this.#dispelDoubts()
     const finish = async (): Promise<void> => {
-      await this.#doorkeeper.look()
-      await this.#audit.check()
       await this.#upkeep.settled()
       if (!this.#hasSwept) await this.#sweep()
     }
@@ -323,14 +326,15 @@ export class Shipper<Position> implements LogBucket {
     this.#stop(reason)
     this.#handover = this.#persist('ship', async () => {
       await this.#uploads.flush()
-      await this.#audit.check()
+      await this.#audit.checkOwnLinks()
       await this.#dispelDoubts()
       await this.#uploads.release(id)
     })
     void this.#handover
       .then(() => reason, asGoetheError)
       .then((error) => {
-        this.#doorkeeper.stop()
+        // A checkpoint that went on could bring back what the successor purges.
+        this.#end(reason)
         if (this.#closing === undefined) this.onError(error)
       })
   }

@@ -81,6 +81,7 @@ export class Uploads<Position> {
     return this.#turns.run(async () => {
       if (this.needsCheckpoint) await persist(() => this.#flush())
       if (!this.#mayLag) await this.#source.noteLag?.((this.#mayLag = true))
+      await this.#settings.bucket.checkTime()
       const changes = take()
       this.#isAhead = true
       let reached = this.#chain.reached!
@@ -183,6 +184,7 @@ export class Uploads<Position> {
     await this.#chain.settle()
     for (;;) {
       if (this.needsCheckpoint) await this.#bridgeGap()
+      await this.#settings.bucket.checkTime()
       const begun = this.#settings.bucket.now()
       const end = await this.#source.end()
       if (!(await this.#shipThrough(end, this.#settings.bucket.now()))) continue
