@@ -79,11 +79,12 @@ export class PinnedDirectory {
   }
 
   /**
-   * Throws as `check` does unless the next opening at the path would find what was just written. It takes one system
-   * call, unless the file has a hard link: then a copy of the directory could have it too.
+   * Throws as `check` does unless the next opening at the path would find what was just written. It takes two system
+   * calls, unless the file has a hard link: then a copy of the directory could have it too.
    */
   checkWritten(): void {
-    if (this.#written?.isOnlyAtPath() !== true) this.check()
+    // `rm DIRECTORY/*` leaves the segments.
+    if (this.#written?.isOnlyAtPath() !== true || this.#lock?.isAtAddress() === false) this.check()
   }
 
   /**

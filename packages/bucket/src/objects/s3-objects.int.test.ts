@@ -106,6 +106,15 @@ test('the 200 of a gateway is no object, no listing and no write', async () => {
   await expect(objects.create('chain/1', bytes)).rejects.toMatchObject(error)
 })
 
+test('a 200 with a weak ETag is no write', async () => {
+  const server = await loopbackServer((_, response) =>
+    response.setHeader('etag', 'W/"2"').end('{}'),
+  )
+  await expect(opened(server.endpoint).create('chain/1', bytes)).rejects.toMatchObject({
+    code: 'GOETHE_UNAVAILABLE',
+  })
+})
+
 test.each(['', 'OK'])('a 200 with %j and no header of S3 is no success', async (text) => {
   const objects = opened((await loopbackServer((_, response) => response.end(text))).endpoint)
   const error = { code: 'GOETHE_UNAVAILABLE' }

@@ -190,7 +190,8 @@ export class S3Objects implements ObjectStore {
 function isFromGateway(action: Action, { status, body, headers }: Answer): boolean {
   if (/^\s*<(!doctype html|html)/i.test(body.subarray(0, 100).toString())) return true
   if (action === 'list' || (action === 'delete' && status === 204)) return false
-  return headers.etag === undefined && headers['x-amz-request-id'] === undefined
+  // Web frameworks add a weak ETag to any answer, and S3 never does.
+  return (headers.etag ?? 'W/').startsWith('W/') && headers['x-amz-request-id'] === undefined
 }
 
 function encode(text: string): string {
