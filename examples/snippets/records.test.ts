@@ -23,7 +23,7 @@ const withoutJobs = [
   /^cluster\/src\/(call-limits|member\/pause|(coordinator|discovery|etcd|kubernetes|transport)\/)/,
   /^durable-streams\/src\/stream-watch/,
   /^server\/src\/(goethe|(auth|cluster|consume|grpc|http|limits)\/)/,
-  /^shared\/src\/keep-alive/,
+  /^shared\/src\/(keep-alive|owner)/,
 ]
 
 test('the page has each sublevel, and each kind of key in meta', () => {
