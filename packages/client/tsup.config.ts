@@ -19,12 +19,14 @@ export default (options: Options): Options[] => [
     clean: false,
     noExternal: [/^@goethe\/core/],
     minify: 'terser',
-    // The names of functions and classes stay, for stack traces and consoles.
+    // The names of functions and classes stay, for stack traces and consoles. Checks of arguments and
+    // conversions lose theirs, because their errors say what is wrong.
     terserOptions: {
       module: false,
-      compress: { toplevel: true, inline: false, reduce_funcs: false },
+      compress: { toplevel: true, inline: false, reduce_funcs: false, hoist_funs: true, passes: 2 },
+      mangle: { toplevel: true },
       keep_classnames: true,
-      keep_fnames: true,
+      keep_fnames: /^(?!check[A-Z]|\w+Of([A-Z]|$))/,
     },
     esbuildOptions: (build) => {
       // The sources, so that this build needs no other one before it.
