@@ -3,6 +3,19 @@ import type { Options } from 'tsup'
 import { packageConfig } from '../../scripts/package-config.mjs'
 
 const web = { web: 'src/web/index.ts' }
+/** Programs get instances of these. The bundler makes them anonymous, so they have the names of their variables. */
+const visibleClasses = [
+  'AppendReceipt',
+  'ArgumentError',
+  'CursorShell',
+  'GoetheError',
+  'LogEvent',
+  'WaitingEvent',
+  'WebClient',
+  'WebConsumer',
+  'WebDelivery',
+  'WebReader',
+]
 
 // As a dependency typed-emitter would break the types of consumers with `nodenext`, and install rxjs.
 const index = packageConfig(
@@ -19,12 +32,12 @@ export default (options: Options): Options[] => [
     clean: false,
     noExternal: [/^@goethe\/core/],
     minify: 'terser',
-    // The names of functions and classes stay, for stack traces and consoles. Checks of arguments and
+    // The names of functions and visible classes stay, for stack traces and consoles. Checks of arguments and
     // conversions lose theirs, because their errors say what is wrong.
     terserOptions: {
       module: false,
       compress: { toplevel: true, inline: false, reduce_funcs: false, hoist_funs: true, passes: 2 },
-      mangle: { toplevel: true },
+      mangle: { toplevel: true, reserved: visibleClasses },
       keep_classnames: true,
       keep_fnames: /^(?!check[A-Z]|\w+Of([A-Z]|$))/,
     },
