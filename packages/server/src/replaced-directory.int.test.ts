@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { EventLog } from '@goethe/core'
@@ -10,8 +10,8 @@ import { FaultyLevel } from '../../core/tests-support/faulty-level.js'
 import { freePort } from '../../cluster/tests-support/free-ports.js'
 import {
   replaceDirectory,
+  replaceFiles,
   replacements,
-  syncFiles,
 } from '../../store/tests-support/replaced-directory.js'
 import { tempFolder } from '../tests-support/temp-folder.js'
 import { type TestServer, startTestServer } from '../tests-support/test-server.js'
@@ -45,28 +45,27 @@ async function refusesToReopen({ lines }: TestServer, reason: string): Promise<v
 
 const often = { 'disk.checkIntervalMs': 100 }
 
+async function ofMember() {
+  const port = await freePort()
+  const secret = join(folder, 'secret')
+  writeFileSync(secret, 'a secret that is long enough')
+  return {
+    cluster: 'static',
+    'cluster-member': 'one',
+    'cluster-leader': 'one',
+    'cluster-peers': `one=127.0.0.1:${port}`,
+    'cluster-peer-port': port,
+    'cluster-min-in-sync': 1,
+    'cluster-secret-file': secret,
+    durability: 'fsync',
+  }
+}
+
 // Windows moves no directory with open files.
 describe.runIf(process.platform !== 'win32').each([
   ['a server', async () => ({})],
   ['a server with a bucket', async () => ({ bucket: pathToFileURL(join(folder, 'bucket')).href })],
-  [
-    'a member',
-    async () => {
-      const port = await freePort()
-      const secret = join(folder, 'secret')
-      writeFileSync(secret, 'a secret that is long enough')
-      return {
-        cluster: 'static',
-        'cluster-member': 'one',
-        'cluster-leader': 'one',
-        'cluster-peers': `one=127.0.0.1:${port}`,
-        'cluster-peer-port': port,
-        'cluster-min-in-sync': 1,
-        'cluster-secret-file': secret,
-        durability: 'fsync',
-      }
-    },
-  ],
+  ['a member', ofMember],
 ])('%s', (_, flagsOf) => {
   test.each(replacements)('whose directory was %s waits until it is back', async (how) => {
     await using server = await startTestServer({ flags: { data, ...often, ...(await flagsOf()) } })
@@ -82,7 +81,36 @@ describe.runIf(process.platform !== 'win32').each([
     await expect.poll(() => append(server, 'Tasso')).toBe(200)
     expect(await textsOf(server)).toEqual(['Faust', 'Tasso'])
   })
+
+  test('leaves files alone that have replaced those of its idle log', async () => {
+    await using server = await startTestServer({ flags: { data, ...often, ...(await flagsOf()) } })
+    await expect.poll(() => append(server, 'Faust')).toBe(200)
+    await server.server.log.bucket?.flush()
+    const store = join(data, 'store')
+    const place = replaceFiles(existsSync(store) ? store : data, other)
+    await refusesToReopen(server, 'or replaced')
+    expect((await server.get('/readyz')).status).toBe(503)
+    expect(place.changes()).toEqual([])
+    place.undo()
+    await expect.poll(() => append(server, 'Tasso')).toBe(200)
+    expect(await textsOf(server)).toEqual(['Faust', 'Tasso'])
+  })
 })
+
+test.runIf(process.platform !== 'win32').each(['store', 'journal'])(
+  'a member waits for its folder %s, and creates no other',
+  async (name) => {
+    await using server = await startTestServer({ flags: { data, ...often, ...(await ofMember()) } })
+    await expect.poll(() => append(server, 'Faust')).toBe(200)
+    const place = replaceDirectory(join(data, name), 'moved', other)
+    await refusesToReopen(server, 'or replaced')
+    expect((await server.get('/readyz')).status).toBe(503)
+    expect(place.changes()).toEqual([])
+    place.undo()
+    await expect.poll(() => append(server, 'Tasso')).toBe(200)
+    expect(await textsOf(server)).toEqual(['Faust', 'Tasso'])
+  },
+)
 
 test.runIf(process.platform !== 'win32')(
   'a server opens the directory again to which its link has led at the start',
@@ -103,12 +131,20 @@ test.runIf(process.platform !== 'win32')(
   },
 )
 
-test.runIf(process.platform !== 'win32')('a server does not go on with an older copy', async () => {
-  cpSync(other, data, { recursive: true })
-  await using server = await startTestServer({ flags: { data, ...often } })
+test('a server does not go on with an older copy that it finds after a failure', async () => {
+  const clock = manualClock(new Date())
+  const older = join(folder, 'older')
+  await (await EventLog.open(new ClassicLevel(older))).close()
+  cpSync(older, data, { recursive: true })
+  const paths = [data]
+  let level!: FaultyLevel
+  const open = (): Promise<EventLog> =>
+    EventLog.open((level = new FaultyLevel(new ClassicLevel(paths.shift() ?? older))))
+  await using server = await startTestServer({ clock, openLog: open })
   expect(await append(server, 'Faust')).toBe(200)
-  syncFiles(other, data)
-  expect(await append(server, 'Egmont')).toBeGreaterThanOrEqual(500)
+  level.faults.write = () => Promise.reject(new Error('The disk has failed'))
+  expect(await append(server, 'Egmont')).toBe(500)
+  clock.advance(5000)
   await refusesToReopen(server, 'lacks changes')
   expect(await append(server, 'Tasso')).toBe(503)
 })

@@ -86,6 +86,11 @@ export class Owner {
     }
   }
 
+  /** Tells the other processes not to take over, because other files have replaced those of the log. */
+  reportLoss(): void {
+    this.#reports.reportLoss()
+  }
+
   /** Closes the log at once, and lets another process take over. Idempotent. */
   close(): Promise<void> {
     this.#closing ??= this.#close()

@@ -7,7 +7,13 @@ import { accessSync, constants } from 'node:fs'
 import { type Socket, connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type EventLog, GoetheError, isGoetheError } from '@goethe/core'
-import { type PinnedDirectory, isShared, otherUserError, pinForSharing } from '@goethe/store'
+import {
+  LostFiles,
+  type PinnedDirectory,
+  isShared,
+  otherUserError,
+  pinForSharing,
+} from '@goethe/store'
 import { type SharedLogOptions, checkSharedOptions } from './options.js'
 import { Owner } from './owner.js'
 import { askOwner } from './ask-owner.js'
@@ -62,6 +68,9 @@ export class Participant {
   beforeStepDown: (() => Promise<unknown>) | undefined
   readonly seen = new SeenHistory()
   readonly #pinned: PinnedDirectory
+  readonly #lost: LostFiles
+  /** True if the last owner has lost its files. Only that process can tell when they are back. */
+  #hasOwnerLost = false
   readonly #paths: SocketPaths
   readonly #changes = new EventEmitter().setMaxListeners(0)
   #owner: Owner | undefined
@@ -84,6 +93,7 @@ export class Participant {
   private constructor(pinned: PinnedDirectory, options: SharedLogOptions) {
     this.#pinned = pinned
     this.directory = pinned.path
+    this.#lost = new LostFiles(pinned.path)
     this.options = options
     this.#paths = new SocketPaths(pinned.pathOf())
   }
@@ -144,6 +154,7 @@ export class Participant {
     this.#checkDirectory()
     if (this.#socketName === undefined) await this.#nextOwner()
     const name = this.#socketName
+    if (name === undefined && this.#waitsForFiles) throw otherFiles(this.directory)
     if (name === undefined) throw this.#refusal ?? new Error(this.#trouble)
     if (this.#metAt !== name) await this.#meet(name)
     this.#metAt = name
@@ -163,6 +174,7 @@ export class Participant {
     } finally {
       this.#paths.close()
       this.#pinned.close()
+      this.#lost.close()
     }
   }
 
@@ -175,6 +187,11 @@ export class Participant {
     } catch (replaced) {
       return replaced
     }
+  }
+
+  /** An opening would change the files that it finds, so this process does not take over. */
+  get #waitsForFiles(): boolean {
+    return this.#hasOwnerLost || this.#lost.areAway
   }
 
   #checkDirectory(): void {
@@ -237,9 +254,11 @@ export class Participant {
       if (this.#isClosed) return
       try {
         const refusal = otherUserError(this.directory, { evenIfEmpty: false })
-        if (await (this.#step = this.#attempt(refusal === undefined))) return
+        const mayOwn = refusal === undefined && !this.#waitsForFiles
+        if (mayOwn) this.#lost.forget()
+        if (await (this.#step = this.#attempt(mayOwn))) return
         if (refusal !== undefined) this.#trouble = refusal.message
-        delayMs = refusal === undefined ? attemptMs : 5 * attemptMs
+        delayMs = mayOwn ? attemptMs : 5 * attemptMs
       } catch (error) {
         const isLocked = isGoetheError(error, 'GOETHE_LOCKED')
         this.#trouble = (error as Error).message
@@ -286,6 +305,8 @@ export class Participant {
 
   /** After a failed write, a log takes no other until it is opened again. */
   async #stepDown(owner: Owner, failure: Error): Promise<void> {
+    // The others notice by themselves if the whole directory is away.
+    if (this.#lost.areAway && this.#pinned.look()) owner.reportLoss()
     this.seen.point = (await owner.log.history().catch(() => this.seen)).point
     await this.beforeStepDown?.().catch(() => undefined)
     if (this.#isClosed) return
@@ -307,9 +328,12 @@ export class Participant {
       }
       this.#watch = socket.unref().resume()
       socket.on('error', () => undefined)
-      listenForPoints(socket, (point) => {
-        this.#heard = { socketName: name, point }
-        this.#keepHeard()
+      listenForPoints(socket, {
+        onPoint: (point) => {
+          this.#heard = { socketName: name, point }
+          this.#keepHeard()
+        },
+        onLoss: () => (this.#hasOwnerLost = true),
       })
       socket.once('close', () => void this.#replaceOwner(0))
       this.#found(name)
@@ -321,6 +345,8 @@ export class Participant {
   #found(socketName: string): void {
     if (this.#isClosed) return
     this.#socketName = socketName
+    this.#hasOwnerLost = false
+    this.#lost.forget()
     this.#changes.emit('owner')
   }
 
@@ -350,6 +376,14 @@ function checkWritable(directory: string): void {
       { cause },
     )
   }
+}
+
+function otherFiles(directory: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_INVALID_STORE',
+    `The files of the log in ${directory} were removed or replaced while it was open. Open the directory ` +
+      'again to use the files that it has now',
+  )
 }
 
 function notShared(cause: GoetheError): GoetheError {

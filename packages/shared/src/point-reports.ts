@@ -9,11 +9,19 @@ const reportMs = 100
 /** One byte, which the owner of an earlier version leaves unread. No request begins with it. */
 export const greeting = '?'
 
+/** The owner's last line if other files have replaced those of its log. No point looks like it. */
+const lossLine = '!'
+
+export interface PointListener {
+  onPoint(point: string): void
+  onLoss(): void
+}
+
 /** Asks the owner for its points, on the connection that watches it. */
-export function listenForPoints(socket: Socket, onPoint: (point: string) => void): void {
+export function listenForPoints(socket: Socket, listener: PointListener): void {
   socket.write(greeting)
   createInterface({ input: socket })
-    .on('line', onPoint)
+    .on('line', (line) => (line === lossLine ? listener.onLoss() : listener.onPoint(line)))
     .on('error', () => undefined)
 }
 
@@ -44,6 +52,10 @@ export class PointReports {
       socket.write(`${point}\n`)
       this.#listeners.set(socket, point)
     }
+  }
+
+  reportLoss(): void {
+    for (const socket of this.#listeners.keys()) socket.write(`${lossLine}\n`)
   }
 
   #remove(socket: Socket): void {

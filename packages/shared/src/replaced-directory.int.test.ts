@@ -3,7 +3,11 @@ import { join } from 'node:path'
 import { type EventLogApi, GoetheError } from '@goethe/core'
 import { openLog } from '@goethe/store'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { replaceDirectory, replacements } from '../../store/tests-support/replaced-directory.js'
+import {
+  replaceDirectory,
+  replaceFiles,
+  replacements,
+} from '../../store/tests-support/replaced-directory.js'
 import { SharedDirectory } from '../tests-support/shared-directory.js'
 import { openSharedLog } from './index.js'
 import { Participant } from './participant.js'
@@ -51,6 +55,25 @@ describe.runIf(process.platform !== 'win32')('a shared log', () => {
     place.undo()
     await logs[1]!.append('orders', 'Tasso')
     expect(await textsOf(logs[0]!)).toEqual(['Faust', 'Tasso'])
+  })
+
+  it('leaves files alone that have replaced its own, until somebody opens them', async () => {
+    const logs = [await directory.open(), await directory.open()]
+    await logs[1]!.append('orders', 'Faust')
+    const place = replaceFiles(directory.path, other)
+    for (const log of logs) {
+      await expect
+        .poll(() => log.append('orders', 'Egmont').catch((error: unknown) => error))
+        .toMatchObject(refused('or replaced'))
+    }
+    expect(place.changes().filter((name) => !name.startsWith('goethe.'))).toEqual([])
+    place.undo()
+    await expect.poll(() => logs[0]!.isOwner).toBe(true)
+    await logs[1]!.append('orders', 'Tasso')
+    expect((await textsOf(logs[0]!)).filter((text) => text !== 'Egmont')).toEqual([
+      'Faust',
+      'Tasso',
+    ])
   })
 
   it('ends the readers of other processes when its directory goes', async () => {

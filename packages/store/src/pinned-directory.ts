@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { clearInterval, setInterval } from 'node:timers'
 import { GoetheError } from '@goethe/core'
 import { lockDirectory } from '@goethe/directory-lock'
+import { LostFiles, replacedError } from './lost-files.js'
 import { PinnedInode } from './pinned-inode.js'
 
 export const lockName = 'goethe.lock'
@@ -98,7 +99,7 @@ export class PinnedDirectory {
     return join(this.#address, ...names)
   }
 
-  /** Calls back once: when a call or a timer finds the directory replaced. */
+  /** Calls back once: when a call or a timer finds the directory replaced. `LostFiles` hears of it too. */
   watch(onReplaced: (error: GoetheError) => void): void {
     this.#onReplaced = onReplaced
     this.#timer ??= setInterval(() => this.look(), watchMs).unref()
@@ -126,6 +127,8 @@ export class PinnedDirectory {
 
   /** Nothing may use a result of `pathOf` any more: the system gives the descriptor to another file. Idempotent. */
   close(): void {
+    if (this.#isClosed) return
+    if (this.#onReplaced !== undefined && !this.#isInPlace()) this.#reportLoss()
     this.#isClosed = true
     this.#onReplaced = undefined
     clearInterval(this.#timer)
@@ -149,14 +152,15 @@ export class PinnedDirectory {
   }
 
   #replaced(): GoetheError {
-    const error = new GoetheError(
-      'GOETHE_WRITE_FAILED',
-      `The directory ${this.path} was removed, moved, emptied or replaced while its log was open. This ` +
-        'process writes nothing there: put the directory back, or start the program again',
-    )
+    const error = replacedError(this.path)
     const tell = this.#onReplaced
     this.#onReplaced = undefined
+    if (tell !== undefined) this.#reportLoss()
     tell?.(error)
     return error
+  }
+
+  #reportLoss(): void {
+    LostFiles.report(this.path, [this.#directory, ...this.#files])
   }
 }

@@ -20,6 +20,7 @@ export class PinnedInode {
   readonly #identity: BigIntStats
   /** Keeps the system from giving the inode to another file. */
   #descriptor: number | undefined
+  #holders = 1
 
   /** `address` reaches the same file as `path`, but through a descriptor. Throws the errors of the file system. */
   constructor(path: string, address = path) {
@@ -64,8 +65,14 @@ export class PinnedInode {
     }
   }
 
-  /** Idempotent. */
+  /** Keeps the inode until one more call of `close`. */
+  share(): this {
+    this.#holders++
+    return this
+  }
+
   close(): void {
+    if (--this.#holders > 0) return
     if (this.#descriptor !== undefined) closeSync(this.#descriptor)
     this.#descriptor = undefined
   }

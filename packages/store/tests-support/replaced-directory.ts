@@ -29,16 +29,26 @@ export function replaceDirectory(directory: string, how: Replacement, other: str
   const move = how === 'emptied' ? moveFiles : renameSync
   move(directory, away)
   if (how !== 'moved') move(other, directory)
-  const before = filesOf(directory)
   return {
-    changes() {
-      const now = filesOf(directory)
-      const names = new Set([...before.keys(), ...now.keys()])
-      return [...names].filter((name) => before.get(name) !== now.get(name))
-    },
+    changes: watchChanges(directory),
     undo() {
       if (how !== 'moved') move(directory, other)
       move(away, directory)
+    },
+  }
+}
+
+/** Swaps the files of the log, but leaves the locks and sockets, as `rsync` does. */
+export function replaceFiles(directory: string, other: string): Replaced {
+  const away = `${directory}-away`
+  const isOfLog = (name: string): boolean => !/^goethe\.(lock|shared|\w+\.(sock|proof))$/.test(name)
+  moveFiles(directory, away, isOfLog)
+  moveFiles(other, directory, isOfLog)
+  return {
+    changes: watchChanges(directory),
+    undo() {
+      moveFiles(directory, other, isOfLog)
+      moveFiles(away, directory)
     },
   }
 }
@@ -50,9 +60,18 @@ export function syncFiles(from: string, to: string): void {
   cpSync(from, to, { recursive: true, force: false })
 }
 
-function moveFiles(from: string, to: string): void {
+function watchChanges(directory: string): Replaced['changes'] {
+  const before = filesOf(directory)
+  return () => {
+    const now = filesOf(directory)
+    const names = new Set([...before.keys(), ...now.keys()])
+    return [...names].filter((name) => before.get(name) !== now.get(name))
+  }
+}
+
+function moveFiles(from: string, to: string, isMoved = (_name: string) => true): void {
   mkdirSync(to, { recursive: true })
-  for (const name of readdirSync(from)) renameSync(join(from, name), join(to, name))
+  for (const name of readdirSync(from).filter(isMoved)) renameSync(join(from, name), join(to, name))
 }
 
 function filesOf(directory: string): Map<string, string> {

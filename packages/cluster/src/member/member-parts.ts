@@ -102,7 +102,7 @@ export class MemberParts {
     this.#agreement = named && this.#agree(named)
     this.#coordinator = 'read' in coordinator ? coordinator : this.#agreement!.coordinator
     this.replica = this.#replicate(incarnation, named)
-    storage.stores.pinned.watch(({ message: reason }) => {
+    storage.stores.watch(({ message: reason }) => {
       // The replica may be in the middle of a step.
       queueMicrotask(() => this.replica.input({ type: 'storage-failed', reason }))
     })

@@ -39,6 +39,7 @@ export class MemberStorage {
     try {
       const { pinned } = stores
       const disk = await nodeDisk(join(pinned.path, 'journal'), () => pinned.pathOf('journal'))
+      pinned.pin('journal')
       const { root, applied, flushedLsn } = stores.current
       const hasSegments = root.space !== undefined
       const { meta, earlier } = await readMeta(disk, {

@@ -45,6 +45,7 @@ export class StoreDirectory {
   readonly #lock: DirectoryLock
   #current: LockedStore
   #isReplaced: boolean
+  #onLost: ((error: GoetheError) => void) | undefined
 
   private constructor(
     options: StoreDirectoryOptions,
@@ -109,6 +110,13 @@ export class StoreDirectory {
     return this.#current.store
   }
 
+  /** Calls back when somebody else has moved or replaced the files of the member, or those of its store. */
+  watch(onLost: (error: GoetheError) => void): void {
+    this.#onLost = onLost
+    this.pinned.watch(onLost)
+    this.current.root.onFailure?.(onLost)
+  }
+
   /**
    * Writes a snapshot beside the store. Resolves with the last entry in it, once it is durable and was read
    * back. A snapshot that fails takes no space.
@@ -168,6 +176,7 @@ export class StoreDirectory {
     await syncDirectory(directory)
     this.#isReplaced = true
     this.#current = await LockedStore.open(pathForStore(this.pinned, 'store'), this.#options)
+    if (this.#onLost !== undefined) this.current.root.onFailure?.(this.#onLost)
   }
 
   /** The journal now begins after the snapshot. Resolves once the disk will remember this. */

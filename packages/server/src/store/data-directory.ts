@@ -1,9 +1,11 @@
-/** The directory of a server. After a failure, the server opens only the directory that it has started with. */
-import { PinnedDirectory } from '@goethe/store'
+/** The directory of a server. After a failure, the server opens only the files that it has had before. */
+import { join } from 'node:path'
+import { LostFiles, PinnedDirectory } from '@goethe/store'
 
 export class DataDirectory {
   readonly #configured: string
   #pinned: PinnedDirectory | undefined
+  #lost: LostFiles | undefined
 
   constructor(configured: string) {
     this.#configured = configured
@@ -14,14 +16,17 @@ export class DataDirectory {
     return this.#pinned?.path ?? this.#configured
   }
 
-  /** Rejects with GOETHE_WRITE_FAILED, and does not call `open`, while the path leads to another directory. */
+  /** Rejects with GOETHE_WRITE_FAILED, and does not call `open`, while the path leads to other files. */
   async open<Opened extends { close(): Promise<void> }>(
     open: (path: string, isFirst: boolean) => Promise<Opened>,
   ): Promise<Opened> {
     this.#pinned?.check()
+    this.#lost?.expectBack()
     const opened = await open(this.path, this.#pinned === undefined)
     try {
       this.#pinned ??= new PinnedDirectory(this.#configured)
+      // A member has its log in `store`.
+      this.#lost ??= new LostFiles(this.path, join(this.path, 'store'))
       this.#pinned.check()
       return opened
     } catch (error) {
@@ -30,12 +35,13 @@ export class DataDirectory {
     }
   }
 
-  /** True while the path leads to another directory, or to none. */
+  /** True while the path leads to other files, or to none. */
   get isReplaced(): boolean {
-    return this.#pinned?.look() === false
+    return this.#pinned?.look() === false || this.#lost?.areAway === true
   }
 
   close(): void {
     this.#pinned?.close()
+    this.#lost?.close()
   }
 }
