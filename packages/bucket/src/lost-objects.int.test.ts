@@ -3,10 +3,11 @@ import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { randomUUID } from 'node:crypto'
 import { openLog } from '@goethe/store'
 import { expect, test } from 'vitest'
-import { pass } from '../tests-support/process-clock.js'
+import { ProcessClock, pass } from '../tests-support/process-clock.js'
 import { type World, entriesIn, newWorld, textsOf } from '../tests-support/world.js'
 import { checkBucket } from './inspect.js'
 import type { BucketLog } from './open-bucket-log.js'
+import { restoreLog } from './restore.js'
 
 async function ship(log: BucketLog, ...texts: string[]): Promise<void> {
   for (const text of texts) {
@@ -55,6 +56,63 @@ test.each(['flush', 'close'] as const)('%s does not trust an emptied bucket', as
   await log.append('t', 'b')
   await (call === 'flush' ? log.bucket.flush() : log.close())
   expect(await restoredTexts(world)).toEqual(['a', 'b'])
+})
+
+test('flush does not trust a look that began before the bucket was emptied', async () => {
+  await using world = await newWorld()
+  const connection = world.memory.connect()
+  const log = await world.open('one', { connection })
+  await ship(log, 'a')
+  const { get } = connection
+  const answer = await new Promise<() => void>((asked) => {
+    connection.get = async (name) => {
+      const found = await get(name)
+      if (name !== 'knock') return found
+      connection.get = get
+      await new Promise<void>(asked)
+      return found
+    }
+    world.time.advance(2000)
+  })
+  world.memory.objects.clear()
+  await log.append('t', 'b')
+  const flushed = log.bucket.flush()
+  answer()
+  await flushed
+  expect(await restoredTexts(world)).toEqual(['a', 'b'])
+})
+
+test('close finds a hole in the checkpoint of its writer', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one')
+  await ship(log, 'a')
+  world.time.advance(1)
+  await log.bucket.purge()
+  world.memory.objects.delete(world.memory.names('parts/')[0]!)
+  await log.close()
+  expect(await restoredTexts(world)).toEqual(['a'])
+})
+
+test('a replica reports its lag although its clock was set back', async () => {
+  await using world = await newWorld()
+  await ship(await world.open('one'), 'a')
+  const clock = new ProcessClock(world.time)
+  const replica = await world.open('two', { readOnly: true, clock })
+  clock.freeze()
+  clock.offsetMs = -300_000
+  world.time.advance(30_000)
+  expect(replica.status().bucket?.behindMs).toBeGreaterThanOrEqual(30_000)
+})
+
+test('a restore refuses a directory with an unfinished restore of another log', async () => {
+  await using world = await newWorld()
+  await using other = await newWorld()
+  await ship(await world.open('one'), 'a')
+  await ship(await other.open('one'), 'b', 'c', 'd')
+  const last = other.memory.names('chain/').at(-1)!
+  damage(other, last)
+  await expect(restoreLog(other.place(), world.path('new'))).rejects.toThrow(last)
+  await expect(restoreLog(world.place(), world.path('new'))).rejects.toThrow('restore of another')
 })
 
 test('a writer finds a hole among its new links within a minute', async () => {

@@ -296,6 +296,38 @@ test('a replaced writer does not upload again what its successor has purged', as
   expect(await world.objectsWith('Gretchen')).toEqual([])
 })
 
+test.each([undefined, 'refused', 'late'] as const)(
+  'a part of a replaced writer does not outlast a purge, with the fault %s',
+  async (fault) => {
+    await using world = await newWorld()
+    const log = await start(world, 'one')
+    await log.append('people', { payload: 'Gretchen', tags: ['person:1'] })
+    let reconnect!: () => void
+    const outage = new Promise<Fault>((resolve) => (reconnect = () => resolve(fault)))
+    const isCut = new Promise<void>((cut) => {
+      log.connection.fault = ({ method, name }) => {
+        if (method !== 'create' || !name.startsWith('parts/')) return undefined
+        log.clock.freeze()
+        cut()
+        return outage
+      }
+    })
+    const purged = log.bucket.purge()
+    await isCut
+    const next = await start(world, 'two')
+    await next.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
+    await next.bucket.purge()
+    reconnect()
+    await expect(purged).rejects.toMatchObject(fenced)
+    if (fault === 'late') {
+      await world.memory.deliver()
+      expect(await world.objectsWith('Gretchen')).toHaveLength(1)
+      world.time.advance(3_600_000)
+    }
+    await expect.poll(() => world.objectsWith('Gretchen')).toEqual([])
+  },
+)
+
 test('a program that has failed to ship at its end tries again after more work', async () => {
   await using world = await newWorld()
   const log = await start(world, 'one', { bucket: { interval: '1h' } })

@@ -98,7 +98,9 @@ export class HeldDirectory implements Target {
 
   adopts(link: Link): boolean {
     if (link.log !== undefined && this.#logId !== undefined && link.log !== this.#logId)
-      throw anotherLog(this.#url)
+      throw this.hold.state?.isIncomplete
+        ? anotherRestore(this.#level.location)
+        : anotherLog(this.#url)
     if (this.#isFollowing || !this.hasWritten(link)) return false
     if (link.kind !== 'data') return this.needsCheckpoint
     if (link.position === undefined) return false
@@ -256,5 +258,12 @@ export function diverged(directory: string, url: string): GoetheError {
     `The log in ${directory} may have writes that the bucket ${url} lacks, and does not continue the ` +
       "bucket's history. Both are unchanged. To keep the bucket, use an empty directory. To keep the " +
       'directory, use a new prefix',
+  )
+}
+
+function anotherRestore(directory: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_NOT_EMPTY',
+    `The directory ${directory} has an unfinished restore of another log: empty it, or use another directory`,
   )
 }

@@ -9,6 +9,9 @@ const attemptsMax = 8
 const pauseMsMax = 4000
 const timerMsMax = 2 ** 31 - 1
 
+/** A suspended machine stops its monotonic clock, and the other one may be set back. */
+export type Moment = readonly [wallMs: number, elapsedMs: number]
+
 export class Bucket {
   readonly url: string
   readonly clock: Clock
@@ -29,6 +32,15 @@ export class Bucket {
   /** See `BucketTime`. */
   now(): number {
     return this.#time.now()
+  }
+
+  moment(): Moment {
+    return [this.now(), this.clock.elapsedMs?.() ?? 0]
+  }
+
+  ageMs([wallMs, elapsedMs]: Moment): number {
+    const now = this.moment()
+    return Math.max(now[0] - wallMs, now[1] - elapsedMs, 0)
   }
 
   /** Compares the clocks again if that of this machine has jumped. Never rejects. */
@@ -73,11 +85,33 @@ export class Bucket {
   create(name: string, bytes: Uint8Array, wasStored?: () => Promise<boolean>): Promise<boolean> {
     return this.#retried(async () => {
       if (wasStored !== undefined && (await wasStored())) return true
-      if (await this.#objects.create(name, bytes)) return true
-      const found = await this.#objects.get(name)
-      if (found === undefined) throw unavailable(this.url, `${name} came and went`)
-      return found.equals(bytes)
+      return this.#createOnce(name, bytes)
     })
+  }
+
+  /**
+   * Like `create`, for a copy of events that no restore needs yet. A successor may have purged these events. So this
+   * calls `checkTurn` before each attempt and at the end, and deletes the object if that rejects with GOETHE_FENCED.
+   */
+  async createCopy(
+    name: string,
+    bytes: Uint8Array,
+    checkTurn: () => Promise<void>,
+  ): Promise<boolean> {
+    let upload: Promise<boolean> | undefined
+    try {
+      const isOwn = await this.#retried(async () => {
+        await checkTurn()
+        return (upload = this.#createOnce(name, bytes))
+      })
+      await this.#retried(checkTurn)
+      return isOwn
+    } catch (error) {
+      const remove = (): Promise<void> => this.#objects.delete(name)
+      // The upload may go on after `end`.
+      if (isGoetheError(error, 'GOETHE_FENCED')) upload?.then(remove, remove).catch(() => undefined)
+      throw error
+    }
   }
 
   put(name: string, bytes: Uint8Array): Promise<void> {
@@ -143,6 +177,13 @@ export class Bucket {
       `The bucket ${this.url} is damaged: ${name} ${what}. Restore to an earlier time, or copy an ` +
         'intact directory to a new prefix',
     )
+  }
+
+  async #createOnce(name: string, bytes: Uint8Array): Promise<boolean> {
+    if (await this.#objects.create(name, bytes)) return true
+    const found = await this.#objects.get(name)
+    if (found === undefined) throw unavailable(this.url, `${name} came and went`)
+    return found.equals(bytes)
   }
 
   async #retried<Result>(attempt: () => Promise<Result>): Promise<Result> {

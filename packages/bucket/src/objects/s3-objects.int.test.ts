@@ -10,7 +10,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { loopbackServer } from '../../tests-support/loopback-server.js'
 import { openBucketLog } from '../open-bucket-log.js'
 import { bucketSettings } from '../options.js'
-import type { ObjectStore } from './object-store.js'
+import { type ObjectStore, isPlaceGone } from './object-store.js'
 import { type BucketAddress, objectsAt } from './objects-at.js'
 
 const url = 's3://company/orders'
@@ -92,6 +92,7 @@ test('a missing bucket is an outage only for a kind of request that has worked',
   const objects = opened(server.endpoint)
   await objects.put('knock', bytes)
   await expect(objects.put('knock', bytes)).rejects.toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
+  await expect(objects.put('knock', bytes)).rejects.toSatisfy(isPlaceGone)
   await expect(objects.create('a', bytes)).rejects.toMatchObject({ code: 'GOETHE_INVALID_STORE' })
 })
 

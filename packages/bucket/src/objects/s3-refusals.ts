@@ -3,7 +3,7 @@
  * which may repeat a key or a signature.
  */
 import { GoetheError } from '@goethe/core'
-import { unavailable, unusable } from './object-store.js'
+import { placeGone, unavailable, unusable } from './object-store.js'
 import type { Answer } from './s3-connections.js'
 import { textOf } from './s3-xml.js'
 
@@ -11,10 +11,11 @@ import { textOf } from './s3-xml.js'
  * - `passing`: another attempt may succeed. The advice is for the case that none does.
  * - `setup`: the bucket is the wrong one, or lacks something. Where such a request has worked before, this is an
  *   outage like any other: the server has lost its disk for a moment, or a gateway its route.
+ * - `gone`: like `setup`, but the bucket may have been deleted.
  * - `archived`: only the owner of the bucket can help.
  * - `credentials`, `rights`: the server does not know the caller, or does not let it in.
  */
-export type RefusalKind = 'passing' | 'setup' | 'archived' | 'credentials' | 'rights'
+export type RefusalKind = 'passing' | 'setup' | 'gone' | 'archived' | 'credentials' | 'rights'
 
 export interface Refusal {
   readonly kind: RefusalKind
@@ -55,7 +56,7 @@ const rules: readonly Rule[] = [
     codes: ['TemporaryRedirect', 'Redirect'],
     advice: `Goethe follows no redirect, so ${checkPlace}`,
   },
-  { kind: 'setup', codes: ['NoSuchBucket'], advice: 'it does not exist; create it first' },
+  { kind: 'gone', codes: ['NoSuchBucket'], advice: 'it does not exist; create it first' },
   {
     kind: 'setup',
     statuses: [501],
@@ -115,7 +116,8 @@ function ruleFor(status: number, code: string): Rule {
 /** `hasWorked` tells whether the bucket has accepted such a request before. */
 export function errorOf(url: string, { kind, reason }: Refusal, hasWorked: boolean): GoetheError {
   if (kind === 'passing' || (kind === 'setup' && hasWorked)) return unavailable(url, reason)
-  if (kind === 'setup' || kind === 'archived') return unusable(url, reason)
+  if (kind === 'gone' && hasWorked) return placeGone(url, reason)
+  if (kind === 'setup' || kind === 'gone' || kind === 'archived') return unusable(url, reason)
   return new GoetheError(
     kind === 'rights' ? 'GOETHE_FORBIDDEN' : 'GOETHE_UNAUTHENTICATED',
     `The bucket ${url} refuses the credentials: ${reason}. They must be valid, and allow ` +

@@ -3,6 +3,7 @@ import { type BucketStatus, GoetheError, type LogBucket, isGoetheError } from '@
 import { Serial } from '@goethe/core/contract'
 import { names } from '../format/names.js'
 import { Jobs } from '../jobs.js'
+import type { Moment } from '../objects/bucket.js'
 import type { BucketSettings } from '../options.js'
 import type { ChainReader } from './chain-reader.js'
 import { checkpointNumbers, earliestTime } from './checkpoints.js'
@@ -18,8 +19,8 @@ export class Replica implements LogBucket {
   readonly #remember: () => Promise<void>
   readonly #jobs: Jobs
   readonly #turns = new Serial()
-  #completeAt: number
-  #listedAt: number
+  #completeAt: Moment
+  #listedAt: Moment
   #looks = 0
   #restorableFrom: number | undefined
   /** The newest checkpoint that the replica has passed. A collection deletes it before any later link. */
@@ -34,14 +35,13 @@ export class Replica implements LogBucket {
     this.#remember = remember
     this.#jobs = new Jobs(settings.bucket.clock)
     this.#jobs.onError = (error) => this.onError(error)
-    this.#listedAt = this.#completeAt = settings.bucket.now()
+    this.#listedAt = this.#completeAt = settings.bucket.moment()
   }
 
   async start(): Promise<void> {
     const { bucket, intervalMs } = this.#settings
     await this.#noteCheckpoints()
-    const follow = (): Promise<void> =>
-      this.#follow(Math.abs(bucket.now() - this.#listedAt) >= listingMs)
+    const follow = (): Promise<void> => this.#follow(bucket.ageMs(this.#listedAt) >= listingMs)
     this.#jobs.repeat('follow', intervalMs, follow)
   }
 
@@ -68,7 +68,7 @@ export class Replica implements LogBucket {
       url: bucket.url,
       role: this.#stopped || this.#isClosed ? 'stopped' : 'replica',
       acknowledges: false,
-      behindMs: Math.max(bucket.now() - this.#completeAt, 0),
+      behindMs: bucket.ageMs(this.#completeAt),
       behindBytes: 0,
       restorableFrom:
         this.#restorableFrom === undefined ? undefined : new Date(this.#restorableFrom),
@@ -87,7 +87,7 @@ export class Replica implements LogBucket {
     const { bucket } = this.#settings
     return this.#turns.run(async () => {
       if (this.#stopped !== undefined) throw this.#stopped
-      const begun = bucket.now()
+      const begun = bucket.moment()
       const before = this.#reader.reached
       try {
         if (!lists) await this.#reader.follow()

@@ -10,6 +10,8 @@ import type { ChainWriter } from './chain-writer.js'
 export interface AuditHost {
   /** True while the bucket lacks a full copy anyway. */
   needsCheckpoint(): boolean
+  /** The number of the last checkpoint that this writer has completed, or 0. */
+  ownCheckpoint(): number
   /** The host must send a full copy. */
   onLoss(error: GoetheError): void
 }
@@ -21,6 +23,8 @@ export class Audit {
   readonly #turns = new Serial()
   /** The last link that a check has found. With 0, the next check begins at the newest checkpoint. */
   #through = 0
+  /** The last checkpoint of this writer that a check has covered. */
+  #checkpoint = 0
   #suspicions = 0
   #checkedSuspicions = 0
   #firstLink: Buffer | undefined
@@ -45,7 +49,8 @@ export class Audit {
     return this.#turns.run(async () => {
       const suspicions = this.#suspicions
       const { number } = this.#chain.reached!.link
-      const isKnown = scope !== 'all' && this.#through > 0 && !this.isSuspicious
+      const isAll = scope === 'all' || this.#host.ownCheckpoint() > this.#checkpoint
+      const isKnown = !isAll && this.#through > 0 && !this.isSuspicious
       // A checkpoint may have made the missing link needless.
       if (isKnown && (await this.#missingLink(this.#through, number)) === undefined)
         this.#through = number
@@ -55,11 +60,15 @@ export class Audit {
     })
   }
 
-  /** Looks only at this writer's new links and the one before, so it takes little time. A hole raises a suspicion. */
-  async checkOwnLinks(): Promise<void> {
+  /** Looks only at this writer's checkpoint, its new links and the one before, so it takes little time. A hole raises a suspicion. */
+  async checkOwnUploads(): Promise<void> {
     const { claim, collected, reached } = this.#chain
     const first = Math.max(this.#through, claim!.number, collected)
-    if ((await this.#missingLink(first - 1, reached!.link.number)) !== undefined) this.suspect()
+    const missing = await Promise.all([
+      this.#missingLink(first - 1, reached!.link.number),
+      this.#missingPart(this.#host.ownCheckpoint()),
+    ])
+    if (missing.some((name) => name !== undefined)) this.suspect()
   }
 
   async #checkAll(): Promise<void> {
@@ -67,6 +76,7 @@ export class Audit {
     await this.#keepClaims()
     while (!this.#host.needsCheckpoint()) {
       const { number, gap } = this.#chain.reached!.link
+      const own = this.#host.ownCheckpoint()
       const base = await this.#newestCheckpoint()
       const missing =
         base < gap
@@ -74,7 +84,11 @@ export class Audit {
           : ((await this.#missingPart(base)) ??
             (await this.#missingLink(base, number)) ??
             (await this.#replacedLink(base, number)))
-      if (missing === undefined) return void (this.#through = number)
+      if (missing === undefined) {
+        this.#checkpoint = own
+        this.#through = number
+        return
+      }
       await this.#chain.checkTurn()
       // Otherwise a collection may have deleted it meanwhile.
       if (base === (await this.#newestCheckpoint()) && !this.#host.needsCheckpoint())

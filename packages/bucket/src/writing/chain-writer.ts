@@ -125,6 +125,12 @@ export class ChainWriter {
     }
   }
 
+  /** Uploads a part or a roll, unless this writer was replaced. See `Bucket.createCopy`. */
+  createCopy(name: string, bytes: Uint8Array): Promise<boolean> {
+    const bucket = this.#bucket
+    return bucket.createCopy(name, bytes, () => this.checkTurn(bucket.once(requestMsMax)))
+  }
+
   /** Returns the error that stops this writer. */
   fence(isOrphaned: boolean): GoetheError {
     this.isOrphaned ||= isOrphaned

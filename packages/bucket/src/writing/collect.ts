@@ -11,9 +11,28 @@ import { listCheckpoints, partsOf } from '../reading/checkpoints.js'
 export async function collect(bucket: Bucket, base: number): Promise<void> {
   const listed = (await listCheckpoints(bucket)).find(({ name }) => numberIn(name) === base)
   if (listed === undefined) throw bucket.damage(names.checkpoint(base), 'is missing')
+  let verified: Promise<void> | undefined
+  const begunAt = await deleteBefore(bucket, base, () => (verified ??= verify(bucket, base)))
+  const leftovers = (await bucket.list('scratch/')).filter(
+    ({ name, time }) => isScratch(name) && time >= begunAt && time < listed.time,
+  )
+  await bucket.delete(leftovers.map(({ name }) => name))
+}
+
+/** Deletes what has arrived from a replaced writer after the collection up to `base`. */
+export async function collectLate(bucket: Bucket, base: number): Promise<void> {
+  if (base === 0) return
+  await deleteBefore(bucket, base, async () => undefined)
+}
+
+/** Awaits `check` before each deletion. Resolves with the time of the first link. */
+async function deleteBefore(
+  bucket: Bucket,
+  base: number,
+  check: () => Promise<void>,
+): Promise<number> {
   const claims = new Set([1, ...(await bucket.list('claims/')).map(({ name }) => numberIn(name))])
   let begunAt = 0
-  let isVerified = false
   // Checkpoints go first, so that none lacks its parts or links. Replicas rely on that too.
   for (const folder of ['checkpoints/', 'parts/', 'rolls/', 'chain/']) {
     for await (const objects of bucket.pages(folder)) {
@@ -23,18 +42,12 @@ export async function collect(bucket: Bucket, base: number): Promise<void> {
         .filter(
           (name) => numberIn(name) < base && !(folder === 'chain/' && claims.has(numberIn(name))),
         )
-      if (garbage.length > 0 && !isVerified) {
-        await verify(bucket, base)
-        isVerified = true
-      }
+      if (garbage.length > 0) await check()
       await bucket.delete(garbage)
       if (objects.some(({ name }) => numberIn(name) >= base)) break
     }
   }
-  const leftovers = (await bucket.list('scratch/')).filter(
-    ({ name, time }) => isScratch(name) && time >= begunAt && time < listed.time,
-  )
-  await bucket.delete(leftovers.map(({ name }) => name))
+  return begunAt
 }
 
 async function verify(bucket: Bucket, number: number): Promise<void> {

@@ -7,6 +7,7 @@ import { type GoetheError, isGoetheError } from '@goethe/core'
 import { type Knock, decodeKnock } from '../format/knock.js'
 import { seal } from '../format/link.js'
 import { names } from '../format/names.js'
+import type { Moment } from '../objects/bucket.js'
 import { isPlaceGone } from '../objects/object-store.js'
 import type { BucketSettings } from '../options.js'
 import type { ChainWriter } from './chain-writer.js'
@@ -21,9 +22,6 @@ export interface DoorkeeperHost {
   /** Runs a look, and reports its failure. */
   watch(look: () => Promise<void>): Promise<void>
 }
-
-/** A suspended machine stops its monotonic clock, and the other one may be set back. */
-type Moment = readonly [wallMs: number, elapsedMs: number]
 
 /** After a stall, so many looks must fail before that counts as an outage. */
 const stallLooksMax = 5
@@ -57,7 +55,7 @@ export class Doorkeeper {
     this.#settings = settings
     this.#chain = chain
     this.#host = host
-    this.#activeAt = this.#sureAt = this.#now()
+    this.#activeAt = this.#sureAt = settings.bucket.moment()
   }
 
   /** True if the process has stood still for so long that a newcomer may have replaced it. */
@@ -74,6 +72,12 @@ export class Doorkeeper {
   look(): Promise<void> {
     if (this.#isStopped) return Promise.resolve()
     return (this.#looking ??= this.#lookAndRepeat())
+  }
+
+  /** Like `look`, but a look that began before this call does not count. */
+  async lookAnew(): Promise<void> {
+    if (this.#looking !== undefined) await this.#looking
+    await this.look()
   }
 
   /** Looks until a stall is explained: the writer is in place, was replaced, or is cut off. Never rejects. */
@@ -113,7 +117,7 @@ export class Doorkeeper {
     }
     await this.#host.watch(look).catch(() => undefined)
     this.hasFailed = this.#sureAt !== begun
-    this.#isHanging = this.hasFailed && this.#ageMs(begun) >= silenceMs / 4
+    this.#isHanging = this.hasFailed && bucket.ageMs(begun) >= silenceMs / 4
     if (this.hasFailed && !this.#isHanging) this.#stallLooksLeft--
     else this.#stallLooksLeft = 0
     this.#noteActivity()
@@ -126,10 +130,10 @@ export class Doorkeeper {
     const { bucket, silenceMs } = this.#settings
     const { token } = this.#chain
     const objects = bucket.once(2 * silenceMs)
-    const begun = this.#now()
+    const begun = bucket.moment()
     const found = decodeKnock(bucket, await objects.get(names.knock))
     // An answer takes two such requests, and may have to wait for a look of three.
-    const tookMs = Math.min(this.#ageMs(begun), 2 * silenceMs)
+    const tookMs = Math.min(bucket.ageMs(begun), 2 * silenceMs)
     const patienceMs =
       tookMs < silenceMs / 5 ? undefined : silenceMs * Math.ceil((5 * tookMs) / silenceMs)
     if (patienceMs === undefined) this.#patienceMs = 0
@@ -150,20 +154,12 @@ export class Doorkeeper {
 
   #noteActivity(): Moment {
     if (this.#isLongAgo(this.#activeAt)) this.#stallLooksLeft = stallLooksMax
-    return (this.#activeAt = this.#now())
-  }
-
-  #now(): Moment {
-    const { bucket } = this.#settings
-    return [bucket.now(), bucket.clock.elapsedMs?.() ?? 0]
-  }
-
-  #ageMs([wallMs, elapsedMs]: Moment): number {
-    const now = this.#now()
-    return Math.max(now[0] - wallMs, now[1] - elapsedMs)
+    return (this.#activeAt = this.#settings.bucket.moment())
   }
 
   #isLongAgo(moment: Moment): boolean {
-    return this.#ageMs(moment) > 0.8 * this.#settings.silenceMs + this.#patienceMs / 2
+    return (
+      this.#settings.bucket.ageMs(moment) > 0.8 * this.#settings.silenceMs + this.#patienceMs / 2
+    )
   }
 }

@@ -66,6 +66,7 @@ export class Shipper<Position> implements LogBucket {
     this.#uploads = new Uploads(settings, chain, source, start)
     this.#audit = new Audit(settings.bucket, chain, {
       needsCheckpoint: () => this.#uploads.needsCheckpoint,
+      ownCheckpoint: () => this.#uploads.lastCheckpoint,
       onLoss: (error) => this.#mend(error),
     })
     this.#upkeep = new Upkeep(settings, chain, source, this.#uploads, this.#audit)
@@ -108,9 +109,9 @@ export class Shipper<Position> implements LogBucket {
   flush(): Promise<void> {
     return this.#settings.bucket.awaited(async () => {
       if (this.#stopped === undefined) {
-        await Promise.all([this.#run('ship', () => this.#ship()), this.#doorkeeper.look()])
+        await Promise.all([this.#run('ship', () => this.#ship()), this.#doorkeeper.lookAnew()])
         await this.#run('audit', async () => {
-          if (this.#doorkeeper.hasFailed) await this.#audit.checkOwnLinks()
+          if (this.#doorkeeper.hasFailed) await this.#audit.checkOwnUploads()
           await this.#dispelDoubts()
         })
       } else if (this.#closing !== undefined) throw this.#stopped
@@ -245,7 +246,7 @@ export class Shipper<Position> implements LogBucket {
     const { bucket, closeMs } = this.#settings
     await this.#uploads.flush()
     if (!this.#hasStarted) return
-    await Promise.all([this.#doorkeeper.look(), this.#audit.checkOwnLinks()])
+    await Promise.all([this.#doorkeeper.lookAnew(), this.#audit.checkOwnUploads()])
     await this.#dispelDoubts()
     const finish = async (): Promise<void> => {
       await this.#upkeep.settled()
@@ -326,7 +327,7 @@ export class Shipper<Position> implements LogBucket {
     this.#stop(reason)
     this.#handover = this.#persist('ship', async () => {
       await this.#uploads.flush()
-      await this.#audit.checkOwnLinks()
+      await this.#audit.checkOwnUploads()
       await this.#dispelDoubts()
       await this.#uploads.release(id)
     })

@@ -6,7 +6,7 @@ import type { BucketSettings } from '../options.js'
 import { earliestTime, listCheckpoints } from '../reading/checkpoints.js'
 import type { Audit } from './audit.js'
 import type { ChainWriter } from './chain-writer.js'
-import { collect } from './collect.js'
+import { collect, collectLate } from './collect.js'
 import type { Source } from './source.js'
 import type { Uploads } from './uploads.js'
 
@@ -39,7 +39,7 @@ export class Upkeep<Position> {
     this.#audit = audit
     chain.onRoll = (name, bytes) => {
       const upload = async (): Promise<void> => {
-        if (numberIn(name) > chain.collected) await settings.bucket.create(name, bytes)
+        if (numberIn(name) > chain.collected) await chain.createCopy(name, bytes)
       }
       // Without its roll, a restore only takes longer.
       this.#turns.run(upload).catch(() => undefined)
@@ -67,7 +67,9 @@ export class Upkeep<Position> {
       const isOld = base === newest || (now > 0 && newest!.time > now + futureMsMax)
       if (isOld && this.#chain.weight > 0) await this.#uploads.checkpoint()
       else await this.#checkpointIfHeavy()
-      if (base === undefined || numberIn(base.name) <= this.#chain.collected) return
+      const { collected } = this.#chain
+      if (base === undefined || numberIn(base.name) <= collected)
+        return collectLate(bucket, collected)
       await this.#collect(numberIn(base.name)).catch(async (error: unknown) => {
         // Otherwise an idle log would never get an intact base.
         if (isGoetheError(error, 'GOETHE_CORRUPT') && base === newest && !this.#hasNewer(base.name))

@@ -3,6 +3,7 @@ import { GoetheError, isGoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
 import { Changes } from '../format/changes.js'
 import type { Link } from '../format/link.js'
+import type { Moment } from '../objects/bucket.js'
 import type { BucketSettings } from '../options.js'
 import type { Reached } from '../reading/chain-reader.js'
 import type { ChainWriter, Draft } from './chain-writer.js'
@@ -29,7 +30,7 @@ export class Uploads<Position> {
   readonly #turns = new Serial()
   #position: Position
   /** The bucket has all writes before this time. */
-  #completeAt: number
+  #completeAt: Moment
   #held = ''
   /** True while the bucket may have a link that the source lacks. The source must not remember it as reached. */
   #isAhead = false
@@ -48,13 +49,13 @@ export class Uploads<Position> {
     this.#position = start.position
     const { link, gap } = chain.reached!
     this.needsCheckpoint = start.needsCheckpoint || link.gap > gap
-    this.#completeAt = settings.bucket.now()
+    this.#completeAt = settings.bucket.moment()
   }
 
   get behind(): { behindMs: number; behindBytes: number } {
     const behindBytes = this.#source.bytesAfter(this.#position)
     const isBehind = behindBytes > 0 || this.needsCheckpoint
-    const behindMs = isBehind ? Math.max(this.#settings.bucket.now() - this.#completeAt, 0) : 0
+    const behindMs = isBehind ? this.#settings.bucket.ageMs(this.#completeAt) : 0
     return { behindMs, behindBytes }
   }
 
@@ -185,10 +186,11 @@ export class Uploads<Position> {
     for (;;) {
       if (this.needsCheckpoint) await this.#bridgeGap()
       await this.#settings.bucket.checkTime()
-      const begun = this.#settings.bucket.now()
+      const begun = this.#settings.bucket.moment()
       const end = await this.#source.end()
       if (!(await this.#shipThrough(end, this.#settings.bucket.now()))) continue
-      this.#chain.since = this.#completeAt = begun
+      this.#completeAt = begun
+      this.#chain.since = begun[0]
       return this.#hold()
     }
   }
@@ -247,7 +249,8 @@ export class Uploads<Position> {
   }
 
   async #upload(link: Link, snapshot: Snapshot<Position>): Promise<void> {
-    await writeCheckpoint(this.#settings.bucket, link, snapshot, this.#settings.objectBytes)
+    const { bucket, objectBytes } = this.#settings
+    await writeCheckpoint(bucket, this.#chain, link, snapshot, objectBytes)
     this.#chain.weight = Math.max(this.#chain.weight - link.weight, 0)
     this.lastCheckpoint = link.number
     this.onCheckpoint(link)

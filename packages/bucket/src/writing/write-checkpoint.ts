@@ -2,6 +2,7 @@ import { Changes } from '../format/changes.js'
 import { type Checkpoint, type Link, seal } from '../format/link.js'
 import { names } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
+import type { ChainWriter } from './chain-writer.js'
 import type { Snapshot } from './source.js'
 
 const uploadsMax = 2
@@ -9,6 +10,7 @@ const uploadsMax = 2
 /** Uploads the entries behind a link. The checkpoint counts once its last object exists. */
 export async function writeCheckpoint(
   bucket: Bucket,
+  chain: ChainWriter,
   link: Link,
   snapshot: Snapshot<unknown>,
   partBytes: number,
@@ -16,16 +18,15 @@ export async function writeCheckpoint(
   const parts: string[] = []
   const uploads: Promise<void>[] = []
   let bytes = 0
-  const create = async (name: string, content: Buffer): Promise<void> => {
-    if (!(await bucket.create(name, content))) throw bucket.damage(name, 'has another author')
-  }
+  const foreign = (name: string): Error => bucket.damage(name, 'has another author')
   const upload = async (changes: Changes): Promise<void> => {
     const index = parts.push('') - 1
     const { body } = await changes.encode()
     const sealed = seal({ index }, body)
     parts[index] = sealed.hash
     bytes += body.length
-    await create(names.part(link.number, index), sealed.bytes)
+    const name = names.part(link.number, index)
+    if (!(await chain.createCopy(name, sealed.bytes))) throw foreign(name)
   }
   try {
     let changes = new Changes()
@@ -52,5 +53,6 @@ export async function writeCheckpoint(
     throw error
   }
   const checkpoint: Checkpoint = { link, parts, bytes }
-  await create(names.checkpoint(link.number), seal(checkpoint).bytes)
+  const name = names.checkpoint(link.number)
+  if (!(await bucket.create(name, seal(checkpoint).bytes))) throw foreign(name)
 }
