@@ -1,9 +1,11 @@
-// Checks that `npm install <git URL of this repository>` installs the command and the library.
+// Checks that `npm install <git URL of this repository>` installs the command and the library. npm packs the
+// clone and installs that file, so this checks the packed package too.
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { root, run, runTool } from './run.mjs'
+import { writeWrappedLogs } from './wrapped-logs.mjs'
 
 /**
  * Runs the programs in the README that import the package, and compares their output with their
@@ -37,8 +39,10 @@ export async function checkGitInstall() {
     const options = ['--no-package-lock', '--no-audit', '--no-fund', '--prefer-offline']
     const url = `git+${pathToFileURL(root).href}`
     await run('npm', ['install', ...options, url, '@types/node@20'], { cwd: folder })
+    writeWrappedLogs(folder)
     await runTool('typescript/bin/tsc', ['-p', 'tsconfig.nodenext.json'], { cwd: folder })
     await run(process.execPath, ['out/program.js'], { cwd: folder })
+    await run(process.execPath, ['out/wrapped-all.js'], { cwd: folder })
     await runReadme(folder)
     const command = join(folder, 'node_modules/.bin/goethe')
     const topics = await run(command, ['topics', '--names', '--data', 'log'], { cwd: folder })

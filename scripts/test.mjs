@@ -1,7 +1,7 @@
 // `npm test`: runs the checks that must pass before a change is merged.
 //
 //     npm test                              most of them, in a few minutes
-//     CI=true npm test                      all of them, except the steps with a job of their own
+//     CI=true npm test                      all of them, except those on the other Node.js
 //     npm test -- --only types,lint         only these steps
 //     npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
 import './check-node.mjs'
@@ -89,14 +89,14 @@ const checks = {
     title: 'Packing the packages and using them in another project',
     work: checkPackages,
     beside: true,
-    ownJob: true,
+    leftToCi: 'the packed packages',
   },
   'git-install': {
     title: 'Installing the repository from its git URL',
     work: checkGitInstall,
     beside: true,
     onSources: true,
-    ownJob: true,
+    leftToCi: 'the install from git',
   },
   format: {
     title: 'Checking the format (npm run format corrects it)',
@@ -156,7 +156,7 @@ const checks = {
       return test(undefined, inBrowser, {})
     },
     loud: true,
-    ownJob: true,
+    leftToCi: 'tests in a browser',
   },
   'other-node': {
     title: `Testing on Node ${otherMajor}`,
@@ -270,7 +270,7 @@ function summarize() {
   if (process.argv.length === 2) {
     const jobs = Object.keys(checks).filter((name) => checks[name]?.ownJob)
     console.log(
-      `\nNot run, because they have jobs of their own: npm test -- --only ${jobs.join(',')}`,
+      `\nNot run, because it has a job of its own: npm test -- --only ${jobs.join(',')}`,
     )
   }
   console.log(`\n${describeCounts(total)}`)

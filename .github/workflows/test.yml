@@ -31,12 +31,8 @@ jobs:
         env:
           CI: 'true'
 
-  # The steps that `npm test` runs only if it is asked to.
-  own-jobs:
-    strategy:
-      fail-fast: false
-      matrix:
-        step: [packages, git-install, browser, other-node]
+  # The step that `npm test` runs only if it is asked to.
+  other-node:
     runs-on: ubuntu-latest
     container:
       image: node:20-bookworm
@@ -44,7 +40,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: npm test -- --only ${{ matrix.step }}
+      - run: npm test -- --only other-node
         env:
           CI: 'true'
 
