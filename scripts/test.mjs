@@ -269,9 +269,7 @@ function summarize() {
   for (const failure of failures) console.log(`  ${failure}`)
   if (process.argv.length === 2) {
     const jobs = Object.keys(checks).filter((name) => checks[name]?.ownJob)
-    console.log(
-      `\nNot run, because it has a job of its own: npm test -- --only ${jobs.join(',')}`,
-    )
+    console.log(`\nNot run, because it has a job of its own: npm test -- --only ${jobs.join(',')}`)
   }
   console.log(`\n${describeCounts(total)}`)
   if (!isCi && process.argv.length === 2) {

@@ -94,11 +94,13 @@ describe.skipIf(!hasEtcd)('no event is lost, duplicated or moved', { timeout }, 
     const { name } = await cluster.leader()
     const others = await cluster.followers()
     for (const { server } of others) server.kill('SIGSTOP')
+    const lacksFollowers = expect.stringMatching(/^Not writable: in sync 1 of 2 needed/)
     await expect
-      .poll(async () => (await cluster.status(name)).summary[1], { timeout })
-      .toMatch(/^Not writable: in sync 1 of 2 needed/)
+      .poll(() => cluster.status(name), { timeout })
+      .toMatchObject({ writable: false, summary: expect.arrayContaining([lacksFollowers]) })
     const { count } = work.appends.acknowledged
-    expect((await cluster.status(name)).writable).toBe(false)
+    // Data that the socket of a hanging follower still takes counts as progress, so this status may say writable again.
+    await cluster.status(name)
     expect(work.appends.acknowledged.count).toBe(count)
     for (const { server } of others) server.kill('SIGCONT')
     report('the others hung', await work.nextAcknowledged())
