@@ -5,6 +5,8 @@ import { root } from './run.mjs'
 const config = readFileSync(join(root, 'tsconfig.base.json'), 'utf8')
 /** @type {Record<string, [string]>} */
 const paths = JSON.parse(config.replaceAll(/^ *\/\/.*$/gm, '')).compilerOptions.paths
+// The compiler takes the declarations of this package, because its sources need the types of Node.js.
+paths['@goethe/directory-lock'] = ['./packages/directory-lock/src/index.ts']
 
 /**
  * The source file of each entry point of the packages. Longer names come first, because an alias of
