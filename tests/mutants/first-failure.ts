@@ -1,0 +1,107 @@
+import { spawn } from 'node:child_process'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, relative } from 'node:path'
+import { needsBuild } from './test-files.js'
+import type { WorkingCopy } from './working-copy.js'
+
+export interface Selection {
+  readonly files: readonly string[]
+  /** A part of the titles. */
+  readonly title?: string | undefined
+}
+
+export interface Failure {
+  readonly file: string
+  readonly title: string
+  /** The first line of the error. */
+  readonly message: string
+}
+
+/** What vitest's JSON reporter writes. */
+interface Results {
+  numPassedTests: number
+  testResults: {
+    name: string
+    message: string
+    assertionResults: { fullName: string; status: string; failureMessages: string[] }[]
+  }[]
+}
+
+/** The limit of a run, for each of its files. No timeout of a test ends an endless loop. */
+const fileMsMax = 15 * 60_000
+
+/**
+ * Runs tests as CI does, until one fails. Resolves with undefined if all pass. Rejects if the run fails without a
+ * failed test, as it does if a file cannot be loaded, or if no test has run.
+ */
+export async function firstFailure(
+  copy: WorkingCopy,
+  selection: Selection,
+): Promise<Failure | undefined> {
+  if (selection.files.some(needsBuild)) await copy.build()
+  const folder = mkdtempSync(join(tmpdir(), 'goethe-tests-'))
+  try {
+    const report = join(folder, 'results.json')
+    const { code, output } = await runVitest(copy, selection, report)
+    if (!existsSync(report)) throw new Error(`The tests have ended without a result: ${output}`)
+    const { numPassedTests, testResults } = JSON.parse(readFileSync(report, 'utf8')) as Results
+    for (const { name, assertionResults } of testResults) {
+      const failed = assertionResults.find(({ status }) => status === 'failed')
+      if (failed === undefined) continue
+      const [message = ''] = (failed.failureMessages[0] ?? '').split('\n')
+      const file = relative(copy.path, name).replaceAll('\\', '/')
+      return { file, title: failed.fullName.trim(), message }
+    }
+    const reason = testResults.find(({ message }) => message !== '')?.message ?? output
+    if (code !== 0) throw new Error(`The run fails outside of any test: ${reason}`)
+    if (numPassedTests === 0) throw new Error('No test has run')
+    return undefined
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+function runVitest(
+  copy: WorkingCopy,
+  { files, title }: Selection,
+  report: string,
+): Promise<{ code: number | null; output: string }> {
+  const args = [
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    '--bail=1',
+    '--reporter=dot',
+    '--reporter=json',
+    `--outputFile.json=${report}`,
+    ...(title === undefined ? [] : ['-t', title.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')]),
+    ...files.map((file) => join(copy.path, file)),
+  ]
+  const hasGroups = process.platform !== 'win32'
+  // With CI=true, random tests have fixed seeds.
+  const env = { ...process.env, CI: 'true', NO_COLOR: '1' }
+  const child = spawn(process.execPath, args, { cwd: copy.path, env, detached: hasGroups })
+  // A run that stops early leaves workers and servers behind. They are all in its group of processes.
+  const end = (): void => {
+    try {
+      if (child.pid !== undefined) process.kill(hasGroups ? -child.pid : child.pid, 'SIGKILL')
+    } catch {
+      // They have all ended.
+    }
+  }
+  const timer = setTimeout(end, Math.min(files.length * fileMsMax, 2 ** 31 - 1))
+  process.on('exit', end)
+  child.on('exit', end)
+  let output = ''
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-2000)))
+  }
+  return new Promise((resolve, reject) => {
+    child.on('error', reject)
+    child.on('close', (code) => {
+      clearTimeout(timer)
+      process.off('exit', end)
+      resolve({ code, output })
+    })
+  })
+}
