@@ -2,16 +2,12 @@
 import { join, relative } from 'node:path'
 import { filesIn } from '../../scripts/unless-done.mjs'
 
-/** Tests in Chromium have a job of their own. The others say nothing about the sources of the packages. */
-const leftOut =
-  /^(tests\/browser\/|examples\/browser\/|examples\/recipes\/live-orders|tests\/mutants\/)/
-
-/** Returns the test files of a checkout that may notice a mutant. */
+/** Returns the test files that may notice a mutant. The check of the edits would notice each, so it is left out. */
 export function testFilesIn(checkout: string): string[] {
   return ['packages', 'tests', 'examples']
     .flatMap((folder) => filesIn(join(checkout, folder)))
     .map((path) => relative(checkout, path).replaceAll('\\', '/'))
-    .filter((file) => file.endsWith('.test.ts') && !leftOut.test(file))
+    .filter((file) => file.endsWith('.test.ts') && !file.startsWith('tests/mutants/'))
 }
 
 /** Whether a test uses the built packages. The model bundles the sources itself. */

@@ -53,9 +53,9 @@ export const mutants: Mutant[] = [
   {
     name: 'a writer does not notice that its machine was suspended',
     promise: 'A replaced writer confirms nothing',
-    file: 'packages/bucket/src/writing/doorkeeper.ts',
-    before: 'Math.max(now[0] - wallMs, now[1] - elapsedMs)',
-    after: 'now[1] - elapsedMs',
+    file: 'packages/bucket/src/objects/bucket.ts',
+    before: 'Math.max(now[0] - wallMs, now[1] - elapsedMs, 0)',
+    after: 'Math.max(now[1] - elapsedMs, 0)',
     tests: ['packages/bucket/src/writers.int.test.ts'],
   },
   {
