@@ -145,8 +145,9 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     space.start()
     if (readOnly !== undefined) return void committer.close(readOnly)
     time.begin(feed.lastId)
-    if (!store.root.isOffline) this.#startUpkeep()
-    else store.root.on('write', this.#startUpkeep)
+    if (!store.root.isOffline) return this.#startUpkeep()
+    this.#parts.access.onlyReads = true
+    store.root.on('write', this.#startUpkeep)
   }
 
   /** Starts the work that writes by itself. */
@@ -154,6 +155,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const { store, retention, labelMerges, blockMerges } = this.#parts
     if (this.#hasUpkeep || this.#closing !== undefined) return
     this.#hasUpkeep = true
+    this.#parts.access.onlyReads = false
     store.root.off('write', this.#startUpkeep)
     this.#parts.erasures.insist()
     retention.start()
@@ -397,8 +399,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async exportTo(sink: ByteSink, options: ExportOptions = {}): Promise<TransferResult> {
     this.#assertOpen()
-    const { store, feed, format, history } = this.#parts
-    const exported = { logId: this.id, lastId: () => feed.lastId, format, history }
+    const { store, feed, format, history, forTrims: holds } = this.#parts
+    const exported = { logId: this.id, lastId: () => feed.lastId, format, history, holds }
     return withJson(await exportLog(store, exported, sink, options))
   }
 
@@ -406,9 +408,10 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     source: AsyncIterable<Uint8Array>,
     options: ImportOptions = {},
   ): Promise<TransferResult> {
-    const { access, forImports } = this.#parts
+    const { access, retention, forImports } = this.#parts
+    const run = (): Promise<TransferResult> => importLog(forImports, source, options)
     try {
-      return withJson(await access.whileImporting(() => importLog(forImports, source, options)))
+      return withJson(await access.whileImporting(() => retention.around(run)))
     } finally {
       this.#findWaiting()
     }

@@ -7,6 +7,11 @@ export class LogAccess {
   readonly #failure: () => GoetheError | undefined
   /** The import that created this log, if any; it may be incomplete. */
   imported: ImportMeta | undefined
+  /**
+   * True on a directory that is open without its bucket, until the program writes. Any write would make the directory
+   * diverge, so the log stores nothing that only follows from reading.
+   */
+  onlyReads = false
   #isImporting = false
   #isClosed = false
 
@@ -22,6 +27,11 @@ export class LogAccess {
     this.#readOnly = readOnly
     this.imported = imported
     this.#failure = failure
+  }
+
+  /** True during an import, and after an incomplete one. */
+  get isImporting(): boolean {
+    return this.#isImporting || this.imported?.complete === false
   }
 
   close(): void {
@@ -41,12 +51,7 @@ export class LogAccess {
   refusal(): GoetheError | undefined {
     if (this.#isClosed) return closedError()
     if (this.#readOnly !== undefined) return this.#readOnly()
-    if (this.#isImporting || this.imported?.complete === false) {
-      return new GoetheError(
-        'GOETHE_IMPORT_INCOMPLETE',
-        'An import into this log is incomplete; call importFrom() with the same export again',
-      )
-    }
+    if (this.isImporting) return incompleteImportError()
     return this.#failure()
   }
 
@@ -64,6 +69,13 @@ export class LogAccess {
       this.#isImporting = false
     }
   }
+}
+
+export function incompleteImportError(): GoetheError {
+  return new GoetheError(
+    'GOETHE_IMPORT_INCOMPLETE',
+    'An import into this log is incomplete; call importFrom() with the same export again',
+  )
 }
 
 export function closedError(): GoetheError {

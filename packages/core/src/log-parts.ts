@@ -95,11 +95,7 @@ export class LogParts {
   ) {
     this.store = store
     this.format = new StoreFormat(store, meta.format, options.keepFormat)
-    this.history = new StoredHistory(
-      store,
-      () => this.feed.lastId,
-      () => this.access.imported,
-    )
+    this.history = new StoredHistory(store, () => this.feed.lastId, meta.import)
     this.#spans = new SpanWriter(
       store,
       this.history,
@@ -165,7 +161,7 @@ export class LogParts {
       this.blockMerges.noteBlocks(count)
     }
     this.access = new LogAccess(options.readOnly, meta.import, () => this.committer.failure)
-    this.cursors = new CursorStore(store, this.format, this.committer)
+    this.cursors = new CursorStore(store, this.format, this.committer, this.access)
     this.readers = this.#newReaders()
     this.groups = this.#newGroups()
     this.erasures = this.#newErasures(options)
@@ -248,9 +244,6 @@ export class LogParts {
         this.access.imported = imported
       },
       trim: this.forTrims,
-      onTopic: (topic, retention) => {
-        this.retention.note(topic, retention)
-      },
       onCursors: () => {
         this.cursors.reload()
       },
@@ -376,7 +369,7 @@ export class LogParts {
       hold: holdScheduled,
       findConflict: (conflict) => this.readers.firstConflict(conflict),
       isWritable: () => this.access.refusal() === undefined,
-      isRestored: () => this.access.imported?.throughId === this.feed.lastId,
+      isRestored: () => this.#isRestored(),
       onError: (error) => {
         this.#emitError(error)
       },
@@ -390,12 +383,18 @@ export class LogParts {
       committer: this.committer,
       clock: this.#clock,
       readOne: (topic, id) => this.readers.readOne(topic, id),
+      onlyReads: () => this.access.onlyReads,
       oblige: (spans) => this.erasures.oblige(spans),
     })
   }
 
   #newRetention(intervalMs: number): RetentionSchedule {
-    return new RetentionSchedule(this.forTrims, this.time, this.#clock, intervalMs, {
+    const context = {
+      isImporting: () => this.access.isImporting,
+      isRestored: () => this.#isRestored(),
+      ...this.forTrims,
+    }
+    return new RetentionSchedule(context, this.time, this.#clock, intervalMs, {
       trim: (topic, result) => {
         this.#emitter.emit('trim', { topic, ...result })
       },
@@ -406,6 +405,10 @@ export class LogParts {
         if (error instanceof GoetheError) this.#emitError(error)
       },
     })
+  }
+
+  #isRestored(): boolean {
+    return this.access.imported?.throughId === this.feed.lastId
   }
 
   #emitError(error: GoetheError): void {

@@ -25,7 +25,7 @@ export interface WorkOptions extends AppendRequest {
    */
   isLazy?(): boolean
   /**
-   * What the entries of `operations` mean for the log's history, if anything. The history counts no lazy work.
+   * Tells whether the history counts this work as a change or as an edit. The log does not call it for lazy work.
    * `lastId` is the last id of the log.
    */
   effect?(lastId: bigint): Effect | undefined

@@ -3,7 +3,7 @@
 export interface Point {
   /** The number of the span; 0 if the log does not know it. */
   readonly span: number
-  /** The name of the span; empty if the log does not know it. */
+  /** The name of the span, and behind a loss also the hash of that loss. Empty if the log does not know it. */
   readonly name: string
   readonly lastId: bigint
   /** The span's changes without an event so far. Undefined if the point stands only for events. */
@@ -12,7 +12,7 @@ export interface Point {
   readonly edits: number
 }
 
-const pattern = /^(\d{1,15})-([0-9a-f]{16}|0)-(\d{1,20})(?:-(\d{1,15})(?:-(\d{1,15}))?)?$/
+const pattern = /^(\d{1,15})-(?:([\da-f]{16,24})|0)-(\d{1,20})(?:-(\d{1,15})(?:-(\d{1,15}))?)?$/
 
 /** The point of an event in an unknown span. */
 export function barePoint(lastId: bigint): Point {
@@ -31,11 +31,11 @@ export function pointOfId(id: bigint): string {
 
 /** Undefined if the text is no point. */
 export function pointOfText(text: string): Point | undefined {
-  const [, span, name, lastId, changes, edits = 0] = pattern.exec(text) ?? []
+  const [, span, name = '', lastId, changes, edits = 0] = pattern.exec(text) ?? []
   if (lastId === undefined || BigInt(lastId) >= 2n ** 64n) return undefined
   return {
     span: Number(span),
-    name: name === '0' ? '' : name!,
+    name,
     lastId: BigInt(lastId),
     changes: changes === undefined ? undefined : Number(changes),
     edits: Number(edits),

@@ -9,6 +9,7 @@ import type { Committer } from '../append/committer.js'
 import { decodeCursor, encodeCursor, needsLogCursors, newCursor } from '../format/cursor-entry.js'
 import { type CursorRecord, hasManyRanges } from '../format/cursor-record.js'
 import { cursorStatesMax, queueBytesPerPayload } from '../limits.js'
+import { type LogAccess, incompleteImportError } from '../log-access.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { reading } from '../store/stored-entry.js'
@@ -61,6 +62,7 @@ export class CursorStore {
   readonly #store: Store
   readonly #format: StoreFormat
   readonly #committer: Committer
+  readonly #access: LogAccess
   readonly #states = new Map<string, CursorState>()
   readonly #listeners = new Map<string, Set<CursorListener>>()
   /**
@@ -72,7 +74,8 @@ export class CursorStore {
   readonly #lookups = new Map<string, Promise<unknown>>()
   #holds = 0
 
-  constructor(store: Store, format: StoreFormat, committer: Committer) {
+  constructor(store: Store, format: StoreFormat, committer: Committer, access: LogAccess) {
+    this.#access = access
     this.#store = store
     this.#format = format
     this.#committer = committer
@@ -121,6 +124,13 @@ export class CursorStore {
     let changed!: CursorRecord
     let holdsMore = false
     let before!: CursorRecord
+    // The session of a reader can stay in memory until the next change of its cursor.
+    const onlyReads = (): boolean =>
+      this.#access.onlyReads &&
+      letters.length + operations.length === 0 &&
+      !holdsMore &&
+      hasSameWork(before, changed) &&
+      before.postponed === changed.postponed
     this.#evict()
     await this.#committer.commit({
       parts,
@@ -129,6 +139,8 @@ export class CursorStore {
         queueBytesPerPayload,
       ),
       prepare: async () => {
+        // A dead letter would get an id behind the events that the import has yet to write.
+        if (letters.length > 0 && this.#access.isImporting) throw incompleteImportError()
         state = await this.#load(topic, consumer)
         changed = change(state.record)
         this.#checkFormat(topic, changed)
@@ -137,7 +149,7 @@ export class CursorStore {
         state.record = changed
       },
       operations: () => [
-        ...this.#put(state),
+        ...(onlyReads() ? [] : this.#put(state)),
         ...letters.flatMap((part) =>
           letterNotes(this.#store, part.topic, part.attributes ?? [], kind),
         ),
@@ -297,6 +309,7 @@ export class CursorStore {
 
   /** Clears a full cache if no commit is in flight: the stored records can be read again. */
   #evict(): void {
+    if (this.#access.onlyReads) return
     if (this.#states.size > cursorStatesMax && this.#committer.queuedBytes === 0) {
       this.#states.clear()
     }

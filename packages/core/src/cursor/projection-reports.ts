@@ -40,6 +40,8 @@ interface ReportsContext {
   committer: Committer
   clock: Clock
   readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
+  /** See `LogAccess.onlyReads`. */
+  onlyReads(): boolean
   /** See `Erasures.oblige`. */
   oblige(spans: readonly EventSpan[]): StoreOperation[]
 }
@@ -98,6 +100,7 @@ export class ProjectionReports {
     const { format, committer } = this.#context
     const refusal = checked === null ? undefined : format.refusal('attributes')
     if (refusal !== undefined) throw refusal
+    if (checked !== null && this.#context.onlyReads()) return
     const query = reportedQuery(HashedQuery.of(checked?.match).text)
     let operations: StoreOperation[] = []
     const stored = committer.commit({

@@ -1,5 +1,6 @@
 /** The content of the first frame of an export. */
 import { GoetheError } from '../errors.js'
+import { type MarkedRange, readMarked, writeMarked } from './marked-ranges.js'
 import { type RecordReader, RecordWriter } from './record.js'
 import { type Span, readSpan, writeSpan } from './span-record.js'
 
@@ -11,17 +12,22 @@ export interface ExportHeader {
   readonly lastId: bigint
   /** The last spans of the log, in order and without a gap. Undefined in an export of an earlier version. */
   readonly spans: readonly Span[] | undefined
+  /** False also in an export of an earlier version. */
+  readonly hasWaiting: boolean
+  /** The export has marks in place of these damaged events. */
+  readonly marked: readonly MarkedRange[]
 }
 
 const mark = 'goethe-export'
 
-/** The spans follow the fields that earlier versions read. */
+/** Earlier versions read only the fields before the spans. */
 export function writeHeader(header: ExportHeader & { spans: readonly Span[] }): RecordWriter {
-  const { version, logId, after, lastId, spans } = header
+  const { version, logId, after, lastId, spans, hasWaiting, marked } = header
   const writer = new RecordWriter().text(mark).number(version).text(logId).id(after).id(lastId)
   writer.number(spans.length).number(spans[0]?.number ?? 0)
   for (const span of spans) writeSpan(writer, span)
-  return writer
+  if (!hasWaiting && marked.length === 0) return writer
+  return writeMarked(writer.number(hasWaiting ? 1 : 0), marked)
 }
 
 /** Reads the fields that all versions have in common. */
@@ -33,9 +39,10 @@ export function readVersion(reader: RecordReader): number {
 /** Reads the fields after the version. */
 export function readHeader(reader: RecordReader, version: number): ExportHeader {
   const fields = { version, logId: reader.text(), after: reader.id(), lastId: reader.id() }
-  if (reader.ended) return { spans: undefined, ...fields }
+  if (reader.ended) return { spans: undefined, hasWaiting: false, marked: [], ...fields }
   const [count, first] = [reader.number(), reader.number()]
   const spans: Span[] = []
   while (spans.length < count) spans.push(readSpan(reader, first + spans.length))
-  return { spans, ...fields }
+  const hasWaiting = !reader.ended && reader.number() === 1
+  return { spans, hasWaiting, marked: readMarked(reader), ...fields }
 }

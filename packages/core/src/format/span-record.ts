@@ -14,8 +14,15 @@ export interface Span {
   readonly changes: number
   /** Number of its commits that have trimmed, redacted or deleted events, or have set a retention. */
   readonly edits: number
-  /** A repair has lost something that the log had from this last id on. */
-  readonly lostFromId: bigint | undefined
+  readonly loss: Loss | undefined
+}
+
+/** A repair or an export has lost something that the log had in a span. */
+export interface Loss {
+  /** The log had it from this last id on. */
+  readonly fromId: bigint
+  /** Tells this loss from others. It has 32 bits. */
+  readonly hash: number
 }
 
 export const spanNameBytes = 8
@@ -25,14 +32,14 @@ const hasLoss = 1
 const hasEdits = 2
 
 export function writeSpan(writer: RecordWriter, span: Span): RecordWriter {
-  const { name, afterId, firstId, changes, edits, lostFromId } = span
+  const { name, afterId, firstId, changes, edits, loss } = span
   writer
     .id(BigInt(`0x${name}`))
     .id(afterId)
     .id(firstId)
     .number(changes)
-    .number((lostFromId === undefined ? 0 : hasLoss) | (edits === 0 ? 0 : hasEdits))
-  if (lostFromId !== undefined) writer.id(lostFromId)
+    .number((loss === undefined ? 0 : hasLoss) | (edits === 0 ? 0 : hasEdits))
+  if (loss !== undefined) writer.id(loss.fromId).number(loss.hash)
   return edits === 0 ? writer : writer.number(edits)
 }
 
@@ -50,7 +57,7 @@ export function readSpan(reader: RecordReader, number: number): Span {
     afterId,
     firstId,
     changes,
-    lostFromId: (fields & hasLoss) === 0 ? undefined : reader.id(),
+    loss: (fields & hasLoss) === 0 ? undefined : { fromId: reader.id(), hash: reader.number() },
     edits: (fields & hasEdits) === 0 ? 0 : reader.number(),
   }
 }

@@ -3,8 +3,8 @@
  * bytes little-endian), the content, and a CRC-32 of all of these. Text and numbers have the
  * encoding of records; blocks are the stored bytes.
  *
- *     header    'goethe-export', version, log id, after, last id
- *     topic     name, the stored record
+ *     header    'goethe-export', version, log id, after, last id, spans, whether events wait, marked ranges
+ *     topic     name, the stored record, the id behind which consumers hold events from its retention
  *     commit    id, number of blocks, for each: topic, bytes
  *     cursor    topic, consumer, the stored record
  *     producer  topic, producer id, the stored record

@@ -5,6 +5,7 @@
 import { type Point, barePoint } from '../arguments/history-point.js'
 import type { Span } from '../format/span-record.js'
 import { historySpansMax } from '../limits.js'
+import { isLost, nameAt, withoutLoss } from './losses.js'
 
 /** The history of a log or of an export, up to one moment. */
 export interface Lineage {
@@ -27,9 +28,7 @@ export function lineageOf(spans: readonly Span[], lastId: bigint): Lineage {
 /** The point at which a log with this last span stands. */
 export function endPoint(last: Span | undefined, lastId: bigint): Point {
   if (last === undefined) return barePoint(lastId)
-  // Only an import that is under way stands in a span whose state is lost.
-  if (last.lostFromId !== undefined) return eventPointIn(last, lastId)
-  return { span: last.number, name: last.name, lastId, changes: last.changes, edits: last.edits }
+  return { ...eventPointIn(last, lastId), changes: last.changes, edits: last.edits }
 }
 
 /** True if the opening has changed no cursor and no waiting event, and has appended nothing. */
@@ -54,8 +53,8 @@ export async function eventPoint(lineage: Lineage, id: bigint): Promise<Point> {
   return eventPointIn(span, id)
 }
 
-function eventPointIn({ number, name }: Span, lastId: bigint): Point {
-  return { span: number, name, lastId, changes: undefined, edits: 0 }
+function eventPointIn(span: Span, lastId: bigint): Point {
+  return { span: span.number, name: nameAt(span, lastId), lastId, changes: undefined, edits: 0 }
 }
 
 /** True if an import may have brought the log to this id, and has left the span as it was. */
@@ -69,7 +68,8 @@ export function isUntold(
 }
 
 /** Whether a log that is only behind could still reach the point. */
-export async function mayReach(lineage: Lineage, { span, name, lastId }: Point): Promise<boolean> {
+export async function mayReach(lineage: Lineage, point: Point): Promise<boolean> {
+  const { span, name, lastId } = withoutLoss(point)
   if (lastId < lineage.lastId) return false
   if (name === '') return lastId > lineage.lastId
   return span === lineage.length
@@ -82,7 +82,7 @@ export async function includes(lineage: Lineage, point: Point): Promise<boolean 
   const { lastId, changes } = point
   if (lastId > lineage.lastId) return false
   const span = point.name === '' ? undefined : await lineage.spanOf(point.span)
-  if (span?.name !== point.name)
+  if (span?.name !== withoutLoss(point).name)
     return isUntold(lineage, undefined, lastId) ? undefined : includesUnnamed(lineage, point)
   if ((changes ?? 0) > span.changes || point.edits > span.edits)
     return isUntold(lineage, span, lastId) ? undefined : false
@@ -91,9 +91,9 @@ export async function includes(lineage: Lineage, point: Point): Promise<boolean 
     if (next === undefined) return undefined
     if (lastId > next.afterId) return false
   }
-  if (!isLost(span, lastId)) return true
+  if (nameAt(span, lastId) === point.name) return true
   // The events of the point may all have survived.
-  return changes === undefined ? undefined : false
+  return changes === undefined && isLost(span, lastId) ? undefined : false
 }
 
 /** For a point whose span the history does not have. */
@@ -119,10 +119,6 @@ async function knowsItsStart(lineage: Lineage): Promise<boolean> {
 /** True if no span of the log has an event up to this id, and none is missing. */
 async function beginsBehind(lineage: Lineage, id: bigint): Promise<boolean> {
   return lineage.length === 0 || ((await lineage.spanOf(1))?.afterId ?? -1n) >= id
-}
-
-function isLost({ lostFromId }: Span, lastId: bigint): boolean {
-  return lostFromId !== undefined && lastId >= lostFromId
 }
 
 /** The last span that began before this id. Undefined if the id is older than the known spans. */

@@ -17,7 +17,7 @@ const numberDigits = 15
 /** A span without changes. */
 export function newSpan(number: number, afterId: bigint): Span {
   const name = hexadecimalKey(crypto.getRandomValues(new Uint8Array(spanNameBytes)))
-  return { number, name, afterId, firstId: 0n, changes: 0, edits: 0, lostFromId: undefined }
+  return { number, name, afterId, firstId: 0n, changes: 0, edits: 0, loss: undefined }
 }
 
 /** True for the name of such a meta entry. */

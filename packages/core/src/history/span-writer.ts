@@ -12,7 +12,7 @@ import type { StoredHistory } from './stored-history.js'
  * What a commit without events means for the history:
  *
  * - `change`: it changes a cursor or a waiting event. An import would undo that, so it refuses the log.
- * - `edit`: a caller trims, redacts, deletes a topic or sets a retention. Only the points of exports count that.
+ * - `edit`: it trims or redacts events, deletes a topic or sets a retention. Only the points of exports count that.
  */
 export type Effect = 'change' | 'edit'
 

@@ -3,10 +3,10 @@ import type { HistoryResult } from '../api/history-api.js'
 import type { CheckedHistory } from '../arguments/history-options.js'
 import { type Point, barePoint, textOfPoint } from '../arguments/history-point.js'
 import { GoetheError, isGoetheError } from '../errors.js'
-import type { Span } from '../format/span-record.js'
+import type { Loss, Span } from '../format/span-record.js'
 import type { DatabaseSnapshot } from '../store/database.js'
-import { isWithin } from '../store/keyspace.js'
-import type { ImportMeta } from '../store/meta.js'
+import { compareBytes, isWithin } from '../store/keyspace.js'
+import { type ImportMeta, decodeImport } from '../store/meta.js'
 import type { Store } from '../store/store.js'
 import {
   type Lineage,
@@ -18,13 +18,17 @@ import {
   isUntold,
   mayReach,
 } from './lineage.js'
+import { lossOfMarks, withLoss } from './losses.js'
 import { numberOfKey, spanKey, spanOfEntry, spansRange } from './span-entries.js'
 
 export class StoredHistory {
   readonly #store: Store
   readonly #lastId: () => bigint
-  readonly #imported: () => ImportMeta | undefined
+  readonly #importKey: Uint8Array
   readonly #range: ReturnType<typeof spansRange>
+  #imported: ImportMeta | undefined
+  /** The loss by imported marks. The stored spans lack it, because later exports of their log must still fit. */
+  #marksLoss: Loss | undefined
   #length = 0
   /** Each commit of a cursor writes it again, so it is decoded only on demand. */
   #lastValue: Uint8Array | undefined
@@ -32,8 +36,9 @@ export class StoredHistory {
   /** The last span with more than edits, as seen from the span with this name. The search may be long. */
   #beforeEdits: { name: string; span: Span | undefined } | undefined
 
-  constructor(store: Store, lastId: () => bigint, imported: () => ImportMeta | undefined) {
-    this.#imported = imported
+  constructor(store: Store, lastId: () => bigint, imported: ImportMeta | undefined) {
+    this.#noteImport(imported)
+    this.#importKey = store.keyspaces.meta.key('import')
     this.#store = store
     this.#lastId = lastId
     this.#range = spansRange(store)
@@ -51,11 +56,23 @@ export class StoredHistory {
   }
 
   get point(): Point {
-    return endPoint(this.last, this.#lastId())
+    const { last } = this
+    return endPoint(last && withLoss(last, this.#marksLoss), this.#lastId())
   }
 
   /** The history as it is now. Later writes do not change its answers. */
   get lineage(): Lineage {
+    const [stored, loss] = [this.storedLineage, this.#marksLoss]
+    if (loss === undefined) return stored
+    const spanOf = async (number: number): Promise<Span | undefined> => {
+      const span = await stored.spanOf(number)
+      return span && withLoss(span, loss)
+    }
+    return { ...stored, spanOf }
+  }
+
+  /** Like `lineage`, but as if no import had stored marks of lost events. */
+  get storedLineage(): Lineage {
     const [store, length, last] = [this.#store, this.#length, this.last]
     const spanOf = async (number: number): Promise<Span | undefined> => {
       if (number >= length) return number === length ? last : undefined
@@ -63,7 +80,7 @@ export class StoredHistory {
       const value = await store.get(key)
       return value && spanOfEntry(store, [key, value])
     }
-    const imported = this.#imported()
+    const imported = this.#imported
     const untoldThroughId = imported?.spanName ? undefined : imported?.throughId
     return { lastId: this.#lastId(), length, untoldThroughId, spanOf }
   }
@@ -76,6 +93,8 @@ export class StoredHistory {
 
   /** Takes note of a written or deleted meta entry. An import deletes either all spans or old ones. */
   noteWrite(key: Uint8Array, value: Uint8Array | undefined): void {
+    if (compareBytes(key, this.#importKey) === 0)
+      return this.#noteImport(value && decodeImport(this.#store, value))
     if (!isWithin(key, this.#range)) return
     const number = numberOfKey(this.#store, key)
     if (value === undefined ? number !== this.#length : number < this.#length) return
@@ -102,6 +121,11 @@ export class StoredHistory {
     )
   }
 
+  #noteImport(imported: ImportMeta | undefined): void {
+    this.#imported = imported
+    this.#marksLoss = lossOfMarks(imported?.marked)
+  }
+
   /** A follower may only be behind, so it catches up before it denies a point. */
   async #compare(point: Point): Promise<boolean | undefined | 'behind'> {
     const first = await includes(this.lineage, point)
@@ -126,17 +150,21 @@ export class StoredHistory {
   /** The point of the events, cursors and waiting events. Edits do not move it. */
   async #statePoint(): Promise<Point> {
     const { lineage } = this
+    // An incomplete import leaves no state that another log has had.
+    if (this.#imported?.complete === false) return eventPoint(lineage, lineage.lastId)
+    const loss = this.#marksLoss
+    const { storedLineage } = this
     let span = this.last
     if (span !== undefined && hasOnlyEdits(span)) {
       const { name } = span
       if (this.#beforeEdits?.name === name) span = this.#beforeEdits.span
       else {
-        span = await lineage.spanOf((await beforeEdits(lineage)).length)
+        span = await storedLineage.spanOf((await beforeEdits(lineage)).length)
         this.#beforeEdits = { name, span }
       }
     }
     if (isUntold(lineage, span, lineage.lastId)) return barePoint(lineage.lastId)
-    return { ...endPoint(span, lineage.lastId), edits: 0 }
+    return { ...endPoint(span && withLoss(span, loss), lineage.lastId), edits: 0 }
   }
 }
 

@@ -1,5 +1,6 @@
 /** Copies the spans of the history. After a loss, the new log begins a history of its own. */
 import type { Span } from '../format/span-record.js'
+import { withLoss } from '../history/losses.js'
 import {
   addSpan,
   newSpan,
@@ -32,12 +33,13 @@ export async function copySpans(
     if (span !== undefined) spans.push(span)
   }
   const fromId = firstLoss(rebuild, gaps)
+  const own = newSpan(length + 1, lastId)
+  const hash = Number.parseInt(own.name.slice(0, 8), 16)
   for (const [at, span] of spans.entries()) {
     const isHit = fromId !== undefined && fromId <= (spans[at + 1]?.afterId ?? lastId)
-    const isFirst = isHit && fromId < (span.lostFromId ?? lastId + 1n)
-    await target.add([putSpan(rebuild, isFirst ? { ...span, lostFromId: fromId } : span)])
+    await target.add([putSpan(rebuild, isHit ? withLoss(span, { fromId, hash }) : span)])
   }
-  if (fromId !== undefined) await target.add(addSpan(rebuild, newSpan(length + 1, lastId)))
+  if (fromId !== undefined) await target.add(addSpan(rebuild, own))
 }
 
 /** The lowest id that a loss may have had. Undefined if nothing is lost. */

@@ -4,12 +4,14 @@
  */
 import { GoetheError, damageError } from '../errors.js'
 import { isKnownFormat } from '../format/features.js'
+import { type MarkedRange, readMarked, writeMarked } from '../format/marked-ranges.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import {
   type StoredRetentionTime,
   readRetentionTime,
   writeRetentionTime,
 } from '../format/retention-time-record.js'
+import type { DatabaseSnapshot } from './database.js'
 import type { Store, StoreOperation } from './store.js'
 import { reading } from './stored-entry.js'
 
@@ -28,6 +30,10 @@ export interface ImportMeta {
   complete: boolean
   /** The last span that an import has written; empty if none has. Undefined after an import by an earlier version. */
   spanName: string | undefined
+  /** The point of an export whose incomplete import has removed or redacted events. No older export can complete it. */
+  goal: string | undefined
+  /** Imports have stored marks in place of these events. */
+  marked: readonly MarkedRange[]
 }
 
 export interface LogMeta {
@@ -81,7 +87,7 @@ export async function readMeta(store: Store): Promise<LogMeta | undefined> {
     format: version,
     logId: readMetaEntry(store, 'log', log).text(),
     index: { intervalMs: indexReader.number(), complete: indexReader.number() === 1 },
-    import: imported && decodeImport(readMetaEntry(store, 'import', imported)),
+    import: imported && decodeImport(store, imported),
     time: time && readRetentionTime(readMetaEntry(store, 'time', time)),
     mergedThroughId: merged === undefined ? 0n : readMetaEntry(store, 'merged', merged).id(),
   }
@@ -117,16 +123,14 @@ export function indexMetaOperation(store: Store, index: IndexMeta): StoreOperati
 }
 
 export function importMetaOperation(store: Store, imported: ImportMeta): StoreOperation {
-  const { logId, throughId, complete, spanName = '' } = imported
-  return put(
-    store,
-    'import',
-    new RecordWriter()
-      .text(logId)
-      .id(throughId)
-      .number(complete ? 1 : 0)
-      .text(spanName),
-  )
+  const { logId, throughId, complete, spanName = '', goal = '', marked } = imported
+  const writer = new RecordWriter()
+    .text(logId)
+    .id(throughId)
+    .number(complete ? 1 : 0)
+    .text(spanName)
+  if (goal !== '' || marked.length > 0) writeMarked(writer.text(goal), marked)
+  return put(store, 'import', writer)
 }
 
 export function retentionTimeOperation(store: Store, time: StoredRetentionTime): StoreOperation {
@@ -146,11 +150,22 @@ function readMetaEntry(store: Store, name: string, bytes: Uint8Array): RecordRea
   return reading('meta', key, undefined, () => new RecordReader(bytes))
 }
 
-function decodeImport(reader: RecordReader): ImportMeta {
+export function decodeImport(store: Store, value: Uint8Array): ImportMeta {
+  const reader = readMetaEntry(store, 'import', value)
   return {
     logId: reader.text(),
     throughId: reader.id(),
     complete: reader.number() === 1,
     spanName: reader.ended ? undefined : reader.text(),
+    goal: reader.ended ? undefined : reader.text() || undefined,
+    marked: readMarked(reader),
   }
+}
+
+export async function readImport(
+  store: Store,
+  snapshot: DatabaseSnapshot | undefined,
+): Promise<ImportMeta | undefined> {
+  const value = await store.get(store.keyspaces.meta.key('import'), snapshot)
+  return value && decodeImport(store, value)
 }

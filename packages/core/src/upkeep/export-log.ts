@@ -33,7 +33,13 @@ import { nameOfKey, partsOfName, waitingRange } from '../store/waiting-entries.j
 import { checkPoint } from '../arguments/history-options.js'
 import { textOfPoint } from '../arguments/history-point.js'
 import { writeHeader } from '../format/export-header.js'
-import { endPoint } from '../history/lineage.js'
+import type { MarkedRange } from '../format/marked-ranges.js'
+import { lossOfMarks, withLoss, withoutLoss } from '../history/losses.js'
+import { incompleteImportError } from '../log-access.js'
+import { damageAround } from '../store/damaged-range.js'
+import { readImport } from '../store/meta.js'
+import { pointOfHeader } from './export-point.js'
+import { type HoldContext, firstHold } from './trim-holds.js'
 import { type StoredHistory, spansFrom } from '../history/stored-history.js'
 import type { StoreFormat } from '../store/store-format.js'
 
@@ -42,6 +48,7 @@ interface ExportedLog {
   lastId(): bigint
   format: StoreFormat
   history: StoredHistory
+  holds: HoldContext
 }
 
 /** See `EventLog.exportTo`. */
@@ -84,7 +91,9 @@ export function checkExport(options: ExportOptions): bigint {
 }
 
 async function checkContinues({ history }: ExportedLog, since: string): Promise<void> {
-  if ((await history.includes(checkPoint('since', since))) !== false) return
+  const point = checkPoint('since', since)
+  // The export before may have marks for damaged events of this log.
+  for (const own of [withoutLoss(point), point]) if ((await history.includes(own)) !== false) return
   throw new GoetheError(
     'GOETHE_DIVERGED',
     `The log lacks changes that the export before has (point ${since}): it was restored to an earlier state, ` +
@@ -176,14 +185,19 @@ class Exporter {
     const forMarks = this.#options.onDamage === undefined ? [] : (['attributes'] as const)
     const version = exportVersionOf([...this.#features, ...forMarks], this.#after > 0n)
     const after = this.#after
+    const imported = await readImport(this.#store, this.#snapshot)
+    if (imported?.complete === false) throw incompleteImportError()
+    const loss = lossOfMarks(imported?.marked)
     const known = await spansFrom(this.#store, after, this.#snapshot)
     // Without a snapshot, a span may have begun since.
-    const spans = known.filter(({ afterId }) => afterId <= lastId)
-    await this.#write('header', writeHeader({ version, logId, after, lastId, spans }))
-    for await (const [key, value] of this.#scan(topics.range())) {
-      reading('topics', key, topics.text(key), () => decodeTopicRecord(value))
-      await this.#writeRecord('topic', new RecordWriter().text(topics.text(key)).bytes(value))
-    }
+    const spans = known
+      .filter(({ afterId }) => afterId <= lastId)
+      .map((span) => withLoss(span, loss))
+    const marked = this.#options.onDamage === undefined ? [] : await this.#findDamage(lastId)
+    const waiting = await this.#store.first(waitingRange(this.#store), { snapshot: this.#snapshot })
+    const header = { version, logId, after, lastId, spans, hasWaiting: !!waiting, marked }
+    await this.#write('header', writeHeader(header))
+    for await (const entry of this.#scan(topics.range())) await this.#topic(entry, lastId)
     await this.#redactions()
     for await (const frame of deletionFrames(this.#store, this.#after, this.#snapshot))
       await this.#write('commit', frame)
@@ -202,7 +216,7 @@ class Exporter {
     await this.#waiting()
     const end = new RecordWriter().number(this.#events).number(this.#bytes).id(lastId)
     await this.#write('end', end.number(this.#recordsHash))
-    const point = textOfPoint(endPoint(spans.at(-1), lastId))
+    const point = textOfPoint(pointOfHeader(header)!)
     return { logId, events: this.#events, bytes: this.#bytes, lastId, point }
   }
 
@@ -216,6 +230,36 @@ class Exporter {
     const range = this.#store.keyspaces.commits.range()
     const last = await this.#store.first(range, { reverse: true, snapshot })
     return last === undefined ? 0n : trailingId(last[0])
+  }
+
+  /** The header names the damage, so that an import knows it before it changes anything. */
+  async #findDamage(lastId: bigint): Promise<MarkedRange[]> {
+    const ranges: MarkedRange[] = []
+    const passed = new Map<string, bigint>()
+    for await (const [, names] of this.#commitsUpTo(lastId)) {
+      for (const name of names) {
+        if (name.lastId <= (passed.get(name.topic) ?? this.#after)) continue
+        if (!((await this.#stored(name)) instanceof Error)) continue
+        const range = await damageAround(this.#store, name, this.#snapshot)
+        passed.set(name.topic, range.lastId)
+        ranges.push(range)
+      }
+    }
+    return ranges
+  }
+
+  /** Cursors come last, so the frame also tells which events they keep from the retention. */
+  async #topic([key, value]: StoreEntry, lastId: bigint): Promise<void> {
+    const topic = this.#store.keyspaces.topics.text(key)
+    const { retention } = reading('topics', key, topic, () => decodeTopicRecord(value))
+    const frame = new RecordWriter().text(topic).bytes(value)
+    const hold =
+      retention &&
+      (await firstHold(this.#log.holds, topic, lastId).catch((error: unknown) => {
+        // The export reports a damaged cursor when it comes to it.
+        if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+      }))
+    await this.#writeRecord('topic', hold ? frame.id(hold.id) : frame)
   }
 
   async #waiting(): Promise<void> {
@@ -251,16 +295,19 @@ class Exporter {
   }
 
   async #commits(lastId: bigint): Promise<void> {
-    const { commits } = this.#store.keyspaces
-    const from = commits.idKey(this.#after + 1n)
-    const to = commits.idKey(lastId)
+    for await (const [id, names] of this.#commitsUpTo(lastId)) {
+      await this.#commit(id, names)
+      this.#options.onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: id })
+    }
+  }
+
+  async *#commitsUpTo(lastId: bigint): AsyncGenerator<[id: bigint, names: BlockName[]]> {
     if (this.#after >= lastId) return
-    for await (const [key, value] of this.#scan({ gte: from, lte: to })) {
+    const { commits } = this.#store.keyspaces
+    const range = { gte: commits.idKey(this.#after + 1n), lte: commits.idKey(lastId) }
+    for await (const entry of this.#scan(range)) {
       if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
-      const names = await blocksOfCommit(this.#store, [key, value], this.#snapshot)
-      await this.#commit(trailingId(key), names)
-      const { onProgress } = this.#options
-      onProgress?.({ events: this.#events, bytes: this.#bytes, lastId: trailingId(key) })
+      yield [trailingId(entry[0]), await blocksOfCommit(this.#store, entry, this.#snapshot)]
     }
   }
 
@@ -299,12 +346,17 @@ class Exporter {
 
   /** Returns a verified block, marks for a damaged one, or nothing if it was trimmed after its commit was read. */
   async #blocks(name: BlockName, names: readonly BlockName[]): Promise<Block[]> {
+    const block = await this.#stored(name, () => this.#blockCount++)
+    if (block instanceof Error) return this.#marks.blocksFor(name, names, block)
+    return block === undefined ? [] : [block]
+  }
+
+  async #stored(name: BlockName, onFound?: () => void): Promise<Block | Error | undefined> {
     const key = appendId(this.#store.keyspaces.events.topicPrefix(name.topic), name.lastId)
     const bytes = await this.#store.get(key, this.#snapshot)
-    if (bytes !== undefined) this.#blockCount++
-    else if (await this.#isRemoved(name)) return []
-    const block = blockAt(name.topic, key, bytes)
-    return block instanceof Error ? this.#marks.blocksFor(name, names, block) : [block]
+    if (bytes !== undefined) onFound?.()
+    else if (await this.#isRemoved(name)) return undefined
+    return blockAt(name.topic, key, bytes)
   }
 
   async #isRemoved({ topic, lastId }: BlockName): Promise<boolean> {

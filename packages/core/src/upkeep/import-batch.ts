@@ -16,22 +16,29 @@ export interface ImportBatchContext {
   onProgress(imported: ImportMeta): void
 }
 
+interface ImportStart extends Omit<ImportMeta, 'complete' | 'spanName'> {
+  /** The point of the exported log. */
+  point: string
+}
+
 /** Collects the writes of an import. Each batch also stores how far the import has come. */
 export class ImportBatch {
   readonly #context: ImportBatchContext
-  readonly #logId: string
   readonly #spans: ImportedSpans
+  readonly #start: ImportStart
+  #goal: string | undefined
   #operations: StoreOperation[] = []
   #bytes = 0
   readonly #features = new Set<LogFeature>()
   /** The id of the last imported event, including the next batch. */
   throughId: bigint
 
-  constructor(context: ImportBatchContext, logId: string, throughId: bigint, spans: ImportedSpans) {
+  constructor(context: ImportBatchContext, start: ImportStart, spans: ImportedSpans) {
     this.#spans = spans
     this.#context = context
-    this.#logId = logId
-    this.throughId = throughId
+    this.#start = start
+    this.#goal = start.goal
+    this.throughId = start.throughId
   }
 
   /** Adds a feature with the next batch. Throws if the log must keep its format. */
@@ -51,10 +58,18 @@ export class ImportBatch {
     if (this.#bytes >= batchBytes) await this.write({ complete: false })
   }
 
+  /** Writes the batch. Call it before the import removes or redacts events, which no older export can bring back. */
+  async writeGoal(): Promise<void> {
+    this.#goal = this.#start.point
+    await this.write({ complete: false })
+  }
+
   async write({ complete }: { complete: boolean }): Promise<void> {
     const spans = complete ? this.#spans.rest() : this.#spans.through(this.throughId)
     const spanName = this.#spans.last?.name ?? ''
-    const imported = { logId: this.#logId, throughId: this.throughId, complete, spanName }
+    const { logId, marked } = this.#start
+    const goal = complete ? undefined : this.#goal
+    const imported = { logId, throughId: this.throughId, complete, spanName, goal, marked }
     const operations = [
       ...spans,
       ...this.#operations,

@@ -1,5 +1,5 @@
 /** Decides by their histories whether an export continues a log, and gives the log the spans of the export. */
-import { type Point, barePoint, textOfPoint } from '../arguments/history-point.js'
+import { type Point, barePoint, pointOfText, textOfPoint } from '../arguments/history-point.js'
 import { GoetheError } from '../errors.js'
 import type { ExportHeader } from '../format/export-header.js'
 import type { Span } from '../format/span-record.js'
@@ -18,9 +18,9 @@ export interface HistoryContext {
   imported(): ImportMeta | undefined
 }
 
-/** The point of an export. Undefined if an earlier version wrote it. */
-export function pointOfHeader({ spans, lastId }: ExportHeader): Point | undefined {
-  return spans && endPoint(spans.at(-1), lastId)
+/** The point at which the exported log stood, whatever the export has lost. */
+export function sourcePoint({ spans = [], lastId }: ExportHeader): Point {
+  return endPoint(spans.at(-1), lastId)
 }
 
 /**
@@ -33,17 +33,21 @@ export async function importedSpans(
 ): Promise<ImportedSpans | undefined> {
   const { store, history } = context
   const { spans = [], lastId } = header
-  const theirs = pointOfHeader(header)
-  if (lastId < context.lastId()) {
+  const theirs = header.spans && sourcePoint(header)
+  const lineage = history.storedLineage
+  const goal = pointOfText(context.imported()?.goal ?? '')
+  const isShort = goal !== undefined && (await includes(lineageOf(spans, lastId), goal)) === false
+  if (isShort && lastId > context.lastId()) throw halfImported(goal)
+  if (isShort || lastId < context.lastId()) {
     // Until an import ends, the spans of the log count only its events.
     const isHalfway = context.imported()?.complete === false
     const point = theirs && isHalfway ? { ...theirs, changes: undefined, edits: 0 } : theirs
-    if (point && (await history.includes(point)) === false) throw otherHistory(theirs!, history)
+    if (point && (await includes(lineage, point)) === false) throw otherHistory(theirs!, history)
     return undefined
   }
   // A standby may trim and erase by itself. The spans of the export take the place of those edits.
   const spanName = context.imported()?.spanName
-  const base = await beforeEdits(history.lineage, spanName)
+  const base = await beforeEdits(lineage, spanName)
   const last = await base.spanOf(base.length)
   if (await hasOwnChanges(context, last)) throw ownChanges()
   const own = spanName === undefined ? barePoint(base.lastId) : endPoint(last, base.lastId)
@@ -56,7 +60,7 @@ export async function importedSpans(
     if (edits.length > 0 && last !== undefined) edits.push(putSpan(store, last))
     return new ImportedSpans(store, spans, last, edits)
   }
-  if (lastId === context.lastId() && (await isAhead(history, theirs, base))) return undefined
+  if (lastId === context.lastId() && (await isAhead(lineage, theirs, base))) return undefined
   if (continues === false) throw otherHistory(theirs!, history)
   // An earlier version took part, so the spans of the log may not tell how it came to the state of the export.
   const stale: StoreOperation[] = []
@@ -121,11 +125,11 @@ async function hasOwnChanges(context: HistoryContext, last: Span | undefined): P
 
 /** Whether the log has gone beyond an export with the same last event. */
 async function isAhead(
-  history: StoredHistory,
+  lineage: Lineage,
   theirs: Point | undefined,
   base: Lineage,
 ): Promise<boolean> {
-  if (theirs !== undefined && theirs.name !== '') return (await history.includes(theirs)) === true
+  if (theirs !== undefined && theirs.name !== '') return (await includes(lineage, theirs)) === true
   if (base.length === 0 || (await base.spanOf(1))?.afterId !== base.lastId) return false
   if (theirs !== undefined) return true
   throw new GoetheError(
@@ -140,6 +144,14 @@ function ownChanges(): GoetheError {
     'GOETHE_NOT_EMPTY',
     'The log has its own changes of cursors or waiting events, which the import would undo; import all exports ' +
       'into a new log, and start its consumers afterwards',
+  )
+}
+
+function halfImported(goal: Point): GoetheError {
+  return new GoetheError(
+    'GOETHE_NOT_EMPTY',
+    `An incomplete import of another export (point ${textOfPoint(goal)}) has removed events from this log. Import ` +
+      'that export or a later one, or import all exports into a new log',
   )
 }
 

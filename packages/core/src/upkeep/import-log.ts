@@ -1,7 +1,8 @@
 /**
  * Restores an export frame by frame, each commit as it was. Each batch stores the progress together
  * with the events. So an interrupted import continues where it stopped when it is called with the
- * same export again. Until the end frame, the log rejects all other writes.
+ * same export again. Until the end frame, the log rejects all other writes. All checks that can refuse an
+ * export come before the first change.
  */
 import type { ImportOptions, TransferResult } from '../api/upkeep-api.js'
 import { checkOptions, checkSignal } from '../arguments/arguments.js'
@@ -19,8 +20,18 @@ import { ImportBatch, type ImportBatchContext } from './import-batch.js'
 import { RecordsImport, type RecordsContext } from './import-records.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
 import { textOfPoint } from '../arguments/history-point.js'
-import { readHeader, readVersion } from '../format/export-header.js'
-import { type HistoryContext, importedSpans, pointOfHeader } from './import-history.js'
+import { type ExportHeader, readHeader, readVersion } from '../format/export-header.js'
+import type { MarkedRange } from '../format/marked-ranges.js'
+import { pointOfHeader } from './export-point.js'
+import { type HistoryContext, importedSpans, sourcePoint } from './import-history.js'
+import {
+  type ExportedTopic,
+  type ExportedTopics,
+  checkMarks,
+  isMarked,
+  planTopics,
+  readTopic,
+} from './import-topics.js'
 import { describeValue } from '../arguments/names.js'
 import { RecordReader } from '../format/record.js'
 import type { StoreOperation } from '../store/store.js'
@@ -78,18 +89,18 @@ interface Target {
 
 /** The import, as its header describes it. */
 interface Import {
-  /** The exported log. */
-  logId: string
-  /** Undefined if an earlier version wrote the export. */
-  point: string | undefined
+  header: ExportHeader
   /** Undefined if the log is ahead of the export, which then has nothing new. */
-  into: Target | undefined
+  batch: ImportBatch | undefined
 }
 
 class Importer {
   readonly #context: ImportContext
   readonly #options: ImportOptions
   #import: Import | undefined
+  /** The topics of the export so far. Undefined after the last one. */
+  #topics: Map<string, ExportedTopic> | undefined = new Map()
+  #into: Target | undefined
   #events = 0
   #bytes = 0
   #result: TransferResult | undefined
@@ -105,23 +116,28 @@ class Importer {
     })
     if (type === 'header') return this.#header(reader)
     if (this.#import === undefined || this.#result !== undefined) throw unordered(type)
-    const { logId, point, into } = this.#import
+    if (type === 'topic') {
+      if (this.#topics === undefined) throw unordered(type)
+      return void this.#topics.set(...readTopic(this.#context.store, reader))
+    }
+    if (this.#topics !== undefined) await this.#begin(this.#import, this.#topics)
+    const into = this.#into
     if (type === 'end') {
       if (into !== undefined) await this.#end(into)
+      const { header } = this.#import
+      const point = pointOfHeader(header)
       const lastId = reading('export', content.subarray(0, 0), undefined, () => lastIdOf(reader))
       this.#result = {
-        logId,
+        logId: header.logId,
         events: this.#events,
         bytes: this.#bytes,
         lastId,
-        ...(point && { point }),
+        ...(point && { point: textOfPoint(point) }),
       }
       return
     }
     if (into === undefined) return
     const { batch, records } = into
-    if (type === 'topic') await records.topic(reader.text(), reader.bytes())
-    else await records.endTopics()
     if (type === 'commit') await this.#commit(into, reader)
     if (type === 'cursor') await records.cursor(reader.text(), reader.text(), reader.bytes())
     if (type === 'producer') await records.producer(reader.text(), reader.text(), reader.bytes())
@@ -140,7 +156,7 @@ class Importer {
   }
 
   async close(): Promise<void> {
-    await this.#import?.into?.records.close()
+    await this.#into?.records.close()
   }
 
   async #header(reader: RecordReader): Promise<void> {
@@ -157,7 +173,7 @@ class Importer {
     const header = reading('export', new Uint8Array(0), undefined, () =>
       readHeader(reader, version),
     )
-    const { logId, after, lastId: exportLastId } = header
+    const { logId, after } = header
     // Writes that the log has accepted before the import count as its own.
     await this.#context.committer.change(async () => {
       this.#context.spans.pause()
@@ -166,18 +182,43 @@ class Importer {
     const logLastId = this.#context.lastId()
     this.#checkFollows(logId, after, logLastId)
     const spans = await importedSpans(this.#context, header)
-    const exported = pointOfHeader(header)
-    const point = exported && textOfPoint(exported)
-    if (spans === undefined) {
-      this.#import = { logId, point, into: undefined }
-      return
+    const start = {
+      logId,
+      throughId: logLastId,
+      point: textOfPoint(sourcePoint(header)),
+      goal: this.#context.imported()?.goal,
+      marked: this.#markedAfter(header),
     }
-    const batch = new ImportBatch(this.#context, logId, logLastId, spans)
-    for (const feature of features) batch.need(feature)
-    const records = new RecordsImport(this.#context, batch, { logLastId, exportLastId })
-    this.#import = { logId, point, into: { batch, records } }
-    // Marks the import as incomplete: until the end frame, the log is in an intermediate state.
-    await batch.write({ complete: false })
+    const batch = spans && new ImportBatch(this.#context, start, spans)
+    for (const feature of features) batch?.need(feature)
+    if (header.hasWaiting) batch?.need('schedules')
+    this.#import = { header, batch }
+    // Nothing can refuse the export any more. Nobody may take the empty log for the restored one.
+    if (logLastId === 0n) await batch?.write({ complete: false })
+  }
+
+  /** Makes the last checks that can refuse the export, and only then changes the log. */
+  async #begin({ header, batch }: Import, topics: ExportedTopics): Promise<void> {
+    this.#topics = undefined
+    checkMarks(this.#marked(), header, topics)
+    if (batch === undefined) return
+    const plan = await planTopics(this.#context.trim, header, topics)
+    this.#into = { batch, records: new RecordsImport(this.#context, batch, plan) }
+    await this.#into.records.begin()
+  }
+
+  /** The marks that the log has. An incomplete import has listed those too that it did not reach. */
+  #marked(): MarkedRange[] {
+    const { marked = [] } = this.#context.imported() ?? {}
+    return marked.filter(({ firstId }) => firstId <= this.#context.lastId())
+  }
+
+  /** The marks that the log has after the import. It keeps its own copy of an event that the export has lost. */
+  #markedAfter({ marked }: ExportHeader): MarkedRange[] {
+    const own = this.#marked()
+    const isNew = ({ topic, lastId }: MarkedRange): boolean =>
+      lastId > this.#context.lastId() && !isMarked(own, topic, lastId)
+    return [...own, ...marked.filter(isNew)]
   }
 
   /** Throws GOETHE_NOT_EMPTY unless an export that starts after `after` continues this log. */
@@ -226,7 +267,7 @@ class Importer {
     const erasesTrimmed = id === 0n && batch.throughId > 0n
     if (redacted.length > 0 || erasesTrimmed) {
       // A redaction changes the record of its topic, which may still be in the batch.
-      await batch.write({ complete: false })
+      await batch.writeGoal()
       await importRedactions(this.#context.trim, redacted, batch.throughId)
       if (erasesTrimmed) await eraseTrimmedRemains(this.#context.trim, () => false)
     }

@@ -21,15 +21,23 @@ interface RetentionListener {
   error(error: unknown): void
 }
 
+interface RetentionContext extends TrimContext {
+  /** True during an import and after an incomplete one. The cursors that hold events come last. */
+  isImporting(): boolean
+  /** True while the log has no other events than those that an import gave it. */
+  isRestored(): boolean
+}
+
 /** Periodically trims the topics of a log to their retention. */
 export class RetentionSchedule {
-  readonly #context: TrimContext
+  readonly #context: RetentionContext
   readonly #time: RetentionTime
   readonly #clock: Clock
   readonly #intervalMs: number
   readonly #on: RetentionListener
-  /** Topics with a retention; undefined until the schedule has looked for them. */
-  #topics: Set<string> | undefined
+  /** Topics with a retention. The set has all of them once the schedule has looked for them. */
+  readonly #topics = new Set<string>()
+  #hasLooked = false
   #cancel: (() => void) | undefined
   #running: Promise<void> | undefined
   #closed = false
@@ -40,7 +48,7 @@ export class RetentionSchedule {
   #heldMs = 0
 
   constructor(
-    context: TrimContext,
+    context: RetentionContext,
     time: RetentionTime,
     clock: Clock,
     intervalMs: number,
@@ -68,14 +76,26 @@ export class RetentionSchedule {
 
   /** Records that a topic got a retention or lost it. */
   note(topic: string, retention: Retention | null): void {
-    if (retention === null) this.#topics?.delete(topic)
-    else this.#topics?.add(topic)
+    if (retention === null) this.#topics.delete(topic)
+    else this.#topics.add(topic)
   }
 
   /**
-   * Trims every topic to its retention now. The regular runs have no effect on the history, because each copy of
-   * the log repeats them.
+   * Runs an import after the current run. The next run waits a whole interval, because another import may follow,
+   * with a longer retention or a hold.
    */
+  async around<Result>(runImport: () => Promise<Result>): Promise<Result> {
+    if (this.#running !== undefined) await this.#running.catch(() => undefined)
+    try {
+      return await runImport()
+    } finally {
+      this.#topics.clear()
+      this.#hasLooked = false
+      if (this.#cancel !== undefined) this.#schedule()
+    }
+  }
+
+  /** Trims every topic to its retention now. */
   enforce(effect?: Effect): Promise<void> {
     this.#running ??= this.#enforce(effect).finally(() => {
       this.#running = undefined
@@ -91,9 +111,11 @@ export class RetentionSchedule {
   }
 
   #schedule(): void {
+    this.#cancel?.()
     if (this.#closed) return
     const tick = (): void => {
-      this.enforce()
+      // The next import would drop the edits of a standby, and so end the standby's own incremental backups.
+      this.enforce(this.#context.isRestored() ? undefined : 'edit')
         .catch((error: unknown) => {
           this.#on.error(error)
         })
@@ -105,11 +127,12 @@ export class RetentionSchedule {
   }
 
   async #enforce(effect: Effect | undefined): Promise<void> {
-    this.#topics ??= await this.#find()
+    if (this.#context.isImporting()) return
+    if (!this.#hasLooked) await this.#find()
     this.#time.arrived(this.#context.lastId())
     let isHeld = false
     for (const topic of this.#topics) {
-      if (this.#closed) return
+      if (this.#closed || this.#context.isImporting()) return
       // During a trim, the state may still count blocks that are gone. Later ones would go in their place.
       const beyond = await this.#context.rewrites.run(async () =>
         beyondRetention(this.#context, await this.#context.states.load(topic), this.#time),
@@ -139,14 +162,13 @@ export class RetentionSchedule {
     })
   }
 
-  async #find(): Promise<Set<string>> {
-    const found = new Set<string>()
+  async #find(): Promise<void> {
     const { topics } = this.#context.store.keyspaces
     for await (const [key, value] of this.#context.store.scan(topics.range())) {
       const topic = topics.text(key)
       const { retention } = reading('topics', key, topic, () => decodeTopicRecord(value))
-      if (retention !== null) found.add(topic)
+      if (retention !== null) this.#topics.add(topic)
     }
-    return found
+    this.#hasLooked = true
   }
 }

@@ -96,6 +96,23 @@ describe('the history', () => {
     expect(await included(points)).toEqual([true, false, false, false, true])
   })
 
+  it('gives the events behind a loss points that the intact log denies', async () => {
+    await writePoints()
+    const intact = `${directory}-intact`
+    cpSync(directory, intact, { recursive: true })
+    spoil(directory, /segment$/, 'Egmont')
+    await repairLog(directory, { to })
+    await using repaired = await openLog(to)
+    await using original = await openLog(intact)
+    const answers = []
+    for (const { id } of await repaired.read('orders').toArray()) {
+      const { point: includes } = await repaired.history({ at: id })
+      expect(await repaired.history({ includes })).toMatchObject({ includes: true })
+      answers.push((await original.history({ includes })).includes)
+    }
+    expect(answers).toEqual([true, false, false, false])
+  })
+
   it('leaves it to a projection whether a loss concerns its events', async () => {
     await writePoints()
     let point = ''

@@ -1,0 +1,219 @@
+import { Readable } from 'node:stream'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { copyOf } from '../../tests-support/copies.js'
+import { steadyLevel } from '../../tests-support/unsteady-level.js'
+import type { ExportOptions, TransferResult } from '../api/upkeep-api.js'
+import { EventLog } from '../event-log.js'
+import type { EventLogOptions } from '../options.js'
+import { keyspaces } from '../store/keyspace.js'
+import { type ManualClock, manualClock } from '../testing.js'
+
+type Backup = TransferResult & { frames: Uint8Array[] }
+
+const notEmpty = { code: 'GOETHE_NOT_EMPTY' }
+const incomplete = { code: 'GOETHE_IMPORT_INCOMPLETE' }
+const often = { retentionIntervalMs: 1000 }
+
+let clock: ManualClock
+let opened: EventLog[]
+let level: ReturnType<typeof steadyLevel>
+let log: EventLog
+let standby: EventLog
+
+beforeEach(async () => {
+  clock = manualClock()
+  opened = []
+  level = steadyLevel()
+  log = await open(level)
+  standby = await open(steadyLevel(), often)
+  return () => Promise.all(opened.map((one) => one.close()))
+})
+
+async function open(of = steadyLevel(), options?: EventLogOptions): Promise<EventLog> {
+  opened.push(await EventLog.open(of, { clock, retentionIntervalMs: 1e9, ...options }))
+  return opened.at(-1)!
+}
+
+async function backUp(of = log, options?: ExportOptions): Promise<Backup> {
+  const frames: Uint8Array[] = []
+  return { ...(await of.exportTo((frame) => frames.push(frame), options)), frames }
+}
+
+function restore({ frames }: Backup, into = standby): Promise<TransferResult> {
+  return into.importFrom(Readable.from(frames))
+}
+
+async function restoreCut(backup: Backup, into = standby): Promise<void> {
+  const cut = { ...backup, frames: backup.frames.slice(0, -1) }
+  await expect(restore(cut, into)).rejects.toThrow('incomplete')
+}
+
+async function texts(of: EventLog): Promise<string[]> {
+  return (await of.read('*').toArray()).map((event) => event.text())
+}
+
+/** Moves the clock until a regular run of retention has removed events. */
+async function expire(of: EventLog): Promise<void> {
+  const trimmed = new Promise((resolve) => of.once('trim', resolve))
+  clock.advance(5000)
+  await trimmed
+}
+
+describe('retention', () => {
+  test('waits for the cursors of an import, and runs afterwards', async () => {
+    for (const text of ['a', 'b', 'c']) await log.append('orders', text.repeat(3_000_000))
+    await log.cursor('orders', 'audit', { hold: true }).seek(2)
+    await log.setRetention('orders', { count: 1 })
+    const { frames } = await backUp()
+    await standby.importFrom(
+      (async function* () {
+        for (const frame of frames) {
+          yield frame
+          clock.advance(1000)
+          await standby.read('*').toArray()
+        }
+      })(),
+    )
+    expect(await standby.describe('orders')).toMatchObject({ count: 3 })
+    await standby.enforceRetention()
+    expect(await standby.describe('orders')).toMatchObject({ count: 2 })
+  })
+
+  test('that a restore undoes ends the incremental backups', async () => {
+    await log.append('orders', ['a', 'b'])
+    await log.setRetention('orders', { count: 1 })
+    const later = await open(await copyOf(level), often)
+    await expire(later)
+    const { point: since } = await backUp(later)
+    await expect(backUp(log, { since })).rejects.toMatchObject({ code: 'GOETHE_DIVERGED' })
+  })
+})
+
+describe('a standby whose retention has removed events', () => {
+  beforeEach(async () => {
+    await log.append('orders', 'a')
+    await log.setRetention('orders', { ageMs: 900 })
+    await restore(await backUp())
+    await expire(standby)
+    await log.append('orders', 'b')
+  })
+
+  test.each([
+    ['no retention', () => log.setRetention('orders', null)],
+    ['a longer retention', () => log.setRetention('orders', { ageMs: 60_000 })],
+    ['a hold', () => log.cursor('orders', 'audit', { hold: true }).seek(1)],
+  ])('refuses a backup that keeps them by %s', async (_, keep) => {
+    await keep()
+    await expect(restore(await backUp())).rejects.toMatchObject(notEmpty)
+    expect(standby.status().writable).toBe(true)
+  })
+
+  test('takes a backup whose retention will remove them too', async () => {
+    await restore(await backUp())
+    expect(await texts(standby)).toEqual(['b'])
+  })
+})
+
+describe('an import', () => {
+  let full: Backup
+
+  beforeEach(async () => {
+    for (const topic of ['audit', 'orders', 'person'])
+      await log.append(topic, { type: 'Placed', data: topic })
+    await restore((full = await backUp()))
+  })
+
+  test('that a deleted topic refuses changes nothing', async () => {
+    await standby.deleteTopic('person')
+    await log.deleteTopic('audit')
+    await log.append('orders', 'b')
+    await expect(restore(await backUp())).rejects.toMatchObject(notEmpty)
+    expect(await standby.topics()).toEqual(['audit', 'orders'])
+    expect(standby.status().writable).toBe(true)
+  })
+
+  test.each([
+    ['deleted', () => log.deleteTopic('audit')],
+    ['trimmed', () => log.trim('audit', { before: 'end' })],
+    ['redacted', () => log.redact('audit', { match: { types: ['Placed'] }, reason: 'asked' })],
+  ])('that has %s events is not completed by the backup before', async (_, edit) => {
+    await edit()
+    await log.cursor('orders', 'mailer').seek('end')
+    const next = await backUp(log, { since: full.point })
+    await restoreCut(next)
+    await restore(full)
+    await expect(standby.append('orders', 'own')).rejects.toMatchObject(incomplete)
+    await expect(backUp(standby)).rejects.toMatchObject(incomplete)
+    await restore(next)
+    expect(await texts(standby)).toEqual(await texts(log))
+  })
+
+  test('that has removed nothing is undone by the backup before', async () => {
+    const before = await texts(log)
+    await log.append('new', 'b')
+    await restoreCut(await backUp(log, { since: full.point }))
+    await restore(full)
+    expect([await texts(standby), standby.status().writable]).toEqual([before, true])
+  })
+})
+
+describe('a backup with marks of lost events', () => {
+  const onDamage = (): void => undefined
+  let damaged: EventLog
+  let intact: Backup
+  let marked: Backup
+
+  beforeEach(async () => {
+    for (const topic of ['audit', 'orders', 'audit']) await log.append(topic, topic)
+    intact = await backUp()
+    const copy = await copyOf(level)
+    const prefix = keyspaces('').events.topicPrefix('orders')
+    const [key] = await copy.keys({ gte: prefix, limit: 1 }).all()
+    await copy.put(key!, new Uint8Array(0))
+    damaged = await open(copy)
+    marked = await backUp(damaged, { onDamage })
+  })
+
+  test('begins a history that the intact backup does not continue', async () => {
+    await restore(marked)
+    const { point } = await standby.history({ at: marked.lastId })
+    expect(await log.history({ includes: point })).toMatchObject({ includes: false })
+    expect(await standby.history({ includes: intact.point })).toMatchObject({ includes: false })
+    expect(await standby.history({ includes: marked.point })).toMatchObject({ includes: true })
+    await expect(restore(intact)).rejects.toMatchObject(notEmpty)
+    const second = await open()
+    await restore(await backUp(standby), second)
+    expect(await second.history({ includes: intact.point })).toMatchObject({ includes: false })
+  })
+
+  test('is continued by later backups of the damaged log', async () => {
+    await damaged.append('audit', 'later')
+    const next = await backUp(damaged, { since: marked.point, onDamage })
+    const again = await backUp(damaged, { onDamage })
+    for (const backup of [marked, next, marked, next, again]) await restore(backup)
+    expect(await texts(standby)).toEqual(['audit', '', 'audit', 'later'])
+    await expect(restore(intact)).rejects.toMatchObject(notEmpty)
+    await damaged.trim('orders', { before: 'end' })
+    await restore(await backUp(damaged))
+  })
+
+  test('leaves a standby its own copy of these events', async () => {
+    for (const backup of [intact, marked, intact]) await restore(backup)
+    expect(await texts(standby)).toEqual(await texts(log))
+    expect(await standby.history()).toEqual(await log.history())
+  })
+})
+
+test('reading writes nothing to a directory that is open without its bucket', async () => {
+  const { lastId } = await log.append('orders', 'a')
+  const copy = Object.assign(await copyOf(level), { isOffline: true })
+  const offline = await open(copy)
+  let writes = 0
+  copy.on('write', () => writes++)
+  const cursor = offline.cursor('orders', 'mailer')
+  const [event] = await cursor.read().toArray()
+  await offline.reportProjection('orders', 'list', { version: 1, state: 'ok', lastId })
+  expect(writes).toBe(0)
+  await cursor.commit(event!)
+  expect(await cursor.position()).toMatchObject({ id: lastId })
+})
