@@ -13,8 +13,8 @@ export interface BackupName {
   /** … up to and including this one. */
   lastId: bigint
   /**
-   * Numbers the backups that end with the same event, from 1. They differ in everything but events,
-   * such as the positions of consumers.
+   * Numbers the backups that end with the same event, from 1. They may differ in the positions of
+   * consumers, in their history, or in marks of lost events.
    */
   revision: number
   file: string
@@ -67,7 +67,7 @@ export function backupChain(backups: readonly BackupName[]): BackupName[] | unde
     const next = backups
       .filter(({ after, lastId }) => after <= reached && lastId > reached)
       .reduce<BackupName | undefined>((best, backup) => {
-        // Of two with the same last event, the later one may be a full backup of another history.
+        // The later backup wins if both end with the same event, because it may begin another history.
         return best === undefined || backup.lastId >= best.lastId ? backup : best
       }, undefined)
     if (next === undefined) return undefined

@@ -2,9 +2,10 @@
 import { createReadStream } from 'node:fs'
 import { mkdir, readdir, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
-import { type ByteSink, type TransferResult, isGoetheError } from '@goethe/core'
-import { exportEndBytesMax, pointOfExport, recordsHashOf } from '@goethe/core/contract'
+import { type ByteSink, type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
+import { exportEndBytesMax, originOfExport, recordsHashOf } from '@goethe/core/contract'
 import { type BackupName, backupName, backupsAmong, logStart } from './backup-name.js'
+import { refusesExport } from './export-refusal.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
 import { LastBytes, lastBytesOf } from './last-bytes.js'
@@ -19,9 +20,9 @@ interface BackupTarget {
   sink: ByteSink
   /**
    * Keeps the written backup, and resolves with its place, or with undefined if it holds nothing
-   * new.
+   * new. `isWhole` is false if the backup has left out something that is damaged.
    */
-  keep(result: TransferResult): Promise<string | undefined>
+  keep(result: TransferResult, isWhole: boolean): Promise<string | undefined>
   close(): Promise<void>
 }
 
@@ -33,6 +34,7 @@ export interface BackupRange {
 
 export async function backupTarget(
   shell: Shell,
+  log: EventLogApi,
   path: string,
   options: BackupRange,
 ): Promise<BackupTarget> {
@@ -46,12 +48,34 @@ export async function backupTarget(
   return {
     after: options.after ?? 0n,
     sink: (chunk) => file.write(chunk),
-    keep: async () => {
+    keep: async (result, isWhole) => {
+      await checkReplaces(log, path, result, isWhole)
       await file.finish(path)
       return path
     },
     close: () => file.close(),
   }
+}
+
+/** Throws if the file is a backup of this log, and may have events that the new backup has lost. */
+async function checkReplaces(
+  log: EventLogApi,
+  path: string,
+  { logId }: TransferResult,
+  isWhole: boolean,
+): Promise<void> {
+  if ((await stat(path).catch(() => undefined))?.isFile() !== true) return
+  const before = await originOfExport(createReadStream(path)).catch(() => undefined)
+  if (before === undefined) return
+  const advice = 'Keep that backup, and pass another file or a directory'
+  if (!isWhole)
+    throw new Failure(`The log is damaged, and ${path} may have what it has lost`, { advice })
+  if (before.logId !== logId) return
+  if (!(await refusesExport(log, 'GOETHE_DIVERGED', { since: before.point }))) return
+  throw new Failure(
+    `${path} has changes that the log lacks: the log was restored to an earlier state, or repaired with losses`,
+    { advice },
+  )
 }
 
 function standardOutput({ output }: Shell, { after = 0n, sinceLast }: BackupRange): BackupTarget {
@@ -101,9 +125,14 @@ async function directoryTarget(
     },
     keep: async (result) => {
       if (last !== undefined) checkSameLog(directory, last, result)
-      const revision = await revisionOf(directory, result, end.bytes)
-      if (last !== undefined && result.events === 0 && !revision.isNew) return undefined
-      const path = join(directory, backupName(result.logId, after, result.lastId, revision.number))
+      const before = await newestWithEnd(directory, result)
+      const isIdle = last !== undefined && result.events === 0
+      if (isIdle && before && (await hasSameRecords(join(directory, before.file), end.bytes)))
+        return undefined
+      // A backup takes the name of another one only if they have the same bytes.
+      const isSame = before !== undefined && (await file.equals(join(directory, before.file)))
+      const revision = (before?.revision ?? 0) + (isSame ? 0 : 1)
+      const path = join(directory, backupName(result.logId, after, result.lastId, revision))
       await file.finish(path)
       if (newest !== undefined && newest.lastId > result.lastId) {
         await notes.line(
@@ -119,7 +148,7 @@ async function directoryTarget(
 
 async function pointOf(path: string): Promise<string> {
   try {
-    return await pointOfExport(createReadStream(path))
+    return (await originOfExport(createReadStream(path))).point
   } catch (cause) {
     if (!isGoetheError(cause, 'GOETHE_CORRUPT')) throw cause
     throw new Failure(`The last backup, ${path}, is damaged: ${cause.message}`, {
@@ -154,21 +183,18 @@ function checkSameLog(
   )
 }
 
-/**
- * Returns the revision of a backup among those that end with the same event. The revision is new,
- * unless the newest of them has the same records.
- */
-async function revisionOf(
+/** The newest backup of the same log that ends with the same event. */
+async function newestWithEnd(
   directory: string,
   { logId, lastId }: TransferResult,
-  end: Uint8Array,
-): Promise<{ number: number; isNew: boolean }> {
-  const newest = backupsAmong(await readdir(directory))
-    .filter((backup) => backup.log === logStart(logId) && backup.lastId === lastId)
-    .at(-1)
-  if (newest === undefined) return { number: 1, isNew: true }
+): Promise<BackupName | undefined> {
+  return backupsAmong(await readdir(directory)).findLast(
+    (backup) => backup.log === logStart(logId) && backup.lastId === lastId,
+  )
+}
+
+/** Compares a file with the last bytes of a new backup. */
+async function hasSameRecords(path: string, end: Uint8Array): Promise<boolean> {
   const hash = recordsHashOf(end)
-  const before = recordsHashOf(await lastBytesOf(join(directory, newest.file), exportEndBytesMax))
-  const isNew = hash === undefined || hash !== before
-  return { number: isNew ? newest.revision + 1 : newest.revision, isNew }
+  return hash !== undefined && hash === recordsHashOf(await lastBytesOf(path, exportEndBytesMax))
 }

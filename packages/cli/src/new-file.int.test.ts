@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
@@ -20,3 +20,16 @@ it.runIf(process.platform !== 'win32')(
     expect(readdirSync(backups)).toEqual(['goethe.partial'])
   },
 )
+
+it.runIf(process.platform !== 'win32')('two backups at a time do not mix their bytes', async () => {
+  const temporary = await temporaryFolder()
+  onTestFinished(() => temporary.remove())
+  const path = join(temporary.folder, 'backup')
+  const [first, second] = [await NewFile.create(path), await NewFile.create(path)]
+  await second.write(Buffer.from('second'))
+  await first.write(Buffer.from('first'))
+  await expect(first.finish(path)).rejects.toThrow('or replaced')
+  await first.close()
+  await second.finish(path)
+  expect(readFileSync(path, 'utf8')).toBe('second')
+})

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto'
+import { createReadStream } from 'node:fs'
 import { type FileHandle, open, rm, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Failure } from './output/failure.js'
@@ -21,7 +23,9 @@ export class NewFile {
   static async create(path: string): Promise<NewFile> {
     const partial = `${path}.partial`
     try {
-      return new NewFile(await open(partial, 'w'), partial)
+      // Another command may still write this file. It then fails, and the two do not mix their bytes.
+      await rm(partial, { force: true })
+      return new NewFile(await open(partial, 'wx'), partial)
     } catch (cause) {
       throw new Failure(`${partial} cannot be written: ${(cause as Error).message}`, { cause })
     }
@@ -31,6 +35,12 @@ export class NewFile {
     for (let written = 0; written < chunk.length;) {
       written += (await this.#handle.write(chunk, written)).bytesWritten
     }
+  }
+
+  /** Tells whether another file has the same bytes as this one so far. */
+  async equals(path: string): Promise<boolean> {
+    if ((await stat(path)).size !== (await this.#handle.stat()).size) return false
+    return (await hashOf(path)) === (await hashOf(this.#partial))
   }
 
   /** Waits until the file is on disk, and then gives it its name. */
@@ -66,4 +76,10 @@ export class NewFile {
     const found = await stat(this.#partial, { bigint: true }).catch(() => undefined)
     return found?.ino === own.ino && found.dev === own.dev
   }
+}
+
+async function hashOf(path: string): Promise<string> {
+  const hash = createHash('sha256')
+  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer)
+  return hash.digest('hex')
 }

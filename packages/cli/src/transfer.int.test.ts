@@ -1,4 +1,4 @@
-import { cp, readdir, writeFile } from 'node:fs/promises'
+import { cp, readFile, readdir, rm, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { openStore } from '@goethe/server'
@@ -170,6 +170,51 @@ describe('backup and restore', () => {
     await goethe(['consume', 'orders', '-c', 'billing', '--limit', '1'])
     await goethe(['backup', backups])
     expect(await readdir(backups)).toHaveLength(2)
+  })
+
+  test('a backup of a damaged log replaces no other backup', async () => {
+    const [backups, single] = [join(folder, 'backups/'), join(folder, 'single')]
+    await goethe(['append', 'orders', 'Faust'.padEnd(2000, '.')])
+    await goethe(['backup', backups])
+    await goethe(['backup', single])
+    const intact = await readFile(single)
+    for (const name of await readdir(join(data, 'segments'))) {
+      const bytes = await readFile(join(data, 'segments', name))
+      if (bytes.includes('Faust')) bytes.write('Tasso', bytes.indexOf('Faust'))
+      await writeFile(join(data, 'segments', name), bytes)
+    }
+    expect(await goethe(['backup', backups, '--skip-damaged'])).toMatchObject({ code: 0 })
+    expect(await goethe(['backup', single, '--skip-damaged'])).toMatchObject({ code: 1 })
+    expect(await readdir(backups)).toHaveLength(2)
+    expect(await readFile(single)).toEqual(intact)
+    data = join(folder, 'copy')
+    expect((await goethe(['restore', backups])).stderr).toContain('has marks in place of')
+  })
+
+  test('a backup replaces a file only if the log has all that the file has', async () => {
+    const [earlier, single] = [join(folder, 'earlier'), join(folder, 'single')]
+    await goethe(['append', 'orders', 'Faust'])
+    await goethe(['backup', single])
+    await cp(data, earlier, { recursive: true })
+    await goethe(['append', 'orders', 'Egmont'])
+    expect(await json('backup', single)).toMatchObject([{ events: 2 }])
+    data = earlier
+    expect((await goethe(['backup', single])).stderr).toContain('has changes that the log lacks')
+  })
+
+  test('earlier backups do not complete a restore that has deleted a topic', async () => {
+    const backups = join(folder, 'backups/')
+    await goethe(['append', 'audit', 'Faust'])
+    await goethe(['backup', backups])
+    await goethe(['delete', 'audit', '--yes'])
+    await goethe(['append', 'orders', 'Egmont'.padEnd(5000, '.')])
+    const last = (await json('backup', backups, '--since-last'))[0]!['file'] as string
+    await truncate(last, 2000)
+    data = join(folder, 'copy')
+    expect(await goethe(['restore', backups])).toMatchObject({ code: 1 })
+    await rm(last)
+    const { code, stderr } = await goethe(['restore', backups])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('a part of a later backup')])
   })
 
   test('an older copy of a log is not backed up after its later state', async () => {

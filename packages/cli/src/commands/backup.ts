@@ -61,7 +61,7 @@ async function backup(
   options: Options,
 ): Promise<void> {
   const { output, notes, signal } = shell
-  const target = await backupTarget(shell, path, options)
+  const target = await backupTarget(shell, log, path, options)
   const isIncremental = target.after > 0n
   const progress = new Progress(shell, {
     title: 'Backing up',
@@ -78,7 +78,7 @@ async function backup(
         progress.update(events)
       },
     })
-    const file = await target.keep(result)
+    const file = await target.keep(result, damage.length === 0)
     progress.stop()
     for (const message of damage) await notes.line(`Not in the backup: ${message}`)
     // Standard output may carry the backup itself.

@@ -6,11 +6,13 @@ import {
   type TransferResult,
   isGoetheError,
 } from '@goethe/core'
+import { hasLoss } from '@goethe/core/contract'
 import { openInput } from '@goethe/input'
 import type { Command } from 'commander'
 import { idOrTimeParser } from '../arguments/position.js'
 import { backupChain, backupsAmong } from '../backup-name.js'
 import { credentialsHelp, isBucketUrl, withBucketOptions } from '../bucket-place.js'
+import { refusesExport } from '../export-refusal.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
@@ -43,8 +45,12 @@ export function restoreCommand(shell: Shell): Command {
       }
       const chains = await chainsOf(sources)
       await withLog(shell, options, { create: true }, async (log) => {
+        let last: TransferResult | undefined
         for (const chain of chains)
-          await restoreChain(chain, (file) => restore(shell, log, file, options))
+          await restoreChain(chain, async (file) => {
+            last = await restore(shell, log, file, options)
+          })
+        if (last?.events === 0) await checkComplete(log, last)
       })
     })
   return withManual(withBucketOptions(command), {
@@ -79,8 +85,8 @@ async function restore(
   log: EventLogApi,
   file: string,
   options: LogCommandOptions,
-): Promise<void> {
-  const { output, signal } = shell
+): Promise<TransferResult> {
+  const { output, notes, signal } = shell
   const input = await openInput(file, shell)
   const progress = new Progress(shell, {
     title: 'Restoring',
@@ -100,11 +106,25 @@ async function restore(
   } finally {
     progress.stop()
   }
-  if (isJson(options, output)) return output.json({ ...result, file })
-  await output.line(
-    `${plural(result.events, 'event')}, ${formatSize(result.bytes)} of payload, restored from ` +
-      `${input.name}; last id ${result.lastId}`,
-  )
+  if (hasLoss(result.point ?? ''))
+    await notes.line(
+      `${input.name} has marks in place of damaged events. Another backup may have these events`,
+    )
+  if (isJson(options, output)) await output.json({ ...result, file })
+  else
+    await output.line(
+      `${plural(result.events, 'event')}, ${formatSize(result.bytes)} of payload, restored from ` +
+        `${input.name}; last id ${result.lastId}`,
+    )
+  return result
+}
+
+/** A log leaves out the backups that it has passed, also while the import of a later one is incomplete. */
+async function checkComplete(log: EventLogApi, { lastId }: TransferResult): Promise<void> {
+  if (!(await refusesExport(log, 'GOETHE_IMPORT_INCOMPLETE', { after: lastId }))) return
+  throw new Failure('The log has a part of a later backup, so these backups cannot complete it', {
+    advice: 'Restore a whole copy of that backup, or restore these backups into a new directory',
+  })
 }
 
 /** Blames the backup file instead of the log, in which `goethe verify` would find nothing. */
