@@ -209,7 +209,7 @@ export interface EventLogApi {
    * Writes the log as one checksummed stream. With `after`, the export leaves out the events up to
    * that id but still has the complete state of topics, consumers and producers. If the store has
    * snapshots, the export shows the log at one moment, whatever is appended meanwhile. Rejects with
-   * GOETHE_CORRUPT, GOETHE_DIVERGED, GOETHE_ABORTED, and with the errors of the sink.
+   * GOETHE_CORRUPT, GOETHE_DIVERGED, GOETHE_IMPORT_INCOMPLETE, GOETHE_ABORTED, and with the errors of the sink.
    */
   exportTo(sink: ByteSink, options?: ExportOptions): Promise<TransferResult>
   /**
@@ -218,8 +218,8 @@ export interface EventLogApi {
    * GOETHE_IMPORT_INCOMPLETE. Later exports of the same log can follow: after each one this log
    * equals the exported log, so the import also removes topics and consumers that were deleted
    * there. An export that the log has passed changes nothing. Rejects with GOETHE_NOT_EMPTY if the log
-   * has its own events, waiting events or commits of cursors, or if the export is from another history;
-   * also with GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_ABORTED.
+   * has its own events, waiting events or commits of cursors, if the export is from another history, or if
+   * it has events that the log has lost; also with GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_ABORTED.
    */
   importFrom(source: AsyncIterable<Uint8Array>, options?: ImportOptions): Promise<TransferResult>
   /**

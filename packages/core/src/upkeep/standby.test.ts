@@ -134,7 +134,7 @@ describe('an import', () => {
 
   test.each([
     ['deleted', () => log.deleteTopic('audit')],
-    ['trimmed', () => log.trim('audit', { before: 'end' })],
+    ['trimmed', () => log.trim('audit', { before: 2 })],
     ['redacted', () => log.redact('audit', { match: { types: ['Placed'] }, reason: 'asked' })],
   ])('that has %s events is not completed by the backup before', async (_, edit) => {
     await edit()
@@ -193,7 +193,7 @@ describe('a backup with marks of lost events', () => {
     for (const backup of [marked, next, marked, next, again]) await restore(backup)
     expect(await texts(standby)).toEqual(['audit', '', 'audit', 'later'])
     await expect(restore(intact)).rejects.toMatchObject(notEmpty)
-    await damaged.trim('orders', { before: 'end' })
+    await damaged.trim('orders', { before: 2 })
     await restore(await backUp(damaged))
   })
 
