@@ -1,4 +1,12 @@
-import { cpSync, existsSync, mkdirSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  realpathSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { EventLog } from '@goethe/core'
@@ -15,6 +23,7 @@ import {
 } from '../../store/tests-support/replaced-directory.js'
 import { tempFolder } from '../tests-support/temp-folder.js'
 import { type TestServer, startTestServer } from '../tests-support/test-server.js'
+import { DataDirectory } from './store/data-directory.js'
 
 let folder: string
 let data: string
@@ -105,8 +114,17 @@ test.runIf(process.platform !== 'win32').each(['store', 'journal'])(
     const place = replaceDirectory(join(data, name), 'moved', other)
     await refusesToReopen(server, 'or replaced')
     expect((await server.get('/readyz')).status).toBe(503)
+    const second = replaceDirectory(
+      join(data, name === 'store' ? 'journal' : 'store'),
+      'moved',
+      other,
+    )
     expect(place.changes()).toEqual([])
     place.undo()
+    server.lines.length = 0
+    await refusesToReopen(server, 'or replaced')
+    expect(second.changes()).toEqual([])
+    second.undo()
     await expect.poll(() => append(server, 'Tasso')).toBe(200)
     expect(await textsOf(server)).toEqual(['Faust', 'Tasso'])
   },
@@ -130,6 +148,33 @@ test.runIf(process.platform !== 'win32')(
     expect(await textsOf(server)).toEqual(['Faust', 'Tasso'])
   },
 )
+
+test.runIf(process.platform !== 'win32')(
+  'a member leaves files alone that have replaced those of its linked store',
+  async () => {
+    const store = join(folder, 'volume')
+    for (const path of [store, join(data, 'journal')]) mkdirSync(path, { recursive: true })
+    symlinkSync(store, join(data, 'store'))
+    await using server = await startTestServer({ flags: { data, ...often, ...(await ofMember()) } })
+    await expect.poll(() => append(server, 'Faust')).toBe(200)
+    const place = replaceFiles(store, other)
+    await refusesToReopen(server, 'or replaced')
+    expect(place.changes()).toEqual([])
+  },
+)
+
+test.runIf(process.platform !== 'win32')('a server resolves its link before it opens', async () => {
+  const link = join(folder, 'link')
+  mkdirSync(data)
+  symlinkSync(folder, link)
+  const directory = new DataDirectory(join(link, 'log'))
+  const open = async (path: string) => ({ path, close: async () => undefined })
+  unlinkSync(link)
+  symlinkSync(other, link)
+  for (let round = 0; round < 2; round++)
+    expect((await directory.open(open)).path).toBe(realpathSync(data))
+  directory.close()
+})
 
 test('a server does not go on with an older copy that it finds after a failure', async () => {
   const clock = manualClock(new Date())

@@ -18,15 +18,20 @@ export class LostFiles {
     waiting.add(this)
   }
 
-  /** A store calls this when it finds its directory replaced. */
+  /**
+   * A store calls this when it finds its directory replaced, and when it closes. While some files are away, the others
+   * must stay too.
+   */
   static report(directory: string, inodes: readonly PinnedInode[]): void {
-    for (const one of waiting)
-      if (one.#directories.includes(directory))
+    for (const one of waiting) {
+      if (!one.#directories.includes(directory)) continue
+      if (one.areAway || !areInPlace(inodes))
         one.#inodes.push(...inodes.map((inode) => inode.share()))
+    }
   }
 
   get areAway(): boolean {
-    return !this.#inodes.every((inode) => inode.isAtPath())
+    return !areInPlace(this.#inodes)
   }
 
   /** Throws GOETHE_WRITE_FAILED while files are away. Otherwise forgets them, because an opening replaces some. */
@@ -46,10 +51,14 @@ export class LostFiles {
   }
 }
 
+function areInPlace(inodes: readonly PinnedInode[]): boolean {
+  return inodes.every((inode) => inode.isAtPath())
+}
+
 export function replacedError(directory: string): GoetheError {
   return new GoetheError(
     'GOETHE_WRITE_FAILED',
     `The directory ${directory} was removed, moved, emptied or replaced while its log was open. This ` +
-      'process writes nothing there: put the directory back, or start the program again',
+      'process writes nothing there: put the directory back as it was, or start the program again',
   )
 }

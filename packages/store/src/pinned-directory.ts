@@ -128,7 +128,7 @@ export class PinnedDirectory {
   /** Nothing may use a result of `pathOf` any more: the system gives the descriptor to another file. Idempotent. */
   close(): void {
     if (this.#isClosed) return
-    if (this.#onReplaced !== undefined && !this.#isInPlace()) this.#reportLoss()
+    if (this.#timer !== undefined) this.#reportFiles()
     this.#isClosed = true
     this.#onReplaced = undefined
     clearInterval(this.#timer)
@@ -155,12 +155,12 @@ export class PinnedDirectory {
     const error = replacedError(this.path)
     const tell = this.#onReplaced
     this.#onReplaced = undefined
-    if (tell !== undefined) this.#reportLoss()
+    if (tell !== undefined) this.#reportFiles()
     tell?.(error)
     return error
   }
 
-  #reportLoss(): void {
+  #reportFiles(): void {
     LostFiles.report(this.path, [this.#directory, ...this.#files])
   }
 }

@@ -11,6 +11,7 @@ import { type DirectoryLock, lockForReading } from '@goethe/directory-lock'
 import type { FileProblem } from './damage.js'
 import { isAnybodys } from './data-directory.js'
 import { hasCode, unlessMissing } from './files.js'
+import { PinnedDirectory } from './pinned-directory.js'
 import { segmentNumber } from './segment.js'
 import { readState } from './store-state.js'
 
@@ -35,14 +36,15 @@ export function isUnwritable(path: string): boolean {
 export class WorkingCopy {
   /** It ends with the path of the original, so that each message about a file names the original too. */
   readonly path: string
-  readonly #original: string
+  /** The links lead through it, so they never reach another directory at its path. */
+  readonly #original: PinnedDirectory
   readonly #temporary: string
   readonly #lock: DirectoryLock
   readonly #remove = (): void => this.remove()
 
   private constructor(original: string, temporary: string, lock: DirectoryLock) {
     this.path = join(temporary, original.slice(parse(original).root.length))
-    this.#original = original
+    this.#original = new PinnedDirectory(original, { withLock: false })
     this.#temporary = temporary
     this.#lock = lock
     process.once('exit', this.#remove)
@@ -63,6 +65,7 @@ export class WorkingCopy {
       await copy.#fill(mayLink)
       return copy
     } catch (cause) {
+      if (copy !== undefined) copy.#original.explain(cause)
       lock?.release()
       copy?.remove()
       if (cause instanceof GoetheError) throw cause
@@ -96,19 +99,20 @@ export class WorkingCopy {
   remove(): void {
     process.off('exit', this.#remove)
     rmSync(this.#temporary, { recursive: true, force: true })
+    this.#original.close()
     this.#lock.release()
   }
 
   #named(text: string): string {
-    return text.replaceAll(this.path, () => this.#original)
+    return text.replaceAll(this.path, () => this.#original.path)
   }
 
   async #fill(mayLink: boolean): Promise<void> {
     await mkdir(this.path, { recursive: true })
-    for (const name of await readdir(this.#original)) {
+    for (const name of await readdir(this.#original.pathOf())) {
       if (ofLog.test(name)) await this.#add(name, mayLink && /\.(ldb|sst)$/.test(name))
     }
-    const folder = join(this.#original, 'segments')
+    const folder = this.#original.pathOf('segments')
     const names = await unlessMissing(readdir(folder))
     if (names === undefined) return
     await mkdir(join(this.path, 'segments'))
@@ -123,7 +127,7 @@ export class WorkingCopy {
 
   /** Links only a file that this process cannot write, so nothing can change the original. */
   async #add(name: string, mayLink: boolean): Promise<void> {
-    const [from, to] = [join(this.#original, name), join(this.path, name)]
+    const [from, to] = [this.#original.pathOf(name), join(this.path, name)]
     if (mayLink && isUnwritable(from)) return symlink(from, to)
     await copyFile(from, to, constants.COPYFILE_FICLONE)
     await chmod(to, 0o600)

@@ -1,19 +1,16 @@
 /** The directory of a server. After a failure, the server opens only the files that it has had before. */
-import { join } from 'node:path'
+import { realpathSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
 import { LostFiles, PinnedDirectory } from '@goethe/store'
 
 export class DataDirectory {
-  readonly #configured: string
+  /** Absolute, and without links. */
+  readonly path: string
   #pinned: PinnedDirectory | undefined
   #lost: LostFiles | undefined
 
   constructor(configured: string) {
-    this.#configured = configured
-  }
-
-  /** After the first opening, it has no links. */
-  get path(): string {
-    return this.#pinned?.path ?? this.#configured
+    this.path = withoutLinks(resolve(configured))
   }
 
   /** Rejects with GOETHE_WRITE_FAILED, and does not call `open`, while the path leads to other files. */
@@ -24,9 +21,10 @@ export class DataDirectory {
     this.#lost?.expectBack()
     const opened = await open(this.path, this.#pinned === undefined)
     try {
-      this.#pinned ??= new PinnedDirectory(this.#configured)
+      this.#pinned ??= new PinnedDirectory(this.path)
       // A member has its log in `store`.
-      this.#lost ??= new LostFiles(this.path, join(this.path, 'store'))
+      const store = join(this.path, 'store')
+      this.#lost ??= new LostFiles(this.path, store, withoutLinks(store))
       this.#pinned.check()
       return opened
     } catch (error) {
@@ -43,5 +41,15 @@ export class DataDirectory {
   close(): void {
     this.#pinned?.close()
     this.#lost?.close()
+  }
+}
+
+/** Resolves the links in the part of an absolute path that exists. */
+function withoutLinks(path: string): string {
+  try {
+    return realpathSync(path)
+  } catch {
+    // The opening creates the rest, or says what is wrong with it.
+    return dirname(path) === path ? path : join(withoutLinks(dirname(path)), basename(path))
   }
 }
