@@ -33,13 +33,14 @@ export default (options: Options): Options[] => [
     noExternal: [/^@goethe\/core/],
     minify: 'terser',
     // The names of functions and visible classes stay, for stack traces and consoles. Checks of arguments and
-    // conversions lose theirs, because their errors say what is wrong.
+    // conversions lose theirs, because their errors say what is wrong. So do predicates and makers of errors.
     terserOptions: {
       module: false,
       compress: { toplevel: true, inline: false, reduce_funcs: false, hoist_funs: true, passes: 2 },
       mangle: { toplevel: true, reserved: visibleClasses },
       keep_classnames: true,
-      keep_fnames: /^(?!check[A-Z]|\w+Of([A-Z]|$))/,
+      keep_fnames:
+        /^(?!(check|describe|parse|has|may|is(?!GoetheError))[A-Z]|\w+(Of([A-Z\d]|$)|(Error(?<!isGoetheError)|Json|Ms\d?|Text)$))/,
     },
     esbuildOptions: (build) => {
       // The sources, so that this build needs no other one before it.

@@ -32,11 +32,14 @@ async function start(way: string): Promise<void> {
   clock = manualClock()
   level = new MemoryLevel()
   proxy = await TcpProxy.start(await serve(way))
+  client = connectTo(way, proxy)
+}
+
+function connectTo(way: string, { address }: TcpProxy): BasicLogApi {
   const options = { clock: steadyClock() }
-  client =
-    way === 'gRPC'
-      ? connect(proxy.address, options)
-      : connectWeb(proxy.address.replace('goethe:', 'http:'), options)
+  return way === 'gRPC'
+    ? connect(address, options)
+    : connectWeb(address.replace('goethe:', 'http:'), options)
 }
 
 /** `first` says what ends first. A log that ends before its server is like one whose process was killed. */
@@ -116,6 +119,47 @@ describe.each(['gRPC', 'HTTP'])('over %s', (way) => {
     ])
     expect(await log.cursor('jobs', 'bank').lag()).toBe(0)
   })
+
+  it.each(['server', 'log'] as const)(
+    'another worker gets no event of a key whose handler outlives the %s',
+    async (first) => {
+      // The busy worker has its own way to the server, and returns last.
+      await using late = await TcpProxy.start(proxy.target)
+      await using other = connectTo(way, late)
+      const trace: string[] = []
+      const [begun, joined, passed, released] = [signal(), signal(), signal(), signal()]
+      const handle = async (event: LogEvent): Promise<void> => {
+        trace.push(`begin ${event.text()}`)
+        if (event.text() === 'hello') joined.give()
+        if (event.text() === 'other') passed.give()
+        if (trace.length === 1) await (begun.give(), released.given)
+        trace.push(`end ${event.text()}`)
+      }
+      const options = { orderBy: 'customer', ackTimeoutMs: 3_600_000 }
+      const busy = other.consumer('jobs', 'bank', { ...options, maxInFlight: 1 })
+      const idle = client.consumer('jobs', 'bank', options)
+      const ofCustomer = (payload: string) => ({ payload, tags: ['customer:4'] })
+      await log.append('jobs', [ofCustomer('slow'), ofCustomer('next')])
+      const runs = [busy.run(handle, { onError: () => undefined })]
+      await begun.given
+      runs.push(idle.run(handle, { onError: () => undefined }))
+      await log.append('jobs', 'hello')
+      await joined.given
+      late.refuse()
+      await restart(way, first)
+      await log.append('jobs', 'other')
+      await client.topics()
+      late.target = proxy.target
+      late.heal()
+      await passed.given
+      const ofKey = (): string[] => trace.filter((step) => /slow|next/.test(step))
+      expect(ofKey()).toEqual(['begin slow'])
+      released.give()
+      await idle.idle()
+      await Promise.all([busy.close(), idle.close(), ...runs])
+      expect(ofKey().join()).toBe('begin slow,end slow,begin slow,end slow,begin next,end next')
+    },
+  )
 })
 
 describe('while the connection is lost', () => {

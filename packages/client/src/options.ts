@@ -77,6 +77,8 @@ export interface LocalServer {
    * GOETHE_INVALID_STORE, the calls that wait fail at once.
    */
   locate(): Promise<string>
+  /** True while the server runs in this process. */
+  isHere?(): boolean
 }
 
 export interface CheckedConnectOptions extends CommonOptions {

@@ -146,4 +146,6 @@ export {
   restoreMarkKey,
 } from './store/cluster-copy.js'
 export { logIdOfEntry, obligationForBlocks, replicatedFormatEntry } from './store/copied-entries.js'
+export { orderKeysOf } from './consumer/lanes.js'
+export type { Attendance } from './consumer/handover.js'
 export { RunningHandlers } from './consumer/running-handlers.js'

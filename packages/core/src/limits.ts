@@ -255,6 +255,15 @@ export const waitingEventsMax = 10_000
 export const reservedMsMax = 20_000
 
 /**
+ * How long an ordered consumer waits for its earlier workers after a restart of the log. Clients try again at least
+ * every two seconds, and a worker that has crashed must not stop the others for long.
+ */
+export const workerReturnMs = 10_000
+
+/** The most keys for which a returning worker can say that it is busy. An instance holds no more events. */
+export const busyKeysMax = 10_000
+
+/**
  * Events that an instance gets at a time if there are several, so that each gets a share of a few
  * events.
  */

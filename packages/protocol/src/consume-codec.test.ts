@@ -133,6 +133,7 @@ function requestOf(given: ConsumeCommand): ConsumeRequest {
     releases: given.releases.map(BigInt),
     begun: BigInt(given.begun ?? 0),
     awaited: BigInt(given.awaited ?? 0),
+    ...(given.busy && { busy: { keys: [...given.busy] } }),
   })
 }
 

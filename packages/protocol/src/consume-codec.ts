@@ -8,7 +8,7 @@ import { fromBinary, toBinary } from '@bufbuild/protobuf'
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import { ReadAttributes, attributesSize, writeAttributes } from './attribute-fields.js'
 import { errorFromMessage, errorToMessage } from './error-details.js'
-import { type ConsumeOpen, ConsumeOpenSchema } from './gen/goethe/v1/consume_pb.js'
+import { BusyKeysSchema, type ConsumeOpen, ConsumeOpenSchema } from './gen/goethe/v1/consume_pb.js'
 import { ErrorSchema } from './gen/goethe/v1/error_pb.js'
 import { MessageReader } from './message-reader.js'
 import {
@@ -29,6 +29,7 @@ const fields = {
     releases: 0x32,
     begun: 0x38,
     awaited: 0x40,
+    busy: 0x4a,
   },
   nack: { number: 0x08, delayMs: 0x10, error: 0x1a },
   response: {
@@ -65,6 +66,8 @@ export interface ConsumeCommand {
   begun?: number | undefined
   /** The program waits for all deliveries up to this number. */
   awaited?: number | undefined
+  /** The keys for which the program still runs handlers. */
+  busy?: readonly string[] | undefined
 }
 
 interface SentNack {
@@ -124,6 +127,11 @@ export function encodeConsumeCommand(command: ConsumeCommand): Uint8Array {
   packed(writer, 6, command.releases)
   if (command.begun) writer.tag(7, WireType.Varint).uint64(command.begun)
   if (command.awaited) writer.tag(8, WireType.Varint).uint64(command.awaited)
+  if (command.busy !== undefined) {
+    writer.tag(9, WireType.LengthDelimited).fork()
+    for (const key of command.busy) writer.tag(1, WireType.LengthDelimited).string(key)
+    writer.join()
+  }
   return writer.finish()
 }
 
@@ -146,6 +154,7 @@ export function decodeConsumeCommand(bytes: Uint8Array): ConsumeCommand {
     releases: [],
     begun: undefined,
     awaited: undefined,
+    busy: undefined,
   }
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     const unpacked = tag & ~7
@@ -154,12 +163,17 @@ export function decodeConsumeCommand(bytes: Uint8Array): ConsumeCommand {
     else if (tag === fields.request.nacks) command.nacks.push(readNack(reader))
     else if (tag === fields.request.begun) command.begun = reader.varint()
     else if (tag === fields.request.awaited) command.awaited = reader.varint()
+    else if (tag === fields.request.busy) command.busy = readBusyKeys(reader)
     else if (unpacked === (fields.request.acks & ~7)) reader.varints(tag, command.acks)
     else if (unpacked === (fields.request.extends & ~7)) reader.varints(tag, command.extends)
     else if (unpacked === (fields.request.releases & ~7)) reader.varints(tag, command.releases)
     else reader.skip(tag)
   }
   return command
+}
+
+function readBusyKeys(reader: MessageReader): string[] {
+  return fromBinary(BusyKeysSchema, reader.view()).keys
 }
 
 function readNack(reader: MessageReader): SentNack {

@@ -266,6 +266,7 @@ export const command: fc.Arbitrary<ConsumeCommand> = fc.record({
   releases: numbers,
   begun: fc.option(position, { nil: undefined }),
   awaited: fc.option(position, { nil: undefined }),
+  busy: fc.option(fc.array(label, { maxLength: 3 }), { nil: undefined }),
 })
 
 export const report: fc.Arbitrary<ConsumeReport> = fc.record({

@@ -112,7 +112,9 @@ export class ForwardingLog implements SharedLog {
     if (this.#client !== undefined) return this.#client
     const participant = this.#participant
     const name = `The owner of the log in ${participant.directory}`
-    const client = connectLocal({ name, locate: () => participant.locate() }, participant.token)
+    const isHere = (): boolean => participant.owner !== undefined
+    const server = { name, isHere, locate: () => participant.locate() }
+    const client = connectLocal(server, participant.token)
     client.on('reconnect', () => void this.#meetOwner('later').catch(() => undefined))
     if (this.#closing !== undefined) void client.close()
     return (this.#client = client)

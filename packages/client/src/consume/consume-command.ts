@@ -22,16 +22,17 @@ export function isEmpty({
   releases,
   begun,
   awaited,
+  busy,
 }: ConsumeCommand): boolean {
   const count = acks.length + nacks.length + extensions.length + releases.length
-  return credit === 0 && count === 0 && begun === undefined && awaited === undefined
+  return credit === 0 && count === 0 && (begun ?? awaited ?? busy) === undefined
 }
 
 /** Creates the part of a message that opens or resumes an instance. */
 export function consumeOpen(
   instance: Pick<
     messages.ConsumeOpen,
-    'topic' | 'consumer' | 'maxInFlight' | 'instance' | 'received'
+    'topic' | 'consumer' | 'maxInFlight' | 'instance' | 'received' | 'endsWithLog'
   >,
   options: ConsumerOptions,
 ): messages.ConsumeOpen {

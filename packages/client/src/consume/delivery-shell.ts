@@ -1,6 +1,7 @@
 import { type Delivery, GoetheError, type LogEvent, type NackOptions } from '@goethe/core'
 import { checkNack, textOfError } from '@goethe/core/contract'
 import { isPassing } from '../connection/error-kinds.js'
+import type { BusyDeliveries } from './busy-deliveries.js'
 
 /** An ack or a nack. */
 export type SettlingAction =
@@ -15,6 +16,7 @@ export type SettlingAction =
 export abstract class DeliveryShell implements Delivery {
   readonly event: LogEvent
   readonly attempt: number
+  #busy: BusyDeliveries | undefined
   #outcome: Promise<void> | undefined
   #failure: GoetheError | undefined
   // Properties instead of methods, so that `const { event, ack } = delivery` works as with the
@@ -26,6 +28,7 @@ export abstract class DeliveryShell implements Delivery {
     await this.#settle({ action: 'nack', delayMs, error: textOfError(options.error) })
   }
   readonly extend = (): void => {
+    this.#busy?.renew(this)
     if (this.#failure !== undefined) throw this.#failure
     if (this.#outcome !== undefined) {
       throw new GoetheError(
@@ -46,6 +49,12 @@ export abstract class DeliveryShell implements Delivery {
     return this.#failure === undefined && this.#outcome === undefined
   }
 
+  /** Records that the program of an ordered consumer gets the delivery. */
+  beginIn(busy: BusyDeliveries | undefined): void {
+    this.#busy = busy
+    busy?.renew(this)
+  }
+
   /** Ends the delivery without the program, whose later calls get this error. */
   fail(error: GoetheError): void {
     this.#failure ??= error
@@ -57,6 +66,8 @@ export abstract class DeliveryShell implements Delivery {
   protected abstract sendExtension(): void
 
   #settle(action: SettlingAction): Promise<void> {
+    this.#busy?.delete(this)
+    this.#busy = undefined
     this.#outcome ??=
       this.#failure === undefined ? this.sendSettlement(action) : Promise.reject(this.#failure)
     return this.#outcome

@@ -34,6 +34,10 @@ export class OpenDeliveries {
     return this.#ahead.length
   }
 
+  get ahead(): RemoteDelivery[] {
+    return Array.from(this.#ahead, ({ delivery }) => delivery)
+  }
+
   get hasUnanswered(): boolean {
     for (const delivery of this.#byNumber.values()) if (delivery.isUnanswered) return true
     return false
@@ -73,7 +77,7 @@ export class OpenDeliveries {
    * Releases the prefetched deliveries, and before them others that the program did not receive.
    */
   release({ releases }: ConsumeCommand, others: Iterable<RemoteDelivery> = []): void {
-    for (const { number } of [...others, ...[...this.#ahead].map(({ delivery }) => delivery)]) {
+    for (const { number } of [...others, ...this.ahead]) {
       if (!this.#byNumber.delete(number)) continue
       releases.push(number)
       this.#released.push(number)

@@ -28,6 +28,7 @@ import {
   unknownToServer,
 } from '@goethe/protocol'
 import type { Connection } from '../connection/connection.js'
+import { BusyDeliveries } from './busy-deliveries.js'
 import { handlersOf } from './client-handlers.js'
 import { consumeOpen, emptyCommand } from './consume-command.js'
 import { ConsumeStream } from './consume-stream.js'
@@ -67,6 +68,8 @@ export class RemoteConsumer extends ConsumerShell {
   readonly #waiters = new Fifo<Waiter>()
   readonly #idlePolls = new IdlePolls()
   readonly #deliveries: OpenDeliveries
+  /** Undefined without an order. */
+  readonly #busy: BusyDeliveries | undefined
   readonly #window: DeliveryWindow
   readonly #stream: ConsumeStream
   readonly #deliveryContext: DeliveryContext
@@ -112,6 +115,11 @@ export class RemoteConsumer extends ConsumerShell {
     this.#connection = connection
     this.#options = options
     this.#deliveries = new OpenDeliveries(this.#maxInFlight)
+    const { orderBy, ackTimeoutMs } = checked
+    this.#busy =
+      orderBy === undefined
+        ? undefined
+        : new BusyDeliveries(orderBy, ackTimeoutMs, connection.options, () => this.#tellBusy())
     this.#window = new DeliveryWindow(this.#maxInFlight)
     this.#stream = this.#newStream()
     this.#deliveryContext = {
@@ -181,6 +189,7 @@ export class RemoteConsumer extends ConsumerShell {
       this.#arriving.delete(delivery)
       // If not, the consumer has ended, or the server has given the event to another instance.
       if (delivery.isOpen && !this.#ended) return next
+      this.#busy?.delete(delivery)
     }
   }
 
@@ -211,9 +220,16 @@ export class RemoteConsumer extends ConsumerShell {
   }
 
   /** Records that the program receives the delivery now. */
-  #begin({ number }: RemoteDelivery): void {
+  #begin(delivery: RemoteDelivery): void {
+    const { number } = delivery
+    delivery.beginIn(this.#busy)
     this.#begun = number
     if (this.#countsBegun) this.#stream.message().begun = number
+  }
+
+  #tellBusy(): void {
+    if (this.#busy === undefined || this.#ended) return
+    this.#stream.message().busy = this.#busy.keys(this.#deliveries.ahead)
   }
 
   /** No event is prefetched, so the program gets the next deliveries as they arrive. */
@@ -248,6 +264,7 @@ export class RemoteConsumer extends ConsumerShell {
   #openingCommand(): ConsumeCommand {
     const command = emptyCommand()
     command.open = this.#opening()
+    command.busy = this.#busy?.keys(this.#deliveries.ahead)
     this.#deliveries.repeat(command)
     if (this.#begun > 0) command.begun = this.#begun
     if (this.#waiters.length > 0) command.awaited = this.#received + this.#waiters.length
@@ -259,7 +276,8 @@ export class RemoteConsumer extends ConsumerShell {
   #opening(): messages.ConsumeOpen {
     const place = { topic: this.topic, consumer: this.consumer, maxInFlight: this.#maxInFlight }
     const known = { instance: this.#instance, received: BigInt(this.#received) }
-    return consumeOpen({ ...place, ...known }, this.#options)
+    const endsWithLog = this.#connection.options.local?.isHere?.() === true
+    return consumeOpen({ endsWithLog, ...place, ...known }, this.#options)
   }
 
   #onReport({ instance, deliveries, settlements, countsBegun, selects }: ConsumeReport): void {
@@ -311,11 +329,14 @@ export class RemoteConsumer extends ConsumerShell {
         ),
       )
     }
+    const isFirst = this.#instance === ''
     this.#instance = instance
     this.#received = 0
     this.#begun = 0
     // Delivery numbers of the previous instance are not valid for the new one.
     this.#stream.forget()
+    // The prefetched deliveries have ended, and so may handlers since the opening message.
+    if (!isFirst) this.#tellBusy()
     if (this.#waiters.length > 0) this.#await()
   }
 

@@ -22,7 +22,7 @@ export interface WebRequest {
   readonly path: string
   readonly query?: Query
   /** JSON, or bytes as they are. */
-  readonly body?: string | Uint8Array<ArrayBuffer>
+  readonly body?: string | Uint8Array<ArrayBuffer> | undefined
   /** Default: JSON. */
   readonly accept?: string
 }

@@ -21,19 +21,23 @@ import type { GivenBack } from '../cursor/cursor-store.js'
 import { deadLetterPart, textOfError } from './dead-letter.js'
 import { Dispatcher } from './dispatcher.js'
 import { DeliverySource, type DeliverySourceContext } from './delivery-source.js'
-import { GoetheError } from '../errors.js'
+import type { GoetheError } from '../errors.js'
 import { GroupCursor, type GroupCursorContext } from './group-cursor.js'
 import {
   type GroupInstance,
   type Held,
   type InstanceOptions,
+  type InstanceProgram,
+  expiredError,
   isCounted,
   lose,
+  newInstance,
+  retryDelayOf,
 } from './group-instance.js'
+import { Handover } from './handover.js'
 import { deliveriesPerTurn } from '../limits.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
-import { retryDelayMs } from './retry-delay.js'
 import { type NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import { WantedEvents } from './wanted-events.js'
 import type { Redactor } from '../format/redaction-mark.js'
@@ -57,6 +61,7 @@ export interface GroupContext extends GroupCursorContext, DeliverySourceContext 
 }
 
 export class ConsumerGroup {
+  readonly handover: Handover
   readonly #context: GroupContext
   readonly #topics: CursorTopics
   readonly #consumer: string
@@ -91,25 +96,26 @@ export class ConsumerGroup {
       },
       narrowed: context.onNarrowed,
     })
+    this.handover = new Handover(context.clock, {
+      start: () => this.#source.start(this.#cursor),
+      storeWorkers: (count) => this.#cursor.storeWorkers(count),
+      retry: ({ task, attempt }) => this.#unsettled.retry(task, attempt, 0),
+      serve: () => this.#dispatcher.serve(),
+    })
     this.#cursor = this.#newCursor()
     this.#unsettled = new UnsettledEvents(context.clock, context.elapsedMs, (expired) => {
       this.#onDue(expired)
     })
     this.#source = new DeliverySource(context, topics, consumer, from, this.#unsettled, {
-      ready: () => {
-        this.#dispatcher.serve()
-      },
-      caughtUp: () => {
-        this.#idleWaits.changed()
-      },
+      ready: () => this.#dispatcher.serve(),
+      caughtUp: () => this.#idleWaits.changed(),
       full: context.onFull,
-      failure: (error) => {
-        this.fail(error)
-      },
+      failure: (error) => this.fail(error),
     })
     this.#dispatcher = new Dispatcher({
       source: this.#source,
       wanted: this.#wanted,
+      handover: this.handover,
       unsettled: this.#unsettled,
       elapsedMs: context.elapsedMs,
       cursor: () => this.#cursor,
@@ -139,14 +145,9 @@ export class ConsumerGroup {
     return this.#hasMadeWay
   }
 
-  join(options: InstanceOptions): GroupInstance {
-    const instance: GroupInstance = {
-      options,
-      isRemote: false,
-      held: 0,
-      unstoredAcks: 0,
-      nextAcks: 0,
-    }
+  join(options: InstanceOptions, program: InstanceProgram = {}): GroupInstance {
+    const instance = newInstance(options, program)
+    this.handover.join(instance, program.busyKeys)
     this.#instances.add(instance)
     this.#wanted.update(this.#instances)
     const { orderBy } = options
@@ -159,6 +160,7 @@ export class ConsumerGroup {
     // The instances of a group that has ended hold nothing.
     if (!this.#instances.delete(instance) || this.#failure !== undefined) return
     this.#dispatcher.drop(instance, reason)
+    this.handover.leave(instance)
     this.#idleWaits.fail(reason, instance)
     const all = this.#unsettled.held.filter((held) => held.instance === instance)
     for (const held of all) if (held.stage !== 'begun') this.release(held)
@@ -312,6 +314,7 @@ export class ConsumerGroup {
   }
 
   async #stop(reason: unknown): Promise<void> {
+    this.handover.stop(reason)
     // Events that the program has received count as an attempt, also after a restart.
     const { held } = this.#unsettled
     for (const { task, attempt, stage } of held.filter(isCounted)) {
@@ -339,6 +342,7 @@ export class ConsumerGroup {
   /** Whether the group has nothing to do at this moment. Says yes only once all that it did is stored. */
   async #isIdle(waitForRetries: boolean): Promise<boolean> {
     if (this.#unsettled.heldCount + this.#burials.size > 0) return false
+    if (this.handover.keys.keepsEvents) return false
     const cursor = this.#cursor
     const isDrained = this.#source.isDrained(cursor)
     // Only now, because the source may have found an event that was postponed before a restart.
@@ -380,9 +384,8 @@ export class ConsumerGroup {
       this.#consumer,
       this.#instances,
       this.#wanted,
-      (error) => {
-        this.fail(error)
-      },
+      (workers) => this.handover.workers.restore(workers),
+      (error) => this.fail(error),
     )
   }
 
@@ -456,6 +459,7 @@ export class ConsumerGroup {
     this.#cursor = this.#newCursor()
     for (const held of this.#unsettled.held) lose(held, this.#lost(held))
     this.#unsettled.clear()
+    this.handover.keys.clear()
     this.#source.restart()
     this.#dispatcher.serve()
   }
@@ -479,17 +483,7 @@ export class ConsumerGroup {
   }
 
   /** The reason why a delivery can no longer be acknowledged. */
-  #lost({ event }: Held): unknown {
-    if (this.#failure !== undefined) return this.#failure
-    return new GoetheError(
-      'GOETHE_DELIVERY_EXPIRED',
-      `The delivery of sequence ${event.sequence} of topic '${event.topic}' to consumer ` +
-        `'${this.#consumer}' has ended: it was returned, it timed out, or its consumer was closed`,
-      { details: { topic: event.topic, consumer: this.#consumer } },
-    )
+  #lost(held: Held): unknown {
+    return this.#failure ?? expiredError(held, this.#consumer)
   }
-}
-
-function retryDelayOf({ task, attempt, instance }: Held): number {
-  return retryDelayMs(task.sequence, attempt, instance.options)
 }

@@ -5,7 +5,13 @@ import { type ConsumerSettings, checkNack } from './consumer-options.js'
 import type { ConsumerGroup } from './consumer-group.js'
 import { type GoetheError, abortedError } from '../errors.js'
 import { ConsumerShell, consumerClosedError } from './consumer-shell.js'
-import { type GroupInstance, type Held, isLastAttempt } from './group-instance.js'
+import {
+  type GroupInstance,
+  type Held,
+  type InstanceProgram,
+  isLastAttempt,
+} from './group-instance.js'
+import type { Attendance } from './handover.js'
 import { IdleWatcher, type WatchedConsumer } from './idle-watcher.js'
 import type { RunningHandlers } from './running-handlers.js'
 import { ownEvents } from '../format/own-events.js'
@@ -18,6 +24,8 @@ interface GroupAccess {
   group(): ConsumerGroup
   watch(): Promise<WatchedConsumer>
 }
+
+const remote: InstanceProgram = { isRemote: true }
 
 /** One instance of a consumer; see `ConsumerApi`. */
 export class Consumer extends ConsumerShell<OwnDelivery> {
@@ -69,7 +77,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
    * starts only with `send` or `begin`.
    */
   async reserve(countMax: number): Promise<OwnDelivery[]> {
-    const joined = this.#join()
+    const joined = this.#join(remote)
     if (joined === undefined) return []
     const { group, instance } = joined
     instance.isRemote = true
@@ -80,6 +88,26 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     // Events often arrive together.
     const others = countMax > 1 ? group.takeReady(instance, countMax - 1) : []
     return [held, ...others].map((one) => new GroupDelivery(group, one))
+  }
+
+  /**
+   * For a program in another process with `orderBy`: says that it is there, and for which keys it still runs handlers
+   * from before a restart. Nobody gets events with these keys, until a later call leaves them out or none comes within
+   * `ackTimeoutMs`. Throws the error that has ended the consumer.
+   */
+  attend(attendance: Attendance): void {
+    if (this.#settings.orderBy === undefined) return
+    const { busyKeys, endsWithLog = false } = attendance
+    const joined = this.#join({ isRemote: true, endsWithLog, busyKeys })
+    if (joined === undefined) return
+    const { group, instance } = joined
+    if (group.failure !== undefined) throw group.failure as Error
+    group.handover.attend(instance, attendance)
+  }
+
+  /** Says that the instance is about to close because its server stops, so that its program will return. */
+  interrupt(): void {
+    this.#joined?.group.handover.workers.interrupt(this.#joined.instance)
   }
 
   protected async nextDelivery(): Promise<IteratorResult<OwnDelivery, undefined>> {
@@ -118,13 +146,13 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
   }
 
   /** Joins the group with this instance; undefined if the consumer is closed. */
-  #join(): { group: ConsumerGroup; instance: GroupInstance } | undefined {
+  #join(program?: InstanceProgram): { group: ConsumerGroup; instance: GroupInstance } | undefined {
     const { signal } = this.#settings
     if (signal?.aborted) throw abortedError(signal)
     if (this.#closed) return undefined
     if (this.#joined === undefined) {
       const group = this.#access.group()
-      this.#joined = { group, instance: group.join(this.#settings) }
+      this.#joined = { group, instance: group.join(this.#settings, program) }
     }
     return this.#joined
   }

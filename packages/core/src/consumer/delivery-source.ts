@@ -95,7 +95,7 @@ export class DeliverySource {
     if (this.#preparing) return undefined
     if (this.#ready.length > 0) return this.#ready.shift()
     if (!cursor.isOwned) {
-      this.#prepare(cursor, () => this.#begin(cursor))
+      this.start(cursor)
       return undefined
     }
     const retry = this.#unsettled.takeDue()
@@ -104,6 +104,11 @@ export class DeliverySource {
       return undefined
     }
     return this.#nextUpcoming(cursor)
+  }
+
+  /** Takes over the cursor, unless that is done or under way. */
+  start(cursor: GroupCursor): void {
+    if (!this.#preparing && !cursor.isOwned) this.#prepare(cursor, () => this.#begin(cursor))
   }
 
   /** Whether nothing is to be delivered at this moment. Reads on as `next` does. */

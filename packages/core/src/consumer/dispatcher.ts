@@ -8,12 +8,14 @@ import { DeliveryRequests } from './delivery-requests.js'
 import type { DeliverySource } from './delivery-source.js'
 import type { GroupCursor } from './group-cursor.js'
 import { type GroupInstance, type Held, mayHoldMore } from './group-instance.js'
+import type { Handover } from './handover.js'
 import type { NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import type { WantedEvents } from './wanted-events.js'
 
 interface GroupParts {
   readonly source: DeliverySource
   readonly wanted: WantedEvents
+  readonly handover: Handover
   readonly unsettled: UnsettledEvents
   elapsedMs(): number
   cursor(): GroupCursor
@@ -85,9 +87,12 @@ export class Dispatcher {
 
   #nextFor(instance: GroupInstance, deadlineMs: number): Held | undefined {
     const { match, maxAttempts, deadLetter } = instance.options
+    const { workers, keys } = this.#group.handover
+    if (workers.mustWait && this.#group.cursor().isOwned) return undefined
     for (;;) {
       const next = this.#group.source.next(this.#group.cursor())
       if (next === undefined) return undefined
+      if (keys.keep(next)) continue
       if (!matchesEvent(match, next.event)) {
         if (this.#setAside(next, deadLetter)) continue
         this.#group.source.putBack(next)

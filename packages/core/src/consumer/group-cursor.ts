@@ -13,6 +13,7 @@ import type { Placement } from '../cursor/cursor-placement.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { checkSession, fencedError } from '../cursor/cursor-session.js'
 import type { CursorStore, GivenBack } from '../cursor/cursor-store.js'
+import { isGoetheError } from '../errors.js'
 import type { GroupInstance } from './group-instance.js'
 import { passedStoreMs } from '../limits.js'
 import { LogProgress } from './log-progress.js'
@@ -47,6 +48,7 @@ export class GroupCursor {
   readonly #consumer: string
   readonly #instances: Iterable<GroupInstance>
   readonly #wanted: WantedEvents
+  readonly #onWorkers: (stored: number | undefined) => void
   readonly #onFailure: (error: unknown) => void
   #session: number | undefined
   #progress: Progress
@@ -63,7 +65,7 @@ export class GroupCursor {
 
   /**
    * `instances` are the instances whose acknowledgements the cursor stores; `onFailure` gets the
-   * error if that fails.
+   * error if that fails. `onWorkers` gets the stored number of workers after the takeover.
    */
   constructor(
     context: GroupCursorContext,
@@ -71,6 +73,7 @@ export class GroupCursor {
     consumer: string,
     instances: Iterable<GroupInstance>,
     wanted: WantedEvents,
+    onWorkers: (stored: number | undefined) => void,
     onFailure: (error: unknown) => void,
   ) {
     this.#context = context
@@ -78,6 +81,7 @@ export class GroupCursor {
     this.#consumer = consumer
     this.#instances = instances
     this.#wanted = wanted
+    this.#onWorkers = onWorkers
     this.#onFailure = onFailure
     this.#progress = this.#newProgress()
   }
@@ -150,6 +154,7 @@ export class GroupCursor {
     this.#progress = this.#newProgress(record)
     this.#replays = new ReplayProgress(record.replays, clock.now(), this.#context.elapsedMs())
     for (const given of this.#given.splice(0)) this.#replays.give(given)
+    if (!this.#isOver) this.#onWorkers(record.workers)
     this.#wanted.restore(record)
     return record
   }
@@ -230,6 +235,22 @@ export class GroupCursor {
       throw error
     } finally {
       for (const [instance, count] of acks) instance.unstoredAcks -= count
+    }
+  }
+
+  /** Stores the number of workers and nothing else, so that the history of the log stays as it is. */
+  async storeWorkers(count: number): Promise<void> {
+    // The takeover compares the number again.
+    if (!this.isOwned) return
+    const { name } = this.#topics
+    try {
+      await this.#context.cursors.change(name, this.#consumer, (record) => {
+        checkSession(record, this.#session, name, this.#consumer)
+        return { ...record, workers: count === 0 ? undefined : count }
+      })
+    } catch (error) {
+      // Whoever has moved or taken the cursor tells the group.
+      if (!this.#isOver && !isGoetheError(error, 'GOETHE_FENCED')) this.#onFailure(error)
     }
   }
 

@@ -1,7 +1,8 @@
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
+import { GoetheError } from '../errors.js'
 import type { Task } from './progress.js'
-import type { RetryDelays } from './retry-delay.js'
+import { type RetryDelays, retryDelayMs } from './retry-delay.js'
 
 /** The settings of one instance. */
 export interface InstanceOptions extends RetryDelays {
@@ -20,11 +21,25 @@ export interface GroupInstance {
   readonly options: InstanceOptions
   /** True if its program runs in another process, and so outlives the log. */
   isRemote: boolean
+  /** True if its program uses a socket, but runs in the process of the log. */
+  readonly endsWithLog: boolean
   /** Number of unacknowledged deliveries. */
   held: number
   /** Its acknowledgements that are not stored yet, and how many of them go with the next commit. */
   unstoredAcks: number
   nextAcks: number
+}
+
+/** What is known of the program when its instance joins. */
+export interface InstanceProgram extends Partial<Pick<GroupInstance, 'isRemote' | 'endsWithLog'>> {
+  readonly busyKeys?: readonly string[]
+}
+
+export function newInstance(
+  options: InstanceOptions,
+  { isRemote = false, endsWithLog = false }: InstanceProgram,
+): GroupInstance {
+  return { options, isRemote, endsWithLog, held: 0, unstoredAcks: 0, nextAcks: 0 }
 }
 
 export function mayHoldMore({ held, options }: GroupInstance): boolean {
@@ -69,6 +84,19 @@ export function isLastAttempt({ attempt, instance }: Held): boolean {
  */
 export function isCounted(held: Held): boolean {
   return !held.instance.isRemote || !isLastAttempt(held)
+}
+
+export function retryDelayOf({ task, attempt, instance }: Held): number {
+  return retryDelayMs(task.sequence, attempt, instance.options)
+}
+
+export function expiredError({ event }: Held, consumer: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_DELIVERY_EXPIRED',
+    `The delivery of sequence ${event.sequence} of topic '${event.topic}' to consumer ` +
+      `'${consumer}' has ended: it was returned, it timed out, or its consumer was closed`,
+    { details: { topic: event.topic, consumer } },
+  )
 }
 
 /** Ends a delivery without an action of its instance. */

@@ -101,13 +101,20 @@ export class Lanes {
   }
 }
 
+/** The values that keep an event in order, for 'topic' or the name of a tag. */
+export function orderKeysOf(event: LogEvent, orderBy: string): string[] {
+  return orderBy === 'topic'
+    ? [event.topic]
+    : event.tags.filter((tag) => tag.startsWith(`${orderBy}:`))
+}
+
 /** The lanes of an event, for 'topic' and names of tags. */
-export function lanesOf(event: LogEvent, names: Iterable<string>): string[] {
+function lanesOf(event: LogEvent, names: Iterable<string>): string[] {
   const lanes: string[] = []
   for (const name of names) {
     // No tag contains a line break.
     if (name === 'topic') lanes.push(`topic\n${event.topic}`)
-    else lanes.push(...event.tags.filter((tag) => tag.startsWith(`${name}:`)))
+    else lanes.push(...orderKeysOf(event, name))
   }
   return lanes
 }

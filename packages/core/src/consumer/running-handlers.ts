@@ -3,7 +3,7 @@
  * of them, and delivers their events again. Such an event waits here, and so does one that must follow it.
  */
 import type { LogEvent } from '../api/log-event.js'
-import { lanesOf } from './lanes.js'
+import { orderKeysOf } from './lanes.js'
 
 /** The place of a handler among those with the same event or the same order. */
 export interface HandlerTurn {
@@ -26,7 +26,7 @@ export class RunningHandlers {
   enter(consumer: string, event: LogEvent, orderBy: string | undefined): HandlerTurn {
     let last = this.#consumers.get(consumer)
     if (last === undefined) this.#consumers.set(consumer, (last = new Map()))
-    const ordered = orderBy === undefined ? undefined : lanesOf(event, [orderBy])
+    const ordered = orderBy === undefined ? undefined : orderKeysOf(event, orderBy)
     const lanes = ordered?.length ? new Set(ordered) : [event.id]
     const place: Place = { isOver: false, next: [] }
     let waits: Promise<void>[] | undefined

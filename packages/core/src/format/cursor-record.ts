@@ -1,5 +1,5 @@
 import { readAcknowledged, writeAcknowledged } from './acknowledged-bits.js'
-import { type StoredQuery, readQueries, writeQueries } from './cursor-queries.js'
+import { type StoredQuery, queriesToStore, readQueries, writeQueries } from './cursor-queries.js'
 import type { PostponedRecord } from './postponed-events.js'
 import { RecordReader, RecordWriter } from './record.js'
 import { type StoredReplays, readReplays, writeReplays } from './replay-record.js'
@@ -41,6 +41,8 @@ export interface CursorRecord {
   replays?: readonly StoredReplays[] | undefined
   /** The queries of its readers; undefined if they may want all events. */
   queries?: readonly StoredQuery[] | undefined
+  /** How many workers an ordered consumer waits for after a restart of the log; undefined for none. */
+  workers?: number | undefined
   /** Only in a record over all topics that stands for a projection, and for no cursor. */
   report?: StoredReport | undefined
 }
@@ -80,13 +82,14 @@ export function encodeCursorRecord(record: CursorRecord, mayHaveBits = false): U
   for (const [sequence, attempts] of record.attempts) writer.number(sequence).number(attempts)
   writer.number(record.deliveredTo)
   // Each optional field needs those before it.
-  const writesBits = hasBits || record.queries !== undefined
+  const queries = queriesToStore(record)
+  const writesBits = hasBits || queries !== undefined
   if (record.postponed !== undefined || record.replays !== undefined || writesBits) {
     writePostponed(writer, record.postponed ?? { storedAt: 0n, ranges: [] })
   }
   if (record.replays !== undefined || writesBits) writeReplays(writer, record.replays ?? [])
   if (writesBits) writeAcknowledged(writer, record.acknowledged)
-  if (record.queries !== undefined) writeQueries(writer, record.queries)
+  if (queries !== undefined) writeQueries(writer, queries)
   return writer.seal()
 }
 
@@ -117,7 +120,7 @@ export function decodeCursorRecord(bytes: Uint8Array): CursorRecord {
   if (record.replays?.length === 0) record.replays = undefined
   const bits = reader.ended ? [] : readAcknowledged(reader)
   if (record.acknowledged.length === 0) record.acknowledged = bits
-  if (!reader.ended) record.queries = readQueries(reader)
+  if (!reader.ended) Object.assign(record, readQueries(reader))
   return record
 }
 

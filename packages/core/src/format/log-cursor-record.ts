@@ -1,4 +1,4 @@
-import { readQueries, writeQueries } from './cursor-queries.js'
+import { queriesToStore, readQueries, writeQueries } from './cursor-queries.js'
 import { type CursorRecord, newCursorRecord } from './cursor-record.js'
 import { RecordReader, RecordWriter } from './record.js'
 import { readReplays, writeReplays } from './replay-record.js'
@@ -18,7 +18,7 @@ export function encodeLogCursorRecord(record: CursorRecord): Uint8Array {
   writeWorkAhead(writer, record.ahead ?? noWorkAhead)
   const { replays, report } = record
   // Each optional field needs those before it.
-  const queries = record.queries ?? (report && [])
+  const queries = queriesToStore(record) ?? (report && [])
   if (replays !== undefined || queries !== undefined) writeReplays(writer, replays ?? [])
   if (queries !== undefined) writeQueries(writer, queries)
   if (report !== undefined) writeReport(writer, report)
@@ -38,7 +38,7 @@ export function decodeLogCursorRecord(bytes: Uint8Array): CursorRecord {
     replays: reader.ended ? undefined : readReplays(reader),
   }
   if (record.replays?.length === 0) record.replays = undefined
-  if (!reader.ended) record.queries = readQueries(reader)
+  if (!reader.ended) Object.assign(record, readQueries(reader))
   if (!reader.ended) record.report = readReport(reader)
   return record
 }

@@ -114,6 +114,19 @@ export class PolledConsumer {
     return expired
   }
 
+  /** Passes on for which keys the program still runs handlers. Throws if the consumer has ended. */
+  attend(busyKeys: readonly string[]): void {
+    this.#rest()
+    try {
+      this.#consumer.attend?.({ busyKeys })
+    } catch (error) {
+      // The program hears of that when it takes an event. A new instance would take the cursor back.
+      if (isGoetheError(error, 'GOETHE_FENCED')) return
+      this.#expire()
+      throw error
+    }
+  }
+
   /** Restarts the timeouts of deliveries. Returns the numbers of those that had ended. */
   extend(numbers: readonly number[]): number[] {
     return numbers.filter((number) => !this.#deliveries.extend(number))
@@ -144,6 +157,7 @@ export class PolledConsumer {
 
   /** Gives back the last attempts, because the server stops. That is no failure of their programs. */
   interrupt(): void {
+    this.#consumer.interrupt?.()
     this.#deliveries.release(this.#deliveries.lastAttempts)
   }
 

@@ -41,6 +41,7 @@ export async function consume(
   })
   let ended = false
   const take = async (): Promise<void> => {
+    consumer.attend(first.value.busy ?? [], open.endsWithLog)
     consumer.command(
       isAbout(first.value, consumer.instance) ? first.value : withoutPositions(first.value),
     )

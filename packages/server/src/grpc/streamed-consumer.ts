@@ -136,7 +136,17 @@ export class StreamedConsumer {
 
   /** Gives back the last attempts, because the server stops. That is no failure of the program. */
   interrupt(): void {
+    this.#consumer.interrupt?.()
     this.#deliveries.release(this.#deliveries.lastAttempts)
+  }
+
+  /** Passes on for which keys the program still runs handlers. */
+  attend(busyKeys: readonly string[], endsWithLog = false): void {
+    try {
+      this.#consumer.attend?.({ busyKeys, endsWithLog, onEnd: (error) => this.#end(error) })
+    } catch (error) {
+      this.#end(error)
+    }
   }
 
   /**
@@ -147,6 +157,7 @@ export class StreamedConsumer {
     const { credit, acks, nacks, extends: extensions, releases } = command
     const count = acks.length + nacks.length + extensions.length + releases.length
     if (count > commandNumbersMax) throw tooManyNumbers(count)
+    if (command.busy !== undefined) this.attend(command.busy)
     this.#begin(begun)
     this.#await(awaited)
     // Extensions go first, because a command may extend and settle the same delivery.
@@ -202,15 +213,17 @@ export class StreamedConsumer {
     this.#stopTimer = this.#clock.setTimer(expire, lastAttemptsMs, 'background')
   }
 
+  #end(error: unknown): void {
+    this.#failure = error
+    this.#fail?.(error)
+  }
+
   /** Takes deliveries while there is credit. Only one run is active at a time. */
   #take(): void {
     if (this.#taking || this.#credit <= 0) return
     this.#taking = true
     this.#takeAll()
-      .catch((error: unknown) => {
-        this.#failure = error
-        this.#fail?.(error)
-      })
+      .catch((error: unknown) => this.#end(error))
       .finally(() => {
         this.#taking = false
         if (this.#failure === undefined && !this.#closed) this.#take()

@@ -18,6 +18,7 @@ import { parsePosition } from './position.js'
 import { countRead, oneTopic, selectorOf } from './read-routes.js'
 import { answers, consumerParams, object, selectorProperties } from './schemas.js'
 import {
+  busyBody,
   consumerParam,
   deliveriesSchema,
   idleProperties,
@@ -68,6 +69,7 @@ export function consumerRoutes(app: FastifyInstance, context: ServerContext): vo
   const consumers = new PolledConsumers(context.clock)
   app.addHook('onClose', () => consumers.close())
   takeRoutes(app, context, consumers)
+  busyRoute(app, context, consumers)
   deliveryRoutes(app, context, consumers)
   idleRoute(app, context)
 }
@@ -107,6 +109,34 @@ function takeRoutes(
       },
     },
     (request, reply) => take(context, consumers, request, reply, selectorOf(request.query)),
+  )
+}
+
+function busyRoute(app: FastifyInstance, context: ServerContext, consumers: PolledConsumers): void {
+  app.post<{
+    Params: { consumer: string }
+    Querystring: TakeQuery & { topic?: string; prefix?: string }
+    Body: { busy: string[] }
+  }>(
+    '/consumers/:consumer/busy',
+    {
+      schema: {
+        summary:
+          'Say which keys an ordered instance still handles, so that a restart keeps the order',
+        tags,
+        params: consumerParam,
+        querystring: object({ ...selectorProperties, ...takeProperties }, ['instance', 'orderBy']),
+        body: busyBody,
+        response: answers(object({})),
+      },
+    },
+    async (request, reply) => {
+      // Only the leader has the consumers.
+      const refusal = context.refusal()
+      if (refusal !== undefined) throw refusal
+      instanceOf(context, consumers, request, selectorOf(request.query)).attend(request.body.busy)
+      return sendJson(reply, '{}')
+    },
   )
 }
 
@@ -216,6 +246,7 @@ async function take(
 ): Promise<FastifyReply> {
   const { call, query } = request
   const consumer = instanceOf(context, consumers, request, topics)
+  if (query.instance !== undefined) consumer.attend(busyKeysOf(request.body))
   if (query.instance !== undefined && query.received !== undefined) {
     const [id, number] = query.received.split('.')
     consumer.resume(id === consumer.id ? Number(number) : 0)
@@ -239,6 +270,13 @@ async function take(
   )
   const deliveries = taken.map((one) => deliveryJson(consumer, one, query.payload))
   return sendJson(reply, `{"deliveries":[${deliveries.join(',')}]}`)
+}
+
+/** `take` may have the body of `busy`. It has no schema, because released servers ignore any body. */
+function busyKeysOf(body: unknown): string[] {
+  const busy = (body as { busy?: unknown } | null | undefined)?.busy ?? []
+  if (Array.isArray(busy) && busy.every((key) => typeof key === 'string')) return busy
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'busy' is a list of topics or tags")
 }
 
 /** Returns the instance for the request. Also checks its options, and the rights of the caller. */

@@ -117,6 +117,19 @@ export const leaveBody = object(
   ['instance'],
 )
 
+export const busyBody = object(
+  {
+    busy: {
+      type: 'array',
+      maxItems: 10_000,
+      items: { type: 'string', maxLength: 255 },
+      description:
+        "The values of `orderBy` for which the program still runs handlers: topics, or tags such as 'customer:4'",
+    },
+  },
+  ['busy'],
+)
+
 export const deliveriesSchema = object({
   deliveries: {
     type: 'array',

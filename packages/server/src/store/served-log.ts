@@ -24,6 +24,7 @@ import type {
   ReplayResult,
   TopicSelector,
 } from '@goethe/core'
+import type { Attendance } from '@goethe/core/contract'
 
 /**
  * The log as the services use it: the API, and methods that only an embedded log has. The
@@ -83,4 +84,8 @@ export interface ServedConsumer extends ConsumerApi {
    * does.
    */
   reserve(countMax: number): Promise<OwnDelivery[]>
+  /** With `orderBy`: says that the program is there, and for which keys it still runs handlers. */
+  attend?(attendance: Attendance): void
+  /** Says that the instance is about to close because the server stops, so that its program will return. */
+  interrupt?(): void
 }

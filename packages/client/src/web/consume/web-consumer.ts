@@ -19,6 +19,7 @@ import {
   onAbort,
 } from '@goethe/core/contract'
 import { asThrown } from '../../connection/error-kinds.js'
+import { BusyDeliveries } from '../../consume/busy-deliveries.js'
 import { handlersOf } from '../../consume/client-handlers.js'
 import { afterSilence } from '../answers.js'
 import { matchText, positionText, topicsQuery } from '../query.js'
@@ -41,6 +42,9 @@ const aheadMsMax = 2000
 /** Time for sending the server that the instance ends. Without that, its events time out. */
 const leaveMs = 5000
 
+/** The server reads at most 64 KiB. */
+const busyBytesMax = 64_000
+
 interface DeliveryJson {
   token: string
   attempt: number
@@ -56,6 +60,8 @@ export class WebConsumer extends ConsumerShell {
   readonly #idlePolls = new IdlePolls()
   readonly #instance = uniqueName()
   readonly #actions: ActionSender
+  /** Undefined without an order. */
+  readonly #busy: BusyDeliveries | undefined
   readonly #onEnd: () => void
   readonly #stopAbort: (() => void) | undefined
   /** Ends the request that waits for events. */
@@ -119,6 +125,13 @@ export class WebConsumer extends ConsumerShell {
         ...{ ackTimeoutMs, retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter },
       },
     }
+    if (orderBy !== undefined) {
+      this.#busy = new BusyDeliveries(orderBy, this.#ackTimeoutMs, requests.options, () => {
+        const request = { ...this.#request, path: `${path}/busy`, body: this.#busyBody() }
+        // The next message repeats it, and an old server does not know it.
+        requests.call(request, this.#leaving.signal).catch(() => undefined)
+      })
+    }
     this.#stopAbort = signal && onAbort(signal, () => void this.end(abortedError(signal)))
   }
 
@@ -166,6 +179,7 @@ export class WebConsumer extends ConsumerShell {
   /** Records that the program gets the delivery now. */
   #begin(delivery: WebDelivery): WebDelivery {
     this.#begun.add(delivery)
+    delivery.beginIn(this.#busy)
     // Its timeout runs since the server has sent it.
     const heldMs = this.#requests.options.nowMs() - this.#aheadSinceMs
     if (heldMs > this.#ackTimeoutMs / 20) delivery.extend()
@@ -211,7 +225,7 @@ export class WebConsumer extends ConsumerShell {
       const query = { ...this.#request.query, max: this.#window, received: this.#received }
       const patience = { deadline: nowMs() + waitMs + deadlineMs, signal: asking.signal }
       type Answer = { deliveries: DeliveryJson[] }
-      const request = { ...this.#request, query }
+      const request = { ...this.#request, query, body: this.#busyBody() }
       return (await this.#requests.answer<Answer>(request, patience)).deliveries
     } catch (error) {
       if (asking.signal.aborted) return undefined
@@ -220,6 +234,14 @@ export class WebConsumer extends ConsumerShell {
       signal.removeEventListener('abort', stop)
       turn.end()
     }
+  }
+
+  /** Names the keys that the program still handles. */
+  #busyBody(): string | undefined {
+    let bytes = 0
+    const keys = this.#busy?.keys(this.#ahead)
+    const busy = keys?.filter(({ length }) => (bytes += 3 * length + 3) < busyBytesMax)
+    return busy && JSON.stringify({ busy })
   }
 
   #receive(deliveries: readonly DeliveryJson[]): void {
@@ -249,6 +271,7 @@ export class WebConsumer extends ConsumerShell {
       this.#begun.delete(delivery)
       // The cursor may have moved, and then the others have ended too.
       this.#returnAhead()
+      this.#busy?.tell()
       throw error
     }
   }

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/consume.proto.
  */
 export const file_goethe_v1_consume: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxIrcBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEIoMDCgtDb25zdW1lT3BlbhINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRIhCgRmcm9tGAMgASgLMhMuZ29ldGhlLnYxLlBvc2l0aW9uEhUKDW1heF9pbl9mbGlnaHQYBCABKA0SFgoOYWNrX3RpbWVvdXRfbXMYBSABKAQSFAoMbWF4X2F0dGVtcHRzGAYgASgEEhMKC2RlYWRfbGV0dGVyGAcgASgJEhAKCGluc3RhbmNlGAggASgJEhAKCHJlY2VpdmVkGAkgASgEEhMKC3RlbGxzX2JlZ3VuGAogASgIEhsKDnJldHJ5X2RlbGF5X21zGAsgASgESACIAQESHwoScmV0cnlfZGVsYXlfbXNfbWF4GAwgASgESAGIAQESIwoFbWF0Y2gYDSADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEhAKCG9yZGVyX2J5GA4gASgJQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IkkKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAlCCwoJX2RlbGF5X21zIp8BCg9Db25zdW1lUmVzcG9uc2USEAoIaW5zdGFuY2UYASABKAkSJwoKZGVsaXZlcmllcxgCIAMoCzITLmdvZXRoZS52MS5EZWxpdmVyeRIqCgtzZXR0bGVtZW50cxgDIAMoCzIVLmdvZXRoZS52MS5TZXR0bGVtZW50EhQKDGNvdW50c19iZWd1bhgEIAEoCBIPCgdzZWxlY3RzGAUgASgIIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0IjsKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBCJYChJXYWl0Rm9ySWRsZVJlcXVlc3QSKAoIY29uc3VtZXIYASABKAsyFi5nb2V0aGUudjEuQ29uc3VtZU9wZW4SGAoQd2FpdF9mb3JfcmV0cmllcxgCIAEoCCIjChNXYWl0Rm9ySWRsZVJlc3BvbnNlEgwKBGlkbGUYASABKAhiBnByb3RvMw", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxItoBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSKaAwoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IkkKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAlCCwoJX2RlbGF5X21zIp8BCg9Db25zdW1lUmVzcG9uc2USEAoIaW5zdGFuY2UYASABKAkSJwoKZGVsaXZlcmllcxgCIAMoCzITLmdvZXRoZS52MS5EZWxpdmVyeRIqCgtzZXR0bGVtZW50cxgDIAMoCzIVLmdvZXRoZS52MS5TZXR0bGVtZW50EhQKDGNvdW50c19iZWd1bhgEIAEoCBIPCgdzZWxlY3RzGAUgASgIIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0IjsKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBCJYChJXYWl0Rm9ySWRsZVJlcXVlc3QSKAoIY29uc3VtZXIYASABKAsyFi5nb2V0aGUudjEuQ29uc3VtZU9wZW4SGAoQd2FpdF9mb3JfcmV0cmllcxgCIAEoCCIjChNXYWl0Rm9ySWRsZVJlc3BvbnNlEgwKBGlkbGUYASABKAhiBnByb3RvMw", [file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * The first message has `open`; every message may grant credit and settle deliveries. The last
@@ -77,6 +77,14 @@ export type ConsumeRequest = Message<"goethe.v1.ConsumeRequest"> & {
    * @generated from field: uint64 awaited = 8;
    */
   awaited: bigint;
+
+  /**
+   * With `order_by`: what the program still handles. Send it with `open`, and then every few seconds
+   * and after each change, until no key is left.
+   *
+   * @generated from field: goethe.v1.BusyKeys busy = 9;
+   */
+  busy?: BusyKeys | undefined;
 };
 
 /**
@@ -85,6 +93,29 @@ export type ConsumeRequest = Message<"goethe.v1.ConsumeRequest"> & {
  */
 export const ConsumeRequestSchema: GenMessage<ConsumeRequest> = /*@__PURE__*/
   messageDesc(file_goethe_v1_consume, 0);
+
+/**
+ * Nobody gets an event with one of these keys. So no handler starts beside one that has outlived a
+ * restart of the server. Only the first message of a new instance adds keys. A later one frees those
+ * that it leaves out, and renews the others for `ack_timeout_ms`, or for ten seconds if that is more.
+ *
+ * @generated from message goethe.v1.BusyKeys
+ */
+export type BusyKeys = Message<"goethe.v1.BusyKeys"> & {
+  /**
+   * Topics for the order 'topic', and otherwise tags such as 'customer:4'. At most 10,000 count.
+   *
+   * @generated from field: repeated string keys = 1;
+   */
+  keys: string[];
+};
+
+/**
+ * Describes the message goethe.v1.BusyKeys.
+ * Use `create(BusyKeysSchema)` to create a new message.
+ */
+export const BusyKeysSchema: GenMessage<BusyKeys> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 1);
 
 /**
  * @generated from message goethe.v1.ConsumeOpen
@@ -190,6 +221,13 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
    * @generated from field: string order_by = 14;
    */
   orderBy: string;
+
+  /**
+   * True if the program runs in the process of the server, so that the next server does not wait for it.
+   *
+   * @generated from field: bool ends_with_log = 15;
+   */
+  endsWithLog: boolean;
 };
 
 /**
@@ -197,7 +235,7 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
  * Use `create(ConsumeOpenSchema)` to create a new message.
  */
 export const ConsumeOpenSchema: GenMessage<ConsumeOpen> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 1);
+  messageDesc(file_goethe_v1_consume, 2);
 
 /**
  * @generated from message goethe.v1.Nack
@@ -231,7 +269,7 @@ export type Nack = Message<"goethe.v1.Nack"> & {
  * Use `create(NackSchema)` to create a new message.
  */
 export const NackSchema: GenMessage<Nack> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 2);
+  messageDesc(file_goethe_v1_consume, 3);
 
 /**
  * @generated from message goethe.v1.ConsumeResponse
@@ -276,7 +314,7 @@ export type ConsumeResponse = Message<"goethe.v1.ConsumeResponse"> & {
  * Use `create(ConsumeResponseSchema)` to create a new message.
  */
 export const ConsumeResponseSchema: GenMessage<ConsumeResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 3);
+  messageDesc(file_goethe_v1_consume, 4);
 
 /**
  * @generated from message goethe.v1.Delivery
@@ -345,7 +383,7 @@ export type Delivery = Message<"goethe.v1.Delivery"> & {
  * Use `create(DeliverySchema)` to create a new message.
  */
 export const DeliverySchema: GenMessage<Delivery> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 4);
+  messageDesc(file_goethe_v1_consume, 5);
 
 /**
  * The result of acks, nacks and extensions: stored, or refused with an error.
@@ -369,7 +407,7 @@ export type Settlement = Message<"goethe.v1.Settlement"> & {
  * Use `create(SettlementSchema)` to create a new message.
  */
 export const SettlementSchema: GenMessage<Settlement> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 5);
+  messageDesc(file_goethe_v1_consume, 6);
 
 /**
  * @generated from message goethe.v1.ReplayDeadLettersRequest
@@ -417,7 +455,7 @@ export type ReplayDeadLettersRequest = Message<"goethe.v1.ReplayDeadLettersReque
  * Use `create(ReplayDeadLettersRequestSchema)` to create a new message.
  */
 export const ReplayDeadLettersRequestSchema: GenMessage<ReplayDeadLettersRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 6);
+  messageDesc(file_goethe_v1_consume, 7);
 
 /**
  * @generated from message goethe.v1.ReplayDeadLettersResponse
@@ -443,7 +481,7 @@ export type ReplayDeadLettersResponse = Message<"goethe.v1.ReplayDeadLettersResp
  * Use `create(ReplayDeadLettersResponseSchema)` to create a new message.
  */
 export const ReplayDeadLettersResponseSchema: GenMessage<ReplayDeadLettersResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 7);
+  messageDesc(file_goethe_v1_consume, 8);
 
 /**
  * @generated from message goethe.v1.WaitForIdleRequest
@@ -469,7 +507,7 @@ export type WaitForIdleRequest = Message<"goethe.v1.WaitForIdleRequest"> & {
  * Use `create(WaitForIdleRequestSchema)` to create a new message.
  */
 export const WaitForIdleRequestSchema: GenMessage<WaitForIdleRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 8);
+  messageDesc(file_goethe_v1_consume, 9);
 
 /**
  * @generated from message goethe.v1.WaitForIdleResponse
@@ -488,5 +526,5 @@ export type WaitForIdleResponse = Message<"goethe.v1.WaitForIdleResponse"> & {
  * Use `create(WaitForIdleResponseSchema)` to create a new message.
  */
 export const WaitForIdleResponseSchema: GenMessage<WaitForIdleResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_consume, 9);
+  messageDesc(file_goethe_v1_consume, 10);
 

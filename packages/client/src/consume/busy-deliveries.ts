@@ -1,0 +1,67 @@
+/**
+ * The deliveries of an ordered consumer that the program still handles. A restarted server does not know of them, so
+ * the instance names their keys. The server then gives no event with such a key to anybody.
+ */
+import type { Clock, Delivery } from '@goethe/core'
+import { orderKeysOf } from '@goethe/core/contract'
+import type { DeliveryShell } from './delivery-shell.js'
+
+/** A restarted server waits ten seconds for a worker, so it hears of a busy one in time. */
+const tellMs = 3000
+
+interface Timing {
+  readonly clock: Clock
+  nowMs(): number
+}
+
+export class BusyDeliveries {
+  /** Sends the keys to the server. */
+  readonly tell: () => void
+  readonly #orderBy: string
+  readonly #ackTimeoutMs: number
+  readonly #timing: Timing
+  /** With the time at which the program has last shown that it works on each. */
+  readonly #sinceMs = new Map<Delivery, number>()
+  #stopTimer: (() => void) | undefined
+
+  constructor(orderBy: string, ackTimeoutMs: number, timing: Timing, tell: () => void) {
+    this.#orderBy = orderBy
+    this.#ackTimeoutMs = ackTimeoutMs
+    this.#timing = timing
+    this.tell = tell
+  }
+
+  /** `ahead` are the prefetched deliveries, which the program may begin at any time. */
+  keys(ahead: readonly Delivery[]): string[] {
+    return [...this.#sinceMs.keys(), ...ahead].flatMap(({ event }) =>
+      orderKeysOf(event, this.#orderBy),
+    )
+  }
+
+  /** The program gets the delivery, or extends it. */
+  renew(delivery: Delivery): void {
+    this.#sinceMs.set(delivery, this.#timing.nowMs())
+    this.#watch()
+  }
+
+  /** The program settles the delivery. */
+  delete(delivery: DeliveryShell): void {
+    this.#sinceMs.delete(delivery)
+    if (!delivery.isOpen) this.tell()
+  }
+
+  #watch(): void {
+    this.#stopTimer ??= this.#timing.clock.setTimer(() => this.#look(), tellMs, 'background')
+  }
+
+  #look(): void {
+    this.#stopTimer = undefined
+    if (this.#sinceMs.size === 0) return
+    // A program may drop a delivery without an ack.
+    for (const [delivery, sinceMs] of this.#sinceMs) {
+      if (this.#timing.nowMs() - sinceMs >= this.#ackTimeoutMs) this.#sinceMs.delete(delivery)
+    }
+    this.tell()
+    this.#watch()
+  }
+}

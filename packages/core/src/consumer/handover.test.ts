@@ -1,0 +1,207 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { MemoryLevel } from 'memory-level'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { type ConsumerOptions, EventLog, type TopicSelector } from '../index.js'
+import { type ManualClock, manualClock } from '../testing.js'
+import type { Consumer } from './consumer.js'
+
+let clock: ManualClock
+let level: MemoryLevel
+let log: EventLog
+
+beforeEach(async () => {
+  clock = manualClock()
+  level = new MemoryLevel()
+  log = await EventLog.open(level, { clock })
+})
+
+afterEach(() => log.close())
+
+async function restart(): Promise<void> {
+  await log.close()
+  await level.open()
+  log = await EventLog.open(level, { clock })
+}
+
+function append(payload: string, customer: number): Promise<unknown> {
+  return log.append('jobs', { payload, tags: [`customer:${customer}`] })
+}
+
+/** The text of the next event. An embedded log in memory needs only a few turns to deliver one. */
+function next(consumer: Consumer): { text: Promise<string>; isWaiting(): Promise<boolean> } {
+  let isWaiting = true
+  const text = consumer.take(1).then(([delivery]) => {
+    isWaiting = false
+    return delivery!.event.text()
+  })
+  text.catch(() => undefined)
+  return {
+    text,
+    async isWaiting() {
+      for (let turn = 0; turn < 50; turn++) await nextTurn()
+      return isWaiting
+    },
+  }
+}
+
+describe.each<[string, TopicSelector]>([
+  ['one topic', 'jobs'],
+  ['all topics', '*'],
+])('an ordered consumer of %s', (_, topics) => {
+  const open = (options: ConsumerOptions = { orderBy: 'customer' }): Consumer =>
+    log.consumer(topics, 'bank', options)
+
+  function worker(busyKeys: string[] = [], endsWithLog = false): Consumer {
+    const consumer = open()
+    consumer.attend({ busyKeys, endsWithLog })
+    return consumer
+  }
+
+  /** The first of the workers begins an event. */
+  async function begin(...workers: Consumer[]): Promise<Consumer[]> {
+    await append('slow', 4)
+    await workers[0]!.take(1)
+    return workers
+  }
+
+  it('waits for its earlier workers, and then keeps back only their keys', async () => {
+    await begin(worker(), worker())
+    await append('other', 5)
+    await restart()
+    const idle = worker()
+    const first = next(idle)
+    expect(await first.isWaiting()).toBe(true)
+    const busy = worker(['customer:4'])
+    expect(await first.text).toBe('other')
+    const second = next(idle)
+    expect(await second.isWaiting()).toBe(true)
+    busy.attend({ busyKeys: [] })
+    expect(await second.text).toBe('slow')
+  })
+
+  it('waits ten seconds for a worker that has gone, and only once', async () => {
+    await begin(worker(), worker())
+    await restart()
+    const first = next(worker())
+    await first.isWaiting()
+    clock.advance(9999)
+    expect(await first.isWaiting()).toBe(true)
+    clock.advance(1)
+    await first.text
+    await restart()
+    expect(await next(worker()).text).toBe('slow')
+  })
+
+  it('still waits after a second restart', async () => {
+    await begin(worker(), worker())
+    await restart()
+    await next(worker()).isWaiting()
+    await restart()
+    expect(await next(worker()).isWaiting()).toBe(true)
+  })
+
+  it('waits for workers whose server has stopped before the log', async () => {
+    for (const one of await begin(worker(), worker())) {
+      one.interrupt()
+      await one.close()
+    }
+    await restart()
+    expect(await next(worker()).isWaiting()).toBe(true)
+  })
+
+  it('gives the event of an interrupted worker to nobody', async () => {
+    const [busy, idle] = await begin(worker(), worker())
+    const first = next(idle!)
+    busy!.interrupt()
+    await busy!.close()
+    expect(await first.isWaiting()).toBe(true)
+  })
+
+  it('does not take an embedded instance for an earlier worker', async () => {
+    await begin(worker(), worker([], true))
+    await restart()
+    let hasEvent = false
+    const taken = open()[Symbol.asyncIterator]().next()
+    void taken.then(() => (hasEvent = true))
+    for (let turn = 0; turn < 50; turn++) await nextTurn()
+    expect(hasEvent).toBe(false)
+    worker()
+    await taken
+  })
+
+  it.each<[string, () => Promise<unknown>]>([
+    ['one worker alone', () => begin(worker())],
+    ['a worker that has closed', async () => (await begin(worker(), worker()))[1]!.close()],
+    ['a worker in the process of the log', () => begin(worker(), worker([], true))],
+  ])('does not wait for %s', async (_name, work) => {
+    await work()
+    await restart()
+    expect(await next(worker()).text).toBe('slow')
+  })
+
+  it('does not wait in an embedded program', async () => {
+    await append('slow', 4)
+    await append('other', 5)
+    await Promise.all([open(), open()].map((one) => one[Symbol.asyncIterator]().next()))
+    await restart()
+    expect((await open()[Symbol.asyncIterator]().next()).done).toBe(false)
+  })
+
+  it('does not wait once it has no order', async () => {
+    await begin(worker(), worker())
+    await restart()
+    expect(await next(open({})).text).toBe('slow')
+  })
+
+  it('frees a key that is not renewed within the timeout', async () => {
+    await append('slow', 4)
+    const busy = worker(['customer:4'])
+    const first = next(worker())
+    clock.advance(29_999)
+    busy.attend({ busyKeys: ['customer:4'] })
+    clock.advance(29_999)
+    expect(await first.isWaiting()).toBe(true)
+    clock.advance(1)
+    expect(await first.text).toBe('slow')
+  })
+
+  it('is not idle while an event waits for a busy key, which a close frees', async () => {
+    await append('slow', 4)
+    const busy = worker(['customer:4'])
+    const idle = worker()
+    const first = next(idle)
+    let isIdle = false
+    idle.idle().then(
+      () => (isIdle = true),
+      () => undefined,
+    )
+    expect([await first.isWaiting(), isIdle]).toEqual([true, false])
+    await busy.close()
+    expect(await first.text).toBe('slow')
+  })
+
+  it('lets no later message make a key busy', async () => {
+    const one = worker()
+    one.attend({ busyKeys: ['customer:4'] })
+    await append('slow', 4)
+    expect(await next(one).text).toBe('slow')
+  })
+
+  it('tells a busy worker that the log has closed', async () => {
+    const reason = new Promise((onEnd) => open().attend({ busyKeys: ['customer:4'], onEnd }))
+    await log.close()
+    expect(await reason).toMatchObject({ code: 'GOETHE_CLOSED' })
+  })
+
+  it('does not change the history when its workers come and go', async () => {
+    await begin(worker())
+    await restart()
+    const { point } = await log.history()
+    const workers = [worker(), worker(), worker()]
+    for (let turn = 0; turn < 50; turn++) await nextTurn()
+    await workers[0]!.close()
+    await restart()
+    expect((await log.history()).point).toBe(point)
+    expect(await next(worker()).isWaiting()).toBe(true)
+  })
+})
