@@ -51,3 +51,28 @@ test('a member that does not lead names the leader, which has the consumers', as
   expect(await post(followers[0]!, idle)).toMatchObject(refused)
   await expect.poll(async () => (await post(leader, idle)).json).toEqual({ idle: true })
 })
+
+test('a new leader waits for a busy worker, and keeps its keys back', async () => {
+  const query = (instance: string): string => `topic=jobs&orderBy=customer&instance=${instance}`
+  const busy = `/v1/consumers/bank/busy?${query('busy')}`
+  const take = async (member: string, instance: string): Promise<unknown> =>
+    (await post(member, `/v1/consumers/bank/take?${query(instance)}`)).json['deliveries']
+  const before = cluster.leader
+  const store = cluster.stores.get(before)!
+  const jobs = [4, 5].map((customer) => ({ payload: 'job', tags: [`customer:${customer}`] }))
+  await store.log.append('jobs', jobs)
+  await take(before, 'busy')
+  await take(before, 'idle')
+  const ended = new Promise((onEnd) => {
+    store.log.consumer('mails', 'streamed', { orderBy: 'topic' }).attend!({ busyKeys: [], onEnd })
+  })
+  await store.handOver(60_000)
+  await cluster.settled()
+  // A worker with a stream hears of the change, although it asks for no event.
+  await ended
+  const keys = { busy: ['customer:4'] }
+  expect(await post(before, busy, keys)).toMatchObject({ status: 421 })
+  const taken = take(cluster.leader, 'idle')
+  expect(await post(cluster.leader, busy, keys)).toEqual({ status: 200, json: {} })
+  expect(await taken).toMatchObject([{ event: { tags: ['customer:5'] } }])
+})
