@@ -4,7 +4,6 @@
  */
 import type { Clock, Delivery } from '@goethe/core'
 import { orderKeysOf } from '@goethe/core/contract'
-import type { DeliveryShell } from './delivery-shell.js'
 
 /** A restarted server waits ten seconds for a worker, so it hears of a busy one in time. */
 const tellMs = 3000
@@ -45,9 +44,13 @@ export class BusyDeliveries {
   }
 
   /** The program settles the delivery. */
-  delete(delivery: DeliveryShell): void {
+  delete(delivery: Delivery & { readonly isOpen: boolean }): void {
     this.#sinceMs.delete(delivery)
     if (!delivery.isOpen) this.tell()
+  }
+
+  stop(): void {
+    this.#stopTimer?.()
   }
 
   #watch(): void {

@@ -399,6 +399,7 @@ export class RemoteConsumer extends ConsumerShell {
   #detach(): void {
     this.#idlePolls.end(this.#failure ?? consumerClosedError())
     this.#stopReturn?.()
+    this.#busy?.stop()
     this.#stopAbort?.()
     this.#stopListening()
     this.#onEnd()

@@ -308,6 +308,7 @@ export class WebConsumer extends ConsumerShell {
     this.#idlePolls.end(this.#failure ?? consumerClosedError())
     this.#stopAbort?.()
     this.#stopReturn?.()
+    this.#busy?.stop()
     this.#leaving.abort()
     this.#wake()
     const held = [...this.#begun].filter(({ isOpen }) => isOpen)
