@@ -224,6 +224,24 @@ it.runIf(isLinux)('without /proc, a store notices too, and changes nothing there
   pinned.close()
 })
 
+it.runIf(isLinux)('verify does not take a directory that goes meanwhile for damage', async () => {
+  const log = await openLog(data)
+  await log.append('orders', 'Faust')
+  await log.schedule('orders', 'Tasso', { key: 'later', at: new Date('2400-01-01') })
+  const steps = log.verify()
+  await steps.next()
+  const place = replaceDirectory(data, 'moved', other)
+  await expect(log.append('orders', 'Egmont')).rejects.toMatchObject(replaced)
+  const problems: unknown[] = []
+  const finish = async (): Promise<void> => {
+    for await (const step of steps) if (step.type === 'problem') problems.push(step)
+  }
+  await expect(finish()).rejects.toThrow('or replaced')
+  expect(problems).toEqual([])
+  await log.close()
+  place.undo()
+})
+
 it('errors name the files by the path of the directory', async () => {
   const state = join(fs.realpathSync(other), 'segments', 'state')
   flip(state, 20)

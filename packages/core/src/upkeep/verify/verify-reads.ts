@@ -186,7 +186,9 @@ export function problem(
   return { type: 'problem', keyspace, topic, key: hexadecimalKey(key), message }
 }
 
-/** True for errors that concern only a part of the store. */
+/** True for errors that concern only a part of the store. A store that has failed or closed is not damaged. */
 function isUnreadable(error: unknown): error is GoetheError {
-  return isGoetheError(error, 'GOETHE_CORRUPT') || isGoetheError(error, 'GOETHE_READ_FAILED')
+  if (isGoetheError(error, 'GOETHE_CORRUPT')) return true
+  // The errors of a disk and of LevelDB have no code of Goethe.
+  return isGoetheError(error, 'GOETHE_READ_FAILED') && !isGoetheError(error.cause)
 }
