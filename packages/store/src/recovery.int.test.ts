@@ -57,6 +57,18 @@ it.for<[string, (segment: string) => void]>([
   expect(sizesIn(killed)).toEqual(before)
 })
 
+it('goes on if the empty file of its next segment is removed', async () => {
+  await using level = new SegmentLevel(path, tiny)
+  const play = 'Faust!'.repeat(1000)
+  await level.put('first', play, synced)
+  await vi.waitFor(() => expect(segmentsIn(path)).toHaveLength(2), { timeout: 60_000 })
+  rmSync(segmentsIn(path)[1]!)
+  for (const key of ['second', 'third']) await level.put(key, play, synced)
+  await level.close()
+  await level.open()
+  expect(await level.values().all()).toEqual([play, play, play])
+})
+
 it('after a crash, a damaged value costs only itself', async () => {
   const killed = await killedAfter(path, putPlays)
   flip(segmentsIn(killed)[0]!, 'Faust!')

@@ -3,7 +3,7 @@ import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { damageError, missing } from './damage.js'
-import { closeFile, openFile, syncDirectory, unlessMissing } from './files.js'
+import { closeFile, hasCode, openFile, syncDirectory, unlessMissing } from './files.js'
 import { Pace } from './pace.js'
 import type { PinnedDirectory } from './pinned-directory.js'
 import { ReaderCounts } from './reader-counts.js'
@@ -181,7 +181,14 @@ export class Segments {
     if (this.#unsynced.size >= unsyncedMax) await this.sync()
     const number = (await this.#prepared) ?? (await this.#create())
     this.#prepared = undefined
-    this.#store.pinWritten(folderName, segmentName(number))
+    try {
+      this.#store.pinWritten(folderName, segmentName(number))
+    } catch (error) {
+      if (!hasCode(error, 'ENOENT')) throw error
+      // Somebody has removed the file while it was empty, so nothing is lost.
+      this.#named = Math.min(this.#named, number - 1)
+      this.#store.pinWritten(folderName, segmentName(await this.#create()))
+    }
     return this.#add(number)
   }
 
