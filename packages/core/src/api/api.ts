@@ -159,7 +159,8 @@ export interface EventLogApi {
   ): Promise<void>
   /**
    * Removes a topic's events before an id, a sequence or a time, except events that a cursor with
-   * `hold` has not passed, and dead letters that went back and are not handled yet.
+   * `hold` has not passed, and dead letters that went back and are not handled yet. A trim that ends
+   * among damaged events stops before them, as `throughSequence` shows.
    * Readers continue with the remaining events. Rejects with
    * GOETHE_TOPIC_NOT_FOUND, and as `append` does if the log takes no writes.
    */
