@@ -18,6 +18,7 @@ export class Choices {
     private readonly random: Random,
     private readonly history: History,
     private readonly usesLists: boolean,
+    private readonly largeShare = 0,
   ) {
     const others = random.shuffle(['a.b', 'ab', 'b', 'ä\u{1F40E}', 'z'.repeat(255)])
     this.topicNames = ['a', ...others.slice(0, random.pick([0, 1, 1, 2, 2, 5]))]
@@ -71,7 +72,7 @@ export class Choices {
   content(): Content {
     const { random } = this
     const secret = Buffer.from(random.bytes(secretLength * 0.75)).toString('base64url')
-    const length = random.chance(0.005) ? 9000 : random.pick([0, 0, 0, 40, 300])
+    const length = random.chance(0.005 + this.largeShare) ? 9000 : random.pick([0, 0, 0, 40, 300])
     const payload = secret.padEnd(length, '.')
     if (random.chance(this.#plainShare)) return { payload }
     return {

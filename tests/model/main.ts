@@ -1,12 +1,11 @@
 /** The command line of the model. It gives the seeds to processes that run this file too. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { availableParallelism, tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { checked } from './check.js'
+import { makeFolder } from './disk/folder.js'
 import { contracts, guarantees, ofBuckets } from './promises.js'
 import { type SeedOptions, runSeed } from './seed.js'
 import { type WayName, wayNames, wayOf } from './ways/index.js'
@@ -19,8 +18,10 @@ const help = `npm run model -- [options]
   --way NAME       ${wayNames.join(', ')} (default: the seed decides)
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
-  --without A,B    leaves out these operations of operations/index.ts, or branches, command, exists,
-                   idle, keepTags, lists, replace, reports
+  --without A,B    leaves out these operations of operations/index.ts, or branches, command, damage,
+                   exists, idle, keepTags, lists, reload, replace, reports
+  --damage-open-leveldb
+                   also damages the files of LevelDB while the log is open, which the store can miss
   --checkout DIR   tests the packages of another installed clone`
 
 interface Report {
@@ -41,6 +42,7 @@ const { values } = parseArgs({
     without: text,
     checkout: text,
     trace: flag,
+    'damage-open-leveldb': flag,
     help: flag,
   },
 })
@@ -72,7 +74,7 @@ async function runSeeds(): Promise<void> {
   const jobs = values.trace ? 1 : numberOf('jobs', 2 * availableParallelism())
   if (values.way !== undefined && !wayNames.includes(values.way))
     refuse(`There is no way '${values.way}'`)
-  const folder = mkdtempSync(join(tmpdir(), 'goethe-model-'))
+  const folder = makeFolder()
   const reports: (Report & { way: WayName })[] = []
   let next = 0
   const job = async (): Promise<void> => {
@@ -82,11 +84,16 @@ async function runSeeds(): Promise<void> {
       const way = (values.way as WayName | undefined) ?? wayOf(seed)
       child ??= fork(fileURLToPath(import.meta.url), [], {
         env: { ...process.env, TMPDIR: folder },
-        // Shared logs warn of each replaced directory.
-        execArgv: [...process.execArgv, '--disable-warning=GOETHE_SHARED_LOG'],
+        // Logs warn of each replaced directory, and of each bit that they correct.
+        execArgv: [
+          ...process.execArgv,
+          '--disable-warning=GOETHE_SHARED_LOG',
+          '--disable-warning=GOETHE_CORRECTED',
+        ],
       })
       const without = values.without?.split(',') ?? []
-      const report = await ask(child, { seed, way, without, trace: values.trace })
+      const { trace, 'damage-open-leveldb': damagesOpenLevelDb } = values
+      const report = await ask(child, { seed, way, without, trace, damagesOpenLevelDb })
       reports.push({ ...report, way })
       if (report.failure === undefined) continue
       console.log(`Seed ${seed} fails on ${way}: ${report.failure}\n  ${commandFor(seed, way)}`)
@@ -97,7 +104,6 @@ async function runSeeds(): Promise<void> {
     child?.disconnect()
   }
   await Promise.all(Array.from({ length: jobs }, job))
-  rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
   summarize(reports, seeds[0]!)
 }
 
@@ -130,7 +136,8 @@ function summarize(reports: readonly (Report & { way: WayName })[], from: number
 function commandFor(seed: number, way: WayName): string {
   const kept = (['without', 'checkout'] as const).filter((name) => values[name] !== undefined)
   const rest = kept.map((name) => ` --${name} ${values[name]}`).join('')
-  return `npm run model -- --from ${seed} --way ${way}${rest} --trace`
+  const damage = values['damage-open-leveldb'] ? ' --damage-open-leveldb' : ''
+  return `npm run model -- --from ${seed} --way ${way}${rest}${damage} --trace`
 }
 
 function isCount(value: number): boolean {

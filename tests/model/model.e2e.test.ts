@@ -22,12 +22,21 @@ async function assertPasses(
   return output.match(/(?<=Not checked: ).*/g) ?? []
 }
 
+it('a log in a directory keeps all its promises', { timeout: 900_000 }, async () => {
+  expect(await assertPasses(90, 'segments')).toEqual([
+    'Streams continue',
+    'Acknowledged events are on two disks',
+    'All members have the same order',
+  ])
+})
+
 it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
-  expect(await assertPasses(300, 'memory')).toEqual([
+  expect(await assertPasses(80, 'memory')).toEqual([
     'A replaced directory is left alone',
     'Streams continue',
     'Acknowledged events are on two disks',
     'All members have the same order',
+    'A repair accounts for what is missing',
   ])
 })
 
@@ -43,7 +52,7 @@ it('a log with a bucket keeps the promises of buckets', { timeout: 900_000 }, as
 
 // Few seeds, because these ways are slow and do not repeat exactly.
 it.each([
-  ['segments', 8],
+  ['leveldb', 3],
   ['grpc', 5],
   ['http', 3],
   ['follower', 2],
@@ -64,7 +73,8 @@ it.each([
  * `scribble` would find its fault before these, and that release lacks the other things that are left out.
  */
 it('the seeds pass that find the faults of an earlier release', async () => {
-  const without = 'scribble,waitForErasure,exists,keepTags,command,schedule,lists,idle,reports'
+  const without =
+    'scribble,waitForErasure,exists,keepTags,command,schedule,lists,idle,reports,reload'
   await assertPasses(6, 'memory', {
     from: 2,
     more: ['--only', '2,3,10,33,34,99', '--without', without],

@@ -38,6 +38,7 @@ export const contracts = [
   'No reader changes what others see',
   'A restore equals its source',
   'verify finds nothing',
+  'A repair accounts for what is missing',
 ] as const
 
 /** The promises of docs/guarantees.md for a log with a bucket. */

@@ -4,6 +4,7 @@
  */
 import { runBranches } from './branches/branches.js'
 import { check } from './check.js'
+import { type DamageOptions, runDamage } from './damage/damage.js'
 import { judgeRead } from './history/answers.js'
 import { describe, verify } from './operations/catalog.js'
 import { type Operation, featuresOf } from './operations/index.js'
@@ -18,7 +19,7 @@ export const recentBytesMax = 4000
 type Fault = 'interrupt' | 'disconnect' | undefined
 type NamedOperation = Operation & { readonly name: string }
 
-export async function run(world: World): Promise<void> {
+export async function run(world: World, damage: DamageOptions): Promise<void> {
   const { random, way, without } = world
   const { operations, consumers, projections, backups, schedules } = featuresOf(world)
   // Each seed leaves some operations out and favours others, so that rare pairs meet often.
@@ -27,8 +28,10 @@ export async function run(world: World): Promise<void> {
     const length = without.includes(name) ? 0 : operation.weight * factor
     return new Array<NamedOperation>(length).fill({ name, ...operation })
   })
+  const appendAtOnce = () =>
+    inRound(world, 3, () => Promise.all([1, 2, 3].map(operations.append.run)))
   await way.reopen('empty')
-  await inRound(world, 3, () => Promise.all([1, 2, 3].map(operations.append.run)))
+  await appendAtOnce()
   for (let rounds = random.chance(0.05) ? 12 : 4; rounds > 0; rounds--) {
     const work = () => schedules.during(() => callAtRandom(world, mix))
     await inRound(world, random.pick([1, 2, 4, 6]), work)
@@ -44,7 +47,19 @@ export async function run(world: World): Promise<void> {
     await verify(way.forTransfers ?? way.log)
     if (!without.includes('waitForErasure')) await operations.waitForErasure.run()
   })
-  if (!without.includes('branches')) await runBranches(world)
+  if (way.damageable !== undefined && !without.includes('damage')) {
+    if (random.chance(0.6) && !without.includes('redact')) {
+      // No fault and no other caller hides what an erasure leaves in the caches and the files.
+      await appendAtOnce()
+      await inRound(world, 1, async () => {
+        await operations.redact.run()
+        if (!without.includes('waitForErasure')) await operations.waitForErasure.run()
+      })
+    }
+    // Leaves writes behind the last checkpoint.
+    await appendAtOnce()
+    await runDamage(world, way.damageable, operations, damage)
+  } else if (!without.includes('branches')) await runBranches(world)
 }
 
 async function inRound(world: World, callers: number, work: () => Promise<unknown>): Promise<void> {

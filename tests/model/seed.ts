@@ -17,6 +17,7 @@ export interface SeedOptions {
   readonly trace: boolean
   /** Names of operations to leave out. Also 'exists' and 'keepTags', which an earlier release refuses. */
   readonly without: readonly string[]
+  readonly damagesOpenLevelDb: boolean
 }
 
 /** A seed hangs if it takes more turns. With files or sockets, that is at least a minute of waiting. */
@@ -50,7 +51,7 @@ export async function runSeed(options: SeedOptions): Promise<string | undefined>
   const way = ways[options.way]({ random, logOptions })
   const over = new AbortController()
   const world: World = new World(random, clock, way, options.without, trace, over.signal)
-  const running = run(world).then(() => way.close())
+  const running = run(world, { ofOpenLevelDb: options.damagesOpenLevelDb }).then(() => way.close())
   try {
     await Promise.race([running, keepTime(world, () => lastTraced), uncaught(over.signal)])
     return undefined

@@ -18,6 +18,8 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
   { blocksPerEntryMax: [2, 6] },
   { readAheadBlocks: [1, 4], matchedBlocksAtATime: [1, 4] },
   { outlinePieceBytes: [1, 100] },
+  { outlineReadsMax: [1, 4] },
+  { loadedBlocksAtATime: [2, 6] },
   { recentCommitsMax: [1, 8] },
   { topicStatesMax: [1, 4] },
   { producerStatesMax: [1, 3] },

@@ -1,6 +1,11 @@
 /** What the operations of one seed share: the log, its history, the time, and the present round. */
 import { setImmediate, setTimeout } from 'node:timers/promises'
-import { type EventLogApi, type GoetheErrorCode, isGoetheError } from '@goethe/core'
+import {
+  type EventLogApi,
+  type GoetheError,
+  type GoetheErrorCode,
+  isGoetheError,
+} from '@goethe/core'
 import type { ManualClock } from '@goethe/core/testing'
 import type { Random } from '../../packages/core/tests-support/random.js'
 import { Points } from './branches/points.js'
@@ -33,6 +38,12 @@ export class Round {
   hasLostConnections = false
   /** The path of the log leads to another directory, or to none. */
   hasOtherDirectory = false
+  /** A file is damaged. Calls may fail if they say so. */
+  isDamaged = false
+  /** A file has gone while the log was open. */
+  hasLostFile = false
+  /** The first error of this opening that has reported the damage. */
+  damageReport: string | undefined
   beforeReopening: (() => Promise<void>) | undefined
   /** End the work that runs beside the callers, when these are done. */
   readonly stops: (() => Promise<unknown>)[] = []
@@ -42,7 +53,7 @@ export class Round {
   constructor(readonly callers: number) {}
 
   get hasFault(): boolean {
-    return this.isInterrupted || this.hasLostConnections
+    return this.isInterrupted || this.hasLostConnections || this.isDamaged
   }
 }
 
@@ -69,7 +80,7 @@ export class World {
   ) {
     const keepsTags = random.chance(0.3) && !without.includes('keepTags')
     this.history = new History(keepsTags ? ['course'] : [])
-    this.choose = new Choices(random, this.history, !without.includes('lists'))
+    this.choose = new Choices(random, this.history, !without.includes('lists'), way.largeShare)
   }
 
   get log(): EventLogApi {
@@ -129,9 +140,20 @@ export class World {
 
   isInterruption(error: unknown): boolean {
     if (!isGoetheError(error) || !this.round.hasFault) return false
+    if (this.round.isDamaged) return this.#notesDamage(error)
     if (this.round.hasOtherDirectory && ofOtherDirectory.includes(error.code)) return true
     if (this.way.disconnectCodes?.includes(error.code)) return true
     return (this.round.isInterrupted ? interruptions : lostAnswers).includes(error.code)
+  }
+
+  /** True if the error says that the log is damaged, and what to do. */
+  #notesDamage({ code, message }: GoetheError): boolean {
+    const { round } = this
+    const isClear =
+      (code === 'GOETHE_CORRUPT' && message.includes('goethe repair')) ||
+      (round.hasLostFile && message.includes('was removed, moved, emptied or replaced'))
+    if (isClear) round.damageReport ??= message
+    return isClear
   }
 
   /** Runs work that may be interrupted. Any other error fails the seed. */

@@ -18,6 +18,8 @@ interface Written {
 
 interface File {
   durable: Buffer
+  /** Begins with `durable`, once that has grown. */
+  memory?: Buffer
   unsynced: Written[]
 }
 
@@ -52,7 +54,9 @@ export class ForgetfulDisk {
           fs.readlinkSync(link),
         )
         if (!path.startsWith(folder)) return open(address, flags, ...rest)
-        open(address, flags, (error, descriptor) => {
+        // Numbers ask for synced writes. This class records those, so the real disk need not wait.
+        const unsynced = typeof flags === 'number' ? flags & ~fs.constants.O_DSYNC : flags
+        open(address, unsynced, (error, descriptor) => {
           if (error === null) this.#opened(path, address, flags, descriptor)
           rest[0](error, descriptor)
         })
@@ -84,6 +88,11 @@ export class ForgetfulDisk {
   fail(fault?: Fault, afterCalls = 0): void {
     this.#fault = fault
     this.#callsLeft = afterCalls
+  }
+
+  /** Whether a synced part of a file has this text. */
+  hasDurable(text: string): boolean {
+    return [...this.#files.values()].findLast(({ durable }) => durable.includes(text)) !== undefined
   }
 
   /** Keeps what is durable, and some sectors of the rest. The store must be closed. */
@@ -157,6 +166,13 @@ export class ForgetfulDisk {
 
 function keep(file: File, { offset, bytes }: Written): void {
   const length = offset + bytes.length
-  if (length > file.durable.length) file.durable = Buffer.concat([file.durable], length)
+  if (length > file.durable.length) {
+    // A file grows by many small writes, so its memory has room for more.
+    if (file.memory === undefined || length > file.memory.length) {
+      file.memory = Buffer.alloc(2 * length)
+      file.durable.copy(file.memory)
+    } else file.memory.fill(0, file.durable.length, length)
+    file.durable = file.memory.subarray(0, length)
+  }
   bytes.copy(file.durable, offset)
 }

@@ -65,8 +65,15 @@ export class History {
     return effectOf(this.redactions, event.origin?.event ?? event)
   }
 
-  /** Takes in a round. `all` is the whole log, read while nothing else ran. */
-  update(all: readonly LogEvent[], scan: Span): void {
+  /**
+   * Takes in a round. `all` is the whole log, read while nothing else ran. After a repair, `isExcused` names the
+   * events about which `all` proves nothing. Returns those of them that have gone although nobody removed them.
+   */
+  update(
+    all: readonly LogEvent[],
+    scan: Span,
+    isExcused: (event: StoredEvent) => boolean = () => false,
+  ): StoredEvent[] {
     const count = this.events.length
     for (const append of this.appends) {
       if (isBefore(this.#lastScan, append.span)) this.#addAppend(append, all, scan)
@@ -79,12 +86,21 @@ export class History {
 
     const found = new Map(all.map((event) => [event.id, event]))
     const removals = this.removals.splice(0)
+    const lost: StoredEvent[] = []
     for (const event of [...this.present, ...added]) {
+      const removal = effectOf(removals, event)
+      if (isExcused(event)) {
+        this.#noteRedaction(event, undefined, scan)
+        event.removed = removal
+        if (!found.has(event.id) && removal.begun === Infinity) lost.push(event)
+        continue
+      }
       this.#noteRedaction(event, found.get(event.id), scan)
-      noteRemoval(event, effectOf(removals, event), found.has(event.id), scan)
+      noteRemoval(event, removal, found.has(event.id), scan)
     }
     this.present = this.events.filter(({ id }) => found.has(id))
     this.#lastScan = scan
+    return lost
   }
 
   #addAppend(append: Append, all: readonly LogEvent[], scan: Span): void {

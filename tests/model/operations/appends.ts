@@ -2,8 +2,12 @@ import { type GoetheError, type GoetheErrorCode, type Receipt, isGoetheError } f
 import { check, checkEqual } from '../check.js'
 import { type Entry, judgeNotStored, judgeStored, judgeTurn } from '../history/decisions.js'
 import type { Append } from '../history/history.js'
+import { secretLength } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 import { read } from './reads.js'
+
+/** The name of a projection that only reports. */
+export const lazyReporter = 'lazy'
 
 const unknownOutcomes = ['GOETHE_DEADLINE', 'GOETHE_OUTCOME_UNKNOWN', 'GOETHE_WRITE_FAILED']
 
@@ -18,7 +22,16 @@ export async function appendSome(world: World): Promise<void> {
     })
     return append(world, entries)
   })
-  await Promise.all(calls)
+  const isLazy = !world.without.includes('reports') && random.chance(0.2)
+  await Promise.all([...calls, isLazy && writeLazily(world)])
+}
+
+/** The log does not wait for the disk with a report. It must still wait for an append in the same commit. */
+function writeLazily(world: World): Promise<void> {
+  return world.attempt('report', () => {
+    const report = { version: 1, state: 'ok' } as const
+    return world.end(world.begin('report'), world.log.reportProjection('*', lazyReporter, report))
+  })
 }
 
 /** Reads some events, and makes several appends that each rely on these being all. */
@@ -121,7 +134,10 @@ export async function append(
   }
 }
 
-async function send({ log, trace }: World, entries: readonly Entry[]): Promise<Receipt[]> {
+async function send(
+  { log, trace, way, round }: World,
+  entries: readonly Entry[],
+): Promise<Receipt[]> {
   const { topic, payloads, ...conditions } = entries[0]!
   const events = payloads.map((one) => (Object.keys(one).length > 1 ? one : one.payload))
   const receipts =
@@ -134,6 +150,10 @@ async function send({ log, trace }: World, entries: readonly Entry[]): Promise<R
     const counts = [Number(lastId - firstId) + 1, lastSequence - firstSequence + 1]
     checkEqual('One order', receipt, [receipt.topic, ...counts], [entries[at]!.topic, count, count])
     check('All or nothing', repeated || count === entries[at]!.payloads.length, receipt)
+    // The power may fail right now.
+    const secret = entries[at]!.payloads[0]!.payload.slice(0, secretLength)
+    const isDurable = repeated || round.isDamaged || (way.isDurable?.(secret) ?? true)
+    check('Acknowledged events are stored', isDurable, receipt, 'is not synced')
   }
   return receipts
 }

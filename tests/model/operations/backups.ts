@@ -58,6 +58,7 @@ export class Backups {
     await verify(copy)
     await copy.close()
     await this.#damage()
+    await this.#dropCopy()
   }
 
   async #damage(): Promise<void> {

@@ -6,11 +6,12 @@ import { type Question, judgeRead } from '../history/answers.js'
 import type { Content, StoredEvent } from '../history/stored-event.js'
 import type { World } from '../world.js'
 import { append } from './appends.js'
+import type { Removals } from './removals.js'
 
 const promise = 'Decisions miss no event'
 
 /** Calls `decide` several times at once. The state of each is the list of its events. */
-export async function runCommands(world: World): Promise<void> {
+export async function runCommands(world: World, removals: Removals): Promise<void> {
   const { random, choose } = world
   const log = judgedLog(world)
   const topic = choose.topic()
@@ -19,19 +20,22 @@ export async function runCommands(world: World): Promise<void> {
     match: choose.maybe(0.8, () => choose.query()),
   }
   const calls = Array.from({ length: random.int(1, 3) }, () =>
-    world.attempt('command', () => runCommand(world, log, topic, question)),
+    world.attempt('command', () => runCommand(world, removals, log, topic, question)),
   )
   await Promise.all(calls)
 }
 
 async function runCommand(
   world: World,
+  removals: Removals,
   log: DecisionLog,
   topic: string,
   question: Question,
 ): Promise<void> {
   const { random, choose, history, round } = world
   const appends = random.chance(0.6)
+  // If a receipt is lost and its events are redacted, nobody can tell that they were stored.
+  let isDisturbed = world.log === world.way.embedded && !round.isDamaged && random.chance(0.4)
   const span = world.begin('command', topic, question, { appends })
   // A condition does not see removals that a follower lacks. A decision to append nothing must see them.
   if (appends) await world.way.catchUp?.()
@@ -45,8 +49,12 @@ async function runCommand(
   }
   const { state, receipt } = await world.end(
     span,
-    core.decide(log, topic, options, async () => {
+    core.decide(log, topic, options, async (events) => {
       await world.pause()
+      if (isDisturbed && events.length > 0) {
+        isDisturbed = false
+        await disturb(world, removals, random.pick([events.at(-1)!, random.pick(events)]))
+      }
       return appends ? [choose.content()] : []
     }),
   )
@@ -66,6 +74,20 @@ async function runCommand(
     })
     check(promise, missed === undefined, receipt, 'was decided without', missed)
   })
+}
+
+/** Redacts an event that a decision has read, and appends others like it. */
+async function disturb(world: World, removals: Removals, event: LogEvent): Promise<void> {
+  const { random, choose } = world
+  const { topic, type, tags } = event
+  if (!choose.topicNames.includes(topic)) return
+  const person = tags.find((tag) => tag.startsWith('person:'))
+  if (person !== undefined && !world.without.includes('redact'))
+    await removals.redactMatching(topic, { tags: [person] })
+  const payloads = Array.from({ length: random.int(1, 3) }, () => {
+    return { payload: choose.content().payload, ...(type && { type }), tags: [...tags] }
+  })
+  await append(world, [{ topic, payloads }])
 }
 
 /** The first event since the topic was made, if the history knows the event. */

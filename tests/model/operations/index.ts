@@ -35,7 +35,7 @@ export function featuresOf(world: World) {
     decide: {
       weight: 8,
       effect: 'adds',
-      run: () => (usesCommand() ? runCommands(world) : decide(world)),
+      run: () => (usesCommand() ? runCommands(world, removals) : decide(world)),
     },
     imitate: { weight: 1, effect: 'adds', run: () => imitate(world) },
     read: { weight: 10, run: () => readSome(world) },

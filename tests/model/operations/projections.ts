@@ -13,6 +13,7 @@ import { judgeCount, judgeRead } from '../history/answers.js'
 import { type Span, isBefore, mayBeBefore } from '../history/span.js'
 import { type Selection, selects } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
+import { lazyReporter } from './appends.js'
 
 const promise = 'Exactly once in a database'
 /** Errors often quote the data. */
@@ -120,8 +121,9 @@ export class Projections {
   }
 
   /** Reports may be late, but the lag must fit the position that the list names. */
-  #judgeList(listed: readonly ProjectionDescription[], span: Span): void {
+  #judgeList(all: readonly ProjectionDescription[], span: Span): void {
     const { history } = this.world
+    const listed = all.filter(({ name }) => name !== lazyReporter)
     check('Counts equal the events', listed.length <= 1, 'one projection is listed twice', span)
     // Without a query, a projection has to pass dead letters too.
     const selection = { ...this.#selection, withoutCopies: this.#selection.match !== undefined }

@@ -1,4 +1,4 @@
-import type { EventReader, LogEvent } from '@goethe/core'
+import type { EventQuery, EventReader, LogEvent } from '@goethe/core'
 import { check } from '../check.js'
 import { deadLetterTopic } from '../choices.js'
 import { type Question, compare, judgeRead } from '../history/answers.js'
@@ -27,8 +27,12 @@ export async function load(world: World): Promise<void> {
   const topics = choose.topic()
   do {
     const match = choose.maybe(0.8, () => choose.query())
-    await read(world, { topics, match }, (reader) => reader.toArray())
+    await loadAll(world, topics, match)
   } while (random.chance(0.7))
+}
+
+export async function loadAll(world: World, topic: string, match?: EventQuery): Promise<void> {
+  await read(world, { topics: topic, match }, (reader) => reader.toArray())
 }
 
 export function read(

@@ -1,14 +1,15 @@
 /** Trims, retention, redactions and deleted topics. The history checks their effects. */
-import type { Retention, TrimResult } from '@goethe/core'
+import type { EventQuery, Retention, TopicSelector, TrimResult } from '@goethe/core'
 import { check } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import { compare } from '../history/answers.js'
 import type { Change } from '../history/history.js'
 import { type Span, isBefore, mayBeBefore, overlap } from '../history/span.js'
-import type { StoredEvent } from '../history/stored-event.js'
+import { type StoredEvent, selects } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 import { judgeExistence } from './catalog.js'
 import type { Cursors } from './cursors.js'
+import { loadAll } from './reads.js'
 
 const promise = 'Removals do what they say'
 
@@ -37,8 +38,11 @@ export class Removals {
     history.removals.push({
       span,
       mayReach: (event) => isCovered(event) && !cursors.mustHold(event, span),
-      mustReach: ({ sequence }) =>
-        result !== undefined && (result.heldBy === undefined || sequence <= result.throughSequence),
+      mustReach: ({ sequence }) => {
+        // A trim that ends among damaged events leaves them all.
+        const mayStop = result?.heldBy !== undefined || round.isDamaged
+        return result !== undefined && (!mayStop || sequence <= result.throughSequence)
+      },
     })
     const answer = await this.#change(topic, span, world.log.trim(topic, { before }))
     if (typeof answer === 'string') return
@@ -119,11 +123,24 @@ export class Removals {
 
   async redact(): Promise<void> {
     const { world } = this
-    const { random, choose, history, round } = world
+    const { random, choose } = world
     const topics = choose.topics()
     const match = random.chance(0.8)
       ? { tags: [choose.tag('person')] }
       : { types: [random.pick(types)] }
+    // What a load has left in memory must not outlive the redaction.
+    const reloads = !world.without.includes('reload') && random.chance(0.8)
+    const loaded = reloads ? choose.topicNames.filter((topic) => selects(topics, topic)) : []
+    for (const topic of loaded) await loadAll(world, topic, match)
+    await this.redactMatching(topics, match)
+    await Promise.all(
+      loaded.map((topic) => world.attempt('load', () => loadAll(world, topic, match))),
+    )
+  }
+
+  async redactMatching(topics: TopicSelector, match: EventQuery): Promise<void> {
+    const { world } = this
+    const { history, round } = world
     const { keptTags } = history
     const options = { match, reason: 'asked', ...(keptTags.length > 0 && { keepTags: keptTags }) }
     const span = world.begin('redact', { topics, ...options })

@@ -1,4 +1,5 @@
 import { FollowerWay } from './follower.js'
+import { LevelDbWay } from './leveldb.js'
 import { MemoryWay } from './memory.js'
 import { SegmentsWay } from './segments.js'
 import { ServedWay } from './served.js'
@@ -8,6 +9,7 @@ import type { Way, WayOptions } from './way.js'
 export const ways = {
   memory: (options) => new MemoryWay(options),
   segments: (options) => new SegmentsWay(options),
+  leveldb: (options) => new LevelDbWay(options),
   grpc: (options) => new ServedWay('grpc', options),
   http: (options) => new ServedWay('http', options),
   follower: (options) => new FollowerWay(options),
@@ -18,8 +20,17 @@ export const ways = {
 export type WayName = keyof typeof ways | 'bucket'
 export const wayNames = [...Object.keys(ways), 'bucket']
 
-/** Of fifty seeds, two take 'shared', and one takes each other slow way. Only `--way` chooses 'bucket'. */
+/** The ways of some remainders of a seed by fifty. All others take 'segments'. Only `--way` chooses 'bucket'. */
+const remainders: Partial<Record<WayName, number[]>> = {
+  memory: [0, 6, 13, 19, 25, 31, 38, 44],
+  leveldb: [10],
+  grpc: [20],
+  http: [30],
+  follower: [40],
+  shared: [2, 27],
+}
+
 export function wayOf(seed: number): WayName {
-  if (seed % 25 === 2) return 'shared'
-  return (Object.keys(ways) as WayName[])[(seed % 50) / 10] ?? 'memory'
+  const names = Object.keys(remainders) as WayName[]
+  return names.find((name) => remainders[name]!.includes(seed % 50)) ?? 'segments'
 }

@@ -3,95 +3,125 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { deflateRawSync } from 'node:zlib'
 import { EventLog } from '@goethe/core'
-import { PlainLevel, SegmentLevel } from '@goethe/store'
-import { ClassicLevel } from 'classic-level'
-import { ForgetfulDisk } from '../../../packages/store/tests-support/forgetful-disk.js'
-import { smallSegments } from '../../../packages/store/tests-support/small-segments.js'
+import { writtenOncePrefixes } from '@goethe/core/contract'
+import { SegmentLevel, openLog } from '@goethe/store'
+import { Disk } from '../disk/disk.js'
+import { simulateSpeed } from '../disk/speed.js'
 import { filesIn } from './files.js'
-import type { Replaceable, Way, WayOptions } from './way.js'
+import type { Damageable, Replaceable, Way, WayOptions } from './way.js'
 
 /** The mark of the store, and the length of the content. */
 const packHeaderBytes = 16
 
 /** Stores packs as DEFLATE without compression, so that a search of the files finds their secrets. */
-class SearchableLevel extends SegmentLevel {
+class SearchableLevel extends SegmentLevel<Uint8Array, Uint8Array> {
   override async compress(content: Uint8Array): Promise<Uint8Array> {
     const header = (await super.compress(content)).subarray(0, packHeaderBytes)
     return Buffer.concat([header, deflateRawSync(content, { level: 0 })])
   }
 }
 
-/** An embedded log in a directory. It loses power or closes in the middle of calls. */
+/** An embedded log on the directory store. It loses power, is killed or closes in the middle of calls. */
 export class SegmentsWay implements Way {
-  readonly directory = mkdtempSync(join(tmpdir(), 'goethe-model-'))
+  readonly largeShare: number
   log!: EventLog
-  #disk: ForgetfulDisk | undefined
-  /** The log that has lost power. If its `close` has failed, each further call fails too. */
-  #crashed: EventLog | undefined
+  readonly #directory = mkdtempSync(join(tmpdir(), 'goethe-model-'))
+  #disk: Disk | undefined
+  #speed: Disposable | undefined
+  /** False after a `close` that may have failed. Each further call would fail too. */
+  #mustClose = false
 
-  /** A program may also open a log on LevelDB alone. */
-  #hasSegments = true
-  /** Then it has no guard against a replaced directory. */
-  #isClassic = false
-
-  constructor(private readonly options: WayOptions) {}
+  constructor(private readonly options: WayOptions) {
+    // The store frees a segment of small values as a whole. Only large ones make it erase in place.
+    this.largeShare = options.random.pick([0, 0.1, 0.3])
+  }
 
   get embedded(): EventLog {
     return this.log
   }
 
-  get replaceable(): Replaceable | undefined {
-    if (this.#isClassic) return undefined
+  get replaceable(): Replaceable {
     const close = async (): Promise<void> => {
-      await this.log.close()
+      await this.#closeLog()
       // The disk knows files by their paths.
-      this.#disk![Symbol.dispose]()
-      this.#disk = new ForgetfulDisk(this.directory)
+      this.#replaceDisk()
     }
-    return { directory: this.directory, close }
+    return { directory: this.#directory, close }
+  }
+
+  get damageable(): Damageable {
+    return {
+      directory: this.#directory,
+      stop: (how) => (how === 'kill' ? this.#kill() : this.#closeLog()),
+      open: (directory) => this.#open(() => openLog(directory, this.options.logOptions())),
+    }
+  }
+
+  isDurable(text: string): boolean {
+    return this.#disk!.hasDurable(text)
   }
 
   async interrupt(): Promise<void> {
     const { random } = this.options
-    if (!this.#hasSegments || random.chance(0.3)) return this.log.close()
-    this.#disk!.fail('end')
-    this.#crashed = this.log
-    await this.log.close().catch(() => undefined)
-    this.#disk!.losePower(random)
-    this.#disk!.fail()
+    if (random.chance(0.2)) return this.log.close()
+    await this.#kill()
+    // What a killed process has not synced stays at risk in the next loss of power.
+    if (random.chance(0.8)) this.#disk!.losePower(random)
   }
 
   async storedBytes(): Promise<[string, Buffer][]> {
-    return filesIn(this.directory)
+    return filesIn(this.#directory)
   }
 
   async reopen(how?: 'empty'): Promise<void> {
-    const { random, logOptions } = this.options
-    if (how === 'empty') {
-      await this.close()
-      this.#hasSegments = random.chance(0.75)
-      this.#isClassic = !this.#hasSegments && random.chance(0.5)
-      this.#disk = new ForgetfulDisk(this.directory)
-    } else if (this.log !== this.#crashed) await this.log.close()
-    const largeBytes = random.pick([64, 200, 1024])
-    const sizes = {
-      ...smallSegments,
+    const { random } = this.options
+    await (how === 'empty' ? this.close() : this.#closeLog())
+    if (how === 'empty') this.#replaceDisk()
+    // Most fast paths need a cache.
+    const options = {
+      ...this.options.logOptions(),
+      ...(random.chance(0.6) && { cacheBytesMax: 1e7 }),
+    }
+    if (random.chance(0.15)) return this.#open(() => openLog(this.#directory, options))
+    // The store of `openLog`, with sizes that a short log reaches.
+    const largeBytes = random.pick([64, 64, 200, 1024])
+    const level = new SearchableLevel(this.#directory, {
+      keyEncoding: 'view',
+      valueEncoding: 'view',
+      writtenOnce: writtenOncePrefixes,
       largeBytes,
       // Until it has checked its tables, the store reads as a large one does.
       checkedTableBytes: largeBytes === 200 ? 0 : undefined,
-      segmentBytes: random.pick([2048, 8192, 32_768]),
-    }
-    const level = this.#hasSegments
-      ? new SearchableLevel(this.directory, sizes)
-      : this.#isClassic
-        ? new ClassicLevel(this.directory)
-        : new PlainLevel(this.directory)
-    this.log = await EventLog.open(level, logOptions())
+      segmentBytes: random.pick([2048, 8192, 32_768, 131_072]),
+    })
+    await this.#open(() => EventLog.open(level, options))
   }
 
   async close(): Promise<void> {
-    await this.log?.close()
+    await this.#closeLog()
     this.#disk?.[Symbol.dispose]()
-    rmSync(this.directory, { recursive: true, force: true })
+    this.#speed?.[Symbol.dispose]()
+    rmSync(this.#directory, { recursive: true, force: true })
+  }
+
+  async #open(open: () => Promise<EventLog>): Promise<void> {
+    this.#speed = simulateSpeed(this.options.random)
+    this.log = await open()
+    this.#mustClose = true
+  }
+
+  #kill(): Promise<void> {
+    return this.#disk!.halt(() => this.#closeLog())
+  }
+
+  async #closeLog(): Promise<void> {
+    if (!this.#mustClose) return
+    this.#mustClose = false
+    await this.log.close()
+  }
+
+  #replaceDisk(): void {
+    this.#disk?.[Symbol.dispose]()
+    this.#disk = new Disk(this.#directory)
   }
 }

@@ -20,6 +20,12 @@ export interface Way {
   readonly state?: unknown
   /** Set if the log must notice that its directory is replaced. */
   readonly replaceable?: Replaceable | undefined
+  /** Set if the log must notice damaged files. */
+  readonly damageable?: Damageable
+  /** The share of events that are large, besides the few that each seed has. */
+  readonly largeShare?: number
+  /** Whether the disk would have this text after a loss of power. */
+  isDurable?(text: string): boolean
   /** Strikes in the middle of calls, which may fail until `reopen`. */
   interrupt(): Promise<void>
   /** Cuts connections. Reads and consumers must go on. */
@@ -39,6 +45,14 @@ export interface Replaceable {
   readonly directory: string
   /** Closes all that has the directory open. `reopen` follows. */
   readonly close: () => Promise<void>
+}
+
+export interface Damageable {
+  readonly directory: string
+  /** Ends the log if it is open. */
+  readonly stop: (how: 'close' | 'kill') => Promise<void>
+  /** Opens a directory with `openLog`, as the log of the way. */
+  readonly open: (directory: string) => Promise<void>
 }
 
 export interface WayOptions {
