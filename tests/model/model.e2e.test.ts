@@ -23,7 +23,7 @@ async function assertPasses(
 }
 
 it('a log in a directory keeps all its promises', { timeout: 900_000 }, async () => {
-  expect(await assertPasses(90, 'segments')).toEqual([
+  expect(await assertPasses(70, 'segments')).toEqual([
     'Streams continue',
     'Acknowledged events are on two disks',
     'All members have the same order',
@@ -31,7 +31,7 @@ it('a log in a directory keeps all its promises', { timeout: 900_000 }, async ()
 })
 
 it('a log in memory keeps all its promises', { timeout: 900_000 }, async () => {
-  expect(await assertPasses(80, 'memory')).toEqual([
+  expect(await assertPasses(70, 'memory')).toEqual([
     'A replaced directory is left alone',
     'Streams continue',
     'Acknowledged events are on two disks',

@@ -1,5 +1,5 @@
 /**
- * The last round of a seed on the directory store. A file gets damaged while the log is open, closed or killed.
+ * The last round of a seed on the directory store. Files get damaged while the log is open, closed or killed.
  * Then callers go on: each answer must be right, or the call must report the damage. A repair ends the round.
  */
 import { rmSync } from 'node:fs'
@@ -48,16 +48,19 @@ export async function runDamage(
   const names = [...keeping, ...(changes ? changing : [])].filter(
     (name) => operations[name].weight > 0 && !world.without.includes(name),
   )
-  const victim = random.chance(when === 'open' ? 0.6 : 0.2) ? chooseVictim(world) : undefined
-  const [earlier, ...later] = victim ? random.shuffle(queriesFor(victim)) : []
-  world.trace('--- round with damage:', when, victim)
+  const victims = random.chance(when === 'open' ? 0.6 : 0.2) ? chooseVictims(world) : []
+  const loads = victims.map((one) => ({
+    topic: one.topic,
+    queries: random.shuffle(queriesFor(one)),
+  }))
+  world.trace('--- round with damage:', when, ...victims)
 
   const records = changes ? undefined : await recordsOf(world.log)
-  // The log now knows where the event is, and may read only those bytes for the next query.
-  if (victim) await loadAll(world, victim.topic, earlier)
+  // The log now knows where each event is, and may read only those bytes for the next query.
+  for (const { topic, queries } of loads) await loadAll(world, topic, queries.pop())
   if (when !== 'open') await place.stop(when)
   const kinds = when === 'open' && !ofOpenLevelDb ? ownFiles : [...ownFiles, ...levelDbFiles]
-  const aimed = victim ? spoilText(place.directory, victim.secret, random) : []
+  const aimed = victims.flatMap(({ secret }) => spoilText(place.directory, secret, random))
   const damage = aimed.length > 0 ? aimed : [spoilAny(place.directory, kinds, random)]
   world.begin('damage', ...damage)
   round.isDamaged = true
@@ -67,8 +70,8 @@ export async function runDamage(
   /** Resolves with true if neither a call nor `verify` meets damage. */
   const use = async (): Promise<boolean> => {
     round.damageReport = undefined
-    for (const match of later)
-      await world.attempt('load', () => loadAll(world, victim!.topic, match))
+    for (const { topic, queries } of loads)
+      for (const match of queries) await world.attempt('load', () => loadAll(world, topic, match))
     const caller = async (): Promise<void> => {
       for (let left = callsPerCaller; left > 0; left--) {
         const name = random.pick(names)
@@ -103,11 +106,17 @@ export async function runDamage(
   for (const judge of round.judges) await judge()
 }
 
-/** Mostly a large one of the last events: only a segment has it, and no cache yet. */
-function chooseVictim({ random, history }: World): StoredEvent | undefined {
-  const whole = history.present.filter((one) => one.secret && one.redacted.begun === Infinity)
-  const large = whole.filter(({ content }) => content.type && content.payload.length >= 300)
-  return (random.chance(0.8) ? large.at(-1) : undefined) ?? random.pick(whole)
+/** One event of each topic, mostly its last large one: only a segment has that, and no cache yet. */
+function chooseVictims({ random, history, choose }: World): StoredEvent[] {
+  return choose.topicNames.flatMap((topic) => {
+    const whole = history.present.filter((event) => {
+      return event.topic === topic && event.secret !== '' && event.redacted.begun === Infinity
+    })
+    const large = whole.findLast(
+      ({ content }) => content.tags?.length && content.payload.length >= 300,
+    )
+    return (random.chance(0.9) ? large : undefined) ?? random.pick(whole) ?? []
+  })
 }
 
 /** Different queries that all find the event. */

@@ -97,10 +97,11 @@ export function entryFor(world: World, topic: string, hasProducer: boolean): Ent
   return entry
 }
 
-/** Resolves to the receipts, or to the code of an error that may happen. */
+/** Resolves to the receipts, or to the code of an error that may happen. `onError` gets that error. */
 export async function append(
   world: World,
   entries: readonly Entry[],
+  onError?: (error: unknown) => void,
 ): Promise<Receipt[] | GoetheErrorCode> {
   const { history, round } = world
   const span = world.begin('append', ...entries)
@@ -130,6 +131,7 @@ export async function append(
       isGoetheError(error, 'GOETHE_TIME_IN_FUTURE') && entries.some(({ time }) => time)
     if (!isEarly && !world.isInterruption(error)) throw error
     if (!unknownOutcomes.includes((error as GoetheError).code)) call.outcome = 'refused'
+    onError?.(error)
     return (error as GoetheError).code
   }
 }

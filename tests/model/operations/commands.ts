@@ -101,7 +101,9 @@ function judgedLog(world: World): DecisionLog {
   return {
     read: (topics, options) => world.log.read(topics, options),
     async append(topic: string, payloads: readonly Content[], { expect, unless }: AppendOptions) {
-      const answer = await append(world, [{ topic, payloads, expect, unless }])
+      const answer = await append(world, [{ topic, payloads, expect, unless }], (error) => {
+        throw error
+      })
       if (typeof answer === 'string')
         throw new core.GoetheError(answer, 'The append of a command failed')
       return answer[0]!
