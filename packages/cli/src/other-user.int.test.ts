@@ -5,6 +5,7 @@ import { openBucketLog } from '@goethe/bucket'
 // The owner would load this within the deadline of a call, which takes long from the sources.
 import '@goethe/server'
 import { openSharedLog } from '@goethe/shared'
+import { otherUserError } from '@goethe/store'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { runGoethe } from '../tests-support/run-goethe.js'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
@@ -56,6 +57,12 @@ describe.runIf(process.geteuid?.() === 0)('a command of root', () => {
     ])
       await expectRefusal(args)
     expect(readdirSync(folder)).toEqual(['log'])
+  })
+
+  it("refuses the directory of another user's cluster member", async () => {
+    await runGoethe(['append', 'orders', 'Faust', '--data', join(data, 'store')])
+    giveToService()
+    expect(otherUserError(data, { evenIfEmpty: false })).toMatchObject({ code: 'GOETHE_FORBIDDEN' })
   })
 
   it('does not purge the bucket of another user', async () => {

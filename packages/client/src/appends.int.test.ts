@@ -43,7 +43,7 @@ it('append and appendAll keep the order of their calls in each topic', async () 
   }
 })
 
-it.each(['GOETHE_READ_ONLY', 'GOETHE_UNAUTHENTICATED'] as const)(
+it.each(['GOETHE_FORBIDDEN', 'GOETHE_READ_ONLY', 'GOETHE_UNAUTHENTICATED'] as const)(
   'a stored append whose retry meets %s has an unknown outcome',
   async (code) => {
     let isStored = false
@@ -63,6 +63,18 @@ it.each(['GOETHE_READ_ONLY', 'GOETHE_UNAUTHENTICATED'] as const)(
     })
   },
 )
+
+it('an append whose write has failed keeps its unknown outcome if the retry is refused', async () => {
+  await using served = await Served.start()
+  let attempts = 0
+  served.log.append = () => {
+    const code = ++attempts === 1 ? 'GOETHE_WRITE_FAILED' : 'GOETHE_FORBIDDEN'
+    return Promise.reject(new GoetheError(code, 'Not now'))
+  }
+  await expect(served.connect().append('t', 'perhaps stored')).rejects.toMatchObject({
+    code: 'GOETHE_OUTCOME_UNKNOWN',
+  })
+})
 
 it('a stream for appends ends when none come, and the next one opens another', async () => {
   await using served = await Served.start({ flags: { keepaliveIdleMs: 1000 } })

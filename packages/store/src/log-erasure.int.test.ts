@@ -51,6 +51,25 @@ describe.each<[string, (path: string) => Database]>([
     expect(filesWith(copy, secret)).toEqual([])
   })
 
+  it('that began while another one ran is awaited too', async () => {
+    const database = databaseAt(directory)
+    await using log = await filled(database)
+    await log.append('diary', small)
+    await log.deleteTopic('diary')
+    let second: Promise<number> | undefined
+    const compactRange = database.compactRange!.bind(database)
+    vi.spyOn(database as Required<Database>, 'compactRange').mockImplementationOnce(
+      async (...range) => {
+        await log.redact('people', erasure)
+        second = log.waitForErasure().then(() => log.status().pendingErasures)
+        await compactRange(...range)
+      },
+    )
+    await log.waitForErasure()
+    expect(await second).toBe(0)
+    expect(filesWith(directory, secret)).toEqual([])
+  })
+
   it('reaches trimmed events, and ends before the log closes', async () => {
     const log = await filled()
     await log.trim('people', { before: 4 })

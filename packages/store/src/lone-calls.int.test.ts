@@ -1,6 +1,7 @@
 /** Counts the trips through the thread pool. The clock stands still, so that the disk seems fast. */
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
+import { join } from 'node:path'
 import timers from 'node:timers'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ClassicLevel } from 'classic-level'
@@ -127,6 +128,37 @@ it.runIf(process.platform === 'linux')(
     expect(spies[0]).toHaveLastReturnedWith(189)
   },
 )
+
+it.runIf(process.platform === 'linux').for([
+  { change: 'its directory was moved', path: '.' },
+  { change: 'its lock file was moved', path: 'goethe.lock' },
+])('acknowledges no lone append after $change', async ({ path }) => {
+  await using folder = await tempFolder()
+  const data = join(folder.path, 'log')
+  await using log = await withLoneAppends(data)
+  fs.renameSync(join(data, path), join(folder.path, 'away'))
+  await expect(log.append('orders', 'Egmont')).rejects.toMatchObject({
+    code: 'GOETHE_WRITE_FAILED',
+  })
+})
+
+it('keeps a synced batch that shares a write with one that is not synced', async () => {
+  await using folder = await tempFolder()
+  using disk = new ForgetfulDisk(folder.path)
+  const level = new SegmentLevel(folder.path)
+  const synced = { sync: true, valueEncoding: 'utf8' }
+  await level.put('first', 'Faust', synced)
+  await Promise.all([
+    level.put('lazy', 'Egmont'),
+    level.put('synced', 'Tasso'.repeat(9000), synced),
+  ])
+  disk.fail('end')
+  await level.close().catch(() => undefined)
+  disk.fail()
+  disk.losePower(new Random(1))
+  await using again = new SegmentLevel(folder.path)
+  expect(await again.keys().all()).toEqual(['first', 'lazy', 'synced'])
+})
 
 it('gathers 64 small writes for LevelDB, also if each has its own turn', async () => {
   await using folder = await tempFolder()

@@ -30,3 +30,12 @@ it('leaves out the checksum of a small record', async () => {
     (await encoded([{ type: 'put', key: Buffer.of(1), value }])).bytes
   expect((await bytesOf(Buffer.alloc(24, 1))) - (await bytesOf(record(20)))).toBe(4)
 })
+
+it('keeps only the last operation of a key, also if that deletes it', async () => {
+  const put = (key: number, value: number): Operation => {
+    return { type: 'put', key: Buffer.of(key), value: Buffer.of(value) }
+  }
+  const del = (key: number): Operation => ({ type: 'del', key: Buffer.of(key) })
+  const { body } = await encoded([put(1, 1), del(2), put(3, 1), del(1), put(2, 2), put(3, 2)])
+  expect(await decodeChanges(body)).toEqual([del(1), put(2, 2), put(3, 2)])
+})

@@ -41,5 +41,6 @@ test('a delay counts from the local clock if gossip is only a little behind it',
 
 test('the local clock alone decides only while no other member stores the writes', () => {
   expect(aheadOf(hour, [])[0]).toBeUndefined()
+  expect(aheadOf(hour, [], [], 2)[0]).toBeUndefined()
   expect(aheadOf(hour, [], [], 1)[0]).toBe(hour)
 })

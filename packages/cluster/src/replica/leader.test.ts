@@ -91,6 +91,19 @@ describe('a leader', () => {
     expect(member.take('accept')).toMatchObject({ proposal: 1, lsn: 2 })
   })
 
+  it('commits nothing that is not yet on its own disk', () => {
+    const member = leader()
+    propose(member, 1)
+    acknowledge(member, 2)
+    expect(member.status.commitLsn).toBe(1)
+    member.step({ type: 'journal-written', ticket: member.take('append-journal').ticket })
+    expect(member.take('apply')).toMatchObject({ fromLsn: 2, toLsn: 2 })
+  })
+
+  it('commits nothing before it has heard of each in-sync member', () => {
+    expect(newLeader().has('apply')).toBe(false)
+  })
+
   it.each([
     ['is gone', undefined, /^the record of the cluster is gone/],
     ['is of an earlier epoch', recordOf({ epoch: 4 }), /^the record is of epoch 4, but 6 was seen/],

@@ -134,6 +134,11 @@ describe('the clusters of two members', () => {
     }).not.toThrow()
   })
 
+  test('are compared by the dialer', () => {
+    const stranger = member('b', { self: { ...member('b').self, clusterId: 'c2' } })
+    expect(() => shake(member('a'), stranger)).toThrow(refusal('wrong-cluster'))
+  })
+
   test('may be unknown to one of them', () => {
     expect(() => {
       checkCluster(undefined, peer)

@@ -59,3 +59,13 @@ test('decisions that do not concern each other are grouped by topic', async () =
   )
   expect((await log.read('*').toArray()).map(({ topic }) => topic).join('')).toBe('aabbcc')
 })
+
+test('a plain append does not move in front of an earlier condition that forbids it', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await Promise.all([
+    log.append('b', '1'),
+    log.append('a', '2', { unless: { in: '*', match: { types: ['Closed'] } } }),
+    log.append('b', { type: 'Closed', data: 3 }),
+  ])
+  expect((await log.read('*').toArray()).map((event) => event.text()).join('')).toBe('123')
+})

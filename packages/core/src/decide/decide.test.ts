@@ -194,6 +194,21 @@ describe('on a stale follower', () => {
     })
   })
 
+  test('a decision to append nothing is confirmed after a conflict too', async () => {
+    const { lastId } = await log.append('courses', booked)
+    await log.append('courses', booked)
+    // Each local read finds one more event, and none finds the last one.
+    let toId = lastId
+    const follower = view(
+      reading(async (topics, options) => {
+        const to = options.consistency === 'linearizable' ? undefined : toId++
+        return log.read(topics, { ...options, to }).toArray()
+      }),
+    )
+    const decided = await decide(follower, 'courses', seats, (count) => (count < 3 ? booked : []))
+    expect(decided).toMatchObject({ state: 4, events: [] })
+  })
+
   test('a decision that cannot be confirmed fails', async () => {
     const cutOff = view(
       reading(async (_, { consistency }) => {
@@ -203,6 +218,25 @@ describe('on a stale follower', () => {
     )
     await expect(decide(cutOff, 'courses', seats, () => [])).rejects.toThrow('No leader')
   })
+})
+
+test('a retry misses no event if the last one that it has read was redacted meanwhile', async () => {
+  await log.append('courses', [
+    { ...booked, data: 1 },
+    { ...booked, tags: ['course:1', 'student:2'], data: 2 },
+  ])
+  const evolve = (seen: string, event: LogEvent): string => seen + event.text()
+  const states: string[] = []
+  await decide(log, 'courses', { ...seats, initial: () => '', evolve }, async (state) => {
+    if (states.push(state) > 1) return booked
+    await log.redact('courses', { match: { tags: ['student:2'] }, reason: 'asked' })
+    await log.append(
+      'courses',
+      [3, 4].map((data) => ({ ...booked, data })),
+    )
+    return booked
+  })
+  expect(states).toEqual(['12', '134'])
 })
 
 describe('errors', () => {

@@ -204,3 +204,13 @@ test.for(['large', 'slow'])('an append gets its turn between %s conditions', asy
   clock.advance(3)
   expect(await appendedTexts(log)).toEqual(['1', 'between', '2', '3'])
 })
+
+test('the condition of a due event sees each earlier event of the same commit', async () => {
+  const { clock, open } = setUp()
+  await using log = await open()
+  await log.schedule('a', { type: 'Paid', payload: 'paid' }, { key: 'pay', delayMs: 1 })
+  const unless = { match: { types: ['Paid'] } }
+  await log.schedule('a', 'reminded', { key: 'remind', delayMs: 2, unless })
+  clock.advance(2)
+  expect(await appendedTexts(log)).toEqual(['paid'])
+})
