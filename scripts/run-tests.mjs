@@ -52,7 +52,7 @@ export async function runTests(filters, node = process.execPath, defaults = {}) 
  * Returns a folder in memory for the files of tests, if there is one with plenty of room. It saves a
  * sixth of the time, most of it for fsync.
  */
-function folderInMemory() {
+export function folderInMemory() {
   const folder = '/dev/shm'
   if (!existsSync(folder)) return undefined
   const { bavail, bsize } = statfsSync(folder)

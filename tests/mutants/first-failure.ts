@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
+import { folderInMemory } from '../../scripts/run-tests.mjs'
 import { needsBuild } from './test-files.js'
 import type { WorkingCopy } from './working-copy.js'
 
@@ -31,6 +32,9 @@ interface Results {
 /** The limit of a run, for each of its files. No timeout of a test ends an endless loop. */
 const fileMsMax = 15 * 60_000
 
+/** Many bugs make a test wait forever. The tests that a title selects are short, so they need less patience. */
+const titledMsMax = 30_000
+
 /**
  * Runs tests as CI does, until one fails. Resolves with undefined if all pass. Rejects if the run fails without a
  * failed test, as it does if a file cannot be loaded, or if no test has run.
@@ -49,7 +53,9 @@ export async function firstFailure(
     for (const { name, assertionResults } of testResults) {
       const failed = assertionResults.find(({ status }) => status === 'failed')
       if (failed === undefined) continue
-      const [message = ''] = (failed.failureMessages[0] ?? '').split('\n')
+      const [line = ''] = (failed.failureMessages[0] ?? '').split('\n')
+      // Vitest reports a timeout with the stack of a placeholder.
+      const message = line.includes('STACK_TRACE_ERROR') ? 'The test does not end in time' : line
       const file = relative(copy.path, name).replaceAll('\\', '/')
       return { file, title: failed.fullName.trim(), message }
     }
@@ -74,12 +80,12 @@ function runVitest(
     '--reporter=dot',
     '--reporter=json',
     `--outputFile.json=${report}`,
-    ...(title === undefined ? [] : ['-t', title.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')]),
+    ...(title === undefined ? [] : ['-t', patternOf(title), `--testTimeout=${titledMsMax}`]),
     ...files.map((file) => join(copy.path, file)),
   ]
   const hasGroups = process.platform !== 'win32'
   // With CI=true, random tests have fixed seeds.
-  const env = { ...process.env, CI: 'true', NO_COLOR: '1' }
+  const env = { TMPDIR: folderInMemory(), ...process.env, CI: 'true', NO_COLOR: '1' }
   const child = spawn(process.execPath, args, { cwd: copy.path, env, detached: hasGroups })
   // A run that stops early leaves workers and servers behind. They are all in its group of processes.
   const end = (): void => {
@@ -104,4 +110,8 @@ function runVitest(
       resolve({ code, output })
     })
   })
+}
+
+function patternOf(text: string): string {
+  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 }

@@ -10,7 +10,7 @@ export interface Mutant {
   readonly after: string
   /** The test files that should notice the bug. Without any, only `--search` finds one. */
   readonly tests: readonly string[]
-  /** A part of the titles of the tests to run, if the files take long. */
+  /** A part of the titles of the tests to run, if the files take long. Each of them then has 30 seconds. */
   readonly title?: string
 }
 

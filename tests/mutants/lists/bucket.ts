@@ -16,7 +16,7 @@ export const mutants: Mutant[] = [
     file: 'packages/bucket/src/writing/shipper.ts',
     before: 'else if (!(await this.#uploads.isComplete())) throw this.#stopped',
     after: 'else await this.#uploads.isComplete()',
-    tests: ['packages/bucket/src/writers.int.test.ts'],
+    tests: ['packages/bucket/src/confirmations.int.test.ts'],
   },
   {
     name: 'close resolves although the bucket lacks writes',
@@ -24,7 +24,7 @@ export const mutants: Mutant[] = [
     file: 'packages/bucket/src/writing/shipper.ts',
     before: 'if (isDoubted || !(await',
     after: 'if (isDoubted && !(await',
-    tests: ['packages/bucket/src/shipping.int.test.ts'],
+    tests: ['packages/bucket/src/confirmations.int.test.ts'],
   },
   {
     name: 'a writer gives way to a newcomer without takeOver',
@@ -33,6 +33,7 @@ export const mutants: Mutant[] = [
     before: 'if (request.takeOver && mayLeave && this',
     after: 'if (mayLeave && this',
     tests: ['packages/bucket/src/writers.int.test.ts'],
+    title: 'a running writer stays',
   },
   {
     name: 'a newcomer ignores that a slow writer has asked for patience',
@@ -41,6 +42,7 @@ export const mutants: Mutant[] = [
     before: 'silentMs >= silenceMs + patienceMs',
     after: 'silentMs >= silenceMs',
     tests: ['packages/bucket/src/writers.int.test.ts'],
+    title: 'whose requests are slow',
   },
   {
     name: 'a writer that acknowledges from the bucket reads without proof',
@@ -48,7 +50,7 @@ export const mutants: Mutant[] = [
     file: 'packages/bucket/src/writing/tenure.ts',
     before: 'if (this.#chain.acknowledges) await this',
     after: 'if (this.#chain.acknowledges && this.#doorkeeper.isUnsure) await this',
-    tests: ['packages/bucket/src/writers.int.test.ts'],
+    tests: ['packages/bucket/src/confirmations.int.test.ts'],
   },
   {
     name: 'a writer does not notice that its machine was suspended',
@@ -56,7 +58,7 @@ export const mutants: Mutant[] = [
     file: 'packages/bucket/src/objects/bucket.ts',
     before: 'Math.max(now[0] - wallMs, now[1] - elapsedMs, 0)',
     after: 'Math.max(now[1] - elapsedMs, 0)',
-    tests: ['packages/bucket/src/writers.int.test.ts'],
+    tests: ['packages/bucket/src/confirmations.int.test.ts'],
   },
   {
     name: 'the audit skips the first part of a checkpoint',
@@ -65,6 +67,7 @@ export const mutants: Mutant[] = [
     before: "this.#missing('parts/', 0,",
     after: "this.#missing('parts/', 1,",
     tests: ['packages/bucket/src/lost-objects.int.test.ts'],
+    title: 'close finds a hole',
   },
   {
     name: 'the hourly audit looks only at new links',
@@ -72,7 +75,8 @@ export const mutants: Mutant[] = [
     file: 'packages/bucket/src/writing/upkeep.ts',
     before: "await this.#audit.check('all')\n      const { now }",
     after: 'await this.#audit.check()\n      const { now }',
-    tests: ['packages/bucket/src/lost-objects.int.test.ts'],
+    tests: ['packages/bucket/src/old-objects.int.test.ts'],
+    title: 'within an hour',
   },
   {
     name: 'a restore to a time counts as complete if the last writer has released the bucket',
@@ -81,6 +85,7 @@ export const mutants: Mutant[] = [
     before: "this.#next === undefined && (last.kind === 'released' || last.acknowledges)",
     after: "last.kind === 'released' || (this.#next === undefined && last.acknowledges)",
     tests: ['packages/bucket/src/times.int.test.ts'],
+    title: 'says that it lacks',
   },
   {
     name: 'an opening without the bucket insists on its erasures',
@@ -89,6 +94,7 @@ export const mutants: Mutant[] = [
     before: 'this.#insists = store.root.isOffline !== true',
     after: 'this.#insists = true',
     tests: ['packages/bucket/src/offline.int.test.ts'],
+    title: 'a redaction that was not shipped yet',
   },
   {
     name: 'a purge leaves the rolls',
@@ -96,6 +102,7 @@ export const mutants: Mutant[] = [
     file: 'packages/bucket/src/writing/collect.ts',
     before: "['checkpoints/', 'parts/', 'rolls/', 'chain/']",
     after: "['checkpoints/', 'parts/', 'chain/']",
-    tests: ['packages/bucket/src/shipping.int.test.ts'],
+    tests: ['packages/bucket/src/old-objects.int.test.ts'],
+    title: 'in a roll',
   },
 ]

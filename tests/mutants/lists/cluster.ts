@@ -9,6 +9,7 @@ export const mutants: Mutant[] = [
     before: 'await this.#records.sync()\n    this.#epochs',
     after: 'void this.#records.sync()\n    this.#epochs',
     tests: ['packages/cluster/src/journal/journal.int.test.ts'],
+    title: 'sync',
   },
   {
     name: 'a leader commits what its own journal has not synced',
@@ -33,6 +34,7 @@ export const mutants: Mutant[] = [
     before: 'end.epoch < last.epoch || end.lsn < last.lsn',
     after: 'end.lsn < last.lsn',
     tests: ['packages/cluster/src/simulation/simulation.test.ts'],
+    title: 'keeps every invariant',
   },
   {
     name: 'commits in flight hide their producers from the next commit',
@@ -41,6 +43,7 @@ export const mutants: Mutant[] = [
     before: 'underWay.producerResults(name) ?? producers.peek(name)!',
     after: 'producers.peek(name)!',
     tests: ['packages/core/src/append/commits-under-way.test.ts'],
+    title: 'answer expectations and repeats',
   },
   {
     name: 'a lost lead is reported as an append that was not done',
@@ -49,6 +52,7 @@ export const mutants: Mutant[] = [
     before: "'GOETHE_OUTCOME_UNKNOWN',",
     after: "'GOETHE_UNAVAILABLE',",
     tests: ['packages/cluster/src/member/replica-driver.int.test.ts'],
+    title: 'pending when the lead was lost',
   },
   {
     name: 'retention trusts the faster of two clocks',

@@ -8,11 +8,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/append/committer.ts',
     before: 'ready.every(({ options }) => options?.isLazy',
     after: 'ready.some(({ options }) => options?.isLazy',
-    tests: [
-      'packages/core/src/store/store.test.ts',
-      'packages/core/src/consumer/consumer-crash.test.ts',
-      'packages/core/src/cursor/projection-reports.int.test.ts',
-    ],
+    tests: ['packages/core/src/append/lazy-work.int.test.ts'],
   },
   {
     name: 'batches that share a write are synced only if the first one asks',
@@ -20,7 +16,8 @@ export const mutants: Mutant[] = [
     file: 'packages/store/src/writer.ts',
     before: 'writes.some((write) => write.sync === true)',
     after: 'writes[0]!.sync === true',
-    tests: ['packages/store/src/power-loss.int.test.ts'],
+    tests: ['packages/store/src/lone-calls.int.test.ts'],
+    title: 'shares a write',
   },
   {
     name: 'a lone append is not synced',
@@ -28,10 +25,8 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/store/store.ts',
     before: 'this.#writeOptions.sync && !lazy',
     after: 'this.#writeOptions.sync && lazy',
-    tests: [
-      'packages/store/src/lone-calls.int.test.ts',
-      'packages/store/src/power-loss.int.test.ts',
-    ],
+    tests: ['packages/store/src/lone-calls.int.test.ts'],
+    title: 'acknowledged lone append',
   },
   {
     name: 'appendAll checks only the first expectation',
@@ -63,7 +58,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/append/work-queue.ts',
     before: 'this.#outside.length > 0 || !this.#hasRoomFor(work)',
     after: '!this.#hasRoomFor(work)',
-    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    tests: ['packages/core/src/append/work-queue.test.ts'],
   },
   {
     name: 'live readers share the bytes of a payload',
@@ -71,7 +66,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/state/recent.ts',
     before: 'for (const block of blocks) block.isShared = true',
     after: 'blocks[0]!.isShared = true',
-    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    tests: ['packages/core/src/state/recent.test.ts'],
   },
   {
     name: 'readers share the tags of a kept event',
@@ -80,14 +75,16 @@ export const mutants: Mutant[] = [
     before: 'tags.length === 0 ? [] : tags.slice()',
     after: 'tags.length === 0 ? [] : tags',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'a reader that changes its events',
   },
   {
-    name: 'a commit without live readers gets no ordinal',
+    name: 'live readers of a replica miss events that form no single commit',
     promise: 'No gap, no duplicate',
     file: 'packages/core/src/state/recent.ts',
-    before: '      this.#firstOrdinal++\n      return',
-    after: '      return',
-    tests: ['packages/core/src/tail.test.ts', 'packages/core/src/tail.int.test.ts'],
+    before: 'this.#wake(topics, this.#firstOrdinal++)',
+    after: 'this.#wake(topics, this.#firstOrdinal)',
+    tests: ['packages/bucket/src/shipping.int.test.ts'],
+    title: 'a replica wakes its readers',
   },
   {
     name: 'a slow live reader gets a dropped commit or none',
@@ -95,7 +92,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/state/recent.ts',
     before: 'ordinal < this.#firstOrdinal)',
     after: 'ordinal < this.#firstOrdinal - 1)',
-    tests: ['packages/core/src/tail.test.ts'],
+    tests: ['packages/core/src/state/recent.test.ts'],
   },
   {
     name: 'decide skips an event after a redaction',
@@ -135,7 +132,7 @@ export const mutants: Mutant[] = [
     file: 'packages/projections/src/continuity.ts',
     before: 'next.every(({ sequence }, at)',
     after: 'next.some(({ sequence }, at)',
-    tests: ['packages/projections/src/continuity.int.test.ts'],
+    tests: ['packages/projections/src/continuity.test.ts'],
   },
   {
     name: 'an event with two keys waits for only one of them',
@@ -151,7 +148,8 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/upkeep/retention-bounds.ts',
     before: 'const first = lastSequence - count + 1',
     after: 'const first = lastSequence - count + 2',
-    tests: ['packages/core/src/upkeep/retention.test.ts'],
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'count keeps the newest',
   },
   {
     name: 'a trim within a block also removes the next event',
@@ -167,10 +165,8 @@ export const mutants: Mutant[] = [
     file: 'packages/store/src/upkeep/erase-segment.ts',
     before: 'operation.value.every((byte) => byte === 0)',
     after: 'operation.value.some((byte) => byte === 0)',
-    tests: [
-      'packages/store/src/upkeep/erasure.int.test.ts',
-      'packages/store/src/log-erasure.int.test.ts',
-    ],
+    tests: ['packages/store/src/log-erasure.int.test.ts'],
+    title: 'on segments',
   },
   {
     name: 'a cached outline survives a redaction',
@@ -180,6 +176,7 @@ export const mutants: Mutant[] = [
     after:
       '    this.#changes++\n    if (this.#cache.get(hashOfId(lastId)) instanceof Block) this.#cache.delete(hashOfId(lastId))',
     tests: ['packages/store/src/loads-by-tag.int.test.ts'],
+    title: 'until it changes',
   },
   {
     name: 'recent commits survive a redaction',
@@ -187,7 +184,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/state/write-feed.ts',
     before: '    recent.clear()\n',
     after: '',
-    tests: ['packages/core/src/upkeep/erasure/redact.test.ts', 'packages/core/src/tail.test.ts'],
+    tests: ['packages/core/src/state/recent.test.ts'],
   },
   {
     name: 'waitForErasure ends when the first of its erasures is done',
@@ -195,10 +192,8 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/upkeep/erasures.ts',
     before: '!names.some((name) => this.#pending.has(name))',
     after: '!names.every((name) => this.#pending.has(name))',
-    tests: [
-      'packages/store/src/log-erasure.int.test.ts',
-      'packages/core/src/upkeep/erasure/redact.test.ts',
-    ],
+    tests: ['packages/store/src/log-erasure.int.test.ts'],
+    title: 'while another one ran',
   },
   {
     name: 'a scheduled event comes a millisecond early',
@@ -214,8 +209,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/schedule/due-step.ts',
     before: 'for (const part of this.parts) this.#fresh.add(part)',
     after: 'for (const part of this.parts.slice(1)) this.#fresh.add(part)',
-    tests: ['packages/core/conformance/memory-level.int.test.ts'],
-    title: 'schedul',
+    tests: ['packages/core/src/schedule/due-timer.test.ts'],
   },
   {
     name: 'a history includes a point behind the place where it has branched',
@@ -223,7 +217,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/history/lineage.ts',
     before: 'if (lastId > next.afterId) return false',
     after: 'if (lastId > next.afterId && changes !== undefined) return false',
-    tests: ['packages/core/src/history.test.ts'],
+    tests: ['packages/core/src/history/branches.test.ts'],
   },
   {
     name: 'a change of a cursor counts as an edit, which an import may undo',
@@ -231,7 +225,8 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/history/span-writer.ts',
     before: "if (effect === 'edit') return",
     after: "if (effect === 'edit' || span.changes > 0) return",
-    tests: ['packages/core/src/history.test.ts'],
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'includes each point at which it has stood',
   },
   {
     name: 'a partial read skips its checksum',
@@ -247,7 +242,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/format/block.ts',
     before: 'known !== undefined && known === crc32OfBlock(bytes)',
     after: 'known !== undefined',
-    tests: ['packages/core/src/format/block.test.ts'],
+    tests: ['packages/core/src/format/known-crc32.test.ts'],
   },
   {
     name: 'a lone write does not check its directory',
@@ -255,7 +250,8 @@ export const mutants: Mutant[] = [
     file: 'packages/store/src/writer.ts',
     before: 'sync)) return false\n      this.#options.directory.checkWritten()',
     after: 'sync)) return false',
-    tests: ['packages/store/src/replaced-directory.int.test.ts'],
+    tests: ['packages/store/src/lone-calls.int.test.ts'],
+    title: 'acknowledges no lone append',
   },
   {
     name: 'a write does not notice that the lock file is gone',
@@ -263,7 +259,8 @@ export const mutants: Mutant[] = [
     file: 'packages/store/src/pinned-directory.ts',
     before: '!== true || this.#lock?.isAtAddress() === false) this.check()',
     after: '!== true) this.check()',
-    tests: ['packages/store/src/replaced-directory.int.test.ts'],
+    tests: ['packages/store/src/lone-calls.int.test.ts'],
+    title: 'acknowledges no lone append',
   },
   {
     name: "root opens the directory of another user's cluster member",
@@ -272,6 +269,7 @@ export const mutants: Mutant[] = [
     before: " ?? userOf(join(directory, 'store', 'CURRENT'))",
     after: '',
     tests: ['packages/cli/src/other-user.int.test.ts'],
+    title: 'cluster member',
   },
   {
     name: 'the queue forgets the bytes of commits in flight',
@@ -279,7 +277,7 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/append/work-queue.ts',
     before: 'this.bytes === 0 || this.bytes + bytes <= this.#bytesMax',
     after: 'this.bytes === 0 || this.#admittedBytes + bytes <= this.#bytesMax',
-    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    tests: ['packages/core/src/append/work-queue.test.ts'],
   },
   {
     name: 'recent commits are limited by their number alone',
@@ -287,6 +285,6 @@ export const mutants: Mutant[] = [
     file: 'packages/core/src/state/recent.ts',
     before: 'this.#dropTo(this.#bytesMax, recentCommitsMax)',
     after: 'this.#dropTo(Infinity, recentCommitsMax)',
-    tests: ['packages/core/src/tail.test.ts'],
+    tests: ['packages/core/src/state/recent.test.ts'],
   },
 ]

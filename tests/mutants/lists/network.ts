@@ -9,7 +9,7 @@ export const mutants: Mutant[] = [
     before:
       "sequences.set(topic, sequence)\n        if (outcome !== 'unknown') this.#giveBack(producer)",
     after: 'sequences.set(topic, sequence)\n        this.#giveBack(producer)',
-    tests: ['packages/client/src/appends.int.test.ts'],
+    tests: ['packages/client/src/append/producer-pool.test.ts'],
   },
   {
     name: 'a client sends a stored append again under another producer',
@@ -17,7 +17,7 @@ export const mutants: Mutant[] = [
     file: 'packages/client/src/append/append-errors.ts',
     before: 'producer.sequence > expectedSequence',
     after: 'producer.sequence !== expectedSequence',
-    tests: ['packages/client/src/appends.int.test.ts'],
+    tests: ['packages/client/src/append/append-errors.test.ts'],
   },
   {
     name: 'a refusal of rights hides that an earlier attempt may be stored',
@@ -26,6 +26,7 @@ export const mutants: Mutant[] = [
     before: "  'GOETHE_PRODUCER_SEQUENCE',\n])",
     after: "  'GOETHE_PRODUCER_SEQUENCE',\n  'GOETHE_FORBIDDEN',\n])",
     tests: ['packages/client/src/appends.int.test.ts'],
+    title: 'whose retry meets',
   },
   {
     name: 'a failed write counts as not done',
@@ -34,6 +35,7 @@ export const mutants: Mutant[] = [
     before: "  'GOETHE_CANCELLED',\n  'GOETHE_OUTCOME_UNKNOWN',\n  'GOETHE_WRITE_FAILED',",
     after: "  'GOETHE_CANCELLED',\n  'GOETHE_OUTCOME_UNKNOWN',",
     tests: ['packages/client/src/appends.int.test.ts'],
+    title: 'whose write has failed',
   },
   {
     name: 'a read in reverse repeats an event after a lost connection',
@@ -42,6 +44,7 @@ export const mutants: Mutant[] = [
     before: 'reverse ? firstId - 1n :',
     after: 'reverse ? firstId :',
     tests: ['packages/client/src/reads.int.test.ts'],
+    title: 'in reverse has no gap',
   },
   {
     name: 'a read from the end forgets where it began',
@@ -50,5 +53,6 @@ export const mutants: Mutant[] = [
     before: '        if (beganAfter !== undefined) this.#from = { after: beganAfter }\n',
     after: '',
     tests: ['packages/client/src/reads.int.test.ts'],
+    title: 'goes on from where that was',
   },
 ]

@@ -9,6 +9,7 @@ export const mutants: Mutant[] = [
     before: "socket.once('close', () => void this.#replaceOwner(0))",
     after: "socket.once('error', () => void this.#replaceOwner(0))",
     tests: ['packages/shared/src/shared-log.int.test.ts'],
+    title: 'another takes over without a call',
   },
   {
     name: 'a process gives its proof only to the first owner',
@@ -17,6 +18,7 @@ export const mutants: Mutant[] = [
     before: 'if (this.#metAt !== name) await',
     after: 'if (this.#metAt === undefined) await',
     tests: ['packages/shared/src/shared-log.int.test.ts'],
+    title: 'readers, cursors and consumers go on',
   },
   {
     name: 'a process accepts any later log',
@@ -25,6 +27,7 @@ export const mutants: Mutant[] = [
     before: '(this.#identity ??= found)',
     after: '(this.#identity = found)',
     tests: ['packages/shared/src/replaced-directory.int.test.ts'],
+    title: 'sends no call to the owner',
   },
   {
     name: 'a process forgets what it has appended with appendAll',
@@ -32,6 +35,6 @@ export const mutants: Mutant[] = [
     file: 'packages/shared/src/seen-history.ts',
     before: 'for (const receipt of result) this.noteReceipts(receipt)',
     after: 'for (const receipt of result.slice(1)) this.noteReceipts(receipt)',
-    tests: ['packages/shared/src/replaced-directory.int.test.ts'],
+    tests: ['packages/shared/src/seen-history.test.ts'],
   },
 ]
