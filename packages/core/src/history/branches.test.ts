@@ -8,7 +8,7 @@ test.for([undefined, 0])(
     const spanOf = (number: number, afterId: bigint): Span => {
       const name = `${number}`.repeat(16)
       const firstId = afterId + 1n
-      return { number, name, afterId, firstId, changes: 0, edits: 0, lostFromId: undefined }
+      return { number, name, afterId, firstId, changes: 0, edits: 0, loss: undefined }
     }
     const first = spanOf(1, 0n)
     const lineage = lineageOf([first, spanOf(2, 10n)], 30n)
