@@ -189,7 +189,7 @@ export class Connection implements CallContext {
     // Asking the late server itself makes sense only if its name stands for several members.
     const others = this.#addresses.filter((other) => other !== address)
     const asked = others.length > 0 ? others : [address]
-    void this.#leadSearch.ask(client, asked).then((leader) => {
+    void this.#leadSearch.ask(client, address, asked).then((leader) => {
       if (leader === undefined || this.#client !== client || this.closed) return
       const message = `The server at goethe://${address} does not answer, and another member is the leader`
       const calls = this.streams

@@ -82,3 +82,19 @@ it('a leader that is slow keeps its callers, as long as nobody else leads', asyn
   leads = [false, true]
   expect(await described).toMatchObject({ code: 'GOETHE_TOPIC_NOT_FOUND' })
 })
+
+it('a leader that is slow keeps a caller that knows only its address', async () => {
+  const single = connect(servers[0]!.address)
+  await untilConnected(single)
+  let losses = 0
+  single.on('disconnect', () => losses++)
+  hangs = true
+  const stop = new AbortController()
+  const waiting = single.waitForErasure({ signal: stop.signal }).catch((error: unknown) => error)
+  // Each round asks twice, so the first one has ended by now.
+  await expect.poll(() => asked, { timeout: 30_000 }).toBeGreaterThan(2)
+  expect(losses).toBe(0)
+  stop.abort()
+  expect(await waiting).toMatchObject({ code: 'GOETHE_ABORTED' })
+  await single.close()
+})

@@ -2,7 +2,8 @@
  * Looks for another leader while the current server owes answers. A machine that hangs keeps its
  * connections open, and keepalive needs up to ten seconds to notice; by then the cluster has long
  * had another leader. But a slow server must not lose its clients. So the client leaves the current
- * server only if another member reports that it leads and takes writes.
+ * server only if another member reports that it leads and takes writes. Any address may lead to the
+ * current server too, so the client also asks over the late connection.
  */
 import type { Client as GrpcClient } from '@grpc/grpc-js'
 import { clusterMethods, create, messages } from '@goethe/protocol'
@@ -43,7 +44,11 @@ export class LeadSearch {
    * Asks all addresses, unless a round is in progress or has just ended. Resolves with the address
    * of a member that leads; undefined if there is none.
    */
-  async ask(client: GrpcClient, addresses: readonly string[]): Promise<string | undefined> {
+  async ask(
+    client: GrpcClient,
+    lateAddress: string,
+    addresses: readonly string[],
+  ): Promise<string | undefined> {
     const { nowMs } = this.#connection.options
     const isAnew = client !== this.#client || nowMs() > this.#nextAtMs + patientPauseMs
     if (isAnew && !this.#isAsking) {
@@ -54,7 +59,14 @@ export class LeadSearch {
     if (!this.#isClustered || this.#isAsking || nowMs() < this.#nextAtMs) return undefined
     this.#isAsking = true
     try {
-      return await Promise.any(addresses.map((address) => this.#leader(address)))
+      let lateLead: string | undefined
+      const asking = this.#leadOf(client).then(
+        (lead) => (lateLead = lead),
+        () => undefined,
+      )
+      const { address, lead } = await Promise.any(addresses.map((one) => this.#leader(one)))
+      if (address === lateAddress) await asking
+      return lead === lateLead ? undefined : address
     } catch {
       return undefined
     } finally {
@@ -64,25 +76,32 @@ export class LeadSearch {
   }
 
   /** Resolves with the address if its member leads; otherwise rejects. */
-  async #leader(address: string): Promise<string> {
-    const connection = this.#connection
-    const { options } = connection
+  async #leader(address: string): Promise<{ address: string; lead: string }> {
+    const { options } = this.#connection
     const client = grpcClient(address, options)
     try {
       const failure = await connected(client, answerMs, options)
       if (failure !== undefined) throw failure
-      const deadline = options.nowMs() + answerMs
-      const metadata = await connection.metadata(deadline)
-      const request = create(messages.DescribeClusterRequestSchema)
-      const method = clusterMethods.describeCluster
-      const cluster = await unaryOnce(connection, client, method, request, metadata, deadline)
-      if (cluster.role === 'leader' && cluster.writable) return address
-      throw new Error(`${cluster.member} is not the leader`)
+      const lead = await this.#leadOf(client)
+      if (lead !== undefined) return { address, lead }
+      throw new Error(`${address} is not the leader`)
     } catch (failure) {
       if (errorOf(failure).code === 'GOETHE_INVALID_ARGUMENT') this.#isClustered = false
       throw failure
     } finally {
       client.close()
     }
+  }
+
+  /** Resolves with the member and its epoch if it leads and takes writes. */
+  async #leadOf(client: GrpcClient): Promise<string | undefined> {
+    const connection = this.#connection
+    const deadline = connection.options.nowMs() + answerMs
+    const metadata = await connection.metadata(deadline)
+    const request = create(messages.DescribeClusterRequestSchema)
+    const method = clusterMethods.describeCluster
+    const cluster = await unaryOnce(connection, client, method, request, metadata, deadline)
+    const { role, writable, member, epoch } = cluster
+    return role === 'leader' && writable ? `${member}/${epoch}` : undefined
   }
 }
