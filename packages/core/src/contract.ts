@@ -145,6 +145,8 @@ export {
   type LeaderJournal,
   restoreMarkKey,
 } from './store/cluster-copy.js'
+export { type EpochName, EpochNames, epochNamesKey } from './store/epoch-names.js'
+export { epochNamesMax } from './limits.js'
 export { logIdOfEntry, obligationForBlocks, replicatedFormatEntry } from './store/copied-entries.js'
 export { orderKeysOf } from './consumer/lanes.js'
 export type { Attendance } from './consumer/handover.js'

@@ -455,3 +455,6 @@ export const countedLettersMax = 100_000
 
 /** Spans of its history that a log keeps. Each takes about 30 bytes in a full export. */
 export const historySpansMax = 10_000
+
+/** Names of epochs that a cluster keeps. Its bucket falls so many leaders behind only in a long outage. */
+export const epochNamesMax = 1000

@@ -1,6 +1,6 @@
 /** Begins the turn of a leader: it restores a cluster without a log, or finds where the bucket's copy ends. */
 import { GoetheError } from '@goethe/core'
-import type { LeaderJournal } from '@goethe/core/contract'
+import type { EpochNames, LeaderJournal } from '@goethe/core/contract'
 import { anotherLog } from '../directory/held-directory.js'
 import type { Link } from '../format/link.js'
 import { unusable } from '../objects/object-store.js'
@@ -12,13 +12,7 @@ import { locked } from '../writing/ask-writer.js'
 import { claim } from '../writing/claim.js'
 import { Shipper } from '../writing/shipper.js'
 import { JournalSource } from './journal-source.js'
-import {
-  type ClusterPosition,
-  continuedPosition,
-  epochOfWriter,
-  newToken,
-  positionOf,
-} from './positions.js'
+import { type ClusterPosition, continuedPosition, epochOfWriter, newToken } from './positions.js'
 import { RestoringCluster } from './restoring-cluster.js'
 
 /** True if the store is empty, or a restore has not ended. */
@@ -42,9 +36,11 @@ interface Restoring {
 export async function restoreAndClaim(
   settings: BucketSettings,
   journal: LeaderJournal,
+  names: EpochNames,
   { onProgress, wasRefused }: Restoring,
 ): Promise<Shipper<ClusterPosition>> {
   const { bucket } = settings
+  const source = new JournalSource(settings, journal, names)
   const target = new RestoringCluster(journal, settings.objectBytes)
   const first = await firstLink(bucket)
   if (first === undefined && !(await journal.isEmpty()))
@@ -57,7 +53,7 @@ export async function restoreAndClaim(
     await reader.catchUp()
   }
   await target.settle()
-  if (first?.log !== undefined && (await new JournalSource(journal).logId()) === undefined)
+  if (first?.log !== undefined && (await source.logId()) === undefined)
     throw unusable(bucket.url, 'it has no complete copy of a log yet')
   const last = reader.reached?.link
   // Otherwise a cluster with a wrong setting would wait for the first silence of that writer, and then fence it.
@@ -69,9 +65,10 @@ export async function restoreAndClaim(
     epochOfWriter(journal, last) === undefined
   )
     throw locked(bucket, 'stop it, and then start the members of this cluster again')
-  const shipper = await claimAt(settings, journal, reader, () => {
+  await source.nameEpoch()
+  const shipper = await claimAt(settings, journal, source, reader, () => {
     const { reached } = reader
-    const position = positionOf(journal, journal.applied())
+    const position = source.positionOf(journal.applied())
     return reached && reached.link.gap > reached.gap ? { ...position, isOwed: true } : position
   })
   await target.finish().catch(async (error: unknown) => {
@@ -81,28 +78,41 @@ export async function restoreAndClaim(
   return shipper
 }
 
-/** Changes nothing in the cluster, and nothing in a bucket whose history the cluster does not continue. */
+/**
+ * Changes nothing in the log, and nothing in a bucket whose history the cluster does not continue. `onFound` gets the
+ * last entry that the bucket has.
+ */
 export async function continueAndClaim(
   settings: BucketSettings,
   journal: LeaderJournal,
+  names: EpochNames,
+  onFound: (lsn: number) => void,
 ): Promise<Shipper<ClusterPosition>> {
   const { bucket } = settings
-  const logId = await new JournalSource(journal).logId()
+  const source = new JournalSource(settings, journal, names)
+  await names.load()
+  await source.nameEpoch()
+  const logId = await source.logId()
+  const link = (await firstLink(bucket)) && (await lastLink(bucket))
+  // If this member still leads, a higher epoch belongs to a copy of the cluster.
+  const isLater = link !== undefined && (epochOfWriter(journal, link) ?? 0) > journal.epoch
+  const stranger = isLater && (await leads(settings, journal)) ? link.writer : undefined
   const check = (link: Link): ClusterPosition => {
     if (link.log !== undefined && link.log !== logId) throw anotherLog(bucket.url)
-    return continuedPosition(journal, link, bucket.url)
+    const position = continuedPosition(journal, names.all, link, bucket.url, stranger)
+    if (!position.isOwed) onFound(position.lsn)
+    return position
   }
   const moved = (): Promise<never> =>
     Promise.reject(
       new GoetheError('GOETHE_FENCED', `Another writer has changed the bucket ${bucket.url}`),
     )
   const target: Target = { adopts: (link) => Boolean(check(link)), apply: moved, replace: moved }
-  const link = (await firstLink(bucket)) && (await lastLink(bucket))
   const reached = link && { link, gap: check(link).isOwed ? 0 : link.gap }
   const reader = new ChainReader(bucket, target, { reached })
-  return claimAt(settings, journal, reader, () =>
+  return claimAt(settings, journal, source, reader, () =>
     reader.reached === undefined
-      ? { ...positionOf(journal, journal.applied()), isOwed: true }
+      ? { ...source.positionOf(journal.applied()), isOwed: true }
       : check(reader.reached.link),
   )
 }
@@ -111,10 +121,10 @@ export async function continueAndClaim(
 async function claimAt(
   settings: BucketSettings,
   journal: LeaderJournal,
+  source: JournalSource,
   reader: ChainReader,
   current: () => ClusterPosition,
 ): Promise<Shipper<ClusterPosition>> {
-  const source = new JournalSource(journal)
   const chain = await claim(settings, reader, {
     token: newToken(journal),
     logId: await source.logId(),
@@ -133,7 +143,10 @@ async function claimAt(
   shipper.givesWay = false
   // A copy of the cluster has the same id, so only the other members can tell it from the next leader.
   shipper.isSuccessor = async ({ from = '' }) =>
-    epochOfWriter(journal, { writer: from }) !== undefined &&
-    !(await settings.bucket.within(settings.knockMs, () => journal.leads()).catch(() => false))
+    epochOfWriter(journal, { writer: from }) !== undefined && !(await leads(settings, journal))
   return shipper
+}
+
+function leads({ bucket, knockMs }: BucketSettings, journal: LeaderJournal): Promise<boolean> {
+  return bucket.within(knockMs, () => journal.leads()).catch(() => false)
 }

@@ -1,6 +1,8 @@
-import { type LeaderJournal, logIdOfEntry, restoreMarkKey } from '@goethe/core/contract'
-import { textOfKey } from '../format/changes.js'
+import type { EpochNames, JournalPlace, LeaderJournal } from '@goethe/core/contract'
+import type { Link } from '../format/link.js'
+import type { BucketSettings } from '../options.js'
 import type { Shipped, Snapshot, Source } from '../writing/source.js'
+import { isOfLog, logIdIn, snapshotOfLog } from './log-entries.js'
 import { type ClusterPosition, positionOf } from './positions.js'
 
 /** The committed entries of a leader, as the source of a shipper. */
@@ -8,18 +10,43 @@ export class JournalSource implements Source<ClusterPosition> {
   /** The position of the last snapshot that was to close a gap. */
   renewedAt: ClusterPosition | undefined
   readonly #journal: LeaderJournal
+  readonly #names: EpochNames
+  readonly #settings: BucketSettings
 
-  constructor(journal: LeaderJournal) {
+  constructor(settings: BucketSettings, journal: LeaderJournal, names: EpochNames) {
+    this.#settings = settings
     this.#journal = journal
+    this.#names = names
   }
 
-  async logId(): Promise<string | undefined> {
-    const value = await this.#journal.get(Buffer.from('!meta!log'))
-    return value && logIdOfEntry(value)
+  logId(): Promise<string | undefined> {
+    return logIdIn(this.#journal)
   }
 
   async end(): Promise<ClusterPosition> {
-    return positionOf(this.#journal, this.#journal.applied())
+    await this.nameEpoch()
+    return this.positionOf(this.#journal.applied())
+  }
+
+  /** Gives up soon, because a write waits for ever without enough followers. A store without a log stays empty. */
+  async nameEpoch(): Promise<void> {
+    if (this.#names.hasOwn || (await this.logId()) === undefined) return
+    const { bucket, knockMs } = this.#settings
+    await bucket
+      .within(knockMs, () => this.#names.nameOwn())
+      .catch((error: unknown) => {
+        if (this.#names.isOvertaken) throw error
+      })
+  }
+
+  positionOf(place: JournalPlace): ClusterPosition {
+    return positionOf(this.#journal, this.#names.all, place)
+  }
+
+  /** The next leader continues at the last link, so only a link lets the members drop entries. */
+  withoutChanges(position: ClusterPosition, link: Link): ClusterPosition | undefined {
+    const last = link.position as ClusterPosition
+    return position.lsn > last.lsn ? { ...position, sameAs: last.sameAs ?? last } : undefined
   }
 
   async read(
@@ -27,27 +54,24 @@ export class JournalSource implements Source<ClusterPosition> {
   ): Promise<ClusterPosition | undefined> {
     if (after.lsn >= through.lsn) return through
     const last = await this.#journal.read(after.lsn, through.lsn, bytesMax, (operations) =>
-      take(operations.filter(({ key }) => isShipped(key))),
+      take(operations.filter(({ key }) => isOfLog(key))),
     )
-    return last && (last.lsn === through.lsn ? through : positionOf(this.#journal, last))
+    return last && (last.lsn === through.lsn ? through : this.positionOf(last))
   }
 
   async snapshot(renewed?: Shipped): Promise<Snapshot<ClusterPosition>> {
     const journal = this.#journal
-    const snapshot = await journal.snapshot()
-    const position = positionOf(journal, snapshot.place)
+    await this.nameEpoch()
+    const snapshot = await snapshotOfLog(journal)
+    const position = this.positionOf(snapshot.place)
     if (renewed !== undefined) {
       this.renewedAt = position
       // Otherwise a busy cluster could outrun each checkpoint.
       journal.keepAfter(position.lsn)
     }
-    async function* entries(): ReturnType<Snapshot<ClusterPosition>['entries']> {
-      for await (const some of snapshot.entries()) yield some.filter(([key]) => isShipped(key))
-    }
-    return { position, entries, close: () => snapshot.close() }
+    return { position, ...snapshot }
   }
 
-  /** The next leader continues at the last link, which may be before entries that had nothing to ship. */
   async hold(_: ClusterPosition, { reached }: Shipped): Promise<void> {
     this.#journal.keepAfter(undefined)
     this.#journal.shipped((reached!.link.position as ClusterPosition).lsn)
@@ -65,8 +89,4 @@ export class JournalSource implements Source<ClusterPosition> {
   bytes(): Promise<number> {
     return this.#journal.bytes()
   }
-}
-
-function isShipped(key: Uint8Array): boolean {
-  return key.length !== restoreMarkKey.length || textOfKey(key) !== restoreMarkKey
 }

@@ -1,6 +1,11 @@
 /** The work of one leader on the bucket. No failure ends it, and none holds up a cluster that has its log. */
 import { type BucketStatus, GoetheError, isGoetheError } from '@goethe/core'
-import type { BucketTurn, BucketTurnListener, LeaderJournal } from '@goethe/core/contract'
+import {
+  type BucketTurn,
+  type BucketTurnListener,
+  EpochNames,
+  type LeaderJournal,
+} from '@goethe/core/contract'
 import { Jobs } from '../jobs.js'
 import type { BucketSettings } from '../options.js'
 import type { Shipper } from '../writing/shipper.js'
@@ -13,7 +18,9 @@ export class LeaderTurn implements BucketTurn {
   readonly #listener: BucketTurnListener
   readonly #jobs: Jobs
   readonly #begunAt: number
-  readonly #begunLsn: number
+  readonly #names: EpochNames
+  /** The last entry that the bucket has. Until the bucket tells, the whole journal counts as missing. */
+  #foundLsn = 0
   /** Each claim has its own, because a shipper that stops ends its bucket. */
   #settings: BucketSettings
   #shipper: Shipper<ClusterPosition> | undefined
@@ -33,7 +40,7 @@ export class LeaderTurn implements BucketTurn {
     this.#settings = newSettings()
     const { bucket, intervalMs } = this.#settings
     this.#begunAt = bucket.now()
-    this.#begunLsn = journal.applied().lsn
+    this.#names = new EpochNames(journal)
     this.#jobs = new Jobs(bucket.clock)
     this.#jobs.onError = (error) => listener.onError(error)
     this.#claimed().catch(() => undefined)
@@ -56,7 +63,7 @@ export class LeaderTurn implements BucketTurn {
       url: bucket.url,
       acknowledges: false,
       behindMs: Math.max(bucket.now() - this.#begunAt, 0),
-      behindBytes: this.#journal.bytesAfter(this.#begunLsn),
+      behindBytes: this.#journal.bytesAfter(this.#foundLsn),
       restorableFrom: undefined,
       error: undefined,
     }
@@ -93,15 +100,17 @@ export class LeaderTurn implements BucketTurn {
     if (!restores) this.#ready()
     const claim = (): Promise<Shipper<ClusterPosition>> =>
       restores
-        ? restoreAndClaim(settings, journal, {
+        ? restoreAndClaim(settings, journal, this.#names, {
             onProgress: (progress) => this.#listener.onRestore(progress),
             wasRefused: this.#wasRefused,
           })
-        : continueAndClaim(settings, journal)
+        : continueAndClaim(settings, journal, this.#names, (lsn) => (this.#foundLsn = lsn))
     const shipper = await settings.bucket.awaited(claim).catch((error: unknown) => {
       this.#wasRefused ||= isGoetheError(error, 'GOETHE_LOCKED')
-      // No entry of the journal can follow what that bucket has, so none has to wait for it.
-      if (isGoetheError(error, 'GOETHE_DIVERGED')) journal.shipped(journal.applied().lsn)
+      // No entry of the journal can follow a bucket that has diverged, and none waits for ever.
+      const isOverdue = this.status().behindMs > settings.holdMs
+      if (isOverdue || isGoetheError(error, 'GOETHE_DIVERGED'))
+        journal.shipped(journal.applied().lsn)
       throw error
     })
     try {

@@ -1,21 +1,31 @@
 /** What the links of a cluster say about its journal, and whether a leader continues them. */
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
-import type { JournalPlace, LeaderJournal } from '@goethe/core/contract'
+import {
+  type EpochName,
+  type JournalPlace,
+  type LeaderJournal,
+  epochNamesMax,
+} from '@goethe/core/contract'
 import type { Link } from '../format/link.js'
 
 /** Each link of a cluster has one, so a new leader needs only the last link. */
 export interface ClusterPosition extends JournalPlace {
   readonly cluster: string
+  /** The last name of an epoch that the writer knew. Release 98bba52 has none. */
+  readonly name?: string | undefined
+  /** An earlier position, if the entries since then had nothing to ship. */
+  readonly sameAs?: ClusterPosition | undefined
   /** True if the bucket has the entries up to here only once a checkpoint is complete. */
   readonly isOwed?: true | undefined
 }
 
 export function positionOf(
   { clusterId }: LeaderJournal,
+  names: readonly EpochName[],
   { lsn, epoch }: JournalPlace,
 ): ClusterPosition {
-  return { cluster: clusterId, epoch, lsn }
+  return { cluster: clusterId, epoch, lsn, name: names.at(-1)?.name }
 }
 
 export function newToken({ clusterId, epoch }: LeaderJournal): string {
@@ -30,27 +40,46 @@ export function epochOfWriter(
   return writer.startsWith(`${clusterId}/`) ? Number(writer.split('/').at(-2)) : undefined
 }
 
-/** Returns the position of a link. Throws unless the journal continues it. */
+/**
+ * Returns the position from which the journal continues a link, or throws. `stranger` is a writer that is known to be
+ * no successor of this leader, whatever its epoch.
+ */
 export function continuedPosition(
   journal: LeaderJournal,
+  names: readonly EpochName[],
   link: Link,
   url: string,
+  stranger?: string,
 ): ClusterPosition {
   const writerEpoch = epochOfWriter(journal, link)
   if (writerEpoch === undefined)
     throw diverged(url, 'another log or cluster has written to it last')
-  if (writerEpoch > journal.epoch) {
+  if (writerEpoch > journal.epoch && link.writer !== stranger) {
     throw new GoetheError(
       'GOETHE_FENCED',
       `The leader of epoch ${writerEpoch} has taken over the bucket ${url}; this member leads epoch ${journal.epoch}`,
     )
   }
   const position = link.position as ClusterPosition
-  if (hasEntry(journal, position, writerEpoch)) return position
-  throw diverged(url, 'it may have writes that the cluster lost in goethe cluster recover')
+  for (const one of [position, position.sameAs])
+    if (one && fitsNames(names, one) && fitsJournal(journal, one, writerEpoch)) return one
+  throw diverged(
+    url,
+    "it may have writes that the cluster lacks. They may come from a copy of the cluster's disks, or the " +
+      'cluster has lost them by older disks or in goethe cluster recover',
+  )
 }
 
-function hasEntry(
+function fitsNames(names: readonly EpochName[], { name, epoch, lsn }: ClusterPosition): boolean {
+  const named = names.find((one) => one.name === name)
+  if (named !== undefined && epoch <= named.epoch) return lsn <= (named.endLsn ?? Infinity)
+  if (name !== undefined && named === undefined)
+    return names.length >= epochNamesMax && epoch < names[0]!.epoch
+  // The writer had no name for the epoch of this entry, so it must not have had one here either.
+  return !names.some((one) => one.epoch === epoch && one.afterLsn < lsn)
+}
+
+function fitsJournal(
   journal: LeaderJournal,
   { lsn, epoch }: JournalPlace,
   writerEpoch: number,
@@ -59,7 +88,7 @@ function hasEntry(
   const base = journal.base()
   if (lsn >= base.lsn) return journal.epochAt(lsn) === epoch
   // Links have only committed entries, and only a recovery loses these.
-  return base.epoch === epoch || journal.recoveryEpoch <= writerEpoch
+  return base.epoch === epoch || (base.epoch > epoch && journal.recoveryEpoch <= writerEpoch)
 }
 
 function diverged(url: string, why: string): GoetheError {

@@ -13,7 +13,7 @@ import { differences } from '../directory/differences.js'
 import { isErasureEnd, withObligation } from '../directory/held-directory.js'
 import { type Operation, textOfKey } from '../format/changes.js'
 import type { Reached, Target } from '../reading/chain-reader.js'
-import { JournalSource } from './journal-source.js'
+import { isOfLog, snapshotOfLog } from './log-entries.js'
 
 const markKey = Buffer.from(restoreMarkKey)
 /** A journal entry must fit into a message between members. */
@@ -65,7 +65,7 @@ export class RestoringCluster implements Target {
   ): Promise<void> {
     this.#reached = undefined
     await this.#write()
-    const snapshot = await new JournalSource(this.#journal).snapshot()
+    const snapshot = await snapshotOfLog(this.#journal)
     try {
       for await (const some of differences(snapshot.entries(), parts))
         await this.#add(withObligation(some.filter((one) => !isErasureEnd(one))))
@@ -89,7 +89,7 @@ export class RestoringCluster implements Target {
 
   async #add(operations: readonly JournalOperation[]): Promise<void> {
     for (const operation of operations) {
-      if (isErasureEnd(operation)) continue
+      if (isErasureEnd(operation) || !isOfLog(operation.key)) continue
       const bytes =
         2 * operation.key.length + (operation.type === 'put' ? operation.value.length : 0)
       if (this.#bytes > 0 && this.#bytes + bytes > this.#gatherBytes) await this.#write()

@@ -1,4 +1,5 @@
 import type { Operation } from '../format/changes.js'
+import type { Link } from '../format/link.js'
 import type { Reached } from '../reading/chain-reader.js'
 
 /** What a source must remember to continue after a restart. */
@@ -36,6 +37,11 @@ export interface Source<Position> {
     bytesMax: number,
     take: (operations: readonly Operation[]) => void,
   ): Promise<Position | undefined>
+  /**
+   * Called if the batches between the last link and a position have nothing to ship. Returns a position if a link
+   * without a body must tell it.
+   */
+  withoutChanges?(position: Position, last: Link): Position | undefined
   /** With `renewed`, the source also holds the batches behind the snapshot from now on, as after `hold`. */
   snapshot(renewed?: Shipped): Promise<Snapshot<Position>>
   /** Remembers what the bucket has. The source keeps only the batches behind this position. */

@@ -205,8 +205,11 @@ export class Uploads<Position> {
         return false
       }
       const onStored = (): void => void (this.#position = position)
-      if (changes.isEmpty) onStored()
-      else
+      if (changes.isEmpty) {
+        const told = this.#source.withoutChanges?.(position, this.#chain.reached!.link)
+        if (told === undefined) onStored()
+        else await this.#append({ kind: 'data', time, position: told, onStored })
+      } else
         await this.#append({
           kind: 'data',
           time,

@@ -13,7 +13,7 @@ import {
   type LogFeature,
   isGoetheError,
 } from '@goethe/core'
-import { type ClusterBucket, Serial, restoreMarkKey } from '@goethe/core/contract'
+import { type ClusterBucket, EpochNames, Serial, restoreMarkKey } from '@goethe/core/contract'
 import { isDamage } from '@goethe/store'
 import type { AppliedStore } from '../applied-store.js'
 import { isEmpty } from '../bucket/leader-journal.js'
@@ -66,6 +66,8 @@ const lastWritesMsMin = 2000
 export class MemberLog {
   readonly #options: MemberLogOptions
   readonly #bucket: MemberBucket | undefined
+  /** Only on a leader without a bucket. */
+  #epochNames: EpochNames | undefined
   #member: ClusterMember | undefined
   #store: AppliedStore | undefined
   #current: EventLog | undefined
@@ -152,6 +154,7 @@ export class MemberLog {
       this.#bucket?.watchLeader(this.#member)
       void this.#bucket?.recoverIfAllLost(this.#member)
     }
+    if (this.leads) void this.#epochNames?.continueIfNamed()
     const log = this.#current
     // A leader gets no snapshot, so nothing else is about to open the store.
     const isMissing = log === undefined && (this.#leads !== undefined || this.#mayOpen)
@@ -261,7 +264,10 @@ export class MemberLog {
   #beginTurn(): void {
     const [member, epoch] = [this.#member, this.#leads]
     if (member === undefined || epoch === undefined || this.#closing !== undefined) return
-    this.#bucket?.lead(member, epoch, () => void this.#change(() => this.#openIfMissing()))
+    if (this.#bucket !== undefined)
+      return this.#bucket.lead(member, epoch, () => void this.#change(() => this.#openIfMissing()))
+    this.#epochNames = new EpochNames(member.journalOf(epoch))
+    void this.#epochNames.continueIfNamed()
   }
 
   async #openIfMissing(): Promise<void> {
