@@ -54,6 +54,13 @@ export class LogHistory {
     }
   }
 
+  /** Whether an error has come because the log is a replica of a bucket, which cannot read linearizably. */
+  async isReplicaError(error: unknown): Promise<boolean> {
+    if (!isGoetheError(error, 'GOETHE_READ_ONLY')) return false
+    // The error may also come from `apply`.
+    return isGoetheError(await this.#latestStatus().catch((cause: unknown) => cause), error.code)
+  }
+
   /** Whether the topics have all events since the first one that is left. */
   async isWhole(): Promise<boolean> {
     const [first] = await this.#log.read(this.#topics, { limit: 1 }).toArray()

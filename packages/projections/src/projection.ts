@@ -109,7 +109,8 @@ export class Projection<
   /**
    * Applies the stored events, then new ones as they come. After an error it reports it to `onError`
    * and tries again, after a growing delay. Resolves when `close` is called; rejects with
-   * GOETHE_ABORTED when the signal fires, and with GOETHE_CLOSED when the log is closed.
+   * GOETHE_ABORTED when the signal fires, with GOETHE_CLOSED when the log is closed, and with
+   * GOETHE_READ_ONLY if the log is a replica of a bucket.
    */
   async run(options: ProjectionRunOptions = {}): Promise<void> {
     await this.#call(options, async (signal) => {
@@ -133,6 +134,7 @@ export class Projection<
         await this.#applyStored(signal, attempts)
       } catch (error) {
         if (this.#closing.signal.aborted) throw closedError(this.#options.store.name)
+        await this.#checkNoReplica(error)
         // A running instance meets the same error, and knows more about it.
         if (!signal.aborted && this.#runs === 0) this.#report(error, attempts, 'failed')
         throw error
@@ -190,10 +192,21 @@ export class Projection<
       } catch (error) {
         if (this.#closing.signal.aborted) return
         if (signal.aborted || isGoetheError(error, 'GOETHE_CLOSED')) throw error
+        await this.#checkNoReplica(error)
         this.#report(error, attempts, 'retrying')
         await attempts.waitAfter(error, signal)
       }
     }
+  }
+
+  async #checkNoReplica(cause: unknown): Promise<void> {
+    if (!(await this.#history.isReplicaError(cause))) return
+    throw new GoetheError(
+      'GOETHE_READ_ONLY',
+      `Projection '${this.#options.store.name}' cannot read a replica of a bucket, which may lack the latest ` +
+        'events. Give it the log of the writer',
+      { cause },
+    )
   }
 
   #report(error: unknown, { present }: Attempts, state: ProjectionState): void {
