@@ -104,11 +104,17 @@ export async function importRemote(
       stream,
       () => state.isAwaited,
     )
-    for await (const { progress, logId, point } of answers) {
+    for await (const { progress, logId, point, lackingTopics } of answers) {
       if (progress === undefined) continue
       const known = progressFromMessage(progress)
       if (logId === '') onProgress?.(known)
-      else result = { ...known, logId, ...(point && { point }) }
+      else
+        result = {
+          ...known,
+          logId,
+          ...(point && { point }),
+          ...(lackingTopics.length > 0 && { lackingTopics }),
+        }
     }
     if (result === undefined) throw brokenOff('import')
     return result

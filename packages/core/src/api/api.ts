@@ -218,7 +218,8 @@ export interface EventLogApi {
    * same export again; until the import is complete, all other writes reject with
    * GOETHE_IMPORT_INCOMPLETE. Later exports of the same log can follow: after each one this log
    * equals the exported log, so the import also removes topics and consumers that were deleted
-   * there. An export that the log has passed changes nothing. Rejects with GOETHE_NOT_EMPTY if the log
+   * there. `lackingTopics` tells where it cannot bring events back. An export that the log has passed
+   * changes nothing. Rejects with GOETHE_NOT_EMPTY if the log
    * has its own events, waiting events or commits of cursors, if the export is from another history, or if
    * it has events that the log has lost; also with GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_ABORTED.
    */

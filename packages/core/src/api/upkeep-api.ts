@@ -113,4 +113,9 @@ export interface TransferResult extends TransferProgress {
   logId: string
   /** The point of its history that the export shows. Missing if an earlier version of Goethe took part. */
   point?: string
+  /**
+   * After an import: up to 1,000 topics in which this log lacks events that the exported log has. It has trimmed
+   * or deleted them, or has marks in their place. Missing if there is no such topic.
+   */
+  lackingTopics?: string[]
 }

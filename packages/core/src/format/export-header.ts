@@ -14,7 +14,7 @@ export interface ExportHeader {
   readonly spans: readonly Span[] | undefined
   /** False also in an export of an earlier version. */
   readonly hasWaiting: boolean
-  /** The export has marks in place of these damaged events. */
+  /** The export has marks in place of these damaged events, and leaves out these records. */
   readonly marked: readonly MarkedRange[]
 }
 

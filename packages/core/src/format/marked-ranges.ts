@@ -1,10 +1,24 @@
-/** The damaged events for which an export has marks. A log that imports these marks keeps the list. */
+/**
+ * The damaged events for which an export has marks, and the damaged records that it leaves out. A log that imports
+ * the export keeps the list.
+ */
 import type { RecordReader, RecordWriter } from './record.js'
 
 export interface MarkedRange {
   readonly topic: string
   readonly firstId: bigint
   readonly lastId: bigint
+}
+
+export type RecordType = 'cursor' | 'producer' | 'waiting'
+
+/** The entry for a record has the ids 0, and the name of the record in place of a topic. */
+export function recordMark(type: RecordType, topic: string, name: string): MarkedRange {
+  return { topic: `${type}:${topic}:${name}`, firstId: 0n, lastId: 0n }
+}
+
+export function isRecordMark({ lastId }: MarkedRange): boolean {
+  return lastId === 0n
 }
 
 /** Writes nothing for an empty list, so the list must be the last field of its record. */

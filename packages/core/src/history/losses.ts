@@ -24,7 +24,7 @@ export function withoutLoss(point: Point): Point {
   return { ...point, name: point.name.slice(0, 2 * spanNameBytes) }
 }
 
-/** True for the point of a state with marks of lost events. */
+/** True for the point of a state with marks of lost events, or without a damaged record. */
 export function hasLoss(point: string): boolean {
   return (pointOfText(point)?.name.length ?? 0) > 2 * spanNameBytes
 }

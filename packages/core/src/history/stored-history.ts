@@ -3,6 +3,7 @@ import type { HistoryResult } from '../api/history-api.js'
 import type { CheckedHistory } from '../arguments/history-options.js'
 import { type Point, barePoint, textOfPoint } from '../arguments/history-point.js'
 import { GoetheError, isGoetheError } from '../errors.js'
+import { isRecordMark } from '../format/marked-ranges.js'
 import type { Loss, Span } from '../format/span-record.js'
 import type { DatabaseSnapshot } from '../store/database.js'
 import { compareBytes, isWithin } from '../store/keyspace.js'
@@ -29,6 +30,8 @@ export class StoredHistory {
   #imported: ImportMeta | undefined
   /** The loss by imported marks. The stored spans lack it, because later exports of their log must still fit. */
   #marksLoss: Loss | undefined
+  /** The same without left-out records, which do not matter to the point of an event. */
+  #eventsLoss: Loss | undefined
   #length = 0
   /** Each commit of a cursor writes it again, so it is decoded only on demand. */
   #lastValue: Uint8Array | undefined
@@ -62,7 +65,11 @@ export class StoredHistory {
 
   /** The history as it is now. Later writes do not change its answers. */
   get lineage(): Lineage {
-    const [stored, loss] = [this.storedLineage, this.#marksLoss]
+    return this.#lineageWith(this.#marksLoss)
+  }
+
+  #lineageWith(loss: Loss | undefined): Lineage {
+    const stored = this.storedLineage
     if (loss === undefined) return stored
     const spanOf = async (number: number): Promise<Span | undefined> => {
       const span = await stored.spanOf(number)
@@ -107,7 +114,9 @@ export class StoredHistory {
   async answer({ at, includes: other }: CheckedHistory): Promise<HistoryResult> {
     if ((at ?? 0n) > this.#lastId()) await this.#catchUp()
     const isIncluded = other && (await this.#compare(other))
-    const point = await (at === undefined ? this.#statePoint() : eventPoint(this.lineage, at))
+    const point = await (at === undefined
+      ? this.#statePoint()
+      : eventPoint(this.#lineageWith(this.#eventsLoss), at))
     return { point: textOfPoint(point), includes: isIncluded === 'behind' ? undefined : isIncluded }
   }
 
@@ -124,14 +133,17 @@ export class StoredHistory {
   #noteImport(imported: ImportMeta | undefined): void {
     this.#imported = imported
     this.#marksLoss = lossOfMarks(imported?.marked)
+    this.#eventsLoss = lossOfMarks(imported?.marked.filter((range) => !isRecordMark(range)))
   }
 
   /** A follower may only be behind, so it catches up before it denies a point. */
   async #compare(point: Point): Promise<boolean | undefined | 'behind'> {
-    const first = await includes(this.lineage, point)
+    const current = (): Lineage =>
+      this.#lineageWith(point.changes === undefined ? this.#eventsLoss : this.#marksLoss)
+    const first = await includes(current(), point)
     if (first !== false) return first
     const isCurrent = await this.#catchUp()
-    const { lineage } = this
+    const lineage = current()
     const answer = await includes(lineage, point)
     return answer === false && !isCurrent && (await mayReach(lineage, point)) ? 'behind' : answer
   }
@@ -151,7 +163,8 @@ export class StoredHistory {
   async #statePoint(): Promise<Point> {
     const { lineage } = this
     // An incomplete import leaves no state that another log has had.
-    if (this.#imported?.complete === false) return eventPoint(lineage, lineage.lastId)
+    if (this.#imported?.complete === false)
+      return eventPoint(this.#lineageWith(this.#eventsLoss), lineage.lastId)
     const loss = this.#marksLoss
     const { storedLineage } = this
     let span = this.last

@@ -33,7 +33,7 @@ import { nameOfKey, partsOfName, waitingRange } from '../store/waiting-entries.j
 import { checkPoint } from '../arguments/history-options.js'
 import { textOfPoint } from '../arguments/history-point.js'
 import { writeHeader } from '../format/export-header.js'
-import type { MarkedRange } from '../format/marked-ranges.js'
+import { type MarkedRange, type RecordType, recordMark } from '../format/marked-ranges.js'
 import { lossOfMarks, withLoss, withoutLoss } from '../history/losses.js'
 import { incompleteImportError } from '../log-access.js'
 import { damageAround } from '../store/damaged-range.js'
@@ -49,6 +49,13 @@ interface ExportedLog {
   format: StoreFormat
   history: StoredHistory
   holds: HoldContext
+}
+
+interface StoredRecord {
+  type: RecordType
+  topic: string
+  name: string
+  value: Uint8Array
 }
 
 /** See `EventLog.exportTo`. */
@@ -180,7 +187,7 @@ class Exporter {
   async run(): Promise<TransferResult> {
     const { logId } = this.#log
     const lastId = await this.#findLastId()
-    const { topics, cursors, producers } = this.#store.keyspaces
+    const { topics } = this.#store.keyspaces
     // The marks of damaged events have attributes.
     const forMarks = this.#options.onDamage === undefined ? [] : (['attributes'] as const)
     const version = exportVersionOf([...this.#features, ...forMarks], this.#after > 0n)
@@ -203,17 +210,7 @@ class Exporter {
       await this.#write('commit', frame)
     await this.#commits(lastId)
     await this.#checkComplete()
-    for (const [type, keyspace] of [
-      ['cursor', cursors],
-      ['producer', producers],
-    ] as const) {
-      for await (const [key, value] of this.#scan(keyspace.range())) {
-        const { topic, name } = keyspace.names(key)
-        if (!this.#isIntact(`${type} '${name}'`, topic, value)) continue
-        await this.#writeRecord(type, new RecordWriter().text(topic).text(name).bytes(value))
-      }
-    }
-    await this.#waiting()
+    for await (const record of this.#records()) await this.#record(record)
     const end = new RecordWriter().number(this.#events).number(this.#bytes).id(lastId)
     await this.#write('end', end.number(this.#recordsHash))
     const point = textOfPoint(pointOfHeader(header)!)
@@ -245,6 +242,8 @@ class Exporter {
         ranges.push(range)
       }
     }
+    for await (const record of this.#records())
+      if (damageOf(record)) ranges.push(recordMark(record.type, record.topic, record.name))
     return ranges
   }
 
@@ -262,14 +261,28 @@ class Exporter {
     await this.#writeRecord('topic', hold ? frame.id(hold.id) : frame)
   }
 
-  async #waiting(): Promise<void> {
+  async *#records(): AsyncGenerator<StoredRecord> {
+    const { cursors, producers } = this.#store.keyspaces
+    for await (const [key, value] of this.#scan(cursors.range()))
+      yield { type: 'cursor', value, ...cursors.names(key) }
+    for await (const [key, value] of this.#scan(producers.range()))
+      yield { type: 'producer', value, ...producers.names(key) }
     for await (const [stored, value] of this.#scan(waitingRange(this.#store))) {
       if (this.#options.signal?.aborted) throw abortedError(this.#options.signal)
-      const name = nameOfKey(this.#store, stored)
-      const { topic, key } = partsOfName(name)
-      if (!this.#isIntact(`the waiting event '${key}'`, topic, value)) continue
-      await this.#writeRecord('waiting', new RecordWriter().text(name).bytes(value))
+      const { topic, key } = partsOfName(nameOfKey(this.#store, stored))
+      yield { type: 'waiting', value, topic, name: key }
     }
+  }
+
+  /** A damaged record would make the whole export useless, because an import refuses it. */
+  async #record(record: StoredRecord): Promise<void> {
+    const { type, topic, name, value } = record
+    const damage = damageOf(record)
+    if (damage !== undefined) return this.#leaveOut(damage)
+    const frame = new RecordWriter()
+    if (type === 'waiting') frame.text(`${topic}:${name}`)
+    else frame.text(topic).text(name)
+    await this.#writeRecord(type, frame.bytes(value))
   }
 
   /** Repeats the events of earlier exports that were redacted since. They do not count as exported. */
@@ -366,15 +379,6 @@ class Exporter {
     return record === undefined || record.createdId > lastId || record.trimmed.id >= lastId
   }
 
-  /** A damaged record would make the whole export useless, because an import refuses it. */
-  #isIntact(owner: string, topic: string, value: Uint8Array): boolean {
-    const cause = decoded(() => new RecordReader(value))
-    if (!(cause instanceof Error)) return true
-    const message = `The record of ${owner} in '${topic}' is damaged: ${cause.message}`
-    this.#leaveOut(damageError(message, { cause, details: { topic } }))
-    return false
-  }
-
   #leaveOut(error: GoetheError): void {
     const { onDamage } = this.#options
     if (onDamage === undefined) throw error
@@ -404,6 +408,14 @@ class Exporter {
   async #write(type: FrameType, content: RecordWriter): Promise<void> {
     await this.#output.write(encodeFrame({ type, content: content.seal() }))
   }
+}
+
+function damageOf({ type, topic, name, value }: StoredRecord): GoetheError | undefined {
+  const cause = decoded(() => new RecordReader(value))
+  if (!(cause instanceof Error)) return undefined
+  const owner = type === 'waiting' ? 'the waiting event' : type
+  const message = `The record of ${owner} '${name}' in '${topic}' is damaged: ${cause.message}`
+  return damageError(message, { cause, details: { topic } })
 }
 
 function commitRecord(id: bigint, blocks: readonly Block[]): RecordWriter {

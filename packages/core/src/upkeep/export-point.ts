@@ -13,13 +13,18 @@ export function pointOfHeader({ spans, lastId, marked }: ExportHeader): Point | 
   return spans && endPoint(last && withLoss(last, lossOfMarks(marked)), lastId)
 }
 
+export interface ExportOrigin {
+  logId: string
+  lastId: bigint
+  point: string
+  isOfEarlierVersion: boolean
+}
+
 /**
  * Reads the log and the point of an export from its first frame. The export of an earlier version tells only its last event.
  * Rejects with GOETHE_CORRUPT.
  */
-export async function originOfExport(
-  source: AsyncIterable<Uint8Array>,
-): Promise<{ logId: string; point: string }> {
+export async function originOfExport(source: AsyncIterable<Uint8Array>): Promise<ExportOrigin> {
   for await (const { type, content } of decodeFrames(source)) {
     if (type !== 'header') break
     const header = reading('export', new Uint8Array(0), undefined, () => {
@@ -27,7 +32,8 @@ export async function originOfExport(
       return readHeader(reader, readVersion(reader))
     })
     const point = pointOfHeader(header) ?? barePoint(header.lastId)
-    return { logId: header.logId, point: textOfPoint(point) }
+    const { logId, lastId, spans } = header
+    return { logId, lastId, point: textOfPoint(point), isOfEarlierVersion: spans === undefined }
   }
   throw new GoetheError('GOETHE_CORRUPT', 'This is not an export: it has no header')
 }

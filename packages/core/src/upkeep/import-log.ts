@@ -17,11 +17,12 @@ import type { SpanWriter } from '../history/span-writer.js'
 import { importedBlocksMax } from '../limits.js'
 import { importedDeletions } from './exported-deletions.js'
 import { ImportBatch, type ImportBatchContext } from './import-batch.js'
+import { lackingTopics } from './import-lacks.js'
 import { RecordsImport, type RecordsContext } from './import-records.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
 import { textOfPoint } from '../arguments/history-point.js'
 import { type ExportHeader, readHeader, readVersion } from '../format/export-header.js'
-import type { MarkedRange } from '../format/marked-ranges.js'
+import { type MarkedRange, isRecordMark } from '../format/marked-ranges.js'
 import { pointOfHeader } from './export-point.js'
 import { type HistoryContext, importedSpans, sourcePoint } from './import-history.js'
 import {
@@ -29,6 +30,7 @@ import {
   type ExportedTopics,
   checkMarks,
   isMarked,
+  ownMarks,
   planTopics,
   readTopic,
 } from './import-topics.js'
@@ -101,6 +103,7 @@ class Importer {
   /** The topics of the export so far. Undefined after the last one. */
   #topics: Map<string, ExportedTopic> | undefined = new Map()
   #into: Target | undefined
+  #lacking: string[] = []
   #events = 0
   #bytes = 0
   #result: TransferResult | undefined
@@ -133,6 +136,7 @@ class Importer {
         bytes: this.#bytes,
         lastId,
         ...(point && { point: textOfPoint(point) }),
+        ...(this.#lacking.length > 0 && { lackingTopics: this.#lacking }),
       }
       return
     }
@@ -200,17 +204,22 @@ class Importer {
   /** Makes the last checks that can refuse the export, and only then changes the log. */
   async #begin({ header, batch }: Import, topics: ExportedTopics): Promise<void> {
     this.#topics = undefined
-    checkMarks(this.#marked(), header, topics)
-    if (batch === undefined) return
-    const plan = await planTopics(this.#context.trim, header, topics)
-    this.#into = { batch, records: new RecordsImport(this.#context, batch, plan) }
-    await this.#into.records.begin()
+    const marked = this.#marked()
+    checkMarks(marked, header, topics)
+    if (batch !== undefined) {
+      const plan = await planTopics(this.#context.trim, header, topics)
+      this.#into = { batch, records: new RecordsImport(this.#context, batch, plan, header.marked) }
+      await this.#into.records.begin()
+    }
+    // From here on, the incomplete import keeps other trims out.
+    const marks = ownMarks(marked, header, topics)
+    this.#lacking = await lackingTopics(this.#context.store, this.#context.lastId(), topics, marks)
   }
 
-  /** The marks that the log has. An incomplete import has listed those too that it did not reach. */
+  /** The marks of events that the log has. An incomplete import has listed those too that it did not reach. */
   #marked(): MarkedRange[] {
     const { marked = [] } = this.#context.imported() ?? {}
-    return marked.filter(({ firstId }) => firstId <= this.#context.lastId())
+    return marked.filter((range) => !isRecordMark(range) && range.firstId <= this.#context.lastId())
   }
 
   /** The marks that the log has after the import. It keeps its own copy of an event that the export has lost. */
@@ -218,7 +227,7 @@ class Importer {
     const own = this.#marked()
     const isNew = ({ topic, lastId }: MarkedRange): boolean =>
       lastId > this.#context.lastId() && !isMarked(own, topic, lastId)
-    return [...own, ...marked.filter(isNew)]
+    return [...own, ...marked.filter(isNew), ...marked.filter(isRecordMark)]
   }
 
   /** Throws GOETHE_NOT_EMPTY unless an export that starts after `after` continues this log. */

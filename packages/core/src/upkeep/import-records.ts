@@ -1,8 +1,15 @@
 /**
  * Makes the records of a log equal to those of an export: topics, consumers' cursors, producers, waiting events.
- * An export has all records, so the import removes all others from the log.
+ * An export has all records, so the import removes all others from the log. The log keeps its own copy of a damaged
+ * record that the export leaves out.
  */
 import { decodeCursor, needsLogCursors } from '../format/cursor-entry.js'
+import {
+  type MarkedRange,
+  type RecordType,
+  isRecordMark,
+  recordMark,
+} from '../format/marked-ranges.js'
 import type { ImportBatch } from './import-batch.js'
 import type { TopicsPlan } from './import-topics.js'
 import { WaitingImport } from './import-waiting.js'
@@ -28,20 +35,29 @@ export class RecordsImport {
   readonly #context: RecordsContext
   readonly #batch: ImportBatch
   readonly #plan: TopicsPlan
+  readonly #leftOut: ReadonlySet<string>
   readonly #cursors: StoredBeside
   readonly #producers: StoredBeside
   /** Payload bytes of topics so far; the log's own state does not have them during the import. */
   readonly topicBytes = new Map<string, number>()
   readonly waiting: WaitingImport
 
-  constructor(context: RecordsContext, batch: ImportBatch, plan: TopicsPlan) {
+  constructor(
+    context: RecordsContext,
+    batch: ImportBatch,
+    plan: TopicsPlan,
+    marked: readonly MarkedRange[],
+  ) {
     this.#context = context
     this.#batch = batch
     this.#plan = plan
+    this.#leftOut = new Set(marked.filter(isRecordMark).map(({ topic }) => topic))
     const { cursors, producers } = context.store.keyspaces
-    this.#cursors = this.#storedIn(cursors)
-    this.#producers = this.#storedIn(producers)
-    this.waiting = new WaitingImport(context.trim, batch)
+    this.#cursors = this.#storedIn('cursor', cursors)
+    this.#producers = this.#storedIn('producer', producers)
+    this.waiting = new WaitingImport(context.trim, batch, (topic, key) =>
+      this.#isLeftOut('waiting', topic, key),
+    )
   }
 
   /** Marks the import as incomplete, and carries out the plan for the topics. */
@@ -114,8 +130,16 @@ export class RecordsImport {
     for (const operation of trim.erasures.oblige([reportsSpan])) this.#batch.add(operation, 0)
   }
 
-  #storedIn(keyspace: Keyspace): StoredBeside {
-    return new StoredBeside(() => this.#context.store.scan(keyspace.range()))
+  #storedIn(type: RecordType, keyspace: Keyspace): StoredBeside {
+    const isKept = (key: Uint8Array): boolean => {
+      const { topic, name } = keyspace.names(key)
+      return this.#isLeftOut(type, topic, name)
+    }
+    return new StoredBeside(() => this.#context.store.scan(keyspace.range()), isKept)
+  }
+
+  #isLeftOut(type: RecordType, topic: string, name: string): boolean {
+    return this.#leftOut.has(recordMark(type, topic, name).topic)
   }
 
   readonly #remove = (key: Uint8Array): void => {

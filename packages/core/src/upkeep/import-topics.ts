@@ -8,7 +8,6 @@ import type { ExportHeader } from '../format/export-header.js'
 import type { MarkedRange } from '../format/marked-ranges.js'
 import type { RecordReader } from '../format/record.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
-import type { TopicState } from '../state/topic-state.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
 import type { TrimContext } from './trim-context.js'
@@ -47,7 +46,7 @@ export async function planTopics(
   header: ExportHeader,
   exported: ExportedTopics,
 ): Promise<TopicsPlan> {
-  const { store, states } = context
+  const { store } = context
   const { topics } = store.keyspaces
   const hasNewEvents = header.lastId > context.lastId()
   // Without both, the export may be older than the retention of the log.
@@ -66,8 +65,13 @@ export async function planTopics(
     }
     missing.delete(topic)
     const { trimmed, retention } = theirs.record
-    if (isCurrent && trimmed.sequence < known.trimmed.sequence)
-      checkExpired(context, await states.load(topic), theirs)
+    if (isCurrent && trimmed.sequence < known.trimmed.sequence && keepsLonger(theirs, known)) {
+      throw refusal(
+        topic,
+        `lacks the sequences ${trimmed.sequence + 1} to ${known.trimmed.sequence} in this log, and the ` +
+          'exported log keeps them longer',
+      )
+    }
     const isTrimmed = trimmed.id > known.trimmed.id
     if (isTrimmed) plan.trims.push([topic, trimmed.id])
     if (isTrimmed || !isSame(retention, known.retention)) plan.records.set(topic, theirs.record)
@@ -88,45 +92,39 @@ export function checkMarks(
   header: ExportHeader,
   exported: ExportedTopics,
 ): void {
-  for (const { topic, lastId: id } of marked) {
+  const mark = ownMarks(marked, header, exported).find(
+    ({ lastId }) => lastId > header.after && lastId <= header.lastId,
+  )
+  if (mark === undefined) return
+  throw refusal(
+    mark.topic,
+    `has a mark for the lost event ${mark.lastId} in this log, but the export has that event`,
+  )
+}
+
+/** The marks of the log whose events the exported log has not removed, and the export does not mark. */
+export function ownMarks(
+  marked: readonly MarkedRange[],
+  header: ExportHeader,
+  exported: ExportedTopics,
+): MarkedRange[] {
+  return marked.filter(({ topic, firstId, lastId: id }) => {
     const record = exported.get(topic)?.record
-    if (record === undefined || record.createdId > id || record.trimmed.id >= id) continue
-    if (id <= header.after || id > header.lastId || isMarked(header.marked, topic, id)) continue
-    throw refusal(
-      topic,
-      `has a mark for the lost event ${id} in this log, but the export has that event`,
-    )
-  }
+    if (record === undefined || record.createdId > id || record.trimmed.id >= id) return false
+    return firstId <= header.lastId && !isMarked(header.marked, topic, id)
+  })
 }
 
 export function isMarked(ranges: readonly MarkedRange[], topic: string, id: bigint): boolean {
   return ranges.some((range) => range.topic === topic && range.firstId <= id && id <= range.lastId)
 }
 
-/**
- * The log has trimmed more than the exported one. That is fine if a caller has asked for it, or if the exported log
- * will do the same.
- */
-function checkExpired(
-  context: TrimContext,
-  state: TopicState,
-  { record, heldId }: ExportedTopic,
-): void {
-  const { topic, trimmed, lastSequence } = state
-  const own = state.record!.retention
-  const removes = (retention: Retention | null): boolean => {
-    const { ageMs, count, bytes } = retention ?? {}
-    if (ageMs !== undefined && trimmed.id <= context.now() - BigInt(Math.floor(ageMs)) * 1_000_000n)
-      return true
-    if (count !== undefined && count <= lastSequence - trimmed.sequence) return true
-    return bytes !== undefined && bytes <= (own?.bytes ?? state.bytes - trimmed.bytes)
-  }
-  const isHeld = heldId !== undefined && heldId < trimmed.id
-  if (!removes(own) || (removes(record.retention) && !isHeld)) return
-  throw refusal(
-    topic,
-    `has lost the sequences ${record.trimmed.sequence + 1} to ${trimmed.sequence} to the retention of this log, ` +
-      'but the exported log keeps them',
+/** True if the log has a retention, and the export lifts one of its limits or holds trimmed events. */
+function keepsLonger({ record, heldId }: ExportedTopic, own: TopicRecord): boolean {
+  if (own.retention === null) return false
+  if (heldId !== undefined && heldId < own.trimmed.id) return true
+  return (['ageMs', 'bytes', 'count'] as const).some(
+    (limit) => (record.retention?.[limit] ?? Infinity) > (own.retention?.[limit] ?? Infinity),
   )
 }
 

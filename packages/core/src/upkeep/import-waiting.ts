@@ -25,11 +25,21 @@ export class WaitingImport {
   /** True if the log may have had waiting events before. */
   readonly #hadAny: boolean
 
-  constructor(context: TrimContext, batch: ImportBatch) {
+  constructor(
+    context: TrimContext,
+    batch: ImportBatch,
+    isLeftOut: (topic: string, key: string) => boolean,
+  ) {
     const { store, format } = context
     this.#context = context
     this.#batch = batch
-    this.#stored = new StoredBeside(() => store.scan(waitingRange(store)))
+    this.#stored = new StoredBeside(
+      () => store.scan(waitingRange(store)),
+      (stored) => {
+        const { topic, key } = partsOfName(nameOfKey(store, stored))
+        return isLeftOut(topic, key)
+      },
+    )
     this.#hadAny = format.has('schedules')
   }
 

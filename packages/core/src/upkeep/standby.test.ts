@@ -4,8 +4,10 @@ import { copyOf } from '../../tests-support/copies.js'
 import { steadyLevel } from '../../tests-support/unsteady-level.js'
 import type { ExportOptions, TransferResult } from '../api/upkeep-api.js'
 import { EventLog } from '../event-log.js'
+import { hasLoss } from '../history/losses.js'
 import type { EventLogOptions } from '../options.js'
 import { keyspaces } from '../store/keyspace.js'
+import { waitingRange } from '../store/waiting-entries.js'
 import { type ManualClock, manualClock } from '../testing.js'
 
 type Backup = TransferResult & { frames: Uint8Array[] }
@@ -109,8 +111,19 @@ describe('a standby whose retention has removed events', () => {
   })
 
   test('takes a backup whose retention will remove them too', async () => {
-    await restore(await backUp())
+    expect(await restore(await backUp())).toMatchObject({ lackingTopics: ['orders'] })
     expect(await texts(standby)).toEqual(['b'])
+  })
+
+  test('refuses a longer age beside a limit of bytes that both have', async () => {
+    await standby.setRetention('orders', { ageMs: 900, bytes: 1e9 })
+    await log.setRetention('orders', { ageMs: 60_000, bytes: 1e9 })
+    await expect(restore(await backUp())).rejects.toMatchObject(notEmpty)
+  })
+
+  test('names the topic also if both have no retention any more', async () => {
+    for (const one of [log, standby]) await one.setRetention('orders', null)
+    expect(await restore(await backUp())).toMatchObject({ lackingTopics: ['orders'] })
   })
 })
 
@@ -121,6 +134,15 @@ describe('an import', () => {
     for (const topic of ['audit', 'orders', 'person'])
       await log.append(topic, { type: 'Placed', data: topic })
     await restore((full = await backUp()))
+  })
+
+  test('names the topics that the log has trimmed or deleted, until the exported log does the same', async () => {
+    await standby.trim('audit', { before: 2 })
+    await standby.deleteTopic('person')
+    expect(await restore(full)).toMatchObject({ lackingTopics: ['audit', 'person'] })
+    await log.trim('audit', { before: 2 })
+    await log.deleteTopic('person')
+    expect(await restore(await backUp())).not.toHaveProperty('lackingTopics')
   })
 
   test('that a deleted topic refuses changes nothing', async () => {
@@ -197,12 +219,59 @@ describe('a backup with marks of lost events', () => {
     await restore(await backUp(damaged))
   })
 
+  test('is named by an incremental backup of the intact log', async () => {
+    expect(await restore(marked)).not.toHaveProperty('lackingTopics')
+    await log.append('audit', 'later')
+    const next = await backUp(log, { since: intact.point })
+    expect(await restore(next)).toMatchObject({ lackingTopics: ['orders'] })
+  })
+
   test('leaves a standby its own copy of these events', async () => {
     for (const backup of [intact, marked, intact]) await restore(backup)
     expect(await texts(standby)).toEqual(await texts(log))
     expect(await standby.history()).toEqual(await log.history())
   })
 })
+
+describe.each(['cursors', 'producers', 'waiting'] as const)(
+  'a backup without a damaged record of %s',
+  (kind) => {
+    const range =
+      kind === 'waiting' ? waitingRange({ keyspaces: keyspaces('') }) : keyspaces('')[kind].range()
+    let intact: Backup
+    let partial: Backup
+
+    beforeEach(async () => {
+      await log.append('orders', 'a', { producer: { id: 'shop', sequence: 1 } })
+      await log.cursor('orders', 'mailer').seek('end')
+      await log.schedule('reminders', 'pay', { key: 'invoice:7', delayMs: 86_400_000 })
+      intact = await backUp()
+      const copy = await copyOf(level)
+      const [key] = await copy.keys({ ...range, limit: 1 }).all()
+      await copy.put(key!, new Uint8Array(8))
+      const damaged = await open(copy)
+      await damaged.append('audit', 'b')
+      partial = await backUp(damaged, { onDamage: () => undefined })
+    })
+
+    test('leaves a standby its own copy, and says so in its point', async () => {
+      const own = steadyLevel()
+      const into = await open(own)
+      await restore(intact, into)
+      const before = await own.iterator(range).all()
+      expect(hasLoss((await restore(partial, into)).point!)).toBe(true)
+      expect([before.length, await own.iterator(range).all()]).toEqual([1, before])
+    })
+
+    test('gives a log that denies the intact state, but not its events', async () => {
+      await restore(partial)
+      expect(await standby.history({ includes: intact.point })).toMatchObject({ includes: false })
+      expect(await standby.history({ includes: partial.point })).toMatchObject({ includes: true })
+      const at = intact.lastId
+      expect(await standby.history({ at })).toEqual(await log.history({ at }))
+    })
+  },
+)
 
 test('reading writes nothing to a directory that is open without its bucket', async () => {
   const { lastId } = await log.append('orders', 'a')

@@ -10,11 +10,13 @@ type OnSurplus = (key: Uint8Array) => unknown
 
 export class StoredBeside {
   readonly #entries: AsyncGenerator<StoreEntry, void, undefined>
+  readonly #isKept: (key: Uint8Array) => boolean
   #next: StoreEntry | undefined
   #ended = false
 
-  /** `scan` starts to read the keyspace of the exported entries. */
-  constructor(scan: () => AsyncIterable<StoreEntry>) {
+  /** `scan` starts to read the keyspace of the exported entries. An entry that `isKept` is no surplus. */
+  constructor(scan: () => AsyncIterable<StoreEntry>, isKept: (key: Uint8Array) => boolean) {
+    this.#isKept = isKept
     this.#entries = entriesOf(scan)
   }
 
@@ -26,7 +28,7 @@ export class StoredBeside {
       if (order > 0) return undefined
       this.#next = undefined
       if (order === 0) return entry![1]
-      await onSurplus(entry![0])
+      if (!this.#isKept(entry![0])) await onSurplus(entry![0])
     }
   }
 
@@ -34,7 +36,7 @@ export class StoredBeside {
   async finish(onSurplus: OnSurplus): Promise<void> {
     for (let entry = await this.#peek(); entry !== undefined; entry = await this.#peek()) {
       this.#next = undefined
-      await onSurplus(entry[0])
+      if (!this.#isKept(entry[0])) await onSurplus(entry[0])
     }
   }
 

@@ -83,6 +83,7 @@ export async function importLog(
     progress: progressToMessage(result),
     logId: result.logId,
     point: result.point ?? '',
+    lackingTopics: result.lackingTopics ?? [],
   }
   await write(stream, create(messages.ImportResponseSchema, last), signal)
 }

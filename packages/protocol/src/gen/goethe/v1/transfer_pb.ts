@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/transfer.proto.
  */
 export const file_goethe_v1_transfer: GenFile = /*@__PURE__*/
-  fileDesc("Chhnb2V0aGUvdjEvdHJhbnNmZXIucHJvdG8SCWdvZXRoZS52MSJSCg1FeHBvcnRSZXF1ZXN0EhIKBWFmdGVyGAEgASgGSACIAQESFAoMc2tpcF9kYW1hZ2VkGAIgASgIEg0KBXNpbmNlGAMgASgJQggKBl9hZnRlciKPAQoORXhwb3J0UmVzcG9uc2USDQoFY2h1bmsYASABKAwSLQoIcHJvZ3Jlc3MYAiABKAsyGy5nb2V0aGUudjEuVHJhbnNmZXJQcm9ncmVzcxIOCgZsb2dfaWQYAyABKAkSIAoGZGFtYWdlGAQgAygLMhAuZ29ldGhlLnYxLkVycm9yEg0KBXBvaW50GAUgASgJIkIKEFRyYW5zZmVyUHJvZ3Jlc3MSDgoGZXZlbnRzGAEgASgEEg0KBWJ5dGVzGAIgASgEEg8KB2xhc3RfaWQYAyABKAYiHgoNSW1wb3J0UmVxdWVzdBINCgVjaHVuaxgBIAEoDCJeCg5JbXBvcnRSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIbLmdvZXRoZS52MS5UcmFuc2ZlclByb2dyZXNzEg4KBmxvZ19pZBgCIAEoCRINCgVwb2ludBgDIAEoCWIGcHJvdG8z", [file_goethe_v1_error]);
+  fileDesc("Chhnb2V0aGUvdjEvdHJhbnNmZXIucHJvdG8SCWdvZXRoZS52MSJSCg1FeHBvcnRSZXF1ZXN0EhIKBWFmdGVyGAEgASgGSACIAQESFAoMc2tpcF9kYW1hZ2VkGAIgASgIEg0KBXNpbmNlGAMgASgJQggKBl9hZnRlciKPAQoORXhwb3J0UmVzcG9uc2USDQoFY2h1bmsYASABKAwSLQoIcHJvZ3Jlc3MYAiABKAsyGy5nb2V0aGUudjEuVHJhbnNmZXJQcm9ncmVzcxIOCgZsb2dfaWQYAyABKAkSIAoGZGFtYWdlGAQgAygLMhAuZ29ldGhlLnYxLkVycm9yEg0KBXBvaW50GAUgASgJIkIKEFRyYW5zZmVyUHJvZ3Jlc3MSDgoGZXZlbnRzGAEgASgEEg0KBWJ5dGVzGAIgASgEEg8KB2xhc3RfaWQYAyABKAYiHgoNSW1wb3J0UmVxdWVzdBINCgVjaHVuaxgBIAEoDCJ2Cg5JbXBvcnRSZXNwb25zZRItCghwcm9ncmVzcxgBIAEoCzIbLmdvZXRoZS52MS5UcmFuc2ZlclByb2dyZXNzEg4KBmxvZ19pZBgCIAEoCRINCgVwb2ludBgDIAEoCRIWCg5sYWNraW5nX3RvcGljcxgEIAMoCWIGcHJvdG8z", [file_goethe_v1_error]);
 
 /**
  * @generated from message goethe.v1.ExportRequest
@@ -165,6 +165,13 @@ export type ImportResponse = Message<"goethe.v1.ImportResponse"> & {
    * @generated from field: string point = 3;
    */
   point: string;
+
+  /**
+   * In the last message: up to 1,000 topics in which the log lacks events that the exported log has.
+   *
+   * @generated from field: repeated string lacking_topics = 4;
+   */
+  lackingTopics: string[];
 };
 
 /**
