@@ -5,7 +5,8 @@ import { join, sep } from 'node:path'
 import { type ByteSink, type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
 import { exportEndBytesMax, originOfExport, recordsHashOf } from '@goethe/core/contract'
 import { type BackupName, backupName, backupsAmong, logStart } from './backup-name.js'
-import { refusesExport } from './export-refusal.js'
+import { checkReplacement } from './backup-replacement.js'
+import { exportRefusal } from './export-refusal.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
 import { LastBytes, lastBytesOf } from './last-bytes.js'
@@ -43,39 +44,19 @@ export async function backupTarget(
     (info) => info.isDirectory(),
     () => path.endsWith('/') || path.endsWith(sep),
   )
-  if (isDirectory || options.sinceLast) return directoryTarget(shell, path, options)
+  if (isDirectory || options.sinceLast) return directoryTarget(shell, log, path, options)
+  const checkResult = await checkReplacement(log, path)
   const file = await NewFile.create(path)
   return {
     after: options.after ?? 0n,
     sink: (chunk) => file.write(chunk),
     keep: async (result, isWhole) => {
-      await checkReplaces(log, path, result, isWhole)
+      await checkResult(result, isWhole)
       await file.finish(path)
       return path
     },
     close: () => file.close(),
   }
-}
-
-/** Throws if the file is a backup of this log, and may have events that the new backup has lost. */
-async function checkReplaces(
-  log: EventLogApi,
-  path: string,
-  { logId }: TransferResult,
-  isWhole: boolean,
-): Promise<void> {
-  if ((await stat(path).catch(() => undefined))?.isFile() !== true) return
-  const before = await originOfExport(createReadStream(path)).catch(() => undefined)
-  if (before === undefined) return
-  const advice = 'Keep that backup, and pass another file or a directory'
-  if (!isWhole)
-    throw new Failure(`The log is damaged, and ${path} may have what it has lost`, { advice })
-  if (before.logId !== logId) return
-  if (!(await refusesExport(log, 'GOETHE_DIVERGED', { since: before.point }))) return
-  throw new Failure(
-    `${path} has changes that the log lacks: the log was restored to an earlier state, or repaired with losses`,
-    { advice },
-  )
 }
 
 function standardOutput({ output }: Shell, { after = 0n, sinceLast }: BackupRange): BackupTarget {
@@ -102,6 +83,7 @@ function standardOutput({ output }: Shell, { after = 0n, sinceLast }: BackupRang
 
 async function directoryTarget(
   { notes }: Shell,
+  log: EventLogApi,
   directory: string,
   { after: wanted, sinceLast }: BackupRange,
 ): Promise<BackupTarget> {
@@ -113,6 +95,7 @@ async function directoryTarget(
   const newest = backupsAmong(await readdir(directory)).at(-1)
   const last = sinceLast ? newest : undefined
   const since = last && (await pointOf(join(directory, last.file)))
+  const lacksNewest = !sinceLast && newest && (await lacksBackup(log, join(directory, newest.file)))
   const after = last?.lastId ?? wanted ?? 0n
   const file = await NewFile.create(join(directory, 'goethe'))
   const end = new LastBytes(exportEndBytesMax)
@@ -139,11 +122,22 @@ async function directoryTarget(
           `${newest.file} has later events than this backup, so a restore of ${directory} takes that one. ` +
             'If the log was restored to an earlier state, use a new directory',
         )
+      } else if (lacksNewest) {
+        await notes.line(
+          `${newest.file} has changes that the log lacks, but a restore of ${directory} may take the new backup. ` +
+            'Keep that file, and use a new directory',
+        )
       }
       return path
     },
     close: () => file.close(),
   }
+}
+
+/** A full backup goes into a new file in any case, so an older file that cannot be read does not stop it. */
+async function lacksBackup(log: EventLogApi, path: string): Promise<boolean> {
+  const since = await pointOf(path).catch(() => undefined)
+  return since !== undefined && (await exportRefusal(log, { since })) !== undefined
 }
 
 async function pointOf(path: string): Promise<string> {

@@ -1,14 +1,14 @@
 import { type EventLogApi, type ExportOptions, isGoetheError } from '@goethe/core'
 
-/** Tells whether a log refuses an export with this code. The export ends at its first bytes. */
-export async function refusesExport(
-  log: EventLogApi,
-  code: 'GOETHE_DIVERGED' | 'GOETHE_IMPORT_INCOMPLETE',
-  options: ExportOptions,
-): Promise<boolean> {
-  const end = (): Promise<never> => Promise.reject(new Error('The export has begun'))
-  return log.exportTo(end, options).then(
-    () => false,
-    (error: unknown) => isGoetheError(error, code),
-  )
+/** Resolves with the error with which a log refuses an export, if any. The export ends at its first bytes. */
+export async function exportRefusal(log: EventLogApi, options: ExportOptions): Promise<unknown> {
+  const begun = new Error('The export has begun')
+  const error = await log
+    .exportTo(() => Promise.reject(begun), options)
+    .then(
+      () => undefined,
+      (cause: unknown) => cause,
+    )
+  // A server may find damage before it sends the first bytes.
+  return error === begun || isGoetheError(error, 'GOETHE_CORRUPT') ? undefined : error
 }

@@ -7,14 +7,17 @@ async function restoreFile(file: string): Promise<void> {
   if (file === 'damaged') throw new GoetheError('GOETHE_CORRUPT', file)
 }
 
-test('a refused backup does not matter if the log takes the next one', async () => {
-  await expect(restoreChain(['refused', 'taken'], restoreFile)).resolves.toBeUndefined()
+const isOld = (file: string) => Promise.resolve(!file.endsWith('new'))
+
+test('a refused backup of an earlier version does not matter if the log takes the next one', async () => {
+  await expect(restoreChain(['refused', 'taken'], restoreFile, isOld)).resolves.toBeUndefined()
 })
 
 test.each([
   [['taken', 'refused'], 'refused'],
   [['refused first', 'refused too', 'taken'], 'refused first'],
+  [['refused new', 'taken'], 'refused new'],
   [['damaged', 'taken'], 'damaged'],
 ])('the chain %j fails with its first error', async (files, message) => {
-  await expect(restoreChain(files, restoreFile)).rejects.toThrow(message)
+  await expect(restoreChain(files, restoreFile, isOld)).rejects.toThrow(message)
 })

@@ -1,13 +1,16 @@
 /** Restores the backups of one directory in their order. */
+import { createReadStream } from 'node:fs'
 import { type GoetheError, isGoetheError } from '@goethe/core'
+import { originOfExport } from '@goethe/core/contract'
 
 /**
  * A standby refuses a backup of an earlier version that may be older than its cursors. That does not matter if it
- * takes the next backup, which has all cursors too.
+ * takes the next backup, which has all cursors too. Every other refusal ends the restore.
  */
 export async function restoreChain(
   files: readonly string[],
   restoreFile: (file: string) => Promise<void>,
+  isOld = isOfEarlierVersion,
 ): Promise<void> {
   let refusal: GoetheError | undefined
   for (const file of files) {
@@ -17,8 +20,14 @@ export async function restoreChain(
     } catch (error) {
       if (!isGoetheError(error, 'GOETHE_NOT_EMPTY')) throw error
       if (refusal !== undefined) break
+      if (file === files.at(-1) || !(await isOld(file))) throw error
       refusal = error
     }
   }
   if (refusal !== undefined) throw refusal
+}
+
+async function isOfEarlierVersion(file: string): Promise<boolean> {
+  const origin = await originOfExport(createReadStream(file)).catch(() => undefined)
+  return origin?.isOfEarlierVersion === true
 }

@@ -202,6 +202,30 @@ describe('backup and restore', () => {
     expect((await goethe(['backup', single])).stderr).toContain('has changes that the log lacks')
   })
 
+  test('a restored log replaces only a backup whose changes it has', async () => {
+    const [monday, latest] = [join(folder, 'monday'), join(folder, 'latest')]
+    await goethe(['append', 'orders', 'Faust'])
+    await goethe(['backup', monday])
+    await goethe(['append', 'orders', 'Egmont'])
+    await goethe(['backup', latest])
+    data = join(folder, 'copy')
+    await goethe(['restore', monday])
+    await goethe(['append', 'orders', 'Tasso'])
+    const { code, stderr } = await goethe(['backup', latest])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('pass another file')])
+    expect(await json('backup', monday)).toMatchObject([{ events: 2 }])
+  })
+
+  test('a restore names the topics whose events the log has removed', async () => {
+    const backup = join(folder, 'backup')
+    await goethe(['append', 'orders', 'Faust'])
+    await goethe(['backup', backup])
+    data = join(folder, 'copy')
+    expect(await goethe(['restore', backup])).toMatchObject({ code: 0, stderr: '' })
+    await goethe(['delete', 'orders', '--yes'])
+    expect((await goethe(['restore', backup])).stderr).toContain("had, in 'orders'")
+  })
+
   test('earlier backups do not complete a restore that has deleted a topic', async () => {
     const backups = join(folder, 'backups/')
     await goethe(['append', 'audit', 'Faust'])

@@ -12,7 +12,7 @@ import type { Command } from 'commander'
 import { idOrTimeParser } from '../arguments/position.js'
 import { backupChain, backupsAmong } from '../backup-name.js'
 import { credentialsHelp, isBucketUrl, withBucketOptions } from '../bucket-place.js'
-import { refusesExport } from '../export-refusal.js'
+import { exportRefusal } from '../export-refusal.js'
 import { exitCode } from '../output/exit-code.js'
 import { Failure, messageOf } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
@@ -51,6 +51,8 @@ export function restoreCommand(shell: Shell): Command {
             last = await restore(shell, log, file, options)
           })
         if (last?.events === 0) await checkComplete(log, last)
+        // Each backup names all topics, so the last one tells how the log stands.
+        if (last?.lackingTopics) await shell.notes.line(lackNote(last.lackingTopics))
       })
     })
   return withManual(withBucketOptions(command), {
@@ -108,7 +110,8 @@ async function restore(
   }
   if (hasLoss(result.point ?? ''))
     await notes.line(
-      `${input.name} has marks in place of damaged events. Another backup may have these events`,
+      `${input.name} has marks in place of damaged events, or lacks damaged consumers, producers or waiting events. ` +
+        'The log keeps its own copies, which may be older. Another backup may have what is missing',
     )
   if (isJson(options, output)) await output.json({ ...result, file })
   else
@@ -119,9 +122,18 @@ async function restore(
   return result
 }
 
+function lackNote(topics: readonly string[]): string {
+  const names = topics.slice(0, 10).map((topic) => `'${topic}'`)
+  return (
+    `The log lacks events that the backed-up log had, in ${names.join(', ')}${topics.length > 10 ? ' and more' : ''}: ` +
+    'it has removed them, or has marks in their place. To get them, restore the backups into a new log'
+  )
+}
+
 /** A log leaves out the backups that it has passed, also while the import of a later one is incomplete. */
 async function checkComplete(log: EventLogApi, { lastId }: TransferResult): Promise<void> {
-  if (!(await refusesExport(log, 'GOETHE_IMPORT_INCOMPLETE', { after: lastId }))) return
+  if (!isGoetheError(await exportRefusal(log, { after: lastId }), 'GOETHE_IMPORT_INCOMPLETE'))
+    return
   throw new Failure('The log has a part of a later backup, so these backups cannot complete it', {
     advice: 'Restore a whole copy of that backup, or restore these backups into a new directory',
   })
