@@ -34,6 +34,15 @@ export function transferTests({ group, test }: Suite): void {
       assertEqual(await restored.log.importFrom(chunksOf(chunks)), exported)
     })
 
+    test('an import names the topics whose events it cannot bring back', async (subject) => {
+      await subject.log.append('a', numbered('a', 2))
+      const chunks = await exportOf(subject.log)
+      const { log } = await subject.another()
+      await log.importFrom(chunksOf(chunks))
+      await log.trim('a', { before: 2 })
+      assertEqual((await log.importFrom(chunksOf(chunks))).lackingTopics, ['a'])
+    })
+
     test('an empty log can be exported and restored', async (subject) => {
       const restored = await subject.another()
       const result = await restored.log.importFrom(chunksOf(await exportOf(subject.log)))
