@@ -144,6 +144,39 @@ test('a projection stops if a restored log has only an earlier topic of that nam
   await expect(new Projection(restored, 'orders', options).catchUp()).rejects.toMatchObject(missing)
 })
 
+test('a projection stops if its log gets another history between two batches', async () => {
+  const level = steadyLevel()
+  await using lost = await EventLog.open(level)
+  await lost.append('orders', 'kept')
+  await using restored = await EventLog.open(await copyOf(level))
+  const { lastId } = await lost.append('orders', 'undone')
+  await restored.append('orders', 'new', { time: lastId })
+  // As for a client whose server restarts on a restored directory.
+  let current = lost
+  const log = new Proxy(lost, {
+    get: (_, name: keyof EventLog) => {
+      const value = current[name]
+      return typeof value === 'function' ? value.bind(current) : value
+    },
+  })
+  const applied: string[] = []
+  const projection = new Projection(log, 'orders', {
+    ...levelTally(new MemoryLevel()).projection(1),
+    apply: async (events) => {
+      applied.push(...events.map((event) => event.text()))
+      if (current === restored) throw new Error('It has gone on')
+      current = restored
+      // The reader of the projection has the first log, and gets an event with the next sequence.
+      await lost.append('orders', 'next')
+    },
+    onError: (error) => {
+      throw error
+    },
+  })
+  await expect(projection.run()).rejects.toMatchObject(missing)
+  expect(applied).toEqual(['kept', 'undone'])
+})
+
 describe('a projection of a topic for each order', () => {
   const topics = { prefix: 'order-' }
 

@@ -69,3 +69,11 @@ test('a plain append does not move in front of an earlier condition that forbids
   ])
   expect((await log.read('*').toArray()).map((event) => event.text()).join('')).toBe('123')
 })
+
+test('only the first of the appends in one commit that expect the same id succeeds', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const { lastId } = await log.append('a', 'first')
+  const appends = ['one', 'two', 'three'].map((text) => log.append('a', text, { expect: lastId }))
+  const outcomes = (await Promise.allSettled(appends)).map(({ status }) => status)
+  expect(outcomes).toEqual(['fulfilled', 'rejected', 'rejected'])
+})

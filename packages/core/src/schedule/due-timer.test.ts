@@ -214,3 +214,13 @@ test('the condition of a due event sees each earlier event of the same commit', 
   clock.advance(2)
   expect(await appendedTexts(log)).toEqual(['paid'])
 })
+
+test('a due event has no id before its time, although the clock of its log is slow', async () => {
+  const { clock, open } = setUp()
+  const agreed = (): bigint => clock.now() + 60_000_000_000n
+  await using log = await open({ scheduleClock: { earliest: agreed, latest: agreed } })
+  const at = new Date(Number(clock.now() / 1_000_000n) + 30_000)
+  await log.schedule('a', 'reminder', { key: 'soon', at })
+  await log.appendDue()
+  expect((await log.read('a').toArray()).map(({ time }) => time)).toEqual([at])
+})

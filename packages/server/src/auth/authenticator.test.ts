@@ -311,6 +311,17 @@ describe('JSON Web Tokens', () => {
     expect(asked).toBe(2)
   })
 
+  test('end within ten minutes after the issuer has withdrawn their key', async () => {
+    const mine = await token({ exp: Number(clock.now() / 1_000_000_000n) + 86_400 })
+    await identify(bearer(mine), undefined)
+    const next = await generateKeyPair('ES256', { extractable: true })
+    keys = [{ ...(await exportJWK(next.publicKey)), kid: 'two', alg: 'ES256' }]
+    clock.advance(600_001)
+    await expect(identify(bearer(mine), undefined)).rejects.toMatchObject({
+      code: 'GOETHE_UNAUTHENTICATED',
+    })
+  })
+
   test('with a key that the issuer lacks make the server ask for it once in 10 seconds', async () => {
     await identify(bearer(await token()), undefined)
     const stranger = await generateKeyPair('ES256')
