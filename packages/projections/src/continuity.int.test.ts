@@ -149,8 +149,8 @@ test('a projection stops if its log gets another history between two batches', a
   await using lost = await EventLog.open(level)
   await lost.append('orders', 'kept')
   await using restored = await EventLog.open(await copyOf(level))
-  const { lastId } = await lost.append('orders', 'undone')
-  await restored.append('orders', 'new', { time: lastId })
+  await lost.append('orders', Array<string>(5000).fill('undone'))
+  await restored.append('orders', Array<string>(5000).fill('new'))
   // As for a client whose server restarts on a restored directory.
   let current = lost
   const log = new Proxy(lost, {
@@ -159,22 +159,16 @@ test('a projection stops if its log gets another history between two batches', a
       return typeof value === 'function' ? value.bind(current) : value
     },
   })
-  const applied: string[] = []
+  let batches = 0
   const projection = new Projection(log, 'orders', {
     ...levelTally(new MemoryLevel()).projection(1),
-    apply: async (events) => {
-      applied.push(...events.map((event) => event.text()))
-      if (current === restored) throw new Error('It has gone on')
+    apply: () => {
+      batches++
       current = restored
-      // The reader of the projection has the first log, and gets an event with the next sequence.
-      await lost.append('orders', 'next')
-    },
-    onError: (error) => {
-      throw error
     },
   })
-  await expect(projection.run()).rejects.toMatchObject(missing)
-  expect(applied).toEqual(['kept', 'undone'])
+  await expect(projection.catchUp()).rejects.toMatchObject(missing)
+  expect(batches).toBe(1)
 })
 
 describe('a projection of a topic for each order', () => {
