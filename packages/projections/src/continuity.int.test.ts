@@ -162,7 +162,8 @@ test('a projection stops if its log gets another history between two batches', a
   let batches = 0
   const projection = new Projection(log, 'orders', {
     ...levelTally(new MemoryLevel()).projection(1),
-    apply: () => {
+    apply: (events) => {
+      if (events.at(-1)!.text() === 'kept') return
       batches++
       current = restored
     },
