@@ -27,7 +27,7 @@ export async function checkReplacement(
     )
   if (isGoetheError(refusal, 'GOETHE_UNAVAILABLE')) throw lacking(messageOf(refusal))
   if (refusal !== undefined) throw refusal
-  const isConfirmed = before !== undefined && (await confirms(log, before.point))
+  const isConfirmed = before?.isOfEarlierVersion === false && (await confirms(log, before.point))
   return async ({ logId, lastId }, isWhole) => {
     const now = await backupIn(path)
     if (now === undefined) return

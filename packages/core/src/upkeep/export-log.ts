@@ -69,7 +69,7 @@ export async function exportLog(
   const output = outputOf(sink)
   let exporter: Exporter | undefined
   try {
-    if (options.since !== undefined) await checkContinues(log, options.since)
+    if (options.since !== undefined) await checkContinues(store, log, options.since)
     exporter = new Exporter(store, log, after, output, options)
     const result = await exporter.run()
     await output.close()
@@ -97,10 +97,17 @@ export function checkExport(options: ExportOptions): bigint {
   )
 }
 
-async function checkContinues({ history }: ExportedLog, since: string): Promise<void> {
+async function checkContinues(
+  store: Store,
+  { history }: ExportedLog,
+  since: string,
+): Promise<void> {
   const point = checkPoint('since', since)
-  // The export before may have marks for damaged events of this log.
-  for (const own of [withoutLoss(point), point]) if ((await history.includes(own)) !== false) return
+  if ((await history.includes(point)) !== false) return
+  // The export before may have marks for damaged events of this log. But a restored log keeps the marks that this
+  // log had imported, also after a later import has mended them here.
+  const isOwnDamage = point.lastId > ((await readImport(store))?.throughId ?? -1n)
+  if (isOwnDamage && (await history.includes(withoutLoss(point))) !== false) return
   throw new GoetheError(
     'GOETHE_DIVERGED',
     `The log lacks changes that the export before has (point ${since}): it was restored to an earlier state, ` +

@@ -60,7 +60,10 @@ export async function importedSpans(
     if (edits.length > 0 && last !== undefined) edits.push(putSpan(store, last))
     return new ImportedSpans(store, spans, last, edits)
   }
-  if (lastId === context.lastId() && (await isAhead(lineage, theirs, base))) return undefined
+  // An earlier version changes cursors and waiting events without a span, so the same point may be a later state.
+  const isSame = theirs && textOfPoint(theirs) === textOfPoint(endPoint(last, base.lastId))
+  if (lastId === context.lastId() && !isSame && (await isAhead(lineage, theirs, base)))
+    return undefined
   if (continues === false) throw otherHistory(theirs!, history)
   // An earlier version took part, so the spans of the log may not tell how it came to the state of the export.
   const stale: StoreOperation[] = []

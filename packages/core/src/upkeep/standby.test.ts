@@ -240,6 +240,8 @@ describe.each(['cursors', 'producers', 'waiting'] as const)(
       kind === 'waiting' ? waitingRange({ keyspaces: keyspaces('') }) : keyspaces('')[kind].range()
     let intact: Backup
     let partial: Backup
+    let damaged: EventLog
+    let mend: () => Promise<void>
 
     beforeEach(async () => {
       await log.append('orders', 'a', { producer: { id: 'shop', sequence: 1 } })
@@ -249,7 +251,9 @@ describe.each(['cursors', 'producers', 'waiting'] as const)(
       const copy = await copyOf(level)
       const [key] = await copy.keys({ ...range, limit: 1 }).all()
       await copy.put(key!, new Uint8Array(8))
-      const damaged = await open(copy)
+      const value = await level.get(key!)
+      mend = () => copy.put(key!, value!)
+      damaged = await open(copy)
       await damaged.append('audit', 'b')
       partial = await backUp(damaged, { onDamage: () => undefined })
     })
@@ -261,6 +265,18 @@ describe.each(['cursors', 'producers', 'waiting'] as const)(
       const before = await own.iterator(range).all()
       expect(hasLoss((await restore(partial, into)).point!)).toBe(true)
       expect([before.length, await own.iterator(range).all()]).toEqual([1, before])
+    })
+
+    test('ends the backups of a standby once it has the record again', async () => {
+      await restore(partial)
+      const { point } = await backUp(standby)
+      await backUp(standby, { since: point })
+      await damaged.append('audit', 'c')
+      await mend()
+      await restore(await backUp(damaged, { since: partial.point }))
+      await expect(backUp(standby, { since: point })).rejects.toMatchObject({
+        code: 'GOETHE_DIVERGED',
+      })
     })
 
     test('gives a log that denies the intact state, but not its events', async () => {
