@@ -10,8 +10,16 @@
  * The file is never removed. Otherwise, a process that had already opened the old file would lock a
  * file that no other process can find.
  */
-import { closeSync, fchownSync, fstatSync, mkdirSync, openSync, statSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import {
+  closeSync,
+  fchownSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  realpathSync,
+  statSync,
+} from 'node:fs'
+import { join } from 'node:path'
 import type { DirectoryLock, DirectoryLockAttempt, DirectoryLockRefusal } from '../index.js'
 import { describeHolder, isThisProcess, noteHolder, readHolder } from './lock-holder.js'
 import { type SystemLock, systemLock } from './system-lock.js'
@@ -59,14 +67,15 @@ class HeldDirectory implements DirectoryLock {
   #isReleased = false
 
   constructor(directory: string, file: number, identity: string, system: SystemLock) {
-    this.#directory = resolve(directory)
+    this.#directory = realpathSync(directory)
     this.#file = file
     this.#identity = identity
     this.#system = system
   }
 
   noteHolder(): void {
-    noteHolder(this.#directory)
+    // The path may lead to another directory by now.
+    if (this.#isAtPath()) noteHolder(this.#directory)
   }
 
   release(): void {
@@ -77,6 +86,15 @@ class HeldDirectory implements DirectoryLock {
     // descriptor for a moment, and would keep the lock.
     this.#system.release(this.#file)
     closeSync(this.#file)
+  }
+
+  #isAtPath(): boolean {
+    try {
+      const { dev, ino } = statSync(join(this.#directory, fileName), { bigint: true })
+      return `${dev}:${ino}` === this.#identity
+    } catch {
+      return false
+    }
   }
 }
 

@@ -170,6 +170,9 @@ export class Participant {
     try {
       if (this.#owner === undefined) await this.#step?.catch(() => undefined)
       this.#watch?.destroy()
+      // The store looks at its files at once, and tells `LostFiles`.
+      this.#owner?.log.confirm().catch(() => undefined)
+      if (this.#owner !== undefined) this.#reportLoss(this.#owner)
       await this.#owner?.close()
     } finally {
       this.#paths.close()
@@ -305,8 +308,7 @@ export class Participant {
 
   /** After a failed write, a log takes no other until it is opened again. */
   async #stepDown(owner: Owner, failure: Error): Promise<void> {
-    // The others notice by themselves if the whole directory is away.
-    if (this.#lost.areAway && this.#pinned.look()) owner.reportLoss()
+    this.#reportLoss(owner)
     this.seen.point = (await owner.log.history().catch(() => this.seen)).point
     await this.beforeStepDown?.().catch(() => undefined)
     if (this.#isClosed) return
@@ -315,6 +317,11 @@ export class Participant {
     this.#socketName = undefined
     await owner.close().catch(() => undefined)
     void this.#replaceOwner(troubleMs)
+  }
+
+  /** The others notice by themselves if the whole directory is away. */
+  #reportLoss(owner: Owner): void {
+    if (this.#lost.areAway && this.#pinned.look()) owner.reportLoss()
   }
 
   async #watchOwner(): Promise<boolean> {

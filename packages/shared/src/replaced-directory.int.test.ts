@@ -76,6 +76,17 @@ describe.runIf(process.platform !== 'win32')('a shared log', () => {
     ])
   })
 
+  it('does not hand other files over when it closes', async () => {
+    const [owner, client] = [await directory.open(), await directory.open()]
+    await client.append('orders', 'Faust')
+    const place = replaceFiles(directory.path, other)
+    await owner.close()
+    await expect
+      .poll(() => client.topics().catch((error: unknown) => error))
+      .toMatchObject(refused('or replaced'))
+    expect(place.changes().filter((name) => !name.startsWith('goethe.'))).toEqual([])
+  })
+
   it('ends the readers of other processes when its directory goes', async () => {
     const [, client] = [await directory.open(), await directory.open()]
     const ended = client.read('orders', { follow: true }).toArray()

@@ -119,8 +119,8 @@ export async function prepareDirectory(
   directory: string,
   create: boolean,
 ): Promise<DirectoryContent['type']> {
-  if (create) await makeDirectory(directory)
   const { type } = await contentOf(directory)
+  if (create) await makeDirectory(directory)
   // LevelDB would also create the directory, even if it must not create a database.
   if (!create && (type === 'empty' || type === 'other')) throw noLog(directory)
   await checkLogDirectory(directory)

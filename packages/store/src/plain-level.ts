@@ -19,6 +19,8 @@ const classic = ClassicLevel.prototype as unknown as Record<
 /** The database of a directory without segments. Any `ClassicLevel` can open what it writes. */
 export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
   #directory: PinnedDirectory | undefined
+  /** Why the database has closed itself. */
+  #loss: Error | undefined
   #lock: DirectoryLock | undefined
 
   static {
@@ -53,6 +55,12 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     return () => this.off('failure', listener)
   }
 
+  /** @internal See `Database.checkPlace`. */
+  checkPlace(): void {
+    if (this.#loss !== undefined) throw this.#loss
+    this.#directory?.check()
+  }
+
   async _open(options: { createIfMissing?: boolean }): Promise<void> {
     if (options.createIfMissing) await mkdir(this.location, { recursive: true })
     const directory = new PinnedDirectory(this.location)
@@ -68,7 +76,9 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
       throw directory.explain(error)
     }
     this.#directory = directory
+    this.#loss = undefined
     directory.watch((error) => {
+      this.#loss = error
       queueMicrotask(() => {
         this.emit('failure', error)
         // Reads can start a compaction too.

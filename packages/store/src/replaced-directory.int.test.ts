@@ -59,6 +59,16 @@ describe.runIf(process.platform !== 'win32').each([
     expect(await textsIn(data)).toEqual(['Faust', 'Egmont', 'Tasso'])
   })
 
+  it('confirms no read once its directory is another one', async () => {
+    await using log = await open()
+    await log.append('orders', 'Faust')
+    replaceDirectory(data, 'swapped', other)
+    for (let round = 0; round < 2; round++) {
+      const read = log.read('orders', { consistency: 'linearizable' })
+      await expect(read.toArray()).rejects.toMatchObject(replaced)
+    }
+  })
+
   it.each(replacements)('whose directory was %s closes without a change there', async (how) => {
     const log = await open()
     await log.append('orders', 'Faust')
@@ -327,3 +337,11 @@ it.runIf(isLinux)(
     pinned.close()
   },
 )
+
+it.runIf(process.platform !== 'win32')('a path with `..` behind a link is refused', async () => {
+  const link = join(dirname(other), 'link')
+  fs.mkdirSync(join(data, 'release'), { recursive: true })
+  fs.symlinkSync(join(data, 'release'), link)
+  await expect(openLog(`${link}/../other`)).rejects.toThrow('behind a link')
+  expect(await textsIn(`${data}/../other`)).toEqual(['Werther'])
+})

@@ -175,6 +175,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return () => this.off('failure', listener)
   }
 
+  /** @internal See `Database.checkPlace`. */
+  checkPlace(): void {
+    this.#parts?.directory.checkWritten()
+  }
+
   /** @internal Asks a function before each batch. If it returns a promise, this batch and all later ones wait. */
   delayWrites(ask: () => Promise<void> | undefined): void {
     this.#delays.ask = ask

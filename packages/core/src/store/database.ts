@@ -34,6 +34,8 @@ export interface Database {
   beginClose?(): void
   /** Added by Goethe: calls back if the database fails by itself, and takes no more writes. The result ends that. */
   onFailure?(listener: (error: GoetheError) => void): () => void
+  /** Added by Goethe: throws if the path of the database has become another directory, where others may write. */
+  checkPlace?(): void
   /** Does nothing if the database is open. */
   open(): Promise<void>
   close(): Promise<void>

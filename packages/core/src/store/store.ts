@@ -246,6 +246,7 @@ export class Store {
    * once, unless the database is replicated and declares `supports.confirm`.
    */
   async confirm(): Promise<void> {
+    this.root.checkPlace?.()
     if (this.root.supports.confirm === true) await this.root.confirm!()
   }
 

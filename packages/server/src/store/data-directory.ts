@@ -1,6 +1,6 @@
 /** The directory of a server. After a failure, the server opens only the files that it has had before. */
 import { realpathSync } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { LostFiles, PinnedDirectory } from '@goethe/store'
 
 export class DataDirectory {
@@ -10,7 +10,7 @@ export class DataDirectory {
   #lost: LostFiles | undefined
 
   constructor(configured: string) {
-    this.path = withoutLinks(resolve(configured))
+    this.path = withoutLinks(configured)
   }
 
   /** Rejects with GOETHE_WRITE_FAILED, and does not call `open`, while the path leads to other files. */
@@ -44,10 +44,10 @@ export class DataDirectory {
   }
 }
 
-/** Resolves the links in the part of an absolute path that exists. */
+/** Resolves the links in the part of a path that exists. */
 function withoutLinks(path: string): string {
   try {
-    return realpathSync(path)
+    return realpathSync.native(path)
   } catch {
     // The opening creates the rest, or says what is wrong with it.
     return dirname(path) === path ? path : join(withoutLinks(dirname(path)), basename(path))
