@@ -110,6 +110,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/consumers/{consumer}/take': needs('consume', (topic) => [
     ['POST', `/v1/consumers/reader/take?topic=${topic}`],
   ]),
+  'POST /v1/consumers/{consumer}/busy': needs('consume', (topic) => [
+    ['POST', `/v1/consumers/worker/busy?topic=${topic}&instance=one&orderBy=topic`, { busy: [] }],
+  ]),
   'POST /v1/consumers/{consumer}/idle': needs('consume', (topic) => [
     ['POST', `/v1/consumers/waiter/idle?topic=${topic}&from=end`],
   ]),

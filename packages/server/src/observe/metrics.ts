@@ -267,7 +267,7 @@ export class Metrics {
     )
     gauge(
       'bucket_behind_bytes',
-      'Bytes of the writes that the bucket lacks.',
+      'Bytes of the writes that the bucket lacks. A cluster estimates them, to about 1 MiB.',
       () => status()?.bucket?.behindBytes,
     )
     gauge(
