@@ -271,7 +271,11 @@ export class MemberParts {
   /** Only leaders learn from the bucket how far it is. The others hear it from them. */
   #shippedLsn(): number | undefined {
     if (this.shippedLsn === undefined) return undefined
-    const heard = this.gossip.view.members.map(({ report }) => report.shippedLsn ?? 0)
+    const { view } = this.gossip
+    const leader = view.leaderSince(this.replica.status.epoch)
+    // A leader without a bucket ships nothing, so a wait for it would never end.
+    if (leader !== undefined && leader.report.shippedLsn === undefined) return undefined
+    const heard = view.members.map(({ report }) => report.shippedLsn ?? 0)
     return Math.max(this.shippedLsn, ...heard)
   }
 
