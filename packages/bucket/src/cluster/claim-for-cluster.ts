@@ -140,10 +140,8 @@ async function claimAt(
     position,
     needsCheckpoint: isOwed === true,
   })
+  // A copy of the cluster looks like the next leader. So a leader refuses both until it knows that it was replaced.
   shipper.givesWay = false
-  // A copy of the cluster has the same id, so only the other members can tell it from the next leader.
-  shipper.isSuccessor = async ({ from = '' }) =>
-    epochOfWriter(journal, { writer: from }) !== undefined && !(await leads(settings, journal))
   return shipper
 }
 

@@ -13,8 +13,7 @@ import type { BucketSettings } from '../options.js'
 import type { ChainWriter } from './chain-writer.js'
 
 export interface DoorkeeperHost {
-  /** Resolves with undefined if the writer must stay silent. */
-  answer(request: Knock): Promise<Knock['answer']>
+  answer(request: Knock): NonNullable<Knock['answer']>
   /** The bucket no longer has what the writer has put there. */
   onSuspicion(): void
   /** The bucket answers again. */
@@ -139,8 +138,7 @@ export class Doorkeeper {
     if (patienceMs === undefined) this.#patienceMs = 0
     let mark: Knock = { id: randomUUID(), writer: token, patienceMs }
     if (found?.to === token) {
-      const answer = await this.#host.answer(found)
-      if (answer === undefined) return
+      const answer = this.#host.answer(found)
       mark = { id: found.id, writer: token, patienceMs, answer }
     } else if (found?.writer === token) {
       if (found.patienceMs === patienceMs) mark = found

@@ -30,8 +30,6 @@ export class Shipper<Position> implements LogBucket {
   onError: (error: GoetheError) => void = () => undefined
   /** False if the writer refuses every knock. */
   givesWay = true
-  /** Resolves with true if the newcomer has already replaced this writer, which then stays silent. */
-  isSuccessor: (request: Knock) => Promise<boolean> = () => Promise.resolve(false)
   readonly #settings: BucketSettings
   readonly #chain: ChainWriter
   readonly #uploads: Uploads<Position>
@@ -303,8 +301,7 @@ export class Shipper<Position> implements LogBucket {
     }
   }
 
-  async #answer(request: Knock): Promise<Knock['answer']> {
-    if (await this.isSuccessor(request)) return undefined
+  #answer(request: Knock): NonNullable<Knock['answer']> {
     const mayLeave = this.givesWay && this.#hasStarted && !this.#uploads.needsCheckpoint
     if (request.takeOver && mayLeave && this.#stopped === undefined) this.#handOver(request)
     if (this.#stopped !== undefined)

@@ -1,6 +1,7 @@
 import { cp, rename, rm } from 'node:fs/promises'
 import { EpochNames } from '@goethe/core/contract'
 import { expect, test } from 'vitest'
+import { seal } from '../../../bucket/src/format/link.js'
 import { newWorld, textsOf } from '../../../bucket/tests-support/world.js'
 import { filesWith } from '../../../store/tests-support/files-with.js'
 import { BucketCluster, names } from '../../tests-support/bucket-cluster.js'
@@ -143,4 +144,32 @@ test('a leader that begins in an outage reports the missing bytes, and erases wh
   cluster.fault = () => undefined
   await cluster.until(() => cluster.log.bucket.flush())
   await cluster.expectShipped()
+})
+
+test('a leader without its followers refuses a copy of its cluster', async () => {
+  await using world = await newWorld()
+  await using cluster = new BucketCluster(world)
+  await cluster.start(named)
+  await cluster.log.bucket.flush()
+  for (const name of cluster.stores.followers) await cluster.stores.close(name)
+  const knock = (): string => world.memory.objects.get('knock')!.bytes.toString()
+  const { writer } = JSON.parse(knock().slice(32)) as { writer: string }
+  const from = `${writer.split('/')[0]}/1000/copy`
+  await world.memory.connect().put('knock', seal({ id: 'asks', to: writer, from }).bytes)
+  await cluster.until(() => expect(knock()).toContain('"answer":"staying"'))
+})
+
+test('followers with a bucket erase under a leader without one', async () => {
+  await using world = await newWorld()
+  await using cluster = new BucketCluster(world)
+  cluster.hasBucket = false
+  await cluster.start(named)
+  cluster.hasBucket = true
+  for (const name of cluster.stores.followers) {
+    await cluster.stores.close(name)
+    await cluster.stores.open(name)
+    await cluster.stores.settled()
+  }
+  await redactSecret(cluster)
+  await expectErased(cluster)
 })
