@@ -61,7 +61,7 @@ export async function restoreLog(
       await (at !== undefined || independent ? held.hold.drop() : held.remember(reader.reached))
       const { link, gap } = reader.reached!
       const result = { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
-      const lacksFrom = point?.mayLackFrom(link)
+      const lacksFrom = await point?.mayLackFrom(link)
       return lacksFrom === undefined ? result : { ...result, mayLackFrom: new Date(lacksFrom) }
     } finally {
       await level.close()

@@ -64,6 +64,40 @@ test('a restore to a time says that it lacks what was written without the bucket
   expect(await restoreTo(world, at)).toEqual({ texts: ['a'], mayLackFrom: expect.any(Date) })
 })
 
+test('a restore to a time in idle turns says that it lacks what a killed writer ships later', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one', seldom)
+  await log.append('t', 'a')
+  await log.bucket.flush()
+  const written = new Date(Number(world.time.now() / 1_000_000n))
+  await log.append('t', 'b')
+  await world.kill(log)
+  const times: Date[] = []
+  for (let turns = 0; turns < 2; turns++) {
+    const standby = await world.open('standby')
+    times.push(mark(world))
+    await standby.close()
+    times.push(mark(world))
+  }
+  await run(world, [])
+  for (const at of times)
+    expect(await restoreTo(world, at)).toEqual({ texts: ['a'], mayLackFrom: written })
+  expect(await restoreTo(world, mark(world))).toEqual({ texts: ['a', 'b'] })
+})
+
+test('a restore to a time between idle runs is complete, also if a later run is killed', async () => {
+  await using world = await newWorld()
+  await run(world, ['a'])
+  const at = mark(world)
+  await run(world, [])
+  await run(world, ['b'])
+  const log = await world.open('one', seldom)
+  await log.append('t', 'c')
+  await world.kill(log)
+  await run(world, [])
+  expect(await restoreTo(world, at)).toEqual({ texts: ['a'] })
+})
+
 test.each([
   ['fsync', expect.any(Date)],
   ['bucket', undefined],

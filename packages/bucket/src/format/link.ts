@@ -8,7 +8,7 @@ export interface LinkHeader {
   readonly number: number
   /**
    * Only 'data' has a body. 'claim' begins the turn of a writer, and 'released' ends it. 'staying' refuses a
-   * knock, or takes a release back. 'checkpoint' says that the checkpoint with this number may follow.
+   * knock, takes a release back, or ends a purge. 'checkpoint' says that the checkpoint with this number may follow.
    */
   readonly kind: 'data' | 'claim' | 'released' | 'staying' | 'checkpoint'
   /** A random name that all links of this chain share. */
@@ -21,6 +21,8 @@ export interface LinkHeader {
   readonly time: number
   /** The links before this one have all writes that were acknowledged before this time. */
   readonly since?: number | undefined
+  /** In a link without changes: the `since` of the last link with changes, or of the first link. */
+  readonly idleSince?: number | undefined
   /** True if the writer acknowledges a write only when the chain has it. */
   readonly acknowledges?: true | undefined
   /** The hash of the link before. */
@@ -58,6 +60,11 @@ export interface Checkpoint {
   readonly bytes: number
 }
 
+/** A writer that continues the chain behind this link has no unshipped write from before this time. */
+export function idleSinceOf({ idleSince, since, time }: LinkHeader): number {
+  return idleSince ?? since ?? time
+}
+
 const format = 1
 const hashLength = 32
 export const noBody = Buffer.alloc(0)
@@ -66,6 +73,11 @@ export function seal(header: object, body: Uint8Array = noBody): { bytes: Buffer
   const line = Buffer.from(` ${JSON.stringify({ format, ...header })}\n`)
   const hash = hashOf(line, body)
   return { bytes: Buffer.concat([Buffer.from(hash), line, body]), hash }
+}
+
+/** True if the bytes begin as `seal` begins them. Their end may be missing. */
+export function beginsSealed(bytes: Buffer | undefined): boolean {
+  return /^[\da-f]{32} \{"format":\d/.test(bytes?.toString('latin1', 0, 2 * hashLength) ?? '')
 }
 
 /** Throws GOETHE_CORRUPT and GOETHE_FORMAT. */

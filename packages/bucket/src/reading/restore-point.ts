@@ -2,10 +2,11 @@
  * Decides where a restore to a time ends, and what it may lack. A link has the time of its writer's clock. Where that
  * looks wrong, the time at which the bucket has stored the link decides.
  */
-import type { Checkpoint, Link } from '../format/link.js'
+import { type Checkpoint, type Link, idleSinceOf } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
 import { skewMsMax } from '../objects/bucket-time.js'
 import type { Bucket } from '../objects/bucket.js'
+import { ahead } from './ahead.js'
 import { intactLink } from './checkpoints.js'
 
 export class RestorePoint {
@@ -57,11 +58,28 @@ export class RestorePoint {
   }
 
   /** Returns the time from which on acknowledged writes may be missing in a restore that ends with this link. */
-  mayLackFrom(last: Link): number | undefined {
+  async mayLackFrom(last: Link): Promise<number | undefined> {
     if (this.#next === undefined && (last.kind === 'released' || last.acknowledges))
       return undefined
-    const since = this.#next?.since ?? last.since ?? last.time
+    const known = this.#next?.since ?? last.since ?? last.time
+    const idleSince = idleSinceOf(last)
+    const since = idleSince < known && (await this.#hasLateWrites(last)) ? idleSince : known
     return since < this.at ? since : since > this.#bucket.now() + skewMsMax ? 0 : undefined
+  }
+
+  /** True if a later writer may have brought writes from the idle time in which this link lies. */
+  async #hasLateWrites(last: Link): Promise<boolean> {
+    const idleSince = idleSinceOf(last)
+    for await (const objects of this.#bucket.pages('claims/', names.claim(last.number))) {
+      const numbers = objects.map(({ name }) => numberIn(name)).filter((one) => one > last.number)
+      const claims = numbers.map((number) => ({ bytes: 0, run: () => this.#link(number) }))
+      for await (const claim of ahead(claims)) {
+        if (claim === undefined) return true
+        if (claim.idleSince !== idleSince) return false
+        if (claim.since! <= idleSince) return true
+      }
+    }
+    return false
   }
 
   #isInFuture({ time }: Link): boolean {

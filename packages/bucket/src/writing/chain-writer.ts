@@ -2,7 +2,15 @@
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
-import { type Link, type LinkHeader, decodeLink, encodeRoll, noBody, seal } from '../format/link.js'
+import {
+  type Link,
+  type LinkHeader,
+  decodeLink,
+  encodeRoll,
+  idleSinceOf,
+  noBody,
+  seal,
+} from '../format/link.js'
 import { names } from '../format/names.js'
 import { skewMsMax } from '../objects/bucket-time.js'
 import type { Bucket } from '../objects/bucket.js'
@@ -58,7 +66,9 @@ export class ChainWriter {
     this.weight = reached?.link.weight ?? 0
     this.collected = reached?.link.collected ?? 0
     this.unfinished = reached?.link.unfinished ?? 0
-    this.since = reached?.link.since ?? reached?.link.time ?? 0
+    // An idle writer has advanced `since` without knowing of the writes that this one may bring.
+    const last = reached?.link
+    this.since = last ? Math.min(last.since ?? last.time, idleSinceOf(last)) : 0
     this.#rollLinks = rollLinks
   }
 
@@ -82,6 +92,7 @@ export class ChainWriter {
         writer: this.token,
         time,
         since: this.acknowledges ? time : Math.min(this.since, time),
+        idleSince: content === undefined ? last && idleSinceOf(last) : undefined,
         acknowledges: this.acknowledges || undefined,
         previous: last?.hash ?? '',
         gap: opensGap ? number : (last?.gap ?? 0),
