@@ -1,8 +1,9 @@
 /** Deletes what no restore needs. Garbage stays garbage, so this is harmless also after another writer took over. */
 import { getCheckpoint } from '../format/link.js'
-import { isScratch, names, numberIn } from '../format/names.js'
+import { names, numberIn } from '../format/names.js'
 import type { Bucket } from '../objects/bucket.js'
 import { listCheckpoints, partsOf } from '../reading/checkpoints.js'
+import { deleteLeftovers } from './leftovers.js'
 
 /**
  * Deletes all that precedes the checkpoint `base`, except claims. It first verifies that checkpoint. It deletes no
@@ -13,16 +14,14 @@ export async function collect(bucket: Bucket, base: number): Promise<void> {
   if (listed === undefined) throw bucket.damage(names.checkpoint(base), 'is missing')
   let verified: Promise<void> | undefined
   const begunAt = await deleteBefore(bucket, base, () => (verified ??= verify(bucket, base)))
-  const leftovers = (await bucket.list('scratch/')).filter(
-    ({ name, time }) => isScratch(name) && time >= begunAt && time < listed.time,
-  )
-  await bucket.delete(leftovers.map(({ name }) => name))
+  await deleteLeftovers(bucket, begunAt, listed.time)
 }
 
 /** Deletes what has arrived from a replaced writer after the collection up to `base`. */
 export async function collectLate(bucket: Bucket, base: number): Promise<void> {
   if (base === 0) return
   await deleteBefore(bucket, base, async () => undefined)
+  await deleteLeftovers(bucket, 0, 0)
 }
 
 /** Awaits `check` before each deletion. Resolves with the time of the first link. */

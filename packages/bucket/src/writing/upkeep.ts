@@ -83,6 +83,8 @@ export class Upkeep<Position> {
     return this.#turns.run(async () => {
       await this.#audit.check('all')
       await this.#collect((await this.#uploads.checkpoint()).number)
+      // Only a link tells the next writer which late uploads it must delete.
+      await this.#chain.append({ kind: 'staying' })
     })
   }
 
