@@ -1,6 +1,6 @@
 import { cp, rename, rm } from 'node:fs/promises'
 import { EpochNames } from '@goethe/core/contract'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { seal } from '../../../bucket/src/format/link.js'
 import { newWorld, textsOf } from '../../../bucket/tests-support/world.js'
 import { filesWith } from '../../../store/tests-support/files-with.js'
@@ -28,7 +28,9 @@ async function goBack(directory: string): Promise<void> {
 }
 
 async function redactSecret({ log }: BucketCluster): Promise<void> {
-  await log.append('people', { tags: ['person:4'], payload: 'Gretchen'.repeat(1000) })
+  const secret = { tags: ['person:4'], payload: 'Gretchen'.repeat(1000) }
+  // After a restart, the leader refuses tags until each member has reported that it reads them.
+  await vi.waitFor(() => log.append('people', secret), { timeout: 60_000, interval: 10 })
   await log.redact('*', { match: { tags: ['person:4'] }, reason: 'asked' })
 }
 
