@@ -174,4 +174,5 @@ test('followers with a bucket erase under a leader without one', async () => {
   }
   await redactSecret(cluster)
   await expectErased(cluster)
+  expect(cluster.log.status().pendingErasures).toBe(0)
 })
