@@ -106,7 +106,7 @@ async function checkContinues(
   if ((await history.includes(point)) !== false) return
   // The export before may have marks for damaged events of this log. But a restored log keeps the marks that this
   // log had imported, also after a later import has mended them here.
-  const isOwnDamage = point.lastId > ((await readImport(store))?.throughId ?? -1n)
+  const isOwnDamage = point.lastId > ((await readImport(store, undefined))?.throughId ?? -1n)
   if (isOwnDamage && (await history.includes(withoutLoss(point))) !== false) return
   throw new GoetheError(
     'GOETHE_DIVERGED',
