@@ -36,6 +36,7 @@ import {
 } from './import-topics.js'
 import { describeValue } from '../arguments/names.js'
 import { RecordReader } from '../format/record.js'
+import { redactionNote } from '../store/erasure-records.js'
 import type { StoreOperation } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
 import { type Frame, decodeFrames } from '../format/transfer-frame.js'
@@ -177,14 +178,14 @@ class Importer {
     const header = reading('export', new Uint8Array(0), undefined, () =>
       readHeader(reader, version),
     )
-    const { logId, after } = header
+    const { logId } = header
     // Writes that the log has accepted before the import count as its own.
     await this.#context.committer.change(async () => {
       this.#context.spans.pause()
       return []
     })
     const logLastId = this.#context.lastId()
-    this.#checkFollows(logId, after, logLastId)
+    this.#checkFollows(header, logLastId)
     const spans = await importedSpans(this.#context, header)
     const start = {
       logId,
@@ -230,10 +231,12 @@ class Importer {
     return [...own, ...marked.filter(isNew), ...marked.filter(isRecordMark)]
   }
 
-  /** Throws GOETHE_NOT_EMPTY unless an export that starts after `after` continues this log. */
-  #checkFollows(logId: string, after: bigint, lastId: bigint): void {
+  /** Throws GOETHE_NOT_EMPTY unless the export continues this log. */
+  #checkFollows({ logId, after, spans }: ExportHeader, lastId: bigint): void {
     const imported = this.#context.imported()
-    const goesOn = imported?.logId === logId && imported.throughId === lastId
+    // A restored log has a new id, but goes on with the history, and so with the exports.
+    const isHeir = after > 0n && spans?.some(({ name }) => name === imported?.spanName) === true
+    const goesOn = (imported?.logId === logId || isHeir) && imported?.throughId === lastId
     if (goesOn && after > lastId) {
       throw new GoetheError(
         'GOETHE_NOT_EMPTY',
@@ -311,6 +314,9 @@ class Importer {
         batch.add(note, 0)
     }
     batch.add({ type: 'put', key: state.eventKey(block.lastId), value: bytes }, bytes.length)
+    // An earlier export of this log may have these events with their content, if it has gone back to a snapshot.
+    if (mayHaveRedactions(block))
+      batch.add(redactionNote(this.#context.store, this.#import!.header.lastId, block, bytes), 64)
     for (const entry of indexEntriesOf(block, this.#context.intervalNs, before)) {
       const key = state.indexKey(entry.start)
       batch.add({ type: 'put', key, value: encodeIndexEntry(entry) }, 0)
