@@ -1,7 +1,7 @@
 // `npm test`: runs the checks that must pass before a change is merged.
 //
 //     npm test                              most of them, in a few minutes
-//     CI=true npm test                      all of them, except those on the other Node.js
+//     CI=true npm test                      all of them, except the steps with a job of their own
 //     npm test -- --only types,lint         only these steps
 //     npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
 import './check-node.mjs'
@@ -30,6 +30,11 @@ const seeds = { GOETHE_TEST_SIMULATION_SEEDS: isCi ? '2000' : '200' }
 
 /** The tests that start Chromium. */
 const inBrowser = ['tests/browser/', 'examples/browser/', 'examples/recipes/live-orders']
+/** The conformance suites in Chromium take minutes. */
+const browserSuites = [
+  'tests/browser/conformance.e2e.test.ts',
+  'tests/browser/web-client.e2e.test.ts',
+]
 const outsideBrowser = inBrowser.map((start) => without(`${start}*.e2e.test.ts`))
 
 /**
@@ -153,10 +158,19 @@ const checks = {
     title: 'Testing in Chromium',
     work: async () => {
       await findDebian('chromium', 'nginx', 'etcd-server')
-      return test(undefined, inBrowser, {})
+      return test(undefined, [...inBrowser, ...browserSuites.map(without)], {})
     },
     loud: true,
     leftToCi: 'tests in a browser',
+  },
+  'browser-suites': {
+    title: 'Running the conformance suites in Chromium',
+    work: async () => {
+      await findDebian('chromium')
+      return test(undefined, browserSuites, {})
+    },
+    loud: true,
+    ownJob: true,
   },
   'other-node': {
     title: `Testing on Node ${otherMajor}`,
@@ -269,7 +283,9 @@ function summarize() {
   for (const failure of failures) console.log(`  ${failure}`)
   if (process.argv.length === 2) {
     const jobs = Object.keys(checks).filter((name) => checks[name]?.ownJob)
-    console.log(`\nNot run, because it has a job of its own: npm test -- --only ${jobs.join(',')}`)
+    console.log(
+      `\nNot run, because they have jobs of their own: npm test -- --only ${jobs.join(',')}`,
+    )
   }
   console.log(`\n${describeCounts(total)}`)
   if (!isCi && process.argv.length === 2) {

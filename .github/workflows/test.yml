@@ -31,8 +31,12 @@ jobs:
         env:
           CI: 'true'
 
-  # The step that `npm test` runs only if it is asked to.
-  other-node:
+  # The steps that `npm test` runs only if it is asked to.
+  own-jobs:
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [browser-suites, other-node]
     runs-on: ubuntu-latest
     container:
       image: node:20-bookworm
@@ -40,7 +44,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: npm test -- --only other-node
+      - run: npm test -- --only ${{ matrix.step }}
         env:
           CI: 'true'
 
