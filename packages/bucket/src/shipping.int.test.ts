@@ -266,6 +266,23 @@ test('scheduled events outlive the disk, come once, and leave the bucket when re
   expect((await textsOf(last)).filter((text) => text !== '')).toEqual(['due'])
 })
 
+test('a replica that continues at a checkpoint erases what it had trimmed before', async () => {
+  await using world = await newWorld()
+  const log = await world.open('one')
+  await log.append('people', [secret, 'another'])
+  await log.bucket.flush()
+  const replica = await world.open('two', { readOnly: true })
+  await log.trim('people', { before: 2 })
+  await log.bucket.flush()
+  await replica.bucket.flush()
+  await log.redact('people', redaction)
+  await log.waitForErasure()
+  await log.bucket.purge()
+  await replica.bucket.flush()
+  await replica.waitForErasure()
+  expect(filesWith(world.path('two'), 'Gretchen')).toEqual([])
+})
+
 test('a replica wakes its readers, finds tags, follows a new beginning of a topic, and erases', async () => {
   await using world = await newWorld()
   const log = await world.open('one', { durability: 'os' })

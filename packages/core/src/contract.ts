@@ -147,7 +147,12 @@ export {
 } from './store/cluster-copy.js'
 export { type EpochName, EpochNames, epochNamesKey } from './store/epoch-names.js'
 export { epochNamesMax } from './limits.js'
-export { logIdOfEntry, obligationForBlocks, replicatedFormatEntry } from './store/copied-entries.js'
+export {
+  logIdOfEntry,
+  obligationForAll,
+  obligationForBlocks,
+  replicatedFormatEntry,
+} from './store/copied-entries.js'
 export { orderKeysOf } from './consumer/lanes.js'
 export type { Attendance } from './consumer/handover.js'
 export { RunningHandlers } from './consumer/running-handlers.js'

@@ -10,7 +10,7 @@ import {
   writtenOncePrefixes,
 } from '@goethe/core/contract'
 import { differences } from '../directory/differences.js'
-import { isErasureEnd, withObligation } from '../directory/held-directory.js'
+import { isErasureEnd, fullErasure } from '../directory/held-directory.js'
 import { type Operation, textOfKey } from '../format/changes.js'
 import type { Reached, Target } from '../reading/chain-reader.js'
 import { isOfLog, snapshotOfLog } from './log-entries.js'
@@ -67,8 +67,10 @@ export class RestoringCluster implements Target {
     await this.#write()
     const snapshot = await snapshotOfLog(this.#journal)
     try {
-      for await (const some of differences(snapshot.entries(), parts))
-        await this.#add(withObligation(some.filter((one) => !isErasureEnd(one))))
+      for await (const some of differences(snapshot.entries(), parts)) {
+        const kept = some.filter((one) => !isErasureEnd(one))
+        await this.#add(kept.some(({ replaces }) => replaces) ? [...kept, fullErasure()] : kept)
+      }
     } finally {
       await snapshot.close()
     }

@@ -1,7 +1,7 @@
 /** A directory as the target of a chain. It tells from its hold whether it continues the chain, or has left it. */
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
-import { logIdOfEntry, obligationForBlocks } from '@goethe/core/contract'
+import { logIdOfEntry, obligationForAll } from '@goethe/core/contract'
 import type { Hold, Position, Turn, WriteOperation } from '@goethe/store'
 import { type Operation, isDerived, textOfKey } from '../format/changes.js'
 import type { Link } from '../format/link.js'
@@ -157,12 +157,13 @@ export class HeldDirectory implements Target {
     }
     if (!this.isLive) await this.hold.change({ note: mixed, isIncomplete: true })
     const snapshot = await this.hold.snapshot()
-    const gathered: Difference[] = []
+    const hasEntries = (await this.#level.keys({ limit: 1 }).all()).length > 0
+    const gathered: Difference[] = hasEntries ? [fullErasure()] : []
     let bytes = 0
     try {
       for await (const some of differences(snapshot.entries(), parts)) {
         const kept = some.filter((operation) => !isErasureEnd(operation))
-        if (!this.isLive) await this.#write(withObligation(kept), undefined)
+        if (!this.isLive) await this.#write([...gathered.splice(0), ...kept], undefined)
         for (const one of this.isLive ? kept : []) {
           // A view would keep its whole part in memory.
           gathered.push(one.type === 'put' ? { ...one, value: Buffer.from(one.value) } : one)
@@ -176,7 +177,7 @@ export class HeldDirectory implements Target {
       await snapshot.close()
     }
     this.#mayHavePacks = false
-    await this.#write(withObligation(gathered), reached)
+    await this.#write(gathered, reached)
     if (!this.isLive) await this.hold.change({ note: { ...mixed, isMixed: false, reached } })
   }
 
@@ -238,14 +239,10 @@ export function isErasureEnd({ type, key }: Operation): boolean {
   return type === 'del' && textOfKey(key).startsWith('!meta!erasure:')
 }
 
-/** The obligations between two checkpoints are unknown, so the log erases all that was replaced. */
-export function withObligation(batch: Difference[]): Difference[] {
-  const replaced = batch.filter(({ replaces }) => replaces).map(({ key }) => key)
-  if (replaced.length === 0) return batch
-  const [key, value] = obligationForBlocks(
-    replaced.filter((one) => textOfKey(one).startsWith('!events!')),
-  )
-  return [...batch, { type: 'put', key, value, replaces: false }]
+/** The erasures between two checkpoints are unknown, and may concern keys that had gone before. So the log erases all. */
+export function fullErasure(): Difference {
+  const [key, value] = obligationForAll()
+  return { type: 'put', key, value, replaces: false }
 }
 
 export function anotherLog(url: string): GoetheError {

@@ -1,8 +1,8 @@
 /** What a program that copies the entries of a log at the root of a store must know about them. */
 import { featureFacts, featuresOf } from '../format/features.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
-import { type EventSpan, obligationEntry, waitingSpan } from './erasure-records.js'
-import { keyspaces, trailingId } from './keyspace.js'
+import { obligationEntry } from './erasure-records.js'
+import { keyspaces } from './keyspace.js'
 import type { StoreEntry } from './store-scan.js'
 
 /** Reads the value of the meta entry `log`. */
@@ -18,14 +18,13 @@ export function replicatedFormatEntry(value: Uint8Array): Uint8Array {
   return new RecordWriter().number(format - bits).seal()
 }
 
-/** Returns the entry that makes the log erase the old bytes of these blocks, and of all waiting events. */
-export function obligationForBlocks(keys: readonly Uint8Array[]): StoreEntry {
-  const store = { keyspaces: keyspaces('') }
-  const spans = new Map<string, EventSpan>()
-  // The keys ascend, so the last one of a topic stays.
-  for (const key of keys) {
-    const topic = store.keyspaces.events.topic(key)
-    spans.set(topic, { topic, firstId: 0n, lastId: trailingId(key) })
-  }
-  return obligationEntry(store, 0n, [...spans.values(), waitingSpan('')])
+/** Returns the entry that makes the log erase all old bytes in its files. */
+export function obligationForAll(): StoreEntry {
+  const [key] = obligationEntry({ keyspaces: keyspaces('') }, 0n, [])
+  return [key, new Uint8Array(0)]
+}
+
+/** @deprecated Use `obligationForAll`, which also covers the entries that had gone before. */
+export function obligationForBlocks(_keys: readonly Uint8Array[]): StoreEntry {
+  return obligationForAll()
 }

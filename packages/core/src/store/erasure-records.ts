@@ -40,7 +40,7 @@ export interface Obligation {
   readonly key: Uint8Array
   /** The last id of the log when the obligation was stored. */
   readonly atId: bigint
-  /** Undefined if the entry is damaged; then it may be about any event. */
+  /** Undefined if the entry is empty or damaged; then it may be about any event. */
   readonly spans: readonly EventSpan[] | undefined
 }
 
