@@ -4,7 +4,7 @@ import type { AbstractLevel } from 'abstract-level'
 
 /** The full interface of an abstract-level store, because members use more of it than a log does. */
 export type LocalDatabase = AbstractLevel<any, any, any> &
-  Pick<Database, 'onFailure' | 'sync' | 'space' | 'verifyFiles'> & {
+  Pick<Database, 'checkPlace' | 'onFailure' | 'sync' | 'space' | 'verifyFiles'> & {
     readonly location?: string
     freeSpace?(): Promise<void>
     readonly damage?: Error | undefined

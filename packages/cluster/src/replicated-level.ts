@@ -108,6 +108,11 @@ export class ReplicatedLevel<K = Bytes, V = Bytes> extends AbstractLevel<Bytes, 
     return this.#store.root.space
   }
 
+  /** See `Database.checkPlace`. */
+  checkPlace(): void {
+    this.#store.root.checkPlace?.()
+  }
+
   /** See `Replication.confirm`. */
   confirm(): Promise<void> {
     return this.#replication.confirm()

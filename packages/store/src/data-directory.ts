@@ -3,9 +3,10 @@
  * server never writes among foreign files, and never opens the log of a single server as a cluster
  * member or the other way round.
  */
-import { readdir, realpath } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
+import { checkDots } from './dots-in-path.js'
 import { readState } from './store-state.js'
 
 export type DirectoryContent =
@@ -19,26 +20,13 @@ export type DirectoryContent =
   | { type: 'other'; name: string }
 
 export async function contentOf(directory: string): Promise<DirectoryContent> {
-  await checkDots(directory)
+  checkDots(directory)
   const names = await namesIn(directory)
   if (names.includes('CURRENT')) return { type: 'log' }
   if (names.includes('journal') && names.includes('store')) return { type: 'member' }
   const other = names.find((name) => !isOfLog(name))
   if (other !== undefined) return { type: 'other', name: other }
   return names.some(followsCurrent) ? { type: 'damaged-log' } : { type: 'empty' }
-}
-
-/** The system follows a link before it goes up with `..`, but Node.js removes `..` first. */
-async function checkDots(directory: string): Promise<void> {
-  const [upwards] = /^(.*[\\/])?\.\.(?=$|[\\/])/.exec(directory) ?? []
-  if (upwards === undefined) return
-  const [bySystem, byName] = await Promise.all(
-    [upwards, resolve(upwards)].map((path) => realpath(path).catch(() => undefined)),
-  )
-  if (bySystem === undefined || bySystem === byName) return
-  throw invalid(
-    `The path ${directory} has \`..\` behind a link, so it can mean two directories: write ${bySystem} for ${upwards}`,
-  )
 }
 
 /** True if a database with segments has written to the directory. */

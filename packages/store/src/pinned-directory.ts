@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { clearInterval, setInterval } from 'node:timers'
 import { GoetheError } from '@goethe/core'
 import { lockDirectory } from '@goethe/directory-lock'
+import { checkDots } from './dots-in-path.js'
 import { LostFiles, replacedError } from './lost-files.js'
 import { PinnedInode } from './pinned-inode.js'
 
@@ -36,6 +37,7 @@ export class PinnedDirectory {
    * errors of the file system.
    */
   constructor(directory: string, { withLock = true }: { withLock?: boolean } = {}) {
+    checkDots(directory)
     this.path = realpathSync(directory)
     const isLinux = process.platform === 'linux'
     this.#directory = new PinnedInode(this.path)

@@ -13,6 +13,7 @@ import { replaceDirectory, replacements, syncFiles } from '../tests-support/repl
 import { flip, segmentsIn } from '../tests-support/stored-files.js'
 import { closeFile, openFile } from './files.js'
 import { PinnedDirectory, PlainLevel, SegmentLevel, openLog, repairLog } from './index.js'
+import { Original } from './repair/original.js'
 
 let data: string
 let other: string
@@ -341,7 +342,22 @@ it.runIf(isLinux)(
 it.runIf(process.platform !== 'win32')('a path with `..` behind a link is refused', async () => {
   const link = join(dirname(other), 'link')
   fs.mkdirSync(join(data, 'release'), { recursive: true })
+  fs.mkdirSync(join(data, 'other'))
   fs.symlinkSync(join(data, 'release'), link)
   await expect(openLog(`${link}/../other`)).rejects.toThrow('behind a link')
+  await expect(repairLog(`${link}/../other`, { to: `${data}-new` })).rejects.toThrow(
+    'behind a link',
+  )
+  expect(() => new PinnedDirectory(`${link}/../other`)).toThrow('behind a link')
   expect(await textsIn(`${data}/../other`)).toEqual(['Werther'])
+})
+
+it.runIf(isLinux)('a repair finds the files of a directory that is away for a moment', async () => {
+  const original = await Original.open(other)
+  const names = await original.list('segments')
+  const place = replaceDirectory(other, 'moved', data)
+  const found = await original.list('segments')
+  place.undo()
+  await original.close()
+  expect(found).toEqual(names)
 })

@@ -15,16 +15,17 @@ const openMax = 32
 const pageBytes = 4096
 
 export class Original {
-  readonly directory: string
   readonly report: RepairReport = { events: 0, lost: [], unknown: [], damage: [], changes: [] }
+  /** The folder of the store in `root`; empty unless it belongs to a member. */
+  readonly #folder: string
   readonly #lock: DirectoryLock
   readonly #pinned: PinnedDirectory
   readonly #files = new Map<string, number>()
   readonly #damaged = new Set<string>()
 
-  private constructor(pinned: PinnedDirectory, directory: string, lock: DirectoryLock) {
+  private constructor(pinned: PinnedDirectory, folder: string, lock: DirectoryLock) {
     this.#pinned = pinned
-    this.directory = directory
+    this.#folder = folder
     this.#lock = lock
   }
 
@@ -34,11 +35,11 @@ export class Original {
     const pinned = new PinnedDirectory(root, { withLock: false })
     try {
       await checkNotUnfinished(pinned.path)
-      const directory = await findStore(pinned.path, root)
-      for (const name of [lockName, relative(pinned.path, join(directory, 'CURRENT'))])
+      const folder = relative(pinned.path, await findStore(pinned.path, root))
+      for (const name of [lockName, join(folder, 'CURRENT')])
         if (existsSync(pinned.pathOf(name))) pinned.pin(name)
       const { lock, refusal } = lockForReading(pinned.path)
-      if (refusal === undefined) return new Original(pinned, directory, lock)
+      if (refusal === undefined) return new Original(pinned, folder, lock)
       const holder = refusal.holder === undefined ? '' : ` in ${refusal.holder}`
       throw new GoetheError(
         'GOETHE_LOCKED',
@@ -61,16 +62,26 @@ export class Original {
   }
 
   get isOfMember(): boolean {
-    return relative(this.root, this.directory) !== ''
+    return this.#folder !== ''
+  }
+
+  /** Reaches a file of the store also while its path leads elsewhere. Otherwise the file would count as lost. */
+  reach(name = ''): string {
+    try {
+      return this.#pinned.pathOf(this.#folder, name)
+    } catch (error) {
+      this.check()
+      throw error
+    }
   }
 
   async list(folder: string): Promise<string[]> {
-    return ((await unlessMissing(readdir(join(this.directory, folder)))) ?? []).sort()
+    return ((await unlessMissing(readdir(this.reach(folder)))) ?? []).sort()
   }
 
   /** Resolves with undefined if the file is missing. */
   async readAll(name: string): Promise<Buffer | undefined> {
-    const found = await unlessMissing(stat(join(this.directory, name)))
+    const found = await unlessMissing(stat(this.reach(name)))
     return found && this.read(name, 0, found.size)
   }
 
@@ -115,14 +126,14 @@ export class Original {
   async #open(name: string): Promise<number | undefined> {
     if (this.#files.has(name)) return this.#files.get(name)
     if (this.#files.size === openMax) await this.#closeFiles()
-    const file = await unlessMissing(openFile(join(this.directory, name), 'r'))
+    const file = await unlessMissing(openFile(this.reach(name), 'r'))
     if (file !== undefined) this.#files.set(name, file)
     this.check()
     return file
   }
 
   #pathOf(name: string): string {
-    return relative(this.root, join(this.directory, name)) || '.'
+    return join(this.#folder, name)
   }
 }
 

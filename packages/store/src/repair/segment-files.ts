@@ -52,13 +52,13 @@ export class SegmentFiles {
   static async open(original: Original): Promise<SegmentFiles> {
     const names = await original.list('segments')
     const numbers = names.flatMap((name) => segmentNumber(name) ?? [])
-    const state = await unlessUnreadable(readState(join(original.directory, 'segments'))).catch(
+    const state = await unlessUnreadable(readState(original.reach('segments'))).catch(
       (error: unknown) => {
         if (isGoetheError(error, 'GOETHE_CORRUPT')) return undefined
         throw error
       },
     )
-    const reached = await unlessUnreadable(readWatermark(original.directory))
+    const reached = await unlessUnreadable(readWatermark(original.reach()))
     const hasState = names.includes(stateName)
     if (state === undefined && (hasState || reached || numbers.length > 0)) {
       original.noteDamage(join('segments', stateName), hasState ? 'It is damaged' : 'It is missing')
