@@ -232,11 +232,9 @@ class Importer {
   }
 
   /** Throws GOETHE_NOT_EMPTY unless the export continues this log. */
-  #checkFollows({ logId, after, spans }: ExportHeader, lastId: bigint): void {
+  #checkFollows({ logId, after }: ExportHeader, lastId: bigint): void {
     const imported = this.#context.imported()
-    // A restored log has a new id, but goes on with the history, and so with the exports.
-    const isHeir = after > 0n && spans?.some(({ name }) => name === imported?.spanName) === true
-    const goesOn = (imported?.logId === logId || isHeir) && imported?.throughId === lastId
+    const goesOn = imported?.logId === logId && imported.throughId === lastId
     if (goesOn && after > lastId) {
       throw new GoetheError(
         'GOETHE_NOT_EMPTY',
@@ -280,8 +278,10 @@ class Importer {
     if (redacted.length > 0 || erasesTrimmed) {
       // A redaction changes the record of its topic, which may still be in the batch.
       await batch.writeGoal()
-      await importRedactions(this.#context.trim, redacted, batch.throughId)
-      if (erasesTrimmed) await eraseTrimmedRemains(this.#context.trim, () => false)
+      // The exported log may have redacted after any of its events, so each export up to these must hear of it.
+      const trim = { ...this.#context.trim, lastId: () => this.#import!.header.lastId }
+      await importRedactions(trim, redacted, batch.throughId)
+      if (erasesTrimmed) await eraseTrimmedRemains(trim, () => false)
     }
     // The log already has this commit, from the interrupted import or an earlier export.
     if (id <= batch.throughId) return

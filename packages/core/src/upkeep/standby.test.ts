@@ -127,35 +127,26 @@ describe('a standby whose retention has removed events', () => {
   })
 })
 
-describe('a standby', () => {
-  test('takes the next export from a restored log', async () => {
+test.each(['has', 'lacks'])(
+  'a standby passes on a redaction after it went back to a snapshot that %s the event',
+  async (state) => {
+    const own = steadyLevel()
+    const before = await open(own)
     await log.append('orders', 'a')
-    const first = await backUp()
-    const [heir, stranger] = [await open(), await open()]
-    await restore(first, heir)
-    await heir.append('orders', 'b')
-    await restore(first)
-    await stranger.append('orders', ['x', 'y'])
-    const foreign = await backUp(stranger, { after: first.lastId })
-    await expect(restore(foreign)).rejects.toMatchObject(notEmpty)
-    const second = await backUp(heir, { since: first.point })
-    await restore(second)
-    await heir.append('orders', 'c')
-    await restore(await backUp(heir, { since: second.point }))
-    expect(await texts(standby)).toEqual(['a', 'b', 'c'])
-  })
-
-  test('passes on a redaction of an event that arrives redacted', async () => {
+    if (state === 'lacks') await restore(await backUp(), before)
     await log.append('people', { payload: 'Gretchen', tags: ['person:1'] })
-    const first = await backUp()
+    if (state === 'has') await restore(await backUp(), before)
+    const reverted = await open(await copyOf(own))
+    await log.append('orders', 'b')
+    await restore(await backUp(), before)
+    const kept = await backUp(before)
     await log.redact('people', { match: { tags: ['person:1'] }, reason: 'asked' })
-    await restore(await backUp())
-    const restored = await open()
-    await restore(first, restored)
-    await restore(await backUp(standby, { since: first.point }), restored)
-    expect(await texts(restored)).toEqual([''])
-  })
-})
+    await restore(await backUp(), reverted)
+    await restore(kept)
+    await restore(await backUp(reverted, { since: kept.point }))
+    expect(await texts(standby)).toEqual(['a', '', 'b'])
+  },
+)
 
 describe('an import', () => {
   let full: Backup
