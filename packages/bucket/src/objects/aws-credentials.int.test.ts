@@ -245,3 +245,14 @@ test('a container whose endpoint is not ready counts as an outage', async () => 
   aws.refusal = undefined
   expect(await objects.get('knock')).toBeUndefined()
 })
+
+test.each([
+  [404, '404 page not found'],
+  [403, '<html><body>Forbidden</body></html>'],
+  [400, '<ErrorResponse><Error><Code>RequestLimitExceeded</Code></Error></ErrorResponse>'],
+])('the answer %i %j from STS is an outage', async (status, body) => {
+  await useWebIdentity('WEB')
+  const sts = await loopbackServer((_, response) => response.writeHead(status).end(body))
+  vi.stubEnv('AWS_ENDPOINT_URL', sts.endpoint)
+  await expect(signerWith()).rejects.toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
+})

@@ -12,7 +12,7 @@ import { fromInstanceMetadata } from '@smithy/credential-provider-imds'
 import { limitCredentialProcesses } from './aws-process.js'
 import { type AwsProfile, readProfile } from './aws-profile.js'
 import { ProviderRequests } from './aws-requests.js'
-import { type BucketCredentials, NoCredentials } from './s3-credentials.js'
+import { type BucketCredentials, NoCredentials, isNetworkFailure } from './s3-credentials.js'
 
 export interface AwsSearch {
   readonly instanceRole: boolean
@@ -145,9 +145,10 @@ function failureOf(source: Source, error: unknown, hasMetOutage: boolean): NoCre
     hasMetOutage ||
     source.mayPass === true ||
     ($metadata?.httpStatusCode ?? 0) >= 500 ||
-    /^E(CONN|HOST|NET|NOTFOUND|AI_|PIPE|TIMEDOUT|MFILE)|Timeout|Throttl|IDPCommunication/.test(
-      cause,
-    )
+    // STS names a code in each refusal, and a gateway does not.
+    ($metadata?.httpStatusCode !== undefined && /^(Unknown|(Syntax|Type)?Error)$/.test(cause)) ||
+    isNetworkFailure(error) ||
+    /Throttl|RequestLimitExceeded|TooManyRequests|SlowDown|IDPCommunication/.test(cause)
   const told = isTelling ? ` (${cause})` : ''
   return new NoCredentials(`${source.name} gives none${told}; ${source.advice}`, mayPass)
 }

@@ -12,7 +12,7 @@ const channel = 'http.client.request.start'
 const requestMsMax = 15_000
 
 export class ProviderRequests {
-  /** True if the last request got no complete answer, or that of a busy server. */
+  /** True if the last request got no complete answer, or that of a busy server or a gateway. */
   hasMetOutage = false
 
   async during<Result>(ask: () => Promise<Result>): Promise<Result> {
@@ -39,10 +39,17 @@ export class ProviderRequests {
     late.addEventListener('abort', end)
     request.once('close', () => late.removeEventListener('abort', end))
     request.prependOnceListener('response', (answer: IncomingMessage) => {
-      const status = answer.statusCode!
       answer.once('end', () => {
-        this.hasMetOutage = status >= 500 || status === 408 || status === 429
+        this.hasMetOutage = isOutage(answer)
       })
     })
   }
+}
+
+function isOutage({ statusCode: status = 0, headers }: IncomingMessage): boolean {
+  if (status >= 500 || status === 408 || status === 429) return true
+  if (Object.keys(headers).some((name) => /^x-amzn?-(request-?id|errortype)$/.test(name)))
+    return false
+  // A source refuses with one of these. Other failures without a sign of AWS come from a gateway.
+  return status >= 300 && ![400, 401, 403].includes(status)
 }

@@ -95,3 +95,15 @@ test('closing ends the wait for a source', async () => {
   credentials.close()
   await expect(waiting).rejects.toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
 })
+
+test.each([
+  ['ECONNREFUSED', 'GOETHE_UNAVAILABLE'],
+  ['ENOENT', 'GOETHE_UNAUTHENTICATED'],
+])('a function that fails at once with the cause %s gives %s', async (cause, code) => {
+  const { source, key } = world()
+  source.mockRejectedValue(new TypeError('fetch failed', { cause: { code: cause } }))
+  await expect(key()).rejects.toMatchObject({
+    code,
+    message: expect.stringContaining('the function'),
+  })
+})

@@ -116,7 +116,7 @@ export class RenewedCredentials {
     try {
       found = await this.#source()
     } catch (error) {
-      throw this.#failure(error instanceof NoCredentials ? error : new NoCredentials(invalid))
+      throw this.#failure(error instanceof NoCredentials ? error : failureOfFunction(error))
     }
     const { accessKeyId, secretAccessKey, sessionToken, expiration } = found ?? {}
     if (!isPrintable(accessKeyId) || !secretAccessKey || !isPrintable(sessionToken || '-'))
@@ -156,6 +156,22 @@ export class RenewedCredentials {
       void answer.then(resolve, reject).finally(end)
     })
   }
+}
+
+/** `fetch` has the code in the cause of its error. */
+export function isNetworkFailure(error: unknown, causesMax = 4): boolean {
+  const { code, name, cause } = Object(error) as { code?: unknown; name?: unknown; cause?: unknown }
+  const network =
+    /^E(CONN|HOST|NET|NOTFOUND|AI_|PIPE|TIMEDOUT|MFILE)|^UND_ERR_(SOCKET|\w+_TIMEOUT)|Timeout/
+  if ([code, name].some((text) => typeof text === 'string' && network.test(text))) return true
+  return cause !== undefined && causesMax > 0 && isNetworkFailure(cause, causesMax - 1)
+}
+
+/** The error itself may have a secret. */
+function failureOfFunction(error: unknown): NoCredentials {
+  return isNetworkFailure(error)
+    ? new NoCredentials('the function in the option `credentials` cannot reach its server', true)
+    : new NoCredentials('the function in the option `credentials` throws an error')
 }
 
 function isPrintable(text: unknown): text is string {

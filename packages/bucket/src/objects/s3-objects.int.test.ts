@@ -224,3 +224,15 @@ test('an address with a password is refused, and not repeated', () => {
   ])
     expect(() => bucketSettings(options, systemClock())).toThrow(/^(?!.*mephisto).*credentials/)
 })
+
+test.each([
+  [404, '404 page not found', 1],
+  [200, '<!doctype html><html>Back soon</html>', 1],
+  [200, '', 1],
+  [404, '<Error><Code>NoSuchLifecycleConfiguration</Code></Error>', 0],
+  [200, '<VersioningConfiguration/>', 0],
+])('the answer %i %j for a setting gives %i warnings', async (status, body, count) => {
+  const { endpoint } = await loopbackServer((_, response) => response.writeHead(status).end(body))
+  const warnings = Array.from({ length: count }, () => expect.stringContaining('does not tell'))
+  expect(await opened(endpoint).warnings!()).toEqual(warnings)
+})

@@ -97,9 +97,9 @@ export class S3Objects implements ObjectStore {
       answers.set(query, answer)
       const { status, body } = answer
       if (busyStatuses.includes(status)) throw errorOf(this.url, refusalOf(answer), false)
-      if (status === 200 && isHarmful(body.toString(), this.#place.prefix))
+      if (!tellsSetting(answer)) unread.push(name)
+      else if (status === 200 && isHarmful(body.toString(), this.#place.prefix))
         warnings.push(`The bucket ${this.url} has ${name}, ${harm}`)
-      else if (status !== 200 && status !== 404) unread.push(name)
     }
     if (unread.length === 0) return warnings
     return [
@@ -192,6 +192,13 @@ function isFromGateway(action: Action, { status, body, headers }: Answer): boole
   if (action === 'list' || (action === 'delete' && status === 204)) return false
   // Web frameworks add a weak ETag to any answer, and S3 never does.
   return (headers.etag ?? 'W/').startsWith('W/') && headers['x-amz-request-id'] === undefined
+}
+
+/** A gateway answers with 200 or 404 too. Only S3 sends the setting, or a code that says that there is none. */
+function tellsSetting(answer: Answer): boolean {
+  if (answer.status === 404) return !['', 'NoSuchBucket'].includes(codeOf(answer))
+  const setting = /<\w*(Versioning|ObjectLock|Lifecycle)\w*[\s/>]/
+  return answer.status === 200 && setting.test(answer.body.toString())
 }
 
 function encode(text: string): string {
