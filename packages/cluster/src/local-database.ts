@@ -1,11 +1,13 @@
 /** Writes bytes to a member's database, in the way that is fastest for it. */
 import type { Database } from '@goethe/core'
+import type { PinnedDirectory } from '@goethe/store'
 import type { AbstractLevel } from 'abstract-level'
 
 /** The full interface of an abstract-level store, because members use more of it than a log does. */
 export type LocalDatabase = AbstractLevel<any, any, any> &
   Pick<Database, 'checkPlace' | 'onFailure' | 'sync' | 'space' | 'verifyFiles'> & {
     readonly location?: string
+    readonly directory?: PinnedDirectory
     freeSpace?(): Promise<void>
     readonly damage?: Error | undefined
   }

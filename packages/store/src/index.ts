@@ -3,17 +3,18 @@ export {
   contentOf,
   hasBucket,
   hasSegments,
+  hasSegmentsNow,
   takesWritesOffline,
 } from './data-directory.js'
 export type { Hold } from './hold.js'
 export type { Position, Turn } from './store-state.js'
 export type { WriteOperation } from './batch-groups.js'
 export { type LogDatabaseOptions, logDatabase } from './log-database.js'
-export { type OpenLogOptions, isDamage, openLog } from './open-log.js'
+export { type OpenLogOptions, isDamage, lookAtDirectory, openLog } from './open-log.js'
 export { type SharingLock, isShared, lockSharing, pinForSharing } from './sharing-lock.js'
 export { type UserCheck, otherUserError } from './other-user.js'
 export { checkDots } from './dots-in-path.js'
-export { LostFiles } from './lost-files.js'
+export { LostFiles, replacedAtOpening } from './lost-files.js'
 export { PinnedDirectory } from './pinned-directory.js'
 export { isUnwritable } from './working-copy.js'
 export { PlainLevel } from './plain-level.js'
@@ -23,6 +24,7 @@ export { isCutOff } from './tail.js'
 export type { FileProblem } from './damage.js'
 export { replaceFile, syncDirectory } from './files.js'
 export { checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
+export { verifyPinnedLevel } from './leveldb/verify-pinned.js'
 export type { MemberRemains, MemberRepair } from './repair/member-repair.js'
 export { type RepairOptions, repairLog } from './repair/repair-log.js'
 export type { LostEvents, RepairNote, RepairReport } from '@goethe/core/contract'

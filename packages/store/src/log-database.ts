@@ -3,7 +3,7 @@ import { SegmentLevel, type SegmentLevelOptions } from './segment-level.js'
 
 export interface LogDatabaseOptions extends Pick<
   SegmentLevelOptions,
-  'createIfMissing' | 'isLocked' | 'segmentBytes' | 'reserveBytes' | 'journalPrefix'
+  'createIfMissing' | 'isLocked' | 'segmentBytes' | 'reserveBytes' | 'journalPrefix' | 'checkPath'
 > {
   /** The prefix of the sublevel that has the log. Default: none, for a log at the root. */
   prefix?: string | undefined

@@ -62,3 +62,11 @@ export function replacedError(directory: string): GoetheError {
       'process writes nothing there: put the directory back as it was, or start the program again',
   )
 }
+
+export function replacedAtOpening(directory: string): GoetheError {
+  return new GoetheError(
+    'GOETHE_INVALID_STORE',
+    `The directory ${directory} was removed, moved or replaced during the opening of its log. Open ` +
+      'the log again once the directory is in place',
+  )
+}

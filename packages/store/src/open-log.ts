@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import {
   EventLog,
@@ -21,6 +22,8 @@ import {
   hasSegments,
 } from './data-directory.js'
 import { logDatabase } from './log-database.js'
+import { replacedAtOpening } from './lost-files.js'
+import { PinnedDirectory } from './pinned-directory.js'
 import { PlainLevel } from './plain-level.js'
 import { WorkingCopy, isUnwritable } from './working-copy.js'
 
@@ -78,12 +81,9 @@ async function openDirectory(
   const { keepFormat, readOnly } = checkLogOptions(options)
   const refusal = readOnly?.() ?? keepFormat('segments')
   if (upgrade && refusal !== undefined) throw refusal
-  const type = await prepareDirectory(directory, create)
-  // LevelDB itself would start an empty database and delete the remaining files.
-  if (type === 'damaged-log') throw damaged(directory, 'its file CURRENT is missing')
-  const isNew = type === 'empty'
-  const isPlain = isNew ? refusal !== undefined : !(await hasSegments(directory))
-  const creation = { createIfMissing: isNew }
+  const look = await lookAtDirectory(directory, create)
+  const isPlain = look.isNew ? refusal !== undefined : look.isPlain
+  const creation = { createIfMissing: look.isNew, checkPath: look.checkPath }
   let database = isPlain
     ? new PlainLevel(directory, creation)
     : logDatabase(directory, { ...creation, reserveBytes })
@@ -97,7 +97,7 @@ async function openDirectory(
       database = logDatabase(await closeForSegments(database), { ...creation, reserveBytes })
       await storedFeatures(database)
     }
-    if (!(database instanceof PlainLevel) && isAddingSegments(database.directory.path))
+    if (!(database instanceof PlainLevel) && isAddingSegments(database.directory.pathOf()))
       await finishAddingSegments(database)
     copy?.serve(database)
     // A database that has just got its segments is not open yet, and has no bucket.
@@ -111,6 +111,63 @@ async function openDirectory(
   } catch (cause) {
     await database.close()
     throw openingError(directory, cause)
+  } finally {
+    look.end()
+  }
+}
+
+/** What an opening has found in a directory. */
+export interface DirectoryLook {
+  readonly isNew: boolean
+  /** True for a log without segments. */
+  readonly isPlain: boolean
+  /** Until `end`, throws GOETHE_INVALID_STORE if the path leads to another directory. */
+  readonly checkPath: () => void
+  readonly end: () => void
+}
+
+/**
+ * Pins a directory, and then looks at its files. A mount may arrive at any moment, so the database that the caller
+ * chooses needs `checkPath`. Rejects as `openLog` does.
+ */
+export async function lookAtDirectory(directory: string, create: boolean): Promise<DirectoryLook> {
+  await prepareDirectory(directory, create)
+  const pinned = pinForLook(directory)
+  let hasEnded = false
+  const checkPath = (): void => {
+    if (!hasEnded && !leadsTo(directory, pinned)) throw replacedAtOpening(directory)
+  }
+  const end = (): void => {
+    hasEnded = true
+    pinned.close()
+  }
+  try {
+    const address = pinned.pathOf()
+    const type = await prepareDirectory(address, create)
+    // LevelDB itself would start an empty database and delete the remaining files.
+    if (type === 'damaged-log') throw damaged(directory, 'its file CURRENT is missing')
+    const isNew = type === 'empty'
+    return { isNew, isPlain: !isNew && !(await hasSegments(address)), checkPath, end }
+  } catch (error) {
+    end()
+    throw pinned.explain(error)
+  }
+}
+
+function pinForLook(directory: string): PinnedDirectory {
+  try {
+    return new PinnedDirectory(directory, { withLock: false })
+  } catch (cause) {
+    const message = `The log in ${directory} cannot be opened: ${(cause as Error).message}`
+    throw new GoetheError('GOETHE_INVALID_STORE', message, { cause })
+  }
+}
+
+function leadsTo(directory: string, pinned: PinnedDirectory): boolean {
+  try {
+    return realpathSync(directory) === pinned.path && pinned.look()
+  } catch {
+    return false
   }
 }
 
@@ -137,7 +194,7 @@ async function movesToSegments(
   if (features === undefined)
     return !isHeld && (await database.keys({ limit: 1 }).all()).length === 0
   if (features.includes('segments')) {
-    if (isAddingSegments(database.directory.path)) return true
+    if (isAddingSegments(database.directory.pathOf())) return true
     throw new GoetheError('GOETHE_CORRUPT', 'its folder `segments` is missing or empty')
   }
   if (upgrade) await beginAddingSegments(database)

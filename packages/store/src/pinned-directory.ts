@@ -95,9 +95,15 @@ export class PinnedDirectory {
    * `check` does if that path could lead to the files of somebody else.
    */
   pathOf(...names: string[]): string {
-    if (this.#isClosed)
-      throw new GoetheError('GOETHE_CLOSED', `The store in ${this.path} is closed`)
+    this.#checkOpen()
     if (!(this.hasDescriptor ? this.#hasOwnFiles() : this.#isInPlace())) throw this.#replaced()
+    return join(this.#address, ...names)
+  }
+
+  /** Like `pathOf`, for a caller that only reads, and that looks for missing files itself. */
+  pathToInspect(...names: string[]): string {
+    this.#checkOpen()
+    if (!this.hasDescriptor) this.checkDirectory()
     return join(this.#address, ...names)
   }
 
@@ -117,14 +123,19 @@ export class PinnedDirectory {
   /** Puts the directory's path in place of its address, in the messages of an error and its causes. */
   explain<Thrown>(error: Thrown): Thrown {
     if (!this.hasDescriptor) return error
-    const address = new RegExp(`${this.#address}(?!\\d)`, 'g')
     for (let one: unknown = error; one instanceof Error; one = one.cause) {
       for (const key of ['message', 'stack'] as const) {
-        const text = one[key]?.replace(address, () => this.path)
+        const text = one[key] && this.withPath(one[key])
         if (text !== undefined && text !== one[key]) one[key] = text
       }
     }
     return error
+  }
+
+  /** Puts the directory's path in place of its address. */
+  withPath(text: string): string {
+    if (!this.hasDescriptor) return text
+    return text.replace(new RegExp(`${this.#address}(?!\\d)`, 'g'), () => this.path)
   }
 
   /** Nothing may use a result of `pathOf` any more: the system gives the descriptor to another file. Idempotent. */
@@ -136,6 +147,11 @@ export class PinnedDirectory {
     clearInterval(this.#timer)
     for (const inode of [this.#directory, ...this.#files]) inode.close()
     this.#files.clear()
+  }
+
+  #checkOpen(): void {
+    if (this.#isClosed)
+      throw new GoetheError('GOETHE_CLOSED', `The store in ${this.path} is closed`)
   }
 
   #pin(names: readonly string[]): PinnedInode {

@@ -6,6 +6,7 @@ import type { FileProblem } from './damage.js'
 import { checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
 import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
+import { verifyPinnedLevel } from './leveldb/verify-pinned.js'
 import { PinnedDirectory } from './pinned-directory.js'
 
 type Method = (...args: unknown[]) => Promise<void>
@@ -16,8 +17,15 @@ const classic = ClassicLevel.prototype as unknown as Record<
   Method
 > & { _chainedBatch(): { _write: Method } }
 
+interface PlainLevelOptions {
+  createIfMissing?: boolean
+  /** See `SegmentLevelOptions.checkPath`. */
+  checkPath?: (() => void) | undefined
+}
+
 /** The database of a directory without segments. Any `ClassicLevel` can open what it writes. */
 export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
+  readonly #checkPath: (() => void) | undefined
   #directory: PinnedDirectory | undefined
   /** Why the database has closed itself. */
   #loss: Error | undefined
@@ -32,7 +40,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     }
   }
 
-  constructor(location: string, { createIfMissing = true }: { createIfMissing?: boolean } = {}) {
+  constructor(location: string, { createIfMissing = true, checkPath }: PlainLevelOptions = {}) {
     // LevelDB's default buffer of 4 MiB makes writes of many keys slow.
     const writeBufferSize = 64 * 1024 * 1024
     super(location, {
@@ -41,6 +49,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
       writeBufferSize,
       createIfMissing,
     })
+    this.#checkPath = checkPath
     this.hooks.postopen.add(() => new OpenTables(this).openAll(this.#directory!.pathOf()))
   }
 
@@ -62,9 +71,12 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
   }
 
   async _open(options: { createIfMissing?: boolean }): Promise<void> {
+    this.#checkPath?.()
     if (options.createIfMissing) await mkdir(this.location, { recursive: true })
+    this.#checkPath?.()
     const directory = new PinnedDirectory(this.location)
     try {
+      this.#checkPath?.()
       const address = unlockedAddress(directory)
       await checkLevelFiles(address)
       await classic._open.call(at(this, address), options)
@@ -106,7 +118,8 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
   async *verifyFiles(): AsyncGenerator<FileProblem> {
     const directory = this.#directory
     directory?.checkDirectory()
-    for await (const problem of verifyLevelFiles(directory?.path ?? this.location)) {
+    const problems = directory ? verifyPinnedLevel(directory) : verifyLevelFiles(this.location)
+    for await (const problem of problems) {
       directory?.checkDirectory()
       yield problem
     }

@@ -9,7 +9,12 @@ import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { filesWith } from '../tests-support/files-with.js'
 import { filesIn } from '../tests-support/repair-sample.js'
 import { ForgetfulDisk } from '../tests-support/forgetful-disk.js'
-import { replaceDirectory, replacements, syncFiles } from '../tests-support/replaced-directory.js'
+import {
+  type Replaced,
+  replaceDirectory,
+  replacements,
+  syncFiles,
+} from '../tests-support/replaced-directory.js'
 import { flip, segmentsIn } from '../tests-support/stored-files.js'
 import { closeFile, openFile } from './files.js'
 import { PinnedDirectory, PlainLevel, SegmentLevel, openLog, repairLog } from './index.js'
@@ -360,4 +365,50 @@ it.runIf(isLinux)('a repair finds the files of a directory that is away for a mo
   place.undo()
   await original.close()
   expect(found).toEqual(names)
+})
+
+describe.runIf(isLinux)('a path that changes', () => {
+  it('fails an opening that has seen an empty directory, and leaves a plain log alone', async () => {
+    const plain = `${other}-plain`
+    const level = new ClassicLevel(plain)
+    await (await EventLog.open(level)).close()
+    await level.close()
+    let place: Replaced | undefined
+    const open = SegmentLevel.prototype._open
+    vi.spyOn(SegmentLevel.prototype, '_open').mockImplementation(function (
+      this: SegmentLevel,
+      flags,
+    ) {
+      place ??= replaceDirectory(data, 'swapped', plain)
+      return open.call(this, flags)
+    })
+    await expect(openLog(data)).rejects.toMatchObject({
+      code: 'GOETHE_INVALID_STORE',
+      message: expect.stringContaining('during the opening'),
+    })
+    expect(place!.changes()).toEqual([])
+  })
+
+  it.each([
+    [
+      'with',
+      () =>
+        new SegmentLevel<Uint8Array, Uint8Array>(data, {
+          keyEncoding: 'view',
+          valueEncoding: 'view',
+        }),
+    ],
+    ['without', () => new PlainLevel(data)],
+  ])('is no damage to a check of a store %s segments', async (_, create) => {
+    const level = create()
+    await level.put(randomBytes(8), randomBytes(5000))
+    // The check has begun when the directory goes away.
+    const step = level.verifyFiles().next()
+    const place = replaceDirectory(data, 'moved', other)
+    // The directory is back whenever the store compares it.
+    vi.spyOn(level.directory, 'checkDirectory').mockReturnValue()
+    expect(await step).toMatchObject({ done: true })
+    place.undo()
+    await level.close()
+  })
 })

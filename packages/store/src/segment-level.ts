@@ -62,6 +62,11 @@ export interface SegmentLevelOptions {
   isLocked?: boolean | undefined
   /** True if the caller copies the store to a bucket, and so moves its hold. Only `@goethe/bucket` sets this. */
   ownsHold?: boolean | undefined
+  /**
+   * Throws if the path no longer leads to the directory for which the caller has chosen this database. An opening
+   * calls it before each step that goes by the path, and after it has pinned the directory.
+   */
+  checkPath?: (() => void) | undefined
 }
 
 type Bytes = Uint8Array
@@ -85,6 +90,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly location: string
   readonly #settings: StoreSettings
   readonly #isLocked: boolean
+  readonly #checkPath: (() => void) | undefined
   readonly #getPace = new Pace(2)
   readonly #loop = new BusyLoop()
   readonly #keyCopy = new OutsideHeap()
@@ -105,6 +111,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       checkedTableBytes = 256 * 1024 * 1024,
       isLocked = false,
       ownsHold = false,
+      checkPath,
       ...options
     }: SegmentLevelOptions = {},
   ) {
@@ -136,6 +143,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       onDamage: (error) => this.#noteDamage(error),
     }
     this.#isLocked = isLocked
+    this.#checkPath = checkPath
   }
 
   /** The disk space of the segments; undefined unless the database is open. */
@@ -146,7 +154,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   /** True if the directory has no segments, and no upgrade is about to add them. */
   get lacksSegments(): boolean {
     const parts = this.#parts
-    return parts !== undefined && !parts.segments.current && !isAddingSegments(parts.directory.path)
+    return (
+      parts !== undefined &&
+      !parts.segments.current &&
+      !isAddingSegments(parts.directory.pathToInspect())
+    )
   }
 
   /** The first damage that the database has met since it opened. It also emits that as `damage`. */
@@ -197,12 +209,15 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   async _open(flags: OpenFlags): Promise<void> {
+    this.#checkPath?.()
     if (flags.createIfMissing) await mkdir(this.location, { recursive: true })
+    this.#checkPath?.()
     if (!this.#isLocked) this.#unlock = lockLevel(this)
     this.#damage = undefined
     let directory: PinnedDirectory | undefined
     try {
       directory = new PinnedDirectory(this.location)
+      this.#checkPath?.()
       const { writer } = (this.#parts = await openStore(directory, this.#settings, flags))
       directory.watch((error) => {
         writer.distrustIndex(error)
@@ -460,6 +475,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const parts = this.#opened()
     parts.directory.checkDirectory()
     for await (const problem of verifyFiles(parts)) {
+      // After a closing, the descriptor may belong to another file.
+      parts.directory.pathToInspect()
       // The files of another directory are no damage.
       parts.directory.checkDirectory()
       this.#noteDamage(damageError(problem.message))

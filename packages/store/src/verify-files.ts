@@ -1,11 +1,11 @@
 /** Checks every file of an open store against its checksums, while writes go on. */
 import { stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { type FileProblem, damagedAt, describeKey, missing } from './damage.js'
 import { unlessMissing } from './files.js'
 import { type PlacedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
-import { verifyLevelFiles } from './leveldb/check-files.js'
+import { verifyPinnedLevel } from './leveldb/verify-pinned.js'
 import { lostKeys } from './lost-keys.js'
 import type { Segment } from './segment.js'
 import type { StoreParts } from './store-parts.js'
@@ -18,16 +18,16 @@ export async function* verifyFiles(
 ): AsyncGenerator<FileProblem, void, undefined> {
   const { directory, segments, writer } = parts
   let isFatal = false
-  for await (const problem of verifyLevelFiles(directory.path)) {
+  for await (const problem of verifyPinnedLevel(directory)) {
     isFatal = true
     yield problem
   }
   // Before its first write, a store has no other files.
   if (isFatal || segments.current === undefined) return
-  yield* await stateProblems(segments.directory)
+  yield* await stateProblems(parts)
   // Without its current segment, the store refuses to read the others.
   const { path } = segments.current
-  if ((await unlessMissing(stat(path))) === undefined && segments.current.path === path) {
+  if ((await sizeOf(parts, path)) === undefined && segments.current.path === path) {
     yield { file: path, message: missing(path), isFatal: false }
     return
   }
@@ -44,19 +44,33 @@ export async function* verifyFiles(
   if (lost !== undefined) yield lost
 }
 
-async function stateProblems(directory: string): Promise<FileProblem[]> {
-  const file = join(directory, stateName)
+/** The path may lead elsewhere for a moment, so all reads go through the descriptor. */
+function addressOf({ directory }: StoreParts, path: string): string {
+  return directory.pathToInspect(relative(directory.path, path))
+}
+
+async function sizeOf(parts: StoreParts, path: string): Promise<number | undefined> {
   try {
-    return (await readState(directory)) ? [] : [{ file, message: missing(file), isFatal: false }]
+    return (await unlessMissing(stat(addressOf(parts, path))))?.size
   } catch (error) {
-    if (!isGoetheError(error)) throw error
+    throw parts.directory.explain(error)
+  }
+}
+
+async function stateProblems(parts: StoreParts): Promise<FileProblem[]> {
+  const file = join(parts.segments.directory, stateName)
+  const folder = addressOf(parts, parts.segments.directory)
+  try {
+    return (await readState(folder)) ? [] : [{ file, message: missing(file), isFatal: false }]
+  } catch (error) {
+    if (!isGoetheError(error)) throw parts.directory.explain(error)
     return [{ file, message: `${file} is damaged: its checksum does not match`, isFatal: false }]
   }
 }
 
 async function checkSegment(parts: StoreParts, segment: Segment): Promise<string[]> {
   const { path, end, mayBeTorn } = segment
-  const size = (await unlessMissing(stat(path)))?.size
+  const size = await sizeOf(parts, path)
   if (size === undefined) return [missing(path)]
   const found = size < end ? [damagedAt(path, size, `it ends there, but had ${end} bytes`)] : []
   const checkValues = async (used: readonly PlacedValue[]): Promise<void> => {

@@ -1,5 +1,5 @@
 import { GoetheError, isGoetheError } from '@goethe/core'
-import { contentOf, hasSegments, isDamage, openLog } from '@goethe/store'
+import { contentOf, isDamage, lookAtDirectory, openLog } from '@goethe/store'
 import { BucketLevel } from './bucket-level.js'
 
 export interface DirectoryOptions {
@@ -19,8 +19,8 @@ export async function openDirectory(
     // That tells what is wrong with the directory, or gives it segments.
     await (await openLog(directory, { upgrade })).close()
   }
-  const isPlain = type === 'log' && !(await hasSegments(directory))
-  const level = new BucketLevel(directory, options)
+  const { isPlain, checkPath, end } = await lookAtDirectory(directory, true)
+  const level = new BucketLevel(directory, { checkPath, ...options })
   try {
     await level.open()
     if (isPlain && (await level.keys({ limit: 1 }).all()).length > 0) {
@@ -34,6 +34,8 @@ export async function openDirectory(
   } catch (error) {
     await level.close()
     throw openingError(directory, error)
+  } finally {
+    end()
   }
 }
 

@@ -48,8 +48,8 @@ export class MemberStorage {
       })
       const entries = join(pinned.path, 'journal', 'entries')
       // The files of format 1 have all entries, so a database is left from an interrupted move.
-      if (earlier !== undefined) await removeFolder(entries)
-      if (!meta.isInStore) own = await openEntries(entries)
+      if (earlier !== undefined) await removeFolder(pinned.pathOf('journal', 'entries'))
+      if (!meta.isInStore) own = await openEntries(entries, () => pinned.check())
       else if (!hasSegments) {
         throw new GoetheError(
           'GOETHE_FORMAT',
@@ -104,8 +104,13 @@ export class MemberStorage {
   }
 }
 
-async function openEntries(directory: string): Promise<SegmentLevel> {
-  const database = new SegmentLevel(directory, { isLocked: true, writtenOnce: [], journalPrefix })
+async function openEntries(directory: string, checkPath: () => void): Promise<SegmentLevel> {
+  const database = new SegmentLevel(directory, {
+    isLocked: true,
+    writtenOnce: [],
+    journalPrefix,
+    checkPath,
+  })
   await database.open().catch((error: Error) => Promise.reject(error.cause ?? error))
   return database
 }

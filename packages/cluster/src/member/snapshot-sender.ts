@@ -1,5 +1,5 @@
 import { type Clock, GoetheError } from '@goethe/core'
-import { verifyLevelFiles } from '@goethe/store'
+import { verifyLevelFiles, verifyPinnedLevel } from '@goethe/store'
 import type { AbstractSnapshot } from 'abstract-level'
 import type { AppliedStore } from '../applied-store.js'
 import { isStoreDamage } from '../damage.js'
@@ -125,7 +125,9 @@ export class SnapshotSender {
 async function checkIndex({ root }: AppliedStore): Promise<void> {
   // The files of other databases are unknown.
   if (root.location === undefined || root.verifyFiles === undefined) return
-  for await (const { message } of verifyLevelFiles(root.location)) {
+  const { directory, location } = root
+  const problems = directory ? verifyPinnedLevel(directory) : verifyLevelFiles(location)
+  for await (const { message } of problems) {
     throw new GoetheError('GOETHE_CORRUPT', message)
   }
 }

@@ -12,7 +12,7 @@
  * removes what a crash has left unfinished.
  */
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { type Database, GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
 import { PinnedDirectory, replaceFile, syncDirectory } from '@goethe/store'
@@ -25,8 +25,8 @@ import { removeFolder, syncStoreFiles } from './store-files.js'
 
 export interface StoreDirectoryOptions {
   readonly directory: string
-  /** Creates the database for a path without opening it. */
-  database(path: string): Database
+  /** Creates the database for a path without opening it. `member` is the directory around that path. */
+  database(path: string, member: PinnedDirectory): Database
 }
 
 type CopyFolder = 'incoming' | 'healed'
@@ -73,7 +73,7 @@ export class StoreDirectory {
         await replaceFile(incoming, store)
         await syncDirectory(pinned.pathOf())
       }
-      const current = await LockedStore.open(pathForStore(pinned, 'store'), options)
+      const current = await LockedStore.open(pinned, options)
       try {
         // An empty store would pass for a snapshot, and the member would forget its journal.
         if (existsSync(outgoing) && current.store.applied.lsn === 0) {
@@ -145,7 +145,7 @@ export class StoreDirectory {
     folder: CopyFolder,
     use: (copy: AppliedStore) => Promise<Result>,
   ): Promise<Result> {
-    const copy = storeAt(pathForStore(this.pinned, folder), this.#options)
+    const copy = storeAt(pathForStore(this.pinned, folder), this.pinned, this.#options)
     try {
       await copy.open()
       return await use(copy)
@@ -175,7 +175,7 @@ export class StoreDirectory {
     await replaceFile(incoming, store)
     await syncDirectory(directory)
     this.#isReplaced = true
-    this.#current = await LockedStore.open(pathForStore(this.pinned, 'store'), this.#options)
+    this.#current = await LockedStore.open(this.pinned, this.#options)
     if (this.#onLost !== undefined) this.current.root.onFailure?.(this.#onLost)
   }
 
@@ -208,11 +208,12 @@ class LockedStore {
     readonly lock: DirectoryLock,
   ) {}
 
-  static async open(path: string, options: StoreDirectoryOptions): Promise<LockedStore> {
+  static async open(pinned: PinnedDirectory, options: StoreDirectoryOptions): Promise<LockedStore> {
+    const path = pathForStore(pinned, 'store')
     const lock = ownDirectory(path)
     let store: AppliedStore | undefined
     try {
-      store = storeAt(path, options)
+      store = storeAt(path, pinned, options)
       await store.open().catch(throwLocked)
       lock.noteHolder()
       return new LockedStore(store, lock)
@@ -249,8 +250,18 @@ function pathForStore(pinned: PinnedDirectory, folder: string): string {
   return join(pinned.path, folder)
 }
 
-function storeAt(path: string, { database }: StoreDirectoryOptions): AppliedStore {
-  return new AppliedStore(database(path), () => syncStoreFiles(path))
+function storeAt(
+  path: string,
+  pinned: PinnedDirectory,
+  { database }: StoreDirectoryOptions,
+): AppliedStore {
+  return new AppliedStore(database(path, pinned), async () => {
+    // By its path, a file on a mount that is away would count as one that needs no sync.
+    await syncStoreFiles(pinned.pathOf(basename(path))).catch((error: unknown) => {
+      throw pinned.explain(error)
+    })
+    pinned.check()
+  })
 }
 
 function paths(directory: string) {

@@ -2,7 +2,7 @@
 import { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
 import { damageError } from '../damage.js'
-import { verifyLevelFiles } from '../leveldb/check-files.js'
+import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
 import type { KeyRange } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'
 import { type StoreState, provenLog } from '../store-state.js'
@@ -75,7 +75,7 @@ export class Upkeep {
   checkTables(onDamage: (error: GoetheError) => void, onIntact: () => Promise<void>): void {
     const { directory, writer } = this.#parts
     this.#job(async () => {
-      for await (const { message } of verifyLevelFiles(directory.path, this.#closing.signal)) {
+      for await (const { message } of verifyPinnedLevel(directory, this.#closing.signal)) {
         directory.check()
         onDamage(writer.distrustIndex(damageError(message)))
         return this.checkAtNextOpening()
