@@ -180,7 +180,12 @@ class Branches {
     const before = await into.content()
     const outcome = await orCode(into.log.importFrom(Readable.from(frames)), 'GOETHE_NOT_EMPTY')
     const isTaken = outcome !== 'GOETHE_NOT_EMPTY'
-    const isNewer = begins(into.changes, changes)
+    // A log that lacks events cannot tell whether its retention took them, so it may refuse another retention.
+    const hasOtherRetention = before.some(
+      (one) => one.includes(' keeps ') && !content.includes(one),
+    )
+    const isExcused = !isTaken && hasOtherRetention && into.erased.size > 0
+    const isNewer = !isExcused && begins(into.changes, changes)
     const what = `an import of ${changes.join()} into ${into.changes.join()}`
     const kept = content.filter((text) => !into.erased.has(text))
     checkEqual(promise, what, await into.content(), isNewer ? kept : before)
