@@ -29,10 +29,12 @@ export function withDamageLast(open: (firstId: bigint) => Promise<RangeSource>):
   let source: RangeSource | undefined
   let firstId = 0n
   let failure: unknown
+  let isClosed = false
   return {
     async next(): Promise<BlockRange[] | undefined> {
       for (;;) {
         source ??= await open(firstId)
+        if (isClosed) await source.close()
         try {
           const ranges = await source.next()
           if (ranges !== undefined || failure === undefined) return ranges
@@ -48,6 +50,9 @@ export function withDamageLast(open: (firstId: bigint) => Promise<RangeSource>):
       }
       throw failure
     },
-    close: async () => source?.close(),
+    async close(): Promise<void> {
+      isClosed = true
+      await source?.close()
+    },
   }
 }

@@ -64,10 +64,9 @@ export class MatchScan implements BlockScan {
     }
   }
 
+  /** It keeps the scan, because a read in progress may open an iterator that only the next call closes. */
   async close(): Promise<void> {
-    const scan = this.#scan
-    this.#scan = undefined
-    await scan?.blocks.close()
+    await this.#scan?.blocks.close()
   }
 
   #unread(ranges: readonly BlockRange[]): BlockRange[] {
@@ -159,7 +158,8 @@ export class MatchScan implements BlockScan {
     })
     const last = ranges.at(-1)
     if (last === undefined || (reverse ? last.firstId <= firstId : last.lastId >= lastId)) {
-      await this.close()
+      this.#scan = undefined
+      await blocks.close()
     }
     return ranges.map((range) => range.within(firstId, lastId))
   }

@@ -139,7 +139,8 @@ class TopicsScan implements BlockScan {
 
   /** Reads the next blocks of topics that have none left, and drops those that have ended. */
   async #fill(): Promise<void> {
-    await Promise.all(
+    // A lane that went on after the failure of another one could open an iterator that nobody closes.
+    const results = await Promise.allSettled(
       this.#lanes.map(async (lane) => {
         if (lane.end !== undefined) return
         for (const range of await this.#nextOf(lane)) {
@@ -150,6 +151,7 @@ class TopicsScan implements BlockScan {
         if (lane.end === undefined) await lane.scan.close()
       }),
     )
+    for (const result of results) if (result.status === 'rejected') throw result.reason
     this.#lanes = this.#lanes.filter(({ end }) => end !== undefined)
   }
 
