@@ -279,6 +279,7 @@ test('a replica that continues at a checkpoint erases what it had trimmed before
   await log.waitForErasure()
   await log.bucket.purge()
   await replica.bucket.flush()
+  for await (const finding of replica.verify()) expect(finding.type).not.toBe('problem')
   await replica.waitForErasure()
   expect(filesWith(world.path('two'), 'Gretchen')).toEqual([])
 })

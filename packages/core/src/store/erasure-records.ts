@@ -63,7 +63,10 @@ export function obligationEntry(
 }
 
 /** Undefined for any other entry. */
-export function readObligation(store: Store, [key, value]: StoreEntry): Obligation | undefined {
+export function readObligation(
+  store: Pick<Store, 'keyspaces'>,
+  [key, value]: StoreEntry,
+): Obligation | undefined {
   // This sees each entry of each waiting event, so it first looks at one letter.
   if (key[store.keyspaces.meta.prefix.length] !== 'e'.charCodeAt(0)) return undefined
   const prefix = obligationsPrefix(store)
