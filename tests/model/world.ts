@@ -142,8 +142,6 @@ export class World {
     if (!isGoetheError(error) || !this.round.hasFault) return false
     if (this.round.isDamaged) return this.#notesDamage(error)
     if (this.round.hasOtherDirectory && ofOtherDirectory.includes(error.code)) return true
-    // After a kill, LevelDB lacks the entries that it could not write any more.
-    if (this.round.isInterrupted && isGoetheError(error.cause, 'GOETHE_WRITE_FAILED')) return true
     if (this.way.disconnectCodes?.includes(error.code)) return true
     return (this.round.isInterrupted ? interruptions : lostAnswers).includes(error.code)
   }

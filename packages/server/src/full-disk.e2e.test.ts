@@ -39,12 +39,11 @@ it('a full disk loses no acknowledged event, and the log recovers without a rest
     expect(code).toBe('GOETHE_WRITE_FAILED')
     expect(server.server.storeState.type).toBe('failed')
     expect((await server.get('/readyz')).status).toBe(503)
-    const count = async (): Promise<number | string> => {
-      const { status, text } = await server.get('/v1/events', { accept: 'application/x-ndjson' })
-      return status === 200 ? text.trim().split('\n').length : JSON.parse(text).code
+    const count = async (): Promise<number> => {
+      const { text } = await server.get('/v1/events', { accept: 'application/x-ndjson' })
+      return text.trim().split('\n').length
     }
-    // LevelDB writes in the background, so it may have met the full disk too.
-    expect([acknowledged, 'GOETHE_READ_FAILED']).toContain(await count())
+    expect(await count()).toBe(acknowledged)
 
     rmSync(filler)
     clock.advance(5000)

@@ -20,7 +20,6 @@ interface NotedDelivery {
   readonly match: EventQuery | undefined
   /** From when the instance asked for it until it came. */
   readonly span: Span
-  readonly round: { readonly isInterrupted: boolean }
   ack: Span
 }
 
@@ -33,13 +32,8 @@ export class Work {
     readonly consumer: ConsumerSettings,
   ) {}
 
-  note(
-    event: LogEvent,
-    match: EventQuery | undefined,
-    span: Span,
-    round: NotedDelivery['round'],
-  ): NotedDelivery {
-    this.deliveries.push({ event, match, span, round, ack: never })
+  note(event: LogEvent, match: EventQuery | undefined, span: Span): NotedDelivery {
+    this.deliveries.push({ event, match, span, ack: never })
     return this.deliveries.at(-1)!
   }
 
@@ -59,9 +53,7 @@ export class Work {
     for (const event of this.history.present) {
       const deliveries = this.#deliveriesOf(event)
       // The consumer passes over an event if none of its present instances wants it.
-      // A crash may come before the cursor has stored a delivery.
-      const isBegun =
-        deliveries.some(({ round }) => !round.isInterrupted) && event.redacted === never
+      const isBegun = deliveries.length > 0 && event.redacted === never
       if (!event.staysIn(this.#wanted(isBegun ? wide : narrow), never)) continue
       const letter = this.#lettersOf(event).at(-1)
       const isDropped = letter !== undefined && !this.#wentBack(letter)

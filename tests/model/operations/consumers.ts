@@ -154,7 +154,7 @@ export class Consumers {
     const handle = async (delivery: Delivery): Promise<void> => {
       const { event } = delivery
       const ended = world.begin('delivery to', life.begun, event.id, delivery.attempt).begun
-      const noted = work.note(event, options.match, { begun: askedAt, ended }, world.round)
+      const noted = work.note(event, options.match, { begun: askedAt, ended })
       world.round.judges.push(() => work.judge(noted))
       const decided = await orCode(decide(delivery, consumer), ...tooLate)
       // `run` acknowledges what its handler leaves open.
