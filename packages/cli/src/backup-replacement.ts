@@ -35,7 +35,7 @@ export async function checkReplacement(
     if (!isWhole)
       throw new Failure(`The log is damaged, and ${path} may have what it has lost`, { advice })
     if (lastId < now.lastId) throw lacking('it has later events')
-    // Where the history does not tell, as with earlier versions, only the id speaks for the log.
+    // If the history cannot confirm the backup, the command requires the same log id.
     if (!isConfirmed && logId !== now.logId) throw lacking('it is from a log with another id')
   }
 }

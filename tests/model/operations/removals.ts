@@ -128,7 +128,7 @@ export class Removals {
     const match = random.chance(0.8)
       ? { tags: [choose.tag('person')] }
       : { types: [random.pick(types)] }
-    // What a load has left in memory must not outlive the redaction.
+    // The redaction must also clear the events that a load has cached.
     const reloads = !world.without.includes('reload') && random.chance(0.8)
     const loaded = reloads ? choose.topicNames.filter((topic) => selects(topics, topic)) : []
     for (const topic of loaded) await loadAll(world, topic, match)

@@ -65,7 +65,7 @@ export class SegmentsWay implements Way {
     const { random } = this.options
     if (random.chance(0.2)) return this.log.close()
     await this.#kill()
-    // What a killed process has not synced stays at risk in the next loss of power.
+    // A later loss of power can still drop the unsynced writes of a killed process.
     if (random.chance(0.8)) this.#disk!.losePower(random)
   }
 

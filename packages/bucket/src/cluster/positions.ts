@@ -14,7 +14,7 @@ export interface ClusterPosition extends JournalPlace {
   readonly cluster: string
   /** The last name of an epoch that the writer knew. Release 98bba52 has none. */
   readonly name?: string | undefined
-  /** An earlier position, if the entries since then had nothing to ship. */
+  /** A lower position with the same content: the entries in between have nothing to ship. */
   readonly sameAs?: ClusterPosition | undefined
   /** True if the bucket has the entries up to here only once a checkpoint is complete. */
   readonly isOwed?: true | undefined

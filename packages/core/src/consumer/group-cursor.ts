@@ -249,7 +249,7 @@ export class GroupCursor {
         return { ...record, workers: count === 0 ? undefined : count }
       })
     } catch (error) {
-      // Whoever has moved or taken the cursor tells the group.
+      // The cursor store notifies the group when another reader moves or takes the cursor.
       if (!this.#isOver && !isGoetheError(error, 'GOETHE_FENCED')) this.#onFailure(error)
     }
   }
