@@ -5,6 +5,7 @@ import { type IndexEntry, PendingEntries } from './pending-entries.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
 import type { Position } from './store-state.js'
+import { UnwrittenEntries } from './unwritten-entries.js'
 import { clearImmediate, clearTimeout, setImmediate, setTimeout } from 'node:timers'
 import type { JournalEntries } from './journal-entries.js'
 
@@ -63,6 +64,9 @@ export class IndexWriter {
   /** True if a read has waited since the last write, and so one will probably wait after the next one. */
   #isAwaited = false
   #hasFailed = false
+  /** The number of entries that were ever added. */
+  #added = 0
+  #unwritten: { readonly added: number; readonly entries: UnwrittenEntries } | undefined
   /** Keys that `rewrite` looks up, and that nobody has written since. */
   #unchanged: Set<string> | undefined
 
@@ -98,6 +102,7 @@ export class IndexWriter {
   add(entries: Entries): void {
     this.#queue.push(entries)
     this.#pending.add(entries.entries)
+    this.#added += entries.entries.length
     const isEnough =
       entries.entries.length >= smallWriteEntries || this.#queue.length >= gatheredWritesMax
     if (this.#isAwaited || (isEnough && this.#working !== undefined)) this.#begin()
@@ -123,6 +128,19 @@ export class IndexWriter {
           reject(error as Error)
         }
       })
+    })
+  }
+
+  /** Like `after`. If LevelDB has failed, the function gets the earlier entries that it lacks. */
+  read<Result>(run: (unwritten: UnwrittenEntries | undefined) => Result): Result | Promise<Result> {
+    const added = this.#added
+    return this.after(() => {
+      if (!this.#hasFailed) return run(undefined)
+      if (this.#unwritten?.added !== added) {
+        const entries = new UnwrittenEntries(this.#pending.withoutLast(this.#added - added))
+        this.#unwritten = { added, entries }
+      }
+      return run(this.#unwritten.entries)
     })
   }
 

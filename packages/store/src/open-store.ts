@@ -4,6 +4,7 @@ import type { DirectoryLock } from '@goethe/directory-lock'
 import { ClassicLevel } from 'classic-level'
 import { damageError } from './damage.js'
 import { HeldGroups } from './held-groups.js'
+import { views } from './index-view.js'
 import type { Index } from './index-writer.js'
 import { JournalEntries } from './journal-entries.js'
 import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
@@ -43,8 +44,6 @@ export interface OpenFlags {
   readonly createIfMissing: boolean
   readonly errorIfExists: boolean
 }
-
-export const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
 
 /** The buffer of LevelDB. Its default of 4 MiB makes writes of many keys slow. */
 const writeBufferSize = 64 * 1024 * 1024

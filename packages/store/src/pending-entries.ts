@@ -34,6 +34,11 @@ export class PendingEntries {
     for (const hash of this.#hashes.splice(0, count)) this.#counts[hash]!--
   }
 
+  /** All entries except the newest `count`. */
+  withoutLast(count: number): IndexEntry[] {
+    return this.#entries.slice(0, this.#entries.length - count)
+  }
+
   /** The last entry of a key. */
   find(key: Uint8Array): IndexEntry | undefined {
     const entries = this.#entries

@@ -3,12 +3,12 @@ import {
   type AbstractIteratorOptions,
   type AbstractSeekOptions,
 } from 'abstract-level'
+import { type KeyRange, isWithin } from './key-range.js'
 import { type Later, closeLater, later } from './later.js'
 import type { Reads } from './leveldb/checked-reads.js'
 import { type ValueReader, checkIntact, damageOf } from './value-reader.js'
 
 type Entry = [key: Uint8Array, value: Uint8Array]
-type Range = Pick<AbstractIteratorOptions<Uint8Array, Uint8Array>, 'gt' | 'gte' | 'lt' | 'lte'>
 
 /** Reads entries of LevelDB, and replaces pointers by their values. */
 export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> {
@@ -22,7 +22,7 @@ export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> 
   /** Entries for the next calls of `_next`. */
   #ready: Entry[] = []
   #size = 1
-  readonly #range: Range
+  readonly #range: KeyRange
   #isOutside = false
 
   /** `below` is a promise while LevelDB lacks earlier writes. `leave` is called when the iterator closes. */
@@ -102,11 +102,6 @@ export class SegmentIterator<Level, K, V> extends AbstractIterator<Level, K, V> 
     }
     return count
   }
-}
-
-function isWithin({ gt, gte, lt, lte }: Range, key: Uint8Array): boolean {
-  const isAbove = gte ? Buffer.compare(key, gte) >= 0 : !gt || Buffer.compare(key, gt) > 0
-  return isAbove && (lte ? Buffer.compare(key, lte) <= 0 : !lt || Buffer.compare(key, lt) < 0)
 }
 
 /** As much as LevelDB reads at a time by default, and more because its values are small. */

@@ -13,8 +13,9 @@ import { BusyLoop } from './busy-loop.js'
 import { compress, uncompress } from './compression.js'
 import { type FileProblem, damageError } from './damage.js'
 import { Hold } from './hold.js'
+import { IndexView } from './index-view.js'
 import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
-import { type Reads, checkedReads } from './leveldb/checked-reads.js'
+import type { Later } from './later.js'
 import { lockLevel } from './level-lock.js'
 import {
   type OpenFlags,
@@ -22,14 +23,13 @@ import {
   type StoreSettings,
   closeFiles,
   openStore,
-  views,
 } from './open-store.js'
 import { Pace } from './pace.js'
 import { OutsideHeap } from './outside-heap.js'
 import { PinnedDirectory } from './pinned-directory.js'
 import { type ByteOperations, SegmentBatch, reportWrite, writeOperations } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
-import { SegmentSnapshot, reading } from './segment-snapshot.js'
+import { SegmentSnapshot } from './segment-snapshot.js'
 import { type LendPart, checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
 import type { WriteOperation } from './batch-groups.js'
@@ -267,14 +267,12 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     keys: Bytes[],
     { snapshot, emptyIfDamaged }: ReadOptions,
   ): Promise<(Bytes | undefined)[]> {
-    const { directory, index, segments, values, writer } = this.#opened()
+    const { directory, segments, values } = this.#opened()
     const generation = segments.readers.enter()
     try {
       let stored = snapshot === undefined ? this.#storedNow(keys) : undefined
-      if (stored === undefined) {
-        await writer.afterWrites(nothing)
-        stored = await index.getMany(keys, await reading(snapshot))
-      } else if (this.#loop.needsTurn()) await nextTurn()
+      if (stored === undefined) stored = await this.#read(snapshot, (view) => view.getMany(keys))
+      else if (this.#loop.needsTurn()) await nextTurn()
       if (stored.every((value) => values.placeOf(value) === undefined)) return stored
       const found = await values.resolve(stored)
       if (emptyIfDamaged !== true) found.forEach(checkIntact)
@@ -324,18 +322,19 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     )
   }
 
-  async _has(key: Bytes, { snapshot }: ReadOptions): Promise<boolean> {
-    await this.#opened().writer.afterWrites(nothing)
-    return this.#opened().index.has(key, await reading(snapshot))
+  async _has(key: Bytes, options: ReadOptions): Promise<boolean> {
+    const [has] = await this._hasMany([key], options)
+    return has!
   }
 
   async _hasMany(keys: Bytes[], { snapshot }: ReadOptions): Promise<boolean[]> {
-    await this.#opened().writer.afterWrites(nothing)
-    return this.#opened().index.hasMany(keys, await reading(snapshot))
+    const stored = await this.#read(snapshot, (view) => view.getMany(keys))
+    return stored.map((value) => value !== undefined)
   }
 
   _iterator(options: IteratorOptions): SegmentIterator<this, K, V> {
-    const { segments, values, writer } = this.#opened()
+    const parts = this.#opened()
+    const { segments, values, writer } = parts
     const generation = segments.readers.enter()
     const leave = (): void => {
       segments.readers.leave(generation)
@@ -343,28 +342,33 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const { snapshot } = options as ReadOptions
     const [first, last] = [options.gte ?? options.gt, options.lte ?? options.lt]
     const isCurrent = first && last && writer.pending?.hasBetween(first, last) === false
-    const open = () => this.#reads({ ...options, ...views })
     const below =
-      snapshot === undefined
-        ? isCurrent
-          ? open()
-          : writer.afterWrites(open)
-        : reading(snapshot).then((own) => this.#reads({ ...options, ...own }))
+      snapshot === undefined && isCurrent
+        ? new IndexView(parts).reads(options)
+        : this.#read(snapshot, (view) => view.reads(options))
     return new SegmentIterator(this, below, values, options, leave)
   }
 
-  #reads(options: IteratorOptions): Reads {
-    const { index, tables } = this.#opened()
-    return tables.areAll() ? index.iterator(options) : checkedReads(index, options)
-  }
-
   _snapshot(options: object): SegmentSnapshot {
-    const { index, segments, writer } = this.#opened()
-    const { readers } = segments
+    const { readers } = this.#opened().segments
     const generation = readers.enter()
-    const below = writer.afterWrites(() => index.snapshot())
+    const below = this.#read(undefined, (view) => view.frozen())
     return new SegmentSnapshot(options, below, () => {
       readers.leave(generation)
+    })
+  }
+
+  /** Calls a function with a view that has all earlier writes, or those before the snapshot. */
+  #read<Result>(
+    snapshot: AbstractSnapshot | undefined,
+    run: (view: IndexView) => Result,
+  ): Later<Result> {
+    const parts = this.#opened()
+    if (snapshot === undefined)
+      return parts.writer.read((unwritten) => run(new IndexView(parts, unwritten)))
+    return Promise.resolve((snapshot as SegmentSnapshot).below).then((view) => {
+      parts.writer.checkTrusted()
+      return run(view)
     })
   }
 
@@ -404,9 +408,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   async _clear(options: IteratorOptions): Promise<void> {
-    await this.#opened().writer.afterWrites(nothing)
-    const own = await reading((options as ReadOptions).snapshot)
-    const keys = this.#reads({ ...options, ...own, values: false })
+    const { snapshot } = options as ReadOptions
+    const keys = await this.#read(snapshot, (view) => view.reads({ ...options, values: false }))
     try {
       for (let left = options.limit! >= 0 ? options.limit! : Infinity; left > 0;) {
         const some = await keys.nextv(Math.min(left, clearKeysMax))

@@ -26,6 +26,7 @@ import type { Segments } from './segments.js'
 import type { Position, StoreState } from './store-state.js'
 import type { BusyLoop } from './busy-loop.js'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { UnwrittenEntries } from './unwritten-entries.js'
 import type { WalkedGroup } from './walk.js'
 import type { Watermark } from './watermark.js'
 
@@ -79,6 +80,7 @@ export class Writer {
   #group: number
   #durable: number
   #failure: GoetheError | undefined
+  #isDistrusted = false
 
   constructor(options: WriterOptions) {
     this.#options = options
@@ -88,7 +90,8 @@ export class Writer {
     this.#index = new IndexWriter({
       ...options,
       onFailure: (cause) => {
-        this.#fail(cause)
+        const failure = this.#fail(cause)
+        if ((cause as { code?: unknown }).code === 'LEVEL_CORRUPTION') this.distrustIndex(failure)
       },
     })
   }
@@ -102,7 +105,7 @@ export class Writer {
     return this.#index.applied
   }
 
-  /** What LevelDB still lacks; undefined if reads must use `afterWrites`. */
+  /** What LevelDB still lacks; undefined if reads must use `read`. */
   get pending(): PendingEntries | undefined {
     return this.#index.pending
   }
@@ -110,6 +113,7 @@ export class Writer {
   /** Refuses all further reads and writes, because a file of LevelDB is damaged or the directory was replaced. */
   distrustIndex(reason: GoetheError): GoetheError {
     this.#index.fail()
+    this.#isDistrusted = true
     return (this.#failure = reason)
   }
 
@@ -118,12 +122,26 @@ export class Writer {
    * none waits. Rejects if LevelDB lacks some, because it could not be written.
    */
   afterWrites<Result>(run: () => Result): Result | Promise<Result> {
-    // abstract-level cannot close a database any more if the creation of an iterator has thrown.
     if (this.#index.hasFailed) return Promise.reject(this.#failure!)
     return this.#index.after(() => {
       if (this.#index.hasFailed) throw this.#failure!
       return run()
     })
+  }
+
+  /** Like `afterWrites`, for a reader that adds the entries which LevelDB could not take. */
+  read<Result>(run: (unwritten: UnwrittenEntries | undefined) => Result): Result | Promise<Result> {
+    // abstract-level cannot close a database any more if the creation of an iterator has thrown.
+    if (this.#isDistrusted) return Promise.reject(this.#failure!)
+    return this.#index.read((unwritten) => {
+      this.checkTrusted()
+      return run(unwritten)
+    })
+  }
+
+  /** Throws after `distrustIndex`. */
+  checkTrusted(): void {
+    if (this.#isDistrusted) throw this.#failure!
   }
 
   /**
