@@ -67,7 +67,7 @@ class HeldDirectory implements DirectoryLock {
   #isReleased = false
 
   constructor(directory: string, file: number, identity: string, system: SystemLock) {
-    this.#directory = realpathSync(directory)
+    this.#directory = realpathSync.native(directory)
     this.#file = file
     this.#identity = identity
     this.#system = system

@@ -165,7 +165,7 @@ function pinForLook(directory: string): PinnedDirectory {
 
 function leadsTo(directory: string, pinned: PinnedDirectory): boolean {
   try {
-    return realpathSync(directory) === pinned.path && pinned.look()
+    return realpathSync.native(directory) === pinned.path && pinned.look()
   } catch {
     return false
   }

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { clearInterval, setInterval } from 'node:timers'
 import { GoetheError } from '@goethe/core'
 import { lockDirectory } from '@goethe/directory-lock'
-import { checkDots } from './dots-in-path.js'
+import { checkUnambiguous } from './ambiguous-path.js'
 import { LostFiles, replacedError } from './lost-files.js'
 import { PinnedInode } from './pinned-inode.js'
 
@@ -37,8 +37,9 @@ export class PinnedDirectory {
    * errors of the file system.
    */
   constructor(directory: string, { withLock = true }: { withLock?: boolean } = {}) {
-    checkDots(directory)
-    this.path = realpathSync(directory)
+    checkUnambiguous(directory)
+    // Node.js's own version remembers the working directory, and removes `..` from the targets of links.
+    this.path = realpathSync.native(directory)
     const isLinux = process.platform === 'linux'
     this.#directory = new PinnedInode(this.path)
     this.#address = (isLinux ? this.#directory.link() : undefined) ?? this.path

@@ -357,6 +357,34 @@ it.runIf(process.platform !== 'win32')('a path with `..` behind a link is refuse
   expect(await textsIn(`${data}/../other`)).toEqual(['Werther'])
 })
 
+it.runIf(process.platform !== 'win32')('follows a link as the system does', async () => {
+  const parent = dirname(other)
+  fs.mkdirSync(join(parent, 'release'))
+  fs.mkdirSync(join(data, 'other'), { recursive: true })
+  fs.symlinkSync(join(parent, 'release'), join(data, 'current'))
+  fs.symlinkSync('current/../other', join(data, 'link'))
+  expect(await textsIn(join(data, 'link'))).toEqual(['Werther'])
+})
+
+it.runIf(isLinux)('a relative path follows a working directory that has moved', async () => {
+  const [home, app] = [process.cwd(), `${data}-app`]
+  fs.cpSync(other, join(app, 'log'), { recursive: true })
+  process.chdir(app)
+  try {
+    expect(process.cwd()).toBe(fs.realpathSync(app))
+    fs.renameSync(app, `${app}-before`)
+    fs.mkdirSync(join(app, 'log'), { recursive: true })
+    expect(await textsIn('./log')).toEqual(['Werther'])
+  } finally {
+    process.chdir(home)
+  }
+})
+
+it.runIf(isLinux)('a relative path is refused while a mount covers its beginning', async () => {
+  vi.spyOn(fs.realpathSync, 'native').mockReturnValueOnce(other)
+  await expect(openLog('./log', { create: false })).rejects.toThrow('covers the working directory')
+})
+
 it.runIf(isLinux)('a repair finds the files of a directory that is away for a moment', async () => {
   const original = await Original.open(other)
   const names = await original.list('segments')

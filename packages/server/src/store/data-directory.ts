@@ -1,7 +1,7 @@
 /** The directory of a server. After a failure, the server opens only the files that it has had before. */
 import { realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { LostFiles, PinnedDirectory, checkDots } from '@goethe/store'
+import { LostFiles, PinnedDirectory, checkUnambiguous } from '@goethe/store'
 
 export class DataDirectory {
   /** Absolute, and without links. */
@@ -10,7 +10,7 @@ export class DataDirectory {
   #lost: LostFiles | undefined
 
   constructor(configured: string) {
-    checkDots(configured)
+    checkUnambiguous(configured)
     this.path = withoutLinks(configured)
   }
 

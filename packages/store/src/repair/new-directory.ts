@@ -7,7 +7,7 @@ import { basename, dirname, join, resolve, sep } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { checkNotUnfinished, isAnybodys, unfinishedRepair } from '../data-directory.js'
 import { syncDirectory, unlessMissing } from '../files.js'
-import { checkDots } from '../dots-in-path.js'
+import { checkUnambiguous } from '../ambiguous-path.js'
 import { PinnedDirectory } from '../pinned-directory.js'
 import { checkPlace } from './check-place.js'
 
@@ -20,7 +20,7 @@ export class NewDirectory {
 
   /** Rejects with GOETHE_INVALID_STORE unless the directory is empty or new, and outside of the original. */
   static async create(path: string, original: string): Promise<NewDirectory> {
-    checkDots(path)
+    checkUnambiguous(path)
     if (join(await realPathOf(path), sep).startsWith(join(await realpath(original), sep))) {
       throw invalid(`The directory ${path} is within the damaged one: use another directory`)
     }
