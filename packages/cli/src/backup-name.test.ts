@@ -55,6 +55,13 @@ test('of two full backups with the same last event, the later one begins the cha
   ])
 })
 
+test('a chain has only backups of the log that has made the newest one', () => {
+  const ofRestored = [backupName('restored', 0n, 5n, 2), backupName('restored', 5n, 12n)]
+  const ofFormer = [backupName(logId, 0n, 5n), backupName(logId, 0n, 9n)]
+  const chain = backupChain(backupsAmong([...ofRestored, ...ofFormer]))
+  expect(chain?.map(({ file }) => file)).toEqual(ofRestored)
+})
+
 test('the tenth revision is newer than the second', () => {
   expect(named([5n, 5n, 10], [5n, 5n, 2]).at(-1)).toMatchObject({ revision: 10 })
 })

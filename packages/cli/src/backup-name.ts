@@ -65,7 +65,9 @@ export function backupChain(backups: readonly BackupName[]): BackupName[] | unde
   let reached = 0n
   while (newest.after > reached) {
     const next = backups
-      .filter(({ after, lastId }) => after <= reached && lastId > reached)
+      .filter(
+        ({ log, after, lastId }) => log === newest.log && after <= reached && lastId > reached,
+      )
       .reduce<BackupName | undefined>((best, backup) => {
         // The later backup wins if both end with the same event, because it may begin another history.
         return best === undefined || backup.lastId >= best.lastId ? backup : best

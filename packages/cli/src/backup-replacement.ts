@@ -1,56 +1,54 @@
-/** Decides whether `goethe backup FILE` may replace the file: only if the log has all that a backup in it has. */
-import { createReadStream } from 'node:fs'
-import { stat } from 'node:fs/promises'
+/** `goethe backup FILE` overwrites a backup only if the log has all that it has. Any other one gets a new name. */
+import { createReadStream, existsSync } from 'node:fs'
+import { rename, stat } from 'node:fs/promises'
 import { type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
 import { type ExportOrigin, originOfExport } from '@goethe/core/contract'
 import { exportRefusal } from './export-refusal.js'
-import { Failure, messageOf } from './output/failure.js'
-
-const advice =
-  'Keep that backup, and pass another file or a directory. If nobody needs it, delete it'
+import { messageOf } from './output/failure.js'
 
 /**
  * Call it before the export, because a replica may catch up during the export. Call the function that it returns
- * with the result. Both throw if the file must stay.
+ * with the result. That function resolves with the reason why the present file must be kept, if there is one.
  */
 export async function checkReplacement(
   log: EventLogApi,
   path: string,
-): Promise<(result: TransferResult, isWhole: boolean) => Promise<void>> {
-  const lacking = (reason: string): Failure =>
-    new Failure(`${path} has changes that the log lacks or cannot confirm: ${reason}`, { advice })
+): Promise<(result: TransferResult, isWhole: boolean) => Promise<string | undefined>> {
   const before = await backupIn(path)
-  const refusal = before && (await exportRefusal(log, { since: before.point }))
-  if (isGoetheError(refusal, 'GOETHE_DIVERGED'))
-    throw lacking(
-      'it is from another log, or this one was restored to an earlier state or repaired',
-    )
-  if (isGoetheError(refusal, 'GOETHE_UNAVAILABLE')) throw lacking(messageOf(refusal))
-  if (refusal !== undefined) throw refusal
-  const isConfirmed = before?.isOfEarlierVersion === false && (await confirms(log, before.point))
+  const point = before instanceof Error ? undefined : before?.point
+  const refusal = point === undefined ? undefined : await exportRefusal(log, { since: point })
+  const isConfirmed = point !== undefined && (await confirms(log, point))
   return async ({ logId, lastId }, isWhole) => {
     const now = await backupIn(path)
-    if (now === undefined) return
-    if (now.point !== before?.point) throw lacking('another command has written it meanwhile')
-    if (!isWhole)
-      throw new Failure(`The log is damaged, and ${path} may have what it has lost`, { advice })
-    if (lastId < now.lastId) throw lacking('it has later events')
+    if (now === undefined) return undefined
+    if (now instanceof Error) return `it cannot be read: ${messageOf(now)}`
+    if (now.point !== point) return 'another command has written it meanwhile'
+    if (isGoetheError(refusal, 'GOETHE_DIVERGED'))
+      return 'it is from another log, or this one was restored to an earlier state or repaired'
+    if (refusal !== undefined) return messageOf(refusal)
+    if (!isWhole) return 'the log is damaged'
+    if (lastId < now.lastId) return 'it has later events'
     // If the history cannot confirm the backup, the command requires the same log id.
-    if (!isConfirmed && logId !== now.logId) throw lacking('it is from a log with another id')
+    const isSameLog = (isConfirmed && !now.isOfEarlierVersion) || logId === now.logId
+    return isSameLog ? undefined : 'it is from a log with another id'
   }
 }
 
-/** Undefined if there is no such file, or if it is no backup. */
-async function backupIn(path: string): Promise<ExportOrigin | undefined> {
+/** Gives the file a name that no other one has, and resolves with it. */
+export async function setAside(path: string): Promise<string> {
+  let number = 1
+  while (existsSync(`${path}.kept-${number}`)) number++
+  await rename(path, `${path}.kept-${number}`)
+  return `${path}.kept-${number}`
+}
+
+/** Undefined if there is no such file, or if it is no backup. An error if it cannot be read. */
+async function backupIn(path: string): Promise<ExportOrigin | Error | undefined> {
   if ((await stat(path).catch(() => undefined))?.isFile() !== true) return undefined
   try {
     return await originOfExport(createReadStream(path))
   } catch (cause) {
-    if (isGoetheError(cause, 'GOETHE_CORRUPT')) return undefined
-    throw new Failure(`${path} may be a backup, but cannot be read: ${messageOf(cause)}`, {
-      advice,
-      cause,
-    })
+    return isGoetheError(cause, 'GOETHE_CORRUPT') ? undefined : (cause as Error)
   }
 }
 

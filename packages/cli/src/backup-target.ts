@@ -5,7 +5,7 @@ import { join, sep } from 'node:path'
 import { type ByteSink, type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
 import { exportEndBytesMax, originOfExport, recordsHashOf } from '@goethe/core/contract'
 import { type BackupName, backupName, backupsAmong, logStart } from './backup-name.js'
-import { checkReplacement } from './backup-replacement.js'
+import { checkReplacement, setAside } from './backup-replacement.js'
 import { exportRefusal } from './export-refusal.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
@@ -45,14 +45,20 @@ export async function backupTarget(
     () => path.endsWith('/') || path.endsWith(sep),
   )
   if (isDirectory || options.sinceLast) return directoryTarget(shell, log, path, options)
-  const checkResult = await checkReplacement(log, path)
+  const reasonToKeep = await checkReplacement(log, path)
   const file = await NewFile.create(path)
   return {
     after: options.after ?? 0n,
     sink: (chunk) => file.write(chunk),
     keep: async (result, isWhole) => {
-      await checkResult(result, isWhole)
-      await file.finish(path)
+      await file.finish(path, async () => {
+        const reason = await reasonToKeep(result, isWhole)
+        if (reason === undefined) return
+        await shell.notes.line(
+          `The former ${path} may have changes that the log lacks (${reason}). ` +
+            `It is now ${await setAside(path)}: delete it if nobody needs it`,
+        )
+      })
       return path
     },
     close: () => file.close(),
@@ -177,14 +183,12 @@ function checkSameLog(
   )
 }
 
-/** The newest backup of the same log that ends with the same event. */
+/** The newest backup that ends with the same event. It may be one of the log from which this one was restored. */
 async function newestWithEnd(
   directory: string,
-  { logId, lastId }: TransferResult,
+  { lastId }: TransferResult,
 ): Promise<BackupName | undefined> {
-  return backupsAmong(await readdir(directory)).findLast(
-    (backup) => backup.log === logStart(logId) && backup.lastId === lastId,
-  )
+  return backupsAmong(await readdir(directory)).findLast((backup) => backup.lastId === lastId)
 }
 
 /** Compares a file with the last bytes of a new backup. */

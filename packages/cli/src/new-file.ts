@@ -43,8 +43,8 @@ export class NewFile {
     return (await hashOf(path)) === (await hashOf(this.#partial))
   }
 
-  /** Waits until the file is on disk, and then gives it its name. */
-  async finish(path: string): Promise<void> {
+  /** Waits until the file is on disk, and then gives it its name. `freeName` runs just before that. */
+  async finish(path: string, freeName?: () => Promise<void>): Promise<void> {
     await this.#handle.sync()
     if (!(await this.#isInPlace())) {
       throw new Failure(`${this.#partial} was removed, moved or replaced while it was written`, {
@@ -54,6 +54,7 @@ export class NewFile {
     this.#isOwn = true
     await this.#handle.close()
     const { replaceFile, syncDirectory } = await import('@goethe/server/store')
+    await freeName?.()
     await replaceFile(this.#partial, path)
     this.#done = true
     // A directory may allow new files, but no reading.

@@ -184,9 +184,9 @@ describe('backup and restore', () => {
       await writeFile(join(data, 'segments', name), bytes)
     }
     expect(await goethe(['backup', backups, '--skip-damaged'])).toMatchObject({ code: 0 })
-    expect(await goethe(['backup', single, '--skip-damaged'])).toMatchObject({ code: 1 })
+    expect(await goethe(['backup', single, '--skip-damaged'])).toMatchObject({ code: 0 })
     expect(await readdir(backups)).toHaveLength(2)
-    expect(await readFile(single)).toEqual(intact)
+    expect(await readFile(`${single}.kept-1`)).toEqual(intact)
     data = join(folder, 'copy')
     expect((await goethe(['restore', backups])).stderr).toContain('has marks in place of')
   })
@@ -199,7 +199,28 @@ describe('backup and restore', () => {
     await goethe(['append', 'orders', 'Egmont'])
     expect(await json('backup', single)).toMatchObject([{ events: 2 }])
     data = earlier
-    expect((await goethe(['backup', single])).stderr).toContain('has changes that the log lacks')
+    const later = await readFile(single)
+    expect((await goethe(['backup', single])).stderr).toContain('changes that the log lacks')
+    data = join(folder, 'unrelated')
+    await goethe(['append', 'plays', 'Tasso'])
+    expect((await goethe(['backup', single])).stderr).toContain(`now ${single}.kept-2`)
+    expect(await readFile(`${single}.kept-1`)).toEqual(later)
+  })
+
+  test('the backups of a restored log follow those of the former log in one directory', async () => {
+    const backups = join(folder, 'backups/')
+    await goethe(['append', 'orders', 'Faust'])
+    await goethe(['backup', backups])
+    await goethe(['retention', 'orders', '--age', '7d'])
+    await goethe(['backup', backups, '--since-last'])
+    data = join(folder, 'restored')
+    await goethe(['restore', backups])
+    await goethe(['retention', 'orders', '--age', '1d'])
+    await goethe(['backup', backups])
+    expect(await goethe(['backup', backups, '--since-last'])).toMatchObject({ code: 0 })
+    data = join(folder, 'copy')
+    expect(await goethe(['restore', backups])).toMatchObject({ code: 0 })
+    expect(await json('retention', 'orders')).toMatchObject([{ retention: { ageMs: 86_400_000 } }])
   })
 
   test('a restored log replaces only a backup whose changes it has', async () => {
@@ -211,9 +232,11 @@ describe('backup and restore', () => {
     data = join(folder, 'copy')
     await goethe(['restore', monday])
     await goethe(['append', 'orders', 'Tasso'])
-    const { code, stderr } = await goethe(['backup', latest])
-    expect([code, stderr]).toEqual([1, expect.stringContaining('pass another file')])
+    const before = await readFile(latest)
+    expect(await goethe(['backup', latest])).toMatchObject({ code: 0 })
+    expect(await readFile(`${latest}.kept-1`)).toEqual(before)
     expect(await json('backup', monday)).toMatchObject([{ events: 2 }])
+    expect(await readdir(folder)).not.toContain('monday.kept-1')
   })
 
   test('a restore names the topics whose events the log has removed', async () => {
