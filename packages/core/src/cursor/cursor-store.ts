@@ -131,6 +131,7 @@ export class CursorStore {
       !holdsMore &&
       hasSameWork(before, changed) &&
       before.postponed === changed.postponed
+    const { isImporting } = this.#access
     this.#evict()
     await this.#committer.commit({
       parts,
@@ -143,6 +144,9 @@ export class CursorStore {
         if (letters.length > 0 && this.#access.isImporting) throw incompleteImportError()
         state = await this.#load(topic, consumer)
         changed = change(state.record)
+        // The import would undo the change.
+        if (isImporting && !hasSameWork(state.record, changed) && isLazy?.() !== true)
+          throw incompleteImportError()
         this.#checkFormat(topic, changed)
         holdsMore = mayHoldMore(state.record, changed)
         before = state.record
@@ -172,6 +176,7 @@ export class CursorStore {
     names: readonly CursorName[],
     change: (records: readonly CursorRecord[]) => readonly CursorRecord[],
   ): Promise<void> {
+    if (this.#access.isImporting) throw incompleteImportError()
     let states: readonly CursorState[] = []
     await this.#committer.commit({
       parts: [],
@@ -204,6 +209,7 @@ export class CursorStore {
 
   /** Deletes a cursor and fences its owner. */
   async delete(topic: string, consumer: string): Promise<void> {
+    if (this.#access.isImporting) throw incompleteImportError()
     await this.#committer.commit({
       parts: [],
       bytes: queueBytesPerPayload,

@@ -301,8 +301,7 @@ class Exporter {
       const blocks = await redactedSince(this.#store, note, this.#after, this.#snapshot).catch(
         (error: unknown) => {
           if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-          this.#leaveOut(error)
-          return []
+          throw lostRedaction(error)
         },
       )
       if (blocks === undefined) continue
@@ -415,6 +414,15 @@ class Exporter {
   async #write(type: FrameType, content: RecordWriter): Promise<void> {
     await this.#output.write(encodeFrame({ type, content: content.seal() }))
   }
+}
+
+/** No later export repeats a redaction, so one that is left out would leave the content in each restored log. */
+function lostRedaction(cause: GoetheError): GoetheError {
+  return damageError(
+    `An incremental export must repeat the latest redactions, but one is damaged: ${cause.message}. ` +
+      'Make a full export, which can leave out damage',
+    { cause, details: cause.details },
+  )
 }
 
 function damageOf({ type, topic, name, value }: StoredRecord): GoetheError | undefined {

@@ -200,6 +200,40 @@ describe('an import', () => {
   })
 })
 
+test('a cursor takes no commit that an import would undo', async () => {
+  await log.append('orders', 'Faust')
+  const full = await backUp()
+  await restore(full)
+  const cursor = standby.cursor('orders', 'billing')
+  const [event] = await cursor.read().toArray()
+  await log.append('orders', 'Egmont')
+  const next = await backUp(log, { since: full.point })
+  await restoreCut(next)
+  await expect(cursor.commit(event!)).rejects.toMatchObject(incomplete)
+  await expect(cursor.delete()).rejects.toMatchObject(incomplete)
+  async function* withCommit() {
+    yield* next.frames
+    await expect(cursor.commit(event!)).rejects.toMatchObject(incomplete)
+  }
+  await restore(next)
+  await standby.importFrom(withCommit())
+  expect(await texts(standby)).toEqual(['Faust', 'Egmont'])
+})
+
+test('an incremental backup does not leave out a damaged redaction', async () => {
+  await log.append('users', { payload: 'Gretchen', tags: ['user:2'] })
+  const full = await backUp()
+  await log.redact('users', { match: { tags: ['user:2'] }, reason: 'She asked for it' })
+  await log.append('orders', 'Faust')
+  const copy = await copyOf(level)
+  const [key] = await copy.keys({ gte: keyspaces('').events.topicPrefix('users'), limit: 1 }).all()
+  await copy.put(key!, new Uint8Array(0))
+  const [damaged, onDamage] = [await open(copy), () => undefined]
+  await expect(backUp(damaged, { since: full.point, onDamage })).rejects.toThrow('full export')
+  await restore(await backUp(damaged, { onDamage }))
+  expect(await texts(standby)).toEqual(['', 'Faust'])
+})
+
 describe('a backup with marks of lost events', () => {
   const onDamage = (): void => undefined
   let damaged: EventLog
