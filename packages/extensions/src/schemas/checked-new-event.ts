@@ -3,8 +3,8 @@ import { describeValue } from '@goethe/core/contract'
 import { withMetadata } from '../new-events.js'
 import { dataOfJson } from './data-fields.js'
 import type { EventSchema } from './event-schema.js'
-import type { Exactness } from './exactness.js'
 import { SchemaError } from './schema-error.js'
+import type { CheckedData, StoredForm } from './stored-form.js'
 
 declare class TextDecoder {
   decode(bytes: Uint8Array): string
@@ -13,12 +13,12 @@ declare class TextDecoder {
 const decoder = new TextDecoder()
 
 /**
- * Returns an event to append with its defaults, its declared tags and the version of its schema. Throws
+ * Returns an event to append in the form that `formOf` chooses, with its declared tags. Throws
  * ArgumentError if its type has no schema, or its data does not match.
  */
 export function checkedNewEvent(
   schemas: ReadonlyMap<string, EventSchema>,
-  exactness: Exactness,
+  formOf: (data: CheckedData) => StoredForm,
   event: Payload | NewEvent,
 ): Payload | NewEvent {
   const { type } = (event ?? {}) as NewEvent
@@ -39,18 +39,16 @@ export function checkedNewEvent(
     if (!(error instanceof SchemaError)) throw error
     throw new ArgumentError(error.message, { cause: error })
   }
-  const stored = exactness.jsonToStore(type!, json, data, (other) =>
-    schema.validate(other, subject),
-  )
-  const fixed = stored === json ? given : withJson(given, stored)
-  return withVersion(withTags(fixed, schema.tagsOf(data)), schema.version)
+  const validate = (other: unknown): unknown => schema.validate(other, subject)
+  const form = formOf({ type: type!, version: schema.version, json, output: data, validate })
+  const stored = form.json === json ? given : withJson(given, form.json)
+  return withOwnFields(withTags(stored, schema.tagsOf(data)), form.metadata)
 }
 
 function withJson(event: NewEvent, json: string): NewEvent {
+  const { data, payload, ...rest } = event
   // The log refuses an event with both `data` and `payload`.
-  return event.data === undefined
-    ? { ...event, payload: json }
-    : { ...event, data: dataOfJson(json) }
+  return data !== undefined && payload !== undefined ? event : { payload: json, ...rest }
 }
 
 function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
@@ -60,18 +58,17 @@ function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
   return { ...event, tags: [...new Set([...declared, ...(tags as string[])])] }
 }
 
-/** The version is that of the schema, also if the program copied the metadata of another event. */
-function withVersion(event: NewEvent, version: number): Payload | NewEvent {
+/** The version and the mark are those of this append, also if the program copied the metadata of another event. */
+function withOwnFields(event: NewEvent, fields: StoredForm['metadata']): Payload | NewEvent {
   const given = event.metadata as { toJSON?: () => object } | null | undefined
   const metadata = typeof given?.toJSON === 'function' ? given.toJSON() : event.metadata
-  if (version === 1 && !Object.hasOwn(metadata ?? {}, 'schemaVersion')) return event
-  return withMetadata(
-    { ...event, metadata },
-    { schemaVersion: version === 1 ? undefined : version },
-  )
+  const changes = Object.entries(fields).some(([name, value]) => {
+    return value !== undefined || Object.hasOwn(metadata ?? {}, name)
+  })
+  return changes ? withMetadata({ ...event, metadata }, fields) : event
 }
 
-/** Returns the JSON, and the data as readers get it from there, where a Date, for example, is text. */
+/** Returns the JSON, and the data as the schema gets it from there, where a Date, for example, is text. */
 function storedData(event: NewEvent, subject: string): [json: string, data: unknown] {
   try {
     const json = jsonOf(event)

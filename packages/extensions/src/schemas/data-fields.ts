@@ -11,7 +11,7 @@ export interface Field {
 }
 
 /** The fields that `data` has and `other` lacks. With `isDeep`, each is followed by the fields within it. */
-export function fieldsBeyond(data: unknown, other: unknown, isDeep: boolean): Field[] {
+export function fieldsBeyond(data: unknown, other: unknown, isDeep = false): Field[] {
   const fields = new Map<string, Field>()
   const visit = (value: unknown, counterpart: unknown, path: Path, name: string): void => {
     if (value === undefined) return
@@ -21,6 +21,8 @@ export function fieldsBeyond(data: unknown, other: unknown, isDeep: boolean): Fi
       fields.get(name)!.places.push({ path, value })
     }
     if (!isObject(value) || !(isDeep || isObject(counterpart))) return
+    // A transform has made the fields into entries.
+    if (counterpart instanceof Map || counterpart instanceof Set) return
     const isList = Array.isArray(value)
     for (const [key, inner] of Object.entries(value)) {
       visit(
@@ -47,7 +49,7 @@ export function dataOfJson(json: string): unknown {
   return json === '' ? undefined : JSON.parse(json)
 }
 
-/** Returns the JSON with other values in these fields. Undefined removes a field. */
+/** Returns the JSON with other values in these fields. */
 export function withFields(
   json: string,
   fields: readonly Field[],

@@ -1,9 +1,14 @@
 import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { type Kinds, decodeOutput } from './output-json.js'
+import { type OutputMark, markOf } from './output-mark.js'
 import { SchemaError } from './schema-error.js'
 
-/** Turns data of one version of a schema into data of the next one. */
+/**
+ * Turns data of one version of a schema into data of the next one. For an event that was appended with `exact`, it gets
+ * an output and returns an output. For other events, it gets an input and returns an input.
+ */
 export type Upcast = (data: any, event: LogEvent) => unknown
 
 /** A schema that had other versions before. */
@@ -104,14 +109,25 @@ export class EventSchema {
     // An event that waits for its time has no id yet.
     const which = event.sequence === 0 ? 'waiting event' : `event ${event.id}`
     const subject = `The ${which} '${this.#type}' of topic '${event.topic}'`
-    const version = event.metadata?.['schemaVersion'] ?? 1
+    const mark = markOf(event)
+    const version = mark?.version ?? event.metadata?.['schemaVersion'] ?? 1
     if (!Number.isSafeInteger(version) || Number(version) < 1 || Number(version) > this.version) {
       const message = `version ${describeValue(version)} is unknown; the present one is ${this.version}`
       throw new SchemaError(subject, [{ message, path: [] }])
     }
     const upcasts = this.#upcasts.slice(Number(version) - 1)
-    const present = upcasts.reduce<unknown>((data, upcast) => upcast(data, event), event.data)
-    return this.validate(present, subject)
+    const stored = mark === undefined ? event.data : outputOf(event, mark, subject)
+    const present = upcasts.reduce<unknown>((data, upcast) => upcast(data, event), stored)
+    return mark === undefined ? this.validate(present, subject) : present
+  }
+}
+
+function outputOf(event: LogEvent, { kinds }: OutputMark, subject: string): unknown {
+  try {
+    const json = event.payload.length === 0 ? undefined : event.json()
+    return kinds === '' ? json : decodeOutput(json, JSON.parse(kinds) as Kinds)
+  } catch {
+    throw new SchemaError(subject, [{ message: 'its mark does not fit its payload', path: [] }])
   }
 }
 

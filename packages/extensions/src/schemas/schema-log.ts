@@ -102,9 +102,10 @@ export interface SchemaOptions<Strict extends boolean = boolean> {
    */
   readonly strict?: Strict | undefined
   /**
-   * True: an append stores no field that the schema strips. It rejects with ArgumentError if the schema demands
-   * a text and then leaves it out, or if its output would change from read to read. False: an append stores
-   * all of these. Default: it stores them, and warns once for each type.
+   * True: an append stores the output of the schema, and readers get it without running the schema. The append rejects
+   * with ArgumentError if the output has a function or an instance of a class other than Date, Map, Set and Uint8Array.
+   * False: an append stores the given data with its defaults, and each read runs the schema. Default: as false, with
+   * one warning for each type whose output lacks a stored field.
    */
   readonly exact?: boolean | undefined
 }

@@ -31,6 +31,13 @@ async function store(schema: StandardSchemaV1, data: unknown, exact?: boolean): 
   return (await stored.read('a').toArray()).at(-1)!.data
 }
 
+async function outputAsJson(): Promise<unknown> {
+  const { data } = (await withSchemas(stored, { A: z.never() }).seek('a', 'start'))!
+  return JSON.parse(
+    JSON.stringify(data, (_, value: unknown) => (typeof value === 'bigint' ? `${value}` : value)),
+  )
+}
+
 const id = z.string().default(() => randomUUID())
 const text: unknown = expect.any(String)
 const cents = z.number().transform((euros) => euros * 100)
@@ -90,7 +97,8 @@ describe.each([undefined, true, false])('with exact: %s', (exact) => {
       { a: 'x' },
     ],
   ])('an append stores %s', async (_, schema, data, expected) => {
-    expect(await store(schema, data, exact)).toEqual(expected)
+    const json = await store(schema, data, exact)
+    expect(json).toEqual(exact ? await outputAsJson() : expected)
     expect(warn).not.toHaveBeenCalled()
   })
 })
@@ -108,14 +116,14 @@ describe('a field that the schema strips', () => {
         data,
         true,
       ),
-    ).toEqual(known)
+    ).toEqual({ all: known })
     expect(
       await store(
         user.transform(({ name, keys }) => name + keys.length),
         data,
         true,
       ),
-    ).toEqual(known)
+    ).toBe('Ada1')
   })
 
   test('is not stored in a waiting event or from a payload either', async () => {
@@ -145,37 +153,37 @@ describe('a field that the schema strips', () => {
   })
 })
 
-test.each<[string, StandardSchemaV1, object, string]>([
-  [
-    'a text that a transform drops',
-    z.object({ name: z.string(), password: z.string() }).transform(({ name }) => ({ name })),
-    { data: { name: 'Ada', password: 'secret' } },
-    'demands data.password',
-  ],
-  [
-    'a value that a transform generates',
-    z.object({}).transform(() => ({ id: randomUUID() })),
-    { data: {} },
-    'generates',
-  ],
-  [
-    'a default that is no JSON',
-    z.object({ at: z.date().default(() => new Date()) }),
-    { data: {} },
-    'generates',
-  ],
-  [
-    'a payload that would lose digits',
-    z.object({ id, n: z.number() }),
-    { payload: '{"n":12345678901234567891}' },
-    'digits',
-  ],
-])('exact refuses %s, and the default warns', async (_, schema, content, message) => {
-  const event = { type: 'A', ...content } as never
-  const refused = withSchemas(stored, { A: schema }, { exact: true }).append('a', event)
+test('the default warns about a text that a transform drops', async () => {
+  const schema = z
+    .object({ name: z.string(), password: z.string() })
+    .transform(({ name }) => ({ name }))
+  await store(schema, { name: 'Ada', password: 'secret' })
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('stores data.password')]])
+})
+
+test.each([0, 1])(
+  'the default does not warn if the time moves by %i between runs',
+  async (step) => {
+    let now = 0
+    const A = z.object({}).transform(() => ({ at: new Date((now += step)) }))
+    await withSchemas(stored, { A }).append('a', { type: 'A', data: {} })
+    expect(warn).not.toHaveBeenCalled()
+  },
+)
+
+test('the default does not warn about a record that becomes a Map', async () => {
+  const schema = z.record(z.string(), z.number()).transform((all) => new Map(Object.entries(all)))
+  await store(schema, { a: 1 })
+  expect(warn).not.toHaveBeenCalled()
+})
+
+test('exact refuses a payload that would lose digits, and the default warns', async () => {
+  const schemas = { A: z.object({ id, n: z.number() }) }
+  const event = { type: 'A', payload: '{"n":12345678901234567891}' } as never
+  const refused = withSchemas(stored, schemas, { exact: true }).append('a', event)
   await expect(refused).rejects.toThrow(ArgumentError)
-  await expect(refused).rejects.toThrow(message)
+  await expect(refused).rejects.toThrow('digits')
   expect(await stored.topics()).toEqual([])
-  await withSchemas(stored, { A: schema }).append('a', event)
-  expect(warn.mock.calls).toEqual([[expect.stringContaining(message)]])
+  await withSchemas(stored, schemas).append('a', event)
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('digits')]])
 })

@@ -1,4 +1,5 @@
 import {
+  ArgumentError,
   type BasicLogApi,
   type Delivery,
   type EventReader,
@@ -6,13 +7,13 @@ import {
   type NewEvent,
   type Payload,
 } from '@goethe/core'
+import { describeValue } from '@goethe/core/contract'
 import { type NewEvents, mapEvents } from '../new-events.js'
 import { mapScheduled } from '../scheduled-events.js'
 import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
 import { EventSchema, type SchemaDefinition } from './event-schema.js'
-import { Exactness } from './exactness.js'
 import { mappedIterator, mappedReader } from './mapped-reader.js'
 import type {
   CheckedMethods,
@@ -21,6 +22,9 @@ import type {
   SchemaOptions,
   WithTypedTags,
 } from './schema-log.js'
+import type { CheckedData, StoredForm } from './stored-form.js'
+import { StoredInput } from './stored-input.js'
+import { storedOutput } from './stored-output.js'
 
 /**
  * Returns the log with checks: it appends only events that match the schema of their type, and
@@ -43,9 +47,14 @@ export function withSchemas<
       new EventSchema(type, schema),
     ]),
   )
-  const exactness = new Exactness(exact)
+  if (exact !== undefined && typeof exact !== 'boolean') {
+    throw new ArgumentError(`'exact' is true or false; got ${describeValue(exact)}`)
+  }
+  const input = new StoredInput(exact === undefined)
+  const formOf = (data: CheckedData): StoredForm =>
+    exact ? storedOutput(data) : input.formOf(data)
   const checkedOne = (event: Payload | NewEvent): Payload | NewEvent =>
-    checkedNewEvent(schemas, exactness, event)
+    checkedNewEvent(schemas, formOf, event)
   const checkedNew = (events: NewEvents): NewEvents => mapEvents(events, checkedOne)
   const checked = (event: LogEvent): LogEvent => {
     if (strict && event.redacted !== undefined) return event

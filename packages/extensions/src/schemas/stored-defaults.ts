@@ -1,5 +1,5 @@
 /**
- * Decides which JSON an append stores. Readers, also those of earlier versions, run the schema on it. So it must be an
+ * Adds defaults to the JSON that an append without `exact` stores. Readers, also those of earlier versions, run the schema on it. So it must be an
  * input of the schema, and give the output that the append got.
  *
  * A Standard Schema does not describe its fields. So this code changes the input, and looks at what the schema says.
@@ -15,52 +15,36 @@ const stranger = { '\u0000': [null] }
 
 const refused = Symbol('refused')
 
-export class StoredData {
+/** `validate` returns the output of the schema or throws. It has returned `output` for `json`. */
+export function withDefaults(
+  json: string,
+  output: unknown,
+  validate: (data: unknown) => unknown,
+): string {
+  const data = new StoredDefaults(json, output, validate)
+  data.add()
+  return data.json
+}
+
+class StoredDefaults {
   json: string
   readonly #output: unknown
   readonly #validate: (data: unknown) => unknown
 
-  /** `validate` returns the output of the schema or throws. It has returned `output` for `json`. */
   constructor(json: string, output: unknown, validate: (data: unknown) => unknown) {
     this.json = json
     this.#output = output
     this.#validate = validate
   }
 
-  /** Adds the values that the schema has supplied. Returns false if readers may still get another output. */
-  fixDefaults(): boolean {
-    const added = fieldsBeyond(this.#output, dataOfJson(this.json), false)
-    const defaults = this.#inputsAmong(added)
-    if (this.#take(defaults)) return true
-    let isFixed = true
+  add(): void {
+    const defaults = this.#inputsAmong(fieldsBeyond(this.#output, dataOfJson(this.json)))
+    if (this.#take(defaults)) return
     for (const field of defaults.slice(0, triedFieldsMax)) {
       const json = this.#with(this.json, [field])
       if (json !== undefined && this.#keeps(json, field)) this.json = json
-      // Two runs within one millisecond do not show that a default is the present time.
-      else if (field.places.some(({ value }) => value instanceof Date)) isFixed = false
     }
-    return isFixed && (this.#gives(this.json) || this.#takeReplaced())
-  }
-
-  /**
-   * Finds the fields that readers do not get. `unused` are those that the schema ignores. `needed` are texts that it
-   * demands and then leaves out.
-   */
-  hiddenFields(): { unused: Field[]; needed: Field[] } {
-    const data = dataOfJson(this.json)
-    const missing = fieldsBeyond(data, this.#output, true)
-    if (missing.length === 0 || this.#ignores(missing)) return { unused: missing, needed: [] }
-    const [unused, needed]: [Field[], Field[]] = [[], missing.slice(triedFieldsMax)]
-    for (const field of missing.slice(0, triedFieldsMax)) {
-      if (isWithin(field.name, unused)) continue
-      if (this.#ignores([field])) unused.push(field)
-      else if (this.#hidesText(field)) needed.push(field)
-    }
-    return { unused, needed }
-  }
-
-  drop(fields: readonly Field[]): void {
-    if (fields.length > 0) this.json = withFields(this.json, fields, () => undefined)
+    if (!this.#gives(this.json)) this.#takeReplaced()
   }
 
   /** Leaves out the fields that a transform computes: their values in the input change nothing. */
@@ -85,7 +69,7 @@ export class StoredData {
   }
 
   /** A schema may also generate a value in place of a given one. */
-  #takeReplaced(): boolean {
+  #takeReplaced(): void {
     const again = this.#run(this.json)
     const changing = fieldsBeyond(dataOfJson(this.json), undefined, true).flatMap(
       ({ name, places }) => {
@@ -97,17 +81,7 @@ export class StoredData {
         return changed.length === 0 ? [] : [{ name, places: changed }]
       },
     )
-    return changing.length > 0 && this.#take(changing)
-  }
-
-  #ignores(fields: readonly Field[]): boolean {
-    const replacements = [undefined, stranger]
-    return replacements.every((value) => this.#gives(withFields(this.json, fields, () => value)))
-  }
-
-  #hidesText(field: Field): boolean {
-    if (!field.places.every(({ value }) => typeof value === 'string')) return false
-    return this.#gives(withFields(this.json, [field], (text) => `x${text as string}x`))
+    if (changing.length > 0) this.#take(changing)
   }
 
   /** Undefined if a value is no JSON. */
@@ -135,11 +109,4 @@ export class StoredData {
       return refused
     }
   }
-}
-
-function isWithin(name: string, fields: readonly Field[]): boolean {
-  return fields.some(
-    (outer) =>
-      name === outer.name || name.startsWith(`${outer.name}.`) || name.startsWith(`${outer.name}[`),
-  )
 }

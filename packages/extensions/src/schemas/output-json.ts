@@ -1,0 +1,145 @@
+/**
+ * Writes the output of a schema as ordinary JSON, which any program can read. A second value tells which parts were
+ * something else, such as a Date.
+ */
+import { isObject } from './same-output.js'
+
+declare function btoa(binary: string): string
+declare function atob(base64: string): string
+
+/**
+ * What a JSON value stands for: a name of `leaves`, a Map or a Set with the kinds of its list, one kind for each member
+ * that is not null, or the kinds of some members by their keys. Null is plain JSON. Events store this form.
+ */
+export type Kinds =
+  | null
+  | string
+  | readonly ['Map' | 'Set' | 'each', Kinds]
+  | { readonly [key: string]: Kinds }
+
+interface Encoded {
+  readonly json: unknown
+  readonly kinds: Kinds
+}
+
+const leaves = new Map<string, (json: unknown) => unknown>([
+  ['undefined', () => undefined],
+  ['-0', () => -0],
+  ['number', (json) => Number(textOf(json))],
+  ['bigint', (json) => BigInt(textOf(json))],
+  ['Date', (json) => new Date(textOf(json))],
+  ['Uint8Array', (json) => Uint8Array.from(atob(textOf(json)), (byte) => byte.charCodeAt(0))],
+])
+
+/** Throws an error that names the place of a value which `decodeOutput` could not give back. */
+export function encodeOutput(value: unknown, place = 'data', outer = new Set<object>()): Encoded {
+  if (value === undefined) return { json: undefined, kinds: 'undefined' }
+  if (Object.is(value, -0)) return { json: 0, kinds: '-0' }
+  if (typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))) {
+    return { json: String(value), kinds: typeof value }
+  }
+  if (typeof value === 'function' || typeof value === 'symbol') {
+    throw new TypeError(`${place} is a ${typeof value}`)
+  }
+  if (!isObject(value)) return { json: value, kinds: null }
+  if (outer.has(value)) throw new TypeError(`${place} contains itself`)
+  outer.add(value)
+  const encoded = encodeObject(value, place, outer)
+  outer.delete(value)
+  return encoded
+}
+
+/** Throws if the kinds do not fit the JSON. */
+export function decodeOutput(json: unknown, kinds: Kinds): unknown {
+  if (kinds === null) return json
+  if (typeof kinds === 'string') return (leaves.get(kinds) ?? misfit)(json)
+  if (!isObject(json)) return misfit()
+  if (!Array.isArray(kinds)) return decodeMembers(json, Object.entries(kinds))
+  const [name, inner] = kinds as [string, Kinds]
+  if (name === 'Map') return new Map(decodeOutput(json, inner) as [unknown, unknown][])
+  if (name === 'Set') return new Set(decodeOutput(json, inner) as unknown[])
+  if (name !== 'each') return misfit()
+  const keys = Object.keys(json).filter((key) => json[key] !== null)
+  return decodeMembers(
+    json,
+    keys.map((key) => [key, inner]),
+  )
+}
+
+function encodeObject(value: object, place: string, outer: Set<object>): Encoded {
+  const name = classOf(value)
+  switch (name) {
+    case 'Date':
+      return { json: (value as Date).toJSON() ?? 'Invalid Date', kinds: name }
+    case 'Uint8Array': {
+      const characters = Array.from(value as Uint8Array, (byte) => String.fromCharCode(byte))
+      return { json: btoa(characters.join('')), kinds: name }
+    }
+    case 'Map':
+    case 'Set': {
+      const { json, kinds } = encodeMembers([...(value as Set<unknown>)], place, outer)
+      return { json, kinds: [name, kinds] }
+    }
+    case 'Array':
+      return encodeMembers([...(value as unknown[])], place, outer)
+    case 'Object':
+      return encodeMembers(value, place, outer)
+    default:
+      throw new TypeError(`${place} is an instance of ${name}`)
+  }
+}
+
+/** Goes by names, because a test runner may give a program other built-in classes than this module has. */
+function classOf(value: object): string {
+  const prototype = Object.getPrototypeOf(value) as object | null
+  if (prototype === null || Object.getPrototypeOf(prototype) === null) return 'Object'
+  const name = prototype.constructor?.name
+  const isBuiltIn = Object.prototype.toString.call(value) === `[object ${name}]`
+  return isBuiltIn && name !== 'Object' ? name : `the class ${name || 'without a name'}`
+}
+
+function encodeMembers(value: object, place: string, outer: Set<object>): Encoded {
+  const symbols = Object.getOwnPropertySymbols(value)
+  if (symbols.some((key) => Object.prototype.propertyIsEnumerable.call(value, key))) {
+    throw new TypeError(`${place} has a symbol as a key`)
+  }
+  const members = Object.entries(value).map(([key, member]) => {
+    return { key, ...encodeOutput(member, `${place}.${key}`, outer) }
+  })
+  const json = Array.isArray(value)
+    ? members.map((member) => member.json)
+    : Object.fromEntries(members.map((member) => [member.key, member.json]))
+  return { json, kinds: kindsOf(members.filter((member) => member.json !== null)) }
+}
+
+/** Members of one kind share it, so the kinds of a long list stay short. */
+function kindsOf(members: readonly (Encoded & { readonly key: string })[]): Kinds {
+  const special = members.filter(({ kinds }) => kinds !== null)
+  if (special.length === 0) return null
+  const first = JSON.stringify(special[0]!.kinds)
+  const areAlike = members.every(({ json, kinds }) => {
+    return json !== undefined && JSON.stringify(kinds) === first
+  })
+  if (areAlike && members.length > 1) return ['each', special[0]!.kinds]
+  return Object.fromEntries(special.map(({ key, kinds }) => [key, kinds]))
+}
+
+/** Any writer can choose the keys, so this touches no inherited member. */
+function decodeMembers(json: Record<string, unknown>, members: [string, Kinds][]): unknown {
+  for (const [key, kinds] of members) {
+    const isOwn = Object.hasOwn(json, key)
+    if (!isOwn && Array.isArray(json)) return misfit()
+    const value = decodeOutput(isOwn ? json[key] : undefined, kinds)
+    const member = { value, enumerable: true, configurable: true, writable: true }
+    Object.defineProperty(json, key, member)
+  }
+  return json
+}
+
+function textOf(json: unknown): string {
+  return typeof json === 'string' ? json : misfit()
+}
+
+function misfit(): never {
+  throw new TypeError('The kinds do not fit the JSON')
+}

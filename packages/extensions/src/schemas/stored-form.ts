@@ -1,0 +1,21 @@
+/** What an append knows after it has run the schema. */
+export interface CheckedData {
+  readonly type: string
+  readonly version: number
+  /** The data that the program gave. */
+  readonly json: string
+  readonly output: unknown
+  /** Runs the schema on other data. Throws if that does not match. */
+  readonly validate: (data: unknown) => unknown
+}
+
+/** What an append stores. A field of the metadata that is undefined removes one that the program has copied. */
+export interface StoredForm {
+  readonly json: string
+  readonly metadata: Readonly<Record<string, unknown>>
+}
+
+/** Version 1 needs no field. */
+export function versionField(version: number): number | undefined {
+  return version === 1 ? undefined : version
+}

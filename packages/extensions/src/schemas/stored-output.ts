@@ -1,0 +1,63 @@
+/** With `exact`, an append stores the output of the schema. Readers get it back and do not run the schema. */
+import { ArgumentError } from '@goethe/core'
+import { dataOfJson } from './data-fields.js'
+import { hasLongNumber } from './long-numbers.js'
+import { encodeOutput } from './output-json.js'
+import { markName, markText } from './output-mark.js'
+import { isSameOutput } from './same-output.js'
+import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
+
+declare class TextEncoder {
+  encode(text: string): Uint8Array
+}
+
+/** The metadata of an event holds 64 KiB, and the program needs some of that. */
+const kindsBytesMax = 48 * 1024
+
+/** Throws ArgumentError for an output that readers could not get back. */
+export function storedOutput(data: CheckedData): StoredForm {
+  const { type, version } = data
+  if (hasLongNumber(data.json)) {
+    throw new ArgumentError(
+      `The long numbers in the payload of an event '${type}' would lose digits. Pass them as text`,
+    )
+  }
+  const { json, kinds } = encoded(data)
+  // Earlier releases know no mark, and would transform the output again. They refuse a version that is no number.
+  const schemaVersion = isOwnInput(json, data) ? versionField(version) : `${version} (output)`
+  return { json, metadata: { schemaVersion, [markName]: markText(type, json, { version, kinds }) } }
+}
+
+function encoded({ type, output }: CheckedData): { json: string; kinds: string } {
+  const problem = `The log cannot store the output of the schema of '${type}'`
+  let json: string
+  let kinds: string
+  try {
+    const parts = encodeOutput(output)
+    json = JSON.stringify(parts.json) ?? ''
+    kinds = parts.kinds === null ? '' : JSON.stringify(parts.kinds)
+  } catch (cause) {
+    throw new ArgumentError(
+      `${problem}: ${(cause as Error).message}. With 'exact', a schema returns JSON, undefined, bigint, ` +
+        'Date, Map, Set or Uint8Array',
+      { cause },
+    )
+  }
+  if (kinds !== '' && new TextEncoder().encode(JSON.stringify(kinds)).length > kindsBytesMax) {
+    throw new ArgumentError(
+      `${problem}: the places of the values that are not JSON take more than ${kindsBytesMax} bytes. ` +
+        'Give all members of a long list the same form, or return JSON',
+    )
+  }
+  return { json, kinds }
+}
+
+/** Whether a reader that runs the schema on the stored JSON gets the output too. */
+function isOwnInput(json: string, data: CheckedData): boolean {
+  if (json === data.json) return true
+  try {
+    return isSameOutput(data.output, data.validate(dataOfJson(json)))
+  } catch {
+    return false
+  }
+}
