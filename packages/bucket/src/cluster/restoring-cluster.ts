@@ -67,10 +67,8 @@ export class RestoringCluster implements Target {
     await this.#write()
     const snapshot = await snapshotOfLog(this.#journal)
     try {
-      for await (const some of differences(snapshot.entries(), parts)) {
-        const kept = some.filter((one) => !isErasureEnd(one))
-        await this.#add(kept.some(({ replaces }) => replaces) ? [...kept, fullErasure()] : kept)
-      }
+      if (await hasEntries(snapshot.entries())) await this.#add([fullErasure()])
+      for await (const some of differences(snapshot.entries(), parts)) await this.#add(some)
     } finally {
       await snapshot.close()
     }
@@ -112,4 +110,9 @@ export class RestoringCluster implements Target {
     this.#bytes = 0
     await this.#journal.write(batch)
   }
+}
+
+async function hasEntries(pages: AsyncIterable<readonly unknown[]>): Promise<boolean> {
+  for await (const page of pages) if (page.length > 0) return true
+  return false
 }
