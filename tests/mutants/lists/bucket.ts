@@ -105,4 +105,22 @@ export const mutants: Mutant[] = [
     tests: ['packages/bucket/src/old-objects.int.test.ts'],
     title: 'in a roll',
   },
+  {
+    name: 'a leader purges without a confirmation of its lead',
+    promise: 'A purge leaves no secret',
+    file: 'packages/bucket/src/cluster/leader-turn.ts',
+    before: '(await this.#confirmed()).purge()',
+    after: '(await this.#claimed()).purge()',
+    tests: ['packages/server/src/cluster/cluster-bucket-cut-off.int.test.ts'],
+    title: 'no flush and no purge',
+  },
+  {
+    name: 'the links of a leader speak for the time after its last confirmation',
+    promise: 'A restore to a time says what it lacks',
+    file: 'packages/bucket/src/writing/chain-writer.ts',
+    before: 'Math.min(this.since, known, time)',
+    after: 'Math.min(this.since, time)',
+    tests: ['packages/server/src/cluster/cluster-bucket-cut-off.int.test.ts'],
+    title: 'speak only for the time',
+  },
 ]

@@ -11,9 +11,14 @@ import { lastLink } from '../reading/last-link.js'
 import { locked } from '../writing/ask-writer.js'
 import { claim } from '../writing/claim.js'
 import { Shipper } from '../writing/shipper.js'
+import type { ConfirmedLead } from './confirmed-lead.js'
 import { JournalSource } from './journal-source.js'
 import { type ClusterPosition, continuedPosition, epochOfWriter, newToken } from './positions.js'
 import { RestoringCluster } from './restoring-cluster.js'
+
+const formerLeader =
+  "it may be this cluster's former leader, which is cut off from the other members, or a copy of the cluster. " +
+  'Stop it, or let it reach the members again'
 
 /** True if the store is empty, or a restore has not ended. */
 export async function lacksLog(
@@ -26,6 +31,13 @@ export async function lacksLog(
   )
 }
 
+/** What all claims of one turn share. */
+interface Leader {
+  readonly journal: LeaderJournal
+  readonly names: EpochNames
+  readonly lead: ConfirmedLead
+}
+
 interface Restoring {
   onProgress(progress: RestoreProgress): void
   /** True if a running writer has answered an earlier attempt. */
@@ -35,10 +47,10 @@ interface Restoring {
 /** The log stays closed until the claim, so a cluster never serves a copy of a log whose writer still runs. */
 export async function restoreAndClaim(
   settings: BucketSettings,
-  journal: LeaderJournal,
-  names: EpochNames,
+  leader: Leader,
   { onProgress, wasRefused }: Restoring,
 ): Promise<Shipper<ClusterPosition>> {
+  const { journal, names } = leader
   const { bucket } = settings
   const source = new JournalSource(settings, journal, names)
   const target = new RestoringCluster(journal, settings.objectBytes)
@@ -66,7 +78,7 @@ export async function restoreAndClaim(
   )
     throw locked(bucket, 'stop it, and then start the members of this cluster again')
   await source.nameEpoch()
-  const shipper = await claimAt(settings, journal, source, reader, () => {
+  const shipper = await claimAt(settings, leader, source, reader, () => {
     const { reached } = reader
     const position = source.positionOf(journal.applied())
     return reached && reached.link.gap > reached.gap ? { ...position, isOwed: true } : position
@@ -84,10 +96,10 @@ export async function restoreAndClaim(
  */
 export async function continueAndClaim(
   settings: BucketSettings,
-  journal: LeaderJournal,
-  names: EpochNames,
+  leader: Leader,
   onFound: (lsn: number) => void,
 ): Promise<Shipper<ClusterPosition>> {
+  const { journal, names } = leader
   const { bucket } = settings
   const source = new JournalSource(settings, journal, names)
   await names.load()
@@ -110,7 +122,7 @@ export async function continueAndClaim(
   const target: Target = { adopts: (link) => Boolean(check(link)), apply: moved, replace: moved }
   const reached = link && { link, gap: check(link).isOwed ? 0 : link.gap }
   const reader = new ChainReader(bucket, target, { reached })
-  return claimAt(settings, journal, source, reader, () =>
+  return claimAt(settings, leader, source, reader, () =>
     reader.reached === undefined
       ? { ...source.positionOf(journal.applied()), isOwed: true }
       : check(reader.reached.link),
@@ -120,7 +132,7 @@ export async function continueAndClaim(
 /** `current` returns how far the chain, as the reader has it now, has the entries of the journal. */
 async function claimAt(
   settings: BucketSettings,
-  journal: LeaderJournal,
+  { journal, lead }: Leader,
   source: JournalSource,
   reader: ChainReader,
   current: () => ClusterPosition,
@@ -130,6 +142,8 @@ async function claimAt(
     logId: await source.logId(),
     needsCheckpoint: () => current().isOwed === true,
     isHeir: (link) => (epochOfWriter(journal, link) ?? Infinity) <= journal.epoch,
+    adviceOn: (link) => (epochOfWriter(journal, link) === undefined ? undefined : formerLeader),
+    knownUntil: () => settings.bucket.now() - lead.ageMs,
     positionOf({ kind, opensGap }, last) {
       if (kind === 'claim') return current()
       return opensGap ? { ...source.renewedAt, isOwed: true } : last!.position

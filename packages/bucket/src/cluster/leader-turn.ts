@@ -10,6 +10,7 @@ import { Jobs } from '../jobs.js'
 import type { BucketSettings } from '../options.js'
 import type { Shipper } from '../writing/shipper.js'
 import { continueAndClaim, lacksLog, restoreAndClaim } from './claim-for-cluster.js'
+import { ConfirmedLead } from './confirmed-lead.js'
 import type { ClusterPosition } from './positions.js'
 
 export class LeaderTurn implements BucketTurn {
@@ -19,6 +20,7 @@ export class LeaderTurn implements BucketTurn {
   readonly #jobs: Jobs
   readonly #begunAt: number
   readonly #names: EpochNames
+  readonly #lead: ConfirmedLead
   /** The last entry that the bucket has. Until the bucket tells, the whole journal counts as missing. */
   #foundLsn = 0
   /** Each claim has its own, because a shipper that stops ends its bucket. */
@@ -41,6 +43,8 @@ export class LeaderTurn implements BucketTurn {
     const { bucket, intervalMs } = this.#settings
     this.#begunAt = bucket.now()
     this.#names = new EpochNames(journal)
+    this.#lead = new ConfirmedLead(journal, bucket)
+    this.#lead.onError = (error) => listener.onError(error)
     this.#jobs = new Jobs(bucket.clock)
     this.#jobs.onError = (error) => listener.onError(error)
     this.#claimed().catch(() => undefined)
@@ -48,15 +52,43 @@ export class LeaderTurn implements BucketTurn {
   }
 
   async flush(): Promise<void> {
-    await (await this.#claimed()).flush()
+    await (await this.#confirmed()).flush()
+  }
+
+  async shipOwn(): Promise<void> {
+    if (this.#ownStatus().error === undefined) await (await this.#claimed()).flush()
   }
 
   async purge(): Promise<void> {
-    await (await this.#claimed()).purge()
+    await (await this.#confirmed()).purge()
   }
 
-  /** The role is never 'stopped', because the cluster takes writes whatever happens to its bucket. */
   status(): BucketStatus {
+    const status = this.#ownStatus()
+    const { doubtMs, error } = this.#lead
+    return {
+      ...status,
+      behindMs: Math.max(status.behindMs, doubtMs),
+      error: status.error ?? (error && { code: error.code, message: error.message }),
+    }
+  }
+
+  async end(): Promise<void> {
+    this.#ended ??= new GoetheError(
+      'GOETHE_NOT_LEADER',
+      'This member no longer leads: ask the next leader',
+    )
+    this.#jobs.stop()
+    this.#lead.stop()
+    this.#settings.bucket.end(this.#ended)
+    await Promise.all([this.#shipper?.abandon(this.#ended), this.#claiming?.catch(() => undefined)])
+  }
+
+  /**
+   * Compares the bucket with this member's store. The role is never 'stopped', because the cluster takes writes
+   * whatever happens to its bucket.
+   */
+  #ownStatus(): BucketStatus {
     const { bucket } = this.#settings
     const failure = this.#jobs.error
     const status = this.#shipper?.status() ?? {
@@ -71,14 +103,12 @@ export class LeaderTurn implements BucketTurn {
     return { ...status, role: 'writer', error }
   }
 
-  async end(): Promise<void> {
-    this.#ended ??= new GoetheError(
-      'GOETHE_NOT_LEADER',
-      'This member no longer leads: ask the next leader',
-    )
-    this.#jobs.stop()
-    this.#settings.bucket.end(this.#ended)
-    await Promise.all([this.#shipper?.abandon(this.#ended), this.#claiming?.catch(() => undefined)])
+  /** Like `#claimed`, when the store is known to have all writes that were acknowledged before the call. */
+  async #confirmed(): Promise<Shipper<ClusterPosition>> {
+    await this.#lead.confirm().catch((error: unknown) => {
+      throw this.#ended ?? error
+    })
+    return this.#claimed()
   }
 
   /** Resolves with a shipper that runs. */
@@ -98,17 +128,18 @@ export class LeaderTurn implements BucketTurn {
     await this.#shipper?.abandon()
     const restores = !this.#isReady && (await lacksLog(settings, journal))
     if (!restores) this.#ready()
+    const leader = { journal, names: this.#names, lead: this.#lead }
     const claim = (): Promise<Shipper<ClusterPosition>> =>
       restores
-        ? restoreAndClaim(settings, journal, this.#names, {
+        ? restoreAndClaim(settings, leader, {
             onProgress: (progress) => this.#listener.onRestore(progress),
             wasRefused: this.#wasRefused,
           })
-        : continueAndClaim(settings, journal, this.#names, (lsn) => (this.#foundLsn = lsn))
+        : continueAndClaim(settings, leader, (lsn) => (this.#foundLsn = lsn))
     const shipper = await settings.bucket.awaited(claim).catch((error: unknown) => {
       this.#wasRefused ||= isGoetheError(error, 'GOETHE_LOCKED')
       // No entry of the journal can follow a bucket that has diverged, and none waits for ever.
-      const isOverdue = this.status().behindMs > settings.holdMs
+      const isOverdue = this.#ownStatus().behindMs > settings.holdMs
       if (isOverdue || isGoetheError(error, 'GOETHE_DIVERGED'))
         journal.shipped(journal.applied().lsn)
       throw error

@@ -16,6 +16,7 @@ export async function askWriter(
   { bucket, takeOver, knockMs, silenceMs, handoverMs }: BucketSettings,
   reader: ChainReader,
   from: string,
+  advice = takeOver ? refusedTakeOver : 'stop it, or pass `takeOver`',
 ): Promise<boolean> {
   const before = reader.reached!.link
   const to = before.writer
@@ -55,7 +56,7 @@ export async function askWriter(
     const { kind, writer, number } = reader.reached!.link
     if (kind === 'released') return true
     if (isRefused || (found?.answer === 'staying' && asked.has(found.id)))
-      throw locked(bucket, takeOver ? refusedTakeOver : 'stop it, or pass `takeOver`')
+      throw locked(bucket, advice)
     if (writer !== to) return false
     if (isSilent) return number === before.number
     if (!isOpen) standing = await knock(found)

@@ -51,6 +51,8 @@ export class ChainWriter {
   onRoll: (name: string, bytes: Buffer) => void = () => undefined
   /** Gives a position to the links that have none. */
   positionOf: ((draft: Draft, last: Link | undefined) => unknown) | undefined
+  /** Returns the time from which on others may have acknowledged writes. No link advances `since` beyond it. */
+  knownUntil: (() => number) | undefined
   readonly #bucket: Bucket
   readonly #rollLinks: number
   readonly #turns = new Serial()
@@ -84,6 +86,7 @@ export class ChainWriter {
       const time = Math.max(Math.min(draft.time ?? now, now), earliest)
       const number = (last?.number ?? 0) + 1
       if (content !== undefined) this.weight += content.bytes + linkWeight
+      const known = Math.max(this.knownUntil?.() ?? Infinity, last?.since ?? last?.time ?? 0)
       const header: LinkHeader = {
         number,
         kind,
@@ -91,7 +94,7 @@ export class ChainWriter {
         log: this.logId,
         writer: this.token,
         time,
-        since: this.acknowledges ? time : Math.min(this.since, time),
+        since: this.acknowledges ? time : Math.min(this.since, known, time),
         idleSince: content === undefined ? last && idleSinceOf(last) : undefined,
         acknowledges: this.acknowledges || undefined,
         previous: last?.hash ?? '',

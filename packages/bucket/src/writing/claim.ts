@@ -19,6 +19,9 @@ export interface Claimant {
   isComplete?(last: Link): Promise<boolean>
   /** True if the claimant has the better right to follow the writer of the link, and so waits less than others. */
   isHeir?(link: Link): boolean
+  /** What a user can do if the writer of the link stays. Default: stop it, or take over. */
+  adviceOn?(link: Link): string | undefined
+  readonly knownUntil?: ChainWriter['knownUntil']
   readonly positionOf?: ChainWriter['positionOf']
 }
 
@@ -39,13 +42,15 @@ export async function claim(
     const seen = reader.reached?.link
     if (seen !== undefined && seen.kind !== 'released') {
       const silenceMs = settings.silenceMs / (claimant.isHeir?.(seen) ? 2 : 1)
-      if (!(await askWriter({ ...settings, silenceMs }, reader, claimant.token))) continue
+      const advice = claimant.adviceOn?.(seen)
+      if (!(await askWriter({ ...settings, silenceMs }, reader, claimant.token, advice))) continue
     }
     const last = reader.reached?.link
     if (last?.kind === 'released' && !(await yieldToHeir(settings, reader))) continue
     if (last?.kind === 'claim') await noteClaim(bucket, last)
     const chain = new ChainWriter(bucket, claimant.token, reader.reached, rollLinks)
     chain.positionOf = claimant.positionOf
+    chain.knownUntil = claimant.knownUntil
     chain.logId ??= claimant.logId
     if (last === undefined || (await claimant.isComplete?.(last))) chain.since = bucket.now()
     try {

@@ -67,7 +67,7 @@ function statusCommand(shell: Shell): Command {
   return withManual(command, {
     details: [
       `With an address, the command lists the objects of the bucket. Without one, it asks the server, and
-exits with code 1 if the last request of the server to its bucket failed.`,
+exits with code 1 if the last request of the server to its bucket failed, or if it is a leader that is cut off.`,
       credentialsHelp,
     ],
     examples: [

@@ -34,7 +34,7 @@ export class MemberBucket {
     return this.#isReady ? this.#turn : undefined
   }
 
-  /** True while this member's requests to the bucket fail, or its leader has no bucket. */
+  /** True while this member's requests to the bucket fail, nobody confirms its lead, or its leader has no bucket. */
   get isFailing(): boolean {
     if (this.#turn !== undefined) return this.#turn.status().error !== undefined
     return this.#loss?.hasFailed === true || this.#leaderWithoutBucket !== undefined
@@ -88,8 +88,8 @@ export class MemberBucket {
 
   /** Ships the last writes of a leader that stops. */
   async flush(): Promise<void> {
-    const turn = this.ready
-    if (turn === undefined || turn.status().error !== undefined) return
+    const turn = this.#turn
+    if (turn === undefined || !this.#isReady) return
     await new Promise<void>((resolve) => {
       const cancel = this.#clock.setTimer(resolve, lastFlushMs)
       const warn = (error: unknown): void =>
@@ -97,7 +97,7 @@ export class MemberBucket {
           { error },
           'The bucket lacks the last writes; the next leader will ship them',
         )
-      void turn.flush().catch(warn).then(cancel).then(resolve)
+      void turn.shipOwn().catch(warn).then(cancel).then(resolve)
     })
   }
 

@@ -71,8 +71,10 @@ export interface BucketTurnListener {
   onError(error: GoetheError): void
 }
 
-/** The work of one leader on the bucket. */
+/** The work of one leader on the bucket. `flush` and `purge` need the members to confirm that it still leads. */
 export interface BucketTurn extends LogBucket {
+  /** Ships the writes that this member has, without that confirmation. Does nothing while the bucket fails. */
+  shipOwn(): Promise<void>
   /** Sends no further request. Resolves when the turn no longer uses the journal. */
   end(): Promise<void>
 }
