@@ -4,6 +4,7 @@ import { OutsideHeap } from './outside-heap.js'
 import { type IndexEntry, PendingEntries } from './pending-entries.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
+import type { SpareDescriptors } from './spare-descriptors.js'
 import type { Position } from './store-state.js'
 import { UnwrittenEntries } from './unwritten-entries.js'
 import { clearImmediate, clearTimeout, setImmediate, setTimeout } from 'node:timers'
@@ -23,6 +24,7 @@ interface IndexWriterOptions {
   readonly pointers: Pointers
   readonly segments: Segments
   readonly journal: JournalEntries
+  readonly spares: SpareDescriptors
   readonly position: Position
   /** The buffer of LevelDB must not become larger than twice this size. */
   readonly flushBytes: number
@@ -204,13 +206,13 @@ export class IndexWriter {
     try {
       const entries: IndexEntry[] = []
       for (const one of some) for (const entry of one.entries) entries.push(entry)
-      await this.#forget(entries)
-      const { segments, flushBytes, onFull } = this.#options
+      const { segments, spares, flushBytes, onFull } = this.#options
+      await spares.retry(() => this.#forget(entries))
       const isFull = this.#bufferBytes >= flushBytes
       if (isFull) onFull()
       // LevelDB may write a table with these entries.
-      if (isFull || this.#flushes > 0) await segments.sync()
-      await this.#write(entries)
+      if (isFull || this.#flushes > 0) await spares.retry(() => segments.sync())
+      await spares.retry(() => this.#write(entries))
       this.#pending.drop(entries.length)
       this.#applied = some.at(-1)!.position
     } catch (cause) {

@@ -14,6 +14,7 @@ import type { PinnedDirectory } from './pinned-directory.js'
 import { Pointers } from './pointer.js'
 import { recover } from './recovery.js'
 import { replay } from './replay.js'
+import { SpareDescriptors } from './spare-descriptors.js'
 import { SplitKeys } from './split-keys.js'
 import type { StoreParts } from './store-parts.js'
 import { provenLog } from './store-state.js'
@@ -87,6 +88,7 @@ export async function openStore(
     journal,
     held: new HeldGroups(state.hold, end, ownsHold),
     watermark: new Watermark(directory, reached),
+    spares: new SpareDescriptors(),
     ...settings,
   }
   const writer = new Writer({
@@ -104,7 +106,7 @@ export async function openStore(
     writer,
     splitKeys: new SplitKeys(index, writer, splits),
   }
-  const upkeep: Upkeep = new Upkeep(parts, state)
+  const upkeep: Upkeep = new Upkeep(parts, state, onDamage)
   const tables = new OpenTables(index)
   let indexLock: DirectoryLock | undefined
   try {
@@ -124,8 +126,9 @@ export async function openStore(
     await closeFiles({ ...parts, indexLock }).catch(() => undefined)
     throw error
   }
+  parts.spares.refill()
   upkeep.start()
-  if (hasUnchecked) upkeep.checkTables(onDamage, () => tables.openAll())
+  if (hasUnchecked) upkeep.checkTables(() => tables.openAll())
   return { ...parts, upkeep, tables, indexLock }
 }
 
@@ -134,9 +137,11 @@ export async function closeFiles({
   segments,
   watermark,
   splitKeys,
+  spares,
   indexLock,
 }: StoreParts & Pick<OpenStore, 'indexLock'>): Promise<void> {
   splitKeys.close()
+  spares.close()
   await index.close()
   indexLock?.release()
   await segments.close()

@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises'
 import type { GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
 import { ClassicLevel } from 'classic-level'
-import type { FileProblem } from './damage.js'
+import { type FileProblem, damageError } from './damage.js'
 import { checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
 import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
@@ -32,7 +32,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
   #lock: DirectoryLock | undefined
 
   static {
-    for (const name of ['_put', '_del', '_batch', '_clear', 'compactRange'] as const) {
+    for (const name of ['_put', '_del', '_batch', '_clear'] as const) {
       const value = function (this: PlainLevel, ...args: unknown[]): Promise<void> {
         return this.#write(() => classic[name].apply(this, args))
       }
@@ -112,6 +112,20 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     const write = batch._write
     batch._write = (options) => this.#write(() => write.call(batch, options))
     return batch
+  }
+
+  /** Rejects with GOETHE_CORRUPT instead of giving a damaged table a valid checksum. */
+  override async compactRange(start: unknown, end: unknown, options?: object): Promise<void> {
+    if (this.#directory !== undefined) {
+      const encoding = this.keyEncoding(
+        (options as { keyEncoding?: 'view' })?.keyEncoding ?? 'view',
+      )
+      const bytesOf = (key: unknown): Buffer => Buffer.from(encoding.encode(key as Uint8Array))
+      const compacted = [bytesOf(start), bytesOf(end)] as const
+      for await (const { message } of verifyPinnedLevel(this.#directory, { compacted }))
+        throw damageError(message)
+    }
+    return this.#write(() => classic.compactRange.call(this, start, end, options))
   }
 
   /** Yields the damage in the files of LevelDB. */

@@ -4,6 +4,7 @@ import type { JournalEntries } from './journal-entries.js'
 import type { PinnedDirectory } from './pinned-directory.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
+import type { SpareDescriptors } from './spare-descriptors.js'
 import type { SplitKeys } from './split-keys.js'
 import type { ValueReader } from './value-reader.js'
 import type { Watermark } from './watermark.js'
@@ -20,6 +21,7 @@ export interface StoreParts {
   readonly held: HeldGroups
   readonly watermark: Watermark
   readonly writer: Writer
+  readonly spares: SpareDescriptors
   readonly splitKeys: SplitKeys
   readonly segmentBytes: number
   readonly reserveBytes: number

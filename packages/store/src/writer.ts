@@ -23,6 +23,7 @@ import type { IndexEntry, PendingEntries } from './pending-entries.js'
 import type { PinnedDirectory } from './pinned-directory.js'
 import { type Segment, smallBytes } from './segment.js'
 import type { Segments } from './segments.js'
+import type { SpareDescriptors } from './spare-descriptors.js'
 import type { Position, StoreState } from './store-state.js'
 import type { BusyLoop } from './busy-loop.js'
 import { setImmediate as nextTurn } from 'node:timers/promises'
@@ -38,6 +39,7 @@ export interface WriterOptions extends BatchGroupsOptions {
   readonly index: Index
   readonly held: HeldGroups
   readonly watermark: Watermark
+  readonly spares: SpareDescriptors
   readonly loop: BusyLoop
   readonly segmentBytes: number
   readonly flushBytes: number
@@ -316,14 +318,15 @@ export class Writer {
   }
 
   async #write(writes: readonly Write[]): Promise<void> {
+    const { segments, segmentBytes, spares } = this.#options
     try {
       if (this.#failure !== undefined) throw this.#failure
       if (!this.#hasWritten) {
-        await this.#options.onFirstWrite()
+        await spares.retry(() => this.#options.onFirstWrite())
         this.#hasWritten = true
       }
       if (this.#index.isFull) await this.#index.settled()
-      const segment = await this.#segment()
+      const segment = await spares.retry(() => this.#segment())
       const parts: Uint8Array[] = []
       let bytes = 0
       const encoded = mapped(writes, ({ operations }, at) => {
@@ -335,11 +338,10 @@ export class Writer {
       })
       // With the first group, the watermark learns that the store has a segment.
       const sync = this.#group === 0 || writes.some((write) => write.sync === true)
-      const { segments, segmentBytes } = this.#options
-      if (sync && !segments.isSyncedBefore) await segments.sync()
+      if (sync && !segments.isSyncedBefore) await spares.retry(() => segments.sync())
       const begin = segment.end
       try {
-        await segment.append(parts, { bytes, sync, segmentBytes })
+        await spares.retry(() => segment.append(parts, { bytes, sync, segmentBytes }))
         // An open file takes writes also after its removal.
         this.#options.directory.checkWritten()
       } catch (error) {
@@ -351,6 +353,7 @@ export class Writer {
       for (const { operations, group, start } of encoded)
         this.#groups.noteWritten(operations, group, start, entries)
       this.#noteWritten(segment, writes.length, entries, sync)
+      spares.refill()
       for (const { resolve } of writes) resolve()
     } catch (cause) {
       this.#fail(cause)

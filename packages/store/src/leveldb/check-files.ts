@@ -3,10 +3,13 @@
  * then deletes the files that it does not know.
  */
 import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
 import { type FileProblem, damageError, damagedAt, missing } from '../damage.js'
 import { readIfThere } from '../files.js'
 import { checkTable } from './check-table.js'
+import { compactedTables } from './compacted-tables.js'
 import { type NumberedFile, levelFilesIn } from './file-names.js'
+import type { KeyRange } from './flush.js'
 import { type ListedTable, type SplitKey, decodeManifest, manifestName } from './manifest.js'
 import { recordsOf } from './records.js'
 
@@ -42,14 +45,23 @@ export async function checkTables({ tables }: LevelFiles): Promise<void> {
   }
 }
 
+export interface TableCheck {
+  readonly signal?: AbortSignal
+  /** Checks only the tables that a compaction of this range may rewrite. */
+  readonly compacted?: KeyRange
+  /** How long to wait before each table. That does not keep the process alive. */
+  readonly pauseMs?: number
+}
+
 /** Yields the damage in the MANIFEST and the tables of a LevelDB that may be open. Changes nothing. */
 export async function* verifyLevelFiles(
   directory: string,
-  signal?: AbortSignal,
+  { signal, compacted, pauseMs }: TableCheck = {},
 ): AsyncGenerator<FileProblem, void, undefined> {
   const files = (await listLevelFiles(directory)) ?? fatal(join(directory, 'CURRENT'))
   if ('message' in files) return yield files
-  for (const table of files.tables) {
+  for (const table of compacted ? compactedTables(files.tables, compacted) : files.tables) {
+    if (pauseMs !== undefined) await delay(pauseMs, undefined, { signal, ref: false })
     signal?.throwIfAborted()
     const messages = await checkTable(table.path, table, false)
     if (messages.length === 0) continue

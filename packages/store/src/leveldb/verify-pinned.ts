@@ -1,14 +1,14 @@
 import type { FileProblem } from '../damage.js'
 import type { PinnedDirectory } from '../pinned-directory.js'
-import { verifyLevelFiles } from './check-files.js'
+import { type TableCheck, verifyLevelFiles } from './check-files.js'
 
 /** Like `verifyLevelFiles`, but a path that leads elsewhere for a moment does not look like damage. */
 export async function* verifyPinnedLevel(
   directory: PinnedDirectory,
-  signal?: AbortSignal,
+  check?: TableCheck,
 ): AsyncGenerator<FileProblem, void, undefined> {
   try {
-    for await (const problem of verifyLevelFiles(directory.pathToInspect(), signal)) {
+    for await (const problem of verifyLevelFiles(directory.pathToInspect(), check)) {
       // This throws after a closing, when the descriptor may belong to another file.
       directory.pathToInspect()
       const { file, message } = problem

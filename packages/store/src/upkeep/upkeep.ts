@@ -1,8 +1,6 @@
 /** Decides when an open store makes checkpoints, frees space, and erases. */
 import { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
-import { damageError } from '../damage.js'
-import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
 import type { KeyRange } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'
 import { type StoreState, provenLog } from '../store-state.js'
@@ -11,12 +9,16 @@ import { Checkpoints } from './checkpoints.js'
 import { type ErasureOptions, erase } from './erasure.js'
 import { type Occasion, Reclaim } from './reclaim.js'
 import { recount } from './recount.js'
+import { TableChecks } from './table-checks.js'
 
 /** Space is freed once deletions pause this long. Earlier, the store would copy what is deleted next. */
 const unusedDelayMs = 1000
 
 /** Each read of a log that is still opening would wait for a step of the check. */
 const tableCheckDelayMs = 100
+
+/** The pause between two slow checks of all tables. */
+const tablePassMs = 60 * 60 * 1000
 
 const reserveCheckMs = 500
 
@@ -31,6 +33,7 @@ export class Upkeep {
   readonly checkpoints: Checkpoints
   readonly #parts: StoreParts
   readonly #reclaim: Reclaim
+  readonly #tables: TableChecks
   readonly #reclaiming = new Serial()
   readonly #closing = new AbortController()
   readonly #jobs: BackgroundJob[] = []
@@ -43,6 +46,7 @@ export class Upkeep {
   readonly #erasureJob = this.#job(() => this.#eraseStored())
   readonly #journalJob = this.#job(() => this.#followJournal())
   readonly #splitsJob = this.#job(() => this.#parts.splitKeys.mend())
+  readonly #tablesJob = this.#job(() => this.#passTables())
   #isStarted = false
   #unusedBytes = 0
   /** The first segment that the journal needed at the last look. */
@@ -52,10 +56,11 @@ export class Upkeep {
   #seenGroup: number | undefined
   #tidiedGroup = 0
 
-  constructor(parts: StoreParts, state: StoreState) {
+  constructor(parts: StoreParts, state: StoreState, onDamage: (error: GoetheError) => void) {
     this.#parts = parts
     this.checkpoints = new Checkpoints(parts, state)
     this.#reclaim = new Reclaim(parts, this.checkpoints)
+    this.#tables = new TableChecks(parts, this.checkpoints, this.#closing.signal, onDamage)
   }
 
   /** Continues what the last process has left undone. */
@@ -68,26 +73,19 @@ export class Upkeep {
     if (this.#parts.splitKeys.repairs > 0) this.begin()
     this.#splitsJob.begin()
     this.#spaceJob.beginIn(unusedDelayMs)
+    this.#tablesJob.beginIn(tablePassMs)
     if (this.#parts.reserveBytes > 0) this.#reserveJob.beginIn(reserveCheckMs)
   }
 
-  /** Checks all tables in the background. Damage stops reads and writes, and each later opening. */
-  checkTables(onDamage: (error: GoetheError) => void, onIntact: () => Promise<void>): void {
-    const { directory, writer } = this.#parts
+  /** Checks all tables in the background, because the opening has left some out. */
+  checkTables(onIntact: () => Promise<void>): void {
     this.#job(async () => {
-      for await (const { message } of verifyPinnedLevel(directory, this.#closing.signal)) {
-        directory.check()
-        onDamage(writer.distrustIndex(damageError(message)))
-        return this.checkAtNextOpening()
-      }
-      await onIntact()
+      if (await this.#tables.checkAll({ isSlow: false })) await onIntact()
     }).beginIn(tableCheckDelayMs)
   }
 
-  /** Makes the next opening check all tables first, so that it corrects the damage or refuses the store. */
-  async checkAtNextOpening(): Promise<void> {
-    if (this.#parts.segments.current === undefined || this.checkpoints.state.mustCheck) return
-    await this.#call(() => this.checkpoints.store({ mustCheck: true }))
+  checkAtNextOpening(): Promise<void> {
+    return this.#call(() => this.#tables.checkAtNextOpening())
   }
 
   async beforeFirstWrite(): Promise<void> {
@@ -121,6 +119,7 @@ export class Upkeep {
   /** With `erases`, the store also erases in the background, and remembers that across a crash. */
   compact(range: KeyRange, erases: boolean): Promise<void> {
     return this.#call(async () => {
+      await this.#tables.checkCompacted(range)
       await this.checkpoints.make(range)
       this.#spaceJob.beginIn(unusedDelayMs)
       if (!erases || this.#parts.segments.current === undefined) return
@@ -190,6 +189,10 @@ export class Upkeep {
   async #checkpoint(): Promise<void> {
     await this.checkpoints.make()
     this.#spaceJob.begin()
+  }
+
+  async #passTables(): Promise<void> {
+    if (await this.#tables.checkAll({ isSlow: true })) this.#tablesJob.beginIn(tablePassMs)
   }
 
   /** A long trim writes much, and would use up the reserve before it pauses. */

@@ -1,0 +1,66 @@
+import { closeSync, openSync, readFileSync, writeSync } from 'node:fs'
+import { expect, it, vi } from 'vitest'
+import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { SegmentLevel } from '../index.js'
+import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
+import { compactedTables } from '../leveldb/compacted-tables.js'
+import { PlainLevel } from '../plain-level.js'
+import { BackgroundJob } from './background-job.js'
+
+const bytes = (text: string) => Buffer.from(text)
+const views = { keyEncoding: 'view', valueEncoding: 'view' }
+const corrupt = { code: 'GOETHE_CORRUPT' }
+
+/** Fills one table, and turns a page of it to zeros. */
+async function damageTable(level: any): Promise<string> {
+  for (let at = 0; at < 500; at++) await level.put(bytes(`key ${at}`), bytes(`${Math.sin(at)}`))
+  await level.compactRange(bytes('a'), bytes('z'), { erases: false })
+  const { path } = ((await listLevelFiles(level.location)) as LevelFiles).tables[0]!
+  const file = openSync(path, 'r+')
+  writeSync(file, Buffer.alloc(4096), 0, 4096, 0)
+  closeSync(file)
+  return path
+}
+
+it.for([
+  ['with segments', (path: string) => new SegmentLevel(path, views)],
+  ['without segments', (path: string) => new PlainLevel(path)],
+] as const)('a store %s does not compact a damaged table', async ([, open]) => {
+  await using folder = await tempFolder()
+  const level: any = open(folder.path)
+  const table = await damageTable(level)
+  const before = readFileSync(table)
+  await level.put(bytes('key 1'), bytes('later'))
+  await expect(level.compactRange(bytes('key 1'), bytes('key 2'))).rejects.toMatchObject(corrupt)
+  await level.close()
+  expect(readFileSync(table)).toEqual(before)
+  await expect(open(folder.path).open()).rejects.toMatchObject({ cause: corrupt })
+})
+
+it('an open store finds a damaged table by itself, and stops', async () => {
+  const planned = vi.spyOn(BackgroundJob.prototype, 'beginIn')
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel<Uint8Array, Uint8Array>(folder.path, views)
+  await damageTable(level)
+  const found = new Promise((resolve) => level.once('damage', resolve))
+  const hourly = planned.mock.calls.findIndex(([delayMs]) => delayMs === 3_600_000)
+  ;(planned.mock.contexts[hourly] as BackgroundJob).begin()
+  planned.mockRestore()
+  expect(await found).toMatchObject(corrupt)
+  await expect(level.get(bytes('key 1'))).rejects.toMatchObject(corrupt)
+})
+
+it('a compaction reaches the upper levels, and the neighbours of its range below them', () => {
+  const table = (level: number, from: string, to: string) => {
+    const name = `${level}${from}`
+    return { name, number: 0, level, bytes: 15 << 20, smallest: bytes(from), largest: bytes(to) }
+  }
+  const tables = [
+    table(0, 'y', 'z'),
+    table(1, 'a', 'b'),
+    table(1, 'e', 'g'),
+    ...Array.from('abcdefghijk', (key) => table(2, key, key)),
+  ]
+  const names = compactedTables(tables, [bytes('f'), bytes('f')]).map(({ name }) => name)
+  expect(names.sort().join(' ')).toBe('0y 1a 1e 2c 2d 2e 2f 2g 2h 2i')
+})

@@ -1,0 +1,54 @@
+/**
+ * Compares the tables of an open LevelDB with their checksums. LevelDB does not: it takes a damaged page for missing
+ * keys, and its next compaction gives that state a valid checksum.
+ */
+import type { GoetheError } from '@goethe/core'
+import { damageError } from '../damage.js'
+import type { TableCheck } from '../leveldb/check-files.js'
+import type { KeyRange } from '../leveldb/flush.js'
+import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
+import type { StoreParts } from '../store-parts.js'
+import type { Checkpoints } from './checkpoints.js'
+
+/** A table has about 2 MiB, so the slow pass reads about 10 MiB a second. */
+const slowPauseMs = 200
+
+export class TableChecks {
+  constructor(
+    private readonly parts: StoreParts,
+    private readonly checkpoints: Checkpoints,
+    private readonly signal: AbortSignal,
+    private readonly onDamage: (error: GoetheError) => void,
+  ) {}
+
+  /** Resolves with false if a table is damaged. */
+  async checkAll({ isSlow }: { isSlow: boolean }): Promise<boolean> {
+    const check = { signal: this.signal, ...(isSlow && { pauseMs: slowPauseMs }) }
+    return (await this.#check(check)) === undefined
+  }
+
+  /** Rejects with GOETHE_CORRUPT if a compaction of the range would rewrite a damaged table. */
+  async checkCompacted(range: KeyRange): Promise<void> {
+    const damage = await this.#check({ compacted: range })
+    if (damage !== undefined) throw damage
+  }
+
+  /** Makes the next opening check all tables first, so that it corrects the damage or refuses the store. */
+  async checkAtNextOpening(): Promise<void> {
+    if (this.parts.segments.current === undefined || this.checkpoints.state.mustCheck) return
+    await this.checkpoints.store({ mustCheck: true })
+  }
+
+  /** Damage stops reads and writes, and each later opening. */
+  async #check(check: TableCheck): Promise<GoetheError | undefined> {
+    const { directory, writer } = this.parts
+    for await (const { message } of verifyPinnedLevel(directory, check)) {
+      directory.check()
+      const damage = writer.distrustIndex(damageError(message))
+      this.onDamage(damage)
+      await this.checkAtNextOpening()
+      return damage
+    }
+    return undefined
+  }
+}
