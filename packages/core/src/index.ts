@@ -21,7 +21,7 @@ export type { Consumer, OwnDelivery } from './consumer/consumer.js'
 export type { OwnReplayOptions } from './consumer/replay-dead-letters.js'
 export type { Cursor } from './cursor/cursor.js'
 export type { OwnCursorsOptions } from './cursor/cursor-list.js'
-export type { OwnDeleteOptions } from './upkeep/trim.js'
+export type { OwnDeleteOptions } from './upkeep/trim/trim.js'
 export type {
   BatchOperation,
   CursorCommitOptions,
@@ -139,4 +139,4 @@ export type {
   VerifyOptions,
   VerifyStep,
 } from './api/upkeep-api.js'
-export type { OwnErasureOptions } from './upkeep/erasures.js'
+export type { OwnErasureOptions } from './upkeep/space/erasures.js'

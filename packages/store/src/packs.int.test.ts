@@ -18,7 +18,7 @@ vi.doMock('../../core/src/limits.js', async (original) => ({
   packedPercentMax: 100,
 }))
 const { EventLog, holdFormat } = await import('@goethe/core')
-const { Packs } = await import('../../core/src/upkeep/packs.js')
+const { Packs } = await import('../../core/src/upkeep/merges/packs.js')
 const { logDatabase, openLog, repairLog } = await import('./index.js')
 afterAll(() => {
   vi.doUnmock('../../core/src/limits.js')

@@ -145,7 +145,7 @@ export const mutants: Mutant[] = [
   {
     name: 'retention by count removes one event too many',
     promise: 'Events do not change',
-    file: 'packages/core/src/upkeep/retention-bounds.ts',
+    file: 'packages/core/src/upkeep/trim/retention-bounds.ts',
     before: 'const first = lastSequence - count + 1',
     after: 'const first = lastSequence - count + 2',
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
@@ -154,10 +154,10 @@ export const mutants: Mutant[] = [
   {
     name: 'a trim within a block also removes the next event',
     promise: 'Events do not change',
-    file: 'packages/core/src/upkeep/trim-plan.ts',
+    file: 'packages/core/src/upkeep/trim/trim-plan.ts',
     before: 'block.indexOf(throughId + 1n)',
     after: 'block.indexOf(throughId + 2n)',
-    tests: ['packages/core/src/upkeep/trim.test.ts'],
+    tests: ['packages/core/src/upkeep/trim/trim.test.ts'],
   },
   {
     name: 'copies of small values are not erased from segments',
@@ -189,7 +189,7 @@ export const mutants: Mutant[] = [
   {
     name: 'waitForErasure ends when the first of its erasures is done',
     promise: 'Erasure is finished',
-    file: 'packages/core/src/upkeep/erasures.ts',
+    file: 'packages/core/src/upkeep/space/erasures.ts',
     before: '!names.some((name) => this.#pending.has(name))',
     after: '!names.every((name) => this.#pending.has(name))',
     tests: ['packages/store/src/log-erasure.int.test.ts'],

@@ -2,9 +2,9 @@ import type { Rewrites } from './rewrites.js'
 import type { Committer } from '../append/committer.js'
 import type { StoreFormat } from '../store/store-format.js'
 import type { HoldContext } from './trim-holds.js'
-import type { Packs } from './packs.js'
+import type { Packs } from './merges/packs.js'
 import type { TrimThrottle } from './trim-throttle.js'
-import type { Erasures } from './erasures.js'
+import type { Erasures } from './space/erasures.js'
 
 export interface TrimContext extends HoldContext {
   committer: Committer

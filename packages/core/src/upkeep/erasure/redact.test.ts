@@ -2,7 +2,7 @@ import { MemoryLevel } from 'memory-level'
 import { describe, expect, it } from 'vitest'
 import { assertSound, iterate, nextOf, range, texts } from '../../../conformance/support.js'
 import { EventLog } from '../../index.js'
-import { recordsHashOf } from '../export-end.js'
+import { recordsHashOf } from '../transfer/export-end.js'
 
 const personal = { type: 'Said', tags: ['person:4', 'course:1'], payload: 'secret' }
 const other = { type: 'Said', tags: ['course:1'], payload: 'other' }

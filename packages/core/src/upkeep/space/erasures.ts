@@ -1,0 +1,279 @@
+/**
+ * Carries out the obligations to erase. The batch that redacts or deletes events also stores an obligation.
+ * The log deletes it only after the old bytes have left the files, so the work survives a crash. Each member
+ * of a cluster erases its own files, and deletes the obligation from its own copy.
+ */
+import { onAbort } from '../../api/abort-signal.js'
+import type { ErasureOptions } from '../../api/upkeep-api.js'
+import type { Committer } from '../../append/committer.js'
+import { beyondAllIds } from '../../arguments/position.js'
+import type { Clock } from '../../clock.js'
+import { GoetheError, abortedError, isGoetheError } from '../../errors.js'
+import {
+  closingErasureMs,
+  compactionDelayMs,
+  erasureRetryMsMax,
+  labelBytesMax,
+  nameBytesMax,
+} from '../../limits.js'
+import { closedError } from '../../log-access.js'
+import {
+  type EventSpan,
+  type Obligation,
+  nameStartOfSpan,
+  obligationEntry,
+  obligationsPrefix,
+  readObligation,
+} from '../../store/erasure-records.js'
+import { appendId, hexadecimalKey, within } from '../../store/keyspace.js'
+import type { EmptyRange } from '../../store/removed-events.js'
+import type { Store, StoreOperation } from '../../store/store.js'
+import { StoreCompaction } from '../../store/store-compaction.js'
+import { waitingKey } from '../../store/waiting-entries.js'
+import { StepPauses } from '../step-pauses.js'
+import { eraseFiles } from './erase-files.js'
+import { reportsRange, reportsSpan } from '../../store/projection-keys.js'
+
+/** Options of `waitForErasure` that only an embedded log has. */
+export interface OwnErasureOptions extends ErasureOptions {
+  /** Leaves out erasures that began when the log had events after this id. Default: none is left out. */
+  upTo?: bigint | undefined
+}
+
+interface ErasuresContext {
+  store: Store
+  committer: Committer
+  clock: Clock
+  readOnly: (() => GoetheError) | undefined
+  lastId(): bigint
+  /** Has all readers close their scans; they continue with new ones. */
+  releaseReaders(): void
+  onError(error: GoetheError): void
+}
+
+interface Waiter {
+  readonly names: readonly string[]
+  end(error?: GoetheError): void
+}
+
+export class Erasures {
+  readonly #context: ErasuresContext
+  /** Undefined if the log cannot reach the files of its store. */
+  readonly #compaction: StoreCompaction | undefined
+  readonly #isReplica: boolean
+  readonly #pauses: StepPauses
+  readonly #pending = new Map<string, Obligation>()
+  readonly #waiters = new Set<Waiter>()
+  /** Returns why this log erases nothing, if so. */
+  #refusal: (() => GoetheError) | undefined
+  #delayMs = compactionDelayMs
+  #cancelNext: (() => void) | undefined
+  #isRunning = false
+  #insists: boolean
+
+  constructor(context: ErasuresContext) {
+    const { store, clock, readOnly } = context
+    this.#context = context
+    this.#compaction = StoreCompaction.of(store.root)
+    this.#isReplica = store.root.localCopy !== undefined
+    this.#refusal = this.#isReplica ? undefined : readOnly
+    this.#insists = store.root.isOffline !== true
+    this.#pauses = new StepPauses(clock)
+  }
+
+  get pending(): number {
+    return this.#pending.size
+  }
+
+  /**
+   * From now on, a directory that is open without its bucket gives up the writes that it keeps for it, if they are in
+   * the way. It can then no longer follow another writer, so a program that only looks must not cause that.
+   */
+  insist(): void {
+    this.#insists = true
+  }
+
+  /** Finds the stored obligations. */
+  async load(): Promise<void> {
+    if (this.#compaction === undefined) return
+    const { store } = this.#context
+    for await (const entry of store.scan(within(obligationsPrefix(store)))) {
+      this.note(readObligation(store, entry)!)
+    }
+  }
+
+  /** Returns the operations that store an obligation. Without files it ends at once, and only tells readers. */
+  oblige(spans: readonly EventSpan[]): StoreOperation[] {
+    const [key, value] = obligationEntry(this.#context.store, this.#context.lastId(), spans)
+    const put = { type: 'put', key, value } as const
+    return this.#compaction === undefined ? [put, { type: 'del', key }] : [put]
+  }
+
+  note(obligation: Obligation): void {
+    if (this.#compaction === undefined) return
+    this.#pending.set(hexadecimalKey(obligation.key), obligation)
+    this.#schedule()
+  }
+
+  /** See `EventLog.waitForErasure`. */
+  async wait({ signal, upTo = beyondAllIds }: OwnErasureOptions = {}): Promise<void> {
+    // A follower may hear of an entry some time after its store has it.
+    if (this.#isReplica) await this.load()
+    if (signal?.aborted) throw abortedError(signal)
+    const names = [...this.#pending].flatMap(([name, { atId }]) => (atId <= upTo ? name : []))
+    if (names.length === 0) return
+    if (this.#refusal !== undefined) throw this.#refusal()
+    this.insist()
+    await new Promise<void>((resolve, reject) => {
+      const stopListening = signal && onAbort(signal, () => waiter.end(abortedError(signal)))
+      const waiter: Waiter = {
+        names,
+        end: (error) => {
+          this.#waiters.delete(waiter)
+          stopListening?.()
+          if (error === undefined) resolve()
+          else reject(error)
+        },
+      }
+      this.#waiters.add(waiter)
+      void this.#run()
+    })
+  }
+
+  /**
+   * Erases as much as time allows; the rest follows when the log opens again. A replica does not wait,
+   * because its log closes with each change of the leader.
+   */
+  async close(): Promise<void> {
+    const { store, clock } = this.#context
+    this.#pauses.end()
+    if (this.pending > 0 && !this.#isReplica && store.openReads.snapshots === 0) {
+      const cancel = clock.setTimer(() => this.stop(), closingErasureMs)
+      if (this.#insists) await this.wait().catch(() => undefined)
+      else if (this.#refusal === undefined) await this.#run()
+      cancel()
+    }
+    this.stop()
+  }
+
+  /** Ends all waits, and the work at its next step. */
+  stop(): void {
+    this.#refusal = closedError
+    this.#cancelNext?.()
+    for (const waiter of this.#waiters) waiter.end(closedError())
+  }
+
+  #schedule(): void {
+    if (this.#isRunning || this.#refusal !== undefined || this.pending === 0) return
+    const { clock } = this.#context
+    const run = (): void => void this.#run()
+    this.#cancelNext ??=
+      this.#waiters.size > 0
+        ? clock.setTimer(run, compactionDelayMs)
+        : clock.setTimer(run, this.#delayMs, 'background')
+  }
+
+  async #run(): Promise<void> {
+    if (this.#isRunning) return
+    this.#isRunning = true
+    this.#cancelNext?.()
+    this.#cancelNext = undefined
+    this.#delayMs = Math.min(2 * this.#delayMs, erasureRetryMsMax)
+    try {
+      while (await this.#eraseAll()) {
+        this.#delayMs = compactionDelayMs
+        for (const { names, end } of this.#waiters) {
+          if (!names.some((name) => this.#pending.has(name))) end()
+        }
+        if (this.#waiters.size === 0) break
+      }
+    } catch (cause) {
+      const error = erasureError(cause)
+      for (const waiter of this.#waiters) waiter.end(error)
+      // The committer reports its own failure.
+      const isNews = this.#refusal === undefined && this.#context.committer.failure === undefined
+      if (isNews) this.#context.onError(error)
+    } finally {
+      this.#isRunning = false
+      this.#schedule()
+    }
+  }
+
+  /** Carries out the obligations that are known now. Returns false if the store is not ready for that. */
+  async #eraseAll(): Promise<boolean> {
+    const { store, releaseReaders } = this.#context
+    const taken = [...this.#pending]
+    const isErased = await eraseFiles(
+      {
+        compaction: this.#compaction!,
+        insists: this.#insists,
+        endReads: async () => {
+          releaseReaders()
+          await store.openReads.ended()
+          this.#assertActive()
+        },
+        remove: (keys) => this.#remove(keys),
+        step: (work) => this.#pauses.run(work),
+      },
+      taken.flatMap(([, obligation]) => rangesOf(store, obligation)),
+    )
+    if (!isErased) return false
+    // LevelDB reports a failed compaction only by failing this write.
+    await this.#remove(taken.map(([, { key }]) => key))
+    for (const [name] of taken) this.#pending.delete(name)
+    return true
+  }
+
+  async #remove(keys: readonly Uint8Array[]): Promise<void> {
+    this.#assertActive()
+    const { removeLocally } = this.#context.store.root
+    if (this.#isReplica) await this.#compaction!.removeLocally(keys)
+    else if (removeLocally !== undefined) await removeLocally(keys)
+    else await this.#context.committer.change(async () => keys.map((key) => ({ type: 'del', key })))
+  }
+
+  #assertActive(): void {
+    const refusal =
+      this.#refusal?.() ?? (this.#isReplica ? undefined : this.#context.committer.failure)
+    if (refusal !== undefined) throw refusal
+  }
+}
+
+/** The keys of the blocks with these events, and of the blocks of which they were merged. */
+function rangesOf(store: Store, { spans }: Obligation): EmptyRange[] {
+  const { events } = store.keyspaces
+  const { gte, lt } = reportsRange(store)
+  const reports = { gte, lte: lt }
+  if (spans === undefined) {
+    return [
+      { gte: events.prefix, lte: within(events.prefix).lt },
+      rangeOfWaiting(store, ''),
+      reports,
+    ]
+  }
+  return spans.map((span) => {
+    if (span.topic === reportsSpan.topic) return reports
+    const nameStart = nameStartOfSpan(span)
+    if (nameStart !== undefined) return rangeOfWaiting(store, nameStart)
+    const { topic, firstId, lastId } = span
+    const prefix = events.topicPrefix(topic)
+    return {
+      gte: appendId(prefix, firstId > 0n ? firstId - 1n : 0n),
+      lte: appendId(prefix, lastId),
+    }
+  })
+}
+
+/** The end is as long as any name, so that a compaction can split the range between any two of them. */
+function rangeOfWaiting(store: Store, nameStart: string): EmptyRange {
+  const gte = waitingKey(store, nameStart)
+  const lte = new Uint8Array(gte.length + nameBytesMax + labelBytesMax).fill(0xff)
+  lte.set(gte)
+  return { gte, lte }
+}
+
+function erasureError(cause: unknown): GoetheError {
+  if (isGoetheError(cause)) return cause
+  const message = `The store could not erase old bytes, and will try again: ${String(cause)}`
+  return new GoetheError('GOETHE_WRITE_FAILED', message, { cause })
+}

@@ -1,0 +1,35 @@
+import { setImmediate } from 'node:timers/promises'
+import { MemoryLevel } from 'memory-level'
+import { expect, it, vi } from 'vitest'
+import { EventLog } from '../../event-log.js'
+
+/** Ten blocks of ten bytes each. */
+async function filledLog(database = new MemoryLevel()): Promise<EventLog> {
+  const log = await EventLog.open(database)
+  for (let at = 0; at < 10; at++) await log.append('orders', new Uint8Array(10))
+  return log
+}
+
+it('concurrent trims count each event once', async () => {
+  await using log = await filledLog()
+  const results = await Promise.all([4, 7, 7].map((before) => log.trim('orders', { before })))
+  expect(results.reduce((sum, { count }) => sum + count, 0)).toBe(6)
+})
+
+it('retention by size keeps its bytes while a trim is stored but not yet reported', async () => {
+  const database = new MemoryLevel()
+  await using log = await filledLog(database)
+  await log.setRetention('orders', { bytes: 50 })
+  // The types of abstract-level do not have the methods that a store implements.
+  const methods = database as unknown as { _batch(...parameters: unknown[]): Promise<void> }
+  const write = methods._batch.bind(database)
+  let enforced: Promise<void> | undefined
+  vi.spyOn(methods, '_batch').mockImplementationOnce(async (...parameters) => {
+    await write(...parameters)
+    enforced = log.enforceRetention()
+    await setImmediate()
+  })
+  await log.trim('orders', { before: 4 })
+  await enforced
+  expect(await log.describe('orders')).toMatchObject({ count: 5, bytes: 50 })
+})
