@@ -1,5 +1,5 @@
 import type { LogFeature } from './format/features.js'
-import type { SegmentSpace } from './store/database.js'
+import type { SegmentSpace } from './store/capabilities.js'
 import type { BucketStatus } from './api/bucket-api.js'
 import type { Durability } from './api/append-api.js'
 

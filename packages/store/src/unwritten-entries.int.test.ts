@@ -7,7 +7,7 @@ import { SegmentLevel } from './index.js'
 afterEach(() => vi.restoreAllMocks())
 
 function failLevelDb(code: string) {
-  vi.spyOn(ClassicLevel.prototype, '_chainedBatch' as never).mockImplementation(() => {
+  vi.spyOn(ClassicLevel.prototype as any, '_chainedBatch').mockImplementation(() => {
     throw Object.assign(new Error('LevelDB has failed'), { code })
   })
 }

@@ -4,78 +4,26 @@
  * structural and declare only the members that the log calls, so that a store fits with any types
  * of keys and values and any copy of abstract-level.
  */
-import type { LogBucket } from '../api/bucket-api.js'
-import type { GoetheError } from '../errors.js'
+import type { BucketCopy, ImmediateAccess, OwnFiles, Replica, Segments } from './capabilities.js'
 
-/** The disk space of a database that keeps large values in segments. */
-export interface SegmentSpace {
-  /** Bytes of all segments. */
-  bytes: number
-  /** Bytes of the large values in them that are in use. */
-  usedBytes: number
-  /** Bytes of the segments that were freed since the database opened. */
-  reclaimedBytes: number
-  /** Segments that cannot be read completely. Their space is not freed. */
-  damaged: number
-}
-
-/** An abstract-level store, or a sublevel of one. */
-export interface Database {
+/** An abstract-level store, or a sublevel of one. It extends the capabilities that only Goethe's own stores have. */
+export interface Database
+  extends ImmediateAccess<ByteOperation>, OwnFiles, Segments, Replica<Database>, BucketCopy {
   readonly supports: DatabaseFeatures
   /** 'open' while it can be used. */
   readonly status: string
-  /** Added by Goethe: only a database with segments has this, while it is open. */
-  readonly space?: SegmentSpace | undefined
-  /** Added by Goethe: true if a database that supports segments has found none. */
-  readonly lacksSegments?: boolean | undefined
-  /** Added by Goethe: only a database that is copied to a bucket, or follows one, has this. */
-  readonly bucket?: LogBucket | undefined
-  /** Added by Goethe: the log is about to wait for its last writes, so none may wait without an end. */
-  beginClose?(): void
-  /** Added by Goethe: calls back if the database fails by itself, and takes no more writes. The result ends that. */
-  onFailure?(listener: (error: GoetheError) => void): () => void
-  /** Added by Goethe: throws if the path of the database has become another directory, where others may write. */
-  checkPlace?(): void
   /** Does nothing if the database is open. */
   open(): Promise<void>
   close(): Promise<void>
-  /**
-   * Added by Goethe: makes everything durable that was written. Only a database with segments has this. What
-   * it has after a crash is what it had after one of its writes.
-   */
-  sync?(): Promise<void>
-  /**
-   * Added by Goethe: checks every file and yields the damage. After a fatal one, it is not safe to read.
-   * Only a database with segments has this.
-   */
-  verifyFiles?(): AsyncIterable<{ file: string; message: string; isFatal: boolean }>
   /** Resolves to undefined if there is no such key. */
   get(key: Uint8Array, options: DatabaseReadOptions): Promise<unknown>
   /** Values in the order of the keys. */
   getMany(keys: Uint8Array[], options: DatabaseReadOptions): Promise<unknown[]>
-  /** Added by Goethe: `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. */
-  getNow?(keys: readonly Uint8Array[], borrows?: boolean): (Uint8Array | undefined)[] | undefined
-  /**
-   * Added by Goethe. The database erases a value that begins with the result without a compaction of its key, if
-   * its deletion has the option `replaces`. Only a database with segments has this.
-   */
-  compress?(content: Uint8Array): Promise<Uint8Array>
-  /** Resolves with undefined if the bytes are not a result of `compress`. */
-  uncompress?(bytes: Uint8Array): Promise<Uint8Array | undefined>
-  /**
-   * Added by Goethe: returns a function that borrows parts of a value that the last `getNow` has lent. The caller must
-   * verify them. Undefined if the database cannot read this value in parts.
-   */
-  partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
-  /** Added by Goethe: resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
-  dueTurn?(): Promise<void> | undefined
   iterator(options: DatabaseRangeOptions): DatabaseIterator
   /** Called only if `supports.explicitSnapshots` is true. */
   snapshot(): DatabaseSnapshot
   /** Creates an atomic batch. */
   batch(): DatabaseBatch
-  /** Added by Goethe: writes a batch at once. After false, the caller writes the same operations with `batch`. */
-  writeNow?(operations: readonly ByteOperation[], sync: boolean): boolean
   keyEncoding(): { readonly name: string }
   valueEncoding(): { readonly name: string }
   /** The database emits `write` after each write. */
@@ -87,11 +35,6 @@ export interface Database {
    */
   on(event: 'closed', listener: () => void): unknown
   off(event: 'closed', listener: () => void): unknown
-  /**
-   * Called only if `supports.confirm` is true. Resolves once the database has everything that was
-   * acknowledged to any client before the call.
-   */
-  confirm?(): Promise<void>
   /**
    * Disk space of the keys from `start` up to `end`, in bytes. Only LevelDB and its relatives have
    * this.
@@ -106,30 +49,6 @@ export interface Database {
     end: Uint8Array,
     options: EncodingOptions & { erases?: boolean },
   ): Promise<void>
-  /**
-   * Added by Goethe: erases deleted and replaced values from the segments, after earlier reads have ended.
-   * Resolves with false if a journal still needs some of them.
-   */
-  erase?(releaseJournal?: () => Promise<void>): Promise<boolean>
-  /**
-   * Only for a replicated database: the local database below it, and the prefix of its keys there.
-   * Each replica frees its disk space by itself.
-   */
-  readonly localCopy?: {
-    readonly database: Database
-    readonly prefix: Uint8Array
-    /** Drops the applied entries from the replica's journal. */
-    releaseJournal?(): Promise<void>
-    /** Called when the log finds damage in this copy. */
-    onDamage?(error: GoetheError): void
-  }
-  /**
-   * True for a directory that is open without its bucket. Another writer may continue the log there, so this one
-   * must write nothing by itself until the program has written.
-   */
-  readonly isOffline?: boolean
-  /** Only for a directory that has a bucket: deletes keys in a way that does not count as a write of the log. */
-  readonly removeLocally?: ((keys: readonly Uint8Array[]) => Promise<void>) | undefined
 }
 
 /** The features of a database: abstract-level's manifest, and some that Goethe adds. */

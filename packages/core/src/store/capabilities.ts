@@ -1,0 +1,97 @@
+/**
+ * What a database may offer beyond abstract-level. The log works without any of it. Each member is optional by itself,
+ * so the log looks for it before each use.
+ */
+import type { LogBucket } from '../api/bucket-api.js'
+import type { GoetheError } from '../errors.js'
+
+/** Reads and writes that need no promise. */
+export interface ImmediateAccess<Operation> {
+  /** `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. */
+  getNow?(keys: readonly Uint8Array[], borrows?: boolean): (Uint8Array | undefined)[] | undefined
+  /**
+   * Returns a function that borrows parts of a value that the last `getNow` has lent. The caller must verify them.
+   * Undefined if the database cannot read this value in parts.
+   */
+  partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
+  /** Writes a batch at once. After false, the caller writes the same operations with `batch`. */
+  writeNow?(operations: readonly Operation[], sync: boolean): boolean
+  /** Resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
+  dueTurn?(): Promise<void> | undefined
+}
+
+/** A database that watches its own directory. */
+export interface OwnFiles {
+  /** Calls back if the database fails by itself, and takes no more writes. The result ends that. */
+  onFailure?(listener: (error: GoetheError) => void): () => void
+  /** Throws if the path of the database has become another directory, where others may write. */
+  checkPlace?(): void
+  /** Checks every file and yields the damage. After a fatal one, it is not safe to read. */
+  verifyFiles?(): AsyncIterable<{ file: string; message: string; isFatal: boolean }>
+}
+
+/** A database that keeps large values in segments. */
+export interface Segments {
+  /** Defined while the database is open. */
+  readonly space?: SegmentSpace | undefined
+  /** True if the database has found no segments. */
+  readonly lacksSegments?: boolean | undefined
+  /** Makes everything durable that was written. After a crash, the database has the state after one of its writes. */
+  sync?(): Promise<void>
+  /**
+   * The database erases a value that begins with the result without a compaction of its key, if its deletion has the
+   * option `replaces`.
+   */
+  compress?(content: Uint8Array): Promise<Uint8Array>
+  /** Resolves with undefined if the bytes are not a result of `compress`. */
+  uncompress?(bytes: Uint8Array): Promise<Uint8Array | undefined>
+  /**
+   * Erases deleted and replaced values from the segments, after earlier reads have ended. Resolves with false if a
+   * journal still needs some of them.
+   */
+  erase?(releaseJournal?: () => Promise<void>): Promise<boolean>
+}
+
+/** The disk space of a database that keeps large values in segments. */
+export interface SegmentSpace {
+  /** Bytes of all segments. */
+  bytes: number
+  /** Bytes of the large values in them that are in use. */
+  usedBytes: number
+  /** Bytes of the segments that were freed since the database opened. */
+  reclaimedBytes: number
+  /** Segments that cannot be read completely. Their space is not freed. */
+  damaged: number
+}
+
+/** One of several copies of a database. */
+export interface Replica<Local> {
+  /**
+   * Called only if `supports.confirm` is true. Resolves once the database has everything that was acknowledged to any
+   * client before the call.
+   */
+  confirm?(): Promise<void>
+  /** The local database below this one, and the prefix of its keys there. Each replica frees its disk space by itself. */
+  readonly localCopy?: {
+    readonly database: Local
+    readonly prefix: Uint8Array
+    /** Drops the applied entries from the replica's journal. */
+    releaseJournal?(): Promise<void>
+    /** Called when the log finds damage in this copy. */
+    onDamage?(error: GoetheError): void
+  }
+}
+
+/** A database that is copied to a bucket, or follows one. */
+export interface BucketCopy {
+  readonly bucket?: LogBucket | undefined
+  /** The log is about to wait for its last writes, so none may wait without an end. */
+  beginClose?(): void
+  /**
+   * True for a directory that is open without its bucket. Another writer may continue the log there, so this one
+   * must write nothing by itself until the program has written.
+   */
+  readonly isOffline?: boolean
+  /** Deletes keys in a way that does not count as a write of the log. */
+  readonly removeLocally?: ((keys: readonly Uint8Array[]) => Promise<void>) | undefined
+}
