@@ -61,6 +61,13 @@ async function acknowledgeAnother(deliveries: AsyncIterator<Delivery>): Promise<
   await (await next(deliveries)).ack()
 }
 
+async function pass(seconds: number): Promise<void> {
+  for (let passed = 0; passed < seconds; passed++) {
+    clock.advance(1000)
+    await nextTurn()
+  }
+}
+
 afterEach(async () => {
   proxy.heal()
   await client.close()
@@ -88,6 +95,36 @@ describe.each(['gRPC', 'HTTP'])('over %s', (way) => {
       expect(await log.topics()).toEqual(['dead', 'jobs'])
     },
   )
+
+  it('a short timeout does not end the attempt of `run` during a short outage', async () => {
+    await log.append('jobs', 'pay')
+    const [begun, released] = [signal(), signal()]
+    const errors: unknown[] = []
+    const worker = client.consumer('jobs', 'bank', { ...lastAttempt, ackTimeoutMs: 3000 })
+    const running = worker.run(() => (begun.give(), released.given), {
+      onError: (error) => void errors.push(error),
+    })
+    await begun.given
+    proxy.freeze()
+    await pass(11)
+    proxy.heal()
+    released.give()
+    await worker.idle()
+    await Promise.all([worker.close(), running])
+    expect([errors, await log.topics()]).toEqual([[], ['jobs']])
+  })
+
+  it('a hung handler of `run` fails after its own timeout', async () => {
+    await log.append('jobs', 'pay')
+    const worker = client.consumer('jobs', 'bank', { ...lastAttempt, ackTimeoutMs: 30 })
+    const running = worker.run(() => signal().given, {
+      handlerTimeoutMs: 30,
+      onError: () => undefined,
+    })
+    await worker.idle()
+    await Promise.all([worker.close(), running])
+    expect(await log.topics()).toEqual(['dead', 'jobs'])
+  })
 
   it.each([
     ['one instance', 1, { orderBy: 'customer' }],
@@ -176,13 +213,6 @@ describe('while the connection is lost', () => {
     proxy.refuse()
     proxy.cut()
   })
-
-  async function pass(seconds: number): Promise<void> {
-    for (let passed = 0; passed < seconds; passed++) {
-      clock.advance(1000)
-      await nextTurn()
-    }
-  }
 
   it('a last attempt stays with its program', async () => {
     await pass(100)

@@ -260,6 +260,12 @@ export const reservedMsMax = 20_000
  */
 export const workerReturnMs = 10_000
 
+/**
+ * The shortest timeout that `run` asks a server for. It extends a delivery after a third of `ackTimeoutMs`, so the
+ * delivery outlasts a silence of `workerReturnMs`.
+ */
+export const runAckTimeoutMsMin = 15_000
+
 /** The most keys for which a returning worker can say that it is busy. An instance holds no more events. */
 export const busyKeysMax = 10_000
 

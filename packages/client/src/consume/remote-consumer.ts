@@ -277,7 +277,8 @@ export class RemoteConsumer extends ConsumerShell {
     const place = { topic: this.topic, consumer: this.consumer, maxInFlight: this.#maxInFlight }
     const known = { instance: this.#instance, received: BigInt(this.#received) }
     const endsWithLog = this.#connection.options.local?.isHere?.() === true
-    return consumeOpen({ endsWithLog, ...place, ...known }, this.#options)
+    const options = { ...this.#options, ackTimeoutMs: this.serverTimeoutMs }
+    return consumeOpen({ endsWithLog, ...place, ...known }, options)
   }
 
   #onReport({ instance, deliveries, settlements, countsBegun, selects }: ConsumeReport): void {

@@ -51,12 +51,12 @@ export class Requests {
   readonly options: CheckedWebOptions
   readonly gate = new AppendGate()
   readonly turns = new LiveTurns(this)
+  /** True once a server has answered. Before that, a failure is probably a wrong URL. */
+  everAnswered = false
   /** The given ones, and those of leaders that the servers have named. */
   readonly #urls: string[]
   readonly #closing = new AbortController()
   #at = 0
-  /** True once a server has answered. Before that, a failure is probably a wrong URL. */
-  #everAnswered = false
   #awaitedUntil: number | undefined
 
   constructor(urls: readonly string[], options: CheckedWebOptions) {
@@ -149,7 +149,7 @@ export class Requests {
           throw failure(cause)
         },
       )
-      this.#everAnswered = true
+      this.everAnswered = true
       if (!response.ok) throw await errorOfAnswer(url, response)
       return { response, keep, end, release, failure }
     } catch (error) {
@@ -196,7 +196,7 @@ export class Requests {
     const isNext = isDisconnect(failure) && (failures + 1) % length !== 0
     const { random, nowMs } = this.options
     const delayMs = isNext ? 0 : retryDelayMs(failure, Math.floor(failures / length), random)
-    const end = this.#everAnswered || isNext ? patience.deadline : this.#awaited()
+    const end = this.everAnswered || isNext ? patience.deadline : this.#awaited()
     if (nowMs() + delayMs >= end) return false
     await this.pause(delayMs, patience.signal)
     return true

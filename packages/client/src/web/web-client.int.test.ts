@@ -252,6 +252,20 @@ describe('a consumer', () => {
     expect([...seen]).toEqual(['1', '2', '3', '4', '5', '6', '7', '8', '9'])
   })
 
+  test('goes on when the connection breaks during its first long wait', async () => {
+    let isCut = false
+    const send: typeof fetch = async (url, init) => {
+      if (isCut) return fetch(url, init)
+      const waitMs = Number(new URL(url as string).searchParams.get('waitMs'))
+      if (waitMs === 1000) return Response.json({ deliveries: [] })
+      isCut = true
+      await log.append('t', 'x')
+      throw new TypeError('fetch failed')
+    }
+    const deliveries = client({ fetch: send }).consumer('t', 'worker')[Symbol.asyncIterator]()
+    expect((await deliveries.next()).value.event.text()).toBe('x')
+  })
+
   test('gives back what the program leaves, and its attempt does not count', async () => {
     const own = client()
     await log.append('t', ['1', '2', '3'])

@@ -24,7 +24,7 @@ export interface ConsumerOptions {
   /**
    * Acknowledgement timeout in milliseconds: an event without ack, nack or extend for this long,
    * counted from when the program received it, is delivered again. `run` extends it while the handler
-   * works. Default: 30,000.
+   * works, and asks a server for at least 15,000, so that it outlasts a short outage. Default: 30,000.
    */
   ackTimeoutMs?: number | undefined
   /**

@@ -65,6 +65,27 @@ it('an event that takes its process with it goes to the dead letters after its a
   expect((await last.read('dead').toArray()).map((event) => event.text())).toEqual(['bad'])
 })
 
+it('a log that closes takes back a last attempt of `run`, and counts an earlier one', async () => {
+  const database: Database = new MemoryLevel(views)
+  const log = await EventLog.open(database)
+  await log.append('plays', payloads)
+  await log.close()
+  const seen: string[] = []
+  for (let life = 0; life < 3; life++) {
+    await database.open()
+    const alive = await EventLog.open(database)
+    const running = alive.consumer('plays', 'stage', twice).run(
+      async (event, { attempt }) => {
+        seen.push(`${event.text()} ${attempt}`)
+        await alive.close()
+      },
+      { onError: () => undefined },
+    )
+    await expect(running).rejects.toMatchObject({ code: 'GOETHE_CLOSED' })
+  }
+  expect(seen).toEqual(['bad 1', 'bad 2', 'bad 2'])
+})
+
 it('a crash counts an attempt of all that was held, and of nothing else', async () => {
   const database: Database = new MemoryLevel(views)
   await using log = await EventLog.open(database)

@@ -30,6 +30,7 @@ import {
   type InstanceProgram,
   expiredError,
   isCounted,
+  isTakenBackAtEnd,
   lose,
   newInstance,
   retryDelayOf,
@@ -315,10 +316,9 @@ export class ConsumerGroup {
 
   async #stop(reason: unknown): Promise<void> {
     this.handover.stop(reason)
-    // Events that the program has received count as an attempt, also after a restart.
     const { held } = this.#unsettled
-    for (const { task, attempt, stage } of held.filter(isCounted)) {
-      if (stage === 'sent') this.#cursor.progressOf(task).takeBack(task, attempt)
+    for (const { task, attempt } of held.filter(isTakenBackAtEnd)) {
+      this.#cursor.progressOf(task).takeBack(task, attempt)
     }
     const { progress, hasPassed, isOwned } = this.#cursor
     const hasMore =

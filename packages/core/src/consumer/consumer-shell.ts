@@ -12,6 +12,7 @@ import type { RunningHandlers } from './running-handlers.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
 import { checkBoolean, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { GoetheError, abortedError } from '../errors.js'
+import { runAckTimeoutMsMin } from '../limits.js'
 
 /** Keeps `run` from starting a handler beside one for the same event or the same order. */
 export interface HandlerOrder {
@@ -98,6 +99,19 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close()
+  }
+
+  /** False if the program has its own loop. */
+  protected get usesRun(): boolean {
+    return this.#loop !== undefined
+  }
+
+  /**
+   * The timeout to ask a server for. `run` gives up a hung handler itself, so the server's timeout only finds a silent
+   * worker, and a short outage must not look like that.
+   */
+  protected get serverTimeoutMs(): number {
+    return Math.max(this.#ackTimeoutMs, this.usesRun ? runAckTimeoutMsMin : 0)
   }
 
   /** Waits for the next delivery. Calls may overlap. */

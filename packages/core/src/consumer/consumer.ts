@@ -115,6 +115,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
       const joined = this.#join()
       if (joined === undefined) return { done: true, value: undefined }
       const { group, instance } = joined
+      instance.usesRun = this.usesRun
       const held =
         group.takeReady(instance, 1)[0] ?? (await this.#unlessClosed(group.take(instance)))
       if (held === undefined) return { done: true, value: undefined }

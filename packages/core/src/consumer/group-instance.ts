@@ -23,6 +23,8 @@ export interface GroupInstance {
   isRemote: boolean
   /** True if its program uses a socket, but runs in the process of the log. */
   readonly endsWithLog: boolean
+  /** True if `run` handles its events in the process of the log. */
+  usesRun: boolean
   /** Number of unacknowledged deliveries. */
   held: number
   /** Its acknowledgements that are not stored yet, and how many of them go with the next commit. */
@@ -39,7 +41,7 @@ export function newInstance(
   options: InstanceOptions,
   { isRemote = false, endsWithLog = false }: InstanceProgram,
 ): GroupInstance {
-  return { options, isRemote, endsWithLog, held: 0, unstoredAcks: 0, nextAcks: 0 }
+  return { options, isRemote, endsWithLog, usesRun: false, held: 0, unstoredAcks: 0, nextAcks: 0 }
 }
 
 export function mayHoldMore({ held, options }: GroupInstance): boolean {
@@ -84,6 +86,15 @@ export function isLastAttempt({ attempt, instance }: Held): boolean {
  */
 export function isCounted(held: Held): boolean {
   return !held.instance.isRemote || !isLastAttempt(held)
+}
+
+/**
+ * Whether a group that ends takes the counted attempt back. An event that the program has received counts as an attempt,
+ * also after a restart. A last attempt of `run` does not, because its handler outlives the log and may succeed.
+ */
+export function isTakenBackAtEnd(held: Held): boolean {
+  if (held.stage === 'reserved' || !isCounted(held)) return false
+  return held.stage === 'sent' || (held.instance.usesRun && isLastAttempt(held))
 }
 
 export function retryDelayOf({ task, attempt, instance }: Held): number {

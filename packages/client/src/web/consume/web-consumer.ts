@@ -33,6 +33,12 @@ import { IdlePolls } from '../../idle-polls.js'
 /** The server waits for this long before it answers that there is no event. */
 const waitMs = 30_000
 
+/**
+ * The wait until a server has answered once, because a lost connection looks like a wrong URL before that. Released
+ * servers accept no shorter one.
+ */
+const firstWaitMs = 1000
+
 /** The most events that an instance takes ahead. */
 const aheadMax = 256
 
@@ -104,7 +110,7 @@ export class WebConsumer extends ConsumerShell {
     this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#onEnd = onEnd
     this.#actions = new ActionSender(requests)
-    const { signal, orderBy, ackTimeoutMs, retryDelayMs, retryDelayMsMax } = options
+    const { signal, orderBy, retryDelayMs, retryDelayMsMax } = options
     const { maxAttempts, deadLetter } = options
     const path = `/consumers/${pathPart(consumer)}`
     const wanted = {
@@ -121,13 +127,12 @@ export class WebConsumer extends ConsumerShell {
         ...wanted,
         instance: this.#instance,
         maxInFlight: checked.maxInFlight,
-        waitMs,
-        ...{ ackTimeoutMs, retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter },
+        ...{ retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter },
       },
     }
     if (orderBy !== undefined) {
       this.#busy = new BusyDeliveries(orderBy, this.#ackTimeoutMs, requests.options, () => {
-        const request = { ...this.#request, path: `${path}/busy`, body: this.#busyBody() }
+        const request = { ...this.#requestWith(), path: `${path}/busy` }
         // The next message repeats it, and an old server does not know it.
         requests.call(request, this.#leaving.signal).catch(() => undefined)
       })
@@ -222,10 +227,13 @@ export class WebConsumer extends ConsumerShell {
     signal.addEventListener('abort', stop)
     try {
       this.#hasAsked = true
-      const query = { ...this.#request.query, max: this.#window, received: this.#received }
+      const request = this.#requestWith({
+        max: this.#window,
+        received: this.#received,
+        waitMs: this.#requests.everAnswered ? waitMs : firstWaitMs,
+      })
       const patience = { deadline: nowMs() + waitMs + deadlineMs, signal: asking.signal }
       type Answer = { deliveries: DeliveryJson[] }
-      const request = { ...this.#request, query, body: this.#busyBody() }
       return (await this.#requests.answer<Answer>(request, patience)).deliveries
     } catch (error) {
       if (asking.signal.aborted) return undefined
@@ -234,6 +242,12 @@ export class WebConsumer extends ConsumerShell {
       signal.removeEventListener('abort', stop)
       turn.end()
     }
+  }
+
+  /** The server finds the instance by the options in the query, so `take` and `busy` send the same. */
+  #requestWith(more?: Query): WebRequest {
+    const query = { ...this.#request.query, ackTimeoutMs: this.serverTimeoutMs, ...more }
+    return { ...this.#request, query, body: this.#busyBody() }
   }
 
   /** Names the keys that the program still handles. */
