@@ -2,6 +2,7 @@
 import { elementsOfJson, isJson } from '@goethe/protocol/text'
 import { lineBytesMax } from './lines.js'
 import { type LookedAhead, lookAhead } from './look-ahead.js'
+import { leadingRemarkBytes, remarkOfRefused } from './remarks.js'
 import { looksLikeTable } from './table-delimiter.js'
 
 /** The values of --format. */
@@ -26,8 +27,8 @@ interface RecognizedText extends LookedAhead {
 
 /**
  * Decides whether a text is JSON or plain lines. It is JSON if its first line opens an object or an
- * array and does not close it, or if the whole text is one array of objects. Reads no more than it
- * needs to decide.
+ * array and does not close it, or if the whole text is one array of objects. Fences and comments
+ * around the text do not count. Reads no more than it needs to decide.
  */
 export async function recognizeText(
   text: AsyncIterable<Uint8Array>,
@@ -35,16 +36,18 @@ export async function recognizeText(
 ): Promise<RecognizedText> {
   let known: 'lines' | 'json' | undefined
   const looked = await lookAhead(text, (start) => {
-    known = formatOfStart(start)
+    const skipped = leadingRemarkBytes(start)
+    known = skipped === undefined ? undefined : formatOfStart(start.subarray(skipped))
     return known !== undefined
   })
-  if (known === 'lines' && looksLikeTable(looked.start)) {
+  const data = looked.start.subarray(leadingRemarkBytes(looked.start) ?? 0)
+  if (known === 'lines' && looksLikeTable(data)) {
     const note = `${name} looks like a table, but each line becomes an event. To read rows, use --format csv`
     return { ...looked, format: known, note }
   }
   if (known !== undefined) return { ...looked, format: known, note: undefined }
   // The text ended, and nothing after its first line shows that it consists of lines.
-  const whole = String(looked.start).trim()
+  const whole = withoutRemarks(data)
   if (isJsonOfOldMacs(whole)) return { ...looked, format: 'json', note: undefined }
   if (!isListOfObjects(whole)) {
     return { ...looked, format: 'lines', note: undefined }
@@ -67,7 +70,20 @@ function formatOfStart(start: Uint8Array): 'lines' | 'json' | undefined {
   const line = String(start.subarray(first, end))
   if (!isJson(line)) return isJsonBegun(line) ? 'json' : 'lines'
   if (!isListOfObjects(line)) return 'lines'
-  return start.subarray(end).every(isSpace) ? undefined : 'lines'
+  return mayEnd(start.subarray(end)) ? undefined : 'lines'
+}
+
+/** Whether only remarks follow so far. */
+function mayEnd(rest: Uint8Array): boolean {
+  return rest.every(isSpace) || leadingRemarkBytes(rest) === undefined
+}
+
+function withoutRemarks(text: Uint8Array): string {
+  const lines = String(text).split('\n')
+  return lines
+    .filter((line) => remarkOfRefused(line) === undefined)
+    .join('\n')
+    .trim()
 }
 
 /** Whether a text has JSON documents that are separated by CR instead of LF, as on old Macs. */

@@ -202,6 +202,30 @@ describe('a line that is no data is named', () => {
       4,
       'Line 4 of standard input looks like a row of totals',
     ],
+    [
+      `${table}${'Subtotal,1\nUrfaust,1\nTasso,1\n'.repeat(3)}Grand Total,6`,
+      csv,
+      12,
+      'Line 13 of standard input looks like a row of totals',
+    ],
+    [
+      `${table}${',1\n'.repeat(4)}Total,16`,
+      csv,
+      7,
+      'Line 8 of standard input looks like a row of totals',
+    ],
+    [`${table}**Total**,12`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
+    [`${table},12 EUR`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
+    [
+      'n;item;price\n1;a;1.000,50\n2;b;2\n2;Net total;1.002,50 €',
+      csv,
+      3,
+      'Line 4 of standard input looks like a row of totals',
+    ],
+    ['{"a":1}\n#{"a":2}', {}, 2, 'Line 2 of standard input looks like a comment'],
+    ['//note\n{"a":1}', {}, 2, 'Line 1 of standard input looks like a comment'],
+    [`#exported today,by Anna\n${table}`, csv, 3, 'Line 1 of standard input looks like a comment'],
+    [`#by Anna,Weimar,2026\n${table}`, csv, 2, 'Line 1 of standard input is a comment above'],
   ])('in a note: %j', async (input, options, count, note) => {
     for (const chunkBytes of [1, Infinity]) {
       const notes: string[] = []
@@ -218,7 +242,14 @@ describe('a line that is no data is named', () => {
     [`${table}\`\`\``, csv, 'Line 4 of standard input is a Markdown fence'],
     [`${table}# the end`, csv, 'Line 4 of standard input is a comment'],
     ['a,b,c\n1,2,3\nTotal,3\n', csv, 'Line 3 of standard input is a row of totals'],
+    ['```json\n[\n  {"a":1}\n]\n```\n', {}, 'Line 1 of standard input is a Markdown fence'],
+    ['```json\r\n[{"a":1},{"a":2}]\r\n```', {}, 'Line 1 of standard input is a Markdown fence'],
+    ['\n//note\n// more\n{\n"a":1\n}', {}, 'Line 2 of standard input is a comment'],
+    ['/**\n * Orders\n */\n[\n{"a":1}\n]', {}, 'Line 1 of standard input is a comment'],
+    [`${table}Total,12\nMade by the shop\n`, csv, 'Line 5 of standard input has 1 values'],
+    ['a;b\nx;2\nMade in Weimar, today\n', csv, 'Line 3 of standard input has 1 values'],
   ])('in an error: %j', async (input, options, message) => {
+    await expect(read(input, options, 1)).rejects.toThrow(message)
     await expect(read(input, options)).rejects.toThrow(message)
   })
 
@@ -227,6 +258,8 @@ describe('a line that is no data is named', () => {
     [`${table}Totally new,3`, csv],
     ['#1 is done\n-5\n/var/log\n<b>', {}],
     ['```\n{"a":NaN}', { needsJson: true }],
+    ['#id,name\n1,Anna', csv],
+    ['id,brand,litres\n1,Shell,5\n2,Aral,4\n3,Total,7', csv],
   ])('but not in %j', async (input, options) => {
     const notes: string[] = []
     await read(input, options, undefined, notes)

@@ -8,7 +8,7 @@ import { type InputFormat, formatOfName, recognizeText } from './input-format.js
 import type { InputRecord } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { linesOf } from './lines.js'
-import { remarkOfBytes } from './remarks.js'
+import { type Remark, beginsLikeRemark, remarkOf, remarkOfRefused } from './remarks.js'
 import { tableRecordsOf } from './table-records.js'
 import { bytesEncoding, utf8TextOf } from './utf8-text.js'
 
@@ -79,13 +79,27 @@ async function* withoutSilence(
   say: OnNote,
 ): AsyncGenerator<InputRecord[]> {
   let isTold = false
-  const told = new Set<string>()
+  const told = new Set<Remark>()
+  const tell = async (remark: Remark, place: string): Promise<void> => {
+    if (told.has(remark)) return
+    told.add(remark)
+    await say(`${place} looks like ${remark}. Such lines are stored as text, like all others`)
+  }
+  let hasJson = false
+  // A line such as `#note` is a comment only beside JSON.
+  let doubtful: [Remark, string] | undefined
   for await (const records of lines) {
     for (const { payload, place } of records) {
-      const remark = remarkOfBytes(payload)
-      if (remark === undefined || told.has(remark)) continue
-      told.add(remark)
-      await say(`${place} looks like ${remark}. Such lines are stored as text, like all others`)
+      hasJson ||= payload[payload[0] === 0x5b ? 1 : 0] === 0x7b
+      if (beginsLikeRemark(payload)) {
+        const line = String(payload.subarray(0, 200))
+        const remark = remarkOfRefused(line)
+        if (remarkOf(line) !== undefined) await tell(remark!, place)
+        else doubtful ??= remark && [remark, place]
+      }
+      if (!hasJson || doubtful === undefined) continue
+      await tell(...doubtful)
+      doubtful = undefined
     }
     const wrong = isTold ? undefined : records.find(isWrongJson)
     if (wrong !== undefined) {

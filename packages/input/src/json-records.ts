@@ -11,6 +11,7 @@ import { refuseRemark } from './remarks.js'
 
 const quote = 0x22
 const comma = 0x2c
+const minus = 0x2d
 const backslash = 0x5c
 const openArray = 0x5b
 const closeArray = 0x5d
@@ -44,7 +45,9 @@ type Place =
   | 'behind'
 
 /** Between values, one byte tells a remark, because JSON has none of these there. */
-const remarkStarts = new Map(['```', '~~~', '#', '//'].map((start) => [start.charCodeAt(0), start]))
+const remarkStarts = new Map(
+  ['```', '~~~', '#', '//', '<!--'].map((start) => [start.charCodeAt(0), start]),
+)
 
 class JsonSplitter {
   readonly #name: string
@@ -76,6 +79,9 @@ class JsonSplitter {
       } else if (!isSpace(byte)) {
         if (remarkStarts.has(byte))
           refuseRemark(remarkStarts.get(byte)!, this.#placeOf(this.#line), 'JSON')
+        // In an array, a minus may begin a number.
+        if (byte === minus && this.#place !== 'begun' && chunk[at + 1] === minus)
+          refuseRemark('--', this.#placeOf(this.#line), 'JSON')
         if (this.#begins(byte)) start = at
       }
     }

@@ -4,8 +4,11 @@ import { InputError } from './input-error.js'
 export type Remark = 'a Markdown fence' | 'a comment'
 
 const fence = /^\s*(`{3,}|~{3,})\s*[\w+-]*\s*$/
-const clearComment = /^\s*((#+|\/\/+|--)\s+\S|\/\*\s|<!--)/
+const clearComment = /^\s*((#+|\/\/+|--)(\s+\S|\[?\{")|\/\/+\s*$|\/\*+(\s|$)|<!--)/
 const possibleComment = /^\s*(#|\/\/|\/\*|--)/
+
+/** Remarks that are longer than this are the data. */
+const leadingBytesMax = 16 * 1024
 
 /** The bytes with which a remark begins: ` ~ # / - < */
 const firstBytes = new Set(Buffer.from('`~#/-<'))
@@ -16,10 +19,35 @@ export function remarkOf(line: string): Remark | undefined {
   return clearComment.test(line) ? 'a comment' : undefined
 }
 
-/** As `remarkOf`, and fast for most lines. */
-export function remarkOfBytes(line: Uint8Array): Remark | undefined {
-  const first = line.find((byte) => byte !== 0x20 && byte !== 0x09)
-  return firstBytes.has(first ?? 0) ? remarkOf(String(line.subarray(0, 200))) : undefined
+/** Whether a line may be a remark. This is fast for all other lines. */
+export function beginsLikeRemark(line: Uint8Array): boolean {
+  return firstBytes.has(line.find((byte) => byte !== 0x20 && byte !== 0x09) ?? 0)
+}
+
+/** For a line that may be the header of a table, such as `#,name` or `#id,name`. */
+export function remarkOfHeader(line: string): Remark | undefined {
+  const isHeader = /^\s*#[\p{L}\p{N}_.-]*\s*([,;\t|]|$)/u.test(line) && !/\d[-/.:]\d/.test(line)
+  return isHeader ? undefined : remarkOfRefused(line)
+}
+
+/**
+ * Returns how many bytes the remarks at the beginning of a text have, or undefined if more may follow. A pipe with
+ * lines such as `#ff0000` must not wait for its end, so only one of those counts.
+ */
+export function leadingRemarkBytes(start: Uint8Array): number | undefined {
+  // With one character for each byte, positions in the text are those of the bytes.
+  const text = Buffer.from(start.subarray(0, leadingBytesMax)).toString('latin1')
+  let bytes = 0
+  let doubtful = 0
+  for (const [part] of text.matchAll(/[ \t]*\/\*(?=[\s*])[^]*?(\*\/.*\r?\n|$)|[^\n]*\n?/g)) {
+    if (part.trim() !== '' && !beginsLikeRemark(start.subarray(bytes))) return bytes
+    if (bytes + part.length === text.length && !part.endsWith('\n')) break
+    if (part.trim() !== '' && remarkOf(part) === undefined) {
+      if (remarkOfRefused(part) === undefined || ++doubtful > 1) return bytes
+    }
+    bytes += part.length
+  }
+  return text.length < leadingBytesMax ? undefined : 0
 }
 
 /** For a line that cannot be data. */

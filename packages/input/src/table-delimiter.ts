@@ -19,15 +19,31 @@ export function isSpaced(sample: string, { delimiter, columns }: TableShape): bo
 }
 
 const delimiters = [',', ';', '\t', '|']
+const footerLines = [0, 1, 2, 3, 4, 5]
+
+interface Fit extends TableShape {
+  /** The number of rows above the header. */
+  readonly irregular: number
+  /** The number of the other rows, with the header. */
+  readonly rows: number
+}
 
 /**
  * Detects the shape of a table. Ignores the last row of the sample if it may be incomplete. Returns
  * undefined if no delimiter or several delimiters fit equally well.
  */
 export function shapeOfTable(sample: string, isWhole: boolean): TableShape | undefined {
-  const found = delimiters
-    .map((delimiter) => ({ delimiter, ...regularPart(widthsOf(sample, delimiter, isWhole)) }))
-    .filter(({ columns }) => columns > 1)
+  const widths = delimiters.map((delimiter) => widthsOf(sample, delimiter, isWhole))
+  const fitting = (footer: number): Fit[] =>
+    widths
+      .map((all, at) => ({
+        delimiter: delimiters[at]!,
+        ...regularPart(all.slice(0, Math.max(all.length - footer, 0))),
+      }))
+      .filter(({ columns }) => columns > 1)
+  // The last lines may be a footer. The reader of the rows then names the line that does not fit.
+  const hasRows = (fits: Fit[]): boolean => fits.some(({ rows }) => rows > 1)
+  const found = footerLines.map(fitting).find(hasRows) ?? fitting(0)
   if (found.length === 0) {
     const isOneColumn = delimiters.every((delimiter) => !sample.includes(delimiter))
     return isOneColumn ? { delimiter: ',', columns: 1 } : undefined
@@ -63,12 +79,12 @@ export function columnsOfTable(sample: string, delimiter: string, isWhole: boole
  * Returns the number of columns that all rows from some row on have, and the number of rows before
  * them.
  */
-function regularPart(widths: readonly number[]): { columns: number; irregular: number } {
+function regularPart(widths: readonly number[]): Omit<Fit, 'delimiter'> {
   const columns = widths.at(-1) ?? 1
   const irregular = widths.findLastIndex((width) => width !== columns) + 1
   // There are only a few rows above a header.
   const isRegular = widths.slice(0, irregular).every((width) => width < columns) && irregular <= 5
-  return { columns: isRegular ? columns : 1, irregular }
+  return { columns: isRegular ? columns : 1, irregular, rows: widths.length - irregular }
 }
 
 /** Returns the number of columns of each row that is not empty. */

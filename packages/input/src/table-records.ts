@@ -8,7 +8,7 @@ import { lineBytesMax } from './lines.js'
 import { lookAhead } from './look-ahead.js'
 import { type TableShape, columnsOfTable, isSpaced, shapeOfTable } from './table-delimiter.js'
 import { InputError } from './input-error.js'
-import { refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
+import { type Remark, refuseRemark, remarkOf, remarkOfHeader, remarkOfRefused } from './remarks.js'
 import { TotalsRow, hasTotalsLabel } from './totals-row.js'
 
 /** This many bytes or rows are enough to detect the shape of a table. */
@@ -76,7 +76,9 @@ export async function* tableRecordsOf(
 
 /** Remarks, and totals at the end, need not have the shape of the table. */
 function withoutOddLines(sample: string): string {
-  const lines = sample.split(/(?<=\n)/).filter((line) => remarkOf(line) === undefined)
+  const all = sample.split(/(?<=\n)/)
+  const header = all.findIndex((line) => line.trim() !== '' && remarkOfHeader(line) === undefined)
+  const lines = all.slice(Math.max(header, 0)).filter((line) => remarkOf(line) === undefined)
   const last = lines.findLastIndex((line) => line.trim() !== '')
   return lines.filter((line, at) => at < 2 || at !== last || !hasTotalsLabel(line)).join('')
 }
@@ -131,7 +133,7 @@ class Table {
     const place = `Line ${line} of ${this.#name}`
     if (this.#names !== undefined) {
       const payload = this.#object(record, place)
-      this.#noteRemark(record, place, 'a row')
+      this.#noteRemark(remarkOf(record[0]!), place, 'a row')
       this.#totals.take(record, place)
       return { payload, place, isRow: true }
     }
@@ -142,34 +144,33 @@ class Table {
       )
     } else {
       this.#names = namesOf(record, place)
-      this.#noteRemark(record, place, 'the header')
+      this.#noteRemark(remarkOfHeader(record.join(',')), place, 'the header')
     }
     return undefined
   }
 
   /** Call this after the last row. */
   end(): void {
-    const { place } = this.#totals
-    if (place === undefined) return
-    this.notes.push(
-      `${place} looks like a row of totals, but is read as an event like the other rows`,
-    )
+    for (const place of this.#totals.places) {
+      this.notes.push(
+        `${place} looks like a row of totals, but is read as an event like the other rows`,
+      )
+    }
   }
 
   wrong(error: CsvError): InputError {
     return new InputError(`${this.#name} is not a valid table: ${error.message}`, { cause: error })
   }
 
-  #noteRemark([first]: readonly string[], place: string, role: string): void {
-    const remark = this.#hasToldRemark ? undefined : remarkOf(first!)
-    if (remark === undefined) return
+  #noteRemark(remark: Remark | undefined, place: string, role: string): void {
+    if (remark === undefined || this.#hasToldRemark) return
     this.#hasToldRemark = true
     this.notes.push(`${place} looks like ${remark}, but is read as ${role} of the table`)
   }
 
   #whyNoHeader(record: readonly string[]): string | undefined {
     if (this.#isTitle(record)) return remarkOfRefused(record[0]!) ?? 'a title'
-    const remark = remarkOf(record[0]!)
+    const remark = remarkOfHeader(record.join(','))
     // A header may begin like a comment: `# id,name`.
     const mayBeHeader = remark === 'a comment' && record.length === this.#shape.columns
     return mayBeHeader ? undefined : remark
@@ -194,8 +195,12 @@ class Table {
           },
         )
       }
+      const totals = this.#totals.places.at(-1)
       throw new InputError(`${place} has ${record.length} values for ${names.length} columns`, {
-        advice: 'Correct the row, or pass the right --delimiter',
+        advice:
+          totals === undefined
+            ? 'Correct or remove the row, or pass the right --delimiter'
+            : `${totals} looks like a row of totals. Remove it and the lines behind it`,
       })
     }
     const members = record.flatMap((value, column) => {
