@@ -1,7 +1,6 @@
 /**
- * Shares the places of a full list of projections. Rights belong to topics and their prefixes, so the log compares
- * the names of topics, character by character: a branch that has fewer reports takes a place from the one with the most.
- * However many projections a caller reports, those of other topics still get their share.
+ * Shares the places of a full list of projections. The topic with the most places gives up one. If each topic has only
+ * one, the log compares their names character by character, because rights also belong to prefixes.
  */
 import type { ReadTopics } from '../api/read-api.js'
 import { isTopicList } from '../arguments/position.js'
@@ -16,12 +15,21 @@ export function crowdedPlaces<Taken extends Place>(
   newcomer: ReadTopics,
 ): readonly Taken[] {
   const name = nameOf(newcomer)
+  const topics = groupsOf(places, (topic) => topic)
+  const own = topics.get(name)?.length ?? 0
+  const most = largestOf(topics).length
+  // With a difference of one, the two would take the place from each other for ever.
+  if (most > own + 1) return [...topics.values()].filter(({ length }) => length === most).flat()
+  return own === 0 ? crowdedPrefix(places, name) : []
+}
+
+/** A branch of names that has fewer places takes one from the branch with the most. */
+function crowdedPrefix<Taken extends Place>(places: readonly Taken[], name: string): Taken[] {
   let branch = places
   for (let depth = 0; depth <= name.length && branch.length > 1; depth++) {
     const branches = branchesOf(branch, depth)
     const largest = largestOf(branches)
     branch = branches.get(name.charAt(depth)) ?? []
-    // With a difference of one, the two would take the place from each other for ever.
     if (largest.length > branch.length + 1) return mostCrowded(largest, depth)
   }
   return []
@@ -40,12 +48,19 @@ function branchesOf<Taken extends Place>(
   places: readonly Taken[],
   depth: number,
 ): Map<string, Taken[]> {
-  const branches = new Map<string, Taken[]>()
+  return groupsOf(places, (name) => name.charAt(depth))
+}
+
+function groupsOf<Taken extends Place>(
+  places: readonly Taken[],
+  keyOf: (name: string) => string,
+): Map<string, Taken[]> {
+  const groups = new Map<string, Taken[]>()
   for (const place of places) {
-    const character = nameOf(place.topics).charAt(depth)
-    if (branches.get(character)?.push(place) === undefined) branches.set(character, [place])
+    const key = keyOf(nameOf(place.topics))
+    if (groups.get(key)?.push(place) === undefined) groups.set(key, [place])
   }
-  return branches
+  return groups
 }
 
 function largestOf<Taken>(branches: Map<string, Taken[]>): Taken[] {
@@ -53,7 +68,7 @@ function largestOf<Taken>(branches: Map<string, Taken[]>): Taken[] {
 }
 
 /** A caller has the right in each topic of a list, so the first one stands for it. */
-function nameOf(topics: ReadTopics): string {
+export function nameOf(topics: ReadTopics): string {
   if (typeof topics === 'string') return topics
   return isTopicList(topics) ? topics[0]! : topics.prefix
 }
