@@ -453,7 +453,7 @@ export const countedEventsMax = 10_000
 /** Events and topics that one list of projections looks at. The projections share them evenly. */
 export const listedLagStepsMax = 100_000
 
-/** A large event counts as one more event for each so many bytes. */
+/** So many bytes that a list reads count as one more event. */
 export const lagStepBytes = 4096
 
 /** Events of a dead-letter topic that the log counts. It reads them again after each trim or replay. */

@@ -1,6 +1,7 @@
 /** Counts the events of several topics after an id, without reading all of them. */
 import type { CheckedSelector, CheckedTopics } from '../arguments/position.js'
-import { lagCommitsMax } from '../limits.js'
+import type { Block } from '../format/block.js'
+import { lagCommitsMax, lagStepBytes } from '../limits.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { blockAt } from '../store/stored-entry.js'
@@ -14,33 +15,50 @@ interface Count {
   count: number
   /** True if there are further topics. */
   isPartial: boolean
-  /** The commits and topics that the count has looked at. */
-  steps: number
 }
 
-/** Looks at `stepsMax` commits at most, and at as many topics. */
+interface CountContext {
+  store: Store
+  states: TopicStates
+  largeBlocks?: LargeBlocks | undefined
+}
+
+/** The large blocks that a list has read, by their topics and last ids. Each of its counts would read them again. */
+export type LargeBlocks = Map<string, Map<bigint, Pick<Block, 'firstId' | 'firstSequence'>>>
+
+interface CountLimit {
+  /** The count looks at so many commits at most, and at as many topics. */
+  stepsMax?: number
+  /** Called for each of them. */
+  onStep?: () => void
+}
+
 export async function countAfter(
-  store: Store,
-  states: TopicStates,
+  context: CountContext,
   selector: CheckedTopics,
   id: bigint,
-  stepsMax = Infinity,
+  { stepsMax = Infinity, onStep }: CountLimit = {},
 ): Promise<Count> {
-  const counted: Count = { count: 0, isPartial: false, steps: 0 }
+  const { store, states } = context
   let topics: Iterable<string> | AsyncIterable<string>
   if (selector.type === 'prefix') {
-    const named = await topicsAfter(store, selector, id, Math.min(stepsMax, lagCommitsMax))
-    counted.steps = named.commits
-    topics = named.topics ?? allTopics(store, selector)
+    const commitsMax = Math.min(stepsMax, lagCommitsMax)
+    topics =
+      (await topicsAfter(store, selector, id, commitsMax, onStep)) ?? allTopics(store, selector)
   } else topics = selector.type === 'topic' ? [selector.topic] : selector.topics
+  let count = 0
   let left = stepsMax
   for await (const topic of topics) {
-    if (left-- === 0) return { ...counted, isPartial: true }
-    counted.steps++
+    if (left-- === 0) return { count, isPartial: true }
+    onStep?.()
     const state = await states.load(topic)
-    if (state.lastId > id) counted.count += await countInTopic(store, state, id)
+    if (state.lastId <= id) continue
+    const next = await sequenceAfter(context, state, id)
+    if (next === undefined) continue
+    // Sequences have no gaps, so the first event after the id tells how many there are.
+    count += Math.max(state.lastSequence - Math.max(next - 1, state.trimmed.sequence), 0)
   }
-  return counted
+  return { count, isPartial: false }
 }
 
 /**
@@ -52,18 +70,20 @@ async function topicsAfter(
   selector: Several,
   id: bigint,
   commitsMax: number,
-): Promise<{ topics: Set<string> | undefined; commits: number }> {
+  onStep: CountLimit['onStep'],
+): Promise<Set<string> | undefined> {
   const { commits } = store.keyspaces
   const range = { ...commits.range(), gte: commits.idKey(id + 1n) }
   const topics = new Set<string>()
   let count = 0
   for await (const entry of store.scan(range, { limit: commitsMax + 1 })) {
-    if (++count > commitsMax) return { topics: undefined, commits: commitsMax }
+    if (++count > commitsMax) return undefined
+    onStep?.()
     for (const { topic, lastId } of await blocksOfCommit(store, entry)) {
       if (lastId > id && selector.matches(topic)) topics.add(topic)
     }
   }
-  return { topics, commits: count }
+  return topics
 }
 
 async function* allTopics(store: Store, { prefix }: Several): AsyncGenerator<string> {
@@ -72,18 +92,36 @@ async function* allTopics(store: Store, { prefix }: Several): AsyncGenerator<str
   for await (const [key] of store.scan(range, { keysOnly: true })) yield topics.text(key)
 }
 
-/** Sequences have no gaps, so the first event after the id tells how many there are. */
-async function countInTopic(store: Store, state: TopicState, id: bigint): Promise<number> {
-  const { lt } = within(state.eventsPrefix)
-  const found = await store.first({ gte: state.eventKey(id + 1n), lt })
-  if (found === undefined) return 0
-  const [key, value] = found
+async function sequenceAfter(
+  { store, largeBlocks }: CountContext,
+  state: TopicState,
+  id: bigint,
+): Promise<number | undefined> {
   const { topic } = state
+  const range = { gte: state.eventKey(id + 1n), lt: within(state.eventsPrefix).lt }
+  const large = largeBlocks?.get(topic)
+  if (large !== undefined) {
+    for await (const [key] of store.scan(range, { keysOnly: true, limit: 1 })) {
+      const known = large.get(trailingId(key))
+      if (known) return known.firstSequence + Math.max(Number(id + 1n - known.firstId), 0)
+    }
+  }
+  const found = await store.first(range)
+  if (found === undefined) return undefined
+  const [key, value] = found
+  const lastId = trailingId(key)
   const block = blockAt(topic, key, value)
-  const next =
-    block instanceof Error
-      ? (await damageAround(store, { topic, lastId: trailingId(key) })).firstSequence
-      : block.firstSequence + block.indexOf(id + 1n)
-  const passed = Math.max(next - 1, state.trimmed.sequence)
-  return Math.max(state.lastSequence - passed, 0)
+  const isDamaged = block instanceof Error
+  // All events of a damaged block count.
+  const { firstId, firstSequence } = isDamaged
+    ? {
+        firstId: lastId,
+        firstSequence: (await damageAround(store, { topic, lastId })).firstSequence,
+      }
+    : block
+  // The ids of a merged block have gaps.
+  if (isDamaged || (value.length > lagStepBytes && !block.isMerged)) {
+    largeBlocks?.set(topic, new Map(large).set(lastId, { firstId, firstSequence }))
+  }
+  return firstSequence + (isDamaged ? 0 : block.indexOf(id + 1n))
 }

@@ -10,6 +10,8 @@ import { lagOf } from './track.js'
 import { trackOf } from './track-of.js'
 import type { CursorContext } from './cursor.js'
 import { countDelayed } from './delayed-events.js'
+import { ReadBudget } from './read-budget.js'
+import { listedLagStepsMax } from '../limits.js'
 
 /** Options that only an embedded log has. */
 export interface OwnCursorsOptions extends CursorsOptions {
@@ -50,18 +52,21 @@ export async function listCursors(
     }
   }
   const found: CursorDescription[] = []
+  // A consumer's lag is exact, so no budget can end its count.
+  const forLags: CursorContext = { largeBlocks: new Map(), ...context }
+  const forRetries = new ReadBudget(context, listedLagStepsMax).context
   for await (const [key, value] of store.scan(range)) {
     const { topic: of, name } = cursors.names(key)
     // Names of several topics start with '*', as those of single topics may.
     if (topic === undefined ? prefix !== '' && isOverSeveral(of) : of !== topic) continue
     const topics = checkCursorTopics(of)
-    const track = trackOf(context, topics)
+    const track = trackOf(forLags, topics)
     const record = reading('cursors', key, of, () => decodeCursor(of, value))
     if (record.report !== undefined) continue
     // Reads from memory would keep timers and sockets waiting.
     await store.root.dueTurn?.()
     const delivered = track.delivered(record)
-    const retrying = delivered.retrying + (await countDelayed(context, topics, name, record))
+    const retrying = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
     const inFlight = Math.max(delivered.inFlight, retrying)
     found.push({
       topic: of,

@@ -26,7 +26,7 @@ import { newCursor } from '../format/cursor-entry.js'
 import { checkSession } from './cursor-session.js'
 import { GoetheError } from '../errors.js'
 import { type CheckedPosition, type CheckedTopics, checkPosition } from '../arguments/position.js'
-import type { StoreOperation } from '../store/store.js'
+import type { Store, StoreOperation } from '../store/store.js'
 import { type Track, type TrackContext, lagOf } from './track.js'
 import { trackOf } from './track-of.js'
 import { withJson } from '../api/result-json.js'
@@ -38,7 +38,7 @@ export interface CursorContext extends PlacementContext, TrackContext {
   readFrom(
     topics: CheckedTopics,
     begin: () => Promise<CheckedPosition>,
-    options: Omit<CursorReadOptions, 'from'> & { match?: CheckedQuery | undefined },
+    options: Omit<CursorReadOptions, 'from'> & { match?: CheckedQuery | undefined; store?: Store },
   ): EventReader
   /** Throws GOETHE_CLOSED once the log is closed. */
   assertOpen(): void

@@ -2,13 +2,13 @@
 import type { LogEvent } from '../api/log-event.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
 import type { CheckedSelector } from '../arguments/position.js'
-import { isGoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { isCopyWithin, isOf } from '../format/dead-letter-origin.js'
 import type { WorkAhead } from '../format/work-ahead.js'
 import { countedEventsMax } from '../limits.js'
 import type { CursorContext } from './cursor.js'
 import { HashedQuery, hashedLabels } from './hashed-query.js'
+import { endsCount } from './read-budget.js'
 
 /** The events to which spans refer. */
 interface Spanned {
@@ -69,7 +69,7 @@ async function countIn(
       if (spans[at]!.delayMs > 0 && isOwn(event)) count++
     }
   } catch (error) {
-    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    if (!endsCount(error)) throw error
   }
   return Math.max(count, delayed.length)
 }

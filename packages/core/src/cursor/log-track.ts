@@ -75,7 +75,7 @@ export class LogTrack implements Track {
   }
 
   async #countAfter(id: bigint): Promise<number> {
-    return (await countAfter(this.#context.store, this.#context.states, this.#selector, id)).count
+    return (await countAfter(this.#context, this.#selector, id)).count
   }
 }
 

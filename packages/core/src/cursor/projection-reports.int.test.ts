@@ -1,10 +1,11 @@
 import { MemoryLevel } from 'memory-level'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { range } from '../../conformance/support.js'
 import { EventLog } from '../event-log.js'
 import {
   countedEventsMax,
   errorTextMax,
+  lagStepBytes,
   listedLagStepsMax,
   projectionsMax,
   reportedQueryMax,
@@ -84,3 +85,99 @@ test('the projections of a list share what it may read', async () => {
   const lags = (await log.projections()).map(({ lag, isLagPartial }) => `${lag} ${isLagPartial}`)
   expect(new Set(lags)).toEqual(new Set([`${listedLagStepsMax / 500} true`]))
 })
+
+test('a topic with several projections takes no topic its only place', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await Promise.all(range(1, 600).map((at) => log.reportProjection(`tenant-${at}`, 'bills', ok)))
+  await Promise.all(range(1, 400).map((at) => log.reportProjection('mine', `${at}`, ok)))
+  await expect(log.reportProjection('mine', 'more', ok)).rejects.toThrow('1000 projections')
+  await log.reportProjection('tenant-601', 'bills', ok)
+  expect((await log.projections()).filter(({ name }) => name === 'bills')).toHaveLength(601)
+})
+
+const largeBytes = 4 * 2 ** 20
+
+test.for([
+  ['that it counts', 'a', undefined],
+  ['of a prefix', { prefix: 'a' }, undefined],
+  ['that it skips', 'a', { types: ['Other'] }],
+] as const)('a list of projections pays for large events %s', async ([, topics, match]) => {
+  const level = new MemoryLevel()
+  await using log = await EventLog.open(level)
+  await log.append('a', new Uint8Array(largeBytes))
+  await log.append('b', ['one', 'two'])
+  await Promise.all(
+    range(1, 300).map((at) => log.reportProjection(topics, `${at}`, { ...ok, match })),
+  )
+  await log.reportProjection('b', 'small', ok)
+  const read = watchReads(level)
+  const listed = await log.projections()
+  expect(read.bytes).toBeGreaterThan(largeBytes)
+  expect(read.bytes).toBeLessThan(listedLagStepsMax * lagStepBytes + 2 * largeBytes)
+  expect(listed.at(-1)).toMatchObject({ name: 'small', lag: 2, isLagPartial: false })
+})
+
+test('a list of projections pays for metadata', async () => {
+  const level = new MemoryLevel()
+  await using log = await EventLog.open(level)
+  await log.append(
+    'a',
+    range(1, 70).map(() => ({ type: 'A', metadata: { a: 'x'.repeat(60_000) } })),
+  )
+  await Promise.all(range(1, 300).map((at) => log.reportProjection('a', `${at}`, ok)))
+  const read = watchReads(level)
+  await log.projections()
+  expect(read.bytes).toBeLessThan(listedLagStepsMax * lagStepBytes + 2 * largeBytes)
+})
+
+test('a damaged block, whose size the store does not tell, costs as much as the largest event', async () => {
+  const level = new MemoryLevel<string, Uint8Array>({ valueEncoding: 'view' })
+  await using log = await EventLog.open(level)
+  await log.append('a', new Uint8Array(largeBytes))
+  await log.append('a', 'last')
+  await Promise.all(range(1, 100).map((at) => log.reportProjection('a', `${at}`, ok)))
+  const blocks = { gt: '!events!', lt: '!events"', keyEncoding: 'view' }
+  const [key] = await level.keys(blocks).all()
+  await level.put(key!, new Uint8Array(0), { keyEncoding: 'view' })
+  const iterators = vi.spyOn(level, 'iterator')
+  expect((await log.projections()).every(({ isLagPartial }) => isLagPartial)).toBe(true)
+  expect(iterators.mock.calls.length).toBeLessThan(100)
+})
+
+test('a list of consumers reads a large block once, and each lag is exact', async () => {
+  const level = new MemoryLevel()
+  await using log = await EventLog.open(level)
+  await log.append('b', 'before')
+  await log.append(
+    'a',
+    range(1, 4).map(() => new Uint8Array(largeBytes / 4)),
+  )
+  const events = await log.read('*').toArray()
+  for (const [at, event] of events.entries()) await log.cursor('*', `${at}`).commit(event)
+  const read = watchReads(level)
+  expect((await log.cursors()).map(({ lag }) => lag)).toEqual([4, 3, 2, 1, 0])
+  expect(read.bytes).toBeLessThan(1.1 * largeBytes)
+})
+
+/** Counts the bytes of the values that leave the database from now on. */
+function watchReads(level: MemoryLevel): { bytes: number } {
+  const read = { bytes: 0 }
+  const watch = (target: object, method: string): void => {
+    const methods = target as Record<string, (...given: unknown[]) => Promise<unknown>>
+    const original = methods[method]!.bind(target)
+    methods[method] = async (...given) => {
+      const found = await original(...given)
+      for (const part of [found].flat(2)) if (part instanceof Uint8Array) read.bytes += part.length
+      return found
+    }
+  }
+  watch(level, 'getMany')
+  const open = level.iterator.bind(level)
+  vi.spyOn(level, 'iterator').mockImplementation((options) => {
+    const iterator = open(options)
+    watch(iterator, 'next')
+    watch(iterator, 'nextv')
+    return iterator
+  })
+  return read
+}

@@ -7,6 +7,7 @@ import type { CursorRecord } from '../format/cursor-record.js'
 import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { LogEvent } from '../api/log-event.js'
+import type { LargeBlocks } from './count-after.js'
 
 export interface Track {
   /**
@@ -39,6 +40,7 @@ export async function lagOf(track: Track, record: CursorRecord | undefined): Pro
 export interface TrackContext {
   store: Store
   states: TopicStates
+  largeBlocks?: LargeBlocks
   /** The last id of the log. */
   lastId(): bigint
   /** Reads the event with this id, if it still exists. */

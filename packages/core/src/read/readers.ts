@@ -10,6 +10,7 @@ import { HeldScan } from './held-scan.js'
 import { loadEvents, loadShortTopic } from './short-topic.js'
 import type { CursorStore } from '../cursor/cursor-store.js'
 import type { LogEvent } from '../api/log-event.js'
+import type { JoinedBlocks } from '../format/joined-blocks.js'
 import { loadAnswer } from './load-answer.js'
 import { LogScan } from './log-scan.js'
 import { PrefixScan } from './prefix-scan.js'
@@ -52,6 +53,8 @@ interface ReadersContext {
 /** Options of reads whose start is found when they begin. */
 interface ForwardOptions extends Pick<ReadOptions, 'limit' | 'follow' | 'signal'> {
   match?: CheckedQuery | undefined
+  /** A view of the store that counts what the scans read. */
+  store?: Store | undefined
   /**
    * Called each time that a reader that follows has read everything and waits, with the last event of
    * the topics, whether it matches or not. For several topics, the last id of the log.
@@ -59,7 +62,7 @@ interface ForwardOptions extends Pick<ReadOptions, 'limit' | 'follow' | 'signal'
   onCaughtUp?: ((last: EventReference) => void) | undefined
 }
 
-interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCaughtUp'> {
+interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCaughtUp' | 'store'> {
   reverse: boolean
   follow: boolean
   /** The most events that the reader needs. Without a query, the source then reads fewer blocks. */
@@ -193,6 +196,7 @@ export class Readers {
         match,
         limit,
         onCaughtUp,
+        store: options.store,
       })
     }
     return new Reader(open, bounds)
@@ -280,7 +284,7 @@ export class Readers {
     const endId = reverse ? beyondAllIds : lastId() + 1n
     // One read finds both the state and the blocks.
     if (from.type !== 'end' && states.peek(topic) === undefined)
-      await loadShortTopic(this.#context, topic)
+      await this.#shortTopic(topic, options)
     const state = await states.load(topic)
     const start =
       from.type === 'sequence' && !reverse
@@ -307,7 +311,7 @@ export class Readers {
       scan: async (id, last) => {
         const current = await states.load(topic)
         if (isShort(current)) {
-          const blocks = await loadShortTopic(this.#context, topic)
+          const blocks = await this.#shortTopic(topic, options)
           // The cache may have dropped the blocks meanwhile, even in the middle of an append.
           if (blocks !== undefined && (blocks.lastId ?? current.trimmed.id) >= current.lastId)
             return new HeldScan(blocks, current, id, reverse)
@@ -315,6 +319,12 @@ export class Readers {
         return this.#storedScan(current, id, last, options)
       },
     })
+  }
+
+  /** Readers share a load, so a view of the store could not count it. */
+  #shortTopic(topic: string, { store }: SourceOptions): Promise<JoinedBlocks | undefined> {
+    if (store === undefined) return loadShortTopic(this.#context, topic)
+    return Promise.resolve(this.#context.caches.topics.peek(topic))
   }
 
   /**
@@ -338,15 +348,15 @@ export class Readers {
     last: EventReference | undefined,
     options: SourceOptions,
   ): BlockScan {
-    const { store, caches, lastId } = this.#context
-    const { reverse, match, asStored = false } = options
+    const { caches, lastId } = this.#context
+    const { reverse, match, asStored = false, store = this.#context.store } = options
     const needed = neededBlocks(options)
     const scan = (from: bigint, before?: EventReference): BlockScan =>
       reverse
         ? new ReverseTopicScan(store, state, from, { needed })
         : new TopicScan(store, state, from, { before, needed })
     const search = (from: bigint): BlockScan =>
-      this.#matchScan(match!, { filter: state.topic, id: from, reverse, scan })
+      this.#matchScan(match!, { store, filter: state.topic, id: from, reverse, scan })
     switch (chooseScan(state, { id, hasQuery: match !== undefined, reverse, asStored })) {
       case 'blocks':
         return scan(id, last)
@@ -372,8 +382,8 @@ export class Readers {
     from: CheckedPosition,
     options: SourceOptions,
   ): Promise<BlockSource> {
-    const { store, states, recent, erased, lastId, assertOpen } = this.#context
-    const { reverse, follow, signal, match, onCaughtUp } = options
+    const { states, recent, erased, lastId, assertOpen } = this.#context
+    const { reverse, follow, signal, match, onCaughtUp, store = this.#context.store } = options
     const needed = neededBlocks(options)
     const first = from.type === 'id' ? from.id : from.type === 'end' ? lastId() + 1n : 0n
     return new BlockSource({
@@ -397,7 +407,7 @@ export class Readers {
             asStored: options.asStored,
           })
         if (match !== undefined) {
-          return this.#matchScan(match, { filter: selector.matches, id, reverse, scan })
+          return this.#matchScan(match, { store, filter: selector.matches, id, reverse, scan })
         }
         if (selector.type === 'prefix' && selector.prefix === '') return scan(id)
         return new PrefixScan({ store, states, selector, id, lastId: lastId(), reverse, needed })
@@ -407,9 +417,9 @@ export class Readers {
 
   #matchScan(
     match: CheckedQuery,
-    { filter, id, reverse, scan }: Pick<MatchScanOptions, 'filter' | 'id' | 'reverse' | 'scan'>,
+    { store, filter, id, reverse, scan }: Omit<MatchScanOptions, 'states' | 'cache' | 'search'>,
   ): MatchScan {
-    const { store, states, labels, caches } = this.#context
+    const { states, labels, caches } = this.#context
     const search = new LabelSearch(store, labels, match)
     return new MatchScan({ store, states, cache: caches.blocks, search, filter, id, reverse, scan })
   }

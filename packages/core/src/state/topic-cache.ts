@@ -38,6 +38,11 @@ export class TopicCache {
     })
   }
 
+  /** The blocks of a topic if they are in memory. */
+  peek(topic: string): JoinedBlocks | undefined {
+    return this.#get(topic)
+  }
+
   /** Takes all blocks of a topic, which the caller has read in this turn. */
   set(topic: string, blocks: readonly Block[]): void {
     const joined = new JoinedBlocks(topic)
