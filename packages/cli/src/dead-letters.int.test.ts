@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { EventLog } from '@goethe/core'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { jsonLines, runGoethe } from '../tests-support/run-goethe.js'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
 
@@ -24,6 +25,13 @@ const handled = async () => {
   const { stdout } = await goethe('consume', 'mails', '-c', 'mailer', '--drain', '--json')
   return jsonLines(stdout).map(({ payload }) => payload)
 }
+
+test('a command keeps its event through a short outage, whatever its timeout', async () => {
+  using consumer = vi.spyOn(EventLog.prototype, 'consumer')
+  await goethe('consume', 'mails', '-c', 'a', '--ack-timeout', '3s', '--drain', '--exec', 'exit 0')
+  await goethe('consume', 'mails', '-c', 'b', '--ack-timeout', '3s', '--drain')
+  expect(consumer.mock.calls.map((call) => call[2]?.ackTimeoutMs)).toEqual([15_000, 3000])
+})
 
 describe('dead-letters', () => {
   test('lists where events come from, and why they failed', async () => {

@@ -84,7 +84,7 @@ export {
   intervalOfText,
 } from './api/interval.js'
 export { describeValue, nameBytes } from './arguments/names.js'
-export { eventBytesMaxDefault } from './limits.js'
+export { eventBytesMaxDefault, runAckTimeoutMsMin } from './limits.js'
 export { nearest } from './api/nearest.js'
 export { checkReplay, replayConsumer } from './consumer/replay-dead-letters.js'
 export { ConsumerShell, consumerClosedError } from './consumer/consumer-shell.js'

@@ -5,6 +5,7 @@ import {
   type TopicSelector,
   isGoetheError,
 } from '@goethe/core'
+import { runAckTimeoutMsMin } from '@goethe/core/contract'
 import { type Command, Option } from 'commander'
 import { runDeliveries } from '../delivery-loop.js'
 import { DeliveryTurns } from '../delivery-turns.js'
@@ -116,8 +117,8 @@ these environment variables:
   GOETHE_EVENT_TYPE  GOETHE_EVENT_TAGS (one per line)  GOETHE_EVENT_METADATA (JSON)
 Exit code 0 acknowledges the event. After any other exit code, the event is redelivered: at once the
 first time, then after a delay that doubles from about one second to one minute. --retry-delay sets
-one delay for all retries. --ack-timeout does not stop a running command. Ctrl-C waits for running
-commands; a second Ctrl-C does not.`,
+one delay for all retries. With --exec, --ack-timeout is at least 15s, and stops no command. Ctrl-C
+waits for running commands; a second Ctrl-C does not.`,
       'Durations: 500ms, 30s, 5m, 1h30m, 7d.',
       positionHelp,
     ],
@@ -154,7 +155,8 @@ async function consume(
     orderBy,
     from: options.from,
     maxInFlight: options.maxInFlight ?? parallel,
-    ackTimeoutMs: options.ackTimeout,
+    // A command that runs must keep its event through a short outage, as a handler of `run` does.
+    ackTimeoutMs: Math.max(options.ackTimeout, exec === undefined ? 0 : runAckTimeoutMsMin),
     maxAttempts: options.maxAttempts,
     deadLetter: options.deadLetter,
   })
