@@ -1,8 +1,9 @@
 import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
-import { type Kinds, decodeOutput } from './output-json.js'
-import { type OutputMark, markOf } from './output-mark.js'
+import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
+import { type OutputMark, markOf, outputVersion } from './output-mark.js'
+import { isSameOutput } from './same-output.js'
 import { SchemaError } from './schema-error.js'
 
 /**
@@ -111,6 +112,7 @@ export class EventSchema {
     const subject = `The ${which} '${this.#type}' of topic '${event.topic}'`
     const mark = markOf(event)
     const version = mark?.version ?? event.metadata?.['schemaVersion'] ?? 1
+    if (version === outputVersion(this.version)) return this.#unchanged(event, subject)
     if (!Number.isSafeInteger(version) || Number(version) < 1 || Number(version) > this.version) {
       const message = `version ${describeValue(version)} is unknown; the present one is ${this.version}`
       throw new SchemaError(subject, [{ message, path: [] }])
@@ -119,6 +121,24 @@ export class EventSchema {
     const stored = mark === undefined ? event.data : outputOf(event, mark, subject)
     const present = upcasts.reduce<unknown>((data, upcast) => upcast(data, event), stored)
     return mark === undefined ? this.validate(present, subject) : present
+  }
+
+  /** The metadata may be a copy on new data, or the payload an output that a program has edited. Nothing tells which. */
+  #unchanged(event: LogEvent, subject: string): unknown {
+    const output = this.validate(event.data, subject)
+    if (hasJson(output, event.data)) return output
+    const message =
+      'its metadata comes from an event with a stored output, and the schema would change its data. ' +
+      "Append it through withSchemas, or without the copied 'schemaVersion'"
+    throw new SchemaError(subject, [{ message, path: [] }])
+  }
+}
+
+function hasJson(output: unknown, json: unknown): boolean {
+  try {
+    return isSameOutput(encodeOutput(output).json, json)
+  } catch {
+    return false
   }
 }
 

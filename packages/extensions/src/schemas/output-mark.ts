@@ -17,6 +17,11 @@ export function markText(type: string, json: string, { version, kinds }: OutputM
   return `${version}:${checksumOf(type, json)}:${kinds}`
 }
 
+/** The `schemaVersion` of an output that the schema would change. Earlier releases refuse it, because it is no number. */
+export function outputVersion(version: number): string {
+  return `${version} (output)`
+}
+
 /** Undefined unless the event has a mark that was made for it. */
 export function markOf(event: LogEvent): OutputMark | undefined {
   const text = event.metadata?.[markName]

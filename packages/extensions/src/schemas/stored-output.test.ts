@@ -231,3 +231,24 @@ test('an event keeps its output on the way through a CloudEvent', async () => {
   await stored.append('b', newEventOf(cloudEventOf(event).attributes, event.payload))
   expect(await lastPaid('b')).toEqual(output)
 })
+
+test('an event with the copied metadata of an output is readable if the schema keeps its data', async () => {
+  const Shipped = z.object({ by: z.string(), at: z.coerce.date() })
+  const log = withSchemas(stored, { Paid, Shipped }, exact)
+  await log.append('a', paid)
+  const data = { by: 'coach', at: new Date(5) }
+  await stored.append('b', { type: 'Shipped', data, metadata: (await last()).metadata })
+  expect((await log.seek('b', 'start'))!.data).toEqual(data)
+})
+
+test('an output that was edited or got another type is not transformed again', async () => {
+  const log = withSchemas(stored, { Paid, Repaid: Paid }, exact)
+  await log.append('a', paid)
+  const { payload, metadata } = await last()
+  await stored.append('b', [
+    { type: 'Repaid', payload, metadata },
+    { type: 'Paid', data: { ...output, at: new Date(6) }, metadata },
+  ])
+  const events = await log.read('b').toArray()
+  for (const at of [0, 1]) expect(() => events[at]!.data).toThrow('would change its data')
+})

@@ -3,7 +3,7 @@ import { ArgumentError } from '@goethe/core'
 import { dataOfJson } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
 import { encodeOutput } from './output-json.js'
-import { markName, markText } from './output-mark.js'
+import { markName, markText, outputVersion } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
 
@@ -23,8 +23,8 @@ export function storedOutput(data: CheckedData): StoredForm {
     )
   }
   const { json, kinds } = encoded(data)
-  // Earlier releases know no mark, and would transform the output again. They refuse a version that is no number.
-  const schemaVersion = isOwnInput(json, data) ? versionField(version) : `${version} (output)`
+  // Earlier releases know no mark, and would transform the output again.
+  const schemaVersion = isOwnInput(json, data) ? versionField(version) : outputVersion(version)
   return { json, metadata: { schemaVersion, [markName]: markText(type, json, { version, kinds }) } }
 }
 
