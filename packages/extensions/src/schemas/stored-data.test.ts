@@ -79,10 +79,32 @@ describe.each([undefined, true, false])('with exact: %s', (exact) => {
       { id: text, price: 2 },
     ],
     [
-      'no default that a transform changes',
-      z.object({ id, price: cents.prefault(3) }),
+      'a renamed default',
+      z
+        .object({ id: z.uuid().default(() => randomUUID()) })
+        .transform(({ id }) => ({ userId: id })),
       {},
       { id: text },
+    ],
+    [
+      'renamed defaults of valibot in a list, and no optional field',
+      v.array(
+        v.pipe(
+          v.object({
+            note: v.optional(v.string()),
+            id: v.optional(v.string(), () => randomUUID()),
+          }),
+          v.transform(({ id }) => ({ key: id })),
+        ),
+      ),
+      [{}, {}],
+      [{ id: text }, { id: text }],
+    ],
+    [
+      'a renamed time of arktype',
+      type({ at: ['number', '=', () => Date.now()] }).pipe(({ at }) => ({ time: at })),
+      {},
+      { at: expect.any(Number) as unknown },
     ],
     [
       'no computed field',
@@ -101,6 +123,40 @@ describe.each([undefined, true, false])('with exact: %s', (exact) => {
     expect(json).toEqual(exact ? await outputAsJson() : expected)
     expect(warn).not.toHaveBeenCalled()
   })
+})
+
+test.each([undefined, true, false])(
+  'with exact: %s, no reader transforms a default twice',
+  async (exact) => {
+    const json = await store(z.object({ id, price: cents.prefault(3) }), {}, exact)
+    expect(json).toEqual(exact ? await outputAsJson() : { id: text })
+    expect(warn).toHaveBeenCalledTimes(exact === undefined ? 1 : 0)
+  },
+)
+
+describe.each([0, 1])('if the time moves by %i between runs', (step) => {
+  let now = 0
+  const at = z.date().default(() => new Date((now += step)))
+  const prefixed = z
+    .number()
+    .default(() => (now += step))
+    .transform((n) => `user-${n}`)
+
+  test.each<[string, StandardSchemaV1]>([
+    ['a Date', z.strictObject({ at })],
+    ['a renamed Date', z.object({ time: at }).transform(({ time }) => ({ at: time }))],
+    ['a prefixed value', z.object({ at: prefixed })],
+  ])('%s that the log cannot store as a default gives one warning', async (_, A) => {
+    const log = withSchemas(stored, { A })
+    for (const _ of [1, 2]) await log.append('a', { type: 'A', data: {} })
+    expect((await stored.seek('a', 'start'))!.data).toEqual({})
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/not store data\.at .*exact: true/)]])
+  })
+})
+
+test('an append stores no constant of a transform in an optional field', async () => {
+  const schema = z.object({ note: z.string().optional() }).transform(() => ({ kind: 'a1' }))
+  expect(await store(schema, {})).toEqual({})
 })
 
 describe('a field that the schema strips', () => {

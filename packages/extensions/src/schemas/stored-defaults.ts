@@ -6,6 +6,7 @@
  */
 import { type Field, dataOfJson, fieldsBeyond, valueAt, withFields } from './data-fields.js'
 import { isSameOutput } from './same-output.js'
+import type { CheckedData } from './stored-form.js'
 
 /** Each field that is tried alone costs a run of the schema on the whole data. */
 const triedFieldsMax = 100
@@ -24,6 +25,27 @@ export function withDefaults(
   const data = new StoredDefaults(json, output, validate)
   data.add()
   return data.json
+}
+
+/** Adds the defaults that a transform has renamed. `made` are fields of the output, and `absent` fields of the input. */
+export function withRenamedDefaults(
+  { json, output, validate }: Pick<CheckedData, 'json' | 'output' | 'validate'>,
+  made: readonly Field[],
+  absent: readonly Field[],
+): string {
+  const data = new StoredDefaults(json, output, validate)
+  data.addRenamed(made, absent)
+  return data.json
+}
+
+/** Returns a value that differs a little, so that it probably has the same format. */
+function varied(value: unknown): unknown {
+  if (value instanceof Date) return new Date(value.getTime() + 1)
+  if (typeof value === 'number') return value + 1
+  if (typeof value === 'boolean') return !value
+  if (typeof value !== 'string') return value
+  const last = /\d/.test(value) ? /\d(?=\D*$)/ : /.$/
+  return value.replace(last, (old) => (old === '1' ? '2' : '1'))
 }
 
 class StoredDefaults {
@@ -45,6 +67,33 @@ class StoredDefaults {
       if (json !== undefined && this.#keeps(json, field)) this.json = json
     }
     if (!this.#gives(this.json)) this.#takeReplaced()
+  }
+
+  addRenamed(made: readonly Field[], absent: readonly Field[]): void {
+    const open = new Set(absent)
+    let tries = 0
+    for (const field of made) {
+      const places = field.places.map(({ path, value }) => ({ path, value: varied(value) }))
+      if (isSameOutput(places, field.places)) continue
+      for (const source of open) {
+        if (source.places.length !== places.length) continue
+        if (++tries > triedFieldsMax) return
+        // Only another value proves that the output follows this field.
+        if (this.#through(source, { ...field, places }) === undefined) continue
+        const json = this.#through(source, field)
+        if (json === undefined) continue
+        this.json = json
+        open.delete(source)
+        break
+      }
+    }
+  }
+
+  /** Returns the JSON with the values of `field` in `source`, if the output then has them in `field`. */
+  #through(source: Field, field: Field): string | undefined {
+    const places = source.places.map(({ path }, at) => ({ path, value: field.places[at]!.value }))
+    const json = this.#with(this.json, [{ ...source, places }])
+    return json !== undefined && this.#keeps(json, field) ? json : undefined
   }
 
   /** Leaves out the fields that a transform computes: their values in the input change nothing. */

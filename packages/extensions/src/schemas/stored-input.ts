@@ -1,9 +1,10 @@
 /** Without `exact`, an append stores the given data with its defaults. Readers run the schema on it. */
+import { absentFields } from './absent-fields.js'
 import { type Field, dataOfJson, fieldsBeyond } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
 import { markName } from './output-mark.js'
 import { isObject, isSameOutput } from './same-output.js'
-import { withDefaults } from './stored-defaults.js'
+import { withDefaults, withRenamedDefaults } from './stored-defaults.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
 
 declare const console: { warn(message: string): void }
@@ -11,10 +12,14 @@ declare const console: { warn(message: string): void }
 /** A message names no more fields than this. */
 const namedFieldsMax = 5
 
-/** Warnings depend only on the data and its one output, and never on a second run of the schema. */
+/** No warning depends on whether two runs of the schema give the same output, because the clock would decide that. */
 export class StoredInput {
   readonly #warns: boolean
-  readonly #warned = { hidden: new Set<string>(), digits: new Set<string>() }
+  readonly #warned = {
+    hidden: new Set<string>(),
+    digits: new Set<string>(),
+    unstored: new Set<string>(),
+  }
 
   constructor(warns: boolean) {
     this.#warns = warns
@@ -25,18 +30,19 @@ export class StoredInput {
     return { json: this.#jsonOf(data), metadata }
   }
 
-  #jsonOf({ type, json, output, validate }: CheckedData): string {
+  #jsonOf(data: CheckedData): string {
+    const { type, json, output } = data
     const input = dataOfJson(json)
     if (isSameOutput(input, output)) return json
     this.#warnOnce('hidden', type, () => {
-      const hidden = hiddenFields(input, output)
+      const hidden = lackedFields(input, output)
       if (hidden.length === 0) return undefined
       return (
         `The log stores ${namesOf(hidden)} of an event '${type}', although the output of its schema lacks that. ` +
         'Pass { exact: true } to withSchemas to store only the output'
       )
     })
-    if (!hasLongNumber(json)) return withDefaults(json, output, validate)
+    if (!hasLongNumber(json)) return this.#withDefaults(data)
     this.#warnOnce('digits', type, () => {
       if (fieldsBeyond(output, input).length === 0) return undefined
       return `The log stores no defaults in a payload of '${type}', whose long numbers would lose digits. Pass them as text`
@@ -44,7 +50,31 @@ export class StoredInput {
     return json
   }
 
-  #warnOnce(kind: 'hidden' | 'digits', type: string, find: () => string | undefined): void {
+  #withDefaults({ type, json: given, output, validate }: CheckedData): string {
+    const json = withDefaults(given, output, validate)
+    const made = lackedFields(output, dataOfJson(json))
+    if (made.length === 0) return json
+    const stored = withRenamedDefaults(
+      { json, output, validate },
+      made,
+      absentFields(json, validate),
+    )
+    this.#warnOnce('unstored', type, () => {
+      const unstored = lackedFields(output, dataOfJson(stored))
+      if (unstored.length === 0 || absentFields(stored, validate).length === 0) return undefined
+      return (
+        `The log does not store ${namesOf(unstored)} of an event '${type}'. If a generated default makes that, it ` +
+        'changes on each read. Pass { exact: true } to withSchemas to store the output'
+      )
+    })
+    return stored
+  }
+
+  #warnOnce(
+    kind: 'hidden' | 'digits' | 'unstored',
+    type: string,
+    find: () => string | undefined,
+  ): void {
     if (!this.#warns || this.#warned[kind].has(type)) return
     const problem = find()
     if (problem === undefined) return
@@ -53,11 +83,11 @@ export class StoredInput {
   }
 }
 
-/** The fields that the output lacks, unless it has their values under new names. */
-function hiddenFields(input: unknown, output: unknown): Field[] {
+/** The fields of `data` that `other` lacks, unless it has their values under other names. */
+function lackedFields(data: unknown, other: unknown): Field[] {
   const valuesOf = ({ places }: Field): unknown[] => places.flatMap(({ value }) => leavesOf(value))
-  const moved = new Set(fieldsBeyond(output, input).flatMap(valuesOf))
-  return fieldsBeyond(input, output).filter((field) => {
+  const moved = new Set(fieldsBeyond(other, data).flatMap(valuesOf))
+  return fieldsBeyond(data, other).filter((field) => {
     return valuesOf(field).some((value) => !moved.has(value))
   })
 }

@@ -1,0 +1,37 @@
+/** A Standard Schema does not list its fields. So this code watches which ones it looks for. */
+import { type Field, dataOfJson } from './data-fields.js'
+import { isObject } from './same-output.js'
+
+/** Libraries look for these to learn what kind of value they have. */
+const probes = new Set(['then', 'toJSON'])
+
+/** The fields that the schema looks for and the JSON lacks. Each is optional or has a default. */
+export function absentFields(json: string, validate: (data: unknown) => unknown): Field[] {
+  if (json === '') return [{ name: 'data', places: [{ path: [], value: undefined }] }]
+  const fields = new Map<string, Field>()
+  const watched = (value: unknown, path: readonly string[], name: string): unknown => {
+    if (!isObject(value)) return value
+    if (Array.isArray(value))
+      return value.map((member, at) => watched(member, [...path, `${at}`], `${name}[]`))
+    for (const key of Object.keys(value))
+      value[key] = watched(value[key], [...path, key], `${name}.${key}`)
+    const noted = new Set<string>()
+    const note = (key: string | symbol): void => {
+      if (typeof key !== 'string' || key in value || probes.has(key) || noted.has(key)) return
+      noted.add(key)
+      const field = fields.get(`${name}.${key}`) ?? { name: `${name}.${key}`, places: [] }
+      field.places.push({ path: [...path, key], value: undefined })
+      fields.set(field.name, field)
+    }
+    return new Proxy(value, {
+      get: (target, key): unknown => (note(key), Reflect.get(target, key)),
+      has: (target, key) => (note(key), Reflect.has(target, key)),
+    })
+  }
+  try {
+    validate(watched(dataOfJson(json), [], 'data'))
+  } catch {
+    // A transform may refuse a proxy. The fields that were found until then still count.
+  }
+  return [...fields.values()]
+}
