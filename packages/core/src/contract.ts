@@ -11,11 +11,23 @@ export type {
   ScheduleChanges,
   WaitingName,
 } from './append/append-part.js'
-export { bytesOfChanges, checkScheduleChanges, optionsToSchedule } from './append/schedule-check.js'
+export {
+  bytesOfChanges,
+  checkScheduleChanges,
+  optionsToSchedule,
+  scheduleEntryFields,
+} from './append/schedule-check.js'
 export { checkScheduled } from './schedule/waiting-list.js'
 export { WaitingEvent } from './api/waiting-event.js'
 export { AppendReceipt } from './append/append-receipt.js'
-export { checkAppend, checkAppendAll } from './append/append-validator.js'
+export {
+  appendEntryFields,
+  appendOptionNames,
+  checkAppend,
+  checkAppendAll,
+} from './append/append-validator.js'
+export { newEventFields } from './append/new-event.js'
+export { plainCopy } from './arguments/plain-copy.js'
 export { checkBoolean, checkNumber, checkOptions, checkSignal } from './arguments/arguments.js'
 export { backoffMs } from './backoff.js'
 export { BoundedCache } from './bounded-cache.js'

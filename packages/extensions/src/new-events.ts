@@ -1,4 +1,5 @@
 import type { NewEvent, Payload } from '@goethe/core'
+import { newEventFields, plainCopy } from '@goethe/core/contract'
 
 /** What `append` takes: one event or several, as payloads or as objects. */
 export type NewEvents = Payload | NewEvent | readonly (Payload | NewEvent)[]
@@ -21,9 +22,16 @@ export function withMetadata(event: Payload | NewEvent, fields: object): Payload
   if (typeof event === 'string' || event instanceof Uint8Array) {
     return { payload: event, metadata: fields }
   }
-  const isFilled = isPlain(event) && Object.keys(event).length > 0
-  if (!isFilled || !isPlain(event.metadata ?? {})) return event
-  return { ...event, metadata: { ...event.metadata, ...fields } }
+  const plain = plainEvent(event)
+  if (plain === undefined || !isPlain(plain.metadata ?? {})) return event
+  return { ...plain, metadata: { ...plain.metadata, ...fields } }
+}
+
+/** Returns a copy that is safe to spread. Undefined for what the log takes for no event, such as a Date or a Blob. */
+export function plainEvent(event: NewEvent): NewEvent | undefined {
+  if (typeof event !== 'object' || Array.isArray(event)) return undefined
+  for (const _ in event) return plainCopy(event, newEventFields)
+  return undefined
 }
 
 /** Whether JSON shows the fields of a value, which is not so for an array or a Date. */

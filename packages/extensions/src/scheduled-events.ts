@@ -1,17 +1,40 @@
-import type { AppendConditions, NewEvent, Payload } from '@goethe/core'
+import type { AppendEntry, AppendOptions, NewEvent, Payload, ScheduleEntry } from '@goethe/core'
+import {
+  appendEntryFields,
+  appendOptionNames,
+  plainCopy,
+  scheduleEntryFields,
+} from '@goethe/core/contract'
+import { mapEvents } from './new-events.js'
+
+type Replace = (event: Payload | NewEvent) => Payload | NewEvent
 
 /**
  * Returns the options of an append, with each scheduled event replaced by what a function returns for it. Wrong
  * options stay as they are, so that the log refuses them.
  */
-export function mapScheduled<Options extends AppendConditions | undefined>(
-  options: Options,
-  replace: (event: Payload | NewEvent) => Payload | NewEvent,
-): Options {
-  const entries = options?.schedule
-  if (!Array.isArray(entries)) return options
-  const schedule = options!.schedule!.map((entry) =>
-    entry?.event === undefined ? entry : { ...entry, event: replace(entry.event) },
-  )
-  return { ...options, schedule }
+export function mapScheduled(
+  options: AppendOptions | undefined,
+  replace: Replace,
+): AppendOptions | undefined {
+  if (!Array.isArray(options?.schedule)) return options
+  return {
+    ...plainCopy(options, appendOptionNames),
+    schedule: mapSchedule(options.schedule, replace),
+  }
+}
+
+/** Returns an entry of `appendAll`, with its appended and its scheduled events replaced. */
+export function mapEntry(entry: AppendEntry, replace: Replace): AppendEntry {
+  const copy = plainCopy(entry, appendEntryFields)
+  if (Array.isArray(copy.schedule)) copy.schedule = mapSchedule(copy.schedule, replace)
+  copy.payloads = mapEvents(copy.payloads, replace)
+  return copy
+}
+
+function mapSchedule(entries: readonly ScheduleEntry[], replace: Replace): ScheduleEntry[] {
+  return entries.map((entry) => {
+    if (entry?.event === undefined) return entry
+    return { ...plainCopy(entry, scheduleEntryFields), event: replace(entry.event) }
+  })
 }

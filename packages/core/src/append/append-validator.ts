@@ -15,6 +15,7 @@ import { bytesOfChanges, checkScheduleChanges, scheduledBytes } from './schedule
 import { ArgumentError, GoetheError } from '../errors.js'
 import { futureTimeMsMax, queueBytesPerPayload, waitingBytesMax } from '../limits.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
+import { plainCopy } from '../arguments/plain-copy.js'
 import { atMostBeyond } from '../arguments/position.js'
 import type { StoreFormat } from '../store/store-format.js'
 import type { TopicStates } from '../state/topic-state.js'
@@ -28,8 +29,8 @@ const conditionNames = [
   'schedule',
   'unschedule',
 ]
-const appendOptions = [...conditionNames, 'signal']
-const entryFields = ['topic', 'payloads', ...conditionNames]
+export const appendOptionNames = [...conditionNames, 'signal']
+export const appendEntryFields = ['topic', 'payloads', ...conditionNames]
 
 const noEvents = { payloads: [], attributes: undefined } as const
 
@@ -126,7 +127,7 @@ export function checkAppend(
       time: undefined,
     }
   }
-  checkOptions(conditions, appendOptions)
+  checkOptions(conditions, appendOptionNames)
   const { expect, unless, producer, time, keepRecords } = conditions
   const part: AppendPart = {
     topic,
@@ -148,8 +149,8 @@ export function checkAppendAll(entries: readonly AppendEntry[]): AppendPart[] {
     throw new ArgumentError(`appendAll() takes an array with at least one { topic, payloads }`)
   }
   const parts = (entries as AppendEntry[]).map((entry) => {
-    checkOptions(entry, entryFields)
-    const { topic, payloads, ...conditions } = entry
+    checkOptions(entry, appendEntryFields)
+    const { topic, payloads, ...conditions } = plainCopy(entry, appendEntryFields)
     nameBytes('topic', topic)
     return checkAppend(topic, payloads, conditions)
   })

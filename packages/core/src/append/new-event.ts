@@ -58,7 +58,7 @@ export function checkEvents(events: unknown, keepRecords = false): AppendedEvent
   return { payloads, attributes }
 }
 
-const fields: ReadonlySet<string> = new Set(['type', 'data', 'payload', 'tags', 'metadata'])
+export const newEventFields: readonly string[] = ['type', 'data', 'payload', 'tags', 'metadata']
 
 /** Whether the value has some fields of an event, and no others. Appends check very many. */
 function isEvent(event: unknown): boolean {
@@ -99,10 +99,10 @@ function checkFields(event: unknown): asserts event is NewEvent {
         (Array.isArray(event) ? 'an array' : describeValue(event)),
     )
   }
-  const unknown = names.find((name) => !fields.has(name))
+  const unknown = names.find((name) => !newEventFields.includes(name))
   if (unknown !== undefined) {
     throw new ArgumentError(
-      `An event has the fields ${[...fields].join(', ')}, not '${unknown.slice(0, 60)}'; to append an ` +
+      `An event has the fields ${newEventFields.join(', ')}, not '${unknown.slice(0, 60)}'; to append an ` +
         'object as JSON, write { data: object }',
     )
   }

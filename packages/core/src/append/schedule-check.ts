@@ -25,7 +25,7 @@ import { checkConflict } from './conflict-check.js'
 import { checkEvents } from './new-event.js'
 
 const scheduleOptions = ['key', 'at', 'delayMs', 'unless']
-const entryFields = ['topic', 'event', ...scheduleOptions]
+export const scheduleEntryFields = ['topic', 'event', ...scheduleOptions]
 const nameFields = ['topic', 'key']
 
 /** The options of the append that does what `schedule` asks for. Throws ArgumentError for unknown options. */
@@ -94,7 +94,7 @@ function checkName(ofAppend: string, entry: UnscheduleEntry, known: string[]): W
 }
 
 function checkEntry(ofAppend: string, entry: ScheduleEntry): CheckedSchedule {
-  const { topic, key } = checkName(ofAppend, entry, entryFields)
+  const { topic, key } = checkName(ofAppend, entry, scheduleEntryFields)
   const { event, at, delayMs, unless } = entry
   if ((at === undefined) === (delayMs === undefined)) {
     throw new ArgumentError("A scheduled event has either 'at' or 'delayMs'")

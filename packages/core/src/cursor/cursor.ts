@@ -98,13 +98,18 @@ export class Cursor implements CursorApi {
    */
   read(options: CursorReadOptions = {}): EventReader {
     checkOptions(options, ['from', 'limit', 'follow', 'signal'])
-    const { from, ...rest } = options
+    const { from, limit, follow, signal } = options
     const position = this.#position(from)
     const begin = async (): Promise<CheckedPosition> => {
       const { id } = await this.#begin(position)
       return { type: 'id', id: id + 1n }
     }
-    return this.#context.readFrom(this.#of.selector, begin, { ...rest, match: this.#match })
+    return this.#context.readFrom(this.#of.selector, begin, {
+      limit,
+      follow,
+      signal,
+      match: this.#match,
+    })
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { AppendEntry, BasicLogApi, NewEvent, Payload } from '@goethe/core'
-import { mapScheduled } from '../scheduled-events.js'
+import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { withMembers } from '../with-members.js'
 import { inSpan } from './in-span.js'
 import { withTraceContext } from './trace-context.js'
@@ -36,7 +36,7 @@ function inAppendSpan<Result>(
 }
 
 function withContext(entry: AppendEntry): AppendEntry {
-  return { ...mapScheduled(entry, traced), payloads: withTraceContext(entry.payloads) }
+  return mapEntry(entry, traced)
 }
 
 function traced(event: Payload | NewEvent): Payload | NewEvent {

@@ -1,6 +1,6 @@
 import { ArgumentError, type NewEvent, type Payload } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
-import { withMetadata } from '../new-events.js'
+import { plainEvent, withMetadata } from '../new-events.js'
 import { dataOfJson } from './data-fields.js'
 import type { EventSchema } from './event-schema.js'
 import { SchemaError } from './schema-error.js'
@@ -30,7 +30,9 @@ export function checkedNewEvent(
     )
   }
   const subject = `The data of an event '${type}'`
-  const given = event as NewEvent
+  const given = plainEvent(event as NewEvent)
+  // The log refuses it, and describes what the program passed.
+  if (given === undefined) return event
   const [json, input] = storedData(given, subject)
   let data: unknown
   try {

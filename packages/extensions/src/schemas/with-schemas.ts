@@ -9,7 +9,7 @@ import {
 } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import { type NewEvents, mapEvents } from '../new-events.js'
-import { mapScheduled } from '../scheduled-events.js'
+import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { withMembers } from '../with-members.js'
 import { CheckedEvent } from './checked-event.js'
 import { checkedNewEvent } from './checked-new-event.js'
@@ -80,9 +80,7 @@ export function withSchemas<
       })
     },
     async appendAll(entries, options) {
-      const checkedEntries = entries.map((entry) => {
-        return { ...mapScheduled(entry, checkedOne), payloads: checkedNew(entry.payloads) }
-      })
+      const checkedEntries = entries.map((entry) => mapEntry(entry, checkedOne))
       return log.appendAll(checkedEntries, options)
     },
     read: (topics, options) =>
