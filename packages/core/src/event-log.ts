@@ -327,17 +327,19 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     checkOptions(options, ['before'])
     nameBytes('topic', topic)
     const before = checkPosition(options?.before, true)
-    const { states, readers, forTrims } = this.#parts
-    await existingTopic(states, topic)
-    const firstKept = await readers.firstIdAt(topic, before)
-    const result = await trimTopic(forTrims, topic, firstKept - 1n, 'edit')
+    const { access, states, readers, forTrims } = this.#parts
+    const result = await access.edit(async () => {
+      await existingTopic(states, topic)
+      const firstKept = await readers.firstIdAt(topic, before)
+      return await trimTopic(forTrims, topic, firstKept - 1n, 'edit')
+    })
     if (result.count > 0) this.emit('trim', { topic, ...result })
     return this.#confirmed(result)
   }
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
-    this.#assertWritable()
-    return this.#confirmed(await redactEvents(this.#parts.forRedactions, topics, options))
+    const { access, forRedactions } = this.#parts
+    return this.#confirmed(await access.edit(() => redactEvents(forRedactions, topics, options)))
   }
 
   async waitForErasure(options?: OwnErasureOptions): Promise<void> {
@@ -348,15 +350,15 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult> {
-    this.#assertWritable()
-    return this.#confirmed(await replayDeadLetters(this.#parts.forCursors, topic, options))
+    const { access, forCursors } = this.#parts
+    return this.#confirmed(await access.edit(() => replayDeadLetters(forCursors, topic, options)))
   }
 
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
     this.#assertWritable()
     const checked = checkRetention(retention)
     nameBytes('topic', topic)
-    await storeRetention(this.#parts.forTrims, topic, checked)
+    await this.#parts.access.edit(() => storeRetention(this.#parts.forTrims, topic, checked))
     this.#parts.retention.note(topic, checked)
   }
 
@@ -375,14 +377,17 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#assertWritable()
     checkOptions(options, ['lastId'])
     nameBytes('topic', topic)
-    await deleteTopic(this.#parts.forTrims, topic, options, {
-      keepsReplays: true,
-      eraseCopies: (lastId) => redactLettersOf(this.#parts.forRedactions, topic, lastId),
+    const { access, forTrims, forRedactions, retention, reports } = this.#parts
+    await access.edit(async () => {
+      await deleteTopic(forTrims, topic, options, {
+        keepsReplays: true,
+        eraseCopies: (lastId) => redactLettersOf(forRedactions, topic, lastId),
+      })
+      retention.note(topic, null)
+      this.emit('delete', topic)
+      // A projection may have reported an error during the deletion.
+      await reports.eraseMessages({ type: 'topic', topic })
     })
-    this.#parts.retention.note(topic, null)
-    this.emit('delete', topic)
-    // A projection may have reported an error during the deletion.
-    await this.#parts.reports.eraseMessages({ type: 'topic', topic })
   }
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {

@@ -12,7 +12,11 @@ export class LogAccess {
    * diverge, so the log stores nothing that only follows from reading.
    */
   onlyReads = false
+  /** Defined while an import runs. It resolves when that has ended, or the log closes. */
+  importEnd: Promise<void> | undefined
+  #endImport = (): void => undefined
   #isImporting = false
+  readonly #edits = new Set<Promise<unknown>>()
   #isClosed = false
 
   /**
@@ -36,6 +40,7 @@ export class LogAccess {
 
   close(): void {
     this.#isClosed = true
+    this.#endImport()
   }
 
   assertOpen(): void {
@@ -55,7 +60,19 @@ export class LogAccess {
     return this.#failure()
   }
 
-  /** Runs an import and blocks all other writes meanwhile. Rejects if no import may start. */
+  /** Runs a write of several steps, for which an import has to wait. Rejects if the log takes no writes. */
+  async edit<Result>(run: () => Promise<Result>): Promise<Result> {
+    this.assertWritable()
+    const running = run()
+    this.#edits.add(running)
+    try {
+      return await running
+    } finally {
+      this.#edits.delete(running)
+    }
+  }
+
+  /** Runs an import after the edits in progress, and blocks all other writes meanwhile. Rejects if no import may start. */
   async whileImporting<Result>(run: () => Promise<Result>): Promise<Result> {
     this.assertOpen()
     if (this.#readOnly !== undefined) throw this.#readOnly()
@@ -63,10 +80,18 @@ export class LogAccess {
       throw new GoetheError('GOETHE_NOT_EMPTY', 'Another import into this log is running')
     }
     this.#isImporting = true
+    this.importEnd = new Promise((resolve) => {
+      this.#endImport = () => {
+        this.importEnd = undefined
+        resolve()
+      }
+    })
     try {
+      if (this.#edits.size > 0) await Promise.allSettled(this.#edits)
       return await run()
     } finally {
       this.#isImporting = false
+      this.#endImport()
     }
   }
 }

@@ -27,7 +27,7 @@ export interface GroupCursorContext {
   clock: Clock
   /** The monotonic time of the clock. */
   elapsedMs(): number
-  cursors: Pick<CursorStore, 'read' | 'change' | 'listen'>
+  cursors: Pick<CursorStore, 'read' | 'change' | 'listen'> & Partial<Pick<CursorStore, 'importEnd'>>
   /** Writes the first cursor of a consumer that has no stored position. */
   placeCursor(
     topics: CursorTopics,
@@ -135,6 +135,19 @@ export class GroupCursor {
    * from.
    */
   async takeOver(from: CheckedPosition): Promise<CursorRecord> {
+    const { cursors } = this.#context
+    for (;;) {
+      try {
+        return await this.#takeOver(from)
+      } catch (error) {
+        if (!isGoetheError(error, 'GOETHE_IMPORT_INCOMPLETE') || cursors.importEnd === undefined)
+          throw error
+        await cursors.importEnd
+      }
+    }
+  }
+
+  async #takeOver(from: CheckedPosition): Promise<CursorRecord> {
     const { cursors, clock, placeCursor } = this.#context
     const { name } = this.#topics
     const stored = await cursors.read(name, this.#consumer)
@@ -225,8 +238,11 @@ export class GroupCursor {
       if (record.replays === undefined) return changed
       return { ...changed, replays: this.#replays.record(now, nowMs) }
     }
+    const { cursors } = this.#context
     try {
-      await this.#context.cursors.change(name, this.#consumer, change, {
+      // A refused import must not end the group, and one that succeeds moves its cursor.
+      while (cursors.importEnd !== undefined) await cursors.importEnd
+      await cursors.change(name, this.#consumer, change, {
         parts,
         isLazy: () => isLazy,
       })

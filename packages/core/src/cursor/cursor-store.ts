@@ -86,6 +86,11 @@ export class CursorStore {
     return this.#holds
   }
 
+  /** Defined while an import runs, during which no cursor may change. */
+  get importEnd(): Promise<void> | undefined {
+    return this.#access.importEnd
+  }
+
   /** The stored record, or undefined when there is no such cursor. */
   async read(topic: string, consumer: string): Promise<CursorRecord | undefined> {
     const key = this.#key(topic, consumer)
@@ -141,7 +146,7 @@ export class CursorStore {
       ),
       prepare: async () => {
         // A dead letter would get an id behind the events that the import has yet to write.
-        if (letters.length > 0 && this.#access.isImporting) throw incompleteImportError()
+        if (letters.length > 0 && isImporting) throw incompleteImportError()
         state = await this.#load(topic, consumer)
         changed = change(state.record)
         // The import would undo the change.
@@ -176,7 +181,6 @@ export class CursorStore {
     names: readonly CursorName[],
     change: (records: readonly CursorRecord[]) => readonly CursorRecord[],
   ): Promise<void> {
-    if (this.#access.isImporting) throw incompleteImportError()
     let states: readonly CursorState[] = []
     await this.#committer.commit({
       parts: [],

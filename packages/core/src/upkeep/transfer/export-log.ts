@@ -426,7 +426,7 @@ class Exporter {
 function lostRedaction(cause: GoetheError): GoetheError {
   return damageError(
     `An incremental export must repeat the latest redactions, but one is damaged: ${cause.message}. ` +
-      'Make a full export, which can leave out damage',
+      'Make full exports until one has an event that came after the redaction, and restore them only into new logs',
     { cause, details: cause.details },
   )
 }

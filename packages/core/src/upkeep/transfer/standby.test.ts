@@ -220,6 +220,54 @@ test('a cursor takes no commit that an import would undo', async () => {
   expect(await texts(standby)).toEqual(['Faust', 'Egmont'])
 })
 
+test('an import waits for a deletion in progress, and then refuses the log', async () => {
+  await log.append('orders', 'Faust')
+  const full = await backUp()
+  await restore(full)
+  await log.append('orders', 'Egmont')
+  const next = await backUp(log, { since: full.point })
+  const deletion = standby.deleteTopic('orders')
+  await expect(restore(next)).rejects.toMatchObject(notEmpty)
+  await deletion
+  expect(await texts(standby)).toEqual([])
+})
+
+test('an import does not revive a waiting event whose redaction is in progress', async () => {
+  await log.append('users', 'Faust')
+  await log.schedule('users', { payload: 'Gretchen', tags: ['user:2'] }, { key: 'a', delayMs: 1e6 })
+  const full = await backUp()
+  await restore(full)
+  await log.append('orders', 'Egmont')
+  const next = await backUp(log, { since: full.point })
+  const redaction = standby.redact('users', { match: { tags: ['user:2'] }, reason: 'She asked' })
+  await expect(restore(next)).rejects.toMatchObject(notEmpty)
+  await redaction
+  expect(await standby.scheduled('*')).toEqual([])
+})
+
+test.for(['before', 'during'])(
+  'a consumer that begins %s a refused import goes on',
+  async (when) => {
+    await log.append('plays', 'Tasso')
+    const foreign = await backUp()
+    await standby.append('orders', 'Faust')
+    await standby.append('orders', 'Egmont')
+    const deliveries = standby.consumer('orders', 'billing')[Symbol.asyncIterator]()
+    let first = when === 'before' ? deliveries.next() : undefined
+    await first
+    let acknowledged!: Promise<void>
+    async function* slowly() {
+      first ??= deliveries.next()
+      acknowledged = first.then(({ value }) => value.ack())
+      await new Promise((resolve) => setImmediate(resolve))
+      yield* foreign.frames
+    }
+    await expect(standby.importFrom(slowly())).rejects.toMatchObject(notEmpty)
+    await acknowledged
+    expect((await deliveries.next()).value.event.text()).toBe('Egmont')
+  },
+)
+
 test('an incremental backup does not leave out a damaged redaction', async () => {
   await log.append('users', { payload: 'Gretchen', tags: ['user:2'] })
   const full = await backUp()
