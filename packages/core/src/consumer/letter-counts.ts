@@ -1,14 +1,15 @@
 /**
  * Counts the dead letters that did not go back, by consumer. The dead-letter topics are the only source,
  * so the counts follow trims, restores and replicas. It reads each topic once, and then its new events.
+ * A count that has spent its budget goes on at the next call.
  */
 import type { CursorContext } from '../cursor/cursor.js'
 import type { FailedWork } from '../cursor/cursor-list.js'
-import { isGoetheError } from '../errors.js'
+import { ReadBudget, endsCount } from '../cursor/read-budget.js'
 import { newCursorRecord } from '../format/cursor-record.js'
 import { originOf, topicsOf } from '../format/dead-letter-origin.js'
 import { SequenceRanges } from '../format/sequence-ranges.js'
-import { countedLettersMax } from '../limits.js'
+import { countedLettersMax, listedLagStepsMax } from '../limits.js'
 import { Serial } from '../serial.js'
 import { letterHolders } from '../store/erasure-records.js'
 import { replayConsumer } from './replay-dead-letters.js'
@@ -40,21 +41,25 @@ export class LetterCounts {
   count(): Promise<FailedWork> {
     return this.#serial.run(async () => {
       const tallies = new Map<string, Tally>()
-      for (const topic of await letterHolders(this.#context.store)) {
+      const topics = [...(await letterHolders(this.#context.store))]
+      let stepsLeft = listedLagStepsMax
+      for (const [at, topic] of topics.entries()) {
+        const budget = new ReadBudget(this.#context, Math.floor(stepsLeft / (topics.length - at)))
         try {
-          await this.#update(topic, tallies)
+          await this.#update(topic, tallies, budget)
         } catch (error) {
           // Damage in a dead-letter topic must not hide the consumers.
-          if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+          if (!endsCount(error)) throw error
         }
+        stepsLeft = Math.max(stepsLeft - budget.spent, 0)
       }
       this.#tallies = tallies
       return sumOf(tallies.values())
     })
   }
 
-  async #update(topic: string, tallies: Map<string, Tally>): Promise<void> {
-    const { states, cursors, readFrom } = this.#context
+  async #update(topic: string, tallies: Map<string, Tally>, budget: ReadBudget): Promise<void> {
+    const { states, cursors, readFrom } = budget.context
     const { record, trimmed, lastSequence } = await states.load(topic)
     if (record === undefined) return
     const noted = (await cursors.read(topic, replayConsumer)) ?? newCursorRecord

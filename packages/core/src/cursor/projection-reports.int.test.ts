@@ -10,6 +10,7 @@ import {
   projectionsMax,
   reportedQueryMax,
 } from '../limits.js'
+import { ReadBudget } from './read-budget.js'
 
 const ok = { version: 1, state: 'ok' } as const
 
@@ -157,6 +158,29 @@ test('a list of consumers reads a large block once, and each lag is exact', asyn
   const read = watchReads(level)
   expect((await log.cursors()).map(({ lag }) => lag)).toEqual([4, 3, 2, 1, 0])
   expect(read.bytes).toBeLessThan(1.1 * largeBytes)
+})
+
+test('a list of consumers counts large dead letters over several calls', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append(
+    'a',
+    range(1, 12).map(() => new Uint8Array(largeBytes / 4)),
+  )
+  const consumer = log.consumer('a', 'worker', { maxAttempts: 1, deadLetter: 'failed' })
+  for await (const delivery of consumer) {
+    await delivery.nack()
+    if (delivery.event.sequence === 12) break
+  }
+  // As if four of these blocks spent the budget.
+  using _ = vi.spyOn(ReadBudget.prototype, 'isSpent', 'get').mockImplementation(function (
+    this: ReadBudget,
+  ) {
+    return this.spent * lagStepBytes > largeBytes
+  })
+  const failed = async () => (await log.cursors({ topic: 'a' }))[0]!.failed ?? 0
+  expect(await failed()).toBeLessThan(12)
+  await failed()
+  expect(await failed()).toBe(12)
 })
 
 /** Counts the bytes of the values that leave the database from now on. */

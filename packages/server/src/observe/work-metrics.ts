@@ -32,6 +32,11 @@ const ofConsumers: Measure<CursorCounts>[] = [
 const ofProjections: Measure<ProjectionDescription>[] = [
   { name: 'lag_events', help: 'Events that a projection has not applied.', of: ({ lag }) => lag },
   {
+    name: 'lag_partial',
+    help: '1 for a projection whose lag may be higher, because the count has reached a limit.',
+    of: ({ isLagPartial }) => Number(isLagPartial),
+  },
+  {
     name: 'lag_seconds',
     help: 'Age of the oldest event that a projection has not applied.',
     of: ({ lagMs }) => lagMs / 1000,
