@@ -67,7 +67,7 @@ class HeldDirectory implements DirectoryLock {
   #isReleased = false
 
   constructor(directory: string, file: number, identity: string, system: SystemLock) {
-    this.#directory = realpathSync.native(directory)
+    this.#directory = withoutLinks(directory)
     this.#file = file
     this.#identity = identity
     this.#system = system
@@ -95,6 +95,15 @@ class HeldDirectory implements DirectoryLock {
     } catch {
       return false
     }
+  }
+}
+
+/** A path through /proc into a container has no such form. */
+function withoutLinks(directory: string): string {
+  try {
+    return realpathSync.native(directory)
+  } catch {
+    return directory
   }
 }
 

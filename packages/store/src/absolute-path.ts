@@ -1,22 +1,34 @@
-/** Refuses paths for which the checks and the lock would reach one directory, and the store another. */
+/** Finds one name for a directory, so that the checks, the lock and the store all reach the same one. */
 import { realpathSync, statSync } from 'node:fs'
-import { isAbsolute, normalize } from 'node:path'
+import { basename, dirname, join, normalize, resolve } from 'node:path'
 import { GoetheError } from '@goethe/core'
 
-/** Throws GOETHE_INVALID_STORE if the path can mean two directories. */
-export function checkUnambiguous(directory: string): void {
-  if (!isAbsolute(directory)) checkWorkingDirectory(directory)
+/**
+ * Returns an absolute path that leads where the given one does, if possible without links. Its end need not exist.
+ * Throws GOETHE_INVALID_STORE if the path can mean two directories.
+ */
+export function absolutePath(directory: string): string {
   checkDots(directory)
-}
-
-/** A relative path begins below a mount that has come later, but its absolute form leads to that mount. */
-function checkWorkingDirectory(directory: string): void {
-  const named = attempt(() => realpathSync.native('.'))
-  const atName = named && identityOf(named)
-  if (atName === undefined || atName === identityOf('.')) return
+  const identity = identityOf(directory)
+  if (identity === undefined) {
+    const parent = dirname(directory)
+    // The opening creates the rest, or says what is wrong with it.
+    return parent === directory
+      ? resolve(directory)
+      : join(absolutePath(parent), basename(directory))
+  }
+  // Node.js's own `realpath` remembers the working directory, and removes `..` from the targets of links. A path
+  // through /proc into a container has no form without links.
+  for (const find of [realpathSync.native, resolve]) {
+    const path = attempt(() => find(directory))
+    if (path !== undefined && identityOf(path) === identity) return path
+  }
+  // Somebody is replacing the directory.
+  if (identityOf(directory) !== identity) return absolutePath(directory)
   throw new GoetheError(
     'GOETHE_INVALID_STORE',
-    `A mount covers the working directory ${named}, so the path ${directory} can mean two directories: use an absolute path`,
+    `The path ${directory} can mean two directories, because a mount covers the working directory or that was ` +
+      'removed: use an absolute path',
   )
 }
 
@@ -24,8 +36,7 @@ function checkWorkingDirectory(directory: string): void {
 function checkDots(directory: string): void {
   const [upwards] = /^(.*[\\/])?\.\.(?=$|[\\/])/.exec(directory) ?? []
   const bySystem = upwards && attempt(() => realpathSync.native(upwards))
-  if (!upwards || !bySystem) return
-  if (bySystem === attempt(() => realpathSync.native(normalize(upwards)))) return
+  if (!upwards || !bySystem || identityOf(upwards) === identityOf(normalize(upwards))) return
   throw new GoetheError(
     'GOETHE_INVALID_STORE',
     `The path ${directory} has \`..\` behind a link, so it can mean two directories: write ${bySystem} for ${upwards}`,
@@ -41,7 +52,6 @@ function attempt<Result>(look: () => Result): Result | undefined {
   try {
     return look()
   } catch {
-    // The opening says what is wrong with the path.
     return undefined
   }
 }

@@ -7,7 +7,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
-import { checkUnambiguous } from './ambiguous-path.js'
+import { absolutePath } from './absolute-path.js'
 import { readState } from './store-state.js'
 
 export type DirectoryContent =
@@ -21,7 +21,8 @@ export type DirectoryContent =
   | { type: 'other'; name: string }
 
 export async function contentOf(directory: string): Promise<DirectoryContent> {
-  checkUnambiguous(directory)
+  // Throws for a path that can mean two directories.
+  absolutePath(directory)
   const names = await namesIn(directory)
   if (names.includes('CURRENT')) return { type: 'log' }
   if (names.includes('journal') && names.includes('store')) return { type: 'member' }

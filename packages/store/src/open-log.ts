@@ -1,4 +1,3 @@
-import { realpathSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import {
   EventLog,
@@ -8,6 +7,7 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { checkLogOptions, storedFeatures } from '@goethe/core/contract'
+import { absolutePath } from './absolute-path.js'
 import {
   beginAddingSegments,
   closeForSegments,
@@ -165,7 +165,7 @@ function pinForLook(directory: string): PinnedDirectory {
 
 function leadsTo(directory: string, pinned: PinnedDirectory): boolean {
   try {
-    return realpathSync.native(directory) === pinned.path && pinned.look()
+    return absolutePath(directory) === pinned.path && pinned.look()
   } catch {
     return false
   }

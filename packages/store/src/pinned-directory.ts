@@ -5,12 +5,12 @@
  * On Linux, the descriptor of the directory is also its address, which LevelDB's own threads cannot follow into
  * another directory.
  */
-import { existsSync, realpathSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { clearInterval, setInterval } from 'node:timers'
 import { GoetheError } from '@goethe/core'
 import { lockDirectory } from '@goethe/directory-lock'
-import { checkUnambiguous } from './ambiguous-path.js'
+import { absolutePath } from './absolute-path.js'
 import { LostFiles, replacedError } from './lost-files.js'
 import { PinnedInode } from './pinned-inode.js'
 
@@ -20,7 +20,7 @@ export const lockName = 'goethe.lock'
 const watchMs = 1000
 
 export class PinnedDirectory {
-  /** Absolute, and without links. Use it in messages, and `pathOf` for files. */
+  /** See `absolutePath`. Use it in messages, and `pathOf` for files. */
   readonly path: string
   readonly #address: string
   readonly #directory: PinnedInode
@@ -37,9 +37,7 @@ export class PinnedDirectory {
    * errors of the file system.
    */
   constructor(directory: string, { withLock = true }: { withLock?: boolean } = {}) {
-    checkUnambiguous(directory)
-    // Node.js's own version remembers the working directory, and removes `..` from the targets of links.
-    this.path = realpathSync.native(directory)
+    this.path = absolutePath(directory)
     const isLinux = process.platform === 'linux'
     this.#directory = new PinnedInode(this.path)
     this.#address = (isLinux ? this.#directory.link() : undefined) ?? this.path

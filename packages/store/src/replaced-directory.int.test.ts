@@ -380,9 +380,26 @@ it.runIf(isLinux)('a relative path follows a working directory that has moved', 
   }
 })
 
-it.runIf(isLinux)('a relative path is refused while a mount covers its beginning', async () => {
-  vi.spyOn(fs.realpathSync, 'native').mockReturnValueOnce(other)
-  await expect(openLog('./log', { create: false })).rejects.toThrow('covers the working directory')
+it.runIf(isLinux)('a path is refused if no absolute one leads to its directory', async () => {
+  const [home, removed] = [process.cwd(), `${data}-removed`]
+  fs.mkdirSync(removed)
+  process.chdir(removed)
+  try {
+    fs.rmdirSync(removed)
+    await expect(openLog('./log')).rejects.toThrow('can mean two directories')
+  } finally {
+    process.chdir(home)
+  }
+})
+
+it.runIf(isLinux)('a path keeps its links if they hide where it leads', async () => {
+  const { native } = fs.realpathSync
+  fs.mkdirSync(data, { recursive: true })
+  // As for a path through /proc into a container.
+  vi.spyOn(fs.realpathSync, 'native').mockImplementation((path) =>
+    native(path === other ? data : path),
+  )
+  expect(await textsIn(other)).toEqual(['Werther'])
 })
 
 it.runIf(isLinux)('a repair finds the files of a directory that is away for a moment', async () => {

@@ -9,6 +9,7 @@ import { join, parse } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { type DirectoryLock, lockForReading } from '@goethe/directory-lock'
 import type { FileProblem } from './damage.js'
+import { absolutePath } from './absolute-path.js'
 import { isAnybodys } from './data-directory.js'
 import { hasCode, unlessMissing } from './files.js'
 import { PinnedDirectory } from './pinned-directory.js'
@@ -58,7 +59,7 @@ export class WorkingCopy {
     let lock: DirectoryLock | undefined
     let copy: WorkingCopy | undefined
     try {
-      const original = await realpath(directory)
+      const original = absolutePath(directory)
       lock = lockOf(original)
       const temporary = await mkdtemp(join(await realpath(tmpdir()), 'goethe-read-'))
       copy = new WorkingCopy(original, temporary, lock)

@@ -1,17 +1,15 @@
 /** The directory of a server. After a failure, the server opens only the files that it has had before. */
-import { realpathSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
-import { LostFiles, PinnedDirectory, checkUnambiguous } from '@goethe/store'
+import { join } from 'node:path'
+import { LostFiles, PinnedDirectory, absolutePath } from '@goethe/store'
 
 export class DataDirectory {
-  /** Absolute, and without links. */
+  /** See `absolutePath`. */
   readonly path: string
   #pinned: PinnedDirectory | undefined
   #lost: LostFiles | undefined
 
   constructor(configured: string) {
-    checkUnambiguous(configured)
-    this.path = withoutLinks(configured)
+    this.path = absolutePath(configured)
   }
 
   /** Rejects with GOETHE_WRITE_FAILED, and does not call `open`, while the path leads to other files. */
@@ -25,7 +23,7 @@ export class DataDirectory {
       this.#pinned ??= new PinnedDirectory(this.path)
       // A member has its log in `store`.
       const store = join(this.path, 'store')
-      this.#lost ??= new LostFiles(this.path, store, withoutLinks(store))
+      this.#lost ??= new LostFiles(this.path, store, absolutePath(store))
       this.#pinned.check()
       return opened
     } catch (error) {
@@ -42,15 +40,5 @@ export class DataDirectory {
   close(): void {
     this.#pinned?.close()
     this.#lost?.close()
-  }
-}
-
-/** Resolves the links in the part of a path that exists. */
-function withoutLinks(path: string): string {
-  try {
-    return realpathSync.native(path)
-  } catch {
-    // The opening creates the rest, or says what is wrong with it.
-    return dirname(path) === path ? path : join(withoutLinks(dirname(path)), basename(path))
   }
 }

@@ -2,12 +2,12 @@
  * The directory of the new log. A repair works in a folder within it, and moves the log up at the end. Until
  * then, a file CURRENT that names no MANIFEST keeps every program from opening or creating a database there.
  */
-import { mkdir, open, readdir, realpath, rename, rm, stat } from 'node:fs/promises'
-import { basename, dirname, join, resolve, sep } from 'node:path'
+import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
+import { dirname, join, sep } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { checkNotUnfinished, isAnybodys, unfinishedRepair } from '../data-directory.js'
-import { syncDirectory, unlessMissing } from '../files.js'
-import { checkUnambiguous } from '../ambiguous-path.js'
+import { syncDirectory } from '../files.js'
+import { absolutePath } from '../absolute-path.js'
 import { PinnedDirectory } from '../pinned-directory.js'
 import { checkPlace } from './check-place.js'
 
@@ -20,8 +20,7 @@ export class NewDirectory {
 
   /** Rejects with GOETHE_INVALID_STORE unless the directory is empty or new, and outside of the original. */
   static async create(path: string, original: string): Promise<NewDirectory> {
-    checkUnambiguous(path)
-    if (join(await realPathOf(path), sep).startsWith(join(await realpath(original), sep))) {
+    if (join(absolutePath(path), sep).startsWith(join(absolutePath(original), sep))) {
       throw invalid(`The directory ${path} is within the damaged one: use another directory`)
     }
     await checkNotUnfinished(path)
@@ -98,16 +97,6 @@ async function syncPath(path: string, flags: string): Promise<void> {
   } finally {
     await handle.close()
   }
-}
-
-/** Resolves the links in a path whose end may not exist. */
-async function realPathOf(path: string): Promise<string> {
-  const whole = resolve(path)
-  if (dirname(whole) === whole) return whole
-  return (
-    (await unlessMissing(realpath(whole))) ??
-    join(await realPathOf(dirname(whole)), basename(whole))
-  )
 }
 
 function invalid(message: string): GoetheError {
