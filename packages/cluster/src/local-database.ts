@@ -5,7 +5,7 @@ import type { AbstractLevel } from 'abstract-level'
 
 /** The full interface of an abstract-level store, because members use more of it than a log does. */
 export type LocalDatabase = AbstractLevel<any, any, any> &
-  Pick<Database, 'checkPlace' | 'onFailure' | 'sync' | 'space' | 'verifyFiles'> & {
+  Pick<Database, 'checkPlace' | 'onFailure' | 'sync' | 'space' | 'verifyFiles' | 'checkTables'> & {
     readonly location?: string
     readonly directory?: PinnedDirectory
     freeSpace?(): Promise<void>

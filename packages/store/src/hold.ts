@@ -128,7 +128,7 @@ export class Hold {
 
   /** With a `note`, the hold begins anew at the position of the snapshot, also if it has lapsed. */
   async snapshot(note?: unknown): Promise<HeldSnapshot> {
-    const { index, segments, writer, values, held } = this.#store
+    const { index, segments, writer, values, held, upkeep } = this.#store
     const { snapshot, position, generation } = await writer.exclusively(async () => {
       const position = this.#applied()
       if (note !== undefined) held.next = { ...held.next!, position, note, isLapsed: undefined }
@@ -147,7 +147,7 @@ export class Hold {
       try {
         for (;;) {
           const stored = await iterator.nextv(entriesPerRead)
-          if (stored.length === 0) return
+          if (stored.length === 0) return await upkeep.checkCopied()
           for (let from = 0, to = 0; from < stored.length; from = to) {
             for (let bytes = 0; to < stored.length && bytes < windowBytes; to++)
               bytes += values.placeOf(stored[to]![1])?.length ?? 0

@@ -128,7 +128,7 @@ export async function openStore(
   }
   parts.spares.refill()
   upkeep.start()
-  if (hasUnchecked) upkeep.checkTables(() => tables.openAll())
+  if (hasUnchecked) upkeep.checkRest(() => tables.openAll())
   return { ...parts, upkeep, tables, indexLock }
 }
 

@@ -2,11 +2,11 @@ import { mkdir } from 'node:fs/promises'
 import type { GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
 import { ClassicLevel } from 'classic-level'
-import { type FileProblem, damageError } from './damage.js'
+import type { FileProblem } from './damage.js'
 import { checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
 import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
-import { verifyPinnedLevel } from './leveldb/verify-pinned.js'
+import { checkPinnedLevel, verifyPinnedLevel } from './leveldb/verify-pinned.js'
 import { PinnedDirectory } from './pinned-directory.js'
 
 type Method = (...args: unknown[]) => Promise<void>
@@ -122,10 +122,14 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
       )
       const bytesOf = (key: unknown): Buffer => Buffer.from(encoding.encode(key as Uint8Array))
       const compacted = [bytesOf(start), bytesOf(end)] as const
-      for await (const { message } of verifyPinnedLevel(this.#directory, { compacted }))
-        throw damageError(message)
+      await checkPinnedLevel(this.#directory, { compacted })
     }
     return this.#write(() => classic.compactRange.call(this, start, end, options))
+  }
+
+  /** @internal See `Database.checkTables`. */
+  async checkTables(): Promise<void> {
+    if (this.#directory !== undefined) await checkPinnedLevel(this.#directory)
   }
 
   /** Yields the damage in the files of LevelDB. */

@@ -473,6 +473,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     await this.#opened().upkeep.freeSpace()
   }
 
+  /** @internal See `Database.checkTables`. */
+  async checkTables(): Promise<void> {
+    await this.#opened().upkeep.checkCopied()
+  }
+
   /** Checks every file, and yields the damage. */
   async *verifyFiles(): AsyncGenerator<FileProblem, void, undefined> {
     const parts = this.#opened()

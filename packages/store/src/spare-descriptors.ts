@@ -14,6 +14,9 @@ const count = 4
 const attemptsMax = 300
 const pauseMs = 100
 
+/** How often LevelDB may fail although a descriptor is free just afterwards. */
+const needlessMax = 3
+
 export class SpareDescriptors {
   readonly #files: number[] = []
   #isClosed = false
@@ -29,11 +32,13 @@ export class SpareDescriptors {
 
   /** Repeats work that fails for lack of descriptors. The work must be safe to repeat. */
   async retry<Result>(work: () => Promise<Result>): Promise<Result> {
-    for (let attempt = 1; ; attempt++) {
+    for (let attempt = 1, needless = 0; ; attempt++) {
       try {
         return await work()
       } catch (error) {
         if (!lacksDescriptors(error) || attempt === attemptsMax) throw error
+        // After a failed compaction, LevelDB repeats that error for ever.
+        if (isOfLevelDb(error) && canOpen() && ++needless > needlessMax) throw error
         if (this.#files.length > 0) this.#release()
         else await delay(pauseMs)
       }
@@ -50,7 +55,19 @@ export class SpareDescriptors {
   }
 }
 
-/** LevelDB has no code for that. */
 function lacksDescriptors(error: unknown): boolean {
-  return hasCode(error, 'EMFILE', 'ENFILE') || /Too many open files/.test((error as Error).message)
+  return hasCode(error, 'EMFILE', 'ENFILE') || isOfLevelDb(error)
+}
+
+function isOfLevelDb(error: unknown): boolean {
+  return hasCode(error, 'LEVEL_IO_ERROR') && /Too many open files/.test((error as Error).message)
+}
+
+function canOpen(): boolean {
+  try {
+    closeSync(openSync(devNull, 'r'))
+    return true
+  } catch {
+    return false
+  }
 }

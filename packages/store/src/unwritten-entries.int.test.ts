@@ -6,9 +6,9 @@ import { SegmentLevel } from './index.js'
 
 afterEach(() => vi.restoreAllMocks())
 
-function failLevelDb(code: string) {
-  vi.spyOn(ClassicLevel.prototype as any, '_chainedBatch').mockImplementation(() => {
-    throw Object.assign(new Error('LevelDB has failed'), { code })
+function failLevelDb(code: string, message = 'LevelDB has failed') {
+  return vi.spyOn(ClassicLevel.prototype as any, '_chainedBatch').mockImplementation(() => {
+    throw Object.assign(new Error(message), { code })
   })
 }
 
@@ -62,6 +62,17 @@ it('reads all acknowledged writes that LevelDB could not take', { timeout: rando
     expect(await again.iterator().all()).toEqual(sorted())
   }),
 )
+
+it('does not keep reads waiting for a LevelDB that has lacked a descriptor once', async () => {
+  await using folder = await tempFolder()
+  const level = new SegmentLevel(folder.path)
+  await level.open()
+  const write = failLevelDb('LEVEL_IO_ERROR', 'IO error: 000007.ldb: Too many open files')
+  await level.put('play', 'Faust')
+  expect(await level.keys().all()).toEqual(['play'])
+  expect(write).toHaveBeenCalledTimes(4)
+  await level.close().catch(() => undefined)
+})
 
 it('reads nothing more once LevelDB has reported damage', async () => {
   await using folder = await tempFolder()

@@ -87,7 +87,7 @@ export async function isEmpty({ level }: AppliedStore): Promise<boolean> {
 }
 
 async function* entriesOf(
-  { level }: AppliedStore,
+  { level, root }: AppliedStore,
   snapshot: AbstractSnapshot,
 ): AsyncGenerator<SnapshotEntry[], void> {
   const options = { ...views, snapshot, highWaterMarkBytes: pageBytes }
@@ -95,7 +95,7 @@ async function* entriesOf(
   try {
     for (;;) {
       const entries = await iterator.nextv(1000)
-      if (entries.length === 0) return
+      if (entries.length === 0) return await root.checkTables?.()
       yield entries
     }
   } finally {

@@ -26,6 +26,11 @@ export interface OwnFiles {
   onFailure?(listener: (error: GoetheError) => void): () => void
   /** Throws if the path of the database has become another directory, where others may write. */
   checkPlace?(): void
+  /**
+   * Rejects with GOETHE_CORRUPT if a table of LevelDB is damaged. LevelDB's reads do not notice that, so whoever copies
+   * the entries calls this after the last one.
+   */
+  checkTables?(): Promise<void>
   /** Checks every file and yields the damage. After a fatal one, it is not safe to read. */
   verifyFiles?(): AsyncIterable<{ file: string; message: string; isFatal: boolean }>
 }

@@ -1,4 +1,6 @@
+import { hash } from 'node:crypto'
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs'
+import { EventLog } from '@goethe/core'
 import { expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { SegmentLevel } from '../index.js'
@@ -11,13 +13,15 @@ const bytes = (text: string) => Buffer.from(text)
 const views = { keyEncoding: 'view', valueEncoding: 'view' }
 const corrupt = { code: 'GOETHE_CORRUPT' }
 
-/** Fills one table, and turns a page of it to zeros. */
+/** Fills one table, and turns a value in it to zeros. Other damage could end the process. */
 async function damageTable(level: any): Promise<string> {
-  for (let at = 0; at < 500; at++) await level.put(bytes(`key ${at}`), bytes(`${Math.sin(at)}`))
+  for (let at = 0; at < 500; at++)
+    await level.put(bytes(`key ${at}`), hash('sha512', `${at}`, 'buffer'))
   await level.compactRange(bytes('a'), bytes('z'), { erases: false })
   const { path } = ((await listLevelFiles(level.location)) as LevelFiles).tables[0]!
   const file = openSync(path, 'r+')
-  writeSync(file, Buffer.alloc(4096), 0, 4096, 0)
+  const at = readFileSync(path).indexOf(hash('sha512', '7', 'buffer'))
+  writeSync(file, Buffer.alloc(64), 0, 64, at)
   closeSync(file)
   return path
 }
@@ -35,6 +39,30 @@ it.for([
   await level.close()
   expect(readFileSync(table)).toEqual(before)
   await expect(open(folder.path).open()).rejects.toMatchObject({ cause: corrupt })
+})
+
+it.for([
+  ['with segments', (path: string) => new SegmentLevel(path, views)],
+  ['without segments', (path: string) => new PlainLevel(path)],
+] as const)('an export of a store %s fails if a table is damaged', async ([, open]) => {
+  await using folder = await tempFolder()
+  const level = open(folder.path)
+  await using log = await EventLog.open(level)
+  await log.append('orders', 'Faust')
+  await damageTable(level)
+  await expect(log.exportTo(() => undefined)).rejects.toMatchObject(corrupt)
+})
+
+it('the copy for a bucket fails if a table is damaged', async () => {
+  await using folder = await tempFolder()
+  await using level = new SegmentLevel(folder.path, views)
+  await damageTable(level)
+  const snapshot = await level.hold().snapshot()
+  const readAll = async () => {
+    for await (const _ of snapshot.entries());
+  }
+  await expect(readAll()).rejects.toMatchObject(corrupt)
+  await snapshot.close()
 })
 
 it('an open store finds a damaged table by itself, and stops', async () => {

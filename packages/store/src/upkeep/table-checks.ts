@@ -2,11 +2,11 @@
  * Compares the tables of an open LevelDB with their checksums. LevelDB does not: it takes a damaged page for missing
  * keys, and its next compaction gives that state a valid checksum.
  */
-import type { GoetheError } from '@goethe/core'
+import { type GoetheError, isGoetheError } from '@goethe/core'
 import { damageError } from '../damage.js'
 import type { TableCheck } from '../leveldb/check-files.js'
 import type { KeyRange } from '../leveldb/flush.js'
-import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
+import { checkPinnedLevel, verifyPinnedLevel } from '../leveldb/verify-pinned.js'
 import type { StoreParts } from '../store-parts.js'
 import type { Checkpoints } from './checkpoints.js'
 
@@ -31,6 +31,19 @@ export class TableChecks {
   async checkCompacted(range: KeyRange): Promise<void> {
     const damage = await this.#check({ compacted: range })
     if (damage !== undefined) throw damage
+  }
+
+  /** Rejects with GOETHE_CORRUPT if a copy that was just read may be wrong. The store goes on. */
+  async checkCopied(): Promise<void> {
+    try {
+      await checkPinnedLevel(this.parts.directory)
+    } catch (error) {
+      if (isGoetheError(error, 'GOETHE_CORRUPT')) {
+        this.onDamage(error)
+        await this.checkAtNextOpening().catch(() => undefined)
+      }
+      throw error
+    }
   }
 
   /** Makes the next opening check all tables first, so that it corrects the damage or refuses the store. */

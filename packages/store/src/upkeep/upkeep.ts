@@ -78,10 +78,14 @@ export class Upkeep {
   }
 
   /** Checks all tables in the background, because the opening has left some out. */
-  checkTables(onIntact: () => Promise<void>): void {
+  checkRest(onIntact: () => Promise<void>): void {
     this.#job(async () => {
       if (await this.#tables.checkAll({ isSlow: false })) await onIntact()
     }).beginIn(tableCheckDelayMs)
+  }
+
+  checkCopied(): Promise<void> {
+    return this.#call(() => this.#tables.checkCopied())
   }
 
   checkAtNextOpening(): Promise<void> {

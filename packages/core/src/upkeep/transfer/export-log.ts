@@ -224,6 +224,8 @@ class Exporter {
     await this.#commits(lastId)
     await this.#checkComplete()
     for await (const record of this.#records()) await this.#record(record)
+    const { root } = this.#store
+    await (root.localCopy?.database ?? root).checkTables?.()
     const end = new RecordWriter().number(this.#events).number(this.#bytes).id(lastId)
     await this.#write('end', end.number(this.#recordsHash))
     const point = textOfPoint(pointOfHeader(header)!)
