@@ -1,8 +1,9 @@
 /** Recognises the format of a text by its file name and its beginning. */
 import { elementsOfJson, isJson } from '@goethe/protocol/text'
+import type { Input } from './input.js'
 import { lineBytesMax } from './lines.js'
 import { type LookedAhead, lookAhead } from './look-ahead.js'
-import { leadingRemarkBytes, remarkOfRefused } from './remarks.js'
+import { LeadingRemarks, remarkOfRefused } from './remarks.js'
 import { looksLikeTable } from './table-delimiter.js'
 
 /** The values of --format. */
@@ -10,6 +11,9 @@ export const inputFormats = ['auto', 'lines', 'json', 'csv', 'tsv', 'events'] as
 export type InputFormat = (typeof inputFormats)[number]
 
 const lineFeed = 0x0a
+
+/** A pipe waits for what follows its remarks only while they are shorter than this. */
+const pipeRemarkBytesMax = 16 * 1024
 
 /** Returns the format that a file name indicates, whether the file is compressed or not. */
 export function formatOfName(name: string): InputFormat {
@@ -32,15 +36,17 @@ interface RecognizedText extends LookedAhead {
  */
 export async function recognizeText(
   text: AsyncIterable<Uint8Array>,
-  name: string,
+  { name, sizeBytes }: Pick<Input, 'name' | 'sizeBytes'>,
 ): Promise<RecognizedText> {
+  const isPipe = sizeBytes === undefined
+  const remarks = new LeadingRemarks()
   let known: 'lines' | 'json' | undefined
   const looked = await lookAhead(text, (start) => {
-    const skipped = leadingRemarkBytes(start)
-    known = skipped === undefined ? undefined : formatOfStart(start.subarray(skipped))
+    if (remarks.skip(start)) known = formatOfStart(start.subarray(remarks.bytes), isPipe)
+    else if (!mayWait(remarks, start, isPipe)) known = 'lines'
     return known !== undefined
   })
-  const data = looked.start.subarray(leadingRemarkBytes(looked.start) ?? 0)
+  const data = looked.start.subarray(remarks.bytes)
   if (known === 'lines' && looksLikeTable(data)) {
     const note = `${name} looks like a table, but each line becomes an event. To read rows, use --format csv`
     return { ...looked, format: known, note }
@@ -57,7 +63,7 @@ export async function recognizeText(
 }
 
 /** Returns undefined while the beginning is too short to decide. */
-function formatOfStart(start: Uint8Array): 'lines' | 'json' | undefined {
+function formatOfStart(start: Uint8Array, isPipe: boolean): 'lines' | 'json' | undefined {
   const first = start.findIndex((byte) => !isSpace(byte))
   if (first === -1) return undefined
   if (!opensJson(start[first])) return 'lines'
@@ -70,12 +76,22 @@ function formatOfStart(start: Uint8Array): 'lines' | 'json' | undefined {
   const line = String(start.subarray(first, end))
   if (!isJson(line)) return isJsonBegun(line) ? 'json' : 'lines'
   if (!isListOfObjects(line)) return 'lines'
-  return mayEnd(start.subarray(end)) ? undefined : 'lines'
+  const rest = start.subarray(end)
+  const remarks = new LeadingRemarks()
+  return !remarks.skip(rest) && mayWait(remarks, rest, isPipe) ? undefined : 'lines'
 }
 
-/** Whether only remarks follow so far. */
-function mayEnd(rest: Uint8Array): boolean {
-  return rest.every(isSpace) || leadingRemarkBytes(rest) === undefined
+/**
+ * Whether to read on in a text that has only remarks so far. A pipe with lines such as `#ff0000` must
+ * not wait for its end, and a file of them need not fit into memory.
+ */
+function mayWait({ doubtful }: LeadingRemarks, text: Uint8Array, isPipe: boolean): boolean {
+  return isPipe ? doubtful < 2 && text.length < pipeRemarkBytesMax : text.length < lineBytesMax
+}
+
+/** Whether a line, which may be indented, opens JSON that goes on in the next line. */
+export function opensJsonLines(line: Uint8Array): boolean {
+  return opensJson(line.find((byte) => !isSpace(byte))) && isJsonBegun(String(line))
 }
 
 function withoutRemarks(text: Uint8Array): string {

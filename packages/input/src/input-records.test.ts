@@ -64,6 +64,12 @@ describe('input in a recognised form is read', () => {
     }
   })
 
+  test('lines that begin like comments do not wait for the end of a pipe', async () => {
+    const input = new PassThrough()
+    input.write('#ff0000\n#00ff00\n')
+    expect(await next(await recordsIn(input))).toEqual(['#ff0000', '#00ff00'])
+  })
+
   test('an encoding that cannot be detected is read if it is named', async () => {
     expect(await read(Buffer.from('Müller', 'latin1'), { encoding: 'windows-1252' })).toEqual([
       'Müller',
@@ -112,6 +118,7 @@ describe('a table', () => {
     ['tabs', 'name\tprice\nFaust\t1,50\nEgmont\t02'],
     ['its delimiter in the first line', 'sep=;\nname;price\nFaust;1,50\nEgmont;02\n'],
     ['a title above the header', 'Books\n\nname;price\nFaust;1,50\nEgmont;02\n'],
+    ['a comma in its title', 'Books, May\nname;price\nFaust;1,50\nEgmont;02\n'],
     ['empty rows and an empty column', 'name,price,\nFaust,"1,50",\n,,\nEgmont,02,\n,,\n'],
     ['spaces behind its delimiters', 'name, price\nFaust, "1,50"\nEgmont, 02\n'],
     ['several kinds of line ends', 'name;price\r\nFaust;1,50\n  \nEgmont;02\r\n'],
@@ -126,6 +133,11 @@ describe('a table', () => {
     expect(await read(input, csv)).toEqual([
       '{"2026":"a \\"b\\"\\nc","2025":"5\\" pipe","__proto__":"x"}',
     ])
+  })
+
+  test('commas in a title and in all rows do not change the delimiter', async () => {
+    const input = 'Books, May\nname;price\nFaust;1,50\nFaust;1,50\n'
+    expect(await read(input, csv)).toEqual([rows[0], rows[0]])
   })
 
   test('a single column needs no delimiter', async () => {
@@ -226,6 +238,19 @@ describe('a line that is no data is named', () => {
     ['//note\n{"a":1}', {}, 2, 'Line 1 of standard input looks like a comment'],
     [`#exported today,by Anna\n${table}`, csv, 3, 'Line 1 of standard input looks like a comment'],
     [`#by Anna,Weimar,2026\n${table}`, csv, 2, 'Line 1 of standard input is a comment above'],
+    ['#id,name\n1,Anna', csv, 1, 'Line 1 of standard input looks like a comment'],
+    ['#id;price\na;1,50', csv, 1, 'Line 1 of standard input looks like a comment'],
+    [
+      'n;item;sum\n1;a;800\n2;b;1.200\n3;Total;2.000',
+      csv,
+      3,
+      'Line 4 of standard input looks like a row of totals',
+    ],
+    [`#Exported,shop,anna\n${table}`, csv, 2, 'Line 1 of standard input is a comment above'],
+    ['#a\tb\tc\nd\te\nf\tg', { format: 'tsv' }, 1, 'Line 1 of standard input is a comment above'],
+    ['a;b, c\nx;1,5\nWeimar, May', csv, 2, 'is split at ",", but ";" may be meant'],
+    ['  {"a":1}\n#note', {}, 2, 'Line 2 of standard input looks like a comment'],
+    ['Here it is:\n[\n  {"a":1}\n]', {}, 4, 'Line 2 of standard input starts like JSON'],
   ])('in a note: %j', async (input, options, count, note) => {
     for (const chunkBytes of [1, Infinity]) {
       const notes: string[] = []
@@ -248,6 +273,19 @@ describe('a line that is no data is named', () => {
     ['/**\n * Orders\n */\n[\n{"a":1}\n]', {}, 'Line 1 of standard input is a comment'],
     [`${table}Total,12\nMade by the shop\n`, csv, 'Line 5 of standard input has 1 values'],
     ['a;b\nx;2\nMade in Weimar, today\n', csv, 'Line 3 of standard input has 1 values'],
+    ['//a\n//b\n//c\n  [\n{"a":1}\n]', {}, 'Line 1 of standard input is a comment'],
+    ['#\n# Orders\n#\n[{"a":1}]', {}, 'Line 1 of standard input is a comment'],
+    [
+      'Here it is:\n\n```json\n[\n{"a":1}\n]\n```',
+      {},
+      'Line 3 of standard input is a Markdown fence',
+    ],
+    [`${table}Total,1,200`, csv, 'Line 4 of standard input is a row of totals'],
+    [
+      'name;city\nMeier, Anna;Bonn\nKurz, Bo;Ulm\nWeimar, May',
+      csv,
+      'Line 4 of standard input has 1 values',
+    ],
   ])('in an error: %j', async (input, options, message) => {
     await expect(read(input, options, 1)).rejects.toThrow(message)
     await expect(read(input, options)).rejects.toThrow(message)
@@ -258,8 +296,7 @@ describe('a line that is no data is named', () => {
     [`${table}Totally new,3`, csv],
     ['#1 is done\n-5\n/var/log\n<b>', {}],
     ['```\n{"a":NaN}', { needsJson: true }],
-    ['#id,name\n1,Anna', csv],
-    ['id,brand,litres\n1,Shell,5\n2,Aral,4\n3,Total,7', csv],
+    ['id,brand,litres\n1,Total,5\n2,Aral,4\n3,Total,7', csv],
   ])('but not in %j', async (input, options) => {
     const notes: string[] = []
     await read(input, options, undefined, notes)

@@ -4,7 +4,8 @@
  */
 import { isJson } from '@goethe/protocol/text'
 import type { Input } from './input.js'
-import { type InputFormat, formatOfName, recognizeText } from './input-format.js'
+import { type InputFormat, formatOfName, opensJsonLines, recognizeText } from './input-format.js'
+import { withoutFragments } from './json-fragments.js'
 import type { InputRecord } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { linesOf } from './lines.js'
@@ -43,7 +44,7 @@ export async function* recordsOf(
   } else if (format === 'lines' || encoding === bytesEncoding) {
     yield* lineRecordsOf(text, name)
   } else {
-    const { all, format: found, note } = await recognizeText(text, name)
+    const { all, format: found, note } = await recognizeText(text, input)
     if (format === 'events') {
       yield* found === 'json' ? jsonRecordsOf(all, name) : lineRecordsOf(all, name)
       return
@@ -51,7 +52,7 @@ export async function* recordsOf(
     if (note !== undefined) await onNote(note)
     if (found === 'json') yield* jsonRecordsOf(all, name)
     else if (needsJson) yield* lineRecordsOf(all, name)
-    else yield* withoutSilence(lineRecordsOf(all, name), onNote)
+    else yield* withoutSilence(withoutFragments(lineRecordsOf(all, name)), onNote)
   }
 }
 
@@ -90,7 +91,7 @@ async function* withoutSilence(
   let doubtful: [Remark, string] | undefined
   for await (const records of lines) {
     for (const { payload, place } of records) {
-      hasJson ||= payload[payload[0] === 0x5b ? 1 : 0] === 0x7b
+      hasJson ||= payload.find((byte) => !isBlankByte(byte) && byte !== 0x5b) === 0x7b
       if (beginsLikeRemark(payload)) {
         const line = String(payload.subarray(0, 200))
         const remark = remarkOfRefused(line)
@@ -111,10 +112,16 @@ async function* withoutSilence(
 }
 
 function isWrongJson({ payload }: InputRecord): boolean {
+  if (payload.find((byte) => !isBlankByte(byte)) !== 0x7b) return opensJsonLines(payload)
   // Only `{"a"` or `{ "a"` looks like JSON. Other text in braces is no mistake.
-  return payload[0] === 0x7b && /^\{\s*("|$)/.test(String(payload)) && !isJson(String(payload))
+  const line = String(payload)
+  return /^\s*\{\s*("|$)/.test(line) && !isJson(line)
 }
 
 function isBlank(line: Uint8Array): boolean {
-  return line.every((byte) => byte === 0x20 || byte === 0x09 || byte === 0x0d)
+  return line.every(isBlankByte)
+}
+
+function isBlankByte(byte: number): boolean {
+  return byte === 0x20 || byte === 0x09 || byte === 0x0d
 }

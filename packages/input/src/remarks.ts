@@ -4,11 +4,14 @@ import { InputError } from './input-error.js'
 export type Remark = 'a Markdown fence' | 'a comment'
 
 const fence = /^\s*(`{3,}|~{3,})\s*[\w+-]*\s*$/
-const clearComment = /^\s*((#+|\/\/+|--)(\s+\S|\[?\{")|\/\/+\s*$|\/\*+(\s|$)|<!--)/
+const clearComment = /^\s*((#+|\/\/+|--)(\s+\S|\[?\{")|(#+|\/\/+)\s*$|\/\*+(\s|$)|<!--)/
 const possibleComment = /^\s*(#|\/\/|\/\*|--)/
 
-/** Remarks that are longer than this are the data. */
-const leadingBytesMax = 16 * 1024
+/** Comments that may have several lines. */
+const blockEnds = [
+  [/^\/\*[\s*]/, '*/'],
+  [/^<!--/, '-->'],
+] as const
 
 /** The bytes with which a remark begins: ` ~ # / - < */
 const firstBytes = new Set(Buffer.from('`~#/-<'))
@@ -24,30 +27,34 @@ export function beginsLikeRemark(line: Uint8Array): boolean {
   return firstBytes.has(line.find((byte) => byte !== 0x20 && byte !== 0x09) ?? 0)
 }
 
-/** For a line that may be the header of a table, such as `#,name` or `#id,name`. */
-export function remarkOfHeader(line: string): Remark | undefined {
-  const isHeader = /^\s*#[\p{L}\p{N}_.-]*\s*([,;\t|]|$)/u.test(line) && !/\d[-/.:]\d/.test(line)
-  return isHeader ? undefined : remarkOfRefused(line)
-}
+/** The remarks and empty lines at the beginning of a text that is still arriving. */
+export class LeadingRemarks {
+  bytes = 0
+  /** How many of them may also be data, such as `#ff0000`. */
+  doubtful = 0
 
-/**
- * Returns how many bytes the remarks at the beginning of a text have, or undefined if more may follow. A pipe with
- * lines such as `#ff0000` must not wait for its end, so only one of those counts.
- */
-export function leadingRemarkBytes(start: Uint8Array): number | undefined {
-  // With one character for each byte, positions in the text are those of the bytes.
-  const text = Buffer.from(start.subarray(0, leadingBytesMax)).toString('latin1')
-  let bytes = 0
-  let doubtful = 0
-  for (const [part] of text.matchAll(/[ \t]*\/\*(?=[\s*])[^]*?(\*\/.*\r?\n|$)|[^\n]*\n?/g)) {
-    if (part.trim() !== '' && !beginsLikeRemark(start.subarray(bytes))) return bytes
-    if (bytes + part.length === text.length && !part.endsWith('\n')) break
-    if (part.trim() !== '' && remarkOf(part) === undefined) {
-      if (remarkOfRefused(part) === undefined || ++doubtful > 1) return bytes
+  /** Goes on in a text that has grown. Returns true if something else follows the remarks. */
+  skip(start: Uint8Array): boolean {
+    const text = Buffer.from(start.buffer, start.byteOffset, start.length)
+    for (;;) {
+      const rest = text.subarray(this.bytes)
+      const first = rest.findIndex((byte) => byte !== 0x20 && byte !== 0x09 && byte !== 0x0d)
+      if (first === -1) return false
+      if (rest[first] !== 0x0a && !firstBytes.has(rest[first]!)) return true
+      const blockEnd = blockEnds.find(([begin]) =>
+        begin.test(rest.toString('latin1', first, first + 4)),
+      )
+      const last = blockEnd === undefined ? first : rest.indexOf(blockEnd[1], first)
+      const end = last === -1 ? -1 : rest.indexOf(0x0a, last)
+      if (end === -1) return false
+      const line = rest.toString('utf8', first, end)
+      if (line !== '' && remarkOf(line) === undefined) {
+        if (remarkOfRefused(line) === undefined) return true
+        this.doubtful++
+      }
+      this.bytes += end + 1
     }
-    bytes += part.length
   }
-  return text.length < leadingBytesMax ? undefined : 0
 }
 
 /** For a line that cannot be data. */

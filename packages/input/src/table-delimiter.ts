@@ -1,15 +1,18 @@
 /** Detects the delimiter of a table from its first rows. */
+import { remarkOf, remarkOfRefused } from './remarks.js'
 
 /** The delimiter and the number of columns of a table. */
 export interface TableShape {
   readonly delimiter: string
   readonly columns: number
+  /** Another delimiter that fits nearly as well. */
+  readonly rival?: string | undefined
 }
 
 /** Whether a space follows each delimiter of the header, as in `name, city`. */
 export function isSpaced(sample: string, { delimiter, columns }: TableShape): boolean {
   if (delimiter === ' ' || columns === 1) return false
-  const header = sample.split(/\r\n?|\n/).find((line) => line.split(delimiter).length === columns)
+  const header = dataLinesOf(sample).find((line) => line.split(delimiter).length === columns)
   return (
     header
       ?.split(delimiter)
@@ -19,40 +22,78 @@ export function isSpaced(sample: string, { delimiter, columns }: TableShape): bo
 }
 
 const delimiters = [',', ';', '\t', '|']
-const footerLines = [0, 1, 2, 3, 4, 5]
+/** There are only a few titles above a header, and a few lines in a footer. */
+const oddLinesMax = 5
 
+/** A way to read a table: a delimiter, and a line as the header. */
 interface Fit extends TableShape {
-  /** The number of rows above the header. */
-  readonly irregular: number
-  /** The number of the other rows, with the header. */
+  /** The number of lines above the header that are no comments, plus 1 if the next line does not fit. */
+  readonly titles: number
+  /** The number of lines that have the header's width, with the header. */
   readonly rows: number
+  /** The number of other lines below the header. The reader of the rows names the first one. */
+  readonly misfits: number
 }
 
 /**
  * Detects the shape of a table. Ignores the last row of the sample if it may be incomplete. Returns
  * undefined if no delimiter or several delimiters fit equally well.
  */
-export function shapeOfTable(sample: string, isWhole: boolean): TableShape | undefined {
-  const widths = delimiters.map((delimiter) => widthsOf(sample, delimiter, isWhole))
-  const fitting = (footer: number): Fit[] =>
-    widths
-      .map((all, at) => ({
-        delimiter: delimiters[at]!,
-        ...regularPart(all.slice(0, Math.max(all.length - footer, 0))),
-      }))
-      .filter(({ columns }) => columns > 1)
-  // The last lines may be a footer. The reader of the rows then names the line that does not fit.
-  const hasRows = (fits: Fit[]): boolean => fits.some(({ rows }) => rows > 1)
-  const found = footerLines.map(fitting).find(hasRows) ?? fitting(0)
-  if (found.length === 0) {
-    const isOneColumn = delimiters.every((delimiter) => !sample.includes(delimiter))
-    return isOneColumn ? { delimiter: ',', columns: 1 } : undefined
+export function shapeOfTable(sample: string, isWhole: boolean): Fit | undefined {
+  const lines = dataLinesOf(sample)
+  const data = lines.slice(commentsOf(lines) % lines.length).join('')
+  if (delimiters.every((delimiter) => !data.includes(delimiter))) {
+    return { delimiter: ',', columns: 1, titles: 0, rows: lines.length, misfits: 0 }
   }
-  // Prefers the delimiter with the fewest irregular rows. A title above the header has fewer
-  // columns, and so has the header if a comma in values such as 1,50 is taken for the delimiter.
-  const fewest = Math.min(...found.map(({ irregular }) => irregular))
-  const [best, other] = found.filter(({ irregular }) => irregular === fewest)
-  return other === undefined ? best : undefined
+  const [best, ...others] = fitsOf(lines, delimiters, isWhole)
+  const other = others.find(({ delimiter }) => delimiter !== best!.delimiter)
+  if (best === undefined || other === undefined || other.titles > best.titles) return best
+  return compare(best, other) === 0 ? undefined : { ...best, rival: other.delimiter }
+}
+
+/** Returns the lines of a sample, with their ends, that are neither empty nor surely remarks. */
+export function dataLinesOf(sample: string): string[] {
+  return sample
+    .split(/(?<=\n|\r(?!\n))/)
+    .filter((line) => /[^ \r\n]/.test(line) && remarkOf(line) === undefined)
+}
+
+/** Returns the number of lines such as `#id,name` at the beginning: comments, or the header. */
+function commentsOf(lines: readonly string[]): number {
+  const first = lines.findIndex((line) => remarkOfRefused(line) === undefined)
+  return first === -1 ? lines.length : first
+}
+
+/** Returns the ways to read a table, the best one first. */
+function fitsOf(lines: readonly string[], candidates: readonly string[], isWhole: boolean): Fit[] {
+  const comments = commentsOf(lines)
+  const fits = candidates.flatMap((delimiter) => {
+    const widths = widthsOf(lines.join(''), delimiter, isWhole)
+    // Of the comments, the first and the last few may be the header.
+    const isNear = (at: number): boolean => at === 0 || Math.abs(at - comments) <= oddLinesMax
+    return widths.flatMap((columns, at): Fit[] => {
+      if (columns === 1 || !isNear(at)) return []
+      const titles = widths.slice(comments, at)
+      if (titles.some((width) => width >= columns)) return []
+      const below = widths.slice(Math.max(at + 1, comments))
+      const misfits = below.filter((width) => width !== columns).length
+      const rows = 1 + below.length - misfits
+      if (misfits > Math.max(rows, oddLinesMax)) return []
+      const isLikeTitle = (below[0] ?? columns) !== columns
+      return [{ delimiter, columns, titles: titles.length + Number(isLikeTitle), rows, misfits }]
+    })
+  })
+  const withRows = fits.filter(({ rows }) => rows > 1)
+  const alone = fits.filter(({ titles, misfits }) => titles <= 1 || misfits === 0)
+  return (withRows.length > 0 ? withRows : alone).sort(compare)
+}
+
+/**
+ * The header counts most: it would become a title if a comma in values such as 1,50 were taken for
+ * the delimiter.
+ */
+function compare(one: Fit, other: Fit): number {
+  return one.titles - other.titles || one.misfits - other.misfits || other.rows - one.rows
 }
 
 /**
@@ -63,6 +104,7 @@ export function looksLikeTable(start: Uint8Array): boolean {
   const sample = String(start.subarray(0, 4096))
   const shape = shapeOfTable(sample, false)
   if (shape === undefined || shape.columns === 1) return false
+  if (shape.misfits >= shape.rows) return false
   const header = sample.trimStart().split(/\r?\n/, 1)[0]!.split(shape.delimiter)
   return (
     header.length === shape.columns &&
@@ -70,21 +112,11 @@ export function looksLikeTable(start: Uint8Array): boolean {
   )
 }
 
-/** Returns the number of columns in the widest row. */
+/** Returns the number of columns of a table whose delimiter is known. */
 export function columnsOfTable(sample: string, delimiter: string, isWhole: boolean): number {
-  return Math.max(1, ...widthsOf(sample, delimiter, isWhole))
-}
-
-/**
- * Returns the number of columns that all rows from some row on have, and the number of rows before
- * them.
- */
-function regularPart(widths: readonly number[]): Omit<Fit, 'delimiter'> {
-  const columns = widths.at(-1) ?? 1
-  const irregular = widths.findLastIndex((width) => width !== columns) + 1
-  // There are only a few rows above a header.
-  const isRegular = widths.slice(0, irregular).every((width) => width < columns) && irregular <= 5
-  return { columns: isRegular ? columns : 1, irregular, rows: widths.length - irregular }
+  const lines = dataLinesOf(sample)
+  const [best] = fitsOf(lines, [delimiter], isWhole)
+  return best?.columns ?? Math.max(1, ...widthsOf(lines.join(''), delimiter, isWhole))
 }
 
 /** Returns the number of columns of each row that is not empty. */

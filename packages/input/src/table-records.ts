@@ -6,10 +6,16 @@ import { type CsvError, type Info, parse } from 'csv-parse'
 import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { lookAhead } from './look-ahead.js'
-import { type TableShape, columnsOfTable, isSpaced, shapeOfTable } from './table-delimiter.js'
+import {
+  type TableShape,
+  columnsOfTable,
+  dataLinesOf,
+  isSpaced,
+  shapeOfTable,
+} from './table-delimiter.js'
 import { InputError } from './input-error.js'
-import { type Remark, refuseRemark, remarkOf, remarkOfHeader, remarkOfRefused } from './remarks.js'
-import { TotalsRow, hasTotalsLabel } from './totals-row.js'
+import { type Remark, refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
+import { TotalsRow } from './totals-row.js'
 
 /** This many bytes or rows are enough to detect the shape of a table. */
 const sampleBytes = 64 * 1024
@@ -31,7 +37,7 @@ export async function* tableRecordsOf(
   const sample = String(start)
   // Excel reads the delimiter from a first line such as `sep=;`.
   const [first = '', named] = /^sep=(.)\r?\n?/i.exec(sample) ?? []
-  const regular = withoutOddLines(sample.slice(first.length))
+  const regular = sample.slice(first.length)
   const shape = shapeOf(regular, delimiter ?? named, isSample(start), name)
   const table = new Table(name, shape, first === '' ? 0 : 1)
   const parser = parse({
@@ -74,17 +80,8 @@ export async function* tableRecordsOf(
   if (failure !== undefined) throw table.wrong(failure as CsvError)
 }
 
-/** Remarks, and totals at the end, need not have the shape of the table. */
-function withoutOddLines(sample: string): string {
-  const all = sample.split(/(?<=\n)/)
-  const header = all.findIndex((line) => line.trim() !== '' && remarkOfHeader(line) === undefined)
-  const lines = all.slice(Math.max(header, 0)).filter((line) => remarkOf(line) === undefined)
-  const last = lines.findLastIndex((line) => line.trim() !== '')
-  return lines.filter((line, at) => at < 2 || at !== last || !hasTotalsLabel(line)).join('')
-}
-
 function isSample(start: Uint8Array): boolean {
-  return start.length >= sampleBytes || String(start).split('\n').length > sampleRows
+  return start.length >= sampleBytes || dataLinesOf(String(start)).length > sampleRows
 }
 
 function shapeOf(
@@ -144,7 +141,15 @@ class Table {
       )
     } else {
       this.#names = namesOf(record, place)
-      this.#noteRemark(remarkOfHeader(record.join(',')), place, 'the header')
+      // A column of row numbers is often named `#`.
+      const isNumbered = record.length > 1 && record[0]!.trim() === '#'
+      if (!isNumbered) this.#noteRemark(remarkOfRefused(record[0]!), place, 'the header')
+      const { delimiter, rival } = this.#shape
+      if (rival !== undefined) {
+        this.notes.push(
+          `${place}, the header, is split at ${JSON.stringify(delimiter)}, but ${JSON.stringify(rival)} may be meant. --delimiter says which one it is`,
+        )
+      }
     }
     return undefined
   }
@@ -170,7 +175,7 @@ class Table {
 
   #whyNoHeader(record: readonly string[]): string | undefined {
     if (this.#isTitle(record)) return remarkOfRefused(record[0]!) ?? 'a title'
-    const remark = remarkOfHeader(record.join(','))
+    const remark = remarkOfRefused(record[0]!)
     // A header may begin like a comment: `# id,name`.
     const mayBeHeader = remark === 'a comment' && record.length === this.#shape.columns
     return mayBeHeader ? undefined : remark
@@ -185,34 +190,40 @@ class Table {
   #object(record: readonly string[], place: string): Uint8Array {
     const names = this.#names!
     if (record.length < names.length) {
-      if (record.length === 1 || remarkOf(record[0]!))
-        refuseRemark(record[0]!, place, 'a row of the table')
-      if (hasTotalsLabel(record.join(','))) {
-        throw new InputError(
-          `${place} is a row of totals with ${record.length} values for ${names.length} columns`,
-          {
-            advice: 'Remove the row',
-          },
-        )
-      }
-      const totals = this.#totals.places.at(-1)
-      throw new InputError(`${place} has ${record.length} values for ${names.length} columns`, {
-        advice:
-          totals === undefined
-            ? 'Correct or remove the row, or pass the right --delimiter'
-            : `${totals} looks like a row of totals. Remove it and the lines behind it`,
-      })
+      const fault = `has ${record.length} values for ${names.length} columns`
+      this.#refuse(record, place, fault, 'Correct or remove the row, or pass the right --delimiter')
     }
     const members = record.flatMap((value, column) => {
       const name = names[column]
       if (name !== undefined) return [name + JSON.stringify(value)]
       if (value.trim() === '') return []
-      if (remarkOf(record[0]!)) refuseRemark(record[0]!, place, 'a row of the table')
-      throw new InputError(`${place} has a value in column ${column + 1}, which has no name`, {
-        advice: 'Add the column name to the header, or quote values that contain the delimiter',
-      })
+      return this.#refuse(
+        record,
+        place,
+        `has a value in column ${column + 1}, which has no name`,
+        'Add the column name to the header, or quote values that contain the delimiter',
+      )
     })
     return Buffer.from(`{${members.join(',')}}`)
+  }
+
+  /** Throws for a row with too few or too many values, and says what the row seems to be. */
+  #refuse(record: readonly string[], place: string, fault: string, advice: string): never {
+    const first = record[0]!
+    if (record.length === 1 || remarkOf(first)) refuseRemark(first, place, 'a row of the table')
+    if (this.#totals.isTotals(record)) {
+      throw new InputError(`${place} is a row of totals, it seems, and ${fault}`, {
+        advice: `Remove the row. If it is data: ${advice}`,
+      })
+    }
+    const remark = remarkOfRefused(first)
+    const totals = this.#totals.places.at(-1)
+    throw new InputError(`${place} ${remark ? `looks like ${remark}, and ` : ''}${fault}`, {
+      advice:
+        totals === undefined
+          ? advice
+          : `${totals} looks like a row of totals. Remove it and the lines behind it`,
+    })
   }
 }
 

@@ -1,0 +1,125 @@
+import { Readable } from 'node:stream'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { recordsOf } from './input-records.js'
+
+const runs = { seed: 33, numRuns: 600 }
+const comments = fc.array(
+  fc.constantFrom(
+    '#',
+    '# Orders',
+    '//by anna',
+    '-- a; b; c; d',
+    '#a,b,c,d',
+    '#a\tb\tc\td',
+    '  #x',
+    '```',
+  ),
+  { maxLength: 4 },
+)
+const chunkBytes = fc.constantFrom(7, Infinity)
+
+test('a table is read rightly, and a note or an error names each odd line', async () => {
+  const tables = fc.record({
+    delimiter: fc.constantFrom(',', ';', '\t', '|'),
+    isNamed: fc.boolean(),
+    above: comments,
+    columns: fc.constantFrom(2, 3),
+    count: fc.constantFrom(1, 2, 3, 8, 30),
+    hasCommas: fc.boolean(),
+    totals: fc.constantFrom<string[]>(
+      [],
+      ['Total', '9'],
+      ['7', 'Sum:', '9'],
+      ['', '9'],
+      ['Total', '1', '2', '3'],
+    ),
+    footer: fc.array(fc.constantFrom('Made by the shop', 'Weimar, May', 'a, b, c', '```'), {
+      maxLength: 2,
+    }),
+    end: fc.constantFrom('\n', '\r\n'),
+    chunkBytes,
+  })
+  const property = fc.asyncProperty(tables, async (table) => {
+    const { delimiter, above, columns, totals, footer } = table
+    // The docs say that a footer with a value for each column is a row.
+    fc.pre(footer.every((line) => line.split(delimiter).length !== columns))
+    const names = ['name', 'price', 'city'].slice(0, columns)
+    const name = table.hasCommas && delimiter !== ',' ? 'Meier, Anna' : 'Anna'
+    const rows = Array.from({ length: table.count }, (_, at) =>
+      [name, `${at}`, 'Ulm'].slice(0, columns),
+    )
+    const body = [names, ...rows, ...(totals.length > 0 ? [totals] : [])]
+    const lines = [...above, ...body.map((cells) => cells.join(delimiter)), ...footer]
+    const { events, said, hasStopped } = await read(
+      't.csv',
+      lines.join(table.end),
+      table.chunkBytes,
+      table.isNamed ? delimiter : undefined,
+    )
+
+    const expected = rows.map((row) =>
+      JSON.stringify(Object.fromEntries(names.map((key, at) => [key, row[at]]))),
+    )
+    expect(events.slice(0, rows.length)).toEqual(
+      expected.slice(0, hasStopped ? events.length : undefined),
+    )
+    const hasOddTotals = totals.length > 0 && totals.length !== columns
+    expect(hasStopped).toBe(hasOddTotals || footer.length > 0)
+    const behind = above.length + rows.length + 2
+    if (hasStopped)
+      expect(said).toContain(`Line ${hasOddTotals ? behind : above.length + body.length + 1} of`)
+    else {
+      for (const at of above.keys()) expect(said).toContain(`Line ${at + 1} of`)
+      if (totals.length > 0)
+        expect(said).toContain(`Line ${behind} of t.csv looks like a row of totals`)
+      else expect(events).toEqual(expected)
+    }
+  })
+  await fc.assert(property, runs)
+})
+
+test('a file stores nothing of JSON behind remarks, and the error names the first one', async () => {
+  const documents = fc.constantFrom('[\n  {"a": 1}\n]', '  {\n"a": 1\n}', '[{"a":1},{"a":2}]')
+  const property = fc.asyncProperty(comments, documents, chunkBytes, async (above, json, bytes) => {
+    fc.pre(above.length > 0)
+    const { events, said, hasStopped } = await read('t.json', [...above, json].join('\n'), bytes)
+    expect({ events, hasStopped }).toEqual({ events: [], hasStopped: true })
+    expect(said).toMatch(/Line 1 of t.json is a (comment|Markdown fence)/)
+  })
+  await fc.assert(property, { ...runs, numRuns: 200 })
+})
+
+test('a long banner does not hide the JSON of a file', async () => {
+  const { events, said } = await read('t.json', `${'//x\n'.repeat(50_000)}[\n{"a":1}\n]`, 65_536)
+  expect(events).toEqual([])
+  expect(said).toContain('Line 1 of t.json is a comment')
+})
+
+/** Reads a file. `said` has its notes and its error. */
+async function read(
+  name: string,
+  text: string,
+  bytes: number,
+  delimiter?: string,
+): Promise<{ events: string[]; said: string; hasStopped: boolean }> {
+  const all = Buffer.from(text)
+  const chunks: Buffer[] = []
+  for (let at = 0; at < all.length; at += bytes) chunks.push(all.subarray(at, at + bytes))
+  const input = Object.assign(Readable.from(chunks), { name, sizeBytes: all.length, bytesRead: 0 })
+  const events: string[] = []
+  let said = ''
+  try {
+    const options = delimiter === undefined ? {} : { delimiter }
+    for await (const records of recordsOf(
+      input,
+      options,
+      async (note) => void (said += `${note}\n`),
+    )) {
+      events.push(...records.map(({ payload }) => String(payload)))
+    }
+    return { events, said, hasStopped: false }
+  } catch (error) {
+    return { events, said: said + (error as Error).message, hasStopped: true }
+  }
+}
