@@ -114,6 +114,32 @@ describe.each(['gRPC', 'HTTP'])('over %s', (way) => {
     expect([errors, await log.topics()]).toEqual([[], ['jobs']])
   })
 
+  it.each(['close', 'signal'])('a last attempt of `run` comes again after a %s', async (end) => {
+    await log.append('jobs', 'pay')
+    const [begun, released, stop] = [signal(), signal(), new AbortController()]
+    const running = client
+      .consumer('jobs', 'bank', { ...lastAttempt, signal: stop.signal })
+      .run(() => (begun.give(), released.given), { concurrency: 2, onError: () => undefined })
+      .catch((error: unknown) => error)
+    await begun.given
+    if (end === 'close') await client.close()
+    else stop.abort()
+    released.give()
+    expect(await running).toMatchObject({
+      code: end === 'close' ? 'GOETHE_CLOSED' : 'GOETHE_ABORTED',
+    })
+    const again = await next(log.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]())
+    expect([again.event.text(), again.attempt, await log.topics()]).toEqual(['pay', 1, ['jobs']])
+  })
+
+  it("a last attempt of a program's own loop becomes a dead letter after a close", async () => {
+    await log.append('jobs', 'pay')
+    await next(client.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]())
+    await client.close()
+    await log.consumer('jobs', 'bank').idle()
+    expect(await log.topics()).toEqual(['dead', 'jobs'])
+  })
+
   it('a hung handler of `run` fails after its own timeout', async () => {
     await log.append('jobs', 'pay')
     const worker = client.consumer('jobs', 'bank', { ...lastAttempt, ackTimeoutMs: 30 })
@@ -225,6 +251,64 @@ describe('while the connection is lost', () => {
     await pass(121)
     await log.consumer('jobs', 'bank').idle()
     expect(await log.topics()).toEqual(['dead', 'jobs'])
+  })
+})
+
+describe('after an outage that outlasts the deadline of a web client', () => {
+  let isDown: boolean
+  let held: Delivery
+  let other: Delivery
+  let extended: ReturnType<typeof signal>
+
+  beforeEach(async () => {
+    await start('HTTP')
+    await client.close()
+    isDown = false
+    extended = signal()
+    const own = manualClock()
+    const send: typeof fetch = async (url, init) => {
+      if (isDown) {
+        own.advance(2000)
+        throw new Error('The line is cut')
+      }
+      const response = await fetch(url, init)
+      if ((url as string).endsWith('/extend')) extended.give()
+      return response
+    }
+    // Only the outage takes time: each pause ends at once, and no other timer fires.
+    const setTimer = (callback: () => void, delayMs: number): (() => void) => {
+      const turn = delayMs < 1000 ? setImmediate(callback) : undefined
+      return () => clearImmediate(turn)
+    }
+    const hasty = { now: () => own.now(), elapsedMs: () => own.elapsedMs(), setTimer }
+    client = connectWeb((server as WebServer).url, { clock: hasty, deadlineMs: 2000, fetch: send })
+    await log.append('jobs', ['pay', 'other'])
+    const deliveries = client.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]()
+    held = await next(deliveries)
+    other = await next(deliveries)
+    isDown = true
+  })
+
+  it('an extension arrives, and its delivery is still open', async () => {
+    held.extend()
+    await expect(other.ack()).rejects.toThrow('The line is cut')
+    isDown = false
+    await extended.given
+    await held.ack()
+    expect(await log.topics()).toEqual(['jobs'])
+  })
+
+  it('an ack that has rejected is stored', async () => {
+    await expect(held.ack()).rejects.toThrow('The line is cut')
+    isDown = false
+    await other.ack()
+    await log.consumer('jobs', 'bank').idle()
+    expect(await log.cursor('jobs', 'bank').lag()).toBe(0)
+  })
+
+  it('the client can close although an ack has no answer', async () => {
+    await expect(held.ack()).rejects.toThrow('The line is cut')
+    await expect(client.close()).resolves.toBeUndefined()
   })
 })
 

@@ -30,12 +30,7 @@ export abstract class DeliveryShell implements Delivery {
   readonly extend = (): void => {
     this.#busy?.renew(this)
     if (this.#failure !== undefined) throw this.#failure
-    if (this.#outcome !== undefined) {
-      throw new GoetheError(
-        'GOETHE_DELIVERY_EXPIRED',
-        'The delivery was already acknowledged or returned',
-      )
-    }
+    if (this.#outcome !== undefined) throw expiredError()
     this.sendExtension()
   }
 
@@ -55,9 +50,10 @@ export abstract class DeliveryShell implements Delivery {
     busy?.renew(this)
   }
 
-  /** Ends the delivery without the program, whose later calls get this error. */
-  fail(error: GoetheError): void {
+  /** Ends the delivery without the program, whose later calls get this error. Returns the error. */
+  fail(error: GoetheError): GoetheError {
     this.#failure ??= error
+    return error
   }
 
   /** Called at most once. Resolves when the server has stored the action. */
@@ -74,16 +70,22 @@ export abstract class DeliveryShell implements Delivery {
   }
 }
 
+export function expiredError(): GoetheError {
+  return new GoetheError(
+    'GOETHE_DELIVERY_EXPIRED',
+    'The delivery has ended: it was acknowledged or returned, it timed out, or its consumer was closed',
+  )
+}
+
 /**
  * Converts the error of a settlement for the program. After a passing error, such as a change of the
- * leader, the consumer continues on its own, but the delivery has ended.
+ * leader, the consumer continues on its own, but the program cannot count on the settlement.
  */
 export function settlementError(error: GoetheError): GoetheError {
   if (!isPassing(error)) return error
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
-    `The server could not store the ack or nack (${error.message}): the event is redelivered, unless ` +
-      'its ack was stored after all',
+    `The server could not store the ack or nack (${error.message}): the event may come again`,
     { cause: error },
   )
 }

@@ -38,6 +38,11 @@ export class OpenDeliveries {
     return Array.from(this.#ahead, ({ delivery }) => delivery)
   }
 
+  /** Those that the program has received and not settled. */
+  get held(): RemoteDelivery[] {
+    return [...this.#byNumber.values()].filter(({ isLookedAt, isOpen }) => isLookedAt && isOpen)
+  }
+
   get hasUnanswered(): boolean {
     for (const delivery of this.#byNumber.values()) if (delivery.isUnanswered) return true
     return false
@@ -74,7 +79,7 @@ export class OpenDeliveries {
   }
 
   /**
-   * Releases the prefetched deliveries, and before them others that the program did not receive.
+   * Releases the prefetched deliveries, and before them others whose attempts do not count.
    */
   release({ releases }: ConsumeCommand, others: Iterable<RemoteDelivery> = []): void {
     for (const { number } of [...others, ...this.ahead]) {

@@ -32,7 +32,7 @@ import { BusyDeliveries } from './busy-deliveries.js'
 import { handlersOf } from './client-handlers.js'
 import { consumeOpen, emptyCommand } from './consume-command.js'
 import { ConsumeStream } from './consume-stream.js'
-import { settlementError } from './delivery-shell.js'
+import { expiredError, settlementError } from './delivery-shell.js'
 import { DeliveryWindow } from './delivery-window.js'
 import { asThrown, closedError, isUnknownMethod } from '../connection/failures.js'
 import { Fifo } from '../append/fifo.js'
@@ -160,9 +160,8 @@ export class RemoteConsumer extends ConsumerShell {
     for (let waiter = this.#waiters.shift(); waiter !== undefined; waiter = this.#waiters.shift()) {
       waiter.resolve({ done: true, value: undefined })
     }
-    this.#leaving ??= this.#leave()
+    this.#leaving ??= this.#leave(expiredError())
     await this.#leaving
-    this.#deliveries.end(new GoetheError('GOETHE_DELIVERY_EXPIRED', 'The consumer was closed'))
   }
 
   /** Like `close`, but rejects waiting callers with an error. */
@@ -170,9 +169,8 @@ export class RemoteConsumer extends ConsumerShell {
     if (this.#ended) return
     this.#failure = error
     this.#rejectWaiters(error)
-    this.#leaving ??= this.#leave()
+    this.#leaving ??= this.#leave(error)
     await this.#leaving
-    this.#deliveries.end(error)
   }
 
   /**
@@ -406,9 +404,12 @@ export class RemoteConsumer extends ConsumerShell {
     this.#onEnd()
   }
 
-  async #leave(): Promise<void> {
+  async #leave(reason: GoetheError): Promise<void> {
     this.#detach()
-    this.#deliveries.release(this.#stream.message(), this.#arriving)
+    const interrupted = this.#deliveries.held.filter((one) => this.comesAgain(one, this.#options))
+    for (const delivery of interrupted) delivery.fail(reason)
+    this.#deliveries.release(this.#stream.message(), [...interrupted, ...this.#arriving])
     await this.#stream.end(this.#opening(), this.#onClose)
+    this.#deliveries.end(reason)
   }
 }

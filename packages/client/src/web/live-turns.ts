@@ -26,8 +26,7 @@ export interface Turn {
 /** The client, as the turns see it. */
 interface Host {
   readonly options: CheckedWebOptions
-  onEnd(signal: AbortSignalLike | undefined, callback: () => void): () => void
-  assertGoingOn(signal: AbortSignalLike | undefined): void
+  onEnd(signal: AbortSignalLike | undefined, callback: (error: Error) => void): () => void
 }
 
 interface Holder extends Turn {
@@ -57,19 +56,20 @@ export class LiveTurns {
    */
   async take(giveWay: () => void, signal: AbortSignalLike | undefined): Promise<Turn> {
     if (this.#holders.size < this.#host.options.liveRequestsMax) return this.#start(giveWay)
-    let stopListening = (): void => undefined
-    const turn = await new Promise<Turn | undefined>((resolve) => {
-      const waiter = { giveWay, start: resolve }
-      stopListening = this.#host.onEnd(signal, () => {
-        if (this.#waiters.delete(waiter)) resolve(undefined)
+    return new Promise((resolve, reject) => {
+      const start = (turn: Turn): void => {
+        stopListening()
+        resolve(turn)
+      }
+      const waiter = { giveWay, start }
+      const stopListening = this.#host.onEnd(signal, (error) => {
+        this.#waiters.delete(waiter)
+        stopListening()
+        reject(error)
       })
       this.#waiters.add(waiter)
       this.#watch()
     })
-    stopListening()
-    if (turn !== undefined) return turn
-    this.#host.assertGoingOn(signal)
-    throw new Error('Broken invariant: a turn ends only with its signal')
   }
 
   #start(giveWay: () => void): Turn {

@@ -205,21 +205,25 @@ export class Requests {
   /** Waits; rejects if the signal fires or the client closes. */
   async pause(delayMs: number, signal: AbortSignalLike | undefined): Promise<void> {
     if (delayMs > 0) {
-      let stopTimer = (): void => undefined
-      let stopListening = (): void => undefined
       await new Promise<void>((resolve) => {
-        stopTimer = this.options.clock.setTimer(resolve, delayMs)
-        stopListening = this.onEnd(signal, resolve)
+        const end = (): void => {
+          stopTimer()
+          stopListening()
+          resolve()
+        }
+        const stopTimer = this.options.clock.setTimer(end, delayMs)
+        const stopListening = this.onEnd(signal, end)
       })
-      stopTimer()
-      stopListening()
     }
     this.assertGoingOn(signal)
   }
 
   /** Calls back when the signal fires or the client closes, until the returned function is called. */
-  onEnd(signal: AbortSignalLike | undefined, callback: () => void): () => void {
-    const stops = [onAbort(this.#closing.signal, callback), signal && onAbort(signal, callback)]
+  onEnd(signal: AbortSignalLike | undefined, callback: (error: Error) => void): () => void {
+    const stops = [
+      onAbort(this.#closing.signal, () => callback(closedError())),
+      signal && onAbort(signal, () => callback(abortedError(signal))),
+    ]
     return () => {
       for (const stop of stops) stop?.()
     }

@@ -86,6 +86,25 @@ it('a log that closes takes back a last attempt of `run`, and counts an earlier 
   expect(seen).toEqual(['bad 1', 'bad 2', 'bad 2'])
 })
 
+it('a last attempt of `run` comes again after its signal has fired', async () => {
+  await using log = await EventLog.open(new MemoryLevel(views))
+  await log.append('plays', 'bad')
+  const seen: number[] = []
+  for (let life = 0; life < 3; life++) {
+    const stop = new AbortController()
+    const running = log.consumer('plays', 'stage', { ...twice, signal: stop.signal }).run(
+      (_, { attempt }) => {
+        seen.push(attempt)
+        stop.abort()
+      },
+      { onError: () => undefined },
+    )
+    await expect(running).rejects.toMatchObject({ code: 'GOETHE_ABORTED' })
+    expect(await log.topics()).toEqual(['plays'])
+  }
+  expect(seen).toEqual([1, 2, 2])
+})
+
 it('a crash counts an attempt of all that was held, and of nothing else', async () => {
   const database: Database = new MemoryLevel(views)
   await using log = await EventLog.open(database)

@@ -29,6 +29,7 @@ import {
   type InstanceOptions,
   type InstanceProgram,
   expiredError,
+  failsAtEnd,
   isCounted,
   isTakenBackAtEnd,
   lose,
@@ -164,11 +165,11 @@ export class ConsumerGroup {
     this.handover.leave(instance)
     this.#idleWaits.fail(reason, instance)
     const all = this.#unsettled.held.filter((held) => held.instance === instance)
-    for (const held of all) if (held.stage !== 'begun') this.release(held)
+    for (const held of all) if (!failsAtEnd(held)) this.release(held)
     // If storing fails, the group has failed and its instances hold nothing any more.
-    const begun = all.filter(({ stage }) => stage === 'begun')
+    const failed = all.filter(failsAtEnd)
     const why = 'The consumer was closed before an ack'
-    await Promise.allSettled(begun.map((held) => this.#giveBack(held, 0, why)))
+    await Promise.allSettled(failed.map((held) => this.#giveBack(held, 0, why)))
     if (this.#instances.size === 0) await this.makeWay(reason)
     else {
       this.#wanted.update(this.#instances)

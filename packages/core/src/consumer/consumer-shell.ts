@@ -1,5 +1,6 @@
 import type {
   ConsumerApi,
+  ConsumerOptions,
   Delivery,
   EventHandler,
   IdleOptions,
@@ -112,6 +113,17 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
    */
   protected get serverTimeoutMs(): number {
     return Math.max(this.#ackTimeoutMs, this.usesRun ? runAckTimeoutMsMin : 0)
+  }
+
+  /**
+   * Whether an instance that leaves a server releases this open delivery. A last attempt of `run` must not become a dead
+   * letter, because its handler goes on and may succeed.
+   */
+  protected comesAgain(
+    { attempt }: Delivery,
+    { maxAttempts = Infinity }: ConsumerOptions,
+  ): boolean {
+    return this.usesRun && attempt >= maxAttempts
   }
 
   /** Waits for the next delivery. Calls may overlap. */

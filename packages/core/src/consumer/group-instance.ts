@@ -89,12 +89,16 @@ export function isCounted(held: Held): boolean {
 }
 
 /**
- * Whether a group that ends takes the counted attempt back. An event that the program has received counts as an attempt,
- * also after a restart. A last attempt of `run` does not, because its handler outlives the log and may succeed.
+ * Whether the attempt counts as failed if its instance or its group ends. That holds once the program has received the
+ * event, but not for a last attempt of `run`, because its handler goes on and may succeed.
  */
+export function failsAtEnd(held: Held): boolean {
+  return held.stage === 'begun' && !(held.instance.usesRun && isLastAttempt(held))
+}
+
+/** Whether a group that ends takes the counted attempt back. */
 export function isTakenBackAtEnd(held: Held): boolean {
-  if (held.stage === 'reserved' || !isCounted(held)) return false
-  return held.stage === 'sent' || (held.instance.usesRun && isLastAttempt(held))
+  return held.stage !== 'reserved' && isCounted(held) && !failsAtEnd(held)
 }
 
 export function retryDelayOf({ task, attempt, instance }: Held): number {

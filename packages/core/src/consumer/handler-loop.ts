@@ -188,7 +188,8 @@ export class HandlerLoop {
 
   /** Keeps a delivery while other handlers end. Resolves to false if the log has taken it back meanwhile. */
   async #staysUntil(ready: Promise<unknown>, delivery: Delivery): Promise<boolean> {
-    await this.#watch.keep(delivery, ready)
+    // This wait needs no limit, because each handler before it has one.
+    await this.#watch.watch(delivery, ready, Infinity)
     try {
       delivery.extend()
       return true

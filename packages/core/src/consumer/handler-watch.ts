@@ -24,20 +24,16 @@ export class HandlerWatch {
     this.#timeoutMs = handlerTimeoutMs
   }
 
-  /** Settles as the work does, or rejects with GOETHE_DELIVERY_EXPIRED if that takes too long. */
-  watch(delivery: Delivery, work: unknown): Promise<unknown> {
+  /**
+   * Settles as the work does, or rejects with GOETHE_DELIVERY_EXPIRED if that takes too long. The time counts from
+   * `sinceMs`, so Infinity sets no limit.
+   */
+  watch(delivery: Delivery, work: unknown, sinceMs = this.#elapsedMs()): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      this.#watched.set(delivery, { sinceMs: this.#elapsedMs(), reject })
+      this.#watched.set(delivery, { sinceMs, reject })
       this.#schedule()
       Promise.resolve(work).then(resolve, reject)
     })
-  }
-
-  /** Extends the delivery until the wait ends. That has no limit, because each handler before it has one. */
-  async keep(delivery: Delivery, wait: Promise<unknown>): Promise<void> {
-    this.#watched.set(delivery, { sinceMs: Infinity, reject: () => undefined })
-    this.#schedule()
-    await wait
   }
 
   /** The handler shows that it does not hang, so its time begins again. */

@@ -1,9 +1,12 @@
 /**
  * Sends the actions on deliveries in batches, with one request for each kind. A batch has the actions
- * of one turn, or those that came while a request was in flight.
+ * of one turn, or those that came while a request was in flight. Only the server ends a delivery:
+ * after an outage, the last action on each one goes out again.
  */
 import { GoetheError } from '@goethe/core'
-import { settlementError } from '../../consume/delivery-shell.js'
+import { isPassing } from '../../connection/error-kinds.js'
+import { expiredError, settlementError } from '../../consume/delivery-shell.js'
+import { afterSilence } from '../answers.js'
 import type { Requests } from '../requests.js'
 import type { DeliveryAction, WebDelivery } from './web-delivery.js'
 
@@ -19,15 +22,19 @@ interface QueuedAction {
 
 export class ActionSender {
   readonly #requests: Requests
+  readonly #leaving: AbortSignal
   #waiting: QueuedAction[] = []
   #sending: Promise<void> | undefined
 
-  constructor(requests: Requests) {
+  /** Once `leaving` has fired, no action goes out again after its deadline. */
+  constructor(requests: Requests, leaving: AbortSignal) {
+    this.#leaving = leaving
     this.#requests = requests
   }
 
-  /** Resolves once the server has stored it. */
+  /** Resolves once the server has stored it. After the deadline it rejects, but the action may still be stored. */
   add(delivery: WebDelivery, action: DeliveryAction): Promise<void> {
+    delivery.lastAction = action
     return new Promise((resolve, reject) => {
       this.#waiting.push({ delivery, action, resolve, reject })
       this.#sending ??= this.#sendAll()
@@ -58,42 +65,39 @@ export class ActionSender {
       const { expired } = await this.#requests.call<{ expired: string[] }>(request)
       const ended = new Set(expired)
       for (const { delivery, resolve, reject } of group) {
-        if (!ended.has(delivery.token)) resolve()
-        else reject(endOf(delivery, expiredError()))
+        if (ended.has(delivery.token)) reject(delivery.fail(expiredError()))
+        else resolve()
       }
     } catch (failure) {
-      const error = failure instanceof GoetheError ? settlementError(failure) : failure
-      for (const { delivery, reject } of group) {
-        reject(error instanceof GoetheError ? endOf(delivery, error) : error)
+      if (failure instanceof GoetheError) await this.#recover(group, failure)
+      else for (const { reject } of group) reject(failure)
+    }
+  }
+
+  async #recover(group: readonly QueuedAction[], failure: GoetheError): Promise<void> {
+    const error = afterSilence(failure)
+    const signal = this.#leaving
+    for (const queued of group) {
+      queued.reject(settlementError(failure))
+      if (!isPassing(error)) queued.delivery.fail(error)
+      else if (!signal.aborted && queued.delivery.lastAction === queued.action) {
+        this.#waiting.push(queued)
       }
     }
+    // Pauses, and turns to another server if this one is silent.
+    await this.#requests.mayRepeat(error, 0, { deadline: Infinity, signal }).catch(() => undefined)
   }
 }
 
 /** What may go in one request. */
 function groupsOf(all: readonly QueuedAction[]): QueuedAction[][] {
-  const groups = new Map<string, QueuedAction[]>()
-  const full: QueuedAction[][] = []
+  const lastOfKind = new Map<string, QueuedAction[]>()
+  const groups: QueuedAction[][] = []
   for (const queued of all) {
     const kind = JSON.stringify(queued.action)
-    const group = groups.get(kind) ?? []
-    group.push(queued)
-    groups.set(kind, group)
-    if (group.length < tokensMax) continue
-    full.push(group)
-    groups.delete(kind)
+    const group = lastOfKind.get(kind) ?? []
+    if (group.push(queued) === 1) groups.push(group)
+    lastOfKind.set(kind, group.length < tokensMax ? group : [])
   }
-  return [...full, ...groups.values()]
-}
-
-function endOf(delivery: WebDelivery, error: GoetheError): GoetheError {
-  delivery.fail(error)
-  return error
-}
-
-function expiredError(): GoetheError {
-  return new GoetheError(
-    'GOETHE_DELIVERY_EXPIRED',
-    'The delivery has ended: it was returned, it timed out, or its consumer was closed',
-  )
+  return groups
 }

@@ -21,6 +21,7 @@ import {
 import { asThrown } from '../../connection/error-kinds.js'
 import { BusyDeliveries } from '../../consume/busy-deliveries.js'
 import { handlersOf } from '../../consume/client-handlers.js'
+import { expiredError } from '../../consume/delivery-shell.js'
 import { afterSilence } from '../answers.js'
 import { matchText, positionText, topicsQuery } from '../query.js'
 import { type EventJson, eventOfJson } from '../read/event-json.js'
@@ -61,8 +62,10 @@ export class WebConsumer extends ConsumerShell {
   readonly #requests: Requests
   readonly #options: ConsumerOptions
   readonly #ackTimeoutMs: number
-  readonly #request: WebRequest & { readonly query: Query }
-  readonly #idleRequest: WebRequest & { readonly query: Query }
+  readonly #maxInFlight: number
+  readonly #path: string
+  /** Says which events the instance wants. */
+  readonly #wanted: Query
   readonly #idlePolls = new IdlePolls()
   readonly #instance = uniqueName()
   readonly #actions: ActionSender
@@ -97,7 +100,7 @@ export class WebConsumer extends ConsumerShell {
     topics: TopicSelector,
     consumer: string,
     options: ConsumerOptions = {},
-    onEnd: () => void = () => undefined,
+    onEnd: () => void,
   ) {
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
@@ -106,50 +109,37 @@ export class WebConsumer extends ConsumerShell {
       orderBy: checked.orderBy,
     })
     this.#requests = requests
-    this.#options = options
+    this.#options = { ...options }
     this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#onEnd = onEnd
-    this.#actions = new ActionSender(requests)
-    const { signal, orderBy, retryDelayMs, retryDelayMsMax } = options
-    const { maxAttempts, deadLetter } = options
-    const path = `/consumers/${pathPart(consumer)}`
-    const wanted = {
+    this.#actions = new ActionSender(requests, this.#leaving.signal)
+    this.#maxInFlight = checked.maxInFlight
+    const { signal, orderBy } = options
+    this.#path = `/consumers/${pathPart(consumer)}/`
+    this.#wanted = {
       ...topicsQuery(checked.topics.selector),
       match: matchText(checked.match),
       from: positionText(checked.from),
       orderBy,
     }
-    this.#idleRequest = { method: 'POST', path: `${path}/idle`, query: wanted }
-    this.#request = {
-      method: 'POST',
-      path: `${path}/take`,
-      query: {
-        ...wanted,
-        instance: this.#instance,
-        maxInFlight: checked.maxInFlight,
-        ...{ retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter },
-      },
-    }
     if (orderBy !== undefined) {
       this.#busy = new BusyDeliveries(orderBy, this.#ackTimeoutMs, requests.options, () => {
-        const request = { ...this.#requestWith(), path: `${path}/busy` }
         // The next message repeats it, and an old server does not know it.
-        requests.call(request, this.#leaving.signal).catch(() => undefined)
+        requests.call(this.#requestTo('busy'), this.#leaving.signal).catch(() => undefined)
       })
     }
     this.#stopAbort = signal && onAbort(signal, () => void this.end(abortedError(signal)))
   }
 
   /** Like `close`, but the program gets an error. */
-  async end(error: Error): Promise<void> {
-    if (this.#isClosed) return
-    this.#failure ??= error
-    await this.#leave()
+  end(error: Error): Promise<void> {
+    if (!this.#isClosed) this.#failure ??= error
+    return (this.#left ??= this.#leave())
   }
 
-  protected async closeNow(): Promise<void> {
+  protected closeNow(): Promise<void> {
     this.#isClosed = true
-    await this.#leave()
+    return (this.#left ??= this.#leave())
   }
 
   protected waitUntilIdle(
@@ -158,7 +148,8 @@ export class WebConsumer extends ConsumerShell {
   ): Promise<void> {
     const own = this.#options.signal
     if (own?.aborted) return Promise.reject(abortedError(own))
-    const request = { ...this.#idleRequest, query: { ...this.#idleRequest.query, waitForRetries } }
+    const query = { ...this.#wanted, waitForRetries }
+    const request = { method: 'POST', path: `${this.#path}idle`, query } as const
     return this.#idlePolls.wait(async (asking) => {
       return (await this.#requests.call<{ idle: boolean }>(request, asking)).idle
     }, signal)
@@ -177,7 +168,10 @@ export class WebConsumer extends ConsumerShell {
       const delivery = this.#ahead.shift()
       if (delivery !== undefined) return { done: false, value: this.#begin(delivery) }
       // An event that the program has returned comes before new ones.
-      await this.#unlessLeft(this.#returning.then(() => this.#fetch()))
+      await new Promise<void>((resolve, reject) => {
+        this.#wake = resolve
+        this.#returning.then(() => this.#fetch()).then(resolve, reject)
+      })
     }
   }
 
@@ -198,27 +192,23 @@ export class WebConsumer extends ConsumerShell {
     while (!signal.aborted) {
       try {
         const deliveries = await this.#ask()
-        if (deliveries === undefined || deliveries.length === 0) continue
-        this.#receive(deliveries)
-        return
+        if (deliveries.length > 0) return this.#receive(deliveries)
       } catch (failure) {
         if (signal.aborted) return
-        const error = failure instanceof GoetheError ? afterSilence(failure) : undefined
+        if (!(failure instanceof GoetheError)) return void this.end(failure as Error)
+        const error = afterSilence(failure)
         const patience = { deadline: Infinity, signal }
-        const goesOn =
-          error !== undefined && (await this.#requests.mayRepeat(error, failures++, patience))
-        if (goesOn) continue
-        this.#fail(error === undefined ? (failure as Error) : asThrown(error))
-        return
+        if (!(await this.#requests.mayRepeat(error, failures++, patience))) {
+          return void this.end(asThrown(error))
+        }
       }
     }
   }
 
-  /** Waits for events; resolves with undefined if others need the connection. */
-  async #ask(): Promise<DeliveryJson[] | undefined> {
+  /** Waits for events; resolves with none if others need the connection. */
+  async #ask(): Promise<DeliveryJson[]> {
     const { nowMs, deadlineMs } = this.#requests.options
     const { signal } = this.#leaving
-    this.#requests.assertGoingOn(signal)
     const asking = new AbortController()
     const stop = (): void => {
       asking.abort()
@@ -227,7 +217,7 @@ export class WebConsumer extends ConsumerShell {
     signal.addEventListener('abort', stop)
     try {
       this.#hasAsked = true
-      const request = this.#requestWith({
+      const request = this.#requestTo('take', {
         max: this.#window,
         received: this.#received,
         waitMs: this.#requests.everAnswered ? waitMs : firstWaitMs,
@@ -236,7 +226,7 @@ export class WebConsumer extends ConsumerShell {
       type Answer = { deliveries: DeliveryJson[] }
       return (await this.#requests.answer<Answer>(request, patience)).deliveries
     } catch (error) {
-      if (asking.signal.aborted) return undefined
+      if (asking.signal.aborted) return []
       throw error
     } finally {
       signal.removeEventListener('abort', stop)
@@ -245,9 +235,20 @@ export class WebConsumer extends ConsumerShell {
   }
 
   /** The server finds the instance by the options in the query, so `take` and `busy` send the same. */
-  #requestWith(more?: Query): WebRequest {
-    const query = { ...this.#request.query, ackTimeoutMs: this.serverTimeoutMs, ...more }
-    return { ...this.#request, query, body: this.#busyBody() }
+  #requestTo(route: 'take' | 'busy', more?: Query): WebRequest {
+    const { retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter } = this.#options
+    const query = {
+      ...this.#wanted,
+      instance: this.#instance,
+      maxInFlight: this.#maxInFlight,
+      retryDelayMs,
+      retryDelayMsMax,
+      maxAttempts,
+      deadLetter,
+      ackTimeoutMs: this.serverTimeoutMs,
+      ...more,
+    }
+    return { method: 'POST', path: this.#path + route, query, body: this.#busyBody() }
   }
 
   /** Names the keys that the program still handles. */
@@ -280,45 +281,30 @@ export class WebConsumer extends ConsumerShell {
         this.#returning = Promise.allSettled([this.#returning, stored])
       }
       await stored
-      if (sent.action !== 'extend') this.#begun.delete(delivery)
     } catch (error) {
-      this.#begun.delete(delivery)
       // The cursor may have moved, and then the others have ended too.
       this.#returnAhead()
       this.#busy?.tell()
       throw error
+    } finally {
+      if (!delivery.isOpen) this.#begun.delete(delivery)
     }
   }
 
   /** Gives events back that the program does not take soon, so that others get them. */
   #returnAhead(): void {
-    const ahead = this.#ahead
-    this.#ahead = []
-    if (ahead.length === 0) return
-    this.#window = 1
-    for (const delivery of ahead) {
-      this.#actions.add(delivery, { action: 'release' }).catch(() => undefined)
+    for (const delivery of this.#ahead.splice(0)) {
+      this.#window = 1
+      this.#tell(delivery, 'release')
     }
   }
 
-  #fail(error: Error): void {
-    this.#failure ??= error
-    void this.#leave()
+  /** Sends an action whose answer changes nothing. */
+  #tell(delivery: WebDelivery, action: 'extend' | 'release'): void {
+    this.#actions.add(delivery, { action }).catch(() => undefined)
   }
 
-  #unlessLeft(work: Promise<void>): Promise<void> {
-    return new Promise((resolve, reject) => {
-      this.#wake = resolve
-      work.then(resolve, reject)
-    })
-  }
-
-  #leave(): Promise<void> {
-    this.#left ??= this.#tellEnd()
-    return this.#left
-  }
-
-  async #tellEnd(): Promise<void> {
+  async #leave(): Promise<void> {
     this.#idlePolls.end(this.#failure ?? consumerClosedError())
     this.#stopAbort?.()
     this.#stopReturn?.()
@@ -326,13 +312,13 @@ export class WebConsumer extends ConsumerShell {
     this.#leaving.abort()
     this.#wake()
     const held = [...this.#begun].filter(({ isOpen }) => isOpen)
-    const closed = new GoetheError('GOETHE_DELIVERY_EXPIRED', 'The consumer was closed')
-    const reason = this.#failure instanceof GoetheError ? this.#failure : closed
-    for (const delivery of held) delivery.fail(reason)
+    const reason = this.#failure instanceof GoetheError ? this.#failure : expiredError()
+    for (const [index, delivery] of held.entries()) {
+      delivery.fail(reason)
+      if (this.comesAgain(delivery, this.#options)) this.#tell(delivery, 'release')
+      else if (index >= tokensMax) this.#tell(delivery, 'extend')
+    }
     if (this.#hasAsked) {
-      for (const delivery of held.slice(tokensMax)) {
-        this.#actions.add(delivery, { action: 'extend' }).catch(() => undefined)
-      }
       await this.#actions.idle()
       const begun = held.slice(0, tokensMax).map(({ token }) => token)
       const body = JSON.stringify({ instance: this.#instance, begun })

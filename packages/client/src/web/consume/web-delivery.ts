@@ -10,6 +10,7 @@ export type SendAction = (delivery: WebDelivery, action: DeliveryAction) => Prom
 /** A delivery over HTTP. */
 export class WebDelivery extends DeliveryShell {
   readonly token: string
+  lastAction: DeliveryAction | undefined
   readonly #send: SendAction
 
   constructor(token: string, event: LogEvent, attempt: number, send: SendAction) {
@@ -23,7 +24,7 @@ export class WebDelivery extends DeliveryShell {
   }
 
   protected sendExtension(): void {
-    // An error ends the delivery, and its ack reports that error.
+    // If the delivery has ended, its ack reports that.
     this.#send(this, { action: 'extend' }).catch(() => undefined)
   }
 }
