@@ -4,6 +4,8 @@
  * shows what to back up next, and what to restore in which order.
  */
 
+import { readdir } from 'node:fs/promises'
+
 /** The parts of a backup's name. */
 export interface BackupName {
   /** The beginning of the id of the log. */
@@ -33,6 +35,12 @@ export function backupName(logId: string, after: bigint, lastId: bigint, revisio
 /** Returns the part of a log's id that the names of its backups contain. */
 export function logStart(logId: string): string {
   return logId.replaceAll(/\W/g, '').slice(0, 8).padEnd(8, '0')
+}
+
+/** The backups in a directory, from the oldest to the newest. Rejects if their paths would lead to another one. */
+export async function backupsIn(directory: string): Promise<BackupName[]> {
+  const { absolutePath } = await import('@goethe/server/store')
+  return backupsAmong(await readdir(absolutePath(directory)))
 }
 
 /**

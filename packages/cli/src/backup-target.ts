@@ -1,10 +1,10 @@
 /** Where `goethe backup` writes: standard output, a file, or a directory that keeps many backups. */
 import { createReadStream } from 'node:fs'
-import { mkdir, readdir, stat } from 'node:fs/promises'
+import { mkdir, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import { type ByteSink, type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
 import { exportEndBytesMax, originOfExport, recordsHashOf } from '@goethe/core/contract'
-import { type BackupName, backupName, backupsAmong, logStart } from './backup-name.js'
+import { type BackupName, backupName, backupsIn, logStart } from './backup-name.js'
 import { checkReplacement, setAside } from './backup-replacement.js'
 import { exportRefusal } from './export-refusal.js'
 import { exitCode } from './output/exit-code.js'
@@ -98,7 +98,7 @@ async function directoryTarget(
       cause,
     })
   })
-  const newest = backupsAmong(await readdir(directory)).at(-1)
+  const newest = (await backupsIn(directory)).at(-1)
   const last = sinceLast ? newest : undefined
   const since = last && (await pointOf(join(directory, last.file)))
   const lacksNewest = !sinceLast && newest && (await lacksBackup(log, join(directory, newest.file)))
@@ -188,7 +188,7 @@ async function newestWithEnd(
   directory: string,
   { lastId }: TransferResult,
 ): Promise<BackupName | undefined> {
-  return backupsAmong(await readdir(directory)).findLast((backup) => backup.lastId === lastId)
+  return (await backupsIn(directory)).findLast((backup) => backup.lastId === lastId)
 }
 
 /** Compares a file with the last bytes of a new backup. */

@@ -2,6 +2,8 @@
  * All ways in which a command opens or creates a log in a directory. Each refuses the directory of another user
  * first, and a test keeps commands from going around this file. A shared log has that check itself.
  */
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import type * as Bucket from '@goethe/bucket'
 import type * as Server from '@goethe/server'
 import type * as Store from '@goethe/server/store'
@@ -21,6 +23,7 @@ export const repairLog: typeof Store.repairLog = async (directory, options) => {
 
 export const openBucketLog: typeof Bucket.openBucketLog = async (directory, options) => {
   await refuseOtherUser(directory)
+  await refuseOthersBucket(typeof options.bucket === 'string' ? options.bucket : options.bucket.url)
   return (await import('@goethe/bucket')).openBucketLog(directory, options)
 }
 
@@ -36,7 +39,13 @@ export async function startServer(
 ): Promise<Server.Server> {
   // Root in a container may begin a log on a volume of another user.
   await refuseOtherUser(config.data, environment['SUDO_UID'] !== undefined)
+  await refuseOthersBucket(config.bucket.url)
   return (await import('@goethe/server')).startServer(config, dependencies)
+}
+
+/** The folder `chain` of a bucket in a directory belongs to the user who has written it. */
+async function refuseOthersBucket(url: string | undefined): Promise<void> {
+  if (url?.startsWith('file:///')) await refuseOtherUser(join(fileURLToPath(url), 'chain'))
 }
 
 async function refuseOtherUser(directory: string, evenIfEmpty = true): Promise<void> {

@@ -59,6 +59,15 @@ describe.runIf(process.geteuid?.() === 0)('a command of root', () => {
     expect(readdirSync(folder)).toEqual(['log'])
   })
 
+  it('does not write to the bucket of another user', async () => {
+    const bucket = `file://${join(folder, 'bucket')}`
+    const serve = ['serve', '--bucket', bucket, ...ports, '--data', data]
+    expect(await runGoethe(serve, { interruptAt: 'is ready' })).toMatchObject({ code: 0 })
+    chownSync(join(folder, 'bucket', 'chain'), service, service)
+    for (const args of [serve, ['bucket', 'purge', bucket, '--yes', '--data', data]])
+      expect((await runGoethe(args)).stderr).toContain(`sudo -u '#${service}'`)
+  })
+
   it("refuses the directory of another user's cluster member", async () => {
     await runGoethe(['append', 'orders', 'Faust', '--data', join(data, 'store')])
     giveToService()

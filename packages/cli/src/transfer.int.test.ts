@@ -1,4 +1,4 @@
-import { cp, readFile, readdir, rm, truncate, writeFile } from 'node:fs/promises'
+import { cp, mkdir, readFile, readdir, rm, symlink, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { openStore } from '@goethe/server'
@@ -222,6 +222,19 @@ describe('backup and restore', () => {
     expect(await goethe(['restore', backups])).toMatchObject({ code: 0 })
     expect(await json('retention', 'orders')).toMatchObject([{ retention: { ageMs: 86_400_000 } }])
   })
+
+  test.runIf(process.platform !== 'win32')(
+    'a directory of backups has no `..` behind a link',
+    async () => {
+      await mkdir(join(folder, 'releases', 'one'), { recursive: true })
+      await symlink(join(folder, 'releases', 'one'), join(folder, 'current'))
+      await goethe(['append', 'orders', 'Faust'])
+      for (const command of ['backup', 'restore'])
+        expect((await goethe([command, `${folder}/current/../backups/`])).stderr).toContain(
+          'behind a link',
+        )
+    },
+  )
 
   test('a restored log replaces only a backup whose changes it has', async () => {
     const [monday, latest] = [join(folder, 'monday'), join(folder, 'latest')]

@@ -4,6 +4,7 @@
  */
 export { diskSpace } from './store/disk-space.js'
 export {
+  absolutePath,
   hasSegments,
   isShared,
   isUnwritable,

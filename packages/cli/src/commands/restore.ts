@@ -1,4 +1,4 @@
-import { readdir, stat } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
   type EventLogApi,
@@ -10,7 +10,7 @@ import { hasLoss } from '@goethe/core/contract'
 import { openInput } from '@goethe/input'
 import type { Command } from 'commander'
 import { idOrTimeParser } from '../arguments/position.js'
-import { backupChain, backupsAmong } from '../backup-name.js'
+import { backupChain, backupsIn } from '../backup-name.js'
 import { credentialsHelp, isBucketUrl, withBucketOptions } from '../bucket-place.js'
 import { exportRefusal } from '../export-refusal.js'
 import { exitCode } from '../output/exit-code.js'
@@ -156,7 +156,7 @@ async function chainsOf(sources: readonly string[]): Promise<string[][]> {
       chains.push([source])
       continue
     }
-    const backups = backupsAmong(await readdir(source))
+    const backups = await backupsIn(source)
     if (backups.length === 0) {
       throw new Failure(`There is no backup in ${source}`, { exitCode: exitCode.notFound })
     }

@@ -9,7 +9,7 @@ export async function checkPinnedLevel(
 ): Promise<void> {
   for await (const { message } of verifyPinnedLevel(directory, check)) {
     // The files of another directory are no damage.
-    directory.checkDirectory()
+    directory.check()
     throw damageError(message)
   }
 }
