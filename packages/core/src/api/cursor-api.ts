@@ -111,8 +111,8 @@ export interface CursorDescription extends CursorPosition {
   retrying?: number
   /**
    * Events that the consumer gave up: its dead letters that did not go back. They do not count as lag.
-   * The log may leave out those before the newest 100,000 events of their topic. It counts very large
-   * ones over several calls. Missing if none.
+   * The log may leave out those before the newest 100,000 events of their topic. One call reads at most
+   * 400 MB of them, and the next one goes on. Missing if none.
    */
   failed?: number
   /** The place of the newest dead letter. Missing for callers that may not read that topic. */

@@ -33,6 +33,8 @@ export class LetterCounts {
   readonly #context: CursorContext
   readonly #serial = new Serial()
   #tallies = new Map<string, Tally>()
+  readonly #spentAt = new Map<string, number>()
+  #calls = 0
 
   constructor(context: CursorContext) {
     this.#context = context
@@ -41,21 +43,27 @@ export class LetterCounts {
   count(): Promise<FailedWork> {
     return this.#serial.run(async () => {
       const tallies = new Map<string, Tally>()
-      const topics = [...(await letterHolders(this.#context.store))]
-      let stepsLeft = listedLagStepsMax
-      for (const [at, topic] of topics.entries()) {
-        const budget = new ReadBudget(this.#context, Math.floor(stepsLeft / (topics.length - at)))
+      const budget = new ReadBudget(this.#context, listedLagStepsMax)
+      for (const topic of this.#inTurn(await letterHolders(this.#context.store))) {
+        const hadBudget = !budget.isSpent
         try {
           await this.#update(topic, tallies, budget)
         } catch (error) {
           // Damage in a dead-letter topic must not hide the consumers.
           if (!endsCount(error)) throw error
         }
-        stepsLeft = Math.max(stepsLeft - budget.spent, 0)
+        if (hadBudget && budget.isSpent) this.#spentAt.set(topic, ++this.#calls)
       }
       this.#tallies = tallies
       return sumOf(tallies.values())
     })
+  }
+
+  /** A topic that has spent the budget comes behind the others, so that it does not keep them uncounted. */
+  #inTurn(topics: ReadonlySet<string>): string[] {
+    const spentAt = this.#spentAt
+    for (const topic of spentAt.keys()) if (!topics.has(topic)) spentAt.delete(topic)
+    return [...topics].sort((one, other) => (spentAt.get(one) ?? 0) - (spentAt.get(other) ?? 0))
   }
 
   async #update(topic: string, tallies: Map<string, Tally>, budget: ReadBudget): Promise<void> {
