@@ -143,11 +143,12 @@ export class Hold {
       throw error
     }
     async function* entries(): AsyncGenerator<Entry[], void, undefined> {
+      await upkeep.checkTables()
       const iterator = index.iterator({ snapshot, highWaterMarkBytes: 256 * 1024 })
       try {
         for (;;) {
           const stored = await iterator.nextv(entriesPerRead)
-          if (stored.length === 0) return await upkeep.checkCopied()
+          if (stored.length === 0) return await upkeep.checkTables()
           for (let from = 0, to = 0; from < stored.length; from = to) {
             for (let bytes = 0; to < stored.length && bytes < windowBytes; to++)
               bytes += values.placeOf(stored[to]![1])?.length ?? 0

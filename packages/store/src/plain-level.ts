@@ -2,11 +2,11 @@ import { mkdir } from 'node:fs/promises'
 import type { GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
 import { ClassicLevel } from 'classic-level'
-import type { FileProblem } from './damage.js'
-import { checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
+import { type FileProblem, damageError } from './damage.js'
+import { type TableCheck, checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
 import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
-import { checkPinnedLevel, verifyPinnedLevel } from './leveldb/verify-pinned.js'
+import { verifyPinnedLevel } from './leveldb/verify-pinned.js'
 import { PinnedDirectory } from './pinned-directory.js'
 
 type Method = (...args: unknown[]) => Promise<void>
@@ -29,6 +29,8 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
   #directory: PinnedDirectory | undefined
   /** Why the database has closed itself. */
   #loss: Error | undefined
+  /** A compaction may hide it from the next check. */
+  #damage: Error | undefined
   #lock: DirectoryLock | undefined
 
   static {
@@ -89,6 +91,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     }
     this.#directory = directory
     this.#loss = undefined
+    this.#damage = undefined
     directory.watch((error) => {
       this.#loss = error
       queueMicrotask(() => {
@@ -122,14 +125,21 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
       )
       const bytesOf = (key: unknown): Buffer => Buffer.from(encoding.encode(key as Uint8Array))
       const compacted = [bytesOf(start), bytesOf(end)] as const
-      await checkPinnedLevel(this.#directory, { compacted })
+      await this.checkTables({ compacted })
     }
     return this.#write(() => classic.compactRange.call(this, start, end, options))
   }
 
   /** @internal See `Database.checkTables`. */
-  async checkTables(): Promise<void> {
-    if (this.#directory !== undefined) await checkPinnedLevel(this.#directory)
+  async checkTables(check?: TableCheck): Promise<void> {
+    const directory = this.#directory
+    if (this.#damage !== undefined) throw this.#damage
+    if (directory === undefined) return
+    for await (const { message } of verifyPinnedLevel(directory, check)) {
+      // The files of another directory are no damage.
+      directory.check()
+      throw (this.#damage = damageError(message))
+    }
   }
 
   /** Yields the damage in the files of LevelDB. */
@@ -139,6 +149,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     const problems = directory ? verifyPinnedLevel(directory) : verifyLevelFiles(this.location)
     for await (const problem of problems) {
       directory?.checkDirectory()
+      this.#damage ??= damageError(problem.message)
       yield problem
     }
   }

@@ -475,7 +475,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   /** @internal See `Database.checkTables`. */
   async checkTables(): Promise<void> {
-    await this.#opened().upkeep.checkCopied()
+    await this.#opened().upkeep.checkTables()
   }
 
   /** Checks every file, and yields the damage. */
@@ -487,8 +487,9 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       parts.directory.pathToInspect()
       // The files of another directory are no damage.
       parts.directory.checkDirectory()
-      this.#noteDamage(damageError(problem.message))
-      if (problem.isFatal) await this.#opened().upkeep.checkAtNextOpening().catch(nothing)
+      const damage = damageError(problem.message)
+      this.#noteDamage(damage)
+      if (problem.isFatal) await this.#opened().upkeep.noteTableDamage(damage).catch(nothing)
       yield problem
     }
   }

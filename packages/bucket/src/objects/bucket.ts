@@ -12,6 +12,14 @@ const timerMsMax = 2 ** 31 - 1
 /** A suspended machine stops its monotonic clock, and the other one may be set back. */
 export type Moment = readonly [wallMs: number, elapsedMs: number]
 
+/** Tells damage in the bucket from damage in the store that reads it. */
+export class BucketDamage extends GoetheError {
+  /** The inherited method accepts every GoetheError. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return Object.prototype.isPrototypeOf.call(BucketDamage.prototype, value as object)
+  }
+}
+
 export class Bucket {
   readonly url: string
   readonly clock: Clock
@@ -172,7 +180,7 @@ export class Bucket {
 
   /** Creates the error for an object that is missing or wrong. */
   damage(name: string, what: string): GoetheError {
-    return new GoetheError(
+    return new BucketDamage(
       'GOETHE_CORRUPT',
       `The bucket ${this.url} is damaged: ${name} ${what}. Restore to an earlier time, or copy an ` +
         'intact directory to a new prefix',

@@ -11,7 +11,7 @@ import {
   getLink,
 } from '../format/link.js'
 import { names, numberIn } from '../format/names.js'
-import type { Bucket } from '../objects/bucket.js'
+import { type Bucket, BucketDamage } from '../objects/bucket.js'
 import type { ListedObject } from '../objects/object-store.js'
 import { type Download, ahead } from './ahead.js'
 import {
@@ -131,7 +131,7 @@ export class ChainReader {
         checkpoint = gap === undefined ? undefined : await getCheckpoint(this.#bucket, gap)
         if (checkpoint === undefined || this.#target.adopts(checkpoint.link)) return
       } catch (error) {
-        if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+        if (!(error instanceof BucketDamage)) throw error
         if (this.#point?.endsAtDamage(this.reached?.link)) return
         damage ??= error
         const hadCheckpoint = checkpoint !== undefined

@@ -90,6 +90,7 @@ async function* entriesOf(
   { level, root }: AppliedStore,
   snapshot: AbstractSnapshot,
 ): AsyncGenerator<SnapshotEntry[], void> {
+  await root.checkTables?.()
   const options = { ...views, snapshot, highWaterMarkBytes: pageBytes }
   const iterator = level.iterator<Uint8Array, Uint8Array>(options)
   try {

@@ -27,8 +27,8 @@ export interface OwnFiles {
   /** Throws if the path of the database has become another directory, where others may write. */
   checkPlace?(): void
   /**
-   * Rejects with GOETHE_CORRUPT if a table of LevelDB is damaged. LevelDB's reads do not notice that, so whoever copies
-   * the entries calls this after the last one.
+   * Rejects with GOETHE_CORRUPT if a table of LevelDB is damaged, or one was since the opening. LevelDB's reads do not
+   * notice that, and its compactions hide it. So whoever copies the entries calls this before and afterwards.
    */
   checkTables?(): Promise<void>
   /** Checks every file and yields the damage. After a fatal one, it is not safe to read. */

@@ -1,18 +1,6 @@
-import { type FileProblem, damageError } from '../damage.js'
+import type { FileProblem } from '../damage.js'
 import type { PinnedDirectory } from '../pinned-directory.js'
 import { type TableCheck, verifyLevelFiles } from './check-files.js'
-
-/** Rejects with GOETHE_CORRUPT at the first damage. */
-export async function checkPinnedLevel(
-  directory: PinnedDirectory,
-  check?: TableCheck,
-): Promise<void> {
-  for await (const { message } of verifyPinnedLevel(directory, check)) {
-    // The files of another directory are no damage.
-    directory.check()
-    throw damageError(message)
-  }
-}
 
 /** Like `verifyLevelFiles`, but a path that leads elsewhere for a moment does not look like damage. */
 export async function* verifyPinnedLevel(

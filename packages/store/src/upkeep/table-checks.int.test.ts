@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { closeSync, openSync, readFileSync, writeSync } from 'node:fs'
+import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { EventLog } from '@goethe/core'
 import { expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
@@ -11,6 +11,7 @@ import { BackgroundJob } from './background-job.js'
 
 const bytes = (text: string) => Buffer.from(text)
 const views = { keyEncoding: 'view', valueEncoding: 'view' }
+const intact = new Map<string, Buffer>()
 const corrupt = { code: 'GOETHE_CORRUPT' }
 
 /** Fills one table, and turns a value in it to zeros. Other damage could end the process. */
@@ -19,6 +20,7 @@ async function damageTable(level: any): Promise<string> {
     await level.put(bytes(`key ${at}`), hash('sha512', `${at}`, 'buffer'))
   await level.compactRange(bytes('a'), bytes('z'), { erases: false })
   const { path } = ((await listLevelFiles(level.location)) as LevelFiles).tables[0]!
+  intact.set(path, readFileSync(path))
   const file = openSync(path, 'r+')
   const at = readFileSync(path).indexOf(hash('sha512', '7', 'buffer'))
   writeSync(file, Buffer.alloc(64), 0, 64, at)
@@ -49,8 +51,11 @@ it.for([
   const level = open(folder.path)
   await using log = await EventLog.open(level)
   await log.append('orders', 'Faust')
-  await damageTable(level)
+  const table = await damageTable(level)
   await expect(log.exportTo(() => undefined)).rejects.toMatchObject(corrupt)
+  // As if a compaction had given the damage a valid checksum.
+  writeFileSync(table, intact.get(table)!, { flag: 'r+' })
+  await expect(level.checkTables()).rejects.toMatchObject(corrupt)
 })
 
 it('the copy for a bucket fails if a table is damaged', async () => {

@@ -2,11 +2,11 @@
  * Compares the tables of an open LevelDB with their checksums. LevelDB does not: it takes a damaged page for missing
  * keys, and its next compaction gives that state a valid checksum.
  */
-import { type GoetheError, isGoetheError } from '@goethe/core'
+import type { GoetheError } from '@goethe/core'
 import { damageError } from '../damage.js'
 import type { TableCheck } from '../leveldb/check-files.js'
 import type { KeyRange } from '../leveldb/flush.js'
-import { checkPinnedLevel, verifyPinnedLevel } from '../leveldb/verify-pinned.js'
+import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
 import type { StoreParts } from '../store-parts.js'
 import type { Checkpoints } from './checkpoints.js'
 
@@ -14,6 +14,8 @@ import type { Checkpoints } from './checkpoints.js'
 const slowPauseMs = 200
 
 export class TableChecks {
+  #damage: GoetheError | undefined
+
   constructor(
     private readonly parts: StoreParts,
     private readonly checkpoints: Checkpoints,
@@ -27,27 +29,23 @@ export class TableChecks {
     return (await this.#check(check)) === undefined
   }
 
-  /** Rejects with GOETHE_CORRUPT if a compaction of the range would rewrite a damaged table. */
-  async checkCompacted(range: KeyRange): Promise<void> {
-    const damage = await this.#check({ compacted: range })
+  /**
+   * Rejects with GOETHE_CORRUPT if a table is damaged, or one was since the opening. With a range, it checks only those
+   * that its compaction would rewrite.
+   */
+  async expectIntact(compacted?: KeyRange): Promise<void> {
+    const damage = this.#damage ?? (await this.#check(compacted ? { compacted } : {}))
     if (damage !== undefined) throw damage
   }
 
-  /** Rejects with GOETHE_CORRUPT if a copy that was just read may be wrong. The store goes on. */
-  async checkCopied(): Promise<void> {
-    try {
-      await checkPinnedLevel(this.parts.directory)
-    } catch (error) {
-      if (isGoetheError(error, 'GOETHE_CORRUPT')) {
-        this.onDamage(error)
-        await this.checkAtNextOpening().catch(() => undefined)
-      }
-      throw error
-    }
+  /** Remembers what another check has found, because a compaction may hide it from the next one. */
+  async noteDamage(damage: GoetheError): Promise<void> {
+    this.#damage ??= damage
+    await this.#checkAtNextOpening()
   }
 
   /** Makes the next opening check all tables first, so that it corrects the damage or refuses the store. */
-  async checkAtNextOpening(): Promise<void> {
+  async #checkAtNextOpening(): Promise<void> {
     if (this.parts.segments.current === undefined || this.checkpoints.state.mustCheck) return
     await this.checkpoints.store({ mustCheck: true })
   }
@@ -59,7 +57,7 @@ export class TableChecks {
       directory.check()
       const damage = writer.distrustIndex(damageError(message))
       this.onDamage(damage)
-      await this.checkAtNextOpening()
+      await this.noteDamage(damage)
       return damage
     }
     return undefined

@@ -84,12 +84,12 @@ export class Upkeep {
     }).beginIn(tableCheckDelayMs)
   }
 
-  checkCopied(): Promise<void> {
-    return this.#call(() => this.#tables.checkCopied())
+  checkTables(): Promise<void> {
+    return this.#call(() => this.#tables.expectIntact())
   }
 
-  checkAtNextOpening(): Promise<void> {
-    return this.#call(() => this.#tables.checkAtNextOpening())
+  noteTableDamage(damage: GoetheError): Promise<void> {
+    return this.#call(() => this.#tables.noteDamage(damage))
   }
 
   async beforeFirstWrite(): Promise<void> {
@@ -123,7 +123,7 @@ export class Upkeep {
   /** With `erases`, the store also erases in the background, and remembers that across a crash. */
   compact(range: KeyRange, erases: boolean): Promise<void> {
     return this.#call(async () => {
-      await this.#tables.checkCompacted(range)
+      await this.#tables.expectIntact(range)
       await this.checkpoints.make(range)
       this.#spaceJob.beginIn(unusedDelayMs)
       if (!erases || this.#parts.segments.current === undefined) return

@@ -217,6 +217,7 @@ class Exporter {
     const waiting = await this.#store.first(waitingRange(this.#store), { snapshot: this.#snapshot })
     const header = { version, logId, after, lastId, spans, hasWaiting: !!waiting, marked }
     await this.#write('header', writeHeader(header))
+    await this.#checkTables()
     for await (const entry of this.#scan(topics.range())) await this.#topic(entry, lastId)
     await this.#redactions()
     for await (const frame of deletionFrames(this.#store, this.#after, this.#snapshot))
@@ -224,8 +225,7 @@ class Exporter {
     await this.#commits(lastId)
     await this.#checkComplete()
     for await (const record of this.#records()) await this.#record(record)
-    const { root } = this.#store
-    await (root.localCopy?.database ?? root).checkTables?.()
+    await this.#checkTables()
     const end = new RecordWriter().number(this.#events).number(this.#bytes).id(lastId)
     await this.#write('end', end.number(this.#recordsHash))
     const point = textOfPoint(pointOfHeader(header)!)
@@ -242,6 +242,11 @@ class Exporter {
     const range = this.#store.keyspaces.commits.range()
     const last = await this.#store.first(range, { reverse: true, snapshot })
     return last === undefined ? 0n : trailingId(last[0])
+  }
+
+  async #checkTables(): Promise<void> {
+    const { root } = this.#store
+    await (root.localCopy?.database ?? root).checkTables?.()
   }
 
   /** The header names the damage, so that an import knows it before it changes anything. */
