@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream'
 import { EventLog, type EventLogApi } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { copyOf, withoutHistory } from '../../core/tests-support/copies.js'
@@ -220,4 +221,23 @@ describe('a projection of a topic for each order', () => {
     await new Projection(restored, topics, tally.projection(1)).catchUp()
     expect(await tally.read()).toEqual(['1 kept', '1 new'])
   })
+})
+
+test('a projection tells two copies without histories apart, although their sequences fit', async () => {
+  const [level, clock] = [steadyLevel(), manualClock()]
+  await using blue = await EventLog.open(level, { clock })
+  await blue.append('orders', 'common')
+  const copy = await copyOf(level)
+  await using green = await EventLog.open(copy, { clock })
+  for (const log of [green, blue, green]) {
+    clock.advance(1000)
+    await log.append('orders', 'own')
+  }
+  const tally = levelTally(new MemoryLevel())
+  const catchUp = async (of: typeof level) => {
+    await using log = await EventLog.open(await copyOf(of, withoutHistory), { clock })
+    await new Projection(log, 'orders', tally.projection(1)).catchUp()
+  }
+  await catchUp(level)
+  await expect(catchUp(copy)).rejects.toMatchObject(missing)
 })

@@ -41,6 +41,8 @@ export class Continuity {
   async pointOf({ id }: LogEvent, progress: Progress): Promise<string | undefined> {
     const answer = await this.#context.history.compare(progress, id)
     if (answer?.includes === false) throw foreignError(this.#context.name, progress)
+    // Two copies of a log without histories may have the same sequences.
+    if (answer?.includes !== true) await this.checkLog(progress)
     return answer?.point
   }
 
