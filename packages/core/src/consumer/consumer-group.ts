@@ -21,7 +21,7 @@ import type { GivenBack } from '../cursor/cursor-store.js'
 import { deadLetterPart, textOfError } from './dead-letter.js'
 import { Dispatcher } from './dispatcher.js'
 import { DeliverySource, type DeliverySourceContext } from './delivery-source.js'
-import type { GoetheError } from '../errors.js'
+import { type GoetheError, isGoetheError } from '../errors.js'
 import { GroupCursor, type GroupCursorContext } from './group-cursor.js'
 import {
   type GroupInstance,
@@ -227,9 +227,13 @@ export class ConsumerGroup {
    * time, its attempts still count.
    */
   async storeAttempt(held: Held): Promise<void> {
+    if (held.outcome !== undefined) return
     this.send(held)
     held.deadlineMs = Infinity
-    await this.#cursor.storeAttempts()
+    await this.#cursor.storeAttempts().catch((error: unknown) => {
+      // The cursor was moved meanwhile, and the event is not delivered.
+      if (held.outcome !== 'lost' || !isGoetheError(error, 'GOETHE_FENCED')) throw error
+    })
     if (held.outcome === undefined) this.#unsettled.setDeadline(held, this.#deadlineMs(held))
   }
 

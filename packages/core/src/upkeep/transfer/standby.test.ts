@@ -268,6 +268,22 @@ test.for(['before', 'during'])(
   },
 )
 
+test('a consumer with dead letters that waits at an empty log outlasts an import', async () => {
+  await log.append('orders', 'Faust')
+  const { frames } = await backUp()
+  const consumer = standby.consumer('orders', 'billing', { maxAttempts: 3, deadLetter: 'failed' })
+  const first = consumer[Symbol.asyncIterator]().next()
+  await consumer.idle()
+  async function* slowly() {
+    for (const frame of frames) {
+      yield frame
+      await new Promise((resolve) => setImmediate(resolve))
+    }
+  }
+  await standby.importFrom(slowly())
+  expect((await first).value.event.text()).toBe('Faust')
+})
+
 test('an incremental backup does not leave out a damaged redaction', async () => {
   await log.append('users', { payload: 'Gretchen', tags: ['user:2'] })
   const full = await backUp()
