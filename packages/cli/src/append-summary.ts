@@ -1,4 +1,4 @@
-import type { Appended } from '@goethe/input'
+import { type Appended, InputError } from '@goethe/input'
 import type { Command } from 'commander'
 import { conflictOptions } from './arguments/conflict-options.js'
 import { commandLineOf } from './arguments/command-line.js'
@@ -25,6 +25,14 @@ export async function tellAppended(
   if (late !== undefined) await notes.line(late)
 }
 
+/** Whether the advice of an error changes the stored part of the input, so that no command continues it. */
+export function removesStoredLines(error: unknown): boolean {
+  return error instanceof InputError && error.removesEarlierLines
+}
+
+export const storedLinesNote =
+  'Those lines became events and stay in the log. Leave them out of the next input'
+
 /** Prints how far a failed append came, and the command that continues there. */
 export async function tellBrokenOff(
   { notes }: Shell,
@@ -44,6 +52,10 @@ export async function tellBrokenOff(
   // it.
   if (endingOf(error) !== undefined && (command.getOptionValue('lines') ?? '-') === '-') {
     await notes.line(sum)
+    return
+  }
+  if (!isUnknown && removesStoredLines(error)) {
+    await notes.lines([sum, storedLinesNote])
     return
   }
   const isConditional = (name: string): boolean => command.getOptionValue(name) !== undefined

@@ -148,6 +148,14 @@ describe('append', () => {
       expect(stderr).toMatch(/ --expect (\d+) --skip \1\n/)
     })
 
+    test('prints no --skip if its advice removes stored lines', async () => {
+      const file = join(folder, 'answer')
+      await writeFile(file, `${rows.join('\n')}\n\`\`\`json\n[\n{"a":1}\n]\n`)
+      const { stderr } = await goethe(['append', 'a', '--lines', file])
+      expect(stderr).toContain('Those lines became events')
+      expect(stderr).not.toContain('--skip')
+    })
+
     test('prints no token', async () => {
       const args = ['append', '--topic-field', 'to', '--token', 'secret']
       const { stderr } = await goethe(args, { input: '{"to":"a"}\nno JSON' })

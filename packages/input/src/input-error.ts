@@ -6,13 +6,21 @@ export class InputError extends Error {
   /** What a person can do about it. */
   readonly advice: string | undefined
   readonly fault: InputFault
+  /** True if the advice removes lines that may be stored, so that their number is no place to go on. */
+  readonly removesEarlierLines: boolean
 
   constructor(
     message: string,
-    options: { advice?: string; fault?: InputFault; cause?: unknown } = {},
+    options: {
+      advice?: string
+      fault?: InputFault
+      cause?: unknown
+      removesEarlierLines?: boolean
+    } = {},
   ) {
     super(message, 'cause' in options ? { cause: options.cause } : undefined)
     this.advice = options.advice
     this.fault = options.fault ?? 'content'
+    this.removesEarlierLines = options.removesEarlierLines ?? false
   }
 }

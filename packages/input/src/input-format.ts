@@ -3,7 +3,7 @@ import { elementsOfJson, isJson } from '@goethe/protocol/text'
 import type { Input } from './input.js'
 import { lineBytesMax } from './lines.js'
 import { type LookedAhead, lookAhead } from './look-ahead.js'
-import { LeadingRemarks, remarkOfRefused } from './remarks.js'
+import { LeadingRemarks, possibleRemarkOf } from './remarks.js'
 import { looksLikeTable } from './table-delimiter.js'
 
 /** The values of --format. */
@@ -97,7 +97,7 @@ export function opensJsonLines(line: Uint8Array): boolean {
 function withoutRemarks(text: Uint8Array): string {
   const lines = String(text).split('\n')
   return lines
-    .filter((line) => remarkOfRefused(line) === undefined)
+    .filter((line) => possibleRemarkOf(line) === undefined)
     .join('\n')
     .trim()
 }

@@ -9,7 +9,7 @@ import { withoutFragments } from './json-fragments.js'
 import type { InputRecord } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { linesOf } from './lines.js'
-import { type Remark, beginsLikeRemark, remarkOf, remarkOfRefused } from './remarks.js'
+import { type Remark, beginsLikeRemark, possibleRemarkOf, remarkOf } from './remarks.js'
 import { tableRecordsOf } from './table-records.js'
 import { bytesEncoding, utf8TextOf } from './utf8-text.js'
 
@@ -94,7 +94,7 @@ async function* withoutSilence(
       hasJson ||= payload.find((byte) => !isBlankByte(byte) && byte !== 0x5b) === 0x7b
       if (beginsLikeRemark(payload)) {
         const line = String(payload.subarray(0, 200))
-        const remark = remarkOfRefused(line)
+        const remark = possibleRemarkOf(line)
         if (remarkOf(line) !== undefined) await tell(remark!, place)
         else doubtful ??= remark && [remark, place]
       }

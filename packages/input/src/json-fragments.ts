@@ -2,7 +2,7 @@
 import { InputError } from './input-error.js'
 import { opensJsonLines } from './input-format.js'
 import type { InputRecord } from './input-record.js'
-import { beginsLikeRemark, remarkOfRefused } from './remarks.js'
+import { beginsLikeRemark, possibleRemarkOf } from './remarks.js'
 
 /** Stops at JSON over several lines that is in a fence, or that only comments precede. */
 export async function* withoutFragments(
@@ -15,7 +15,7 @@ export async function* withoutFragments(
   for await (const records of lines) {
     for (const { payload, place } of records) {
       const remark = beginsLikeRemark(payload)
-        ? remarkOfRefused(String(payload.subarray(0, 200)))
+        ? possibleRemarkOf(String(payload.subarray(0, 200)))
         : undefined
       if (remark === 'a Markdown fence') {
         fence = fence === undefined ? `${place} is ${remark} around` : undefined
@@ -27,6 +27,7 @@ export async function* withoutFragments(
         if (cause === undefined || !opensJsonLines(payload)) continue
         throw new InputError(`${cause} JSON that has several lines`, {
           advice: 'Remove all but the JSON. To store each line as text, pass --format lines',
+          removesEarlierLines: true,
         })
       }
     }

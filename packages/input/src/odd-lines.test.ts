@@ -96,6 +96,66 @@ test('a long banner does not hide the JSON of a file', async () => {
   expect(said).toContain('Line 1 of t.json is a comment')
 })
 
+test.each([
+  ['email\na@x.org\nb@x.org\nMade by the shop, May\n', 'Line 4 of t.csv has a value in column 2'],
+  ['company\nAcme\nGlobex\nInitech, Inc.\n', 'Line 4 of t.csv has a value in column 2'],
+  ['email,,\na@x.org,,\n', 'a title, but no row'],
+  [`email,,\n${'a@x.org,,\n'.repeat(500)}b,c,d\ne,,\n`, 'over 20 titles'],
+])('the rows of a single column are not skipped as titles (%#)', async (text, message) => {
+  const { said, hasStopped } = await read('t.csv', text, Infinity)
+  expect(hasStopped).toBe(true)
+  expect(said).toContain(message)
+})
+
+test.each(['A\nB\nC\n', 'Title,,\n'.repeat(8)])(
+  'a short table may have many titles (%#)',
+  async (titles) => {
+    const { events } = await read('t.csv', `${titles}a,b,c\n1,2,3\n`, Infinity)
+    expect(events).toEqual(['{"a":"1","b":"2","c":"3"}'])
+  },
+)
+
+test('a single column may have delimiters in quoted values', async () => {
+  const { events, said } = await read('t.csv', 'name\n"Meier, Anna"\n"Kurz; Bo"\n', 7)
+  expect(events).toEqual(['{"name":"Meier, Anna"}', '{"name":"Kurz; Bo"}'])
+  expect(said).toBe('')
+})
+
+test.each(['    ~~~~~^^^^^^', '~~~~~~~~~~'])('%j in a log is no fence', async (line) => {
+  const lines = ['INFO started', line, '{', '  "port": 80', '}']
+  const { events, said } = await read('t.log', lines.join('\n'), 7)
+  expect(events).toEqual(lines)
+  expect(said).not.toContain('fence')
+})
+
+test.each(['R$ 3', 'US$3', '3 NZD', '3EUR', '3 zł'])(
+  '%s behind an empty cell is a total',
+  async (sum) => {
+    const { said } = await read('t.csv', `item,amount\na,1\nb,2\n,${sum}\n`, Infinity)
+    expect(said).toContain('Line 4 of t.csv looks like a row of totals')
+  },
+)
+
+test.each(['/*!\n * Orders\n */', '/*Orders\n  of today*/'])(
+  '%j does not hide JSON',
+  async (banner) => {
+    const { events, said } = await read('t.json', `${banner}\n[\n{"a":1}\n]\n`, 7)
+    expect(events).toEqual([])
+    expect(said).toContain('Line 1 of t.json is a comment')
+  },
+)
+
+test('the error at a fence behind prose says that its advice removes earlier lines', async () => {
+  const chunks = ['Here it is:\n```json\n', '[\n{"a":1}\n]\n'].map((text) => Buffer.from(text))
+  const input = Object.assign(Readable.from(chunks), {
+    name: 'pipe',
+    sizeBytes: undefined,
+    bytesRead: 0,
+  })
+  const records = Readable.from(recordsOf(input, {}, async () => {}))
+  await expect(records.toArray()).rejects.toMatchObject({ removesEarlierLines: true })
+})
+
 /** Reads a file. `said` has its notes and its error. */
 async function read(
   name: string,

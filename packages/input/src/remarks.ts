@@ -3,13 +3,14 @@ import { InputError } from './input-error.js'
 
 export type Remark = 'a Markdown fence' | 'a comment'
 
-const fence = /^\s*(`{3,}|~{3,})\s*[\w+-]*\s*$/
+/** Logs underline and separate their lines with longer rows of tildes. */
+const fence = /^\s*(`{3,}[^`]*|~{3,4}\s*([\w+-]+\s*)?)$/
 const clearComment = /^\s*((#+|\/\/+|--)(\s+\S|\[?\{")|(#+|\/\/+)\s*$|\/\*+(\s|$)|<!--)/
 const possibleComment = /^\s*(#|\/\/|\/\*|--)/
 
-/** Comments that may have several lines. */
+/** Comments that may have several lines. A pattern for files, such as `/*.log`, opens none. */
 const blockEnds = [
-  [/^\/\*[\s*]/, '*/'],
+  [/^\/\*[^./]/, '*/'],
   [/^<!--/, '-->'],
 ] as const
 
@@ -20,6 +21,11 @@ const firstBytes = new Set(Buffer.from('`~#/-<'))
 export function remarkOf(line: string): Remark | undefined {
   if (fence.test(line)) return 'a Markdown fence'
   return clearComment.test(line) ? 'a comment' : undefined
+}
+
+/** As `remarkOf`, but a line such as `#ff0000` counts as a comment. */
+export function possibleRemarkOf(line: string): Remark | undefined {
+  return remarkOf(line) ?? (possibleComment.test(line) ? 'a comment' : undefined)
 }
 
 /** Whether a line may be a remark. This is fast for all other lines. */
@@ -48,8 +54,8 @@ export class LeadingRemarks {
       const end = last === -1 ? -1 : rest.indexOf(0x0a, last)
       if (end === -1) return false
       const line = rest.toString('utf8', first, end)
-      if (line !== '' && remarkOf(line) === undefined) {
-        if (remarkOfRefused(line) === undefined) return true
+      if (blockEnd === undefined && line !== '' && remarkOf(line) === undefined) {
+        if (possibleRemarkOf(line) === undefined) return true
         this.doubtful++
       }
       this.bytes += end + 1
@@ -59,8 +65,7 @@ export class LeadingRemarks {
 
 /** For a line that cannot be data. */
 export function remarkOfRefused(line: string): Remark | undefined {
-  if (/^\s*(```|~~~)/.test(line)) return 'a Markdown fence'
-  return remarkOf(line) ?? (possibleComment.test(line) ? 'a comment' : undefined)
+  return /^\s*(```|~~~)/.test(line) ? 'a Markdown fence' : possibleRemarkOf(line)
 }
 
 /** Throws if a line that cannot be data is a remark. `expected` is what should be there. */

@@ -42,13 +42,29 @@ interface Fit extends TableShape {
 export function shapeOfTable(sample: string, isWhole: boolean): Fit | undefined {
   const lines = dataLinesOf(sample)
   const data = lines.slice(commentsOf(lines) % lines.length).join('')
-  if (delimiters.every((delimiter) => !data.includes(delimiter))) {
-    return { delimiter: ',', columns: 1, titles: 0, rows: lines.length, misfits: 0 }
-  }
   const [best, ...others] = fitsOf(lines, delimiters, isWhole)
+  const single = singleColumnOf(data)
+  // One column wins unless a wider header has a row. Its values would be titles otherwise.
+  if (single !== undefined && (single.misfits === 0 || (best?.rows ?? 1) === 1)) return single
   const other = others.find(({ delimiter }) => delimiter !== best!.delimiter)
   if (best === undefined || other === undefined || other.titles > best.titles) return best
   return compare(best, other) === 0 ? undefined : { ...best, rival: other.delimiter }
+}
+
+/**
+ * Reads a table as one column, if no delimiter splits its first line. The delimiter is one that splits
+ * a later line, so that the reader of the rows names that line.
+ */
+function singleColumnOf(data: string): Fit | undefined {
+  const fits = delimiters.flatMap((delimiter): Fit[] => {
+    const widths = widthsOf(data, delimiter, true)
+    if ((widths[0] ?? 1) > 1) return []
+    const misfits = widths.filter((width) => width > 1).length
+    return [{ delimiter, columns: 1, titles: 0, rows: widths.length - misfits, misfits }]
+  })
+  if (fits.length < delimiters.length) return undefined
+  const fit = fits.find(({ misfits }) => misfits > 0) ?? fits[0]!
+  return fit.misfits <= fit.rows ? fit : undefined
 }
 
 /** Returns the lines of a sample, with their ends, that are neither empty nor surely remarks. */

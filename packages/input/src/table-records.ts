@@ -20,6 +20,8 @@ import { TotalsRow } from './totals-row.js'
 /** This many bytes or rows are enough to detect the shape of a table. */
 const sampleBytes = 64 * 1024
 const sampleRows = 20
+/** A spreadsheet may have many lines above its header. More than these are rows of one column. */
+const titlesMax = 20
 
 interface TableOptions {
   /** The character between columns. Detected if undefined. */
@@ -110,6 +112,8 @@ class Table {
   readonly notes: string[] = []
   readonly #totals = new TotalsRow()
   #hasToldRemark = false
+  #titles = 0
+  #hasRow = false
   readonly #name: string
   readonly #shape: TableShape
   /** The column names as JSON, each with a colon. Undefined for a column without a name. */
@@ -132,9 +136,11 @@ class Table {
       const payload = this.#object(record, place)
       this.#noteRemark(remarkOf(record[0]!), place, 'a row')
       this.#totals.take(record, place)
+      this.#hasRow = true
       return { payload, place, isRow: true }
     }
     const skipped = this.#whyNoHeader(record)
+    if (skipped === 'a title' && ++this.#titles > titlesMax) this.#refuseTitles()
     if (skipped !== undefined) {
       this.notes.push(
         `${place} is ${skipped} above the header and is skipped: ${record[0]!.slice(0, 60)}`,
@@ -156,6 +162,7 @@ class Table {
 
   /** Call this after the last row. */
   end(): void {
+    if (this.#titles > 0 && !this.#hasRow) this.#refuseTitles()
     for (const place of this.#totals.places) {
       this.notes.push(
         `${place} looks like a row of totals, but is read as an event like the other rows`,
@@ -165,6 +172,14 @@ class Table {
 
   wrong(error: CsvError): InputError {
     return new InputError(`${this.#name} is not a valid table: ${error.message}`, { cause: error })
+  }
+
+  #refuseTitles(): never {
+    const fault = this.#titles > titlesMax ? `over ${titlesMax} titles` : 'a title, but no row'
+    throw new InputError(`${this.#name} seems to have ${fault}`, {
+      advice:
+        'Remove the lines above the header. If the table has one column, remove its empty columns, and quote values that contain the delimiter',
+    })
   }
 
   #noteRemark(remark: Remark | undefined, place: string, role: string): void {

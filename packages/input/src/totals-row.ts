@@ -5,7 +5,8 @@ const word = String.raw`((grand|sub|zwischen|end)[ -]?)?(totals?|totale|totaal|t
 /** The first or the last word of a cell. Signs around it do not count, as in `**Total:**`. */
 const label = new RegExp(String.raw`^[^\p{L}]*?${word}(?!\p{L})|(?<!\p{L})${word}[^\p{L}]*$`, 'iu')
 
-const currency = /\b(EUR|USD|GBP|CHF|JPY|CNY|CAD|AUD|INR|BRL|PLN|CZK|SEK|NOK|DKK|kr|Fr)\b|zł|Kč/
+/** A cell of amounts has at most three letters, for a currency such as `US$` or `NZD`. */
+const amount = /^\P{L}*(\p{L}{1,3}\P{L}*)?$/u
 
 /** A few rows may follow the totals, such as a tax. */
 const lastRowsMax = 3
@@ -39,18 +40,17 @@ export class TotalsRow {
   }
 }
 
-/** Returns what a row has in common with totals: each label with its column, or bare amounts. */
+/** Returns what a row has in common with totals: each label with its column, and bare amounts. */
 function signsOf(cells: readonly string[]): string[] {
-  if (isBare(cells)) return ['bare']
-  return cells.flatMap((cell, column) => {
+  const labels = cells.flatMap((cell, column) => {
     const text = cell.trim()
     return text.length <= labelLengthMax && label.test(text) ? `${column} ${text}` : []
   })
+  return isBare(cells) ? ['bare', ...labels] : labels
 }
 
 /** Whether a row has only amounts behind an empty cell. */
 function isBare(cells: readonly string[]): boolean {
   if (cells[0]!.trim() !== '') return false
-  const text = cells.map((cell) => cell.replace(currency, '')).join(' ')
-  return /\d/.test(text) && !/\p{L}/u.test(text)
+  return cells.some((cell) => /\d/.test(cell)) && cells.every((cell) => amount.test(cell))
 }

@@ -8,7 +8,7 @@ import {
   recordsOf,
 } from '@goethe/input'
 import { type Command, Option } from 'commander'
-import { tellAppended } from '../append-summary.js'
+import { removesStoredLines, storedLinesNote, tellAppended } from '../append-summary.js'
 import { commandLineOf } from '../arguments/command-line.js'
 import { withEventOptions } from '../arguments/event-options.js'
 import { inputHelp, withInputOptions } from '../arguments/input-options.js'
@@ -139,7 +139,9 @@ async function run(
     appender.flush()
     await appender.settle()
     const { count } = appender.appended
-    if (count > 0) {
+    if (count > 0 && removesStoredLines(error)) {
+      await notes.lines([`${plural(count, 'event')} appended`, storedLinesNote])
+    } else if (count > 0) {
       await notes.lines([
         `${plural(count, 'event')} appended. Fix the cause, then continue with this command:`,
         `  ${commandLineOf(command, { resume: true, add: undefined })}`,
