@@ -39,7 +39,7 @@ export async function startServer(
 ): Promise<Server.Server> {
   // Root in a container may begin a log on a volume of another user.
   await refuseOtherUser(config.data, environment['SUDO_UID'] !== undefined)
-  await refuseOthersBucket(config.bucket.url)
+  await refuseOthersBucket(config.bucket?.url)
   return (await import('@goethe/server')).startServer(config, dependencies)
 }
 
