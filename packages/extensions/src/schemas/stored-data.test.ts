@@ -67,44 +67,10 @@ describe.each([undefined, true, false])('with exact: %s', (exact) => {
     ],
     ['a default for all data', id, undefined, text],
     [
-      'a generated replacement',
-      z.object({ id: z.string().catch(() => randomUUID()) }),
-      { id: 5 },
-      { id: text },
-    ],
-    [
       'the input of a transform',
       z.object({ id, price: cents }),
       { price: 2 },
       { id: text, price: 2 },
-    ],
-    [
-      'a renamed default',
-      z
-        .object({ id: z.uuid().default(() => randomUUID()) })
-        .transform(({ id }) => ({ userId: id })),
-      {},
-      { id: text },
-    ],
-    [
-      'renamed defaults of valibot in a list, and no optional field',
-      v.array(
-        v.pipe(
-          v.object({
-            note: v.optional(v.string()),
-            id: v.optional(v.string(), () => randomUUID()),
-          }),
-          v.transform(({ id }) => ({ key: id })),
-        ),
-      ),
-      [{}, {}],
-      [{ id: text }, { id: text }],
-    ],
-    [
-      'a renamed time of arktype',
-      type({ at: ['number', '=', () => Date.now()] }).pipe(({ at }) => ({ time: at })),
-      {},
-      { at: expect.any(Number) as unknown },
     ],
     [
       'no computed field',
@@ -152,6 +118,60 @@ describe.each([0, 1])('if the time moves by %i between runs', (step) => {
     expect((await stored.seek('a', 'start'))!.data).toEqual({})
     expect(warn.mock.calls).toEqual([[expect.stringMatching(/not store data\.at .*exact: true/)]])
   })
+})
+
+describe.each<[string, StandardSchemaV1, unknown]>([
+  ['a generated replacement', z.object({ id: z.string().catch(() => randomUUID()) }), { id: 5 }],
+  ['a renamed default', z.object({ id }).transform(({ id }) => ({ userId: id })), {}],
+  [
+    'a renamed default of valibot in a list',
+    v.array(
+      v.pipe(
+        v.object({ id: v.optional(v.string(), () => randomUUID()) }),
+        v.transform(({ id }) => ({ key: id })),
+      ),
+    ),
+    [{}, {}],
+  ],
+  [
+    'a renamed time of arktype',
+    type({ at: ['number', '=', () => Date.now()] }).pipe(({ at }) => ({ time: at })),
+    {},
+  ],
+  [
+    'a default beside an id from a transform',
+    z.object({ id }).transform((data) => ({ ...data, trace: randomUUID() })),
+    {},
+  ],
+])('%s', (_, A, data) => {
+  test('leaves the given data untouched, with one warning', async () => {
+    const log = withSchemas(stored, { A })
+    for (const _ of [1, 2]) await log.append('a', { type: 'A', data })
+    expect((await stored.seek('a', 'start'))!.data).toEqual(data)
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/not store data.*exact: true/)]])
+  })
+
+  test('is the same on every read with exact', async () => {
+    expect(await store(A, data, true)).toEqual(await outputAsJson())
+  })
+})
+
+test('an append stores no computed value in the optional field that it may come from', async () => {
+  const schema = z
+    .object({ cents: z.number(), refundCents: z.number().optional() })
+    .transform((data) => ({ ...data, booked: data.refundCents ?? data.cents }))
+  expect(await store(schema, { cents: 50 })).toEqual({ cents: 50 })
+})
+
+test('an append adds no field that changes another field of the output', async () => {
+  const schema = z
+    .object({ billing: z.string(), shipping: z.string().optional() })
+    .transform(({ billing, shipping }) => ({
+      billing,
+      shipping: shipping ?? billing,
+      isGift: shipping !== undefined,
+    }))
+  expect(await store(schema, { billing: 'Weimar' })).toEqual({ billing: 'Weimar' })
 })
 
 test('an append stores no constant of a transform in an optional field', async () => {

@@ -4,7 +4,7 @@ import { type Field, dataOfJson, fieldsBeyond } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'
 import { markName } from './output-mark.js'
 import { isObject, isSameOutput } from './same-output.js'
-import { withDefaults, withRenamedDefaults } from './stored-defaults.js'
+import { replacedFields, withDefaults } from './stored-defaults.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
 
 declare const console: { warn(message: string): void }
@@ -12,7 +12,6 @@ declare const console: { warn(message: string): void }
 /** A message names no more fields than this. */
 const namedFieldsMax = 5
 
-/** No warning depends on whether two runs of the schema give the same output, because the clock would decide that. */
 export class StoredInput {
   readonly #warns: boolean
   readonly #warned = {
@@ -50,20 +49,17 @@ export class StoredInput {
     return json
   }
 
-  #withDefaults({ type, json: given, output, validate }: CheckedData): string {
-    const json = withDefaults(given, output, validate)
-    const made = lackedFields(output, dataOfJson(json))
-    if (made.length === 0) return json
-    const stored = withRenamedDefaults(
-      { json, output, validate },
-      made,
-      absentFields(json, validate),
-    )
+  #withDefaults(data: CheckedData): string {
+    const { type, output, validate } = data
+    const stored = withDefaults(data)
     this.#warnOnce('unstored', type, () => {
-      const unstored = lackedFields(output, dataOfJson(stored))
-      if (unstored.length === 0 || absentFields(stored, validate).length === 0) return undefined
+      // A default from the clock looks constant, so a field that the data leaves out is enough for a warning.
+      const made = lackedFields(output, dataOfJson(stored))
+      const mayBeDefault = made.length > 0 && absentFields(stored, validate).length > 0
+      const unstored = mayBeDefault ? made : replacedFields({ ...data, json: stored })
+      if (unstored.length === 0) return undefined
       return (
-        `The log does not store ${namesOf(unstored)} of an event '${type}'. If a generated default makes that, it ` +
+        `The log does not store ${namesOf(unstored)} of an event '${type}'. If the schema generates that, it ` +
         'changes on each read. Pass { exact: true } to withSchemas to store the output'
       )
     })
