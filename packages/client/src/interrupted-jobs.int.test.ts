@@ -5,11 +5,12 @@ import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
+import { skippingClock } from '../tests-support/hasty-clock.js'
 import { TcpProxy } from '../tests-support/tcp-proxy.js'
 import { TestServer } from '../tests-support/test-server.js'
 import { WebServer } from '../tests-support/web-server.js'
 import { connect } from './index.js'
-import { connect as connectWeb } from './web/index.js'
+import { type WebConnectOptions, connect as connectWeb } from './web/index.js'
 
 const lastAttempt = { maxAttempts: 1, deadLetter: 'dead' }
 
@@ -35,8 +36,8 @@ async function start(way: string): Promise<void> {
   client = connectTo(way, proxy)
 }
 
-function connectTo(way: string, { address }: TcpProxy): BasicLogApi {
-  const options = { clock: steadyClock() }
+function connectTo(way: string, { address }: TcpProxy, more?: WebConnectOptions): BasicLogApi {
+  const options = { clock: steadyClock(), ...more }
   return way === 'gRPC'
     ? connect(address, options)
     : connectWeb(address.replace('goethe:', 'http:'), options)
@@ -95,6 +96,58 @@ describe.each(['gRPC', 'HTTP'])('over %s', (way) => {
       expect(await log.topics()).toEqual(['dead', 'jobs'])
     },
   )
+
+  it('a consumer keeps the options that are getters of a class', async () => {
+    class Options {
+      get maxAttempts(): number {
+        return 1
+      }
+      get deadLetter(): string {
+        return 'dead'
+      }
+    }
+    await log.append('jobs', 'pay')
+    const delivery = await next(
+      client.consumer('jobs', 'bank', new Options())[Symbol.asyncIterator](),
+    )
+    await delivery.nack()
+    expect(await log.topics()).toEqual(['dead', 'jobs'])
+  })
+
+  it('a job that succeeds is acknowledged although the token function fails for a while', async () => {
+    let failuresLeft = 0
+    const token = async () => (failuresLeft-- > 0 ? Promise.reject(new Error('offline')) : 'any')
+    await client.close()
+    client = connectTo(way, proxy, { token, random: () => 0 })
+    await log.append('jobs', 'pay')
+    const delivery = await next(
+      client.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator](),
+    )
+    failuresLeft = 3
+    proxy.cut()
+    await client.append('other', 'x')
+    failuresLeft = 2
+    await delivery.ack()
+    await log.consumer('jobs', 'bank').idle()
+    expect(await log.topics()).toEqual(['jobs', 'other'])
+  })
+
+  it('a lasting failure of the token function is the cause only after it has worked', async () => {
+    const [own, cause] = [skippingClock(), new Error('offline')]
+    let isOut = true
+    const token = (): string => {
+      if (!isOut) return 'any'
+      own.skip(1e7)
+      throw cause
+    }
+    await client.close()
+    client = connectTo(way, proxy, { token, clock: own, deadlineMs: 1e7, connectTimeoutMs: 1e7 })
+    await expect(client.topics()).rejects.toThrow('offline')
+    isOut = false
+    await client.topics()
+    isOut = true
+    await expect(client.topics()).rejects.toMatchObject({ code: 'GOETHE_UNAVAILABLE', cause })
+  })
 
   it('a short timeout does not end the attempt of `run` during a short outage', async () => {
     await log.append('jobs', 'pay')

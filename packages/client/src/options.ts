@@ -20,7 +20,8 @@ export interface TlsOptions {
 export interface ConnectOptions {
   /**
    * A bearer token, or a function that returns one. The client calls the function for each call, so
-   * that tokens may expire.
+   * that tokens may expire. If it fails after it has worked, the client calls it again until the
+   * deadline.
    */
   token?: string | (() => string | Promise<string>) | undefined
   /** True: TLS with the certificate authorities that Node.js trusts. Default: no TLS. */

@@ -11,6 +11,7 @@ import { backoffMs } from './backoff.js'
 import type { CallContext, Cancellable } from './call-context.js'
 import { connected, grpcClient, isReady, onLost } from './channel.js'
 import { ConnectFailure } from './connect-failure.js'
+import { noTokenError } from './error-kinds.js'
 import { closedError } from './failures.js'
 import { LeadSearch, lateMs } from './lead-search.js'
 import type { CheckedConnectOptions, LocalServer } from '../options.js'
@@ -52,6 +53,8 @@ export class Connection implements CallContext {
   #lastFailure: ConnectFailure | undefined
   /** Number of consecutive last failures that a retry would not change. */
   #lastingFailures = 0
+  /** Until then, a failure of the function `token` is probably a fault of the program. */
+  #hadToken = false
   readonly #onClose = new Set<() => void>()
   /** The calls in flight of each connection. */
   readonly #underWay = new WeakMap<GrpcClient, Set<Cancellable>>()
@@ -205,17 +208,9 @@ export class Connection implements CallContext {
     const { token } = this.options
     const metadata = new Metadata()
     if (token === undefined) return metadata
-    const text =
-      typeof token === 'string'
-        ? token
-        : await before(this, Promise.resolve(token()), deadline, signal)
+    const text = typeof token === 'string' ? token : await this.#tokenOf(token, deadline, signal)
     assertGoingOn(this, signal)
-    if (text === undefined) {
-      throw new GoetheError(
-        'GOETHE_UNAVAILABLE',
-        "The function 'token' did not return a token before the deadline",
-      )
-    }
+    if (text === undefined) throw noTokenError()
     metadata.set('authorization', `Bearer ${text}`)
     return metadata
   }
@@ -228,6 +223,27 @@ export class Connection implements CallContext {
     this.streams.close()
     this.#client?.close()
     this.#client = undefined
+  }
+
+  /** Calls a function that has worked before again after a failure. Undefined if it hangs until the deadline. */
+  async #tokenOf(
+    token: () => string | Promise<string>,
+    deadline: number,
+    signal: AbortSignalLike | undefined,
+  ): Promise<string | undefined> {
+    const { nowMs, random } = this.options
+    for (let failures = 0; ; failures++) {
+      try {
+        const text = await before(this, Promise.resolve(token()), deadline, signal)
+        this.#hadToken ||= text !== undefined
+        return text
+      } catch (cause) {
+        if (!this.#hadToken || !this.everConnected) throw cause
+        const leftMs = Math.max(deadline - nowMs(), 0)
+        await pause(this, Math.min(backoffMs(failures, random), leftMs), signal)
+        if (nowMs() >= deadline) throw noTokenError(cause)
+      }
+    }
   }
 
   /** Tries the current address once; if that fails, the next attempt uses the next address. */

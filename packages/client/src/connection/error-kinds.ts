@@ -49,6 +49,12 @@ export function isDisconnect({ code }: GoetheError): boolean {
   return passing.has(code) && !answeredByTheLiving.has(code)
 }
 
+/** For a function `token` that hangs, or fails after it has worked. It may need the same network as the client. */
+export function noTokenError(cause?: unknown): GoetheError {
+  const message = "The function 'token' did not return a token before the deadline"
+  return new GoetheError('GOETHE_UNAVAILABLE', message, { cause })
+}
+
 export function closedError(): GoetheError {
   return new GoetheError('GOETHE_CLOSED', 'The client is closed')
 }

@@ -35,12 +35,12 @@ export function consumeOpen(
     'topic' | 'consumer' | 'maxInFlight' | 'instance' | 'received' | 'endsWithLog'
   >,
   options: ConsumerOptions,
+  ackTimeoutMs: number,
 ): messages.ConsumeOpen {
   const {
     match,
     orderBy = '',
     from,
-    ackTimeoutMs,
     retryDelayMs,
     retryDelayMsMax,
     maxAttempts,
@@ -52,7 +52,7 @@ export function consumeOpen(
     match: queryToMessage(checkQuery(match)),
     orderBy,
     ...(from !== undefined && { from: positionToMessage(from) }),
-    ...(ackTimeoutMs !== undefined && { ackTimeoutMs: BigInt(ackTimeoutMs) }),
+    ackTimeoutMs: BigInt(ackTimeoutMs),
     ...(retryDelayMs !== undefined && { retryDelayMs: BigInt(retryDelayMs) }),
     ...(retryDelayMsMax !== undefined && { retryDelayMsMax: BigInt(retryDelayMsMax) }),
     ...(maxAttempts !== undefined && { maxAttempts: BigInt(maxAttempts) }),

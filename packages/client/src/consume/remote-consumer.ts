@@ -275,8 +275,7 @@ export class RemoteConsumer extends ConsumerShell {
     const place = { topic: this.topic, consumer: this.consumer, maxInFlight: this.#maxInFlight }
     const known = { instance: this.#instance, received: BigInt(this.#received) }
     const endsWithLog = this.#connection.options.local?.isHere?.() === true
-    const options = { ...this.#options, ackTimeoutMs: this.serverTimeoutMs }
-    return consumeOpen({ endsWithLog, ...place, ...known }, options)
+    return consumeOpen({ endsWithLog, ...place, ...known }, this.#options, this.serverTimeoutMs)
   }
 
   #onReport({ instance, deliveries, settlements, countsBegun, selects }: ConsumeReport): void {

@@ -40,14 +40,14 @@ export function checkWebOptions(options: WebConnectOptions = {}): CheckedWebOpti
     'clock',
     'random',
   ])
-  const { fetch: own, liveRequestsMax, ...others } = options
+  const { fetch: own, liveRequestsMax } = options
   if (own !== undefined && typeof own !== 'function') {
     throw new ArgumentError(`'fetch' is a function; got ${describeValue(own)}`)
   }
   // Browsers refuse a `fetch` that is called as a method of another object.
   const send: typeof fetch = (...request) => (own ?? globalThis.fetch)(...request)
   return {
-    ...checkCommonOptions(others),
+    ...checkCommonOptions(options),
     fetch: send,
     liveRequestsMax: checkNumber('liveRequestsMax', liveRequestsMax, {
       default: opensFewConnections() ? liveRequestsOfBrowsers : Infinity,

@@ -6,14 +6,20 @@ import { type AbortSignalLike, ArgumentError, GoetheError } from '@goethe/core'
 import { abortedError, onAbort } from '@goethe/core/contract'
 import { AppendGate } from '../connection/append-gate.js'
 import { retryDelayMs } from '../connection/backoff.js'
-import { asThrown, closedError, isDisconnect, isPassing } from '../connection/error-kinds.js'
+import {
+  asThrown,
+  closedError,
+  isDisconnect,
+  isPassing,
+  noTokenError,
+} from '../connection/error-kinds.js'
 import { errorOfAnswer, lateAnswer, noAnswer } from './answers.js'
 import { LiveTurns } from './live-turns.js'
 import type { CheckedWebOptions } from './options.js'
 
 /** Parameters of a query; undefined ones are left out, and those of a list come one by one. */
 export type Query = Readonly<
-  Record<string, string | number | boolean | readonly string[] | undefined>
+  Record<string, string | number | bigint | boolean | readonly string[] | undefined>
 >
 
 export interface WebRequest {
@@ -46,6 +52,9 @@ export interface Exchange {
   /** Creates the error for a connection that has broken. */
   readonly failure: (cause: unknown) => GoetheError
 }
+
+/** A server that is silent for this long about a notice may hang. */
+const noticeMs = 2000
 
 export class Requests {
   readonly options: CheckedWebOptions
@@ -84,8 +93,12 @@ export class Requests {
   }
 
   /** Makes a call that may be repeated, and returns the JSON of its answer. */
-  async call<Answer>(request: WebRequest, signal?: AbortSignalLike): Promise<Answer> {
-    const patience = { deadline: this.deadline(), signal }
+  async call<Answer>(
+    request: WebRequest,
+    signal?: AbortSignalLike,
+    deadline = this.deadline(),
+  ): Promise<Answer> {
+    const patience = { deadline, signal }
     for (let failures = 0; ; failures++) {
       this.assertGoingOn(signal)
       try {
@@ -96,6 +109,15 @@ export class Requests {
         if (!(await this.mayRepeat(failure, failures, patience))) throw asThrown(failure)
       }
     }
+  }
+
+  /** Sends a notice that the caller repeats. If the server is silent, the next request goes to another one. */
+  notify(request: WebRequest, signal: AbortSignalLike): void {
+    const at = this.#at
+    this.call(request, signal, this.options.nowMs() + noticeMs).catch((error?: GoetheError) => {
+      if (error?.code === 'GOETHE_DEADLINE' && at === this.#at)
+        this.#at = (at + 1) % this.#urls.length
+    })
   }
 
   /** Sends a request once, and returns the JSON of its answer. */
@@ -128,9 +150,7 @@ export class Requests {
       deadline === Infinity
         ? () => undefined
         : clock.setTimer(cutOff, Math.max(deadline - nowMs(), 0))
-    const stopListening = this.onEnd(signal, () => {
-      connection.abort()
-    })
+    const stopListening = this.onEnd(signal, () => connection.abort())
     const release = (): void => {
       keep()
       stopListening()
@@ -163,7 +183,7 @@ export class Requests {
     signal: AbortSignal,
   ): Promise<Record<string, string>> {
     const { token } = this.options
-    const text = typeof token === 'function' ? await unlessAborted(token(), signal) : token
+    const text = typeof token === 'function' ? await this.#tokenOf(token, signal) : token
     return {
       accept: accept ?? 'application/json',
       ...(body !== undefined && {
@@ -171,6 +191,16 @@ export class Requests {
       }),
       ...(text !== undefined && { authorization: `Bearer ${text}` }),
     }
+  }
+
+  /** Rejects when the signal fires, although the function goes on. */
+  #tokenOf(token: () => string | Promise<string>, signal: AbortSignal): Promise<string> {
+    return new Promise<string>((resolve, reject) => {
+      signal.addEventListener('abort', () => reject(signal.reason as Error))
+      Promise.resolve(token()).then(resolve, reject)
+    }).catch((cause: unknown) => {
+      throw this.everAnswered || signal.aborted ? noTokenError(cause) : cause
+    })
   }
 
   async #fetch(
@@ -254,28 +284,13 @@ export class Requests {
   }
 }
 
-/** Rejects when the signal fires, although the work goes on. */
-function unlessAborted<Value>(
-  work: Value | Promise<Value>,
-  signal: AbortSignal,
-): Promise<Awaited<Value>> {
-  return new Promise((resolve, reject) => {
-    signal.addEventListener('abort', () => {
-      const message = "The function 'token' did not return a token before the deadline"
-      reject(new GoetheError('GOETHE_UNAVAILABLE', message))
-    })
-    Promise.resolve(work).then(resolve, reject)
-  })
-}
-
 function textOfQuery(query: Query): string {
   const parameters = new URLSearchParams()
   for (const [name, value] of Object.entries(query)) {
-    const values = Array.isArray(value) ? (value as readonly string[]) : [value]
-    for (const one of values) if (one !== undefined) parameters.append(name, String(one))
+    for (const one of [value].flat()) if (one !== undefined) parameters.append(name, String(one))
   }
-  const text = parameters.toString()
-  return text === '' ? '' : `?${text}`
+  const text = String(parameters)
+  return text && `?${text}`
 }
 
 /** False for names that every runtime takes for steps in a path, also when they are encoded. */

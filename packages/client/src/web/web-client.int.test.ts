@@ -1,4 +1,6 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { EventLog } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { freePort } from '../../../cluster/tests-support/free-ports.js'
@@ -292,6 +294,26 @@ test('a request that only the leader takes goes to the URL that a follower names
   const { value } = await own.consumer('t', 'worker')[Symbol.asyncIterator]().next()
   expect(value.event.text()).toBe('x')
   expect(asked).toEqual(['follower.example', '127.0.0.1'])
+})
+
+test('a busy worker tells the next server of its keys if its own server hangs', async () => {
+  const clock = manualClock()
+  const told: string[] = []
+  const send: typeof fetch = async (url, init) => {
+    const { origin, pathname } = new URL(url as string)
+    if (!pathname.endsWith('/busy')) return fetch(url, init)
+    told.push(origin)
+    return new Promise((_, reject) => init!.signal!.addEventListener('abort', reject))
+  }
+  const urls = [`http://127.0.0.1:${proxy.port}`, server.url]
+  const own = client({ clock, fetch: send }, urls.join())
+  await log.append('jobs', { payload: 'pay', tags: ['account:1'] })
+  await own.consumer('jobs', 'bank', { orderBy: 'account' })[Symbol.asyncIterator]().next()
+  for (let seconds = 0; seconds < 6; seconds++) {
+    clock.advance(1000)
+    await nextTurn()
+  }
+  expect(told).toEqual(urls)
 })
 
 test('a token is sent with each request, and a new one when it changes', async () => {

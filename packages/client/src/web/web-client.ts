@@ -216,14 +216,7 @@ export class WebClient implements WebLogApi {
 
   async topics(options: TopicsOptions = {}): Promise<string[]> {
     this.#assertOpen()
-    const { prefix, after, limit, trimmedAfter, deletedAfter } = checkTopics(options)
-    const query = {
-      prefix,
-      after,
-      limit,
-      trimmedAfter: trimmedAfter?.toString(),
-      deletedAfter: deletedAfter?.toString(),
-    }
+    const query = { ...checkTopics(options) }
     return (await this.#call<{ topics: string[] }>({ path: '/topics', query })).topics
   }
 
@@ -342,7 +335,7 @@ export class WebClient implements WebLogApi {
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {
     this.#assertOpen()
-    const query = { at: checkHistory(options).at?.toString(), includes: options?.includes }
+    const query = { at: checkHistory(options).at, includes: options?.includes }
     const { point, includes } = await this.#call<HistoryResult>({ path: '/history', query })
     return { point, includes }
   }

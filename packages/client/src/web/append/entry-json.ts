@@ -16,13 +16,11 @@ export function entryJson(part: AppendPart): string {
   const { topic, payloads, attributes, expect, unless, producer, time, keepRecords } = part
   const head = JSON.stringify({
     topic,
-    ...(expect !== undefined && { expect: expectText(expect) }),
-    ...(unless !== undefined && { unless: conflictJson(unless) }),
-    ...(producer !== undefined && {
-      producerId: producer.id,
-      producerSequence: producer.sequence,
-    }),
-    ...(time !== undefined && { time: idText(time) }),
+    expect: expect === undefined ? undefined : expectText(expect),
+    unless: unless && conflictJson(unless),
+    producerId: producer?.id,
+    producerSequence: producer?.sequence,
+    time: time === undefined ? undefined : idText(time),
     keepRecords,
     unschedule: part.changes?.removed,
   })
@@ -58,20 +56,17 @@ function eventJson(payload: Uint8Array, attributes: EventAttributes | undefined)
       : `"payload":${JSON.stringify(text)}`
   if (attributes === undefined) return `{${content}}`
   const { type, tags, metadataJson } = attributes
-  const fields = [
-    ...(type === undefined ? [] : [`"type":${JSON.stringify(type)}`]),
-    ...(tags.length === 0 ? [] : [`"tags":${JSON.stringify(tags)}`]),
-    // As it is: a parsed value could lose digits.
-    ...(metadataJson === undefined ? [] : [`"metadata":${metadataJson}`]),
-    content,
-  ]
-  return `{${fields.join(',')}}`
+  let fields = content
+  if (metadataJson !== undefined) fields = `"metadata":${metadataJson},${fields}`
+  if (tags.length > 0) fields = `"tags":${JSON.stringify(tags)},${fields}`
+  if (type !== undefined) fields = `"type":${JSON.stringify(type)},${fields}`
+  return `{${fields}}`
 }
 
 function conflictJson({ selector, query, after }: CheckedConflict): object {
   return {
     in: topicsArgument(selector),
     after: String(after),
-    ...(query !== undefined && { match: itemsOf(query) }),
+    match: query && itemsOf(query),
   }
 }

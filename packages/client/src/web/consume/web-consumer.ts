@@ -62,10 +62,11 @@ export class WebConsumer extends ConsumerShell {
   readonly #requests: Requests
   readonly #options: ConsumerOptions
   readonly #ackTimeoutMs: number
-  readonly #maxInFlight: number
   readonly #path: string
   /** Says which events the instance wants. */
   readonly #wanted: Query
+  /** The server finds the instance by these, so `take` and `busy` send the same. */
+  readonly #settings: Query
   readonly #idlePolls = new IdlePolls()
   readonly #instance = uniqueName()
   readonly #actions: ActionSender
@@ -109,12 +110,11 @@ export class WebConsumer extends ConsumerShell {
       orderBy: checked.orderBy,
     })
     this.#requests = requests
-    this.#options = { ...options }
+    const { signal, orderBy, retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter } = options
+    this.#options = { signal, maxAttempts, deadLetter }
     this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#onEnd = onEnd
     this.#actions = new ActionSender(requests, this.#leaving.signal)
-    this.#maxInFlight = checked.maxInFlight
-    const { signal, orderBy } = options
     this.#path = `/consumers/${pathPart(consumer)}/`
     this.#wanted = {
       ...topicsQuery(checked.topics.selector),
@@ -122,10 +122,19 @@ export class WebConsumer extends ConsumerShell {
       from: positionText(checked.from),
       orderBy,
     }
+    this.#settings = {
+      ...this.#wanted,
+      instance: this.#instance,
+      maxInFlight: checked.maxInFlight,
+      retryDelayMs,
+      retryDelayMsMax,
+      maxAttempts,
+      deadLetter,
+    }
     if (orderBy !== undefined) {
       this.#busy = new BusyDeliveries(orderBy, this.#ackTimeoutMs, requests.options, () => {
         // The next message repeats it, and an old server does not know it.
-        requests.call(this.#requestTo('busy'), this.#leaving.signal).catch(() => undefined)
+        requests.notify(this.#requestTo('busy'), this.#leaving.signal)
       })
     }
     this.#stopAbort = signal && onAbort(signal, () => void this.end(abortedError(signal)))
@@ -210,9 +219,7 @@ export class WebConsumer extends ConsumerShell {
     const { nowMs, deadlineMs } = this.#requests.options
     const { signal } = this.#leaving
     const asking = new AbortController()
-    const stop = (): void => {
-      asking.abort()
-    }
+    const stop = (): void => asking.abort()
     const turn = await this.#requests.turns.take(stop, signal)
     signal.addEventListener('abort', stop)
     try {
@@ -234,20 +241,8 @@ export class WebConsumer extends ConsumerShell {
     }
   }
 
-  /** The server finds the instance by the options in the query, so `take` and `busy` send the same. */
   #requestTo(route: 'take' | 'busy', more?: Query): WebRequest {
-    const { retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter } = this.#options
-    const query = {
-      ...this.#wanted,
-      instance: this.#instance,
-      maxInFlight: this.#maxInFlight,
-      retryDelayMs,
-      retryDelayMsMax,
-      maxAttempts,
-      deadLetter,
-      ackTimeoutMs: this.serverTimeoutMs,
-      ...more,
-    }
+    const query = { ...this.#settings, ackTimeoutMs: this.serverTimeoutMs, ...more }
     return { method: 'POST', path: this.#path + route, query, body: this.#busyBody() }
   }
 

@@ -19,8 +19,7 @@ interface Page {
 export class EventPages implements EventSource {
   readonly #requests: Requests
   readonly #request: ReadRequest
-  readonly #query: Query
-  #from: string | undefined
+  #query: Query
   #left: number
   #pages = 0
   #isOver = false
@@ -39,9 +38,9 @@ export class EventPages implements EventSource {
     this.#requests.assertGoingOn(signal)
     if (this.#isOver) return undefined
     const limit = Math.min(this.#left, pageEvents[this.#pages++] ?? pageEvents.at(-1)!)
-    const query = { ...this.#query, ...(this.#from !== undefined && { from: this.#from }), limit }
+    const query = { ...this.#query, limit }
     const { events, next } = await this.#requests.call<Page>({ path: '/events', query }, signal)
-    this.#from = next
+    this.#query = { ...query, from: next }
     this.#left -= events.length
     this.#isOver = next === undefined
     return events.length === 0 ? undefined : events.map(eventOfJson)
