@@ -62,6 +62,7 @@ const onOtherNode = [
   'cli/src/main.e2e',
   'cli/src/serve.e2e',
   'client/src/appends',
+  'client/src/connection/read-ahead',
   'client/src/consumers',
   'client/src/ending',
   'client/src/reads',

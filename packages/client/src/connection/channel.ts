@@ -10,7 +10,14 @@ import {
 } from '@grpc/grpc-js'
 import { ConnectFailure } from './connect-failure.js'
 import { isThisMachine } from './local-address.js'
+import { readingAhead } from './read-ahead.js'
 import type { CheckedConnectOptions, TlsOptions } from '../options.js'
+
+/** How many bytes the server can send before the client has read them. */
+const windowBytes = 4 * 1024 * 1024
+
+/** All that the server can send unasked: the window, and the heads of frames and calls, which it does not count. */
+const readAheadBytes = 4 * windowBytes
 
 /** With `options.local`, the address is the path of a socket. */
 export function grpcClient(address: string, options: CheckedConnectOptions): GrpcClient {
@@ -32,11 +39,12 @@ export function grpcClient(address: string, options: CheckedConnectOptions): Grp
     // Each client gets its own connection, so that a slow reader of one client does not block
     // another client.
     'grpc.use_local_subchannel_pool': 1,
-    'grpc-node.flow_control_window': 4 * 1024 * 1024,
+    'grpc-node.flow_control_window': windowBytes,
     ...(serverName !== undefined && { 'grpc.ssl_target_name_override': serverName }),
   }
   const target = `${local === undefined ? 'dns' : 'unix'}:${address}`
-  return new GrpcClient(target, channelCredentials(tls, ip), channelOptions)
+  const secured = readingAhead(channelCredentials(tls, ip), readAheadBytes)
+  return new GrpcClient(target, secured, channelOptions)
 }
 
 export function isReady(client: GrpcClient): boolean {

@@ -1,0 +1,51 @@
+import { once } from 'node:events'
+import { createSecureServer, createServer } from 'node:http2'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { TestAuthority } from '../../../server/tests-support/certificates.js'
+import { tempFolder } from '../../../server/tests-support/temp-folder.js'
+import { type CheckedConnectOptions, checkConnectOptions } from '../options.js'
+import { grpcClient } from './channel.js'
+
+const mebibyte = 1024 * 1024
+const message = Buffer.alloc(2 * mebibyte, 'Faust')
+const same = (bytes: Buffer): Buffer => bytes
+
+// A socket in a folder has small buffers, as TCP has on a slow link.
+it.runIf(process.platform !== 'win32').each(['plain text', 'TLS'])(
+  'large messages pass in both directions at once in %s',
+  async (kind) => {
+    await using folder = await tempFolder()
+    const authority = await TestAuthority.create(folder.path)
+    const { cert, key } = await authority.sign('server')
+    const settings = { initialWindowSize: mebibyte }
+    const isPlain = kind === 'plain text'
+    const server = isPlain
+      ? createServer({ settings })
+      : createSecureServer({ settings, cert, key })
+    server.on('session', (session) => session.setLocalWindowSize(mebibyte))
+    server.on('stream', (stream) => {
+      stream.respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true })
+      stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' }))
+      stream.on('error', () => undefined).pipe(stream)
+    })
+    const path = join(folder.path, 'socket')
+    await once(server.listen(path), 'listening')
+    const tls = isPlain ? undefined : { ca: authority.cert, serverName: 'localhost' }
+    const options = { ...checkConnectOptions(), tls, local: {} } as CheckedConnectOptions
+    const client = grpcClient(path, options)
+    const echo = (): Promise<boolean> =>
+      new Promise((resolve, reject) => {
+        client.makeUnaryRequest('/test/Echo', same, same, message, (error, answer) => {
+          if (error === null) resolve(message.equals(answer!))
+          else reject(error)
+        })
+      })
+    try {
+      expect(await Promise.all(Array.from({ length: 12 }, echo))).not.toContain(false)
+    } finally {
+      client.close()
+      server.close()
+    }
+  },
+)
