@@ -79,6 +79,8 @@ export class Participant {
   #socketName: string | undefined
   /** The last socket whose owner has got the proof of this process, and has shown the right log. */
   #metAt: string | undefined
+  /** The check of an owner that runs now. */
+  #meeting: { socketName: string; done: Promise<void> } | undefined
   /** The last point that an owner has reported. It counts once that owner has shown the right log. */
   #heard: { socketName: string; point: string } | undefined
   /** The log that this process has joined. */
@@ -156,9 +158,7 @@ export class Participant {
     const name = this.#socketName
     if (name === undefined && this.#waitsForFiles) throw otherFiles(this.directory)
     if (name === undefined) throw this.#refusal ?? new Error(this.#trouble)
-    if (this.#metAt !== name) await this.#meet(name)
-    this.#metAt = name
-    this.#keepHeard()
+    await this.#meet(name)
     return this.#paths.pathOf(name)
   }
 
@@ -205,7 +205,37 @@ export class Participant {
     }
   }
 
+  /** Checks an owner once, however many callers wait for it. */
   async #meet(socketName: string): Promise<void> {
+    if (this.#metAt === socketName) return
+    if (this.#meeting?.socketName !== socketName)
+      this.#meeting = { socketName, done: this.#checkOwner(socketName) }
+    const meeting = this.#meeting
+    try {
+      await meeting.done
+      // The late answer of a former owner must not displace the present one.
+      if (this.#meeting !== meeting) return
+      this.#metAt = socketName
+      this.#keepHeard()
+    } finally {
+      if (this.#meeting === meeting) this.#meeting = undefined
+    }
+  }
+
+  /** The points of an owner count only after a meeting, and an idle process makes no call that leads to one. */
+  async #meetUnasked(socketName: string): Promise<void> {
+    while (this.#socketName === socketName) {
+      try {
+        return await this.#meet(socketName)
+      } catch (error) {
+        // The next call reports the reason.
+        if (error === this.#refusal) return
+        await sleep(troubleMs, undefined, { ref: false })
+      }
+    }
+  }
+
+  async #checkOwner(socketName: string): Promise<void> {
     try {
       writeProof(this.#pinned.pathOf(), this.token)
     } catch (cause) {
@@ -344,6 +374,8 @@ export class Participant {
       })
       socket.once('close', () => void this.#replaceOwner(0))
       this.#found(name)
+      // The opening of the log meets the first owner.
+      if (this.#identity !== undefined) void this.#meetUnasked(name)
       return true
     }
     return false

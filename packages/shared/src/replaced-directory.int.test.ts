@@ -166,6 +166,20 @@ describe('a process that has seen more than the directory has now', () => {
     expect(participant.seen.point).toBe(point)
   })
 
+  it('learns from a new owner how far the log has come, without a call of its own', async () => {
+    const first = await directory.open()
+    const participant = await Participant.join(directory.path, {})
+    await using _client = await ForwardingLog.open(participant)
+    // This option fails each attempt to take over, so the other process wins.
+    participant.options = { eventBytesMax: -1 }
+    const second = await directory.open()
+    await first.close()
+    await second.append('orders', 'Faust')
+    const { point } = await second.history()
+    await expect.poll(() => participant.seen.point, { timeout: 30_000 }).toBe(point)
+    expect(participant.owner).toBeUndefined()
+  })
+
   it.each(['takes over', 'calls another owner'])('fails before it %s', async (next) => {
     const owner = await directory.open()
     const participant = await Participant.join(directory.path, {})
