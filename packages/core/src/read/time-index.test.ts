@@ -1,6 +1,8 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, it, vi } from 'vitest'
+import { encodeEvents } from '../format/block-parts.js'
 import { EventLog } from '../index.js'
+import { appendId, keyspaces } from '../store/keyspace.js'
 import { manualClock } from '../testing.js'
 
 const one = new Uint8Array([1])
@@ -54,4 +56,36 @@ it('finds sequences near known blocks, also after these have gone', async () => 
   await log.trim('a', { before: 40 })
   for await (const { sequence, id } of log.read('a'))
     expect((await log.seek('a', sequence))?.id).toBe(id)
+})
+
+it.for([1, 2, 3, 4, 5])('finds a sequence if a merge comes before read %i', async (mergeAt) => {
+  const clock = manualClock()
+  const views = { keyEncoding: 'view', valueEncoding: 'view' }
+  const database = new MemoryLevel<Uint8Array, Uint8Array>(views)
+  await using log = await EventLog.open(database, { clock })
+  for (const [count, pauseMs] of [
+    [4, 1],
+    [6, 7000],
+    [4, 0],
+  ]) {
+    await log.append('a', new Array<Uint8Array>(count!).fill(one))
+    clock.advance(pauseMs!)
+  }
+  const events = await log.read('a').toArray()
+  const keyOf = (sequence: number) =>
+    appendId(keyspaces('').events.topicPrefix('a'), events[sequence - 1]!.id)
+  const iterator = database.iterator.bind(database)
+  let reads = 0
+  vi.spyOn(database, 'iterator').mockImplementation((options: any) => {
+    if (++reads === mergeAt) {
+      const value = encodeEvents(events, { isMerged: true })
+      void database.batch([
+        { type: 'del', key: keyOf(4) },
+        { type: 'del', key: keyOf(10) },
+        { type: 'put', key: keyOf(14), value },
+      ])
+    }
+    return iterator(options)
+  })
+  expect((await log.seek('a', 6))?.sequence).toBe(6)
 })

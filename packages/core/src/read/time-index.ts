@@ -31,7 +31,7 @@ export function idOf(found: LogEvent | bigint): bigint {
   return typeof found === 'bigint' ? found : found.id
 }
 
-/** The id of a sequence that is the next one after an id, or is among the damaged ones that follow it. */
+/** The id of a sequence in the next block after an id, or among the damaged events that follow it. */
 async function firstIdAfter(
   store: Store,
   state: TopicState,
@@ -43,6 +43,13 @@ async function firstIdAfter(
   const found = await store.first({ ...within(eventsPrefix), gte: state.eventKey(behind) })
   if (found === undefined) return behind
   const block = blockAt(topic, ...found)
+  // A merge during the search may have joined the block of the sequence with a later one.
+  if (
+    !(block instanceof Error) &&
+    block.firstSequence <= sequence &&
+    sequence <= block.lastSequence
+  )
+    return block.idAt(sequence - block.firstSequence)
   const { firstId, firstSequence } =
     block instanceof Error
       ? await damageAround(store, { topic, lastId: trailingId(found[0]) })
