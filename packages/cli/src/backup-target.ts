@@ -1,6 +1,6 @@
 /** Where `goethe backup` writes: standard output, a file, or a directory that keeps many backups. */
 import { createReadStream } from 'node:fs'
-import { mkdir, stat } from 'node:fs/promises'
+import { lstat, mkdir, realpath, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import { type ByteSink, type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
 import { exportEndBytesMax, originOfExport, recordsHashOf } from '@goethe/core/contract'
@@ -45,6 +45,16 @@ export async function backupTarget(
     () => path.endsWith('/') || path.endsWith(sep),
   )
   if (isDirectory || options.sinceLast) return directoryTarget(shell, log, path, options)
+  return fileTarget(shell, log, path, options)
+}
+
+async function fileTarget(
+  shell: Shell,
+  log: EventLogApi,
+  given: string,
+  options: BackupRange,
+): Promise<BackupTarget> {
+  const path = await fileAt(given)
   const reasonToKeep = await checkReplacement(log, path)
   const file = await NewFile.create(path)
   return {
@@ -59,10 +69,21 @@ export async function backupTarget(
             `It is now ${await setAside(path)}: delete it if nobody needs it`,
         )
       })
-      return path
+      return given
     },
     close: () => file.close(),
   }
+}
+
+/** The new file takes the place of the old one, which must not happen to a link, a pipe or a device. */
+async function fileAt(path: string): Promise<string> {
+  const found = await stat(path).catch(() => undefined)
+  if (found === undefined) return path
+  if (found.isFile()) return (await lstat(path)).isSymbolicLink() ? realpath(path) : path
+  throw new Failure(`${path} is neither a file nor a directory`, {
+    advice: 'Pass - to write to standard output',
+    exitCode: exitCode.wrongUsage,
+  })
 }
 
 function standardOutput({ output }: Shell, { after = 0n, sinceLast }: BackupRange): BackupTarget {

@@ -2,7 +2,8 @@
  * All ways in which a command opens or creates a log in a directory. Each refuses the directory of another user
  * first, and a test keeps commands from going around this file. A shared log has that check itself.
  */
-import { join } from 'node:path'
+import { existsSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type * as Bucket from '@goethe/bucket'
 import type * as Server from '@goethe/server'
@@ -38,14 +39,18 @@ export async function startServer(
   environment: Shell['environment'],
 ): Promise<Server.Server> {
   // Root in a container may begin a log on a volume of another user.
-  await refuseOtherUser(config.data, environment['SUDO_UID'] !== undefined)
-  await refuseOthersBucket(config.bucket?.url)
+  const isSudo = environment['SUDO_UID'] !== undefined
+  await refuseOtherUser(config.data, isSudo)
+  if (!config.bucket?.replica) await refuseOthersBucket(config.bucket?.url, isSudo)
   return (await import('@goethe/server')).startServer(config, dependencies)
 }
 
 /** The folder `chain` of a bucket in a directory belongs to the user who has written it. */
-async function refuseOthersBucket(url: string | undefined): Promise<void> {
-  if (url?.startsWith('file:///')) await refuseOtherUser(join(fileURLToPath(url), 'chain'))
+async function refuseOthersBucket(url: string | undefined, evenIfEmpty = true): Promise<void> {
+  if (!url?.startsWith('file:///')) return
+  const chain = join(fileURLToPath(url), 'chain')
+  if (existsSync(chain)) await refuseOtherUser(chain)
+  else await refuseOtherUser(dirname(chain), evenIfEmpty)
 }
 
 async function refuseOtherUser(directory: string, evenIfEmpty = true): Promise<void> {

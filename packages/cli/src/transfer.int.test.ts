@@ -236,6 +236,20 @@ describe('backup and restore', () => {
     },
   )
 
+  test.runIf(process.platform !== 'win32')(
+    'a backup follows a link, and replaces no device',
+    async () => {
+      const [file, link, device] = ['file', 'link', 'device'].map((name) => join(folder, name))
+      await goethe(['append', 'orders', 'Faust'])
+      await writeFile(file!, '')
+      await symlink(file!, link!)
+      await symlink('/dev/null', device!)
+      await goethe(['backup', link!])
+      expect((await readFile(file!)).includes('Faust')).toBe(true)
+      expect((await goethe(['backup', device!])).stderr).toContain('neither a file nor')
+    },
+  )
+
   test('a restored log replaces only a backup whose changes it has', async () => {
     const [monday, latest] = [join(folder, 'monday'), join(folder, 'latest')]
     await goethe(['append', 'orders', 'Faust'])
