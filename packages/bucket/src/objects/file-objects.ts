@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { link, mkdir, open, readFile, readdir, rm, stat, unlink } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { replaceFile, syncDirectory } from '@goethe/store'
 import {
@@ -16,6 +16,7 @@ import {
   unavailable,
   unusable,
 } from './object-store.js'
+import { WrittenFolder } from './written-folder.js'
 
 const chainFolder = 'chain'
 /** A call on a network drive may never end. */
@@ -27,12 +28,14 @@ export class FileObjects implements ObjectStore {
   readonly url: string
   readonly lacksClock = true
   readonly #root: string
+  readonly #chain: WrittenFolder
   #hasChain = false
   #overdueCalls = 0
 
   constructor(url: string, root: string) {
     this.url = url
     this.#root = root
+    this.#chain = new WrittenFolder(join(root, chainFolder))
   }
 
   get(name: string, signal?: AbortSignal): Promise<Buffer | undefined> {
@@ -103,6 +106,9 @@ export class FileObjects implements ObjectStore {
         }
         const isNew = await unlessExists(publish(fresh, path))
         await syncDirectory(dirname(path))
+        await this.#checkNotReplaced()
+        if (isNew && dirname(name) === chainFolder)
+          await this.#chain.noteWritten(basename(name), bytes)
         this.#noteFound(name)
         return isNew
       } finally {
@@ -145,10 +151,16 @@ export class FileObjects implements ObjectStore {
     })
   }
 
+  async #checkNotReplaced(): Promise<void> {
+    if (!(await this.#chain.isReplaced())) return
+    const advice = 'put it back, or open the log again to use the other one'
+    throw placeGone(this.url, `another directory has taken the place of ${this.#root}; ${advice}`)
+  }
+
   async #attempt<Result>(work: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
     const late = () => unavailable(this.url, 'its file system does not answer')
     if (this.#overdueCalls >= overdueCallsMax) throw late()
-    const running = work()
+    const running = this.#checkNotReplaced().then(work)
     let giveUp!: () => void
     const overdue = new Promise<never>((_, reject) => {
       giveUp = () => {
