@@ -38,11 +38,14 @@ export class Continuity {
   }
 
   /** The point to store with an event. Rejects if that event does not continue the history of the read model. */
-  async pointOf({ id }: LogEvent, progress: Progress): Promise<string | undefined> {
-    const answer = await this.#context.history.compare(progress, id)
-    if (answer?.includes === false) throw foreignError(this.#context.name, progress)
+  async pointOf(event: LogEvent, progress: Progress): Promise<string | undefined> {
+    const { history, name } = this.#context
+    const answer = await history.compare(progress, event.id)
+    if (answer?.includes === false) throw foreignError(name, progress)
     // Two copies of a log without histories may have the same sequences.
     if (answer?.includes !== true) await this.checkLog(progress)
+    // A log gives a point for any id, and another copy may have taken its address since the read.
+    if (answer !== undefined && !(await history.hasHad(event))) throw replacedError(name, event)
     return answer?.point
   }
 
@@ -90,6 +93,14 @@ function foreignError(name: string, { lastId }: Progress): GoetheError {
     'GOETHE_EVENT_NOT_FOUND',
     `Projection '${name}' has applied event ${lastId}, which this log does not have: the log was restored ` +
       "or replaced. Give the projection a higher 'version' to build it anew",
+  )
+}
+
+function replacedError(name: string, { id }: LogEvent): GoetheError {
+  return new GoetheError(
+    'GOETHE_UNAVAILABLE',
+    `Projection '${name}' has read event ${id}, which this log does not have: the log was restored or ` +
+      'replaced meanwhile. The projection has not applied that event, and its next attempt reads again',
   )
 }
 

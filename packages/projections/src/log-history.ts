@@ -3,6 +3,7 @@ import {
   ArgumentError,
   type BasicLogApi,
   type HistoryResult,
+  type LogEvent,
   type TopicDescription,
   type ReadTopics,
   type TopicsOptions,
@@ -126,13 +127,22 @@ export class LogHistory {
     return described === undefined || isCreatedAfter(described, lastId) ? 'deleted' : 'known'
   }
 
+  /** Whether the log has an event that was just read, or has trimmed or deleted it since. */
+  async hasHad({ id, topic, sequence }: LogEvent): Promise<boolean> {
+    const last = { topic, sequence, logId: undefined }
+    if ((await this.#guessFate({ lastId: id, last })) === 'known') return true
+    // A copy that never had the topic has no record of its deletion.
+    return (await this.#firstOf(checkSelector(topic), { deletedAfter: id - 1n })) !== undefined
+  }
+
   /** Looks for the event itself, where the history does not tell: with earlier versions, and after a repair. */
-  async #guessFate({ lastId, last }: Progress): Promise<Fate> {
+  async #guessFate({ lastId, last }: Pick<Progress, 'lastId' | 'last'>): Promise<Fate> {
     if (last === undefined) {
       return (await this.#hasReached(lastId)) ? 'known' : 'foreign'
     }
     const { topic, sequence } = last
-    if ((await this.#log.seek(topic, lastId))?.id === lastId) return 'known'
+    const found = await this.#log.seek(topic, lastId)
+    if (found?.id === lastId && found.sequence === sequence) return 'known'
     const event = await this.#log.seek(topic, sequence, latest)
     const isInPlace = event?.sequence === sequence
     if (isInPlace && (event.id === lastId || event.redacted?.lost === true)) return 'known'

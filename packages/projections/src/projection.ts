@@ -33,6 +33,7 @@ import {
 } from './projection-options.js'
 import { ReadModel, type Standing } from './read-model.js'
 import { Reporter } from './reporter.js'
+import { isSamePosition } from './versions.js'
 
 export interface ProjectionRunOptions {
   /** Ends the call with GOETHE_ABORTED, after the transaction in progress. */
@@ -230,10 +231,10 @@ export class Projection<
     for (let mayPublish = false; ; mayPublish = true) {
       const { shownId } = standing
       standing = await this.#applyAfter(standing, options, attempts, mayPublish)
-      await this.#continuity.check(standing.progress, [])
-      if (shownId !== undefined)
-        standing = await this.#model.publish(standing.progress.lastId, shownId)
-      if (standing.shownId !== undefined) continue
+      const checked = standing.progress
+      await this.#continuity.check(checked, [])
+      if (shownId !== undefined) standing = await this.#model.publish(checked, shownId)
+      if (standing.shownId !== undefined || !isSamePosition(standing.progress, checked)) continue
       this.#reporter.applied(standing.progress.lastId)
       return standing
     }
@@ -254,15 +255,20 @@ export class Projection<
     })) {
       logId ??= await this.#history.logId()
       await this.#continuity.check(standing.progress, read)
-      while (read.length > 0) {
+      for (let left = read; left.length > 0;) {
         if (options.signal.aborted) throw abortedError(options.signal)
-        const events = read.splice(0, attempts.sizeFor(read))
-        const point = await this.#continuity.pointOf(events.at(-1)!, standing.progress)
+        const checked = standing.progress
+        const events = left.slice(0, attempts.sizeFor(left))
+        const last = events.at(-1)!
+        const point = await this.#continuity.pointOf(last, checked)
         const batch = { events, logId, point, isOwn: this.#isOwn, mayPublish }
-        standing = await attempts.with(events, () =>
-          this.#model.apply(batch, standing.progress.lastId),
-        )
-        this.#reporter.applied(standing.progress.lastId)
+        standing = await attempts.with(events, () => this.#model.apply(batch, checked))
+        const { lastId } = standing.progress
+        this.#reporter.applied(lastId)
+        left = left.filter(({ id }) => id > lastId)
+        // Another instance has moved the position, so the rest must continue that one.
+        if (lastId !== last.id && left.length > 0)
+          await this.#continuity.check(standing.progress, left)
       }
     }
     return standing

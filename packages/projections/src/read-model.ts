@@ -9,6 +9,7 @@ import {
   type Versions,
   decodeVersions,
   encodeVersions,
+  isSamePosition,
   progressOf,
   withNew,
   withNextAsCurrent,
@@ -78,12 +79,13 @@ export class ReadModel<Transaction> {
   }
 
   /**
-   * Applies the events that were not applied yet, which may be none, if another instance was faster.
-   * `after` is the id up to which all events must have been applied.
+   * Applies the events after `checked`, the position that the caller has compared with the log. Changes
+   * nothing if another instance has stored another position, which may be of another history.
    */
-  apply({ events, logId, point, isOwn, mayPublish }: Batch, after: bigint): Promise<Standing> {
+  apply({ events, logId, point, isOwn, mayPublish }: Batch, checked: Progress): Promise<Standing> {
     return this.#update((stored) => {
-      const progress = this.#appliedThrough(stored, after)
+      const progress = this.#progressAt(stored, checked)
+      if (progress === undefined) return undefined
       const left = events.filter(({ id }) => id > progress.lastId)
       if (left.length === 0) return undefined
       const { id: lastId, topic, sequence } = left.at(-1)!
@@ -98,12 +100,13 @@ export class ReadModel<Transaction> {
   }
 
   /**
-   * Lets queries read this version, unless the former one shows events that it lacks. All events up to
-   * `after` must have been applied, and it needs none between that and `readId`.
+   * Lets queries read this version, unless the former one shows events that it lacks, or the stored
+   * position is not `checked`. The version needs no event between that position and `readId`.
    */
-  publish(after: bigint, readId: bigint): Promise<Standing> {
+  publish(checked: Progress, readId: bigint): Promise<Standing> {
     return this.#update((versions) => {
-      const { lastId } = this.#appliedThrough(versions, after)
+      if (this.#progressAt(versions, checked) === undefined) return undefined
+      const { lastId } = checked
       return this.#publication(
         { versions: versions!, steps: [] },
         lastId > readId ? lastId : readId,
@@ -153,13 +156,15 @@ export class ReadModel<Transaction> {
     return { progress: this.#progress(versions)!, shownId }
   }
 
-  /** Throws if the position is before an event that was applied. */
-  #appliedThrough(versions: Versions | undefined, after: bigint): Progress {
+  /** The stored progress, if it is at `checked`. Throws if it is before an event that was applied. */
+  #progressAt(versions: Versions | undefined, checked: Progress): Progress | undefined {
     const progress = this.#progress(versions)
-    if (progress !== undefined && progress.lastId >= after) return progress
+    if (progress !== undefined && progress.lastId >= checked.lastId) {
+      return isSamePosition(progress, checked) ? progress : undefined
+    }
     throw new GoetheError(
       'GOETHE_FENCED',
-      `Somebody has moved projection '${this.#store.name}' back before event ${after}, for example by ` +
+      `Somebody has moved projection '${this.#store.name}' back before event ${checked.lastId}, for example by ` +
         'restoring a backup of its database; the next attempt continues from there',
     )
   }

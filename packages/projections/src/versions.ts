@@ -65,6 +65,11 @@ export function progressOf(
   return progress
 }
 
+/** Two histories may have the same id, so the point counts too. */
+export function isSamePosition(one: Progress, other: Progress): boolean {
+  return one.lastId === other.lastId && one.last?.point === other.last?.point
+}
+
 /** Adds a version without events: beside the current one, or in its place. */
 export function withNew(
   versions: Versions | undefined,

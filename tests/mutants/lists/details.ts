@@ -64,7 +64,7 @@ export const mutants: readonly Mutant[] = [
     promise: 'Histories do not mix',
     file: 'packages/projections/src/continuity.ts',
     before: 'if (answer?.includes === false) throw',
-    after: 'if (answer?.includes === false && id === 0n) throw',
+    after: 'if (answer?.includes === false && event.id === 0n) throw',
     tests: ['packages/projections/src/continuity.int.test.ts'],
   },
   {
