@@ -92,13 +92,15 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     this.#directory = directory
     this.#loss = undefined
     this.#damage = undefined
-    directory.watch((error) => {
-      this.#loss = error
-      queueMicrotask(() => {
-        this.emit('failure', error)
-        // Reads can start a compaction too.
-        this.close().catch(() => undefined)
-      })
+    directory.watch((error) => this.#stop(error))
+  }
+
+  #stop(error: Error): void {
+    this.#loss = error
+    queueMicrotask(() => {
+      this.emit('failure', error)
+      // Reads can start a compaction too.
+      this.close().catch(() => undefined)
     })
   }
 
@@ -138,7 +140,8 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     for await (const { message } of verifyPinnedLevel(directory, check)) {
       // The files of another directory are no damage.
       directory.check()
-      throw (this.#damage = damageError(message))
+      this.#stop((this.#damage = damageError(message)))
+      throw this.#damage
     }
   }
 
