@@ -1,5 +1,7 @@
 /** Reads the profile that AWS_PROFILE names, or the default one, from the files of AWS's tools. */
-import { getProfileName, parseKnownFiles } from '@smithy/core/config'
+import { readFile, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { getHomeDir, getProfileName, parseKnownFiles } from '@smithy/core/config'
 import { NoCredentials } from './s3-credentials.js'
 
 export interface AwsProfile {
@@ -13,10 +15,12 @@ export interface AwsProfile {
 
 type Section = Readonly<Record<string, string | undefined>>
 
-const credentialsKey = /^(aws_access_key_id|role_arn|credential_process|login_session|sso_\w+)$/
+const credentialsKey = /^(aws_\w*access_key\w*|role_arn|credential_process|login_session|sso_\w+)$/i
 
 /** Also renews the SDK's copy of the files, so its providers see the profile that was checked here. */
 export async function readProfile(): Promise<AwsProfile> {
+  await checkReadable('AWS_SHARED_CREDENTIALS_FILE', 'credentials')
+  await checkReadable('AWS_CONFIG_FILE', 'config')
   const name = getProfileName({})
   const sections = new Map<string | undefined, Section>(
     Object.entries(await parseKnownFiles({ ignoreCache: true })),
@@ -37,4 +41,13 @@ export async function readProfile(): Promise<AwsProfile> {
     region: profile['region'],
     endpoint: services?.['s3.endpoint_url'] ?? profile['endpoint_url'],
   }
+}
+
+/** The SDK takes such a file for an empty one, and the log would then sign with the next source's identity. */
+async function checkReadable(variable: string, name: string): Promise<void> {
+  const path = process.env[variable] || join(getHomeDir(), '.aws', name)
+  if ((await stat(path).catch(() => undefined))?.isFile() !== true) return
+  await readFile(path).catch(() => {
+    throw new NoCredentials(`this user may not read ${path}`)
+  })
 }

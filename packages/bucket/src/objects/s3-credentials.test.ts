@@ -107,3 +107,10 @@ test.each([
     message: expect.stringContaining('the function'),
   })
 })
+
+test('refused credentials stay while their source has no others', async () => {
+  const { source, keys, credentials, key } = world()
+  source.mockResolvedValueOnce(keys('A', 60 * minute)).mockRejectedValue(new Error('down'))
+  await expect(credentials.insteadOf(await credentials.current())).rejects.toThrow('no credentials')
+  expect(await key()).toBe('A')
+})

@@ -85,8 +85,9 @@ export class RenewedCredentials {
 
   /** Resolves with undefined if the source has only the keys that the server has refused. */
   async insteadOf(refused: SigningKeys): Promise<SigningKeys | undefined> {
-    if (this.#kept?.keys === refused) this.#kept = undefined
-    const keys = await this.current()
+    // The refusal may pass, so the old keys stay until the source has others.
+    const isKept = this.#kept?.keys === refused && !this.#isClosed
+    const keys = await (isKept ? this.#inTime(this.#ask()) : this.current())
     return JSON.stringify(keys) === JSON.stringify(refused) ? undefined : keys
   }
 
