@@ -6,6 +6,7 @@
 import type { CursorContext } from '../cursor/cursor.js'
 import type { FailedWork } from '../cursor/cursor-list.js'
 import { ReadBudget, endsCount } from '../cursor/read-budget.js'
+import { damagedRangeOf } from '../errors.js'
 import { newCursorRecord } from '../format/cursor-record.js'
 import { originOf, topicsOf } from '../format/dead-letter-origin.js'
 import { SequenceRanges } from '../format/sequence-ranges.js'
@@ -47,7 +48,7 @@ export class LetterCounts {
       for (const topic of this.#inTurn(await letterHolders(this.#context.store))) {
         const hadBudget = !budget.isSpent
         try {
-          await this.#update(topic, tallies, budget)
+          while (!(await this.#updateUpToDamage(topic, tallies, budget)));
         } catch (error) {
           // Damage in a dead-letter topic must not hide the consumers.
           if (!endsCount(error)) throw error
@@ -66,6 +67,23 @@ export class LetterCounts {
     return [...topics].sort((one, other) => (spentAt.get(one) ?? 0) - (spentAt.get(other) ?? 0))
   }
 
+  /** Resolves with false if it has passed damaged events, and the count has to go on behind them. */
+  async #updateUpToDamage(
+    topic: string,
+    tallies: Map<string, Tally>,
+    budget: ReadBudget,
+  ): Promise<boolean> {
+    try {
+      await this.#update(topic, tallies, budget)
+      return true
+    } catch (error) {
+      const [tally, damaged] = [tallies.get(topic), damagedRangeOf(error)]
+      if (!tally || !damaged || damaged.lastSequence <= tally.throughSequence) throw error
+      tally.throughSequence = damaged.lastSequence
+      return false
+    }
+  }
+
   async #update(topic: string, tallies: Map<string, Tally>, budget: ReadBudget): Promise<void> {
     const { states, cursors, readFrom } = budget.context
     const { record, trimmed, lastSequence } = await states.load(topic)
@@ -79,7 +97,7 @@ export class LetterCounts {
       noted.session,
       wentBack,
     ].join()
-    const known = this.#tallies.get(topic)
+    const known = tallies.get(topic) ?? this.#tallies.get(topic)
     const tally: Tally =
       known?.basis === basis ? known : { basis, throughSequence: 0, counts: new Map() }
     tallies.set(topic, tally)

@@ -183,6 +183,22 @@ test('a list of consumers counts large dead letters over several calls', async (
   expect(await failed()).toBe(12)
 })
 
+test('a damaged dead letter does not hide the later ones', async () => {
+  const level = new MemoryLevel<string, Uint8Array>({ valueEncoding: 'view' })
+  await using log = await EventLog.open(level)
+  await log.append('a', ['one', 'two', 'three'])
+  for await (const delivery of log.consumer('a', 'worker', {
+    maxAttempts: 1,
+    deadLetter: 'failed',
+  })) {
+    await delivery.nack()
+    if (delivery.event.sequence === 3) break
+  }
+  const [key] = await level.keys({ gt: '!events!failed', limit: 1, keyEncoding: 'view' }).all()
+  await level.put(key!, new Uint8Array(0), { keyEncoding: 'view' })
+  expect(await log.cursors({ topic: 'a' })).toMatchObject([{ failed: 2 }])
+})
+
 /** Counts the bytes of the values that leave the database from now on. */
 function watchReads(level: MemoryLevel): { bytes: number } {
   const read = { bytes: 0 }
