@@ -127,6 +127,16 @@ function isArrayOfObjects(start: Uint8Array): boolean {
  * were closed here. A line of a log such as `[INFO] started` is not such a beginning.
  */
 function isJsonBegun(line: string): boolean {
+  const end = missingBracketsOf(line)
+  if (end === '') return false
+  const begun = line.trimEnd()
+  return [begun, begun.replace(/,$/, ''), `${begun}null`, `${begun}:null`].some((text) => {
+    return isJson(text + end)
+  })
+}
+
+/** Returns the brackets that would close those that a line leaves open outside of its strings. */
+export function missingBracketsOf(line: string): string {
   const closing: string[] = []
   let inString = false
   for (let at = 0; at < line.length; at++) {
@@ -135,17 +145,11 @@ function isJsonBegun(line: string): boolean {
       if (character === '\\') at++
       else if (character === '"') inString = false
     } else if (character === '"') inString = true
-    else if (character === '{') closing.unshift('}')
-    else if (character === '[') closing.unshift(']')
-    else if (character === '}' || character === ']') closing.shift()
+    else if (character === '{') closing.push('}')
+    else if (character === '[') closing.push(']')
+    else if (character === '}' || character === ']') closing.pop()
   }
-  // A JSON string cannot continue on the next line.
-  if (inString || closing.length === 0) return false
-  const begun = line.trimEnd()
-  const end = closing.join('')
-  return [begun, begun.replace(/,$/, ''), `${begun}null`, `${begun}:null`].some((text) => {
-    return isJson(text + end)
-  })
+  return closing.reverse().join('')
 }
 
 function opensJson(byte: number | undefined): boolean {

@@ -1,15 +1,15 @@
 /** Keeps the lines of a JSON document from becoming events because a remark hid its beginning. */
 import { InputError } from './input-error.js'
-import { opensJsonLines } from './input-format.js'
+import { missingBracketsOf, opensJsonLines } from './input-format.js'
 import type { InputRecord } from './input-record.js'
 import { beginsLikeRemark, possibleRemarkOf } from './remarks.js'
 
-/** Stops at JSON over several lines that is in a fence, or that only comments precede. */
+/** Stops at JSON over several lines that only comments precede, and at an open bracket from a fence on. */
 export async function* withoutFragments(
   lines: AsyncIterable<InputRecord[]>,
 ): AsyncGenerator<InputRecord[]> {
   let hasData = false
-  /** The sentences that name the open fence, and the first line if only comments have come. */
+  /** The places of the first fence and the first comment. */
   let fence: string | undefined
   let comment: string | undefined
   for await (const records of lines) {
@@ -17,20 +17,26 @@ export async function* withoutFragments(
       const remark = beginsLikeRemark(payload)
         ? possibleRemarkOf(String(payload.subarray(0, 200)))
         : undefined
-      if (remark === 'a Markdown fence') {
-        fence = fence === undefined ? `${place} is ${remark} around` : undefined
-      } else if (remark === 'a comment') {
-        comment ??= `${place} is ${remark} above`
-      } else {
-        const cause = fence ?? (hasData ? undefined : comment)
-        hasData = true
-        if (cause === undefined || !opensJsonLines(payload)) continue
-        throw new InputError(`${cause} JSON that has several lines`, {
-          advice: 'Remove all but the JSON. To store each line as text, pass --format lines',
-          removesEarlierLines: true,
-        })
+      if (remark === 'a Markdown fence') fence ??= place
+      if (remark === 'a comment') comment ??= place
+      if (fence !== undefined && missingBracketsOf(String(payload)) !== '') {
+        refuse(
+          `${fence} is a Markdown fence around JSON that has several lines, it seems. ${place} leaves a bracket open`,
+        )
+      }
+      if (remark !== undefined || hasData) continue
+      hasData = true
+      if (comment !== undefined && opensJsonLines(payload)) {
+        refuse(`${comment} is a comment above JSON that has several lines`)
       }
     }
     yield records
   }
+}
+
+function refuse(message: string): never {
+  throw new InputError(message, {
+    advice: 'Remove all but the JSON. To store each line as text, pass --format lines',
+    removesEarlierLines: true,
+  })
 }

@@ -156,6 +156,50 @@ test('the error at a fence behind prose says that its advice removes earlier lin
   await expect(records.toArray()).rejects.toMatchObject({ removesEarlierLines: true })
 })
 
+test.each(['#order,customer\n#1001,anna\n#1002,bo\nEnd\n', '# a,b\n# 1,anna\n(1 row)\n'])(
+  'a table that skips lines and has no row is refused (%#)',
+  async (text) => {
+    const { said, hasStopped } = await read('t.csv', text, Infinity)
+    expect(hasStopped).toBe(true)
+    expect(said).toContain('a comment, but no row')
+  },
+)
+
+test.each([
+  ['region,land,sum\nEurope,DE,1\n,FR,2\n,IT,2\n,ES,2\n,PL,3\n,,10\n', 7],
+  ['task,time\na,1h 10m\nb,2h 10m\n,3h 20m\n', 4],
+])('amounts in an unusual pattern of cells are totals (%#)', async (text, line) => {
+  const { said } = await read('t.csv', text, Infinity)
+  expect(said.match(/Line \d+(?=.*totals)/g)).toEqual([`Line ${line}`])
+})
+
+test.each([7, Infinity])('20 titles are skipped in chunks of %d bytes', async (bytes) => {
+  const text = `${'Title\n'.repeat(20)}a,b,c\n${'x,y,z\n'.repeat(30)}`
+  const { events } = await read('t.csv', text, bytes)
+  expect(events).toEqual(Array.from({ length: 30 }, () => '{"a":"x","b":"y","c":"z"}'))
+})
+
+test('a note names a fence that closes on its own line', async () => {
+  const { said, hasStopped } = await read('t.json', '{"a":1}\n```{"a":"["}```\n', 7)
+  expect(hasStopped).toBe(false)
+  expect(said).toContain('Line 2 of t.json looks like a Markdown fence')
+})
+
+test.each(['```json\n[ // orders', '```[', 'Here:\n````md\n```json\n[', '```js\nconst all = ['])(
+  'an open bracket stops the lines from a fence on (%#)',
+  async (start) => {
+    const { said, hasStopped } = await read('t.json', `${start}\n{"a":1}\n]\n`, Infinity)
+    expect(hasStopped).toBe(true)
+    expect(said).toContain('leaves a bracket open')
+  },
+)
+
+test('a cell of 10 MB behind an empty cell is data', async () => {
+  const text = `name,samples\nx,1\n,€ ${'1234 '.repeat(2e6)}\n`
+  const { events, said } = await read('t.csv', text, 65_536)
+  expect({ count: events.length, said }).toEqual({ count: 2, said: '' })
+}, 120_000)
+
 /** Reads a file. `said` has its notes and its error. */
 async function read(
   name: string,

@@ -4,7 +4,7 @@ import { InputError } from './input-error.js'
 export type Remark = 'a Markdown fence' | 'a comment'
 
 /** Logs underline and separate their lines with longer rows of tildes. */
-const fence = /^\s*(`{3,}[^`]*|~{3,4}\s*([\w+-]+\s*)?)$/
+const fence = /^\s*(```|~{3,4}\s*([\w+-]+\s*)?$)/
 const clearComment = /^\s*((#+|\/\/+|--)(\s+\S|\[?\{")|(#+|\/\/+)\s*$|\/\*+(\s|$)|<!--)/
 const possibleComment = /^\s*(#|\/\/|\/\*|--)/
 

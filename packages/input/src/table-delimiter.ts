@@ -22,8 +22,10 @@ export function isSpaced(sample: string, { delimiter, columns }: TableShape): bo
 }
 
 const delimiters = [',', ';', '\t', '|']
-/** There are only a few titles above a header, and a few lines in a footer. */
-const oddLinesMax = 5
+/** A spreadsheet may have many lines above its header. More than these are rows of one column. */
+export const titlesMax = 20
+/** A footer has only a few lines. */
+const footerLinesMax = 5
 
 /** A way to read a table: a delimiter, and a line as the header. */
 interface Fit extends TableShape {
@@ -86,7 +88,7 @@ function fitsOf(lines: readonly string[], candidates: readonly string[], isWhole
   const fits = candidates.flatMap((delimiter) => {
     const widths = widthsOf(lines.join(''), delimiter, isWhole)
     // Of the comments, the first and the last few may be the header.
-    const isNear = (at: number): boolean => at === 0 || Math.abs(at - comments) <= oddLinesMax
+    const isNear = (at: number): boolean => at === 0 || Math.abs(at - comments) <= titlesMax
     return widths.flatMap((columns, at): Fit[] => {
       if (columns === 1 || !isNear(at)) return []
       const titles = widths.slice(comments, at)
@@ -94,7 +96,7 @@ function fitsOf(lines: readonly string[], candidates: readonly string[], isWhole
       const below = widths.slice(Math.max(at + 1, comments))
       const misfits = below.filter((width) => width !== columns).length
       const rows = 1 + below.length - misfits
-      if (misfits > Math.max(rows, oddLinesMax)) return []
+      if (misfits > Math.max(rows, footerLinesMax)) return []
       const isLikeTitle = (below[0] ?? columns) !== columns
       return [{ delimiter, columns, titles: titles.length + Number(isLikeTitle), rows, misfits }]
     })

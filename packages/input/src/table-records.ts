@@ -12,6 +12,7 @@ import {
   dataLinesOf,
   isSpaced,
   shapeOfTable,
+  titlesMax,
 } from './table-delimiter.js'
 import { InputError } from './input-error.js'
 import { type Remark, refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
@@ -19,9 +20,8 @@ import { TotalsRow } from './totals-row.js'
 
 /** This many bytes or rows are enough to detect the shape of a table. */
 const sampleBytes = 64 * 1024
-const sampleRows = 20
-/** A spreadsheet may have many lines above its header. More than these are rows of one column. */
-const titlesMax = 20
+/** The titles leave room for the header and a row. */
+const sampleRows = titlesMax + 2
 
 interface TableOptions {
   /** The character between columns. Detected if undefined. */
@@ -113,6 +113,8 @@ class Table {
   readonly #totals = new TotalsRow()
   #hasToldRemark = false
   #titles = 0
+  /** Says what the first skipped line seems to be. */
+  #firstSkipped: string | undefined
   #hasRow = false
   readonly #name: string
   readonly #shape: TableShape
@@ -140,8 +142,11 @@ class Table {
       return { payload, place, isRow: true }
     }
     const skipped = this.#whyNoHeader(record)
-    if (skipped === 'a title' && ++this.#titles > titlesMax) this.#refuseTitles()
+    if (skipped === 'a title' && ++this.#titles > titlesMax) {
+      this.#refuseSkipped(`over ${titlesMax} titles`)
+    }
     if (skipped !== undefined) {
+      this.#firstSkipped ??= skipped
       this.notes.push(
         `${place} is ${skipped} above the header and is skipped: ${record[0]!.slice(0, 60)}`,
       )
@@ -162,7 +167,10 @@ class Table {
 
   /** Call this after the last row. */
   end(): void {
-    if (this.#titles > 0 && !this.#hasRow) this.#refuseTitles()
+    // The skipped lines may have been the rows.
+    if (this.#firstSkipped !== undefined && !this.#hasRow) {
+      this.#refuseSkipped(`${this.#firstSkipped}, but no row`)
+    }
     for (const place of this.#totals.places) {
       this.notes.push(
         `${place} looks like a row of totals, but is read as an event like the other rows`,
@@ -174,11 +182,10 @@ class Table {
     return new InputError(`${this.#name} is not a valid table: ${error.message}`, { cause: error })
   }
 
-  #refuseTitles(): never {
-    const fault = this.#titles > titlesMax ? `over ${titlesMax} titles` : 'a title, but no row'
+  #refuseSkipped(fault: string): never {
     throw new InputError(`${this.#name} seems to have ${fault}`, {
       advice:
-        'Remove the lines above the header. If the table has one column, remove its empty columns, and quote values that contain the delimiter',
+        'Remove the lines above the header and below the rows. If the table has one column, remove its empty columns, and quote values that contain the delimiter',
     })
   }
 

@@ -5,8 +5,8 @@ const word = String.raw`((grand|sub|zwischen|end)[ -]?)?(totals?|totale|totaal|t
 /** The first or the last word of a cell. Signs around it do not count, as in `**Total:**`. */
 const label = new RegExp(String.raw`^[^\p{L}]*?${word}(?!\p{L})|(?<!\p{L})${word}[^\p{L}]*$`, 'iu')
 
-/** A cell of amounts has at most three letters, for a currency such as `US$` or `NZD`. */
-const amount = /^\P{L}*(\p{L}{1,3}\P{L}*)?$/u
+/** An amount has at most three letters in a row, as in `US$ 3`, `3 NZD` or `3h 20m`. */
+const longWord = /\p{L}{4}/u
 
 /** A few rows may follow the totals, such as a tax. */
 const lastRowsMax = 3
@@ -40,17 +40,23 @@ export class TotalsRow {
   }
 }
 
-/** Returns what a row has in common with totals: each label with its column, and bare amounts. */
+/** Returns what a row has in common with totals: each label with its column, and bare amounts by their pattern. */
 function signsOf(cells: readonly string[]): string[] {
   const labels = cells.flatMap((cell, column) => {
     const text = cell.trim()
     return text.length <= labelLengthMax && label.test(text) ? `${column} ${text}` : []
   })
-  return isBare(cells) ? ['bare', ...labels] : labels
+  return isBare(cells) ? [cells.map(kindOf).join(), ...labels] : labels
 }
 
 /** Whether a row has only amounts behind an empty cell. */
 function isBare(cells: readonly string[]): boolean {
   if (cells[0]!.trim() !== '') return false
-  return cells.some((cell) => /\d/.test(cell)) && cells.every((cell) => amount.test(cell))
+  const isShort = cells.every((cell) => cell.length <= labelLengthMax && !longWord.test(cell))
+  return isShort && cells.some((cell) => kindOf(cell) === 'number')
+}
+
+function kindOf(cell: string): 'empty' | 'number' | 'text' {
+  if (cell.trim() === '') return 'empty'
+  return /\d/.test(cell) ? 'number' : 'text'
 }
