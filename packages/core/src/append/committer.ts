@@ -223,7 +223,8 @@ export class Committer {
         // ended.
         if (before !== undefined) {
           writing.catch(() => undefined)
-          if (!(await before)) throw await writing.then(outOfOrder, rejectionOf)
+          if (!(await before))
+            throw writing === done ? this.#failure : await writing.then(outOfOrder, rejectionOf)
         }
         await writing
       }

@@ -435,7 +435,11 @@ export class Readers {
       case 'sequence': {
         // The id behind the end may go to the first event of an append meanwhile.
         const back = reverse && position.sequence > state.lastSequence ? 1n : 0n
-        return idOf(await this.#find(state, position.sequence)) - back
+        const found = await this.#find(state, position.sequence)
+        // Among damaged events, the id is only a lower bound. A cache may still have them, so this reports the damage.
+        const isStored = back === 0n && position.sequence > state.trimmed.sequence
+        if (reverse && isStored && typeof found === 'bigint') await this.#next(state, found)
+        return idOf(found) - back
       }
       case 'cursor': {
         const record = await this.#context.cursors.read(state.topic, position.consumer)

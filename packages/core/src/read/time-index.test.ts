@@ -89,3 +89,19 @@ it.for([1, 2, 3, 4, 5])('finds a sequence if a merge comes before read %i', asyn
   })
   expect((await log.seek('a', 6))?.sequence).toBe(6)
 })
+
+it('does not read back from the wrong event of a damaged block that is still in memory', async () => {
+  const database = new MemoryLevel<Uint8Array, Uint8Array>({
+    keyEncoding: 'view',
+    valueEncoding: 'view',
+  })
+  await using log = await EventLog.open(database)
+  await log.append('a', [one, one, one])
+  const { lastId } = await log.append('a', [one, one, one])
+  await log.read('a').toArray()
+  // As a disk does it: without the event `write`.
+  const key = appendId(keyspaces('').events.topicPrefix('a'), lastId)
+  await (database as any)._put(Buffer.from(key), Buffer.alloc(0), {})
+  const back = log.read('a', { from: 6, reverse: true }).toArray()
+  await expect(back).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
+})
