@@ -92,16 +92,17 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     this.#directory = directory
     this.#loss = undefined
     this.#damage = undefined
-    directory.watch((error) => this.#stop(error))
+    directory.watch((error) => void this.#stop(error))
   }
 
-  #stop(error: Error): void {
+  #stop(error: Error): Error {
     this.#loss = error
     queueMicrotask(() => {
       this.emit('failure', error)
       // Reads can start a compaction too.
       this.close().catch(() => undefined)
     })
+    return error
   }
 
   async _close(): Promise<void> {
@@ -135,13 +136,12 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
   /** @internal See `Database.checkTables`. */
   async checkTables(check?: TableCheck): Promise<void> {
     const directory = this.#directory
-    if (this.#damage !== undefined) throw this.#damage
+    if (this.#damage !== undefined) throw this.#stop(this.#damage)
     if (directory === undefined) return
     for await (const { message } of verifyPinnedLevel(directory, check)) {
       // The files of another directory are no damage.
       directory.check()
-      this.#stop((this.#damage = damageError(message)))
-      throw this.#damage
+      throw this.#stop((this.#damage = damageError(message)))
     }
   }
 

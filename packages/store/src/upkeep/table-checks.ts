@@ -35,7 +35,7 @@ export class TableChecks {
    */
   async expectIntact(compacted?: KeyRange): Promise<void> {
     const damage = this.#damage ?? (await this.#check(compacted ? { compacted } : {}))
-    if (damage !== undefined) throw damage
+    if (damage !== undefined) throw this.parts.writer.distrustIndex(damage)
   }
 
   /** Remembers what another check has found, because a compaction may hide it from the next one. */
