@@ -1,6 +1,6 @@
 /** Where `goethe backup` writes: standard output, a file, or a directory that keeps many backups. */
 import { createReadStream } from 'node:fs'
-import { lstat, mkdir, realpath, stat } from 'node:fs/promises'
+import { mkdir, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import { type ByteSink, type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
 import { exportEndBytesMax, originOfExport, recordsHashOf } from '@goethe/core/contract'
@@ -10,7 +10,7 @@ import { exportRefusal } from './export-refusal.js'
 import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
 import { LastBytes, lastBytesOf } from './last-bytes.js'
-import { NewFile } from './new-file.js'
+import { NewFile, fileAt } from './new-file.js'
 import type { Shell } from './shell.js'
 
 /** The destination of one backup. */
@@ -73,17 +73,6 @@ async function fileTarget(
     },
     close: () => file.close(),
   }
-}
-
-/** The new file takes the place of the old one, which must not happen to a link, a pipe or a device. */
-async function fileAt(path: string): Promise<string> {
-  const found = await stat(path).catch(() => undefined)
-  if (found === undefined) return path
-  if (found.isFile()) return (await lstat(path)).isSymbolicLink() ? realpath(path) : path
-  throw new Failure(`${path} is neither a file nor a directory`, {
-    advice: 'Pass - to write to standard output',
-    exitCode: exitCode.wrongUsage,
-  })
 }
 
 function standardOutput({ output }: Shell, { after = 0n, sinceLast }: BackupRange): BackupTarget {

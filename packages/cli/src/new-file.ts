@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
-import { type FileHandle, open, rm, stat } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { type FileHandle, open, readlink, rm, stat } from 'node:fs/promises'
+import { dirname, isAbsolute, sep } from 'node:path'
+import { exitCode } from './output/exit-code.js'
 import { Failure } from './output/failure.js'
 
 /**
@@ -83,4 +84,21 @@ async function hashOf(path: string): Promise<string> {
   const hash = createHash('sha256')
   for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer)
   return hash.digest('hex')
+}
+
+/** Where the file has to go that a user has named. A `NewFile` must not take the place of a link, a pipe or a device. */
+export async function fileAt(path: string): Promise<string> {
+  const found = await stat(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ELOOP') throw new Failure(`${path} is a link that leads in a circle`)
+  })
+  if (found?.isFile() === false) {
+    throw new Failure(`${path} is not a regular file`, {
+      advice: 'Pass the name of a file, or write to standard output',
+      exitCode: exitCode.wrongUsage,
+    })
+  }
+  const target = await readlink(path).catch(() => undefined)
+  if (target === undefined) return path
+  // The system resolves `..` in the target, which `join` would remove first.
+  return fileAt(isAbsolute(target) ? target : `${dirname(path)}${sep}${target}`)
 }

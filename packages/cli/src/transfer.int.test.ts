@@ -241,12 +241,11 @@ describe('backup and restore', () => {
     async () => {
       const [file, link, device] = ['file', 'link', 'device'].map((name) => join(folder, name))
       await goethe(['append', 'orders', 'Faust'])
-      await writeFile(file!, '')
       await symlink(file!, link!)
       await symlink('/dev/null', device!)
       await goethe(['backup', link!])
       expect((await readFile(file!)).includes('Faust')).toBe(true)
-      expect((await goethe(['backup', device!])).stderr).toContain('neither a file nor')
+      expect((await goethe(['backup', device!])).stderr).toContain('not a regular file')
     },
   )
 

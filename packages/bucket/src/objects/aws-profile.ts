@@ -45,9 +45,12 @@ export async function readProfile(): Promise<AwsProfile> {
 
 /** The SDK takes such a file for an empty one, and the log would then sign with the next source's identity. */
 async function checkReadable(variable: string, name: string): Promise<void> {
-  const path = process.env[variable] || join(getHomeDir(), '.aws', name)
-  if ((await stat(path).catch(() => undefined))?.isFile() !== true) return
-  await readFile(path).catch(() => {
+  const named = process.env[variable]?.replace(/^~(?=\/)/, getHomeDir)
+  const path = named || join(getHomeDir(), '.aws', name)
+  // Containers often run as another user than the owner of their home directory.
+  if (!named && (await stat(path).catch(() => undefined)) === undefined) return
+  await readFile(path).catch(({ code }: NodeJS.ErrnoException) => {
+    if (code !== 'EACCES' && code !== 'EPERM') return
     throw new NoCredentials(`this user may not read ${path}`)
   })
 }

@@ -31,3 +31,16 @@ it('a writer takes another directory for its bucket only if that is current or e
   swapIn('empty')
   expect(await objects.create('chain/4', Buffer.from('Stella'))).toBe(true)
 })
+
+it('a reader does not take an older copy for its bucket', async () => {
+  await using folder = await tempFolder()
+  const at = (name: string) => join(folder.path, name)
+  const [writer, reader] = [1, 2].map(() => new FileObjects('file:///bucket', at('bucket')))
+  await writer!.create('chain/1', Buffer.from('Faust'))
+  cpSync(at('bucket'), at('older'), { recursive: true })
+  await writer!.create('chain/2', Buffer.from('Egmont'))
+  await reader!.get('chain/2')
+  renameSync(at('bucket'), at('away'))
+  renameSync(at('older'), at('bucket'))
+  await expect(reader!.get('chain/3')).rejects.toMatchObject(unavailable)
+})

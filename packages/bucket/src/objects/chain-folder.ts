@@ -1,44 +1,55 @@
 /**
- * The folder of the links that a writer has written. Its path may lead to another one later: after the end of a mount
- * that has covered an older copy, or after a change of a link.
+ * The folder of the links that a log has read or written. Its path may lead to another one later: after the end of a
+ * mount that has covered an older copy, or after a change of a link.
  */
 import { readFile, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 
-export class WrittenFolder {
+export class ChainFolder {
   readonly #path: string
   #identity: string | undefined
+  /** The latest link that the log has seen. */
   #last: { readonly name: string; readonly bytes: Uint8Array } | undefined
 
   constructor(path: string) {
     this.#path = path
   }
 
-  /** Call it after `isReplaced`, for a file that was just written into the folder. */
-  async noteWritten(name: string, bytes: Uint8Array): Promise<void> {
-    this.#identity ??= await this.#identify()
-    this.#last = { name, bytes: Buffer.from(bytes.subarray(0, comparedBytes)) }
+  /** Changes when `isReplaced` accepts another inode. */
+  get identity(): string | undefined {
+    return this.#identity
   }
 
-  /**
-   * Another inode still counts as the same folder if it has the last link, as after a new mount. An empty folder counts
-   * too: that is how an operator asks for a full copy. A missing one is left to the caller.
-   */
+  /** Call it after `isReplaced`, for a link that was just read or written. Names sort as their numbers do. */
+  async note(name: string, bytes: Uint8Array): Promise<void> {
+    this.#identity ??= await this.#identify()
+    if (name > (this.#last?.name ?? ''))
+      this.#last = { name, bytes: Buffer.from(bytes.subarray(0, comparedBytes)) }
+  }
+
+  /** A missing folder is left to the caller. */
   async isReplaced(): Promise<boolean> {
     if (this.#last === undefined) return false
     const identity = await this.#identify().catch(() => undefined)
     if (identity === undefined || identity === this.#identity) return false
-    const { name, bytes } = this.#last
-    const found = await readFile(join(this.#path, name)).catch(() => undefined)
-    const hasLast = found?.subarray(0, comparedBytes).equals(bytes) === true
-    if (!hasLast && (await readdir(this.#path)).length > 0) return true
+    if (!(await this.#mayContinue(this.#last))) return true
     this.#identity = identity
     return false
   }
 
+  /** Another inode counts as the same folder after a new mount, and when an operator asks for a full copy. */
+  async #mayContinue({ name, bytes }: { name: string; bytes: Uint8Array }): Promise<boolean> {
+    const found = await readFile(join(this.#path, name)).catch(() => undefined)
+    if (found !== undefined) return found.subarray(0, comparedBytes).equals(bytes)
+    const names = await readdir(this.#path)
+    // A collection may have deleted the link. The headers of later ones tell whose they are.
+    return names.length === 0 || names.some((other) => other > name)
+  }
+
+  /** A new folder may get the inode of a removed one, but not its time of birth. */
   async #identify(): Promise<string> {
-    const { dev, ino } = await stat(this.#path, { bigint: true })
-    return `${dev}:${ino}`
+    const { dev, ino, birthtimeNs } = await stat(this.#path, { bigint: true })
+    return `${dev}:${ino}:${birthtimeNs}`
   }
 }
 

@@ -7,6 +7,7 @@ import { link, mkdir, open, readFile, readdir, rm, stat, unlink } from 'node:fs/
 import { basename, dirname, join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { replaceFile, syncDirectory } from '@goethe/store'
+import { ChainFolder } from './chain-folder.js'
 import {
   type ListedObject,
   type Listing,
@@ -16,7 +17,6 @@ import {
   unavailable,
   unusable,
 } from './object-store.js'
-import { WrittenFolder } from './written-folder.js'
 
 const chainFolder = 'chain'
 /** A call on a network drive may never end. */
@@ -28,20 +28,20 @@ export class FileObjects implements ObjectStore {
   readonly url: string
   readonly lacksClock = true
   readonly #root: string
-  readonly #chain: WrittenFolder
+  readonly #chain: ChainFolder
   #hasChain = false
   #overdueCalls = 0
 
   constructor(url: string, root: string) {
     this.url = url
     this.#root = root
-    this.#chain = new WrittenFolder(join(root, chainFolder))
+    this.#chain = new ChainFolder(join(root, chainFolder))
   }
 
   get(name: string, signal?: AbortSignal): Promise<Buffer | undefined> {
     return this.#attempt(async () => {
       const bytes = await this.#unlessMissing(() => readFile(join(this.#root, name)))
-      if (bytes !== undefined) this.#noteFound(name)
+      if (bytes !== undefined) await this.#noteFound(name, bytes)
       return bytes
     }, signal)
   }
@@ -93,6 +93,7 @@ export class FileObjects implements ObjectStore {
     return this.#attempt(async () => {
       const path = join(this.#root, name)
       const fresh = join(this.#root, 'scratch', randomUUID())
+      const { identity } = this.#chain
       await this.#checkMounted()
       await this.#makeFolder(dirname(fresh))
       await this.#makeFolder(dirname(path))
@@ -107,9 +108,9 @@ export class FileObjects implements ObjectStore {
         const isNew = await unlessExists(publish(fresh, path))
         await syncDirectory(dirname(path))
         await this.#checkNotReplaced()
-        if (isNew && dirname(name) === chainFolder)
-          await this.#chain.noteWritten(basename(name), bytes)
-        this.#noteFound(name)
+        if (identity !== undefined && identity !== this.#chain.identity)
+          throw unavailable(this.url, 'its directory has changed during an upload')
+        await this.#noteFound(name, isNew ? bytes : undefined)
         return isNew
       } finally {
         await rm(fresh, { force: true })
@@ -124,8 +125,12 @@ export class FileObjects implements ObjectStore {
     await syncDirectory(dirname(path))
   }
 
-  #noteFound(name: string): void {
-    this.#hasChain ||= name.startsWith(`${chainFolder}/`)
+  /** Rejects if the object may be one of another directory. */
+  async #noteFound(name: string, bytes: Uint8Array | undefined): Promise<void> {
+    await this.#checkNotReplaced()
+    if (dirname(name) !== chainFolder) return
+    this.#hasChain = true
+    if (bytes !== undefined) await this.#chain.note(basename(name), bytes)
   }
 
   /** Tries twice, because the mount may have been gone only for the first attempt. */

@@ -7,7 +7,7 @@ import { eventFields } from '../output/event-view.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
 import { withManual } from '../output/manual.js'
 import { checkNamedTopic } from '../arguments/named-topic.js'
-import { NewFile } from '../new-file.js'
+import { NewFile, fileAt } from '../new-file.js'
 import { withLog } from '../open-log.js'
 import { jsonLine } from '../output/json-line.js'
 import {
@@ -92,8 +92,9 @@ async function sinkOf({ output }: Shell, path: string | undefined): Promise<Line
     const nothing = (): Promise<void> => Promise.resolve()
     return { write: (lines) => output.write(lines), finish: nothing, close: nothing }
   }
-  const file = await NewFile.create(path)
-  return path.endsWith('.gz') ? packed(file, path) : plain(file, path)
+  const target = await fileAt(path)
+  const file = await NewFile.create(target)
+  return path.endsWith('.gz') ? packed(file, target) : plain(file, target)
 }
 
 function plain(file: NewFile, path: string): LineSink {
