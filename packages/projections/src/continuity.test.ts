@@ -23,3 +23,38 @@ test('a gap is found also between two events of one batch', async () => {
   })
   await expect(continuity.check(progress, [second!, fourth!])).rejects.toThrow('has missed events')
 })
+
+const lost = { metadata: { redacted: { at: '2026-01-01', reason: 'damage', lost: true } } }
+
+test('a position is foreign if the stand-in at its sequence has another id', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const { lastId } = await log.append('orders', 'a')
+  const standIn = await log.append('orders', lost, { time: lastId + 10n, keepRecords: true })
+  const last = { topic: 'orders', sequence: 2, logId: log.id }
+  const history = new LogHistory(log, 'orders')
+  expect(await history.fateOf({ version: 1, lastId: standIn.lastId, last })).toBe('known')
+  expect(await history.fateOf({ version: 1, lastId: lastId + 1n, last })).toBe('foreign')
+})
+
+test('a batch gets no point from a log that has the real event in place of its stand-in', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', ['a', 'b'])
+  await using repaired = await EventLog.open(new MemoryLevel())
+  await repaired.append('orders', lost, { keepRecords: true })
+  const [standIn] = await repaired.read('orders').toArray()
+  const [first, second] = await log.read('orders').toArray()
+  const progress = { version: 1, lastId: 0n }
+  const continuity = new Continuity({
+    name: 'tally',
+    history: new LogHistory(log, 'orders'),
+    isOfOneTopic: true,
+    match: undefined,
+    skipTrimmed: false,
+    onError: () => undefined,
+    storedProgress: () => Promise.resolve(progress),
+  })
+  await expect(continuity.pointOf([first!, second!], progress)).resolves.toBeDefined()
+  await expect(continuity.pointOf([standIn!, second!], progress)).rejects.toMatchObject({
+    code: 'GOETHE_UNAVAILABLE',
+  })
+})

@@ -37,15 +37,20 @@ export class Continuity {
     throw foreignError(this.#context.name, progress)
   }
 
-  /** The point to store with an event. Rejects if that event does not continue the history of the read model. */
-  async pointOf(event: LogEvent, progress: Progress): Promise<string | undefined> {
+  /** The point to store with a batch. Rejects if its events do not continue the history of the read model. */
+  async pointOf(events: readonly LogEvent[], progress: Progress): Promise<string | undefined> {
     const { history, name } = this.#context
+    const event = events.at(-1)!
     const answer = await history.compare(progress, event.id)
     if (answer?.includes === false) throw foreignError(name, progress)
     // Two copies of a log without histories may have the same sequences.
     if (answer?.includes !== true) await this.checkLog(progress)
     // A log gives a point for any id, and another copy may have taken its address since the read.
     if (answer !== undefined && !(await history.hasHad(event))) throw replacedError(name, event)
+    // A repaired log and an intact copy have the same last event.
+    const standIn = events.find(({ redacted }) => redacted?.lost === true)
+    if (standIn !== undefined && (await history.hasOriginalOf(standIn)))
+      throw replacedError(name, standIn)
     return answer?.point
   }
 

@@ -135,6 +135,12 @@ export class LogHistory {
     return (await this.#firstOf(checkSelector(topic), { deletedAfter: id - 1n })) !== undefined
   }
 
+  /** Whether the log has the real event in the place of a stand-in that was just read. */
+  async hasOriginalOf({ topic, sequence }: LogEvent): Promise<boolean> {
+    const event = await this.#log.seek(topic, sequence, latest)
+    return event?.sequence === sequence && event.redacted?.lost !== true
+  }
+
   /** Looks for the event itself, where the history does not tell: with earlier versions, and after a repair. */
   async #guessFate({ lastId, last }: Pick<Progress, 'lastId' | 'last'>): Promise<Fate> {
     if (last === undefined) {
@@ -144,8 +150,8 @@ export class LogHistory {
     const found = await this.#log.seek(topic, lastId)
     if (found?.id === lastId && found.sequence === sequence) return 'known'
     const event = await this.#log.seek(topic, sequence, latest)
-    const isInPlace = event?.sequence === sequence
-    if (isInPlace && (event.id === lastId || event.redacted?.lost === true)) return 'known'
+    // With a stand-in that has another id, the position would repeat or skip events.
+    if (event?.sequence === sequence && event.id === lastId) return 'known'
     const described = await this.#describe(topic)
     if (described !== undefined && !isCreatedAfter(described, lastId)) {
       const isTrimmed = described.last.sequence - described.count >= sequence

@@ -260,7 +260,7 @@ export class Projection<
         const checked = standing.progress
         const events = left.slice(0, attempts.sizeFor(left))
         const last = events.at(-1)!
-        const point = await this.#continuity.pointOf(last, checked)
+        const point = await this.#continuity.pointOf(events, checked)
         const batch = { events, logId, point, isOwn: this.#isOwn, mayPublish }
         standing = await attempts.with(events, () => this.#model.apply(batch, checked))
         const { lastId } = standing.progress
