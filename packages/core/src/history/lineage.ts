@@ -96,6 +96,12 @@ export async function includes(lineage: Lineage, point: Point): Promise<boolean 
   return changes === undefined && isLost(span, lastId) ? undefined : false
 }
 
+/** True if the log has lost something up to this id. The first span also keeps the losses before it. */
+export async function reachesLoss(lineage: Lineage, id: bigint): Promise<boolean> {
+  const spans = [await lineage.spanOf(1), await spanWith(lineage, id)]
+  return id > 0n && spans.some((span) => span !== undefined && isLost(span, id))
+}
+
 /** For a point whose span the history does not have. */
 async function includesUnnamed(lineage: Lineage, point: Point): Promise<boolean | undefined> {
   const { name, lastId, changes } = point

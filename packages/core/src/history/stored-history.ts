@@ -18,6 +18,7 @@ import {
   includes,
   isUntold,
   mayReach,
+  reachesLoss,
 } from './lineage.js'
 import { lossOfMarks, withLoss } from './losses.js'
 import { numberOfKey, spanKey, spanOfEntry, spansRange } from './span-entries.js'
@@ -120,8 +121,10 @@ export class StoredHistory {
     return { point: textOfPoint(point), includes: isIncluded === 'behind' ? undefined : isIncluded }
   }
 
-  /** Rejects with GOETHE_UNAVAILABLE on a replica that may only be behind. */
+  /** For the point of an export. Rejects with GOETHE_UNAVAILABLE on a replica that may only be behind. */
   async includes(point: Point): Promise<boolean | undefined> {
+    // A bare point of an export stands for all events up to its id, and a projection's only for those that it needs.
+    if (point.name === '' && (await reachesLoss(this.storedLineage, point.lastId))) return false
     const answer = await this.#compare(point)
     if (answer !== 'behind') return answer
     throw new GoetheError(

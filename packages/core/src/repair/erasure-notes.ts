@@ -44,6 +44,23 @@ export async function isBeforeRedaction(
   return false
 }
 
+/**
+ * Call it when all other notes are written. A redaction whose events are gone has no block that gives it a note. The
+ * note for '*' then lets the next backup tell a standby to erase its trimmed events.
+ */
+export async function replaceDroppedNotes(
+  { remains, target }: Rebuild,
+  atId: bigint,
+): Promise<void> {
+  const { store } = target
+  await target.flush()
+  for await (const remnant of remains.scan(within(redactionsPrefix(store)))) {
+    if (!exists(remnant) || (await store.get(remnant.key)) !== undefined) continue
+    const noEvents = { topic: '*', firstId: 0n, lastId: 0n }
+    return target.add([redactionNote(store, atId, noEvents, new Uint8Array(0))])
+  }
+}
+
 /** Lets later redactions find the dead letters in a block, and later backups its redactions. */
 export async function writeErasureNotes(
   { target }: Rebuild,

@@ -1,4 +1,4 @@
-/** Copies the spans of the history. After a loss, the new log begins a history of its own. */
+/** Copies the spans of the history. After a loss, or with recovered events, the new log begins a history of its own. */
 import type { Span } from '../format/span-record.js'
 import { withLoss } from '../history/losses.js'
 import {
@@ -12,42 +12,59 @@ import {
 import type { Gap } from './block-chain.js'
 import type { Rebuild } from './rebuild.js'
 import { exists } from './remains.js'
+import type { Survey } from './survey.js'
 
-/** Call it when the report has all losses. `lastId` is the last id of the new log. */
+/** Call it when the report has all losses. */
 export async function copySpans(
   rebuild: Rebuild,
   gaps: readonly Gap[],
-  lastId: bigint,
+  { lastId, recoveredId }: Survey,
 ): Promise<void> {
-  const { remains, target } = rebuild
+  const { remains, target, report } = rebuild
+  // Whoever has passed a recovered event has missed it. So the span of the repair takes all events from there on.
+  const keptId = recoveredId === undefined ? lastId : recoveredId - 1n
   let spans: Span[] = []
   let length = 0
   for await (const remnant of remains.scan(spansRange(rebuild))) {
     if (!exists(remnant)) continue
     const value = await remnant.read()
     const span = value && spanOfEntry(rebuild, [remnant.key, value])
-    if (span !== undefined && span.afterId > lastId) break
+    if (span !== undefined && span.afterId > keptId) break
     length = numberOfKey(rebuild, remnant.key)
     // A search needs a row without holes.
     if (span === undefined || spans.at(-1)?.number !== length - 1) spans = []
     if (span !== undefined) spans.push(span)
   }
-  const fromId = firstLoss(rebuild, gaps)
-  const own = newSpan(length + 1, lastId)
+  const fromId = firstLoss(rebuild, gaps, recoveredId)
+  // A log without spans gets an empty one, which keeps the loss.
+  if (fromId !== undefined && length === 0) spans.push(newSpan(++length, keptId))
+  const own = newSpan(length + 1, keptId)
   const hash = Number.parseInt(own.name.slice(0, 8), 16)
   for (const [at, span] of spans.entries()) {
     const isHit = fromId !== undefined && fromId <= (spans[at + 1]?.afterId ?? lastId)
     await target.add([putSpan(rebuild, isHit ? withLoss(span, { fromId, hash }) : span)])
   }
   if (fromId !== undefined) await target.add(addSpan(rebuild, own))
+  if (recoveredId === undefined) return
+  report.changes.push({
+    message:
+      `The log has events again that it had lost without notice, from id ${recoveredId} on. So it has a new ` +
+      'history: make a full backup in a new directory, and build standbys and projections anew',
+  })
 }
 
-/** The lowest id that a loss may have had. Undefined if nothing is lost. */
-function firstLoss({ report }: Rebuild, gaps: readonly Gap[]): bigint | undefined {
+/** The lowest id that a lost or recovered event may have. Undefined if there is none. */
+function firstLoss(
+  { report }: Rebuild,
+  gaps: readonly Gap[],
+  recoveredId: bigint | undefined,
+): bigint | undefined {
   const { lost, unknown } = report
   if (unknown.length > 0 || lost.length > gaps.length) return 0n
-  if (gaps.length === 0) return undefined
   return gaps
     .map(({ before }) => before.id + 1n)
-    .reduce((one, other) => (one < other ? one : other))
+    .reduce<bigint | undefined>(
+      (one, other) => (one !== undefined && one < other ? one : other),
+      recoveredId,
+    )
 }

@@ -9,6 +9,7 @@ import { BatchWriter } from './batch-writer.js'
 import type { Gap } from './block-chain.js'
 import { BlockOrder } from './block-order.js'
 import { writeCommitsAndLabels } from './commits-and-labels.js'
+import { replaceDroppedNotes } from './erasure-notes.js'
 import { copySpans } from './history-spans.js'
 import { storedFormat, writeMeta } from './meta-entries.js'
 import { restorePackedBlocks } from './packed-blocks.js'
@@ -58,7 +59,8 @@ export async function rebuildLog(remains: Remains, options: RebuildOptions): Pro
     await copyProducers(rebuild)
     await copyWaiting(rebuild, survey.lastId)
     const index = await writeMeta(rebuild, format)
-    await copySpans(rebuild, gaps, survey.lastId)
+    await replaceDroppedNotes(rebuild, survey.lastId)
+    await copySpans(rebuild, gaps, survey)
     await target.flush()
     await reindex(target.store, index)
   } finally {

@@ -28,11 +28,10 @@ export async function fillGaps(
   at: Date,
 ): Promise<void> {
   const { order, target, keyspaces, report, features } = rebuild
-  // The key of a lost block has its last id. If that was the only one, its events get their own ids back.
   const narrowed: Gap[] = []
-  for (const { topic, before, after } of gaps) {
-    const { lastId = after.id - 1n } = await survey.blocksBetween(topic, before.id, after.id)
-    narrowed.push({ topic, before, after: { ...after, id: lastId + 1n } })
+  for (const gap of gaps) {
+    const { topic, before, after } = gap
+    for await (const part of byBlock(survey, gap)) narrowed.push(part)
     report.lost.push({
       topic,
       firstSequence: before.sequence + 1,
@@ -57,6 +56,25 @@ export async function fillGaps(
     )
     if (firstSequence === 1) await setCreatedId(rebuild, topic, firstId)
   }
+}
+
+/**
+ * Splits a gap, so that a stand-in gets the last id of each lost block. Nothing tells how many events each block had.
+ * So the last block takes all that are left, and no stand-in comes before the place of its event.
+ */
+async function* byBlock(survey: Survey, gap: Gap): AsyncGenerator<Gap, void, undefined> {
+  const { topic, after } = gap
+  let { before } = gap
+  let lastId: bigint | undefined
+  for await (const nextId of survey.blockEnds(topic, before.id, after.id)) {
+    const sequence = before.sequence + 1
+    if (lastId !== undefined && sequence + 1 < after.sequence) {
+      yield { topic, before, after: { id: lastId + 1n, sequence: sequence + 1 } }
+      before = { id: lastId, sequence }
+    }
+    lastId = nextId
+  }
+  yield { topic, before, after: lastId === undefined ? after : { ...after, id: lastId + 1n } }
 }
 
 async function setCreatedId(

@@ -16,6 +16,8 @@ export class Survey {
   #lastTopic: string | undefined
   /** The highest id that the log is known to have assigned. */
   lastId = 0n
+  /** The first of the events that the log had lost without notice, and that the repair brings back. */
+  recoveredId: bigint | undefined
 
   constructor(scratch: BatchWriter) {
     this.#scratch = scratch
@@ -60,6 +62,10 @@ export class Survey {
     if (id > this.lastId) this.lastId = id
   }
 
+  noteRecovered(id: bigint): void {
+    if (id < (this.recoveredId ?? idMax)) this.recoveredId = id
+  }
+
   async *topics(): AsyncGenerator<string, void, undefined> {
     const { store } = this.#scratch
     const { topics } = store.keyspaces
@@ -81,14 +87,21 @@ export class Survey {
     afterId: bigint,
     beforeId: bigint = idMax,
   ): Promise<{ count: number; lastId: bigint | undefined }> {
-    const range = { gt: this.#keyOf(topic, afterId), lt: this.#keyOf(topic, beforeId) }
     let count = 0
     let lastId: bigint | undefined
-    for await (const [key] of this.#scratch.store.scan(range, { keysOnly: true })) {
-      count++
-      lastId = trailingId(key)
-    }
+    for await (lastId of this.blockEnds(topic, afterId, beforeId)) count++
     return { count, lastId }
+  }
+
+  /** Yields the last ids of the blocks of a topic that end between two ids. */
+  async *blockEnds(
+    topic: string,
+    afterId: bigint,
+    beforeId: bigint,
+  ): AsyncGenerator<bigint, void, undefined> {
+    const range = { gt: this.#keyOf(topic, afterId), lt: this.#keyOf(topic, beforeId) }
+    for await (const [key] of this.#scratch.store.scan(range, { keysOnly: true }))
+      yield trailingId(key)
   }
 
   async #noteBlock(topic: string, lastId: bigint): Promise<void> {

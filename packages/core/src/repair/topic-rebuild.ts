@@ -106,6 +106,7 @@ class TopicRebuild {
       else if (remnant.isForgotten) await this.#displaced.prepend(block)
       // The other blocks are those of a deleted topic with the same name.
       else break
+      if (remnant.isForgotten) this.#survey.noteRecovered(block.firstId)
     }
     const { first } = chain
     // So is the record, if it has trimmed the sequence of a later event.

@@ -121,6 +121,22 @@ describe('the history', () => {
     await repairLog(directory, { to })
     expect(await included([point])).toEqual([undefined, true])
   })
+
+  it('denies an export from before the log knew histories, if it reaches a loss', async () => {
+    const ids: bigint[] = []
+    await write(async (log, database) => {
+      for (const text of ['Faust', large('Egmont'), 'Tasso'])
+        ids.push((await log.append('orders', text)).lastId)
+      await database.clear({ gte: '!meta!history:', lt: '!meta!history;' })
+    })
+    spoil(directory, /segment$/, 'Egmont')
+    await repairLog(directory, { to })
+    await using log = await openLog(to)
+    const exportSince = (id: bigint) => log.exportTo(() => undefined, { since: `0-0-${id}` })
+    await expect(exportSince(ids[0]!)).resolves.toMatchObject({ events: 2 })
+    await expect(exportSince(ids[2]!)).rejects.toMatchObject({ code: 'GOETHE_DIVERGED' })
+    expect((await log.history({ includes: `0-0-${ids[2]}` })).includes).toBeUndefined()
+  })
 })
 
 describe('lost events', () => {
@@ -148,6 +164,21 @@ describe('lost events', () => {
       firstSequence: 2,
     })
     expect(await log.append('orders', 'Stella')).toMatchObject({ firstSequence: 4 })
+  })
+
+  it('of neighbouring blocks keep their ids', async () => {
+    await write(async (log) => {
+      for (const text of ['Faust', 'Egmont', 'Tasso', 'Stella'])
+        await log.append('orders', large(text))
+    })
+    const idsIn = async (path: string) =>
+      (await contentOf(path, 'segments')).events.map(({ id }) => id)
+    const before = await idsIn(directory)
+    for (const text of ['Egmont', 'Tasso']) spoil(directory, /segment$/, text)
+    expect((await repairLog(directory, { to })).lost).toEqual([
+      { topic: 'orders', firstSequence: 2, lastSequence: 3 },
+    ])
+    expect(await idsIn(to)).toEqual(before)
   })
 
   it('of a merged block get ids between those of other topics', async () => {
@@ -246,11 +277,15 @@ describe('what is saved', () => {
       await level.batch(entries.map(([key, value]) => ({ type: 'put', key, value })))
       await level.compactRange(Buffer.from('!'), Buffer.from('~'))
       await level.close()
-      await write((log) => log.append('orders', 'Stella'))
+      const points: string[] = []
+      await write(async (log) => {
+        const { lastId } = await log.append('orders', 'Stella')
+        for (const at of [lastId, undefined]) points.push((await log.history({ at })).point)
+      })
       if (isBroken) spoil(directory, /segment$/, 'Stella')
       expect(await repairLog(directory, { to })).toMatchObject({
         lost: [],
-        changes: [{ topic: 'orders' }],
+        changes: [{ topic: 'orders' }, { message: expect.stringContaining('a new history') }],
       })
       expect(await texts()).toEqual([
         'orders 1 Faust',
@@ -258,6 +293,12 @@ describe('what is saved', () => {
         'orders.recovered-1 3 Tasso',
         'orders 2 Stella',
       ])
+      await using log = await openLog(to)
+      for (const includes of points) expect((await log.history({ includes })).includes).toBe(false)
+      for await (const { id } of log.read({ prefix: '' })) {
+        const { point: includes } = await log.history({ at: id })
+        expect((await log.history({ includes })).includes).toBe(true)
+      }
     },
   )
 
@@ -295,6 +336,19 @@ describe('removed data', () => {
   const redaction = { match: { tags: ['user:1'] }, reason: 'asked' }
   const filesWith = (text: string): string[] =>
     filesIn(to).filter((name) => readFileSync(join(to, name)).includes(text))
+
+  it('a redaction of events that are trimmed since keeps a note for the backups', async () => {
+    await write(async (log) => {
+      await log.append('people', person('secret'))
+      const { lastId } = await log.append('people', 'kept')
+      await log.redact('people', redaction)
+      await log.trim('people', { before: lastId })
+    })
+    await repairLog(directory, { to })
+    await using database = databaseAt(to, 'segments')
+    const notes = await database.keys({ gte: '!meta!redacted:', lt: '!meta!redacted;' }).all()
+    expect(notes).toEqual([expect.stringContaining('redacted:*:')])
+  })
 
   it('zeros of an erasure neither replace a value nor pass for one', async () => {
     await write(async (log, database) => {
