@@ -147,6 +147,23 @@ describe.each(['gRPC', 'HTTP'])('over %s', (way) => {
     await client.topics()
     isOut = true
     await expect(client.topics()).rejects.toMatchObject({ code: 'GOETHE_UNAVAILABLE', cause })
+    if (way === 'HTTP') await expect(client.append('jobs', 'pay')).rejects.toMatchObject({ cause })
+  })
+
+  it('a new consumer outlasts a token function that fails beyond the deadline', async () => {
+    const own = skippingClock()
+    let failuresLeft = 0
+    const token = (): string => {
+      if (failuresLeft-- <= 0) return 'any'
+      own.skip(1e7)
+      throw new Error('offline')
+    }
+    await client.close()
+    client = connectTo(way, proxy, { token, clock: own, deadlineMs: 1e7, random: () => 0 })
+    await client.append('jobs', 'pay')
+    failuresLeft = 2
+    const delivery = await next(client.consumer('jobs', 'bank')[Symbol.asyncIterator]())
+    expect(delivery.event.text()).toBe('pay')
   })
 
   it('a short timeout does not end the attempt of `run` during a short outage', async () => {
@@ -362,6 +379,60 @@ describe('after an outage that outlasts the deadline of a web client', () => {
   it('the client can close although an ack has no answer', async () => {
     await expect(held.ack()).rejects.toThrow('The line is cut')
     await expect(client.close()).resolves.toBeUndefined()
+  })
+})
+
+describe('a web worker whose requests are slow', () => {
+  let own: ManualClock
+
+  async function hold(more: WebConnectOptions): Promise<Delivery> {
+    await start('HTTP')
+    await client.close()
+    own = manualClock()
+    client = connectWeb((server as WebServer).url, { clock: own, ...more })
+    await log.append('jobs', { payload: 'pay', tags: ['customer:4'] })
+    return next(client.consumer('jobs', 'bank', { orderBy: 'customer' })[Symbol.asyncIterator]())
+  }
+
+  it.each([0, 1])('stores an ack if only attempt %i gets through', async (lucky) => {
+    const sent = [signal(), signal()]
+    let count = 0
+    const held = await hold({
+      fetch: async (url, init) => {
+        if (!(url as string).endsWith('/ack')) return fetch(url, init)
+        const attempt = count++
+        sent[attempt]!.give()
+        await (attempt === lucky ? sent[1]!.given : signal().given)
+        return fetch(url, init)
+      },
+    })
+    const acked = held.ack()
+    await sent[0]!.given
+    own.advance(3000)
+    await acked
+    expect(await log.cursor('jobs', 'bank').lag()).toBe(0)
+  })
+
+  it('says that it is busy although its token takes long', async () => {
+    const [asked, issued, told] = [signal(), signal(), signal()]
+    let isSlow = false
+    const held = await hold({
+      token: async () => {
+        if (isSlow) await (asked.give(), issued.given)
+        return 'any'
+      },
+      fetch: (url, init) => {
+        if ((url as string).includes('/busy')) told.give()
+        return fetch(url, init)
+      },
+    })
+    isSlow = true
+    own.advance(3000)
+    await asked.given
+    own.advance(2500)
+    issued.give()
+    await told.given
+    await expect(held.ack()).resolves.toBeUndefined()
   })
 })
 

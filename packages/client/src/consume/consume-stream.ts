@@ -137,9 +137,11 @@ export class ConsumeStream {
     let deadline = deadlineOf(this.#connection)
     while (!signal.aborted && this.#isNeeded) {
       let client: GrpcClient | undefined
+      let hasToken = false
       if (begun) deadline = deadlineOf(this.#connection)
       try {
         const metadata = await this.#connection.metadata(deadline, signal)
+        hasToken = true
         if (!this.#isNeeded) return
         const end = begun ? Infinity : deadline
         const stream = await this.#connection.streams.open(end, signal, (chosen) => {
@@ -166,6 +168,8 @@ export class ConsumeStream {
         if (client !== undefined && (isSilent || isDisconnect(error))) {
           this.#connection.failed(client, error)
         }
+        // A new instance, too, outlasts a function `token` that fails after it has worked.
+        if (!hasToken && error.cause !== undefined) deadline = deadlineOf(this.#connection)
         const { everConnected, options } = this.#connection
         if (!begun && (!everConnected || options.nowMs() >= deadline)) {
           this.#context.onFailure(error)

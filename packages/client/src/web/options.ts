@@ -45,7 +45,7 @@ export function checkWebOptions(options: WebConnectOptions = {}): CheckedWebOpti
     throw new ArgumentError(`'fetch' is a function; got ${describeValue(own)}`)
   }
   // Browsers refuse a `fetch` that is called as a method of another object.
-  const send: typeof fetch = (...request) => (own ?? globalThis.fetch)(...request)
+  const send: typeof fetch = async (...request) => (own ?? globalThis.fetch)(...request)
   return {
     ...checkCommonOptions(options),
     fetch: send,

@@ -38,6 +38,12 @@ export interface Patience {
   /** On the clock of the client, in milliseconds; Infinity for what may take any time. */
   readonly deadline: number
   readonly signal: AbortSignalLike | undefined
+  /**
+   * If the server is silent for this long, later requests go to the next one. This request goes on, because the link
+   * may only be slow. The time of the function `token` does not count.
+   */
+  readonly waitMs?: number
+  readonly onLate?: () => void
 }
 
 /** An answer that comes in pieces. */
@@ -53,8 +59,8 @@ export interface Exchange {
   readonly failure: (cause: unknown) => GoetheError
 }
 
-/** A server that is silent for this long about a notice may hang. */
-const noticeMs = 2000
+/** A server that is silent for this long may hang. */
+const silenceMs = 2000
 
 export class Requests {
   readonly options: CheckedWebOptions
@@ -92,32 +98,42 @@ export class Requests {
     return this.options.nowMs() + this.options.deadlineMs
   }
 
-  /** Makes a call that may be repeated, and returns the JSON of its answer. */
+  /** Makes a call that may be repeated, and returns the JSON of its answer. `each` holds for each attempt. */
   async call<Answer>(
     request: WebRequest,
     signal?: AbortSignalLike,
     deadline = this.deadline(),
+    each?: Partial<Patience>,
   ): Promise<Answer> {
     const patience = { deadline, signal }
     for (let failures = 0; ; failures++) {
       this.assertGoingOn(signal)
       try {
-        return await this.answer<Answer>(request, patience)
+        return await this.answer<Answer>(request, { ...patience, ...each })
       } catch (failure) {
-        this.assertGoingOn(signal)
         if (!(failure instanceof GoetheError)) throw failure
         if (!(await this.mayRepeat(failure, failures, patience))) throw asThrown(failure)
       }
     }
   }
 
-  /** Sends a notice that the caller repeats. If the server is silent, the next request goes to another one. */
+  /** Sends a notice that the caller repeats. It is soon out of date, so no attempt starts late. */
   notify(request: WebRequest, signal: AbortSignalLike): void {
-    const at = this.#at
-    this.call(request, signal, this.options.nowMs() + noticeMs).catch((error?: GoetheError) => {
-      if (error?.code === 'GOETHE_DEADLINE' && at === this.#at)
-        this.#at = (at + 1) % this.#urls.length
-    })
+    const each = { deadline: this.deadline(), waitMs: silenceMs }
+    this.call(request, signal, this.options.nowMs() + silenceMs, each).catch(() => undefined)
+  }
+
+  /** Like `call`, but starts another attempt beside each one that is overdue. The first answer ends them all. */
+  insist<Answer>(request: WebRequest, waitMs: number): Promise<Answer> {
+    const attempts = new AbortController()
+    const deadline = this.deadline()
+    return new Promise<Answer>((resolve, reject) => {
+      const onLate = (): void => {
+        const each = { waitMs: Math.max(waitMs, silenceMs), onLate }
+        this.call<Answer>(request, attempts.signal, deadline, each).then(resolve, reject)
+      }
+      onLate()
+    }).finally(() => attempts.abort())
   }
 
   /** Sends a request once, and returns the JSON of its answer. */
@@ -137,8 +153,11 @@ export class Requests {
    * Sends a request once, and returns the answer while it comes. Rejects with the error that the
    * server answers, or with one of `answers.ts`.
    */
-  async open(request: WebRequest, { deadline, signal }: Patience): Promise<Exchange> {
-    const { clock, nowMs, deadlineMs } = this.options
+  async open(
+    { method = 'GET', path, query = {}, body, accept = 'application/json' }: WebRequest,
+    { deadline, signal, waitMs, onLate }: Patience,
+  ): Promise<Exchange> {
+    const { clock, nowMs, deadlineMs, token } = this.options
     const { url } = this
     const connection = new AbortController()
     let isLate = false
@@ -151,8 +170,10 @@ export class Requests {
         ? () => undefined
         : clock.setTimer(cutOff, Math.max(deadline - nowMs(), 0))
     const stopListening = this.onEnd(signal, () => connection.abort())
+    let stopWatch: (() => void) | undefined
     const release = (): void => {
       keep()
+      stopWatch?.()
       stopListening()
     }
     const end = (): void => {
@@ -163,33 +184,39 @@ export class Requests {
       return isLate ? lateAnswer(url, deadlineMs) : noAnswer(url, cause)
     }
     try {
-      const headers = await this.#headers(request, connection.signal)
-      const response = await this.#fetch(url, request, headers, connection.signal).catch(
-        (cause: unknown) => {
+      const text =
+        typeof token === 'function' ? await this.#tokenOf(token, connection.signal) : token
+      const headers = {
+        accept,
+        ...(body !== undefined && {
+          'content-type':
+            typeof body === 'string' ? 'application/json' : 'application/octet-stream',
+        }),
+        ...(text !== undefined && { authorization: `Bearer ${text}` }),
+      }
+      if (waitMs !== undefined) {
+        stopWatch = clock.setTimer(() => {
+          if (url === this.url) this.#turn()
+          onLate?.()
+        }, waitMs)
+      }
+      const init = {
+        method,
+        headers,
+        signal: connection.signal,
+        body: body ?? null,
+      }
+      const response = await this.options
+        .fetch(`${url}/v1${path}${textOfQuery(query)}`, init)
+        .catch((cause: unknown) => {
           throw failure(cause)
-        },
-      )
+        })
       this.everAnswered = true
       if (!response.ok) throw await errorOfAnswer(url, response)
       return { response, keep, end, release, failure }
     } catch (error) {
       release()
       throw error
-    }
-  }
-
-  async #headers(
-    { accept, body }: WebRequest,
-    signal: AbortSignal,
-  ): Promise<Record<string, string>> {
-    const { token } = this.options
-    const text = typeof token === 'function' ? await this.#tokenOf(token, signal) : token
-    return {
-      accept: accept ?? 'application/json',
-      ...(body !== undefined && {
-        'content-type': typeof body === 'string' ? 'application/json' : 'application/octet-stream',
-      }),
-      ...(text !== undefined && { authorization: `Bearer ${text}` }),
     }
   }
 
@@ -203,16 +230,6 @@ export class Requests {
     })
   }
 
-  async #fetch(
-    url: string,
-    { method = 'GET', path, query = {}, body }: WebRequest,
-    headers: Record<string, string>,
-    signal: AbortSignal,
-  ): Promise<Response> {
-    const init = { method, headers, signal, ...(body !== undefined && { body }) }
-    return this.options.fetch(`${url}/v1${path}${textOfQuery(query)}`, init)
-  }
-
   /**
    * Waits before the next attempt. Resolves with false if there should be none after this failure;
    * rejects if the signal fires or the client closes.
@@ -221,7 +238,7 @@ export class Requests {
     this.assertGoingOn(patience.signal)
     if (!isPassing(failure)) return false
     const { length } = this.#urls
-    if (!this.#goToLeader(failure) && isDisconnect(failure)) this.#at = (this.#at + 1) % length
+    if (!this.#goToLeader(failure) && isDisconnect(failure)) this.#turn()
     // The other servers are tried at once.
     const isNext = isDisconnect(failure) && (failures + 1) % length !== 0
     const { random, nowMs } = this.options
@@ -250,12 +267,11 @@ export class Requests {
 
   /** Calls back when the signal fires or the client closes, until the returned function is called. */
   onEnd(signal: AbortSignalLike | undefined, callback: (error: Error) => void): () => void {
-    const stops = [
-      onAbort(this.#closing.signal, () => callback(closedError())),
-      signal && onAbort(signal, () => callback(abortedError(signal))),
-    ]
+    const stopClosing = onAbort(this.#closing.signal, () => callback(closedError()))
+    const stopSignal = signal && onAbort(signal, () => callback(abortedError(signal)))
     return () => {
-      for (const stop of stops) stop?.()
+      stopClosing()
+      stopSignal?.()
     }
   }
 
@@ -263,6 +279,10 @@ export class Requests {
   assertGoingOn(signal?: AbortSignalLike): void {
     if (this.closed) throw closedError()
     if (signal?.aborted === true) throw abortedError(signal)
+  }
+
+  #turn(): void {
+    this.#at = (this.#at + 1) % this.#urls.length
   }
 
   /** Goes on with the leader if the server names it, as followers do for consumers. */
@@ -279,8 +299,7 @@ export class Requests {
   /** Until when the first requests wait for a server. */
   #awaited(): number {
     const { awaitsServer, connectTimeoutMs, nowMs } = this.options
-    this.#awaitedUntil ??= nowMs() + (awaitsServer ? connectTimeoutMs : 0)
-    return this.#awaitedUntil
+    return (this.#awaitedUntil ??= nowMs() + (awaitsServer ? connectTimeoutMs : 0))
   }
 }
 

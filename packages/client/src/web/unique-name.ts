@@ -1,5 +1,4 @@
 /** Returns a name that no other client has. Pages without TLS have no `crypto.randomUUID`. */
 export function uniqueName(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(16))
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return crypto.getRandomValues(new Uint32Array(4)).join('-')
 }

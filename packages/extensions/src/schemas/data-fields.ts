@@ -55,7 +55,16 @@ export function withFields(
   fields: readonly Field[],
   replace: (value: unknown) => unknown,
 ): string {
-  const root = { data: dataOfJson(json) }
+  return JSON.stringify(setFields(dataOfJson(json), fields, replace)) ?? ''
+}
+
+/** Puts other values into these fields of `data`, and returns it. */
+export function setFields(
+  data: unknown,
+  fields: readonly Field[],
+  replace: (value: unknown) => unknown,
+): unknown {
+  const root = { data }
   // A field within a new value is a part of that value, which belongs to the caller.
   const replaced = new Set<unknown>()
   for (const { path, value } of fields.flatMap(({ places }) => places)) {
@@ -67,5 +76,5 @@ export function withFields(
     replaced.add(field.value)
     Object.defineProperty(parent, keys.at(-1)!, field)
   }
-  return JSON.stringify(root.data) ?? ''
+  return root.data
 }

@@ -108,6 +108,12 @@ describe.each([0, 1])('if the time moves by %i between runs', (step) => {
     .default(() => (now += step))
     .transform((n) => `user-${n}`)
 
+  test('an append stores a generated id beside a Date', async () => {
+    const A = z.object({ id, at }).transform((data) => ({ ...data, ms: data.at.getTime() }))
+    await withSchemas(stored, { A }).append('a', { type: 'A', data: {} })
+    expect((await stored.seek('a', 'start'))!.data).toEqual({ id: text })
+  })
+
   test.each<[string, StandardSchemaV1]>([
     ['a Date', z.strictObject({ at })],
     ['a renamed Date', z.object({ time: at }).transform(({ time }) => ({ at: time }))],
@@ -163,16 +169,20 @@ test('an append stores no computed value in the optional field that it may come 
   expect(await store(schema, { cents: 50 })).toEqual({ cents: 50 })
 })
 
-test('an append adds no field that changes another field of the output', async () => {
-  const schema = z
-    .object({ billing: z.string(), shipping: z.string().optional() })
-    .transform(({ billing, shipping }) => ({
-      billing,
-      shipping: shipping ?? billing,
-      isGift: shipping !== undefined,
-    }))
-  expect(await store(schema, { billing: 'Weimar' })).toEqual({ billing: 'Weimar' })
-})
+test.each(['object', 'strictObject'] as const)(
+  'an append adds no field that changes another field of the output of z.%s',
+  async (kind) => {
+    const loose = z.object({ billing: z.string(), shipping: z.string().optional() })
+    const schema = (kind === 'object' ? loose : loose.strict()).transform(
+      ({ billing, shipping }) => ({
+        billing,
+        shipping: shipping ?? billing,
+        isGift: shipping !== undefined,
+      }),
+    )
+    expect(await store(schema, { billing: 'Weimar' })).toEqual({ billing: 'Weimar' })
+  },
+)
 
 test('an append stores no constant of a transform in an optional field', async () => {
   const schema = z.object({ note: z.string().optional() }).transform(() => ({ kind: 'a1' }))
@@ -238,14 +248,23 @@ test('the default warns about a text that a transform drops', async () => {
 })
 
 test.each([0, 1])(
-  'the default does not warn if the time moves by %i between runs',
+  'a time from a transform that moves by %i between runs gives as many warnings',
   async (step) => {
     let now = 0
     const A = z.object({}).transform(() => ({ at: new Date((now += step)) }))
     await withSchemas(stored, { A }).append('a', { type: 'A', data: {} })
-    expect(warn).not.toHaveBeenCalled()
+    expect(warn).toHaveBeenCalledTimes(step)
   },
 )
+
+test.each<[string, StandardSchemaV1, unknown]>([
+  ['a Set', z.array(z.object({ id })).transform((all) => new Set(all)), [{}]],
+  ['a text', z.object({ id }).transform((data) => `order/${data.id}`), {}],
+  ['a list', z.array(z.string().catch(() => randomUUID())), [5]],
+])('a generated id within %s gives one warning', async (_, A, data) => {
+  await withSchemas(stored, { A }).append('a', { type: 'A', data })
+  expect(warn.mock.calls.filter(([message]) => message.includes('each read'))).toHaveLength(1)
+})
 
 test('the default does not warn about a record that becomes a Map', async () => {
   const schema = z.record(z.string(), z.number()).transform((all) => new Map(Object.entries(all)))

@@ -4,8 +4,15 @@
  *
  * A Standard Schema does not describe its fields. So this code changes the input, and looks at what the schema says.
  */
-import { type Field, dataOfJson, fieldsBeyond, valueAt, withFields } from './data-fields.js'
-import { isSameOutput } from './same-output.js'
+import {
+  type Field,
+  dataOfJson,
+  fieldsBeyond,
+  setFields,
+  valueAt,
+  withFields,
+} from './data-fields.js'
+import { isObject, isSameOutput } from './same-output.js'
 import type { CheckedData } from './stored-form.js'
 
 /** Each field that is tried alone costs a run of the schema on the whole data. */
@@ -20,9 +27,15 @@ const refused = Symbol('refused')
  * Returns the JSON with defaults if the schema makes the same whole output of that, and otherwise the given JSON. Two
  * runs do not tell a constant from the clock, so each default counts as generated.
  */
-export function withDefaults(data: CheckedData): string {
+export function withDefaults(given: CheckedData): string {
+  const added = fieldsBeyond(given.output, dataOfJson(given.json))
+  const unstorable = added.slice(0, triedFieldsMax).filter((field) => isUnstorable(given, field))
+  const data = holding(given, unstorable)
   const fits = (json: string): boolean => isSameOutput(data.output, run(data, json))
-  const defaults = inputsAmong(data, fieldsBeyond(data.output, dataOfJson(data.json)))
+  const defaults = inputsAmong(
+    data,
+    added.filter((field) => !unstorable.includes(field)),
+  )
   if (defaults.length === 0) return data.json
   const all = filled(data.json, defaults)
   if (fits(all)) return all
@@ -35,16 +48,31 @@ export function withDefaults(data: CheckedData): string {
   return fits(some) ? some : data.json
 }
 
-/** The given fields in whose place the schema generates a value, so that a second run differs. */
+/** True for a default that the schema accepts as a value but not from JSON, such as one of `z.date()`. */
+function isUnstorable(data: CheckedData, field: Field): boolean {
+  if (!field.places.some(({ value }) => isObject(value) || typeof value === 'bigint')) return false
+  const json = filled(data.json, [field])
+  if (json !== data.json && run(data, json) !== refused) return false
+  return keeps(holding(data, [field]), data.json, field)
+}
+
+/** Gives each run the values that these fields had at the append, so that the clock decides no comparison. */
+function holding(data: CheckedData, fields: readonly Field[]): CheckedData {
+  return { ...data, validate: (input) => data.validate(setFields(input, fields, (value) => value)) }
+}
+
+/** Where a second run differs: the given fields in whose place the schema generates a value, or else the whole data. */
 export function replacedFields(data: CheckedData): Field[] {
   const again = run(data, data.json)
-  return fieldsBeyond(dataOfJson(data.json), undefined, true).filter(({ places }) =>
+  if (isSameOutput(data.output, again)) return []
+  const fields = fieldsBeyond(dataOfJson(data.json), undefined, true).filter(({ places }) =>
     places.some(({ path }) => {
       const value = valueAt(data.output, path)
       const isLeaf = typeof value !== 'object' || value instanceof Date
       return isLeaf && !isSameOutput(value, valueAt(again, path))
     }),
   )
+  return fields.length > 0 ? fields : [{ name: 'data', places: [] }]
 }
 
 /** Leaves out the fields that a transform computes: their values in the input change nothing. */

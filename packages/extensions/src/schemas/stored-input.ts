@@ -58,8 +58,9 @@ export class StoredInput {
       const mayBeDefault = made.length > 0 && absentFields(stored, validate).length > 0
       const unstored = mayBeDefault ? made : replacedFields({ ...data, json: stored })
       if (unstored.length === 0) return undefined
+      const names = unstored[0]!.name === 'data' ? 'a part of the output' : namesOf(unstored)
       return (
-        `The log does not store ${namesOf(unstored)} of an event '${type}'. If the schema generates that, it ` +
+        `The log does not store ${names} of an event '${type}'. If the schema generates that, it ` +
         'changes on each read. Pass { exact: true } to withSchemas to store the output'
       )
     })

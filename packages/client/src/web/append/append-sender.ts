@@ -11,14 +11,9 @@ import {
   onAbort,
   rejectionAtCaller,
 } from '@goethe/core/contract'
-import {
-  harmless,
-  isProducerForgotten,
-  noAnswerInTime,
-  refusedAllTheTime,
-} from '../../append/append-errors.js'
+import { harmless, isProducerForgotten, noAnswerInTime } from '../../append/append-errors.js'
 import { ProducerPool } from '../../append/producer-pool.js'
-import { asThrown, isPassing, isUndone } from '../../connection/error-kinds.js'
+import { asThrown, isUndone } from '../../connection/error-kinds.js'
 import { isUnanswered } from '../answers.js'
 import type { Requests } from '../requests.js'
 import { uniqueName } from '../unique-name.js'
@@ -231,7 +226,7 @@ export class AppendSender {
 
 /** Returns what the callers get when there is no further attempt. */
 function lastError(error: GoetheError, mayBeStored: boolean): Error {
-  if (!mayBeStored) return isPassing(error) ? refusedAllTheTime(error) : asThrown(error)
+  if (!mayBeStored) return asThrown(error)
   if (error.code === 'GOETHE_DEADLINE') return noAnswerInTime(error)
   return new GoetheError(
     'GOETHE_OUTCOME_UNKNOWN',

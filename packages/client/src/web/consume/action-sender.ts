@@ -23,11 +23,13 @@ interface QueuedAction {
 export class ActionSender {
   readonly #requests: Requests
   readonly #leaving: AbortSignal
+  readonly #overdueMs: number
   #waiting: QueuedAction[] = []
   #sending: Promise<void> | undefined
 
   /** Once `leaving` has fired, no action goes out again after its deadline. */
-  constructor(requests: Requests, leaving: AbortSignal) {
+  constructor(requests: Requests, leaving: AbortSignal, ackTimeoutMs: number) {
+    this.#overdueMs = ackTimeoutMs / 10
     this.#leaving = leaving
     this.#requests = requests
   }
@@ -42,8 +44,8 @@ export class ActionSender {
   }
 
   /** Resolves when the server has answered all actions. */
-  async idle(): Promise<void> {
-    await this.#sending
+  idle(): Promise<void> | undefined {
+    return this.#sending
   }
 
   async #sendAll(): Promise<void> {
@@ -62,10 +64,12 @@ export class ActionSender {
     const body = JSON.stringify({ tokens: group.map(({ delivery }) => delivery.token), ...more })
     try {
       const request = { method: 'POST', path: `/deliveries/${action}`, body } as const
-      const { expired } = await this.#requests.call<{ expired: string[] }>(request)
-      const ended = new Set(expired)
+      const { expired } = await this.#requests.insist<{ expired: string[] }>(
+        request,
+        this.#overdueMs,
+      )
       for (const { delivery, resolve, reject } of group) {
-        if (ended.has(delivery.token)) reject(delivery.fail(expiredError()))
+        if (expired.includes(delivery.token)) reject(delivery.fail(expiredError()))
         else resolve()
       }
     } catch (failure) {

@@ -114,7 +114,7 @@ export class WebConsumer extends ConsumerShell {
     this.#options = { signal, maxAttempts, deadLetter }
     this.#ackTimeoutMs = checked.ackTimeoutMs
     this.#onEnd = onEnd
-    this.#actions = new ActionSender(requests, this.#leaving.signal)
+    this.#actions = new ActionSender(requests, this.#leaving.signal, this.#ackTimeoutMs)
     this.#path = `/consumers/${pathPart(consumer)}/`
     this.#wanted = {
       ...topicsQuery(checked.topics.selector),
