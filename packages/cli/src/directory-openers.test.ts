@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 const harmless = new Set([
   ...['diskSpace', 'hasSegments', 'isShared', 'otherUserError', 'replaceFile', 'syncDirectory'],
   ...['bucketWarnings', 'checkBucket', 'describeBucket', 'hashToken', 'newToken'],
-  ...['isUnwritable', 'openConsolePort', 'openSharedLog'],
+  ...['absolutePath', 'isUnwritable', 'openConsolePort', 'openSharedLog'],
 ])
 
 const packages = "'@goethe/(?:bucket|cluster|server|shared|store)[/\\w]*'"

@@ -85,12 +85,12 @@ it('lets the caller use its buffers again', async () => {
   expect((await level.iterator().all()).join()).toBe('a,a,b,b,c,c')
 })
 
-it('closes with readers that began just before LevelDB failed', async () => {
+it('closes with readers that began just before LevelDB reported damage', async () => {
   await using folder = await tempFolder()
   await using level = new SegmentLevel(folder.path)
   await level.put('play', 'Faust')
   vi.spyOn(ClassicLevel.prototype, 'batch').mockImplementationOnce(() => {
-    throw failure('ENOSPC')
+    throw failure('LEVEL_CORRUPTION')
   })
   level.snapshot()
   const iterator = level.iterator()
@@ -102,12 +102,12 @@ it('closes with readers that began just before LevelDB failed', async () => {
   expect(await level.get('play')).toBe('Faust')
 })
 
-it('closes with readers that began after LevelDB failed', async () => {
+it('closes with readers that began after LevelDB reported damage', async () => {
   await using folder = await tempFolder()
   await using level = new SegmentLevel(folder.path)
   await level.put('play', 'Faust')
   vi.spyOn(ClassicLevel.prototype, 'batch').mockImplementationOnce(() => {
-    throw failure('ENOSPC')
+    throw failure('LEVEL_CORRUPTION')
   })
   const failed = { code: 'GOETHE_WRITE_FAILED' }
   await expect(level.has('play')).rejects.toMatchObject(failed)

@@ -35,8 +35,9 @@ export function isUnknownMethod(failure: unknown): boolean {
 
 /**
  * When a server stops, its streams end without a status. grpc-js reports that as INTERNAL; only the
- * text tells it from an answer of the server.
+ * text tells it from an answer of the server. The same holds for a call that begins while the connection closes.
  */
 function isBrokenOff(code: number, details: string | undefined): boolean {
-  return code === grpcStatus.INTERNAL && details?.startsWith('Received RST_STREAM') === true
+  const brokenOff = /^(Received RST_STREAM|Failed to start HTTP\/2 stream .*(GOAWAY|destroyed))/
+  return code === grpcStatus.INTERNAL && brokenOff.test(details ?? '')
 }

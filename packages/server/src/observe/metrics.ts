@@ -251,7 +251,7 @@ export class Metrics {
     )
     gauge(
       'bucket_failing',
-      '1 while requests to the bucket fail, the log cannot be opened with it, or the leader has no bucket.',
+      '1 while requests to the bucket fail, the log cannot be opened with it, or the leader has no bucket or is cut off.',
       () => {
         const isFailing = sources.isBucketFailing?.()
         return isFailing === undefined ? undefined : Number(isFailing)
