@@ -324,3 +324,14 @@ describe('verify', () => {
     },
   )
 })
+
+it('describes the first event of a damaged merged block that a trim has shortened', async () => {
+  const [key, value] = entriesOf(events).find(([key]) => events.topic(key) === 'long')!
+  const inBlock = Block.decode('long', value).events()
+  const next = inBlock.find(({ id }, at) => at > 0 && id > inBlock[at - 1]!.id + 1n)!
+  const database = await copyWith([], undefined)
+  await using log = await EventLog.open(database, { clock })
+  await log.trim('long', { before: next.sequence })
+  await database.put(key, empty)
+  expect((await log.describe('long')).first).toMatchObject({ id: next.id })
+})

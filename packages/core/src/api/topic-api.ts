@@ -30,7 +30,7 @@ export interface TopicDescription {
   topic: string
   /** The time of the first event ever appended. */
   createdAt: Date
-  /** The first event that still exists; undefined if all were trimmed. */
+  /** The first event that still exists; undefined if all were trimmed. If it is damaged, its id may be too low. */
   first: EventPlace | undefined
   /** The last event ever appended. */
   last: EventPlace

@@ -4,6 +4,7 @@
  */
 import { type DamagedRange, type GoetheError, damageError } from '../errors.js'
 import type { Block } from '../format/block.js'
+import { distancesOf } from '../format/merged-ids.js'
 import type { BlockName } from '../format/commit-record.js'
 import { decodeIndexEntry } from '../format/index-entry.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
@@ -38,7 +39,12 @@ export async function damageAround(
       ? await lastSequenceOf(store, topic, snapshot)
       : after.block.firstSequence - 1
   const countMax = lastSequence - previous.lastSequence - (blockIds.length - 1)
-  const lowest = await lowestId(store, blockIds[0]!, Math.max(countMax, 1), snapshot)
+  const lowest = await lowestId(
+    store,
+    [previous.lastId, blockIds[0]!],
+    Math.max(countMax, 1),
+    snapshot,
+  )
   const damage = {
     topic,
     firstSequence: previous.lastSequence + 1,
@@ -110,10 +116,10 @@ function lacking(topic: string, part: string): GoetheError {
   return damageError(message, { details: { topic } })
 }
 
-/** The lowest id that a block with at most `countMax` events can have. */
+/** The lowest id behind `afterId` that a block with at most `countMax` events can have. */
 async function lowestId(
   store: Store,
-  lastId: bigint,
+  [afterId, lastId]: readonly [bigint, bigint],
   countMax: number,
   snapshot: DatabaseSnapshot | undefined,
 ): Promise<bigint> {
@@ -122,7 +128,11 @@ async function lowestId(
   const names = commit === undefined ? [] : await blocksOfCommit(store, commit, snapshot)
   const at = names.findIndex((name) => name.lastId === lastId)
   const merged = names[at]?.merged
-  if (merged !== undefined) return merged.firstId
+  if (merged !== undefined) {
+    // A trim may have removed its first events since the merge.
+    const ids = distancesOf(merged.ids).map((distance) => merged.firstId + BigInt(distance))
+    return ids.find((id) => id > afterId) ?? merged.firstId
+  }
   const start = at > 0 ? names[at - 1]!.lastId + 1n : await commitStart(store, lastId, snapshot)
   return at === -1 ? start : higher(start, lastId - BigInt(countMax - 1))
 }
