@@ -1,5 +1,6 @@
 /** Writes to LevelDB what the segments have: small values, and pointers to large ones. */
 import type { ClassicLevel } from 'classic-level'
+import { textOfKey } from './keys.js'
 import { OutsideHeap } from './outside-heap.js'
 import { type IndexEntry, PendingEntries } from './pending-entries.js'
 import type { Pointers } from './pointer.js'
@@ -229,19 +230,19 @@ export class IndexWriter {
 
   /** Notes from now on which of the keys are written. No write may be in progress. */
   watch(keys: readonly Uint8Array[] | undefined): void {
-    this.#unchanged = keys && new Set(keys.map(nameOf))
+    this.#unchanged = keys && new Set(keys.map(textOfKey))
   }
 
   /** Writes those of the watched keys again that have not changed. No write may be in progress. */
   rewrite(entries: readonly IndexEntry[]): Promise<void> {
-    return this.#write(entries.filter(({ key }) => this.#unchanged!.has(nameOf(key))))
+    return this.#write(entries.filter(({ key }) => this.#unchanged!.has(textOfKey(key))))
   }
 
   async #write(entries: readonly IndexEntry[]): Promise<void> {
     const batch = this.#options.index.batch()
     for (const { key, value } of entries) {
       this.#bufferBytes += key.length + (value?.length ?? 0) + bytesPerEntry
-      this.#unchanged?.delete(nameOf(key))
+      this.#unchanged?.delete(textOfKey(key))
       // LevelDB's batch copies the bytes at once.
       if (value === undefined) batch.del(this.#keyCopy.of(key))
       else batch.put(this.#keyCopy.of(key), this.#valueCopy.of(value))
@@ -261,7 +262,7 @@ export class IndexWriter {
     for (const { key, value, replaces } of entries) {
       if (!replaces && (value === undefined || !pointers.isMarked(value))) continue
       if (journal.has(key)) continue
-      const name = nameOf(key)
+      const name = textOfKey(key)
       const found = replaces ? stored[at++] : undefined
       const before = current.has(name) ? current.get(name) : found
       current.set(name, value)
@@ -272,8 +273,4 @@ export class IndexWriter {
       this.#options.onUnused(place!.length)
     }
   }
-}
-
-function nameOf(key: Uint8Array): string {
-  return Buffer.from(key).toString('latin1')
 }

@@ -3,7 +3,7 @@ import {
   type AbstractIteratorOptions,
   type AbstractSeekOptions,
 } from 'abstract-level'
-import { type KeyRange, isWithin } from './key-range.js'
+import { type KeyRange, isWithin } from './keys.js'
 import { type Later, closeLater, later } from './later.js'
 import type { Reads } from './leveldb/checked-reads.js'
 import { type ValueReader, checkIntact, damageOf } from './value-reader.js'

@@ -1,6 +1,6 @@
 /** The entries that LevelDB could not take, as on a full disk. Reads add them to what LevelDB has. */
 import type { AbstractIteratorOptions } from 'abstract-level'
-import { isWithin } from './key-range.js'
+import { isWithin, textOfKey } from './keys.js'
 import type { Reads } from './leveldb/checked-reads.js'
 import type { IndexEntry } from './pending-entries.js'
 
@@ -13,13 +13,13 @@ export class UnwrittenEntries {
   readonly #entries: Map<string, IndexEntry>
 
   constructor(entries: readonly IndexEntry[]) {
-    this.#entries = new Map(entries.map((entry) => [nameOf(entry.key), entry]))
+    this.#entries = new Map(entries.map((entry) => [textOfKey(entry.key), entry]))
   }
 
   /** Corrects the values that LevelDB has returned for these keys. */
   correct(keys: readonly Bytes[], stored: readonly (Bytes | undefined)[]): (Bytes | undefined)[] {
     return keys.map((key, at) => {
-      const entry = this.#entries.get(nameOf(key))
+      const entry = this.#entries.get(textOfKey(key))
       return entry === undefined ? stored[at] : entry.value && Buffer.from(entry.value)
     })
   }
@@ -74,8 +74,4 @@ class MergedReads implements Reads {
   #compare(one: Bytes, other: Bytes): number {
     return this.#direction * Buffer.compare(one, other)
   }
-}
-
-function nameOf(key: Bytes): string {
-  return Buffer.from(key).toString('latin1')
 }

@@ -8,7 +8,7 @@ import {
 } from '@goethe/core/contract'
 import type { AbstractLevel } from 'abstract-level'
 import { describeKey } from '../damage.js'
-import { textOfKey } from './versions.js'
+import { textOfKey } from '../keys.js'
 
 export type ByteDatabase = AbstractLevel<Uint8Array, Uint8Array, Uint8Array>
 

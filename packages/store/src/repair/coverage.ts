@@ -4,7 +4,8 @@ import { describeKey } from '../damage.js'
 import type { LevelLosses, TableHole } from './level-files.js'
 import type { Original } from './original.js'
 import type { SegmentFiles } from './segment-files.js'
-import { type Versions, textOfKey } from './versions.js'
+import { textOfKey } from '../keys.js'
+import type { Versions } from './versions.js'
 
 export interface Coverage {
   /** The segments have every group from this one to the last that was written. */

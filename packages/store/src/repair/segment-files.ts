@@ -11,7 +11,8 @@ import { type Reached, readWatermark } from '../watermark.js'
 import { type IntactGroup, intactGroups, isZeros } from './intact-groups.js'
 import { type Original, unlessUnreadable } from './original.js'
 import { StoreMark } from './store-mark.js'
-import { type Content, type SegmentVersion, type Versions, textOfKey } from './versions.js'
+import { textOfKey } from '../keys.js'
+import type { Content, SegmentVersion, Versions } from './versions.js'
 
 /** Groups with consecutive numbers. Those between two runs are damaged, or their segments were freed. */
 interface GroupRun {

@@ -1,6 +1,7 @@
 /** For each key, the last version in the files of LevelDB and the last in the segments, in a temporary database. */
 import { deserialize, serialize } from 'node:v8'
 import type { Index } from '../index-writer.js'
+import { textOfKey } from '../keys.js'
 import type { Place } from '../pointer.js'
 
 /** A value, the place of a large one, or undefined for a deletion. */
@@ -78,11 +79,6 @@ export class Versions {
   async *scan(range: object = {}): AsyncGenerator<[Uint8Array, KeyVersions], void, undefined> {
     for await (const [key, value] of this.#database.iterator(range)) yield [key, decode(value)]
   }
-}
-
-/** Has one character for each byte. */
-export function textOfKey(key: Uint8Array): string {
-  return Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1')
 }
 
 function decode(bytes: Uint8Array | undefined): KeyVersions {

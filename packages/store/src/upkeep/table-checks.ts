@@ -10,7 +10,7 @@ import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
 import type { StoreParts } from '../store-parts.js'
 import type { Checkpoints } from './checkpoints.js'
 
-/** A table has about 2 MiB, so the slow pass reads about 10 MiB a second. */
+/** The pause before each table of the slow pass. Most tables have about 2 MiB. */
 const slowPauseMs = 200
 
 export class TableChecks {

@@ -10,3 +10,8 @@ export function isWithin({ gt, gte, lt, lte }: KeyRange, key: Uint8Array): boole
   const isAbove = gte ? Buffer.compare(key, gte) >= 0 : !gt || Buffer.compare(key, gt) > 0
   return isAbove && (lte ? Buffer.compare(key, lte) <= 0 : !lt || Buffer.compare(key, lt) < 0)
 }
+
+/** A text for maps and sets, with one character for each byte. */
+export function textOfKey(key: Uint8Array): string {
+  return Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1')
+}
