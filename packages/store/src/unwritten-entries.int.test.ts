@@ -7,7 +7,7 @@ import { SegmentLevel } from './index.js'
 afterEach(() => vi.restoreAllMocks())
 
 function failLevelDb(code: string, message = 'LevelDB has failed') {
-  return vi.spyOn(ClassicLevel.prototype as any, '_chainedBatch').mockImplementation(() => {
+  return vi.spyOn(ClassicLevel.prototype, 'batch').mockImplementation(() => {
     throw Object.assign(new Error(message), { code })
   })
 }

@@ -123,4 +123,12 @@ export const mutants: Mutant[] = [
     tests: ['packages/server/src/cluster/cluster-bucket-cut-off.int.test.ts'],
     title: 'speak only for the time',
   },
+  {
+    name: 'a writer takes an older copy of its directory for its bucket',
+    promise: 'A copy has all that was confirmed',
+    file: 'packages/bucket/src/objects/chain-folder.ts',
+    before: 'names.some((other) => other > name)',
+    after: 'names.some((other) => other !== name)',
+    tests: ['packages/bucket/src/objects/chain-folder.int.test.ts'],
+  },
 ]

@@ -76,7 +76,7 @@ it.for([1, 2, 3, 4, 5])('finds a sequence if a merge comes before read %i', asyn
     appendId(keyspaces('').events.topicPrefix('a'), events[sequence - 1]!.id)
   const iterator = database.iterator.bind(database)
   let reads = 0
-  vi.spyOn(database, 'iterator').mockImplementation((options: any) => {
+  vi.spyOn(database, 'iterator').mockImplementation((options) => {
     if (++reads === mergeAt) {
       const value = encodeEvents(events, { isMerged: true })
       void database.batch([
@@ -99,9 +99,10 @@ it('does not read back from the wrong event of a damaged block that is still in 
   await log.append('a', [one, one, one])
   const { lastId } = await log.append('a', [one, one, one])
   await log.read('a').toArray()
-  // As a disk does it: without the event `write`.
+  // A disk does not tell the log of its damage.
   const key = appendId(keyspaces('').events.topicPrefix('a'), lastId)
-  await (database as any)._put(Buffer.from(key), Buffer.alloc(0), {})
+  database.removeAllListeners('write')
+  await database.put(key, new Uint8Array(0))
   const back = log.read('a', { from: 6, reverse: true }).toArray()
   await expect(back).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
 })

@@ -9,13 +9,20 @@ import { compactedTables } from '../leveldb/compacted-tables.js'
 import { PlainLevel } from '../plain-level.js'
 import { BackgroundJob } from './background-job.js'
 
+type Store = SegmentLevel<Uint8Array, Uint8Array> | PlainLevel
+
 const bytes = (text: string) => Buffer.from(text)
 const views = { keyEncoding: 'view', valueEncoding: 'view' }
 const intact = new Map<string, Buffer>()
 const corrupt = { code: 'GOETHE_CORRUPT' }
 
+const stores: [string, (path: string) => Store][] = [
+  ['with segments', (path) => new SegmentLevel(path, views)],
+  ['without segments', (path) => new PlainLevel(path)],
+]
+
 /** Fills one table, and turns a value in it to zeros. Other damage could end the process. */
-async function damageTable(level: any): Promise<string> {
+async function damageTable(level: Store): Promise<string> {
   for (let at = 0; at < 500; at++)
     await level.put(bytes(`key ${at}`), hash('sha512', `${at}`, 'buffer'))
   await level.compactRange(bytes('a'), bytes('z'), { erases: false })
@@ -28,12 +35,9 @@ async function damageTable(level: any): Promise<string> {
   return path
 }
 
-it.for([
-  ['with segments', (path: string) => new SegmentLevel(path, views)],
-  ['without segments', (path: string) => new PlainLevel(path)],
-] as const)('a store %s does not compact a damaged table', async ([, open]) => {
+it.for(stores)('a store %s does not compact a damaged table', async ([, open]) => {
   await using folder = await tempFolder()
-  const level: any = open(folder.path)
+  const level = open(folder.path)
   const table = await damageTable(level)
   const before = readFileSync(table)
   await level.put(bytes('key 1'), bytes('later'))
@@ -43,10 +47,7 @@ it.for([
   await expect(open(folder.path).open()).rejects.toMatchObject({ cause: corrupt })
 })
 
-it.for([
-  ['with segments', (path: string) => new SegmentLevel(path, views)],
-  ['without segments', (path: string) => new PlainLevel(path)],
-] as const)('an export of a store %s fails if a table is damaged', async ([, open]) => {
+it.for(stores)('an export of a store %s fails if a table is damaged', async ([, open]) => {
   await using folder = await tempFolder()
   const level = open(folder.path)
   await using log = await EventLog.open(level)
@@ -60,7 +61,7 @@ it.for([
 
 it('the copy for a bucket fails if a table is damaged', async () => {
   await using folder = await tempFolder()
-  await using level = new SegmentLevel(folder.path, views)
+  await using level = new SegmentLevel<Uint8Array, Uint8Array>(folder.path, views)
   await damageTable(level)
   const snapshot = await level.hold().snapshot()
   const readAll = async () => {
@@ -69,6 +70,18 @@ it('the copy for a bucket fails if a table is damaged', async () => {
   await expect(readAll()).rejects.toMatchObject(corrupt)
   await snapshot.close()
 })
+
+it.for(stores)(
+  'a store %s stops when a copy meets damage that verify has found',
+  async ([, open]) => {
+    await using folder = await tempFolder()
+    await using level = open(folder.path)
+    await damageTable(level)
+    for await (const { isFatal } of level.verifyFiles()) expect(isFatal).toBe(true)
+    await expect(level.checkTables()).rejects.toMatchObject(corrupt)
+    await expect(level.put(bytes('key 1'), bytes('later'))).rejects.toThrow(/damaged|not open/)
+  },
+)
 
 it('an open store finds a damaged table by itself, and stops', async () => {
   const planned = vi.spyOn(BackgroundJob.prototype, 'beginIn')
