@@ -87,7 +87,7 @@ function fitsOf(lines: readonly string[], candidates: readonly string[], isWhole
   const comments = commentsOf(lines)
   const fits = candidates.flatMap((delimiter) => {
     const widths = widthsOf(lines.join(''), delimiter, isWhole)
-    // Of the comments, the first and the last few may be the header.
+    // The header is the first line, or lies within `titlesMax` lines of the end of the leading comments.
     const isNear = (at: number): boolean => at === 0 || Math.abs(at - comments) <= titlesMax
     return widths.flatMap((columns, at): Fit[] => {
       if (columns === 1 || !isNear(at)) return []

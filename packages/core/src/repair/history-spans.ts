@@ -21,7 +21,7 @@ export async function copySpans(
   { lastId, recoveredId }: Survey,
 ): Promise<void> {
   const { remains, target, report } = rebuild
-  // Whoever has passed a recovered event has missed it. So the span of the repair takes all events from there on.
+  // A backup or a projection with a later position lacks the recovered events. So the new span begins before the first.
   const keptId = recoveredId === undefined ? lastId : recoveredId - 1n
   let spans: Span[] = []
   let length = 0
