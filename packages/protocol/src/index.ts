@@ -112,3 +112,5 @@ export {
 } from './standard-services.js'
 export * as messages from './messages.js'
 export { costMaxOf, itemCosts, tooManyItems } from './request-cost.js'
+export { storeFailures } from './system-text.js'
+export { withoutPaths } from './without-paths.js'

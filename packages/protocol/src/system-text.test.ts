@@ -36,3 +36,8 @@ test('an error that quotes nobody stays as it is', () => {
   const error = new GoetheError('GOETHE_FORBIDDEN', `No right to read '/a/b'`, { cause: system })
   expect(goetheError(error)).toBe(error)
 })
+
+test("the store's own errors name no files", () => {
+  const error = new GoetheError('GOETHE_CORRUPT', `${path} is damaged at offset 7`)
+  expect(goetheError(error).message).toBe('a file of the server is damaged at offset 7')
+})

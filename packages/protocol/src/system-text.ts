@@ -2,7 +2,16 @@
  * Removes messages of the operating system or the store's library from errors. They name files of
  * the server and belong only in its log; callers get the rest of the sentence.
  */
-import { ArgumentError, GoetheError } from '@goethe/core'
+import { ArgumentError, GoetheError, type GoetheErrorCode } from '@goethe/core'
+import { withoutPaths } from './without-paths.js'
+
+/** Errors whose system messages and paths callers do not get. The server's log has them. */
+export const storeFailures: readonly GoetheErrorCode[] = [
+  'GOETHE_CORRUPT',
+  'GOETHE_INVALID_STORE',
+  'GOETHE_READ_FAILED',
+  'GOETHE_WRITE_FAILED',
+]
 
 /** Returns the error as a caller may see it; returns the same object if it has no such message. */
 export function withoutSystemText(error: GoetheError): GoetheError {
@@ -12,6 +21,7 @@ export function withoutSystemText(error: GoetheError): GoetheError {
   for (const text of quotedTexts(error.cause)) {
     message = message.replaceAll(`: ${text}`, '').replaceAll(text, 'an error of the system')
   }
+  if (storeFailures.includes(error.code)) message = withoutPaths(message)
   if (message === error.message) return error
   return new GoetheError(error.code, message, { cause: error, details: error.details })
 }

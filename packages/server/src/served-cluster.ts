@@ -1,9 +1,8 @@
 import type { ClusterCounters, ClusterMemberStatus } from '@goethe/cluster'
 import { GoetheError } from '@goethe/core'
-import type { ClusterStatus } from '@goethe/protocol'
+import { type ClusterStatus, withoutPaths } from '@goethe/protocol'
 import { allowsAll } from './grants.js'
 import type { Identity } from './identity.js'
-import { withoutPaths } from './without-paths.js'
 
 /** The cluster as the services use it. */
 export interface ServedCluster {

@@ -1,11 +1,16 @@
 /** One gRPC call as the services see it: the caller, the log, and the signal that ends it. */
 import { type AbortSignalLike, GoetheError } from '@goethe/core'
-import { detailsTrailer, encodeErrorDetails, goetheError, grpcStatusOf } from '@goethe/protocol'
+import {
+  detailsTrailer,
+  encodeErrorDetails,
+  goetheError,
+  grpcStatusOf,
+  storeFailures,
+} from '@goethe/protocol'
 import { Metadata, type ServiceError, type sendUnaryData } from '@grpc/grpc-js'
 import type { CallHeaders, Identity } from '../identity.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
-import { storeFailures } from '../store/store-reason.js'
 import { CallSignal, type CancellableCall } from './call-signal.js'
 
 /** What a service gets with each call. */
@@ -121,7 +126,7 @@ export class CallRecord {
         { error, method: this.#method },
         'A call failed because of a bug in Goethe',
       )
-    } else if (storeFailures.has(known.code)) {
+    } else if (storeFailures.includes(known.code)) {
       this.#context.logger.warn(
         { error, method: this.#method },
         'A call failed because of the store',

@@ -5,9 +5,9 @@ import type {
   FastifySchemaValidationError,
   FastifyServerOptions,
 } from 'fastify'
+import { storeFailures } from '@goethe/protocol'
 import type { ServerContext } from '../server-context.js'
 import { methodOf } from './call.js'
-import { storeFailures } from '../store/store-reason.js'
 import { problemOf } from './problem.js'
 
 /** Answers errors, invalid requests and unknown paths with a problem (RFC 9457). */
@@ -18,7 +18,7 @@ export function answerErrors(app: FastifyInstance, { logger }: ServerContext): v
     request.call.code = code
     if (code === 'GOETHE_INTERNAL') {
       logger.error({ error, method: methodOf(request) }, 'A call failed because of a bug in Goethe')
-    } else if (storeFailures.has(code)) {
+    } else if (storeFailures.includes(code)) {
       logger.warn({ error, method: methodOf(request) }, 'A call failed because of the store')
     }
     // Closes the connection instead of waiting for the rest of a body that is too large.

@@ -1,5 +1,5 @@
 import { EventLog } from '@goethe/core'
-import { type Method, create, eventLogMethods, messages as m } from '@goethe/protocol'
+import { type Method, create, eventLogMethods, messages as m, withoutPaths } from '@goethe/protocol'
 import { ClassicLevel } from 'classic-level'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { FaultyLevel } from '../../../core/tests-support/faulty-level.js'
@@ -7,7 +7,6 @@ import { grpcCaller } from '../../tests-support/grpc-caller.js'
 import { type LimitedServer, startLimitedServer } from '../../tests-support/limited-server.js'
 import { type TempFolder, tempFolder } from '../../tests-support/temp-folder.js'
 import type { Answer } from '../../tests-support/test-server.js'
-import { withoutPaths } from '../without-paths.js'
 
 const cause = 'Corruption: bad block of secret in /srv/goethe/000005.ldb'
 const reason =

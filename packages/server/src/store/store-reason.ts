@@ -1,17 +1,8 @@
 /** Explains problems of the store, with only the details that the caller may know. */
-import type { GoetheErrorCode } from '@goethe/core'
+import { withoutPaths } from '@goethe/protocol'
 import { allowsAll } from '../grants.js'
 import type { Identity } from '../identity.js'
 import type { StoreState } from './log-store.js'
-import { withoutPaths } from '../without-paths.js'
-
-/** Errors whose system messages callers do not get. The server's log has these messages. */
-export const storeFailures: ReadonlySet<GoetheErrorCode> = new Set([
-  'GOETHE_CORRUPT',
-  'GOETHE_INVALID_STORE',
-  'GOETHE_READ_FAILED',
-  'GOETHE_WRITE_FAILED',
-])
 
 /**
  * Returns the problem as a sentence, or undefined if there is none. Callers with `admin` on `*`
