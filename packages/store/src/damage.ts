@@ -14,6 +14,12 @@ export function damageError(what: string): GoetheError {
   return new GoetheError('GOETHE_CORRUPT', `${what}. \`goethe repair\` saves what is intact`)
 }
 
+/** Creates the error that stops an open store. The finding may name keys, so it is a cause, which servers hide from callers. */
+export function damagedTableError(finding: string): GoetheError {
+  const { code, message } = damageError(`A table is damaged: ${finding}`)
+  return new GoetheError(code, message, { cause: new Error(finding) })
+}
+
 export function damagedAt(path: string, offset: number, what: string): string {
   return `${path} is damaged at offset ${offset}: ${what}`
 }

@@ -31,7 +31,7 @@ export interface OpenStore extends StoreParts {
 
 export interface StoreSettings extends Pick<
   WriterOptions,
-  'largeBytes' | 'segmentBytes' | 'writtenOnce' | 'loop'
+  'largeBytes' | 'segmentBytes' | 'writtenOnce' | 'loop' | 'onDistrust'
 > {
   readonly journalPrefix: string
   readonly reserveBytes: number

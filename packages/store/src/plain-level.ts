@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises'
 import type { GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
 import { ClassicLevel } from 'classic-level'
-import { type FileProblem, damageError } from './damage.js'
+import { type FileProblem, damagedTableError } from './damage.js'
 import { type TableCheck, checkLevelFiles, verifyLevelFiles } from './leveldb/check-files.js'
 import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
@@ -60,7 +60,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     return this.#directory!
   }
 
-  /** @internal Calls back if the directory is replaced. The result ends that. */
+  /** @internal Calls back if the directory is replaced or a table is damaged. Returns a function that unsubscribes. */
   onFailure(listener: (error: GoetheError) => void): () => void {
     this.on('failure', listener)
     return () => this.off('failure', listener)
@@ -141,7 +141,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     for await (const { message } of verifyPinnedLevel(directory, check)) {
       // The files of another directory are no damage.
       directory.check()
-      throw this.#stop((this.#damage = damageError(message)))
+      throw this.#stop((this.#damage = damagedTableError(message)))
     }
   }
 
@@ -152,7 +152,7 @@ export class PlainLevel extends ClassicLevel<Uint8Array, Uint8Array> {
     const problems = directory ? verifyPinnedLevel(directory) : verifyLevelFiles(this.location)
     for await (const problem of problems) {
       directory?.checkDirectory()
-      this.#damage ??= damageError(problem.message)
+      this.#damage ??= damagedTableError(problem.message)
       yield problem
     }
   }

@@ -11,7 +11,7 @@ import { type AbstractIteratorOptions, AbstractLevel, type AbstractSnapshot } fr
 import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from './busy-loop.js'
 import { compress, uncompress } from './compression.js'
-import { type FileProblem, damageError } from './damage.js'
+import { type FileProblem, damageError, damagedTableError } from './damage.js'
 import { Hold } from './hold.js'
 import { IndexView } from './index-view.js'
 import { journalPrefix as usualJournalPrefix } from './journal-entries.js'
@@ -141,6 +141,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       checkedTableBytes,
       ownsHold,
       onDamage: (error) => this.#noteDamage(error),
+      // The log may be in the middle of a write.
+      onDistrust: (error) => queueMicrotask(() => this.emit('failure', error)),
     }
     this.#isLocked = isLocked
     this.#checkPath = checkPath
@@ -181,7 +183,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     this.#divert = write
   }
 
-  /** @internal Calls back if the directory is replaced. The result ends that. */
+  /** @internal Calls back if the directory is replaced or a table is damaged. Returns a function that unsubscribes. */
   onFailure(listener: (error: GoetheError) => void): () => void {
     this.on('failure', listener)
     return () => this.off('failure', listener)
@@ -219,11 +221,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       directory = new PinnedDirectory(this.location)
       this.#checkPath?.()
       const { writer } = (this.#parts = await openStore(directory, this.#settings, flags))
-      directory.watch((error) => {
-        writer.distrustIndex(error)
-        // The log may be in the middle of a write.
-        queueMicrotask(() => this.emit('failure', error))
-      })
+      directory.watch((error) => void writer.distrustIndex(error))
       if (this.isOffline) this.#keepHold(this.#opened().held)
     } catch (error) {
       directory?.close()
@@ -487,7 +485,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       parts.directory.pathToInspect()
       // The files of another directory are no damage.
       parts.directory.checkDirectory()
-      const damage = damageError(problem.message)
+      const damage = (problem.isFatal ? damagedTableError : damageError)(problem.message)
       this.#noteDamage(damage)
       if (problem.isFatal) await this.#opened().upkeep.noteTableDamage(damage).catch(nothing)
       yield problem

@@ -51,6 +51,8 @@ export interface WriterOptions extends BatchGroupsOptions {
   onFull(): void
   /** Called when a large value is no longer in use. */
   onUnused(bytes: number): void
+  /** Called once, when the store stops all reads and writes. */
+  onDistrust(reason: GoetheError): void
 }
 
 export interface WriteOptions {
@@ -115,6 +117,7 @@ export class Writer {
   /** Refuses all further reads and writes, because a file of LevelDB is damaged or the directory was replaced. */
   distrustIndex(reason: GoetheError): GoetheError {
     this.#index.fail()
+    if (!this.#isDistrusted) this.#options.onDistrust(reason)
     this.#isDistrusted = true
     return (this.#failure = reason)
   }

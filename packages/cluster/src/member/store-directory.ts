@@ -15,7 +15,7 @@ import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { type Database, GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
-import { PinnedDirectory, replaceFile, syncDirectory } from '@goethe/store'
+import { PinnedDirectory, SegmentLevel, isDamage, replaceFile, syncDirectory } from '@goethe/store'
 import { AppliedStore } from '../applied-store.js'
 import type { Position } from '../replica/position.js'
 import { ownDirectory } from './owned-directory.js'
@@ -114,7 +114,16 @@ export class StoreDirectory {
   watch(onLost: (error: GoetheError) => void): void {
     this.#onLost = onLost
     this.pinned.watch(onLost)
-    this.current.root.onFailure?.(onLost)
+    this.#watchStore()
+  }
+
+  #watchStore(): void {
+    const store = this.current
+    store.root.onFailure?.((error) => {
+      // The member replaces a damaged store with a snapshot. A store without segments has closed itself.
+      if (isDamage(error) && store.root instanceof SegmentLevel) store.noteDamage(error)
+      else this.#onLost?.(error)
+    })
   }
 
   /**
@@ -176,7 +185,7 @@ export class StoreDirectory {
     await syncDirectory(directory)
     this.#isReplaced = true
     this.#current = await LockedStore.open(this.pinned, this.#options)
-    if (this.#onLost !== undefined) this.current.root.onFailure?.(this.#onLost)
+    this.#watchStore()
   }
 
   /** The journal now begins after the snapshot. Resolves once the disk will remember this. */

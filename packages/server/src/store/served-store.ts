@@ -84,7 +84,9 @@ export class ServedStore implements LogStore {
   get state(): StoreState {
     if (this.#closing !== undefined) return { type: 'closed' }
     if (this.#failure !== undefined) {
-      const isWaiting = isDamage(this.#failure) || (this.#hasBucketStopped() && !this.#isFenced)
+      const isWaiting =
+        (isDamage(this.#failure) && !hasStopped(this.#failure)) ||
+        (this.#hasBucketStopped() && !this.#isFenced)
       const type = this.#current !== undefined && isWaiting ? 'read-only' : 'failed'
       return { type, reason: this.#failureReason(this.#failure), cause: causeOf(this.#failure) }
     }
@@ -211,7 +213,7 @@ export class ServedStore implements LogStore {
     this.#current = log
     log.on('error', (error) => {
       if (this.#onBucketError(log, error)) return
-      if (!isGoetheError(error, 'GOETHE_WRITE_FAILED') || this.#current !== log) {
+      if (this.#current !== log || !this.#endsWrites(log, error)) {
         logger.error({ error }, 'A maintenance task of the log failed')
         return
       }
@@ -228,6 +230,12 @@ export class ServedStore implements LogStore {
       warnOfHeldRetention(logger, held)
     })
     if (onCommit !== undefined) log.on('commit', onCommit)
+  }
+
+  /** Maintenance tasks also report damaged events, which do not stop the log. */
+  #endsWrites(log: EventLog, error: Error): error is GoetheError {
+    if (isGoetheError(error, 'GOETHE_WRITE_FAILED')) return true
+    return hasStopped(error) && !this.#isReplica && !log.status().writable
   }
 
   #open(): EventLog {
@@ -263,6 +271,8 @@ export class ServedStore implements LogStore {
       return 'The directory of the log was removed or replaced: put it back, or start the server again'
     if (this.#hasBucketStopped() && guard.canReopen)
       return 'The log has lost its bucket; the server opens it again when the bucket answers'
+    if (this.#current !== undefined && hasStopped(failure))
+      return 'The store is damaged and has stopped; restart the server, which corrects the damage or names the remedy'
     if (this.#current !== undefined && isDamage(failure)) {
       return (
         'The store is damaged, so the log is read-only; `goethe repair` copies what is intact ' +
@@ -274,6 +284,11 @@ export class ServedStore implements LogStore {
       : 'the server waits for free disk space'
     return `A write to the log failed; ${next}`
   }
+}
+
+/** A store fails with this code when it has found a damaged table. It then refuses reads too. */
+function hasStopped(failure: Error): boolean {
+  return isGoetheError(failure, 'GOETHE_CORRUPT')
 }
 
 function anotherLog(what: string): GoetheError {

@@ -3,7 +3,7 @@
  * keys, and its next compaction gives that state a valid checksum.
  */
 import type { GoetheError } from '@goethe/core'
-import { damageError } from '../damage.js'
+import { damagedTableError } from '../damage.js'
 import type { TableCheck } from '../leveldb/check-files.js'
 import type { KeyRange } from '../leveldb/flush.js'
 import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
@@ -55,7 +55,7 @@ export class TableChecks {
     const { directory, writer } = this.parts
     for await (const { message } of verifyPinnedLevel(directory, check)) {
       directory.check()
-      const damage = writer.distrustIndex(damageError(message))
+      const damage = writer.distrustIndex(damagedTableError(message))
       this.onDamage(damage)
       await this.noteDamage(damage)
       return damage
