@@ -72,6 +72,20 @@ test('a renewal reads the rotated keys of a profile, and keeps the region', asyn
   expect(aws.signer()).toBe('NEW eu-west-1')
 })
 
+test.each(['AWS_SHARED_CREDENTIALS_FILE', 'AWS_CONFIG_FILE'])(
+  'a directory as %s is an error, and no reason to take another identity',
+  async (variable) => {
+    useContainer()
+    const file = await aws.write('plain', '')
+    await mkdir(`${file}-directory`)
+    vi.stubEnv(variable, `${file}-directory`)
+    await expect(signerWith()).rejects.toThrow('is not a readable file (EISDIR)')
+    expect(aws.s3.requests).toHaveLength(0)
+    vi.stubEnv(variable, join(file, 'absent'))
+    await expect(signerWith()).resolves.toBeDefined()
+  },
+)
+
 test('the endpoint of a container gets its token', async () => {
   useContainer()
   vi.stubEnv('AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE', await aws.write('token', 'pod'))

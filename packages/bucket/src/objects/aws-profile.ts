@@ -48,9 +48,16 @@ async function checkReadable(variable: string, name: string): Promise<void> {
   const named = process.env[variable]?.replace(/^~(?=\/)/, getHomeDir)
   const path = named || join(getHomeDir(), '.aws', name)
   // Containers often run as another user than the owner of their home directory.
-  if (!named && (await stat(path).catch(() => undefined)) === undefined) return
+  if (!named && (await stat(path).then(() => false, isForbidden))) return
   await readFile(path).catch(({ code }: NodeJS.ErrnoException) => {
-    if (code !== 'EACCES' && code !== 'EPERM') return
-    throw new NoCredentials(`this user may not read ${path}`)
+    if (code === 'ENOENT' || code === 'ENOTDIR') return
+    if (isForbidden({ code })) throw new NoCredentials(`this user may not read ${path}`)
+    throw new NoCredentials(
+      `${path} is not a readable file (${code}); correct it, or set ${variable}`,
+    )
   })
+}
+
+function isForbidden({ code }: { code?: string | undefined }): boolean {
+  return code === 'EACCES' || code === 'EPERM'
 }
