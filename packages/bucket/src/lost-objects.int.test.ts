@@ -1,5 +1,5 @@
 /** A bucket that loses objects, or has foreign ones. */
-import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { randomUUID } from 'node:crypto'
 import { openLog } from '@goethe/store'
 import { expect, test } from 'vitest'
@@ -296,6 +296,22 @@ test('a replica stops when its prefix gets another history of the same log', asy
   await expect(replica.bucket.flush()).rejects.toMatchObject({ code: 'GOETHE_DIVERGED' })
   expect(replica.status().bucket!.role).toBe('stopped')
   expect(await textsOf(replica)).toEqual(['a', 'b'])
+})
+
+test('a writer checks a copy that has taken the place of its directory', async () => {
+  await using world = await newWorld()
+  const bucket = { url: world.url('bucket') }
+  const log = await world.open('one', { bucket })
+  await ship(log, 'a', 'b', 'c')
+  cpSync(world.path('bucket'), world.path('copy'), { recursive: true })
+  rmSync(world.path(`copy/chain/${readdirSync(world.path('copy/chain')).sort().at(-2)}`))
+  renameSync(world.path('bucket'), world.path('away'))
+  renameSync(world.path('copy'), world.path('bucket'))
+  const reported = nextError(log)
+  await ship(log, 'd')
+  expect(await reported).toMatchObject({ code: 'GOETHE_CORRUPT' })
+  await log.close()
+  expect(await textsOf(await world.open('two', { bucket }))).toEqual(['a', 'b', 'c', 'd'])
 })
 
 test('flush and close reject if a directory as a bucket has gone', async () => {

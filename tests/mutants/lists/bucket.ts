@@ -127,8 +127,8 @@ export const mutants: Mutant[] = [
     name: 'a writer takes an older copy of its directory for its bucket',
     promise: 'A copy has all that was confirmed',
     file: 'packages/bucket/src/objects/chain-folder.ts',
-    before: 'names.some((other) => other > name)',
-    after: 'names.some((other) => other !== name)',
+    before: 'this.#hasWritten || newest < name) return false',
+    after: 'this.#hasWritten || newest < name) return true',
     tests: ['packages/bucket/src/objects/chain-folder.int.test.ts'],
   },
 ]

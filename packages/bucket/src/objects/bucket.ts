@@ -37,6 +37,11 @@ export class Bucket {
     this.#time = new BucketTime(clock)
   }
 
+  /** See `ObjectStore.onReplaced`. */
+  whenReplaced(listener: () => void): void {
+    this.#objects.onReplaced = listener
+  }
+
   /** See `BucketTime`. */
   now(): number {
     return this.#time.now()

@@ -1,57 +1,91 @@
 /**
  * The folder of the links that a log has read or written. Its path may lead to another one later: after the end of a
- * mount that has covered an older copy, or after a change of a link.
+ * mount that has covered an older copy, or after a change of a link. The accepted folder changes only by a proof, and
+ * a call counts only if it began and ended in that folder.
  */
+import type { BigIntStats } from 'node:fs'
 import { readFile, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 
+export interface SeenLink {
+  readonly name: string
+  readonly bytes: Uint8Array
+  readonly isWritten: boolean
+}
+
+/** Undefined stands for a missing folder. */
+export type Identity = BigIntStats | undefined
+
 export class ChainFolder {
   readonly #path: string
-  #identity: string | undefined
-  /** The latest link that the log has seen. */
-  #last: { readonly name: string; readonly bytes: Uint8Array } | undefined
+  readonly #onReplaced: () => void
+  #accepted: Identity
+  /** The latest link that the log has seen. Names sort as their numbers do. */
+  #last: SeenLink | undefined
+  #hasWritten = false
 
-  constructor(path: string) {
+  constructor(path: string, onReplaced: () => void) {
     this.#path = path
+    this.#onReplaced = onReplaced
   }
 
-  /** Changes when `isReplaced` accepts another inode. */
-  get identity(): string | undefined {
-    return this.#identity
+  /** Resolves with the folder in which a call has to end, or with 'foreign' if the call must not begin. */
+  async begin(): Promise<Identity | 'foreign'> {
+    for (;;) {
+      const found = await this.#identify()
+      const [accepted, last] = [this.#accepted, this.#last]
+      if (accepted === undefined || last === undefined) return found
+      if (found === undefined || isSame(found, accepted)) return accepted
+      const isProven = await this.#continues(last)
+      const isStill = isSame(found, await this.#identify())
+      // The proof must be about this folder, and about the link that is the last one now.
+      if (!isStill || last !== this.#last || accepted !== this.#accepted) continue
+      if (!isProven) return 'foreign'
+      this.#accepted = found
+      this.#onReplaced()
+      return found
+    }
   }
 
-  /** Call it after `isReplaced`, for a link that was just read or written. Names sort as their numbers do. */
-  async note(name: string, bytes: Uint8Array): Promise<void> {
-    this.#identity ??= await this.#identify()
-    if (name > (this.#last?.name ?? ''))
-      this.#last = { name, bytes: Buffer.from(bytes.subarray(0, comparedBytes)) }
-  }
-
-  /** A missing folder is left to the caller. */
-  async isReplaced(): Promise<boolean> {
-    if (this.#last === undefined) return false
-    const identity = await this.#identify().catch(() => undefined)
-    if (identity === undefined || identity === this.#identity) return false
-    if (!(await this.#mayContinue(this.#last))) return true
-    this.#identity = identity
-    return false
+  /** Resolves with false if the call may have used another folder. Otherwise it notes the call's link. */
+  async end(begun: Identity, link?: SeenLink): Promise<boolean> {
+    const found = await this.#identify()
+    // Nothing below waits, so no other call accepts a folder between the comparison and the note.
+    if ([begun, this.#accepted].some((one) => one && !isSame(one, found))) return false
+    if (link === undefined) return true
+    if (found === undefined) return false
+    this.#accepted = found
+    this.#hasWritten ||= link.isWritten
+    if (link.name > (this.#last?.name ?? ''))
+      this.#last = { ...link, bytes: Buffer.from(link.bytes) }
+    return true
   }
 
   /** Another inode counts as the same folder after a new mount, and when an operator asks for a full copy. */
-  async #mayContinue({ name, bytes }: { name: string; bytes: Uint8Array }): Promise<boolean> {
-    const found = await readFile(join(this.#path, name)).catch(() => undefined)
-    if (found !== undefined) return found.subarray(0, comparedBytes).equals(bytes)
-    const names = await readdir(this.#path)
-    // A collection may have deleted the link. The headers of later ones tell whose they are.
-    return names.length === 0 || names.some((other) => other > name)
+  async #continues({ name, bytes }: SeenLink): Promise<boolean> {
+    const links = (await readdir(this.#path)).filter((other) => /^\d+$/.test(other)).sort()
+    const newest = links.at(-1)
+    if (newest === undefined) return true
+    if (links.includes(name)) return (await readFile(join(this.#path, name))).equals(bytes)
+    // A collection may have deleted a reader's link. For a writer, later links are those of a rival or of a fork.
+    if (this.#hasWritten || newest < name) return false
+    const chain = chainOf(bytes)
+    return chain !== undefined && chain === chainOf(await readFile(join(this.#path, newest)))
   }
 
-  /** A new folder may get the inode of a removed one, but not its time of birth. */
-  async #identify(): Promise<string> {
-    const { dev, ino, birthtimeNs } = await stat(this.#path, { bigint: true })
-    return `${dev}:${ino}:${birthtimeNs}`
+  #identify(): Promise<Identity> {
+    return stat(this.#path, { bigint: true }).catch(() => undefined)
   }
 }
 
-/** An object begins with the hash of its content. */
-const comparedBytes = 64
+/** A new folder may get the inode of a removed one, but not its time of birth. Some systems give the ctime for that. */
+function isSame(one: BigIntStats, other: Identity): boolean {
+  if (one.dev !== other?.dev || one.ino !== other.ino) return false
+  const lacksBirth = [one, other].every(({ birthtimeNs, ctimeNs }) => birthtimeNs === ctimeNs)
+  return lacksBirth || one.birthtimeNs === other.birthtimeNs
+}
+
+/** The name of the chain is among the first fields of a link's header. */
+function chainOf(link: Uint8Array): string | undefined {
+  return /^[^\n]*?"chain":"([^"]+)"/.exec(Buffer.from(link.subarray(0, 1024)).toString())?.[1]
+}

@@ -7,7 +7,7 @@ import { link, mkdir, open, readFile, readdir, rm, stat, unlink } from 'node:fs/
 import { basename, dirname, join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { replaceFile, syncDirectory } from '@goethe/store'
-import { ChainFolder } from './chain-folder.js'
+import { ChainFolder, type SeenLink } from './chain-folder.js'
 import {
   type ListedObject,
   type Listing,
@@ -18,6 +18,9 @@ import {
   unusable,
 } from './object-store.js'
 
+/** Tells that an object exists, and its bytes if they are known. */
+type OnFound = (name: string, bytes: Uint8Array | undefined, isWritten: boolean) => void
+
 const chainFolder = 'chain'
 /** A call on a network drive may never end. */
 const deadlineMs = 60_000
@@ -27,6 +30,7 @@ const overdueCallsMax = 2
 export class FileObjects implements ObjectStore {
   readonly url: string
   readonly lacksClock = true
+  onReplaced?: () => void
   readonly #root: string
   readonly #chain: ChainFolder
   #hasChain = false
@@ -35,13 +39,13 @@ export class FileObjects implements ObjectStore {
   constructor(url: string, root: string) {
     this.url = url
     this.#root = root
-    this.#chain = new ChainFolder(join(root, chainFolder))
+    this.#chain = new ChainFolder(join(root, chainFolder), () => this.onReplaced?.())
   }
 
   get(name: string, signal?: AbortSignal): Promise<Buffer | undefined> {
-    return this.#attempt(async () => {
+    return this.#attempt(async (onFound) => {
       const bytes = await this.#unlessMissing(() => readFile(join(this.#root, name)))
-      if (bytes !== undefined) await this.#noteFound(name, bytes)
+      if (bytes !== undefined) onFound(name, bytes, false)
       return bytes
     }, signal)
   }
@@ -90,10 +94,9 @@ export class FileObjects implements ObjectStore {
     publish: (from: string, to: string) => Promise<void>,
     signal?: AbortSignal,
   ): Promise<boolean> {
-    return this.#attempt(async () => {
+    return this.#attempt(async (onFound) => {
       const path = join(this.#root, name)
       const fresh = join(this.#root, 'scratch', randomUUID())
-      const { identity } = this.#chain
       await this.#checkMounted()
       await this.#makeFolder(dirname(fresh))
       await this.#makeFolder(dirname(path))
@@ -107,10 +110,7 @@ export class FileObjects implements ObjectStore {
         }
         const isNew = await unlessExists(publish(fresh, path))
         await syncDirectory(dirname(path))
-        await this.#checkNotReplaced()
-        if (identity !== undefined && identity !== this.#chain.identity)
-          throw unavailable(this.url, 'its directory has changed during an upload')
-        await this.#noteFound(name, isNew ? bytes : undefined)
+        onFound(name, isNew ? bytes : undefined, isNew)
         return isNew
       } finally {
         await rm(fresh, { force: true })
@@ -123,14 +123,6 @@ export class FileObjects implements ObjectStore {
     if (path !== this.#root) await this.#makeFolder(dirname(path))
     await unlessExists(mkdir(path))
     await syncDirectory(dirname(path))
-  }
-
-  /** Rejects if the object may be one of another directory. */
-  async #noteFound(name: string, bytes: Uint8Array | undefined): Promise<void> {
-    await this.#checkNotReplaced()
-    if (dirname(name) !== chainFolder) return
-    this.#hasChain = true
-    if (bytes !== undefined) await this.#chain.note(basename(name), bytes)
   }
 
   /** Tries twice, because the mount may have been gone only for the first attempt. */
@@ -156,16 +148,31 @@ export class FileObjects implements ObjectStore {
     })
   }
 
-  async #checkNotReplaced(): Promise<void> {
-    if (!(await this.#chain.isReplaced())) return
-    const advice = 'put it back, or open the log again to use the other one'
-    throw placeGone(this.url, `another directory has taken the place of ${this.#root}; ${advice}`)
+  /** Rejects if the work may have used another directory than the log's. */
+  async #inOwnDirectory<Result>(work: (onFound: OnFound) => Promise<Result>): Promise<Result> {
+    const begun = await this.#chain.begin()
+    if (begun === 'foreign') {
+      const advice = 'put it back, or open the log again to use the other one'
+      throw placeGone(this.url, `another directory has taken the place of ${this.#root}; ${advice}`)
+    }
+    let seen: SeenLink | undefined
+    const result = await work((name, bytes, isWritten) => {
+      if (dirname(name) !== chainFolder) return
+      this.#hasChain = true
+      seen = bytes && { name: basename(name), bytes, isWritten }
+    })
+    if (await this.#chain.end(begun, seen)) return result
+    await this.#checkMounted()
+    throw unavailable(this.url, 'its directory has changed during a call')
   }
 
-  async #attempt<Result>(work: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
+  async #attempt<Result>(
+    work: (onFound: OnFound) => Promise<Result>,
+    signal?: AbortSignal,
+  ): Promise<Result> {
     const late = () => unavailable(this.url, 'its file system does not answer')
     if (this.#overdueCalls >= overdueCallsMax) throw late()
-    const running = this.#checkNotReplaced().then(work)
+    const running = this.#inOwnDirectory(work)
     let giveUp!: () => void
     const overdue = new Promise<never>((_, reject) => {
       giveUp = () => {

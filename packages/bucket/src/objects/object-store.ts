@@ -25,6 +25,8 @@ export interface ObjectStore {
   readonly url: string
   /** True if listings have the time of this machine. */
   readonly lacksClock?: boolean
+  /** The store calls this when it goes on in another place, such as a copy of its directory. */
+  onReplaced?: () => void
   /** Resolves with undefined only if the bucket exists, and says that the object does not. */
   get(name: string, signal?: AbortSignal): Promise<Buffer | undefined>
   /** Resolves with false if the object exists. */

@@ -73,12 +73,10 @@ export class Shipper<Position> implements LogBucket {
       this.#loss = undefined
       this.#jobs.forget('checkpoint')
     }
+    settings.bucket.whenReplaced(() => this.#suspect())
     this.#doorkeeper = new Doorkeeper(settings, chain, {
       answer: (request) => this.#answer(request),
-      onSuspicion: () => {
-        this.#audit.suspect()
-        this.#run('audit', () => this.#audit.check()).catch(() => undefined)
-      },
+      onSuspicion: () => this.#suspect(),
       onReturn: () => this.#jobs.retryNow(),
       watch: (look) => this.#run('knock', look),
     })
@@ -266,6 +264,11 @@ export class Shipper<Position> implements LogBucket {
       await this.#audit.check()
     }
     if (this.#doorkeeper.gone !== undefined) throw this.#doorkeeper.gone
+  }
+
+  #suspect(): void {
+    this.#audit.suspect()
+    this.#run('audit', () => this.#audit.check()).catch(() => undefined)
   }
 
   #mend(loss: GoetheError): void {
