@@ -86,6 +86,7 @@ export class LetterCounts {
 
   async #update(topic: string, tallies: Map<string, Tally>, budget: ReadBudget): Promise<void> {
     const { states, cursors, readFrom } = budget.context
+    budget.letDamagePass()
     const { record, trimmed, lastSequence } = await states.load(topic)
     if (record === undefined) return
     const noted = (await cursors.read(topic, replayConsumer)) ?? newCursorRecord
@@ -110,6 +111,7 @@ export class LetterCounts {
       const { id, sequence } = event
       if (sequence > lastSequence) break
       tally.throughSequence = sequence
+      budget.letDamagePass()
       const origin = originOf(event)
       if (origin === undefined || returned.has(sequence)) continue
       const name = `${topicsOf(origin)}:${origin.consumer}`

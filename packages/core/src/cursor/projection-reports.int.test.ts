@@ -199,6 +199,23 @@ test('a damaged dead letter does not hide the later ones', async () => {
   expect(await log.cursors({ topic: 'a' })).toMatchObject([{ failed: 2 }])
 })
 
+test('a stretch of damage that costs more than a whole budget does not hide later dead letters', async () => {
+  const level = new MemoryLevel<string, Uint8Array>({ valueEncoding: 'view' })
+  await using log = await EventLog.open(level)
+  await log.append('a', range(1, 100).map(String))
+  for await (const delivery of log.consumer('a', 'worker', {
+    maxAttempts: 1,
+    deadLetter: 'failed',
+  })) {
+    await delivery.nack()
+    if (delivery.event.sequence === 100) break
+  }
+  const keys = await level.keys({ gt: '!events!failed', limit: 90, keyEncoding: 'view' }).all()
+  for (const key of keys.slice(10)) await level.put(key, new Uint8Array(0), { keyEncoding: 'view' })
+  await log.cursors()
+  expect(await log.cursors({ topic: 'a' })).toMatchObject([{ failed: 20 }])
+})
+
 /** Counts the bytes of the values that leave the database from now on. */
 function watchReads(level: MemoryLevel): { bytes: number } {
   const read = { bytes: 0 }

@@ -15,6 +15,7 @@ export class ReadBudget {
   readonly #stepsMax: number
   #steps = 0
   #bytes = 0
+  #damage: 'stops' | 'may pass' | 'passing' = 'stops'
 
   constructor(context: CursorContext, stepsMax: number) {
     this.#stepsMax = stepsMax
@@ -40,6 +41,14 @@ export class ReadBudget {
     this.#bytes += bytes
   }
 
+  /**
+   * If a read meets damage from now on, the budget rejects no read until the next call of this method. The search for
+   * the end of the damage may cost more than a whole budget, and it cannot go on later.
+   */
+  letDamagePass(): void {
+    this.#damage = 'may pass'
+  }
+
   #readsOf(store: Store): Reads {
     // A scan that reads far ahead would spend the budget before its first event counts.
     const bytesAtATime = Math.min(readAheadBytes, (this.#stepsMax * lagStepBytes) / 8)
@@ -47,6 +56,7 @@ export class ReadBudget {
     const pay = (key: Uint8Array, value: Uint8Array | undefined): void => {
       // The store returns no bytes for a damaged block, but it has read them, and nothing tells how many.
       const isDamaged = value?.length === 0 && prefix.every((byte, at) => key[at] === byte)
+      if (isDamaged && this.#damage === 'may pass') this.#damage = 'passing'
       this.#bytes += key.length + (isDamaged ? eventBytesMaxDefault : (value?.length ?? 0))
     }
     return {
@@ -91,7 +101,8 @@ export class ReadBudget {
   }
 
   #assertLeft(): void {
-    if (this.isSpent) throw new GoetheError('GOETHE_LIMIT', 'The list has read all that it may')
+    if (this.isSpent && this.#damage !== 'passing')
+      throw new GoetheError('GOETHE_LIMIT', 'The list has read all that it may')
   }
 }
 
