@@ -33,3 +33,12 @@ it.runIf(process.platform !== 'win32')('two backups at a time do not mix their b
   await second.finish(path)
   expect(readFileSync(path, 'utf8')).toBe('second')
 })
+
+it('the error for a file in a missing directory names that directory', async () => {
+  const temporary = await temporaryFolder()
+  onTestFinished(() => temporary.remove())
+  const missing = join(temporary.folder, 'missing')
+  await expect(NewFile.create(join(missing, 'x'))).rejects.toThrow(
+    `there is no directory ${missing}`,
+  )
+})

@@ -28,6 +28,13 @@ export class NewFile {
       await rm(partial, { force: true })
       return new NewFile(await open(partial, 'wx'), partial)
     } catch (cause) {
+      const { code } = cause as NodeJS.ErrnoException
+      if (code === 'ENOENT' || code === 'ENOTDIR') {
+        throw new Failure(`${path} cannot be written: there is no directory ${dirname(path)}`, {
+          advice: 'Create or mount the directory, or pass another path',
+          cause,
+        })
+      }
       throw new Failure(`${partial} cannot be written: ${(cause as Error).message}`, { cause })
     }
   }
