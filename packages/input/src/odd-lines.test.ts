@@ -200,6 +200,44 @@ test('a cell of 10 MB behind an empty cell is data', async () => {
   expect({ count: events.length, said }).toEqual({ count: 2, said: '' })
 }, 120_000)
 
+test.each([
+  ['#order,customer\n#1001,anna\nEnd\nPage 1\n', 'one column, but comments with several'],
+  ['# order;customer\n# 1001;anna\nEnd\nPage 1\n', 'one column, but comments with several'],
+  [`#a,b,c\n${'#1,x,y\n'.repeat(500)}End,May\nPage,one\n`, 'comments with more values'],
+  [
+    '# by,"anna\na,b,c\n"x",y,z\nd,e,f\ng,h,i\n',
+    'Line 1 of t.csv is a comment whose quotation mark',
+  ],
+  [`${'# a long comment\n'.repeat(70_000)}a;b\nx;y\n`, 'too many comments'],
+])('comments that may hide the table are refused (%#)', async (text, message) => {
+  const { events, said, hasStopped } = await read('t.csv', text, 65_536)
+  expect({ events, hasStopped }).toEqual({ events: [], hasStopped: true })
+  expect(said).toContain(message)
+})
+
+test.each([
+  ['', '# sensor'],
+  ['', '#sensor'],
+  ['Report\n', '# sensor'],
+])('long comments do not hide the header (%#)', async (title, comment) => {
+  const text = `${title}${`${comment} ${'x'.repeat(60)}\n`.repeat(1500)}name;city\nanna;Bonn\n`
+  expect((await read('t.csv', text, 16_384)).events).toEqual(['{"name":"anna","city":"Bonn"}'])
+})
+
+test.each(['-- Anna', '```'])('%j in a quoted value is no remark', async (last) => {
+  const body = `Hi, you, there\n${last}`
+  const { events } = await read('t.csv', `body\n${`"${body}"\n`.repeat(8)}`, 7)
+  expect(events).toEqual(Array.from({ length: 8 }, () => JSON.stringify({ body })))
+})
+
+test.each(['\n', '\r\n', '\r'])('a quoted %j counts as one line end', async (end) => {
+  const rows = 'item,note,amount\na,"x\ny\nz",1\n\nb,"x\ny",2\n'
+  const saidOf = async (last: string) =>
+    (await read('t.csv', (rows + last).replaceAll('\n', end), 7)).said
+  expect(await saidOf('Total,,3\n')).toContain('Line 8 of t.csv looks like a row of totals')
+  expect(await saidOf('c,"open\n')).toMatch(/^\D*line 8$/)
+})
+
 /** Reads a file. `said` has its notes and its error. */
 async function read(
   name: string,

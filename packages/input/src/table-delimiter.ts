@@ -1,5 +1,5 @@
 /** Detects the delimiter of a table from its first rows. */
-import { remarkOf, remarkOfRefused } from './remarks.js'
+import { commentsOf, dataRowsOf, delimiters, rowsOf, titlesMax } from './table-sample.js'
 
 /** The delimiter and the number of columns of a table. */
 export interface TableShape {
@@ -12,18 +12,17 @@ export interface TableShape {
 /** Whether a space follows each delimiter of the header, as in `name, city`. */
 export function isSpaced(sample: string, { delimiter, columns }: TableShape): boolean {
   if (delimiter === ' ' || columns === 1) return false
-  const header = dataLinesOf(sample).find((line) => line.split(delimiter).length === columns)
+  const header = dataRowsOf(sample, [delimiter], true).find(
+    ({ text }) => text.split(delimiter).length === columns,
+  )
   return (
-    header
-      ?.split(delimiter)
+    header?.text
+      .split(delimiter)
       .slice(1)
       .every((name) => name.startsWith(' ')) ?? false
   )
 }
 
-const delimiters = [',', ';', '\t', '|']
-/** A spreadsheet may have many lines above its header. More than these are rows of one column. */
-export const titlesMax = 20
 /** A footer has only a few lines. */
 const footerLinesMax = 5
 
@@ -42,10 +41,8 @@ interface Fit extends TableShape {
  * undefined if no delimiter or several delimiters fit equally well.
  */
 export function shapeOfTable(sample: string, isWhole: boolean): Fit | undefined {
-  const lines = dataLinesOf(sample)
-  const data = lines.slice(commentsOf(lines) % lines.length).join('')
-  const [best, ...others] = fitsOf(lines, delimiters, isWhole)
-  const single = singleColumnOf(data)
+  const [best, ...others] = fitsOf(sample, delimiters, isWhole)
+  const single = singleColumnOf(sample)
   // One column wins unless a wider header has a row. Its values would be titles otherwise.
   if (single !== undefined && (single.misfits === 0 || (best?.rows ?? 1) === 1)) return single
   const other = others.find(({ delimiter }) => delimiter !== best!.delimiter)
@@ -55,38 +52,29 @@ export function shapeOfTable(sample: string, isWhole: boolean): Fit | undefined 
 
 /**
  * Reads a table as one column, if no delimiter splits its first line. The delimiter is one that splits
- * a later line, so that the reader of the rows names that line.
+ * a later line or a comment, so that the reader of the rows names that line.
  */
-function singleColumnOf(data: string): Fit | undefined {
+function singleColumnOf(sample: string): Fit | undefined {
   const fits = delimiters.flatMap((delimiter): Fit[] => {
-    const widths = widthsOf(data, delimiter, true)
+    const rows = dataRowsOf(sample, [delimiter], true)
+    const widths = rows.slice(commentsOf(rows) % rows.length).map(({ width }) => width)
     if ((widths[0] ?? 1) > 1) return []
     const misfits = widths.filter((width) => width > 1).length
     return [{ delimiter, columns: 1, titles: 0, rows: widths.length - misfits, misfits }]
   })
   if (fits.length < delimiters.length) return undefined
-  const fit = fits.find(({ misfits }) => misfits > 0) ?? fits[0]!
+  const splits = ({ delimiter }: Fit): boolean =>
+    rowsOf(sample, [delimiter], true).some(({ width }) => width > 1)
+  const fit = fits.find(({ misfits }) => misfits > 0) ?? fits.find(splits) ?? fits[0]!
   return fit.misfits <= fit.rows ? fit : undefined
 }
 
-/** Returns the lines of a sample, with their ends, that are neither empty nor surely remarks. */
-export function dataLinesOf(sample: string): string[] {
-  return sample
-    .split(/(?<=\n|\r(?!\n))/)
-    .filter((line) => /[^ \r\n]/.test(line) && remarkOf(line) === undefined)
-}
-
-/** Returns the number of lines such as `#id,name` at the beginning: comments, or the header. */
-function commentsOf(lines: readonly string[]): number {
-  const first = lines.findIndex((line) => remarkOfRefused(line) === undefined)
-  return first === -1 ? lines.length : first
-}
-
 /** Returns the ways to read a table, the best one first. */
-function fitsOf(lines: readonly string[], candidates: readonly string[], isWhole: boolean): Fit[] {
-  const comments = commentsOf(lines)
+function fitsOf(sample: string, candidates: readonly string[], isWhole: boolean): Fit[] {
   const fits = candidates.flatMap((delimiter) => {
-    const widths = widthsOf(lines.join(''), delimiter, isWhole)
+    const data = dataRowsOf(sample, [delimiter], isWhole)
+    const comments = commentsOf(data)
+    const widths = data.map(({ width }) => width)
     // The header is the first line, or lies within `titlesMax` lines of the end of the leading comments.
     const isNear = (at: number): boolean => at === 0 || Math.abs(at - comments) <= titlesMax
     return widths.flatMap((columns, at): Fit[] => {
@@ -132,42 +120,9 @@ export function looksLikeTable(start: Uint8Array): boolean {
 
 /** Returns the number of columns of a table whose delimiter is known. */
 export function columnsOfTable(sample: string, delimiter: string, isWhole: boolean): number {
-  const lines = dataLinesOf(sample)
-  const [best] = fitsOf(lines, [delimiter], isWhole)
-  return best?.columns ?? Math.max(1, ...widthsOf(lines.join(''), delimiter, isWhole))
-}
-
-/** Returns the number of columns of each row that is not empty. */
-function widthsOf(sample: string, delimiter: string, isWhole: boolean): number[] {
-  const widths: number[] = []
-  let columns = 1
-  let isQuoted = false
-  let isEmptyRow = true
-  let isEmptyValue = true
-  let previous = ''
-  const endRow = (): void => {
-    if (!isEmptyRow) widths.push(columns)
-    columns = 1
-    isEmptyRow = true
-    isEmptyValue = true
-  }
-  for (const character of sample) {
-    // A quotation mark belongs to the value, unless the value begins with one.
-    if (character === '"') isQuoted = !isQuoted && (isEmptyValue || previous === '"')
-    previous = character
-    if (!isQuoted && (character === '\n' || character === '\r')) {
-      endRow()
-      continue
-    }
-    if (character !== ' ') {
-      isEmptyRow = false
-      isEmptyValue = false
-    }
-    if (!isQuoted && character === delimiter) {
-      columns++
-      isEmptyValue = true
-    }
-  }
-  if (isWhole) endRow()
-  return widths
+  const [best] = fitsOf(sample, [delimiter], isWhole)
+  return (
+    best?.columns ??
+    dataRowsOf(sample, [delimiter], isWhole).reduce((max, { width }) => Math.max(max, width), 1)
+  )
 }

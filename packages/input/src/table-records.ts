@@ -2,26 +2,15 @@
  * Reads the rows of a CSV or TSV table with a header. Each row becomes a JSON object that maps
  * column names to text.
  */
-import { type CsvError, type Info, parse } from 'csv-parse'
+import { type CsvError, parse } from 'csv-parse'
 import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { lookAhead } from './look-ahead.js'
-import {
-  type TableShape,
-  columnsOfTable,
-  dataLinesOf,
-  isSpaced,
-  shapeOfTable,
-  titlesMax,
-} from './table-delimiter.js'
+import { type TableShape, columnsOfTable, isSpaced, shapeOfTable } from './table-delimiter.js'
+import { hasEnoughData, sampleBytesMax, titlesMax } from './table-sample.js'
 import { InputError } from './input-error.js'
 import { type Remark, refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
 import { TotalsRow } from './totals-row.js'
-
-/** This many bytes or rows are enough to detect the shape of a table. */
-const sampleBytes = 64 * 1024
-/** The titles leave room for the header and a row. */
-const sampleRows = titlesMax + 2
 
 interface TableOptions {
   /** The character between columns. Detected if undefined. */
@@ -36,28 +25,31 @@ export async function* tableRecordsOf(
   { delimiter, onNote }: TableOptions,
 ): AsyncGenerator<InputRecord[]> {
   const { start, all } = await lookAhead(source, isSample)
-  const sample = String(start)
-  // Excel reads the delimiter from a first line such as `sep=;`.
-  const [first = '', named] = /^sep=(.)\r?\n?/i.exec(sample) ?? []
-  const regular = sample.slice(first.length)
-  const shape = shapeOf(regular, delimiter ?? named, isSample(start), name)
-  const table = new Table(name, shape, first === '' ? 0 : 1)
+  const { sample, named } = sampleOf(start)
+  const shape = shapeOf(sample, delimiter ?? named, isSample(start), name)
+  if (shape.columns === 1 && start.length >= sampleBytesMax && !hasEnoughData(sample)) {
+    throw new InputError(`${name} begins with too many comments to find its header`, {
+      advice: 'Remove the comments. To store each line unchanged, pass --format lines',
+    })
+  }
+  const lineEnd = start.includes(0x0a) ? '\n' : '\r'
+  const linesBefore = named === undefined ? 0 : 1
+  const table = new Table(name, shape, linesBefore, lineEnd)
   const parser = parse({
     delimiter: shape.delimiter,
-    info: true,
     max_record_size: lineBytesMax,
     // Some files mix line endings.
-    record_delimiter: sample.includes('\n') ? ['\r\n', '\n'] : ['\r'],
-    ltrim: isSpaced(regular, shape),
+    record_delimiter: lineEnd === '\n' ? ['\r\n', '\n'] : ['\r'],
+    ltrim: isSpaced(sample, shape),
     relax_column_count: true,
     relax_quotes: true,
-    from_line: first === '' ? 1 : 2,
+    from_line: linesBefore + 1,
   })
   // The loop below throws this error after it has yielded the rows before it.
   let failure: unknown
   parser.on('error', (error) => (failure = error))
   const rows = function* (): Generator<InputRecord> {
-    for (let row: Row | null; (row = parser.read() as Row | null) !== null;) {
+    for (let row: string[] | null; (row = parser.read() as string[] | null) !== null;) {
       const record = table.take(row)
       if (record !== undefined) yield record
     }
@@ -83,7 +75,14 @@ export async function* tableRecordsOf(
 }
 
 function isSample(start: Uint8Array): boolean {
-  return start.length >= sampleBytes || dataLinesOf(String(start)).length > sampleRows
+  return start.length >= sampleBytesMax || hasEnoughData(sampleOf(start).sample)
+}
+
+/** Excel reads the delimiter from a first line such as `sep=;`. */
+function sampleOf(start: Uint8Array): { sample: string; named: string | undefined } {
+  const text = String(start)
+  const [first = '', named] = /^sep=(.)\r?\n?/i.exec(text) ?? []
+  return { sample: text.slice(first.length), named }
 }
 
 function shapeOf(
@@ -102,11 +101,6 @@ function shapeOf(
   })
 }
 
-interface Row {
-  info: Info
-  record: string[]
-}
-
 class Table {
   /** Notes about the last rows, to be shown to the user. */
   readonly notes: string[] = []
@@ -122,19 +116,25 @@ class Table {
   #names: readonly (string | undefined)[] | undefined
   /** How many lines were read so far. */
   #lines: number
+  readonly #lineEnd: string
 
-  constructor(name: string, shape: TableShape, linesBefore: number) {
+  constructor(name: string, shape: TableShape, linesBefore: number, lineEnd: string) {
     this.#name = name
     this.#shape = shape
     this.#lines = linesBefore
+    this.#lineEnd = lineEnd
   }
 
-  take({ info, record }: Row): InputRecord | undefined {
+  take(record: readonly string[]): InputRecord | undefined {
     const line = this.#lines + 1
-    this.#lines = info.lines
+    // The parser's own count takes a quoted CR LF for two lines.
+    this.#lines = line + countIn(record, this.#lineEnd)
     if (record.every((value) => value.trim() === '')) return undefined
     const place = `Line ${line} of ${this.#name}`
     if (this.#names !== undefined) {
+      if (this.#shape.columns === 1 && this.#titles > 0) {
+        this.#refuseSkipped('one column, but comments with several above it')
+      }
       const payload = this.#object(record, place)
       this.#noteRemark(remarkOf(record[0]!), place, 'a row')
       this.#totals.take(record, place)
@@ -142,8 +142,15 @@ class Table {
       return { payload, place, isRow: true }
     }
     const skipped = this.#whyNoHeader(record)
-    if (skipped === 'a title' && ++this.#titles > titlesMax) {
-      this.#refuseSkipped(`over ${titlesMax} titles`)
+    if (skipped === 'a comment' && this.#lines > line) {
+      throw new InputError(`${place} is a comment whose quotation mark takes in the next lines`, {
+        advice: 'Remove the comment',
+      })
+    }
+    // Such comments may be the rows of a wider table, and the header its footer.
+    const isWide = skipped === 'a comment' && record.length > this.#shape.columns
+    if ((skipped === 'a title' || isWide) && ++this.#titles > titlesMax) {
+      this.#refuseSkipped(`over ${titlesMax} titles, or comments with more values than its header`)
     }
     if (skipped !== undefined) {
       this.#firstSkipped ??= skipped
@@ -179,7 +186,11 @@ class Table {
   }
 
   wrong(error: CsvError): InputError {
-    return new InputError(`${this.#name} is not a valid table: ${error.message}`, { cause: error })
+    const reason = error.message.replace(/ at line \d+/, '')
+    return new InputError(
+      `${this.#name} is not a valid table: ${reason}, in the row at line ${this.#lines + 1}`,
+      { cause: error },
+    )
   }
 
   #refuseSkipped(fault: string): never {
@@ -247,6 +258,14 @@ class Table {
           : `${totals} looks like a row of totals. Remove it and the lines behind it`,
     })
   }
+}
+
+function countIn(record: readonly string[], character: string): number {
+  let count = 0
+  for (const value of record) {
+    for (let at = -1; (at = value.indexOf(character, at + 1)) !== -1;) count++
+  }
+  return count
 }
 
 function namesOf(header: readonly string[], place: string): (string | undefined)[] {

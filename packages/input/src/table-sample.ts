@@ -1,0 +1,76 @@
+/** Splits the beginning of a table into rows, and tells when it is long enough to show the table's shape. */
+import { remarkOf, remarkOfRefused } from './remarks.js'
+
+export interface SampleRow {
+  /** Without the line end. A quoted value may have line breaks. */
+  readonly text: string
+  /** The number of values. */
+  readonly width: number
+}
+
+export const delimiters = [',', ';', '\t', '|']
+/** A spreadsheet may have many lines above its header. More than these are rows of one column. */
+export const titlesMax = 20
+/** With its comments, a sample needs no more bytes than these. */
+export const sampleBytesMax = 1024 * 1024
+/** This many characters or rows are enough to detect the shape of a table. */
+const sampleLength = 64 * 1024
+/** The titles leave room for the header and a row. */
+const sampleRows = titlesMax + 2
+
+/** Whether a text has enough data. Comments do not count, because they show nothing of the table. */
+export function hasEnoughData(sample: string): boolean {
+  const rows = dataRowsOf(sample, delimiters, true)
+  const data = rows.slice(commentsOf(rows))
+  const length = data.reduce((sum, { text }) => sum + text.length, 0)
+  return data.length > sampleRows || length >= sampleLength
+}
+
+/** As `rowsOf`, but without the rows that surely are remarks. */
+export function dataRowsOf(
+  sample: string,
+  splitAt: readonly string[],
+  isWhole: boolean,
+): SampleRow[] {
+  return rowsOf(sample, splitAt, isWhole).filter(({ text }) => remarkOf(text) === undefined)
+}
+
+/** Returns the number of rows such as `#id,name` at the beginning: comments, or the header. */
+export function commentsOf(rows: readonly SampleRow[]): number {
+  const first = rows.findIndex(({ text }) => remarkOfRefused(text) === undefined)
+  return first === -1 ? rows.length : first
+}
+
+/** Returns the rows that are not empty. A last one without a line end counts only if the sample is whole. */
+export function rowsOf(sample: string, splitAt: readonly string[], isWhole: boolean): SampleRow[] {
+  const rows: SampleRow[] = []
+  let begin = 0
+  let width = 1
+  let isQuoted = false
+  let isEmptyValue = true
+  const endRow = (end: number): void => {
+    const text = sample.slice(begin, end)
+    if (/[^ ]/.test(text)) rows.push({ text, width })
+    begin = end + 1
+    width = 1
+    isEmptyValue = true
+  }
+  for (let at = 0; at < sample.length; at++) {
+    const character = sample[at]!
+    // A quotation mark belongs to the value, unless the value begins with one. In a comment, `, "` is prose.
+    if (character === '"') {
+      const previous = sample[at - 1]
+      const isProse = previous === ' ' && remarkOfRefused(sample.slice(begin, at)) !== undefined
+      isQuoted = !isQuoted && !isProse && (isEmptyValue || previous === '"')
+    }
+    if (character !== ' ') isEmptyValue = false
+    if (isQuoted) continue
+    if (character === '\n' || character === '\r') endRow(at)
+    else if (splitAt.includes(character)) {
+      width++
+      isEmptyValue = true
+    }
+  }
+  if (isWhole) endRow(sample.length)
+  return rows
+}
