@@ -55,16 +55,7 @@ export function withFields(
   fields: readonly Field[],
   replace: (value: unknown) => unknown,
 ): string {
-  return JSON.stringify(setFields(dataOfJson(json), fields, replace)) ?? ''
-}
-
-/** Puts other values into these fields of `data`, and returns it. */
-export function setFields(
-  data: unknown,
-  fields: readonly Field[],
-  replace: (value: unknown) => unknown,
-): unknown {
-  const root = { data }
+  const root = { data: dataOfJson(json) }
   // A field within a new value is a part of that value, which belongs to the caller.
   const replaced = new Set<unknown>()
   for (const { path, value } of fields.flatMap(({ places }) => places)) {
@@ -76,5 +67,5 @@ export function setFields(
     replaced.add(field.value)
     Object.defineProperty(parent, keys.at(-1)!, field)
   }
-  return root.data
+  return JSON.stringify(root.data) ?? ''
 }

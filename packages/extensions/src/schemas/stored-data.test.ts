@@ -67,16 +67,28 @@ describe.each([undefined, true, false])('with exact: %s', (exact) => {
     ],
     ['a default for all data', id, undefined, text],
     [
-      'the input of a transform',
-      z.object({ id, price: cents }),
-      { price: 2 },
-      { id: text, price: 2 },
+      'a nested default',
+      z.object({ meta: z.object({ id, more: z.any().default({ n: [1] }) }).prefault({}) }),
+      {},
+      { meta: { id: text, more: { n: [1] } } },
+    ],
+    [
+      'a default behind a copy of the data',
+      z.preprocess((data) => ({ ...(data as object) }), z.object({ id })),
+      {},
+      { id: text },
+    ],
+    [
+      'a default of a field that accepts anything',
+      z.object({ id: z.coerce.string().default(() => randomUUID()), n: z.number().catch(0) }),
+      {},
+      { id: text, n: 0 },
     ],
     [
       'no computed field',
-      z.strictObject({ id, a: z.number() }).transform((data) => ({ ...data, b: BigInt(data.a) })),
+      z.strictObject({ a: z.number() }).transform((data) => ({ ...data, b: BigInt(data.a) })),
       { a: 1 },
-      { id: text, a: 1 },
+      { a: 1 },
     ],
     [
       'a renamed field',
@@ -94,9 +106,20 @@ describe.each([undefined, true, false])('with exact: %s', (exact) => {
 test.each([undefined, true, false])(
   'with exact: %s, no reader transforms a default twice',
   async (exact) => {
-    const json = await store(z.object({ id, price: cents.prefault(3) }), {}, exact)
-    expect(json).toEqual(exact ? await outputAsJson() : { id: text })
+    const json = await store(z.object({ price: cents.prefault(3) }), {}, exact)
+    expect(json).toEqual(exact ? await outputAsJson() : {})
     expect(warn).toHaveBeenCalledTimes(exact === undefined ? 1 : 0)
+  },
+)
+
+test.each([undefined, true, false])(
+  'with exact: %s, an append stores a default beside a transformed value',
+  async (exact) => {
+    const json = await store(z.object({ id, price: cents }), { price: 2 }, exact)
+    expect(json).toEqual({ id: text, price: exact ? 200 : 2 })
+    expect(warn.mock.calls).toEqual(
+      exact === undefined ? [[expect.stringContaining('stores data.price')]] : [],
+    )
   },
 )
 
@@ -108,10 +131,39 @@ describe.each([0, 1])('if the time moves by %i between runs', (step) => {
     .default(() => (now += step))
     .transform((n) => `user-${n}`)
 
-  test('an append stores a generated id beside a Date', async () => {
-    const A = z.object({ id, at }).transform((data) => ({ ...data, ms: data.at.getTime() }))
+  const time = z.number().default(() => (now += step))
+
+  test.each<[string, StandardSchemaV1]>([
+    ['a Date', z.object({ id, at })],
+    ['a nested Date', z.object({ id, meta: z.object({ at }).prefault({}) })],
+    ['a Date that becomes text', z.object({ id, at: at.transform((date) => date.toJSON()) })],
+    ['a prefixed value', z.object({ id, prefixed })],
+    ['a renamed time', z.object({ id, time }).transform(({ id, time }) => ({ id, at: time }))],
+    [
+      'a nested renamed time',
+      z.object({
+        id,
+        meta: z
+          .object({ time })
+          .transform(({ time }) => ({ at: time }))
+          .prefault({}),
+      }),
+    ],
+    ['a computed time', z.object({ id }).transform((data) => ({ ...data, at: (now += step) }))],
+  ])('an append stores no default beside %s, and warns', async (_, A) => {
     await withSchemas(stored, { A }).append('a', { type: 'A', data: {} })
-    expect((await stored.seek('a', 'start'))!.data).toEqual({ id: text })
+    expect((await stored.seek('a', 'start'))!.data).toEqual({})
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/not store data\.id, .*exact: true/)]])
+  })
+
+  test('no stored default contradicts one that a later read makes', async () => {
+    const A = z
+      .object({ at, expiresMs: z.number().default(() => now + 500) })
+      .refine(({ at, expiresMs }) => at.getTime() < expiresMs)
+    const log = withSchemas(stored, { A })
+    await log.append('a', { type: 'A', data: {} })
+    now += 1000
+    expect((await log.seek('a', 'start'))!.data.expiresMs).toBe(now + 500)
   })
 
   test.each<[string, StandardSchemaV1]>([
@@ -127,7 +179,6 @@ describe.each([0, 1])('if the time moves by %i between runs', (step) => {
 })
 
 describe.each<[string, StandardSchemaV1, unknown]>([
-  ['a generated replacement', z.object({ id: z.string().catch(() => randomUUID()) }), { id: 5 }],
   ['a renamed default', z.object({ id }).transform(({ id }) => ({ userId: id })), {}],
   [
     'a renamed default of valibot in a list',
@@ -160,6 +211,19 @@ describe.each<[string, StandardSchemaV1, unknown]>([
   test('is the same on every read with exact', async () => {
     expect(await store(A, data, true)).toEqual(await outputAsJson())
   })
+})
+
+test('a generated replacement is stored only with exact, and the default warns about both values', async () => {
+  const A = z.object({ id: z.string().catch(() => randomUUID()) })
+  const log = withSchemas(stored, { A })
+  for (const _ of [1, 2]) await log.append('a', { type: 'A', data: { id: 5 } as never })
+  expect((await stored.seek('a', 'start'))!.data).toEqual({ id: 5 })
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining('log stores data.id')],
+    [expect.stringMatching(/not store data.*exact: true/)],
+  ])
+  await stored.deleteTopic('a')
+  expect(await store(A, { id: 5 }, true)).toEqual(await outputAsJson())
 })
 
 test('an append stores no computed value in the optional field that it may come from', async () => {
@@ -236,6 +300,27 @@ describe('a field that the schema strips', () => {
   test('is stored in silence if exact is false', async () => {
     expect(await store(user, data, false)).toEqual(data)
     expect(warn).not.toHaveBeenCalled()
+  })
+})
+
+describe('the default warns about a stripped password', () => {
+  const user = z.object({ name: z.string() })
+  const ada = { name: 'Ada', password: 'secret' }
+  const parsed = z.string().transform((json) => JSON.parse(json) as { name: string })
+
+  test.each<[string, StandardSchemaV1, unknown, string]>([
+    ['of an object that becomes text', user.transform(({ name }) => name), ada, 'data.password'],
+    [
+      'of a list that becomes a Map',
+      z.array(user).transform((all) => new Map(all.map((one) => [one.name, one]))),
+      [ada],
+      'data[].password',
+    ],
+    ['within JSON text', parsed.pipe(user), JSON.stringify(ada), 'data'],
+    ['that equals a kept value', user, { password: 'Ada', name: 'Ada' }, 'data.password'],
+  ])('%s', async (_, schema, data, name) => {
+    await store(schema, data)
+    expect(warn.mock.calls).toEqual([[expect.stringContaining(`stores ${name} of`)]])
   })
 })
 

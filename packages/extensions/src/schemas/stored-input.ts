@@ -1,9 +1,10 @@
 /** Without `exact`, an append stores the given data with its defaults. Readers run the schema on it. */
 import { absentFields } from './absent-fields.js'
 import { type Field, dataOfJson, fieldsBeyond } from './data-fields.js'
+import { droppedFields } from './dropped-values.js'
 import { hasLongNumber } from './long-numbers.js'
 import { markName } from './output-mark.js'
-import { isObject, isSameOutput } from './same-output.js'
+import { isSameOutput } from './same-output.js'
 import { replacedFields, withDefaults } from './stored-defaults.js'
 import { type CheckedData, type StoredForm, versionField } from './stored-form.js'
 
@@ -34,10 +35,10 @@ export class StoredInput {
     const input = dataOfJson(json)
     if (isSameOutput(input, output)) return json
     this.#warnOnce('hidden', type, () => {
-      const hidden = lackedFields(input, output)
+      const hidden = droppedFields(input, output)
       if (hidden.length === 0) return undefined
       return (
-        `The log stores ${namesOf(hidden)} of an event '${type}', although the output of its schema lacks that. ` +
+        `The log stores ${namesOf(hidden)} of an event '${type}', although its schema drops or changes that. ` +
         'Pass { exact: true } to withSchemas to store only the output'
       )
     })
@@ -54,7 +55,7 @@ export class StoredInput {
     const stored = withDefaults(data)
     this.#warnOnce('unstored', type, () => {
       // A default from the clock looks constant, so a field that the data leaves out is enough for a warning.
-      const made = lackedFields(output, dataOfJson(stored))
+      const made = fieldsBeyond(output, dataOfJson(stored))
       const mayBeDefault = made.length > 0 && absentFields(stored, validate).length > 0
       const unstored = mayBeDefault ? made : replacedFields({ ...data, json: stored })
       if (unstored.length === 0) return undefined
@@ -80,25 +81,7 @@ export class StoredInput {
   }
 }
 
-/** The fields of `data` that `other` lacks, unless it has their values under other names. */
-function lackedFields(data: unknown, other: unknown): Field[] {
-  const valuesOf = ({ places }: Field): unknown[] => places.flatMap(({ value }) => leavesOf(value))
-  const moved = new Set(fieldsBeyond(other, data).flatMap(valuesOf))
-  return fieldsBeyond(data, other).filter((field) => {
-    return valuesOf(field).some((value) => !moved.has(value))
-  })
-}
-
-function leavesOf(value: unknown, seen = new Set<unknown>()): unknown[] {
-  if (value instanceof Date) return [value.toJSON()]
-  if (!isObject(value)) return [value]
-  if (seen.has(value)) return []
-  seen.add(value)
-  const members = value instanceof Map || value instanceof Set ? [...value] : Object.values(value)
-  return members.flatMap((member) => leavesOf(member, seen))
-}
-
-function namesOf(fields: readonly Field[]): string {
+function namesOf(fields: readonly Pick<Field, 'name'>[]): string {
   const names = fields
     .slice(0, namedFieldsMax)
     .map(({ name }) => JSON.stringify(name).slice(1, -1).slice(0, 100))
