@@ -394,15 +394,15 @@ describe('a web worker whose requests are slow', () => {
     return next(client.consumer('jobs', 'bank', { orderBy: 'customer' })[Symbol.asyncIterator]())
   }
 
-  it.each([0, 1])('stores an ack if only attempt %i gets through', async (lucky) => {
-    const sent = [signal(), signal()]
+  it.each([0, 1, 2])('stores an ack if only attempt %i gets through', async (lucky) => {
+    const sent = [signal(), signal(), signal()]
     let count = 0
     const held = await hold({
       fetch: async (url, init) => {
         if (!(url as string).endsWith('/ack')) return fetch(url, init)
         const attempt = count++
         sent[attempt]!.give()
-        await (attempt === lucky ? sent[1]!.given : signal().given)
+        await (attempt === lucky ? sent[2]!.given : signal().given)
         return fetch(url, init)
       },
     })
@@ -434,6 +434,101 @@ describe('a web worker whose requests are slow', () => {
     await told.given
     await expect(held.ack()).resolves.toBeUndefined()
   })
+})
+
+describe('a web worker whose idle connections are dead', () => {
+  let own: ManualClock
+  /** The next requests that get no answer. */
+  let deadCount: number
+
+  /** Turns the client's clock by a second at a time, and returns how many have passed. */
+  async function secondsUntilAllAreTried(): Promise<number> {
+    let seconds = 0
+    for (await nextTurn(); deadCount >= 0 && seconds < 60; seconds++) {
+      own.advance(1000)
+      await nextTurn()
+    }
+    return seconds
+  }
+
+  async function connectWith(send: typeof fetch): Promise<AsyncIterator<Delivery>> {
+    await start('HTTP')
+    await client.close()
+    own = manualClock()
+    deadCount = 0
+    client = connectWeb((server as WebServer).url, {
+      clock: own,
+      fetch: (url, init) => (deadCount-- > 0 ? silence(init) : send(url, init)),
+    })
+    await client.append('jobs', 'pay')
+    return client.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]()
+  }
+
+  function silence(init: RequestInit | undefined): Promise<Response> {
+    return new Promise((_, reject) => {
+      init!.signal!.addEventListener('abort', () => reject(new Error('aborted')))
+    })
+  }
+
+  it('gets past 60 of them with an ack before its timeout', async () => {
+    const held = await next(await connectWith(fetch))
+    deadCount = 60
+    const acked = held.ack()
+    expect(await secondsUntilAllAreTried()).toBeLessThan(20)
+    await acked
+    expect(await log.cursor('jobs', 'bank').lag()).toBe(0)
+  })
+
+  it.each([0, 30])(
+    'gives a lost event back before its timeout, past %i more of them',
+    async (moreCount) => {
+      const lost = signal()
+      let takes = 0
+      const deliveries = await connectWith(async (url, init) => {
+        const response = await fetch(url, init)
+        if (!(url as string).includes('/take') || takes++ > 0) return response
+        await response.text()
+        lost.give()
+        return silence(init)
+      })
+      const coming = next(deliveries)
+      await lost.given
+      deadCount = moreCount
+      expect(await secondsUntilAllAreTried()).toBeLessThan(25)
+      // The worker's clock stands still now, so it sends no other take.
+      const other = await next(log.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]())
+      expect([other.attempt, await log.topics()]).toEqual([1, ['jobs']])
+      await other.ack()
+      await log.append('jobs', 'later')
+      let later: Delivery | undefined
+      void coming.then((delivery) => (later = delivery))
+      while (later === undefined) await (own.advance(1), nextTurn())
+      expect(later.event.text()).toBe('later')
+    },
+  )
+})
+
+it('a web worker names all its busy keys, also beyond 64 KiB', async () => {
+  await start('HTTP')
+  await client.close()
+  let busy: string[] = []
+  client = connectTo('HTTP', proxy, {
+    clock: manualClock(),
+    fetch: (url, init) => {
+      if ((url as string).includes('/take')) ({ busy } = JSON.parse(init!.body as string) as never)
+      return fetch(url, init)
+    },
+  })
+  const tags = Array.from({ length: 300 }, (_, at) => `account:${at}`.padEnd(255, 'x'))
+  await log.append(
+    'jobs',
+    tags.map((tag) => ({ payload: 'pay', tags: [tag] })),
+  )
+  const options = { orderBy: 'account', maxInFlight: 1000 }
+  const deliveries = client.consumer('jobs', 'bank', options)[Symbol.asyncIterator]()
+  for (const _ of tags) await next(deliveries)
+  await acknowledgeAnother(deliveries)
+  expect(busy).toEqual(tags)
 })
 
 function signal(): { given: Promise<void>; give: () => void } {

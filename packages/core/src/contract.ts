@@ -96,7 +96,7 @@ export {
   intervalOfText,
 } from './api/interval.js'
 export { describeValue, nameBytes } from './arguments/names.js'
-export { eventBytesMaxDefault, runAckTimeoutMsMin } from './limits.js'
+export { busyKeysMax, eventBytesMaxDefault, labelBytesMax, runAckTimeoutMsMin } from './limits.js'
 export { nearest } from './api/nearest.js'
 export { checkReplay, replayConsumer } from './consumer/replay-dead-letters.js'
 export { ConsumerShell, consumerClosedError } from './consumer/consumer-shell.js'

@@ -62,6 +62,9 @@ export interface Exchange {
 /** A server that is silent for this long may hang. */
 const silenceMs = 2000
 
+/** The most attempts that `insist` starts at a time, because the server may only be slow. */
+const roundMax = 64
+
 export class Requests {
   readonly options: CheckedWebOptions
   readonly gate = new AppendGate()
@@ -123,16 +126,24 @@ export class Requests {
     this.call(request, signal, this.options.nowMs() + silenceMs, each).catch(() => undefined)
   }
 
-  /** Like `call`, but starts another attempt beside each one that is overdue. The first answer ends them all. */
-  insist<Answer>(request: WebRequest, waitMs: number): Promise<Answer> {
+  /**
+   * Like `call`, but starts two more attempts beside each one that is overdue, because each idle connection of `fetch`
+   * may be dead. The first answer ends them all, and so closes the dead connections.
+   */
+  insist<Answer>(request: WebRequest, waitMs = 0): Promise<Answer> {
     const attempts = new AbortController()
     const deadline = this.deadline()
+    let count = 1
     return new Promise<Answer>((resolve, reject) => {
       const onLate = (): void => {
-        const each = { waitMs: Math.max(waitMs, silenceMs), onLate }
+        attempt()
+        if (count++ < roundMax) attempt()
+      }
+      const each = { waitMs: Math.max(waitMs, silenceMs), onLate }
+      const attempt = (): void => {
         this.call<Answer>(request, attempts.signal, deadline, each).then(resolve, reject)
       }
-      onLate()
+      attempt()
     }).finally(() => attempts.abort())
   }
 

@@ -110,6 +110,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/consumers/{consumer}/take': needs('consume', (topic) => [
     ['POST', `/v1/consumers/reader/take?topic=${topic}`],
   ]),
+  'POST /v1/consumers/{consumer}/cancel': needs('consume', (topic) => [
+    ['POST', `/v1/consumers/worker/cancel?topic=${topic}&instance=one&received=&number=1`],
+  ]),
   'POST /v1/consumers/{consumer}/busy': needs('consume', (topic) => [
     ['POST', `/v1/consumers/worker/busy?topic=${topic}&instance=one&orderBy=topic`, { busy: [] }],
   ]),

@@ -39,6 +39,8 @@ export class PolledConsumer {
   readonly #isOwn: boolean
   #fenced: GoetheError | undefined
   #asking = false
+  /** The highest number that `cancel` has got. */
+  #cancelled = 0
   #stopTimer: (() => void) | undefined
 
   /** Calls `expire` once nobody has used the instance for a while, and when its consumer fails. */
@@ -145,6 +147,13 @@ export class PolledConsumer {
     for (const request of this.#requests) request.resolve([])
     this.#requests.clear()
     this.giveBack(this.#deliveries.after(received))
+  }
+
+  /** Like `resume`, but only once for each number. So a late copy gives back nothing that the program has got since. */
+  cancel(number: number, received: number): void {
+    if (number <= this.#cancelled) return
+    this.#cancelled = number
+    this.resume(received)
   }
 
   /** Gives back the events with these numbers, which the program did not begin. */

@@ -5,6 +5,7 @@
  */
 import { Transform } from 'node:stream'
 import { GoetheError } from '@goethe/core'
+import { busyKeysMax, labelBytesMax } from '@goethe/core/contract'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { forbidden, refusalOf } from '../auth/authorized-log.js'
 import { allowsSomewhere } from '../grants.js'
@@ -14,10 +15,15 @@ import { SlowInput } from '../limits/slow-input.js'
 /** The largest body without events. Positions and retention settings are small. */
 const settingBytesMax = 64 * 1024
 
+/** Holds as many busy keys of the largest size as a consumer accepts, each with its quotes and a comma. */
+const busyBytesMax = busyKeysMax * (labelBytesMax + 3) + settingBytesMax
+
 declare module 'fastify' {
   interface FastifyContextConfig {
     /** True if the body has events, so that it may be as large as a message. */
     takesEvents?: boolean
+    /** True if the body names the keys that a worker still handles. */
+    takesKeys?: boolean
   }
 }
 
@@ -26,7 +32,8 @@ export function admitBodies(app: FastifyInstance, context: ServerContext): void 
   const { messageBytesMax } = config.limits
   app.addHook('onRoute', (route) => {
     if (route.config?.takesEvents !== true) {
-      route.bodyLimit = Math.min(settingBytesMax, messageBytesMax)
+      const bytesMax = route.config?.takesKeys === true ? busyBytesMax : settingBytesMax
+      route.bodyLimit = Math.min(bytesMax, messageBytesMax)
     }
   })
   app.addHook('onRequest', (request, _reply, done) => {

@@ -137,6 +137,19 @@ describe('a consumer over HTTP', () => {
       expect(await tell('ack', [a!, b!, c!])).toEqual({ count: 3, expired: [] })
     })
 
+    test('cancels a lost answer once, without an attempt', async () => {
+      await append('a')
+      const query = 'topic=mails&instance=mine&received='
+      const cancel = () => server.send('POST', `/v1/consumers/mailer/cancel?${query}&number=1`)
+      const lost = await take(`/v1/consumers/mailer/take?${query}`)
+      expect((await cancel()).status).toBe(200)
+      expect(await tell('extend', lost)).toMatchObject({ count: 0 })
+      const again = await take(`/v1/consumers/mailer/take?${query}`)
+      expect(again).toMatchObject([{ attempt: 1 }])
+      await cancel()
+      expect(await tell('ack', again)).toEqual(settled)
+    })
+
     test('gives everything back when it leaves', async () => {
       await append('a', 'b', 'c')
       const [, b] = await take(own)
@@ -156,6 +169,17 @@ describe('a consumer over HTTP', () => {
       const answer = await server.send('POST', '/v1/deliveries/ack', { tokens: [a!.token] })
       expect(answer).toMatchObject({ status: 409, json: { code: 'GOETHE_FENCED' } })
     })
+  })
+
+  test('may name 10,000 busy keys of the largest size', async () => {
+    const busy = Array.from({ length: 10_000 }, (_, at) => `account:${at}`.padEnd(255, 'x'))
+    const events = [busy.at(-1)!, 'account:free'].map((tag) => ({ payload: tag, tags: [tag] }))
+    await server.server.log.append('mails', events)
+    const query = 'topic=mails&instance=mine&orderBy=account&max=2'
+    const told = await server.send('POST', `/v1/consumers/bank/busy?${query}`, { busy })
+    expect(told.status).toBe(200)
+    const { json } = await server.send('POST', `/v1/consumers/bank/take?${query}`, { busy })
+    expect(payloadsOf(json['deliveries'] as Delivery[])).toEqual(['account:free'])
   })
 
   test('selects events of several kinds', async () => {

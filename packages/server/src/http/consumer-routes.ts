@@ -19,6 +19,7 @@ import { countRead, oneTopic, selectorOf } from './read-routes.js'
 import { answers, consumerParams, object, selectorProperties } from './schemas.js'
 import {
   busyBody,
+  cancelProperties,
   consumerParam,
   deliveriesSchema,
   idleProperties,
@@ -70,6 +71,7 @@ export function consumerRoutes(app: FastifyInstance, context: ServerContext): vo
   app.addHook('onClose', () => consumers.close())
   takeRoutes(app, context, consumers)
   busyRoute(app, context, consumers)
+  cancelRoute(app, context, consumers)
   deliveryRoutes(app, context, consumers)
   idleRoute(app, context)
 }
@@ -82,6 +84,7 @@ function takeRoutes(
   app.post<{ Params: { topic: string; consumer: string }; Querystring: TakeQuery }>(
     '/topics/:topic/consumers/:consumer/take',
     {
+      config: { takesKeys: true },
       schema: {
         summary: 'Take the next events of a topic as a consumer; others do not get them meanwhile',
         tags,
@@ -100,6 +103,7 @@ function takeRoutes(
   }>(
     '/consumers/:consumer/take',
     {
+      config: { takesKeys: true },
       schema: {
         summary: 'Take the next events of all topics, or of those with a prefix, as a consumer',
         tags,
@@ -120,6 +124,7 @@ function busyRoute(app: FastifyInstance, context: ServerContext, consumers: Poll
   }>(
     '/consumers/:consumer/busy',
     {
+      config: { takesKeys: true },
       schema: {
         summary:
           'Say which keys an ordered instance still handles, so that a restart keeps the order',
@@ -135,6 +140,41 @@ function busyRoute(app: FastifyInstance, context: ServerContext, consumers: Poll
       const refusal = context.refusal()
       if (refusal !== undefined) throw refusal
       instanceOf(context, consumers, request, selectorOf(request.query)).attend(request.body.busy)
+      return sendJson(reply, '{}')
+    },
+  )
+}
+
+function cancelRoute(
+  app: FastifyInstance,
+  context: ServerContext,
+  consumers: PolledConsumers,
+): void {
+  app.post<{
+    Params: { consumer: string }
+    Querystring: TakeQuery & { topic?: string; prefix?: string; received: string; number: number }
+  }>(
+    '/consumers/:consumer/cancel',
+    {
+      schema: {
+        summary: 'Give up on a take of an instance: the events of its lost answer count no attempt',
+        tags,
+        params: consumerParam,
+        querystring: object({ ...selectorProperties, ...cancelProperties }, [
+          'instance',
+          'received',
+          'number',
+        ]),
+        response: answers(object({})),
+      },
+    },
+    async (request, reply) => {
+      // Only the leader has the consumers.
+      const refusal = context.refusal()
+      if (refusal !== undefined) throw refusal
+      const { query } = request
+      const consumer = instanceOf(context, consumers, request, selectorOf(query))
+      consumer.cancel(query.number, receivedNumber(consumer, query.received))
       return sendJson(reply, '{}')
     },
   )
@@ -248,8 +288,7 @@ async function take(
   const consumer = instanceOf(context, consumers, request, topics)
   if (query.instance !== undefined) consumer.attend(busyKeysOf(request.body))
   if (query.instance !== undefined && query.received !== undefined) {
-    const [id, number] = query.received.split('.')
-    consumer.resume(id === consumer.id ? Number(number) : 0)
+    consumer.resume(receivedNumber(consumer, query.received))
   }
   becomeStream(request, context)
   // A connection without any traffic would be closed after `idleMs`.
@@ -270,6 +309,12 @@ async function take(
   )
   const deliveries = taken.map((one) => deliveryJson(consumer, one, query.payload))
   return sendJson(reply, `{"deliveries":[${deliveries.join(',')}]}`)
+}
+
+/** The token of an earlier instance says that nothing of this one has arrived. */
+function receivedNumber(consumer: PolledConsumer, token: string): number {
+  const [id, number] = token.split('.')
+  return id === consumer.id ? Number(number) : 0
 }
 
 /** `take` may have the body of `busy`. It has no schema, because released servers ignore any body. */

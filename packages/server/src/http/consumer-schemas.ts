@@ -77,6 +77,15 @@ export const takeProperties = {
   payload: payloadProperty,
 }
 
+export const cancelProperties = {
+  ...takeProperties,
+  number: {
+    type: 'integer',
+    minimum: 1,
+    description: 'Counts the cancellations of the instance. A repeated one does nothing',
+  },
+}
+
 export const consumerParam = object(
   { consumer: { type: 'string', description: 'The name of the consumer, percent-encoded' } },
   ['consumer'],
@@ -121,10 +130,10 @@ export const busyBody = object(
   {
     busy: {
       type: 'array',
-      maxItems: 10_000,
       items: { type: 'string', maxLength: 255 },
       description:
-        "The values of `orderBy` for which the program still runs handlers: topics, or tags such as 'customer:4'",
+        "The values of `orderBy` for which the program still runs handlers: topics, or tags such as 'customer:4'. " +
+        'The first 10000 count',
     },
   },
   ['busy'],

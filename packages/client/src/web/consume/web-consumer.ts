@@ -31,14 +31,18 @@ import { ActionSender, tokensMax } from './action-sender.js'
 import { type SendAction, WebDelivery } from './web-delivery.js'
 import { IdlePolls } from '../../idle-polls.js'
 
-/** The server waits for this long before it answers that there is no event. */
-const waitMs = 30_000
+/** The bounds of the time after which a request for events counts as lost. The server waits for half of it. */
+const lostMsMin = 3000
+const lostMsMax = 60_000
 
 /**
  * The wait until a server has answered once, because a lost connection looks like a wrong URL before that. Released
  * servers accept no shorter one.
  */
 const firstWaitMs = 1000
+
+/** Time for `fetch` to free the connection that has answered, so that the next request takes no dead one. */
+const freeMs = 100
 
 /** The most events that an instance takes ahead. */
 const aheadMax = 256
@@ -48,9 +52,6 @@ const aheadMsMax = 2000
 
 /** Time for sending the server that the instance ends. Without that, its events time out. */
 const leaveMs = 5000
-
-/** The server reads at most 64 KiB. */
-const busyBytesMax = 64_000
 
 interface DeliveryJson {
   token: string
@@ -89,6 +90,9 @@ export class WebConsumer extends ConsumerShell {
   /** Resolves when the server knows which events the program has returned. */
   #returning: Promise<unknown> = Promise.resolve()
   #hasAsked = false
+  /** Lost requests in a row. Each doubles the time for the next one, because the link may only be slow. */
+  #losses = 0
+  #cancels = 0
   /** The last token that has arrived. The server repeats what it has sent since. */
   #received = ''
   #isClosed = false
@@ -214,44 +218,61 @@ export class WebConsumer extends ConsumerShell {
     }
   }
 
-  /** Waits for events; resolves with none if others need the connection. */
+  /**
+   * Waits for events; resolves with none if others need the connection. The timeout of an event runs although its answer
+   * is lost. So this cancels the request after half of that time, and the server takes the event back.
+   */
   async #ask(): Promise<DeliveryJson[]> {
-    const { nowMs, deadlineMs } = this.#requests.options
+    const requests = this.#requests
     const { signal } = this.#leaving
     const asking = new AbortController()
     const stop = (): void => asking.abort()
-    const turn = await this.#requests.turns.take(stop, signal)
+    const turn = await requests.turns.take(stop, signal)
     signal.addEventListener('abort', stop)
+    const lostMs = Math.min(Math.max(this.serverTimeoutMs / 2, lostMsMin), lostMsMax)
+    const waitMs = Math.min(lostMs * 2 ** this.#losses, lostMsMax)
+    let isLost = false
     try {
       this.#hasAsked = true
       const request = this.#requestTo('take', {
         max: this.#window,
         received: this.#received,
-        waitMs: this.#requests.everAnswered ? waitMs : firstWaitMs,
+        waitMs: requests.everAnswered ? Math.ceil(lostMs / 2) : firstWaitMs,
       })
-      const patience = { deadline: nowMs() + waitMs + deadlineMs, signal: asking.signal }
-      type Answer = { deliveries: DeliveryJson[] }
-      return (await this.#requests.answer<Answer>(request, patience)).deliveries
+      const { deliveries } = await requests.answer<{ deliveries: DeliveryJson[] }>(request, {
+        deadline: requests.deadline() + waitMs,
+        signal: asking.signal,
+        waitMs,
+        onLate: () => {
+          isLost = true
+          stop()
+        },
+      })
+      this.#losses = 0
+      return deliveries
     } catch (error) {
-      if (asking.signal.aborted) return []
-      throw error
+      if (!asking.signal.aborted) throw error
     } finally {
       signal.removeEventListener('abort', stop)
       turn.end()
     }
+    if (isLost) {
+      this.#losses++
+      this.#window = 1
+      // A take must not go out twice, so it cannot look for a live connection. Released servers know no `cancel`.
+      const more = { received: this.#received, number: ++this.#cancels }
+      await requests.insist(this.#requestTo('cancel', more)).catch(() => undefined)
+      await requests.pause(freeMs, signal)
+    }
+    return []
   }
 
-  #requestTo(route: 'take' | 'busy', more?: Query): WebRequest {
+  /** The body of `take` and `busy` names the keys that the program still handles. */
+  #requestTo(route: 'take' | 'busy' | 'cancel', more?: Query): WebRequest {
     const query = { ...this.#settings, ackTimeoutMs: this.serverTimeoutMs, ...more }
-    return { method: 'POST', path: this.#path + route, query, body: this.#busyBody() }
-  }
-
-  /** Names the keys that the program still handles. */
-  #busyBody(): string | undefined {
-    let bytes = 0
-    const keys = this.#busy?.keys(this.#ahead)
-    const busy = keys?.filter(({ length }) => (bytes += 3 * length + 3) < busyBytesMax)
-    return busy && JSON.stringify({ busy })
+    const busy = route === 'cancel' ? undefined : this.#busy?.keys(this.#ahead)
+    const body = busy && JSON.stringify({ busy })
+    return { method: 'POST', path: this.#path + route, query, body }
   }
 
   #receive(deliveries: readonly DeliveryJson[]): void {
