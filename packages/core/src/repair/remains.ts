@@ -17,6 +17,10 @@ export interface Remnant {
   readonly vanished?: Remnant
   /** Resolves with undefined if there is no intact value. */
   read(): Promise<Uint8Array | undefined>
+  /** The length and the CRC-32 of the value, if the store keeps them apart from it. */
+  readonly proof: { readonly length: number; readonly checksum: number } | undefined
+  /** Yields the last values that the key has had. They may be damaged, or have removed data. */
+  copies(): AsyncIterable<Uint8Array>
 }
 
 export interface Remains {

@@ -6,6 +6,7 @@ import { appendId, trailingId, within } from '../store/keyspace.js'
 import { BlockChain, type Gap, startOf } from './block-chain.js'
 import { DisplacedBlocks } from './displaced-blocks.js'
 import { isBeforeRedaction } from './erasure-notes.js'
+import { mergedAgain } from './merged-again.js'
 import type { Rebuild } from './rebuild.js'
 import { type Remnant, decodeRemnant, exists } from './remains.js'
 import type { Survey } from './survey.js'
@@ -94,7 +95,9 @@ class TopicRebuild {
       if (nextId !== undefined && trailingId(found.key) >= nextId) continue
       const remnant = (isRecordCertain && (await this.#neverRemoved(found, nextId))) || found
       if (remnant.state === 'deleted') this.#hasDeletedStart = true
-      const block = await intactBlock(this.#topic, remnant)
+      const block =
+        (await intactBlock(this.#topic, remnant)) ??
+        (await mergedAgain(this.#rebuild, this.#topic, remnant, startOf(this.#record).id))
       if (block === undefined || (await this.#mayBeRedacted(remnant, block))) {
         if (remnant.isForgotten) this.#displaced.noteLost()
         continue

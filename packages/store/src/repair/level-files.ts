@@ -45,7 +45,12 @@ export async function readLevelFiles(
   const add = async (entries: readonly LevelEntry[], age: number): Promise<void> => {
     for (const { key, value, sequence } of entries) {
       await versions.change(key, value?.length ?? 0, (known) => {
-        if (sequence > (known.level?.sequence ?? -1)) known.level = { value, sequence, age }
+        const found = { value, sequence, age }
+        const isLater = sequence > (known.level?.sequence ?? -1)
+        const earlier = isLater ? known.level : found
+        if (isLater) known.level = found
+        if (earlier?.value && earlier.sequence > (known.earlierInLevel?.sequence ?? -1))
+          known.earlierInLevel = earlier
       })
     }
   }

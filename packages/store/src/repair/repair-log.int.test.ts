@@ -193,6 +193,8 @@ describe('lost events', () => {
         log.append(n % 2 === 0 ? 'even' : 'odd', `event ${n}.`, { time })
       await Promise.all(Array.from({ length: 2300 }, append))
       await merged
+      // This frees the small blocks, from which a repair would make the merged one again.
+      await database.compactRange('!', '~')
     })
     const before = await contentOf(directory, 'segments')
     spoil(directory, /segment$/, 'event 7.')

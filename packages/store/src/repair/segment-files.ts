@@ -131,6 +131,8 @@ export class SegmentFiles {
       const isErased = mayBeErased && operation.type === 'put' && operation.value.length > 0
       const version = { content: contentOfOperation(operation, segment, offset), group, isErased }
       await versions.change(operation.key, 0, (known) => {
+        if (known.segment?.content && !known.segment.isErased)
+          known.earlierInSegment = known.segment.content
         known.segment = version
         const { level } = known
         if (level === undefined || level.isInSegments || !this.agrees(level.value, version)) return

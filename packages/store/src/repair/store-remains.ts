@@ -77,6 +77,8 @@ export class StoreRemains implements Remains {
       isDoubtful,
       isForgotten: isExpected && level === undefined && !isHidden(holes, key),
       read: () => this.#read(content),
+      proof: content && 'segment' in content ? content : undefined,
+      copies: () => this.#copies(versions),
     }
     if (state !== 'deleted' || level || !segment?.content || segment.isErased) return remnant
     const read = (): Promise<Uint8Array | undefined> => this.#read(segment.content)
@@ -111,6 +113,20 @@ export class StoreRemains implements Remains {
     // Nothing tells which of the two is later.
     const isSame = checksumOf(content) === checksumOf(inLevel)
     return { state: isSame ? 'stored' : 'outdated', content, isDoubtful: true }
+  }
+
+  /** Reports no damage: an erasure may have taken these values. */
+  async *#copies(versions: KeyVersions): AsyncGenerator<Uint8Array, void, undefined> {
+    const { original, segments } = this.#sources
+    const { segment, earlierInSegment, level, earlierInLevel } = versions
+    const inLevel = [level, earlierInLevel].map((version) => segments.contentOf(version?.value))
+    for (const content of [segment?.content, earlierInSegment, ...inLevel]) {
+      const bytes =
+        content && 'segment' in content
+          ? await original.read(segmentFile(content.segment), content.offset, content.length)
+          : content
+      if (bytes !== undefined) yield bytes
+    }
   }
 
   async #read(content: Content): Promise<Uint8Array | undefined> {

@@ -26,6 +26,9 @@ export interface SegmentVersion {
 export interface KeyVersions {
   level?: LevelVersion
   segment?: SegmentVersion
+  /** The last values before these versions. A damaged merged block is made again from them. */
+  earlierInLevel?: LevelVersion
+  earlierInSegment?: Content
   /** The last value, from a copy elsewhere in the log. It counts before the others. */
   copy?: Uint8Array
 }
