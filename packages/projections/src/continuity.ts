@@ -30,7 +30,7 @@ export class Continuity {
     this.#context = context
   }
 
-  /** Rejects if the log was restored without the last applied event, or replaced. */
+  /** Rejects if the log was restored without the last applied event, replaced, or repaired around it. */
   async checkLog(progress: Progress): Promise<'known' | 'deleted'> {
     const fate = await this.#context.history.fateOf(progress)
     if (fate !== 'foreign') return fate
@@ -96,8 +96,8 @@ export class Continuity {
 function foreignError(name: string, { lastId }: Progress): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_NOT_FOUND',
-    `Projection '${name}' has applied event ${lastId}, which this log does not have: the log was restored ` +
-      "or replaced. Give the projection a higher 'version' to build it anew",
+    `Projection '${name}' has applied event ${lastId}, which this log does not have in that place: the log ` +
+      "was restored, replaced or repaired. Give the projection a higher 'version' to build it anew",
   )
 }
 

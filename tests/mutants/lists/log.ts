@@ -220,6 +220,14 @@ export const mutants: Mutant[] = [
     tests: ['packages/core/src/history/branches.test.ts'],
   },
   {
+    name: 'a history cannot tell a position among guessed ids',
+    promise: 'Histories do not mix',
+    file: 'packages/core/src/history/lineage.ts',
+    before: 'own === undefined || own.name === point.name ? undefined : false',
+    after: 'own === undefined || own.name !== point.name ? undefined : false',
+    tests: ['packages/store/src/repair/guessed-ids.int.test.ts'],
+  },
+  {
     name: 'a change of a cursor counts as an edit, which an import may undo',
     promise: 'Histories do not mix',
     file: 'packages/core/src/history/span-writer.ts',

@@ -5,7 +5,7 @@
 import { type Point, barePoint } from '../arguments/history-point.js'
 import type { Span } from '../format/span-record.js'
 import { historySpansMax } from '../limits.js'
-import { isLost, nameAt, withoutLoss } from './losses.js'
+import { isAmongGuesses, isBeforeEvents, isLost, nameAt, withoutLoss } from './losses.js'
 
 /** The history of a log or of an export, up to one moment. */
 export interface Lineage {
@@ -48,9 +48,18 @@ export async function beforeEdits(lineage: Lineage, keptName?: string): Promise<
 
 /** The point that stands for the events up to this id. */
 export async function eventPoint(lineage: Lineage, id: bigint): Promise<Point> {
-  const span = id > lineage.lastId ? undefined : await spanWith(lineage, id)
-  if (span === undefined || id < span.firstId || isUntold(lineage, span, id)) return barePoint(id)
+  if (id > lineage.lastId) return barePoint(id)
+  const span = await spanWith(lineage, id)
+  const guessed = pointAmongGuesses(span ?? (await lineage.spanOf(1)), id)
+  if (guessed !== undefined) return guessed
+  if (span === undefined || isBeforeEvents(span, id) || isUntold(lineage, span, id))
+    return barePoint(id)
   return eventPointIn(span, id)
+}
+
+/** Among guessed ids, a point always has a name. That tells it from a position from before the loss. */
+function pointAmongGuesses(span: Span | undefined, id: bigint): Point | undefined {
+  return id > 0n && span && isAmongGuesses(span, id) ? eventPointIn(span, id) : undefined
 }
 
 function eventPointIn(span: Span, lastId: bigint): Point {
@@ -77,13 +86,31 @@ export async function mayReach(lineage: Lineage, point: Point): Promise<boolean>
     : span > lineage.length
 }
 
-/** Whether the history goes through the point. Undefined if its spans do not tell. */
+/** Whether the history goes through the point. Undefined if its spans do not tell, unless it has guessed ids there. */
 export async function includes(lineage: Lineage, point: Point): Promise<boolean | undefined> {
+  let found: Promise<Span | undefined> | undefined
+  const search: Search = () => (found ??= spanWith(lineage, point.lastId))
+  const answer = await includesBySpans(lineage, point, search)
+  if (answer !== undefined) return answer
+  const own = pointAmongGuesses((await search()) ?? (await lineage.spanOf(1)), point.lastId)
+  return own === undefined || own.name === point.name ? undefined : false
+}
+
+/** Finds the span with the last id of a point, at most once. */
+type Search = () => Promise<Span | undefined>
+
+async function includesBySpans(
+  lineage: Lineage,
+  point: Point,
+  search: Search,
+): Promise<boolean | undefined> {
   const { lastId, changes } = point
   if (lastId > lineage.lastId) return false
   const span = point.name === '' ? undefined : await lineage.spanOf(point.span)
   if (span?.name !== withoutLoss(point).name)
-    return isUntold(lineage, undefined, lastId) ? undefined : includesUnnamed(lineage, point)
+    return isUntold(lineage, undefined, lastId)
+      ? undefined
+      : includesUnnamed(lineage, point, search)
   if ((changes ?? 0) > span.changes || point.edits > span.edits)
     return isUntold(lineage, span, lastId) ? undefined : false
   if (span.number < lineage.length) {
@@ -103,14 +130,18 @@ export async function reachesLoss(lineage: Lineage, id: bigint): Promise<boolean
 }
 
 /** For a point whose span the history does not have. */
-async function includesUnnamed(lineage: Lineage, point: Point): Promise<boolean | undefined> {
+async function includesUnnamed(
+  lineage: Lineage,
+  point: Point,
+  search: Search,
+): Promise<boolean | undefined> {
   const { name, lastId, changes } = point
   if (lastId === 0n) return name === '' || ((await knowsItsStart(lineage)) ? false : undefined)
-  const span = await spanWith(lineage, lastId)
+  const span = await search()
   // The first thing that a log does after an upgrade may be an edit.
   if (span === undefined)
     return point.edits > 0 && (await beginsBehind(lineage, lastId)) ? false : undefined
-  if (lastId < span.firstId) return false
+  if (isBeforeEvents(span, lastId)) return false
   if (isLost(span, lastId)) return changes === undefined ? undefined : false
   if (name === '') return undefined
   // The span of the point may be a later one without events, whose entry is damaged.

@@ -1,6 +1,9 @@
 /**
  * A log that has lost events keeps its spans, but gives their points another name from the first loss on. So a log
  * that still has these events denies such a point.
+ *
+ * Stand-ins and marks have guessed ids. So a position among them no longer tells which events were read. A span with
+ * a loss keeps the end of these ids as its `firstId`: from there on, earlier positions hold again.
  */
 import { spanNameBytes, type Loss, type Span } from '../format/span-record.js'
 import { type Point, pointOfText } from '../arguments/history-point.js'
@@ -8,8 +11,23 @@ import { crc32 } from '../format/crc32.js'
 import { type MarkedRange, writeMarked } from '../format/marked-ranges.js'
 import { RecordWriter } from '../format/record.js'
 
+export interface NewLoss extends Loss {
+  /** No lost event, stand-in or mark has a higher id. 0n if there is none. */
+  readonly throughId: bigint
+}
+
 export function isLost({ loss }: Span, lastId: bigint): boolean {
   return loss !== undefined && lastId >= loss.fromId
+}
+
+/** True if a lost event and its stand-in may lie on different sides of this position. */
+export function isAmongGuesses(span: Span, lastId: bigint): boolean {
+  return isLost(span, lastId) && lastId < span.firstId
+}
+
+/** True if the span proves that the log never had an event with this id. */
+export function isBeforeEvents({ loss, firstId }: Span, id: bigint): boolean {
+  return loss === undefined && id < firstId
 }
 
 /** The name that the points of a span have at this last id. */
@@ -29,17 +47,23 @@ export function hasLoss(point: string): boolean {
   return (pointOfText(point)?.name.length ?? 0) > 2 * spanNameBytes
 }
 
-export function withLoss(span: Span, loss: Loss | undefined): Span {
+export function withLoss(span: Span, loss: NewLoss | undefined): Span {
   if (loss === undefined) return span
   const before = span.loss ?? { fromId: loss.fromId, hash: 0 }
   const fromId = before.fromId < loss.fromId ? before.fromId : loss.fromId
-  return { ...span, loss: { fromId, hash: (before.hash + loss.hash) % 2 ** 32 } }
+  const { throughId } = loss
+  // The first span also keeps the losses before it.
+  const hasGuesses = throughId > span.firstId && (throughId > span.afterId || span.number === 1)
+  const firstId = hasGuesses ? throughId : span.firstId
+  return { ...span, firstId, loss: { fromId, hash: (before.hash + loss.hash) % 2 ** 32 } }
 }
 
 /** The loss of a log that has marks in place of these events. */
-export function lossOfMarks(ranges: readonly MarkedRange[] = []): Loss | undefined {
+export function lossOfMarks(ranges: readonly MarkedRange[] = []): NewLoss | undefined {
   if (ranges.length === 0) return undefined
   const fromId = ranges.reduce((id, { firstId }) => (firstId < id ? firstId : id), 2n ** 64n)
+  const throughId = ranges.reduce((id, { lastId }) => (lastId > id ? lastId : id), 0n)
   // A sealed record ends with its checksum.
-  return { fromId, hash: crc32(writeMarked(new RecordWriter(), ranges).seal().subarray(0, -4)) }
+  const hash = crc32(writeMarked(new RecordWriter(), ranges).seal().subarray(0, -4))
+  return { fromId, throughId, hash }
 }

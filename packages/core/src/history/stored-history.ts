@@ -4,7 +4,7 @@ import type { CheckedHistory } from '../arguments/history-options.js'
 import { type Point, barePoint, textOfPoint } from '../arguments/history-point.js'
 import { GoetheError, isGoetheError } from '../errors.js'
 import { isRecordMark } from '../format/marked-ranges.js'
-import type { Loss, Span } from '../format/span-record.js'
+import type { Span } from '../format/span-record.js'
 import type { DatabaseSnapshot } from '../store/database.js'
 import { compareBytes, isWithin } from '../store/keyspace.js'
 import { type ImportMeta, decodeImport } from '../store/meta.js'
@@ -20,7 +20,7 @@ import {
   mayReach,
   reachesLoss,
 } from './lineage.js'
-import { lossOfMarks, withLoss } from './losses.js'
+import { type NewLoss, lossOfMarks, withLoss } from './losses.js'
 import { numberOfKey, spanKey, spanOfEntry, spansRange } from './span-entries.js'
 
 export class StoredHistory {
@@ -30,9 +30,9 @@ export class StoredHistory {
   readonly #range: ReturnType<typeof spansRange>
   #imported: ImportMeta | undefined
   /** The loss by imported marks. The stored spans lack it, because later exports of their log must still fit. */
-  #marksLoss: Loss | undefined
+  #marksLoss: NewLoss | undefined
   /** The same without left-out records, which do not matter to the point of an event. */
-  #eventsLoss: Loss | undefined
+  #eventsLoss: NewLoss | undefined
   #length = 0
   /** Each commit of a cursor writes it again, so it is decoded only on demand. */
   #lastValue: Uint8Array | undefined
@@ -69,7 +69,7 @@ export class StoredHistory {
     return this.#lineageWith(this.#marksLoss)
   }
 
-  #lineageWith(loss: Loss | undefined): Lineage {
+  #lineageWith(loss: NewLoss | undefined): Lineage {
     const stored = this.storedLineage
     if (loss === undefined) return stored
     const spanOf = async (number: number): Promise<Span | undefined> => {

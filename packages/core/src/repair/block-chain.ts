@@ -5,6 +5,7 @@ import { partsOf } from '../format/block-parts.js'
 import { BlockRange } from '../format/block-range.js'
 import { type TopicRecord, encodeTopicRecord } from '../format/topic-record.js'
 import { appendId } from '../store/keyspace.js'
+import type { IdRun } from './block-order.js'
 import { writeErasureNotes } from './erasure-notes.js'
 import type { Rebuild } from './rebuild.js'
 import type { Survey } from './survey.js'
@@ -14,6 +15,11 @@ export interface Gap {
   readonly topic: string
   readonly before: EventReference
   readonly after: EventReference
+}
+
+/** The ids that the lost events may have had. */
+export function idsOf({ before, after }: Gap): IdRun {
+  return { firstId: before.id + 1n, lastId: after.id - 1n }
 }
 
 export class BlockChain {

@@ -10,14 +10,16 @@ import {
   spansRange,
 } from '../history/span-entries.js'
 import type { Gap } from './block-chain.js'
+import type { IdRun } from './block-order.js'
 import type { Rebuild } from './rebuild.js'
 import { exists } from './remains.js'
 import type { Survey } from './survey.js'
 
-/** Call it when the report has all losses. */
+/** Call it when the report has all losses. `guessed` has the ids of all lost events and stand-ins. */
 export async function copySpans(
   rebuild: Rebuild,
   gaps: readonly Gap[],
+  guessed: IdRun | undefined,
   { lastId, recoveredId }: Survey,
 ): Promise<void> {
   const { remains, target, report } = rebuild
@@ -35,14 +37,16 @@ export async function copySpans(
     if (span === undefined || spans.at(-1)?.number !== length - 1) spans = []
     if (span !== undefined) spans.push(span)
   }
-  const fromId = firstLoss(rebuild, gaps, recoveredId)
-  // A log without spans gets an empty one, which keeps the loss.
-  if (fromId !== undefined && length === 0) spans.push(newSpan(++length, keptId))
-  const own = newSpan(length + 1, keptId)
+  const fromId = firstLoss(rebuild, gaps, guessed?.firstId, recoveredId)
+  // The first span keeps the losses before the known spans. A log that lacks it gets an empty one.
+  if (fromId !== undefined && spans[0]?.number !== 1)
+    spans.unshift(newSpan(1, spans[0]?.afterId ?? keptId))
+  const own = newSpan(Math.max(length, 1) + 1, keptId)
+  const throughId = guessed?.lastId ?? 0n
   const hash = Number.parseInt(own.name.slice(0, 8), 16)
   for (const [at, span] of spans.entries()) {
     const isHit = fromId !== undefined && fromId <= (spans[at + 1]?.afterId ?? lastId)
-    await target.add([putSpan(rebuild, isHit ? withLoss(span, { fromId, hash }) : span)])
+    await target.add([putSpan(rebuild, isHit ? withLoss(span, { fromId, throughId, hash }) : span)])
   }
   if (fromId !== undefined) await target.add(addSpan(rebuild, own))
   if (recoveredId === undefined) return
@@ -57,14 +61,10 @@ export async function copySpans(
 function firstLoss(
   { report }: Rebuild,
   gaps: readonly Gap[],
+  lostId: bigint | undefined,
   recoveredId: bigint | undefined,
 ): bigint | undefined {
   const { lost, unknown } = report
   if (unknown.length > 0 || lost.length > gaps.length) return 0n
-  return gaps
-    .map(({ before }) => before.id + 1n)
-    .reduce<bigint | undefined>(
-      (one, other) => (one !== undefined && one < other ? one : other),
-      recoveredId,
-    )
+  return lostId === undefined || (recoveredId ?? lostId) < lostId ? recoveredId : lostId
 }

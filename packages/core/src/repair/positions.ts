@@ -1,13 +1,14 @@
 /** Copies the cursors and producers, once the new log has its events. */
 import type { EventReference } from '../api/cursor-api.js'
-import { isOverSeveral } from '../arguments/cursor-topics.js'
+import { isOverSeveral, topicsOfCursor } from '../arguments/cursor-topics.js'
+import { selects } from '../arguments/position.js'
 import { Block } from '../format/block.js'
 import { decodeCursor, encodeCursor, needsLogCursors } from '../format/cursor-entry.js'
 import { type CursorRecord, newCursorRecord } from '../format/cursor-record.js'
 import { ProducerResults } from '../format/producers.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import { appendId, within } from '../store/keyspace.js'
-import type { Gap } from './block-chain.js'
+import { type Gap, idsOf } from './block-chain.js'
 import type { Rebuild } from './rebuild.js'
 import { type Remnant, decodeRemnant, exists } from './remains.js'
 
@@ -34,6 +35,7 @@ export async function copyCursors(rebuild: Rebuild, gaps: readonly Gap[]): Promi
     const stored = await decodeRemnant(remnant, (bytes) => decodeCursor(topic, bytes))
     noteLoss(rebuild, remnant, stored !== undefined, topic, `The cursor of '${name}'`)
     if (stored === undefined) continue
+    if (isOverSeveral(topic)) noteGuesses(rebuild, gaps, { topic, name }, stored)
     const cursor = isOverSeveral(topic)
       ? stored
       : await fitCursor(rebuild, gaps, { topic, name }, stored)
@@ -44,6 +46,30 @@ export async function copyCursors(rebuild: Rebuild, gaps: readonly Gap[]): Promi
       remnant.key,
       cursor === stored ? await remnant.read() : encodeCursor(topic, cursor, isExtended),
     )
+  }
+}
+
+/**
+ * A cursor over several topics has only ids, so nothing tells which lost events it has passed. It stays, because
+ * any other place would repeat or skip intact events.
+ */
+function noteGuesses(
+  { report }: Rebuild,
+  gaps: readonly Gap[],
+  { topic, name }: { topic: string; name: string },
+  cursor: CursorRecord,
+): void {
+  // That record stands for a projection, which asks the history.
+  if (cursor.report !== undefined) return
+  const reachedId = cursor.ahead?.spans.at(-1)?.to ?? cursor.id
+  const topics = topicsOfCursor(topic)
+  for (const gap of gaps) {
+    const { firstId, lastId } = idsOf(gap)
+    if (reachedId < firstId || cursor.id >= lastId || !selects(topics, gap.topic)) continue
+    const message =
+      `The cursor of '${name}' stands among the lost events ${gap.before.sequence + 1} to ` +
+      `${gap.after.sequence - 1}. It may get stand-ins of events that it has handled, or miss those of others`
+    report.changes.push({ topic: gap.topic, message })
   }
 }
 

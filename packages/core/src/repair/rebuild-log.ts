@@ -52,7 +52,7 @@ export async function rebuildLog(remains: Remains, options: RebuildOptions): Pro
     for await (const topic of survey.topics()) {
       for (const gap of await rebuildTopic(rebuild, survey, topic)) gaps.push(gap)
     }
-    await fillGaps(rebuild, survey, gaps, at)
+    const guessed = await fillGaps(rebuild, survey, gaps, at)
     await writeCommitsAndLabels(rebuild, survey.lastId)
     await target.flush()
     await copyCursors(rebuild, gaps)
@@ -60,7 +60,7 @@ export async function rebuildLog(remains: Remains, options: RebuildOptions): Pro
     await copyWaiting(rebuild, survey.lastId)
     const index = await writeMeta(rebuild, format)
     await replaceDroppedNotes(rebuild, survey.lastId)
-    await copySpans(rebuild, gaps, survey)
+    await copySpans(rebuild, gaps, guessed, survey)
     await target.flush()
     await reindex(target.store, index)
   } finally {

@@ -8,7 +8,7 @@ import { encodeEvents } from '../format/block-parts.js'
 import { lostMark } from '../format/lost-mark.js'
 import { decodeTopicRecord, encodeTopicRecord } from '../format/topic-record.js'
 import { appendId } from '../store/keyspace.js'
-import type { Gap } from './block-chain.js'
+import { type Gap, idsOf } from './block-chain.js'
 import type { BlockOrder, IdRun } from './block-order.js'
 import type { Rebuild } from './rebuild.js'
 import type { Survey } from './survey.js'
@@ -21,12 +21,13 @@ interface StandInBlock extends IdRun {
   readonly firstSequence: number
 }
 
+/** Resolves with ids that cover all lost events and their stand-ins; undefined without a gap. */
 export async function fillGaps(
   rebuild: Rebuild,
   survey: Survey,
   gaps: readonly Gap[],
   at: Date,
-): Promise<void> {
+): Promise<IdRun | undefined> {
   const { order, target, keyspaces, report, features } = rebuild
   const narrowed: Gap[] = []
   for (const gap of gaps) {
@@ -55,6 +56,14 @@ export async function fillGaps(
       encodeEvents(events, {}),
     )
     if (firstSequence === 1) await setCreatedId(rebuild, topic, firstId)
+  }
+  return gaps.length === 0 ? undefined : [...gaps.map(idsOf), ...blocks].reduce(covering)
+}
+
+function covering(one: IdRun, other: IdRun): IdRun {
+  return {
+    firstId: one.firstId < other.firstId ? one.firstId : other.firstId,
+    lastId: one.lastId > other.lastId ? one.lastId : other.lastId,
   }
 }
 
@@ -115,9 +124,10 @@ async function assignIds(
   const sorted = gaps
     .flatMap(withFirstApart)
     .sort((one, other) => Number(other.before.id - one.before.id))
-  for (const { topic, before, after } of sorted) {
+  for (const gap of sorted) {
+    const { topic, before, after } = gap
     let left = after.sequence - before.sequence - 1
-    for await (const free of order.free({ firstId: before.id + 1n, lastId: after.id - 1n })) {
+    for await (const free of order.free(idsOf(gap))) {
       for (let { lastId } = free; left > 0 && lastId >= free.firstId;) {
         const count = Math.min(left, perBlockMax, Number(lastId - free.firstId) + 1)
         left -= count
