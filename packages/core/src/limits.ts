@@ -320,8 +320,8 @@ export const closingCompactionMs = 2000
 /** How long closing the log may wait for pending erasures. They continue when it opens again. */
 export const closingErasureMs = 5000
 
-/** The longest pause before the log tries an erasure again. Each attempt may read many files. */
-export const erasureRetryMsMax = 60_000
+/** The longest pause before the log tries a background job again. Each attempt may read many files. */
+export const jobRetryMsMax = 60_000
 
 /** An erasure deletes an unused key after so many bytes, so that each of LevelDB's 2 MiB files gets one. */
 export const erasureMarkBytes = 1024 * 1024

@@ -132,7 +132,6 @@ export class LogParts {
       caches,
     })
     this.throttle = new TrimThrottle(options.clock, () => this.counts.bytes)
-    this.space = new SpaceRecovery(store, removed, options.clock)
     this.validator = new AppendValidator(
       options.eventBytesMax,
       options.clock,
@@ -141,14 +140,11 @@ export class LogParts {
     )
     this.committer = this.#newCommitter(producers, options)
     store.onFailure((error) => this.#fail(error))
-    this.labelMerges = new LabelMerges({ store, index: labels, committer: this.committer })
-    const rewriting = {
-      store,
-      format,
-      committer: this.committer,
-      clock: options.clock,
-      rewrites: this.#rewrites,
-    }
+    const onError = (error: GoetheError): void => this.#emitError(error)
+    const jobs = { clock: options.clock, committer: this.committer, onError }
+    this.space = new SpaceRecovery(store, removed, jobs)
+    this.labelMerges = new LabelMerges({ store, index: labels, ...jobs })
+    const rewriting = { store, format, rewrites: this.#rewrites, ...jobs }
     this.packs = new Packs(rewriting)
     this.blockMerges = new BlockMerges({
       ...rewriting,

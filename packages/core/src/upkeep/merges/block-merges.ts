@@ -4,7 +4,6 @@
  * verify and trim.
  */
 import type { Committer } from '../../append/committer.js'
-import type { Clock } from '../../clock.js'
 import { decodeCommit } from '../../format/commit-record.js'
 import { RecordError } from '../../format/record.js'
 import { leftoversDelayMs, mergedBlocks, mergedBlocksMax, unmergedBlocks } from '../../limits.js'
@@ -13,16 +12,16 @@ import { mergedThroughOperation } from '../../store/meta.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import type { StoreFormat } from '../../store/store-format.js'
 import { MergePlan, type StoredCommit } from './merge-plan.js'
+import { BackgroundJob, type JobContext } from '../background-job.js'
 import { StepPauses } from '../step-pauses.js'
 import type { Rewrites } from '../rewrites.js'
 import { smallBlocks } from './small-blocks.js'
 
-interface BlockMergesContext {
+interface BlockMergesContext extends JobContext {
   store: Store
   format: StoreFormat
   committer: Committer
   rewrites: Rewrites
-  clock: Clock
   intervalNs: bigint
   /** The commits up to this id were merged, or are not worth it. */
   throughId: bigint
@@ -34,16 +33,17 @@ const bytesAtATime = 16 * 1024
 
 export class BlockMerges {
   readonly #context: BlockMergesContext
+  readonly #job: BackgroundJob
   readonly #pauses: StepPauses
   #throughId: bigint
   /** New blocks that are needed before it is worth looking again. */
   #lacking = mergedBlocks
-  #cancelFirst: (() => void) | undefined
-  #work: Promise<void> | undefined
+  #hasPlannedLeftovers = false
   #isOn = false
 
   constructor(context: BlockMergesContext) {
     this.#context = context
+    this.#job = new BackgroundJob(context, () => this.#run())
     this.#pauses = new StepPauses(context.clock, 'background')
     this.#throughId = context.throughId
   }
@@ -62,39 +62,35 @@ export class BlockMerges {
 
   /** Earlier commits may be left. They can wait until the program has started. */
   #scheduleLeftovers(): void {
-    const begin = (): void => this.noteBlocks(mergedBlocks + unmergedBlocks)
-    this.#cancelFirst = this.#context.clock.setTimer(begin, leftoversDelayMs, 'background')
+    this.#hasPlannedLeftovers = true
+    this.#job.beginIn(leftoversDelayMs)
   }
 
   /** Takes note of new blocks. */
   noteBlocks(count: number): void {
-    if (this.#cancelFirst === undefined && this.#isOn) this.#scheduleLeftovers()
     this.#lacking -= count
-    if (this.#lacking > 0 || !this.#isOn) return
-    this.#work ??= this.#run().finally(() => {
-      this.#work = undefined
-    })
+    if (!this.#isOn) return
+    if (!this.#hasPlannedLeftovers) this.#scheduleLeftovers()
+    if (this.#lacking <= 0 && !this.#job.isRunning) this.#job.begin()
   }
 
-  async close(): Promise<void> {
-    this.#isOn = false
-    this.#cancelFirst?.()
+  close(): Promise<void> {
     this.#pauses.end()
-    await this.#work
+    return this.#job.close()
   }
 
   async #run(): Promise<void> {
     const { format, rewrites } = this.#context
     try {
-      while (this.#isOn && format.refusal('merges') === undefined) {
+      while (!this.#job.isClosed && format.refusal('merges') === undefined) {
         await this.#pauses.run(() => rewrites.run(() => this.#step()))
         this.#context.onStep(this.#throughId)
         if (this.#lacking > 0) return
       }
-    } catch {
-      // Other calls report a failed write or read.
+    } finally {
+      // After a failure or a refusal, not each append may cause another attempt.
+      if (this.#lacking <= 0) this.#lacking = mergedBlocks
     }
-    this.#lacking = mergedBlocks
   }
 
   async #step(): Promise<void> {

@@ -33,8 +33,9 @@ import { trailingId, within } from '../../store/keyspace.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import type { StoreEntry } from '../../store/store-scan.js'
 import { decoded } from '../../store/stored-entry.js'
+import { BackgroundJob, type JobContext } from '../background-job.js'
 
-interface LabelMergesContext {
+interface LabelMergesContext extends JobContext {
   store: Store
   index: LabelIndex
   committer: Committer
@@ -45,32 +46,26 @@ type Rebuilt = ReadonlyMap<Section, RecentLabels>
 
 export class LabelMerges {
   readonly #context: LabelMergesContext
-  #work: Promise<void> | undefined
-  #isClosed = false
+  readonly #job: BackgroundJob
   /** After a failed rebuild, so many commits pass before the next one. The pause doubles each time. */
   #pauseLeft = 0
   #pause = recentLabelBlocksMax
 
   constructor(context: LabelMergesContext) {
     this.#context = context
+    this.#job = new BackgroundJob(context, () => this.#run())
   }
 
   start(): void {
     this.#context.index.onGrowth = () => {
       if (this.#pauseLeft > 0) this.#pauseLeft--
-      if (this.#work !== undefined || this.#isClosed || !this.#isDue()) return
-      // An error is that of a failed write or read, which other calls report.
-      this.#work = this.#run().catch(() => undefined)
-      void this.#work.then(() => {
-        this.#work = undefined
-      })
+      if (!this.#job.isRunning && this.#isDue()) this.#job.begin()
     }
   }
 
   /** Ends the background work. Unfinished merges start again when the log is opened. */
-  async close(): Promise<void> {
-    this.#isClosed = true
-    await this.#work
+  close(): Promise<void> {
+    return this.#job.close()
   }
 
   #isDue(): boolean {
@@ -79,15 +74,17 @@ export class LabelMerges {
     return recent.count >= recentLabelsMax || recent.blockCount >= recentLabelBlocksMax
   }
 
-  async #run(): Promise<void> {
+  /** Returns false while a failed rebuild waits for its next attempt. */
+  async #run(): Promise<boolean> {
     await this.#deleteReplaced()
     await this.#dropRemoved()
-    while (!this.#isClosed) {
+    while (!this.#job.isClosed) {
       await this.#sectionOfCommits()
       const sources = this.#nextSources()
       const isMerged = sources !== undefined && (await this.#mergeOrRebuild(sources))
-      if (!isMerged && !this.#isDue()) return
+      if (!isMerged && !this.#isDue()) break
     }
+    return this.#pauseLeft === 0
   }
 
   /** The oldest sections of a level that has too many. */
@@ -124,7 +121,7 @@ export class LabelMerges {
     const { store, index } = this.#context
     const before = index.sections.filter((section) => section.lastId < lastId).at(-1)
     try {
-      return await rebuiltLabels(store, before?.lastId ?? 0n, lastId, () => !this.#isClosed)
+      return await rebuiltLabels(store, before?.lastId ?? 0n, lastId, () => !this.#job.isClosed)
     } catch (error) {
       this.#pauseLeft = this.#pause
       this.#pause *= 2
@@ -168,7 +165,7 @@ export class LabelMerges {
       [...rebuilt].map(([one, labels]) => [one, distribute(labels.all(), 0, shared)]),
     )
     for (let group = 0; group < 2 ** shared; group++) {
-      if (this.#isClosed) return undefined
+      if (this.#job.isClosed) return undefined
       // New labels must not fill the memory during a long merge.
       await this.#sectionOfCommits()
       const all = await Promise.all(
@@ -215,7 +212,7 @@ export class LabelMerges {
     const range = within(labels.key('d'))
     for (;;) {
       const found = await store.first(range)
-      if (found === undefined || this.#isClosed) return
+      if (found === undefined || this.#job.isClosed) return
       const { level, id: lastId } = readKey(labels, found[0])
       const name = { level, lastId }
       const parts = { gte: partKey(labels, name, 0), lte: partKey(labels, name, 2 ** 32 - 1) }

@@ -3,10 +3,10 @@
  * that removes or replaces one of its blocks deletes it, and the store erases it like any other large value.
  */
 import type { Committer } from '../../append/committer.js'
-import type { Clock } from '../../clock.js'
 import { type IdSpan, encodePack } from '../../format/pack.js'
 import { RecordWriter } from '../../format/record.js'
 import { packedPercentMax, repackDelayMs } from '../../limits.js'
+import { BackgroundJob, type JobContext } from '../background-job.js'
 import type { Rewrites } from '../rewrites.js'
 import { replacing } from '../../store/database.js'
 import {
@@ -20,12 +20,11 @@ import type { Store, StoreOperation } from '../../store/store.js'
 import type { StoreFormat } from '../../store/store-format.js'
 import { type Stretch, blocksToPack, firstStretch } from './pack-plan.js'
 
-interface PacksContext {
+interface PacksContext extends JobContext {
   store: Store
   format: StoreFormat
   committer: Committer
   rewrites: Rewrites
-  clock: Clock
 }
 
 /** The log stores how far it has come after so many stretches without a pack. */
@@ -36,19 +35,26 @@ const stretchesSkipped = 15
 
 export class Packs {
   readonly #context: PacksContext
+  readonly #packing: BackgroundJob
+  readonly #repacking: BackgroundJob
   #throughId: bigint | undefined
   #mergedId = 0n
   #unnoted = 0
   #skips = 0
   #isRepackDue = true
-  #cancelRepack: (() => void) | undefined
-  #work: Promise<void> | undefined
-  #isOn: boolean
   #hasNewBlocks = false
 
   constructor(context: PacksContext) {
     this.#context = context
-    this.#isOn = context.store.root.compress !== undefined
+    // A step needs no pause after it, because it mostly waits for the thread pool.
+    this.#packing = new BackgroundJob(context, async () => {
+      while (this.#mayPack && (this.#throughId ?? 0n) < this.#mergedId)
+        await context.rewrites.run(() => this.#advance())
+    })
+    this.#repacking = new BackgroundJob(context, async () => {
+      this.#isRepackDue = true
+      while (this.#mayPack && this.#isRepackDue) await context.rewrites.run(() => this.#repack())
+    })
   }
 
   /** The first pack changes the format, which a program that only reads must not do. */
@@ -59,7 +65,8 @@ export class Packs {
   /** No merge changes the commits up to this id any more. */
   noteMerged(throughId: bigint): void {
     this.#mergedId = throughId
-    this.#begin()
+    if (this.#isRepackDue && !this.#repacking.isRunning) this.#repacking.begin()
+    this.#packing.begin()
   }
 
   /**
@@ -76,47 +83,18 @@ export class Packs {
         { type: 'put', key: spanKey(store, 'repack:', pack), value: new RecordWriter().seal() },
       )
     }
-    if (operations.length > 0) this.#repackLater()
+    if (operations.length > 0) this.#repacking.beginIn(repackDelayMs)
     return operations
   }
 
   async close(): Promise<void> {
-    this.#isOn = false
-    this.#cancelRepack?.()
-    await this.#work
+    await Promise.all([this.#packing.close(), this.#repacking.close()])
   }
 
-  #repackLater(): void {
-    if (!this.#isOn) return
-    const begin = (): void => {
-      this.#cancelRepack = undefined
-      this.#isRepackDue = true
-      this.#begin()
-    }
-    this.#cancelRepack ??= this.#context.clock.setTimer(begin, repackDelayMs, 'background')
-  }
-
-  get #isDue(): boolean {
-    const { format } = this.#context
-    if (!this.#isOn || !(this.#hasNewBlocks || format.has('packs'))) return false
-    if (format.refusal('packs') !== undefined) return false
-    return this.#isRepackDue || (this.#throughId ?? 0n) < this.#mergedId
-  }
-
-  #begin(): void {
-    if (this.#isDue) this.#work ??= this.#run()
-  }
-
-  async #run(): Promise<void> {
-    const step = (): Promise<void> => (this.#isRepackDue ? this.#repack() : this.#advance())
-    try {
-      // A step needs no pause after it, because it mostly waits for the thread pool.
-      do await this.#context.rewrites.run(step)
-      while (this.#isDue)
-    } catch {
-      // Other calls report a failed write or read.
-    }
-    this.#work = undefined
+  get #mayPack(): boolean {
+    const { store, format } = this.#context
+    if (this.#packing.isClosed || store.root.compress === undefined) return false
+    return (this.#hasNewBlocks || format.has('packs')) && format.refusal('packs') === undefined
   }
 
   async #advance(): Promise<void> {

@@ -7,15 +7,8 @@ import { onAbort } from '../../api/abort-signal.js'
 import type { ErasureOptions } from '../../api/upkeep-api.js'
 import type { Committer } from '../../append/committer.js'
 import { beyondAllIds } from '../../arguments/position.js'
-import type { Clock } from '../../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../../errors.js'
-import {
-  closingErasureMs,
-  compactionDelayMs,
-  erasureRetryMsMax,
-  labelBytesMax,
-  nameBytesMax,
-} from '../../limits.js'
+import { closingErasureMs, compactionDelayMs, labelBytesMax, nameBytesMax } from '../../limits.js'
 import { closedError } from '../../log-access.js'
 import {
   type EventSpan,
@@ -30,6 +23,7 @@ import type { EmptyRange } from '../../store/removed-events.js'
 import type { Store, StoreOperation } from '../../store/store.js'
 import { StoreCompaction } from '../../store/store-compaction.js'
 import { waitingKey } from '../../store/waiting-entries.js'
+import { BackgroundJob, type JobContext } from '../background-job.js'
 import { StepPauses } from '../step-pauses.js'
 import { eraseFiles } from './erase-files.js'
 import { reportsRange, reportsSpan } from '../../store/projection-keys.js'
@@ -40,15 +34,13 @@ export interface OwnErasureOptions extends ErasureOptions {
   upTo?: bigint | undefined
 }
 
-interface ErasuresContext {
+interface ErasuresContext extends JobContext {
   store: Store
   committer: Committer
-  clock: Clock
   readOnly: (() => GoetheError) | undefined
   lastId(): bigint
   /** Has all readers close their scans; they continue with new ones. */
   releaseReaders(): void
-  onError(error: GoetheError): void
 }
 
 interface Waiter {
@@ -61,14 +53,12 @@ export class Erasures {
   /** Undefined if the log cannot reach the files of its store. */
   readonly #compaction: StoreCompaction | undefined
   readonly #isReplica: boolean
+  readonly #job: BackgroundJob
   readonly #pauses: StepPauses
   readonly #pending = new Map<string, Obligation>()
   readonly #waiters = new Set<Waiter>()
   /** Returns why this log erases nothing, if so. */
   #refusal: (() => GoetheError) | undefined
-  #delayMs = compactionDelayMs
-  #cancelNext: (() => void) | undefined
-  #isRunning = false
   #insists: boolean
 
   constructor(context: ErasuresContext) {
@@ -78,6 +68,7 @@ export class Erasures {
     this.#isReplica = store.root.localCopy !== undefined
     this.#refusal = this.#isReplica ? undefined : readOnly
     this.#insists = store.root.isOffline !== true
+    this.#job = new BackgroundJob(context, () => this.#run())
     this.#pauses = new StepPauses(clock)
   }
 
@@ -112,7 +103,7 @@ export class Erasures {
   note(obligation: Obligation): void {
     if (this.#compaction === undefined) return
     this.#pending.set(hexadecimalKey(obligation.key), obligation)
-    this.#schedule()
+    if (this.#refusal === undefined) this.#job.beginIn(compactionDelayMs)
   }
 
   /** See `EventLog.waitForErasure`. */
@@ -136,7 +127,7 @@ export class Erasures {
         },
       }
       this.#waiters.add(waiter)
-      void this.#run()
+      this.#job.begin()
     })
   }
 
@@ -150,7 +141,10 @@ export class Erasures {
     if (this.pending > 0 && !this.#isReplica && store.openReads.snapshots === 0) {
       const cancel = clock.setTimer(() => this.stop(), closingErasureMs)
       if (this.#insists) await this.wait().catch(() => undefined)
-      else if (this.#refusal === undefined) await this.#run()
+      else if (this.#refusal === undefined && !this.#job.isRunning) {
+        this.#job.begin()
+        await this.#job.ended()
+      }
       cancel()
     }
     this.stop()
@@ -159,44 +153,32 @@ export class Erasures {
   /** Ends all waits, and the work at its next step. */
   stop(): void {
     this.#refusal = closedError
-    this.#cancelNext?.()
+    void this.#job.close()
     for (const waiter of this.#waiters) waiter.end(closedError())
   }
 
-  #schedule(): void {
-    if (this.#isRunning || this.#refusal !== undefined || this.pending === 0) return
-    const { clock } = this.#context
-    const run = (): void => void this.#run()
-    this.#cancelNext ??=
-      this.#waiters.size > 0
-        ? clock.setTimer(run, compactionDelayMs)
-        : clock.setTimer(run, this.#delayMs, 'background')
-  }
-
-  async #run(): Promise<void> {
-    if (this.#isRunning) return
-    this.#isRunning = true
-    this.#cancelNext?.()
-    this.#cancelNext = undefined
-    this.#delayMs = Math.min(2 * this.#delayMs, erasureRetryMsMax)
+  async #run(): Promise<boolean> {
+    let isErased: boolean
     try {
-      while (await this.#eraseAll()) {
-        this.#delayMs = compactionDelayMs
+      do {
+        isErased = await this.#eraseAll()
         for (const { names, end } of this.#waiters) {
           if (!names.some((name) => this.#pending.has(name))) end()
         }
-        if (this.#waiters.size === 0) break
-      }
+      } while (isErased && this.#waiters.size > 0)
     } catch (cause) {
+      isErased = false
       const error = erasureError(cause)
       for (const waiter of this.#waiters) waiter.end(error)
       // The committer reports its own failure.
       const isNews = this.#refusal === undefined && this.#context.committer.failure === undefined
       if (isNews) this.#context.onError(error)
-    } finally {
-      this.#isRunning = false
-      this.#schedule()
     }
+    // The delay before the next run begins now.
+    this.#job.cancel()
+    if (this.#waiters.size > 0) this.#job.beginIn(compactionDelayMs, { keepsProcess: true })
+    else if (isErased && this.pending > 0) this.#job.beginIn(compactionDelayMs)
+    return isErased
   }
 
   /** Carries out the obligations that are known now. Returns false if the store is not ready for that. */

@@ -2,7 +2,10 @@
  * Frees the disk space of removed events in the background, once they take enough space.
  * It compacts one part after the other, with pauses.
  */
-import { type Clock, elapsedMsOf } from '../../clock.js'
+import { elapsedMsOf } from '../../clock.js'
+import { isGoetheError } from '../../errors.js'
+import { Serial } from '../../serial.js'
+import { BackgroundJob, type JobContext } from '../background-job.js'
 import { type SizedRange, bytesOfAll, jointRanges } from './joint-ranges.js'
 import { leftovers } from './leftovers.js'
 import { StepPauses } from '../step-pauses.js'
@@ -16,28 +19,27 @@ import {
 import type { EmptyRange, RemovedEvents, RemovedRange } from '../../store/removed-events.js'
 import type { Store } from '../../store/store.js'
 import { StoreCompaction } from '../../store/store-compaction.js'
+import { throwReadError } from '../../store/store-errors.js'
 
 export class SpaceRecovery {
   readonly #store: Store
   readonly #removed: RemovedEvents
-  readonly #clock: Clock
+  readonly #context: JobContext
   readonly #elapsedMs: () => number
   readonly #pauses: StepPauses
   readonly #compaction: StoreCompaction | undefined
   /** The bytes of ranges that are too small for a compaction. If a range grows, a new object replaces it. */
   readonly #small = new WeakMap<RemovedRange, number>()
-  #cancelLeftovers: (() => void) | undefined
-  #cancelNext: (() => void) | undefined
-  #cancelJoint: (() => void) | undefined
-  #work: Promise<void> = Promise.resolve()
+  readonly #jobs: BackgroundJob[] = []
+  readonly #serial = new Serial()
   #isClosed = false
 
-  constructor(store: Store, removed: RemovedEvents, clock: Clock) {
+  constructor(store: Store, removed: RemovedEvents, context: JobContext) {
     this.#store = store
     this.#removed = removed
-    this.#clock = clock
-    this.#elapsedMs = elapsedMsOf(clock)
-    this.#pauses = new StepPauses(clock, 'background')
+    this.#context = context
+    this.#elapsedMs = elapsedMsOf(context.clock)
+    this.#pauses = new StepPauses(context.clock, 'background')
     this.#compaction = StoreCompaction.of(store.root)
   }
 
@@ -45,15 +47,15 @@ export class SpaceRecovery {
   start(): void {
     const compaction = this.#compaction
     if (compaction === undefined) return
-    this.#removed.onChange = () => {
-      if (this.#isClosed) return
-      this.#cancelNext ??= this.#after(compactionDelayMs, async () => {
-        this.#cancelNext = undefined
-        await this.#compactRemoved(compaction, () => !this.#isClosed)
-        this.#planJoint(compaction)
-      })
-    }
-    this.#cancelLeftovers = this.#after(leftoversDelayMs, () => this.#compactLeftovers(compaction))
+    const large = this.#newJob(async () => {
+      await this.#compactRemoved(compaction, () => !this.#isClosed)
+      joint.cancel()
+      joint.beginIn(compactionDelayMs)
+    })
+    const isQuiet = (): boolean => !this.#isClosed && !large.isPlanned && !large.isRunning
+    const joint = this.#newJob(() => this.#compactJoint(compaction, isQuiet))
+    this.#removed.onChange = () => large.beginIn(compactionDelayMs)
+    this.#newJob(() => this.#compactLeftovers(compaction)).beginIn(leftoversDelayMs)
   }
 
   /**
@@ -62,25 +64,22 @@ export class SpaceRecovery {
    */
   async close(): Promise<void> {
     this.#isClosed = true
-    this.#cancelLeftovers?.()
-    this.#cancelNext?.()
-    this.#cancelJoint?.()
     this.#pauses.end()
-    await this.#work
+    await Promise.all(this.#jobs.map((job) => job.close()))
     if (this.#compaction === undefined) return
     const { closesFiles } = this.#store
     const endMs = this.#elapsedMs() + closingCompactionMs
     const hasTime = (): boolean => !closesFiles || this.#elapsedMs() < endMs
-    const rest = this.#compactRemoved(this.#compaction, hasTime).catch(ignore)
+    // The next opening finds what a failure leaves.
+    const rest = this.#compactRemoved(this.#compaction, hasTime).catch(() => undefined)
     if (closesFiles) await rest
   }
 
-  /** Runs a task after a delay, and after the current one has ended. */
-  #after(delayMs: number, run: () => Promise<void>): () => void {
-    const begin = (): void => {
-      this.#work = this.#work.then(run).catch(ignore)
-    }
-    return this.#clock.setTimer(begin, delayMs, 'background')
+  /** Only one of these jobs compacts at a time. */
+  #newJob(work: () => Promise<void>): BackgroundJob {
+    const job = new BackgroundJob(this.#context, () => this.#serial.run(work).catch(throwAsOwn))
+    this.#jobs.push(job)
+    return job
   }
 
   async #compactRemoved(compaction: StoreCompaction, mayGoOn: () => boolean): Promise<void> {
@@ -93,22 +92,17 @@ export class SpaceRecovery {
   }
 
   /** Compacts small ranges together, once trims and merges pause. */
-  #planJoint(compaction: StoreCompaction): void {
-    this.#cancelJoint?.()
-    const isQuiet = (): boolean => !this.#isClosed && this.#cancelNext === undefined
+  async #compactJoint(compaction: StoreCompaction, isQuiet: () => boolean): Promise<void> {
     if (!isQuiet()) return
     const small = this.#removed
       .ranges()
       .map((one) => ({ ...one, bytes: this.#small.get(one) ?? 0 }))
     if (bytesOfAll(small) < compactionBytesMin) return
-    this.#cancelJoint = this.#after(compactionDelayMs, async () => {
+    for await (const { range, parts } of jointRanges(compaction, small)) {
+      const taken = parts.map((part) => this.#removed.take(part))
+      await this.#compactTaken(compaction, range, taken, () => !this.#isClosed)
       if (!isQuiet()) return
-      for await (const { range, parts } of jointRanges(compaction, small)) {
-        const taken = parts.map((part) => this.#removed.take(part))
-        await this.#compactTaken(compaction, range, taken, () => !this.#isClosed)
-        if (!isQuiet()) return
-      }
-    })
+    }
   }
 
   /** Compacts a range around some removed ones. These wait again unless it reaches the end. */
@@ -164,5 +158,8 @@ export class SpaceRecovery {
   }
 }
 
-/** Ignores an error, because the next append fails in the same way and reports it to its caller. */
-function ignore(): void {}
+/** A compaction calls the database itself, so its errors are not translated yet. */
+function throwAsOwn(error: unknown): never {
+  if (isGoetheError(error)) throw error
+  return throwReadError(error)
+}

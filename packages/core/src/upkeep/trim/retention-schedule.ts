@@ -9,6 +9,7 @@ import { reading } from '../../store/stored-entry.js'
 import { decodeTopicRecord } from '../../format/topic-record.js'
 import type { Effect } from '../../history/span-writer.js'
 import { trimTopic } from './trim.js'
+import { BackgroundJob } from '../background-job.js'
 import type { TrimContext } from '../trim-context.js'
 
 interface RetentionListener {
@@ -32,15 +33,14 @@ interface RetentionContext extends TrimContext {
 export class RetentionSchedule {
   readonly #context: RetentionContext
   readonly #time: RetentionTime
-  readonly #clock: Clock
+  readonly #job: BackgroundJob
   readonly #intervalMs: number
   readonly #on: RetentionListener
   /** Topics with a retention. The set has all of them once the schedule has looked for them. */
   readonly #topics = new Set<string>()
   #hasLooked = false
-  #cancel: (() => void) | undefined
+  /** The job and callers of `enforce` share a run. */
   #running: Promise<void> | undefined
-  #closed = false
   /**
    * Milliseconds by which the clock is ahead while retention keeps events because of that;
    * otherwise 0.
@@ -56,7 +56,12 @@ export class RetentionSchedule {
   ) {
     this.#context = context
     this.#time = time
-    this.#clock = clock
+    const { committer } = context
+    this.#job = new BackgroundJob({ clock, committer, onError: on.error }, async () => {
+      // The next import would drop the edits of a standby, and so end the standby's own incremental backups.
+      await this.enforce(context.isRestored() ? undefined : 'edit').catch(on.error)
+      this.start()
+    })
     this.#intervalMs = intervalMs
     this.#on = on
   }
@@ -69,9 +74,10 @@ export class RetentionSchedule {
     return this.#heldMs
   }
 
-  /** Starts to trim periodically. */
+  /** Starts to trim periodically, after a whole interval. */
   start(): void {
-    this.#schedule()
+    this.#job.cancel()
+    this.#job.beginIn(this.#intervalMs)
   }
 
   /** Records that a topic got a retention or lost it. */
@@ -91,7 +97,7 @@ export class RetentionSchedule {
     } finally {
       this.#topics.clear()
       this.#hasLooked = false
-      if (this.#cancel !== undefined) this.#schedule()
+      if (this.#job.isPlanned) this.start()
     }
   }
 
@@ -105,25 +111,7 @@ export class RetentionSchedule {
 
   /** Stops the schedule; resolves when the current run has ended. */
   async close(): Promise<void> {
-    this.#closed = true
-    this.#cancel?.()
-    await this.#running?.catch(() => undefined)
-  }
-
-  #schedule(): void {
-    this.#cancel?.()
-    if (this.#closed) return
-    const tick = (): void => {
-      // The next import would drop the edits of a standby, and so end the standby's own incremental backups.
-      this.enforce(this.#context.isRestored() ? undefined : 'edit')
-        .catch((error: unknown) => {
-          this.#on.error(error)
-        })
-        .finally(() => {
-          this.#schedule()
-        })
-    }
-    this.#cancel = this.#clock.setTimer(tick, this.#intervalMs, 'background')
+    await Promise.allSettled([this.#job.close(), this.#running])
   }
 
   async #enforce(effect: Effect | undefined): Promise<void> {
@@ -132,7 +120,7 @@ export class RetentionSchedule {
     this.#time.arrived(this.#context.lastId())
     let isHeld = false
     for (const topic of this.#topics) {
-      if (this.#closed || this.#context.isImporting()) return
+      if (this.#job.isClosed || this.#context.isImporting()) return
       // During a trim, the state may still count blocks that are gone. Later ones would go in their place.
       const beyond = await this.#context.rewrites.run(async () =>
         beyondRetention(this.#context, await this.#context.states.load(topic), this.#time),
