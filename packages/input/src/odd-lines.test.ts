@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { recordsOf } from './input-records.js'
 
 const runs = { seed: 33, numRuns: 600 }
@@ -236,6 +236,52 @@ test.each(['\n', '\r\n', '\r'])('a quoted %j counts as one line end', async (end
     (await read('t.csv', (rows + last).replaceAll('\n', end), 7)).said
   expect(await saidOf('Total,,3\n')).toContain('Line 8 of t.csv looks like a row of totals')
   expect(await saidOf('c,"open\n')).toMatch(/^\D*line 8$/)
+})
+
+describe.each(['\n', '\r\n', '\r', '\r\r\n'])('rows that end with %j', (end) => {
+  test.each(['\n', '\r\n', '\r'])('keep a quoted %j in a name and in a value', async (inner) => {
+    const text = [`"a${inner}b",c`, `"x${inner}y",1`, 'z,2', ''].join(end)
+    for (const bytes of [1, Infinity]) {
+      const { events } = await read('t.csv', text, bytes)
+      const values = events.map(
+        (event) => (JSON.parse(event) as Record<string, string>)[`a${inner}b`],
+      )
+      expect(values).toEqual([`x${inner}y`, 'z'])
+    }
+  })
+})
+
+test.each([
+  ['# say, "hi\nid, name, c\n1, a, x\n2, "b", y\n', 'is a comment whose quotation mark'],
+  ['# say, "hi\nid, name, c\n1, a, x\n2, "b", y\n3, c, z\n', 'is a comment whose quotation mark'],
+  ['id,"name\n1,a\n2,b"\n', 'begins a header of several lines'],
+  ['id,"name\r1,a\r2,b"\r', 'begins a header of several lines'],
+])('a header that may have taken in the rows is refused (%#)', async (text, message) => {
+  const { events, said, hasStopped } = await read('t.csv', text, 7)
+  expect({ events, hasStopped }).toEqual({ events: [], hasStopped: true })
+  expect(said).toContain(`Line 1 of t.csv ${message}`)
+})
+
+test.each(['"# of\nitems",name', '#,"unit\nprice"'])(
+  '%j is a header with a note',
+  async (header) => {
+    const { events, said } = await read('t.csv', `${header}\n1,a\n2,b\n`, 7)
+    expect(events).toHaveLength(2)
+    expect(said).toContain('Line 1 of t.csv, the header, has a line break')
+  },
+)
+
+describe.each([8000, 60_000])('a cell of %i lines', (count) => {
+  const cell = 'Dear Lotte, come soon\n'.repeat(count)
+
+  test.each([
+    ['in the first row', `id;text\n1;"${cell}"\n2;short\n`],
+    ['in each row', `id;text\n1;"${cell}"\n2;"${cell}"\n`],
+    ['in a single column', `text\n"${cell}"\nshort\n`],
+  ])('%s does not choose the delimiter', async (_, text) => {
+    const { events, said } = await read('t.csv', text, 65_536)
+    expect({ count: events.length, said }).toEqual({ count: 2, said: '' })
+  })
 })
 
 /** Reads a file. `said` has its notes and its error. */

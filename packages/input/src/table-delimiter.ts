@@ -119,10 +119,10 @@ export function looksLikeTable(start: Uint8Array): boolean {
 }
 
 /** Returns the number of columns of a table whose delimiter is known. */
-export function columnsOfTable(sample: string, delimiter: string, isWhole: boolean): number {
-  const [best] = fitsOf(sample, [delimiter], isWhole)
+export function columnsOfTable(sample: string, delimiter: string): number {
+  const [best] = fitsOf(sample, [delimiter], true)
   return (
     best?.columns ??
-    dataRowsOf(sample, [delimiter], isWhole).reduce((max, { width }) => Math.max(max, width), 1)
+    dataRowsOf(sample, [delimiter], true).reduce((max, { width }) => Math.max(max, width), 1)
   )
 }

@@ -7,7 +7,13 @@ import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { lookAhead } from './look-ahead.js'
 import { type TableShape, columnsOfTable, isSpaced, shapeOfTable } from './table-delimiter.js'
-import { hasEnoughData, sampleBytesMax, titlesMax } from './table-sample.js'
+import {
+  completeRowsOf,
+  hasEnoughData,
+  lineEndOf,
+  sampleBytesMax,
+  titlesMax,
+} from './table-sample.js'
 import { InputError } from './input-error.js'
 import { type Remark, refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
 import { TotalsRow } from './totals-row.js'
@@ -25,21 +31,22 @@ export async function* tableRecordsOf(
   { delimiter, onNote }: TableOptions,
 ): AsyncGenerator<InputRecord[]> {
   const { start, all } = await lookAhead(source, isSample)
-  const { sample, named } = sampleOf(start)
-  const shape = shapeOf(sample, delimiter ?? named, isSample(start), name)
-  if (shape.columns === 1 && start.length >= sampleBytesMax && !hasEnoughData(sample)) {
+  const { text, named } = textOf(start)
+  const sample = (isSample(start) && completeRowsOf(text)) || text
+  const shape = shapeOf(sample, delimiter ?? named, name)
+  if (shape.columns === 1 && start.length >= sampleBytesMax && !hasEnoughData(text)) {
     throw new InputError(`${name} begins with too many comments to find its header`, {
       advice: 'Remove the comments. To store each line unchanged, pass --format lines',
     })
   }
-  const lineEnd = start.includes(0x0a) ? '\n' : '\r'
+  const lineEnd = lineEndOf(text, shape.delimiter)
   const linesBefore = named === undefined ? 0 : 1
   const table = new Table(name, shape, linesBefore, lineEnd)
   const parser = parse({
     delimiter: shape.delimiter,
     max_record_size: lineBytesMax,
     // Some files mix line endings.
-    record_delimiter: lineEnd === '\n' ? ['\r\n', '\n'] : ['\r'],
+    record_delimiter: lineEnd === '\n' ? ['\r\n', '\n'] : ['\r\n', '\n', '\r'],
     ltrim: isSpaced(sample, shape),
     relax_column_count: true,
     relax_quotes: true,
@@ -75,26 +82,21 @@ export async function* tableRecordsOf(
 }
 
 function isSample(start: Uint8Array): boolean {
-  return start.length >= sampleBytesMax || hasEnoughData(sampleOf(start).sample)
+  return start.length >= sampleBytesMax || hasEnoughData(completeRowsOf(textOf(start).text))
 }
 
 /** Excel reads the delimiter from a first line such as `sep=;`. */
-function sampleOf(start: Uint8Array): { sample: string; named: string | undefined } {
+function textOf(start: Uint8Array): { text: string; named: string | undefined } {
   const text = String(start)
   const [first = '', named] = /^sep=(.)\r?\n?/i.exec(text) ?? []
-  return { sample: text.slice(first.length), named }
+  return { text: text.slice(first.length), named }
 }
 
-function shapeOf(
-  sample: string,
-  delimiter: string | undefined,
-  isCut: boolean,
-  name: string,
-): TableShape {
+function shapeOf(sample: string, delimiter: string | undefined, name: string): TableShape {
   if (delimiter !== undefined) {
-    return { delimiter, columns: columnsOfTable(sample, delimiter, !isCut) }
+    return { delimiter, columns: columnsOfTable(sample, delimiter) }
   }
-  const shape = shapeOfTable(sample, !isCut)
+  const shape = shapeOfTable(sample, true)
   if (shape !== undefined) return shape
   throw new InputError(`The delimiter of ${name} cannot be detected`, {
     advice: "Pass --delimiter ',' or ';' or tab. If it is not a table, pass --format lines",
@@ -110,6 +112,8 @@ class Table {
   /** Says what the first skipped line seems to be. */
   #firstSkipped: string | undefined
   #hasRow = false
+  /** The place of the header, if a name in it has a line break. */
+  #longHeader: string | undefined
   readonly #name: string
   readonly #shape: TableShape
   /** The column names as JSON, each with a colon. Undefined for a column without a name. */
@@ -142,7 +146,12 @@ class Table {
       return { payload, place, isRow: true }
     }
     const skipped = this.#whyNoHeader(record)
-    if (skipped === 'a comment' && this.#lines > line) {
+    // A column of row numbers is often named `#`.
+    const isNumbered = record.length > 1 && record[0]!.trim() === '#'
+    // A line break in the first value shows that the line begins with a quotation mark, and so is no comment.
+    const remark =
+      skipped ?? (isNumbered || hasLineBreak(record[0]!) ? undefined : remarkOf(record[0]!))
+    if (remark === 'a comment' && this.#lines > line) {
       throw new InputError(`${place} is a comment whose quotation mark takes in the next lines`, {
         advice: 'Remove the comment',
       })
@@ -159,8 +168,10 @@ class Table {
       )
     } else {
       this.#names = namesOf(record, place)
-      // A column of row numbers is often named `#`.
-      const isNumbered = record.length > 1 && record[0]!.trim() === '#'
+      if (record.some(hasLineBreak)) {
+        this.#longHeader = place
+        this.notes.push(`${place}, the header, has a line break within a column name`)
+      }
       if (!isNumbered) this.#noteRemark(remarkOfRefused(record[0]!), place, 'the header')
       const { delimiter, rival } = this.#shape
       if (rival !== undefined) {
@@ -177,6 +188,14 @@ class Table {
     // The skipped lines may have been the rows.
     if (this.#firstSkipped !== undefined && !this.#hasRow) {
       this.#refuseSkipped(`${this.#firstSkipped}, but no row`)
+    }
+    if (this.#longHeader !== undefined && !this.#hasRow) {
+      throw new InputError(
+        `${this.#longHeader} begins a header of several lines, but no row follows`,
+        {
+          advice: 'Close or remove its quotation mark, and end all lines in the same way',
+        },
+      )
     }
     for (const place of this.#totals.places) {
       this.notes.push(
@@ -258,6 +277,10 @@ class Table {
           : `${totals} looks like a row of totals. Remove it and the lines behind it`,
     })
   }
+}
+
+function hasLineBreak(value: string): boolean {
+  return /[\r\n]/.test(value.trim())
 }
 
 function countIn(record: readonly string[], character: string): number {

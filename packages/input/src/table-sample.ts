@@ -4,6 +4,8 @@ import { remarkOf, remarkOfRefused } from './remarks.js'
 export interface SampleRow {
   /** Without the line end. A quoted value may have line breaks. */
   readonly text: string
+  /** Where its line end begins in the sample. */
+  readonly end: number
   /** The number of values. */
   readonly width: number
 }
@@ -17,6 +19,18 @@ export const sampleBytesMax = 1024 * 1024
 const sampleLength = 64 * 1024
 /** The titles leave room for the header and a row. */
 const sampleRows = titlesMax + 2
+
+/** Cuts off a last row that has not ended. With another delimiter, the lines of its open cell would look like rows. */
+export function completeRowsOf(sample: string): string {
+  const last = rowsOf(sample, delimiters, false).at(-1)
+  return last === undefined ? '' : sample.slice(0, last.end + 1)
+}
+
+/** The first line end outside of quotation marks. Some programs write several CR before each LF. */
+export function lineEndOf(sample: string, delimiter: string): '\r' | '\n' {
+  const [first] = rowsOf(sample, [delimiter], false)
+  return first === undefined || /^\r*\n/.test(sample.slice(first.end)) ? '\n' : '\r'
+}
 
 /** Whether a text has enough data. Comments do not count, because they show nothing of the table. */
 export function hasEnoughData(sample: string): boolean {
@@ -50,7 +64,7 @@ export function rowsOf(sample: string, splitAt: readonly string[], isWhole: bool
   let isEmptyValue = true
   const endRow = (end: number): void => {
     const text = sample.slice(begin, end)
-    if (/[^ ]/.test(text)) rows.push({ text, width })
+    if (/[^ ]/.test(text)) rows.push({ text, end, width })
     begin = end + 1
     width = 1
     isEmptyValue = true
