@@ -7,10 +7,20 @@ interface Leaf {
   readonly value: unknown
 }
 
-/** The fields of `input` with a value that `output` lacks. Each value of the output stands for one of the input. */
-export function droppedFields(input: unknown, output: unknown): { name: string }[] {
+/** The names of fields with a value that the output lacks. */
+export interface HiddenFields {
+  /** The output has no value in these fields. */
+  readonly dropped: string[]
+  /** The output has other values in these fields. */
+  readonly changed: string[]
+}
+
+/** Each value of the output stands for one of the input. */
+export function hiddenFields(input: unknown, output: unknown): HiddenFields {
+  const kept = new Set<string>()
   const spare = new Map<unknown, Map<string, number>>()
   for (const { name, value } of leavesOf(output)) {
+    kept.add(name)
     const counts = spare.get(value) ?? new Map<string, number>()
     spare.set(value, counts.set(name, (counts.get(name) ?? 0) + 1))
   }
@@ -22,10 +32,14 @@ export function droppedFields(input: unknown, output: unknown): { name: string }
     return true
   }
   // Values that have kept their fields come first, so that the result names the right one of two equal values.
-  const dropped = leavesOf(input)
+  const hidden = leavesOf(input)
     .filter(({ name, value }) => !take(value, name))
     .filter(({ value }) => !take(value, spare.get(value)?.keys().next().value))
-  return [...new Set(dropped.map(({ name }) => name))].map((name) => ({ name }))
+  const names = [...new Set(hidden.map(({ name }) => name))]
+  return {
+    dropped: names.filter((name) => !kept.has(name)),
+    changed: names.filter((name) => kept.has(name)),
+  }
 }
 
 function leavesOf(data: unknown): Leaf[] {

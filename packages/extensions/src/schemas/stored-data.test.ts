@@ -85,6 +85,17 @@ describe.each([undefined, true, false])('with exact: %s', (exact) => {
       { id: text, n: 0 },
     ],
     [
+      'a default beside nested fields that accept anything',
+      z.object({
+        id,
+        settings: z
+          .object({ a: z.coerce.string(), b: z.string().catch('de') })
+          .default({ a: 'de', b: 'de' }),
+      }),
+      {},
+      { id: text, settings: { a: 'de', b: 'de' } },
+    ],
+    [
       'no computed field',
       z.strictObject({ a: z.number() }).transform((data) => ({ ...data, b: BigInt(data.a) })),
       { a: 1 },
@@ -321,6 +332,40 @@ describe('the default warns about a stripped password', () => {
   ])('%s', async (_, schema, data, name) => {
     await store(schema, data)
     expect(warn.mock.calls).toEqual([[expect.stringContaining(`stores ${name} of`)]])
+  })
+})
+
+describe('the default names each field of a type once', () => {
+  const A = z.object({ counts: z.record(z.string(), z.coerce.number()) })
+  const fields = (count: number): object =>
+    Object.fromEntries(Array.from({ length: count }, (_, at) => [`f${at}`, '1']))
+  async function warningsOf(...all: object[]): Promise<string[]> {
+    const log = withSchemas(stored, { A })
+    for (const data of all) await log.append('a', { type: 'A', data } as never)
+    return warn.mock.calls.map(([message]) => message as string)
+  }
+
+  test.each([1, 500])('a password also after %i harmless conversions', async (count) => {
+    const harmless = { counts: fields(count) }
+    const secret = { ...harmless, password: 'secret' }
+    expect(await warningsOf(harmless, harmless, secret, secret)).toEqual([
+      expect.stringContaining('stores data.counts.f0'),
+      expect.stringContaining('stores data.password of'),
+    ])
+  })
+
+  test('and dropped fields first', async () => {
+    expect(await warningsOf({ counts: fields(9), password: 'secret' })).toEqual([
+      expect.stringContaining('stores data.password, data.counts.f0'),
+    ])
+  })
+
+  test('and says when it has reached its bound', async () => {
+    const warnings = await warningsOf(...[100, 101, 102].map((n) => ({ counts: {}, ...fields(n) })))
+    expect(warnings).toEqual([
+      expect.stringContaining('data.f99 of'),
+      expect.stringContaining('stores more fields'),
+    ])
   })
 })
 

@@ -42,7 +42,12 @@ function areInputs(data: CheckedData, added: readonly Field[], json: string): bo
     const output = run(data, probe)
     return output === refused || isSameOutput(stranger, valueAt(output, field.places[0]!.path))
   }
-  return others.length <= triedFieldsMax && others.every(isChecked)
+  // A lenient field takes any value. But the schema looks for it, as it does for a field with a default.
+  const isAsked = (field: Field): boolean => {
+    const probe = withFields(json, [field], () => undefined)
+    return absentFields(probe, data.validate).some(({ name }) => name === field.name)
+  }
+  return others.length <= triedFieldsMax && others.every((one) => isChecked(one) || isAsked(one))
 }
 
 /** Where a second run differs: the given fields in whose place the schema generates a value, or else the whole data. */
