@@ -40,7 +40,7 @@ export default (options: Options): Options[] => [
       mangle: { toplevel: true, reserved: visibleClasses },
       keep_classnames: true,
       keep_fnames:
-        /^(?!(check|describe|escape|parse|has|may|opens|reads|is(?!GoetheError))[A-Z]|\w+(Of([A-Z\d]|$)|(Error(?<!isGoetheError)|Answer(InTime)?|Argument|Bytes|Json|Ms\d?|Names?|Query|Renamed|Text)$))/,
+        /^(?!(check|describe|escape|parse|has|may|opens|reads|is(?!GoetheError))[A-Z]|\w+(Of([A-Z\d]|$)|(Error(?<!isGoetheError)|Answer(InTime)?|Argument|Bytes|Json|Ms\d?|Names?|Query|Renamed|Text)$)|(afterSilence|appendRequest|asThrown|atMostBeyond|joined|mapped|nanoseconds|optionsToSchedule|pathPart|plainCopy|remedyFor|selects)$)/,
     },
     esbuildOptions: (build) => {
       // The sources, so that this build needs no other one before it.

@@ -506,6 +506,53 @@ describe('a web worker whose idle connections are dead', () => {
       expect(later.event.text()).toBe('later')
     },
   )
+
+  it.each(['before', 'behind'])(
+    'gives up each answer that stops %s its headers after half of the timeout',
+    async (place) => {
+      const lost = [signal(), signal(), signal(), signal()]
+      const takes: AbortSignal[] = []
+      const deliveries = await connectWith(async (url, init) => {
+        if (!(url as string).includes('/take')) return fetch(url, init)
+        const at = takes.push(init!.signal!) - 1
+        await (await fetch(url, init)).text()
+        lost[at]?.give()
+        if (place === 'before') return silence(init)
+        return new Response(new ReadableStream({ pull: async () => void (await silence(init)) }))
+      })
+      next(deliveries).catch(() => undefined)
+      for (const [at, { given }] of lost.entries()) {
+        while (takes.length === at) await (own.advance(1), nextTurn())
+        await given
+        await nextTurn()
+        own.advance(15_000)
+        expect(takes[at]!.aborted).toBe(true)
+      }
+    },
+  )
+
+  it('waits for a slow answer while its bytes come', async () => {
+    const answered = signal()
+    let bytes!: Uint8Array
+    let body!: ReadableStreamDefaultController<Uint8Array>
+    const deliveries = await connectWith(async (url, init) => {
+      const response = await fetch(url, init)
+      if (!(url as string).includes('/take')) return response
+      bytes = Buffer.from((await response.text()).replace('"pay"', '"päy"'))
+      init!.signal!.addEventListener('abort', () => body.error(new Error('aborted')))
+      answered.give()
+      return new Response(new ReadableStream({ start: (controller) => void (body = controller) }))
+    })
+    const coming = next(deliveries)
+    await answered.given
+    for (const byte of bytes) {
+      await nextTurn()
+      own.advance(Math.ceil(20_000 / bytes.length))
+      body.enqueue(Uint8Array.of(byte))
+    }
+    body.close()
+    expect((await coming).event.text()).toBe('päy')
+  })
 })
 
 it('a web worker names all its busy keys, also beyond 64 KiB', async () => {

@@ -40,7 +40,7 @@ export interface Patience {
   readonly signal: AbortSignalLike | undefined
   /**
    * If the server is silent for this long, later requests go to the next one. This request goes on, because the link
-   * may only be slow. The time of the function `token` does not count.
+   * may only be slow. Each piece of the answer ends a silence. The time of the function `token` does not count.
    */
   readonly waitMs?: number
   readonly onLate?: () => void
@@ -51,6 +51,8 @@ export interface Exchange {
   readonly response: Response
   /** Lets the rest of the answer take any time. */
   readonly keep: () => void
+  /** Starts `waitMs` again, because a piece has come. */
+  readonly watch: () => void
   /** Ends the connection. */
   readonly end: () => void
   /** For an answer that has come whole. */
@@ -149,9 +151,17 @@ export class Requests {
 
   /** Sends a request once, and returns the JSON of its answer. */
   async answer<Answer>(request: WebRequest, patience: Patience): Promise<Answer> {
-    const { response, failure, release } = await this.open(request, patience)
+    const { response, failure, release, watch } = await this.open(request, patience)
     try {
-      return (await response.json()) as Answer
+      const pieces = patience.onLate && response.body?.getReader()
+      if (pieces === undefined) return (await response.json()) as Answer
+      const decoder = new TextDecoder()
+      for (let text = ''; ;) {
+        watch()
+        const { done, value } = await pieces.read()
+        if (done) return JSON.parse(text) as Answer
+        text += decoder.decode(value, { stream: true })
+      }
     } catch (cause) {
       throw failure(cause)
     } finally {
@@ -182,6 +192,13 @@ export class Requests {
         : clock.setTimer(cutOff, Math.max(deadline - nowMs(), 0))
     const stopListening = this.onEnd(signal, () => connection.abort())
     let stopWatch: (() => void) | undefined
+    const watch = (): void => {
+      stopWatch?.()
+      stopWatch = clock.setTimer(() => {
+        if (url === this.url) this.#turn()
+        onLate?.()
+      }, waitMs!)
+    }
     const release = (): void => {
       keep()
       stopWatch?.()
@@ -205,12 +222,7 @@ export class Requests {
         }),
         ...(text !== undefined && { authorization: `Bearer ${text}` }),
       }
-      if (waitMs !== undefined) {
-        stopWatch = clock.setTimer(() => {
-          if (url === this.url) this.#turn()
-          onLate?.()
-        }, waitMs)
-      }
+      if (waitMs !== undefined) watch()
       const init = {
         method,
         headers,
@@ -224,7 +236,7 @@ export class Requests {
         })
       this.everAnswered = true
       if (!response.ok) throw await errorOfAnswer(url, response)
-      return { response, keep, end, release, failure }
+      return { response, keep, watch, end, release, failure }
     } catch (error) {
       release()
       throw error

@@ -31,7 +31,7 @@ import { ActionSender, tokensMax } from './action-sender.js'
 import { type SendAction, WebDelivery } from './web-delivery.js'
 import { IdlePolls } from '../../idle-polls.js'
 
-/** The bounds of the time after which a request for events counts as lost. The server waits for half of it. */
+/** The bounds of the silence after which a request for events counts as lost. The server waits for half of it. */
 const lostMsMin = 3000
 const lostMsMax = 60_000
 
@@ -90,8 +90,6 @@ export class WebConsumer extends ConsumerShell {
   /** Resolves when the server knows which events the program has returned. */
   #returning: Promise<unknown> = Promise.resolve()
   #hasAsked = false
-  /** Lost requests in a row. Each doubles the time for the next one, because the link may only be slow. */
-  #losses = 0
   #cancels = 0
   /** The last token that has arrived. The server repeats what it has sent since. */
   #received = ''
@@ -220,7 +218,7 @@ export class WebConsumer extends ConsumerShell {
 
   /**
    * Waits for events; resolves with none if others need the connection. The timeout of an event runs although its answer
-   * is lost. So this cancels the request after half of that time, and the server takes the event back.
+   * is lost. So this cancels the request after a silence of half that time, and the server takes the event back.
    */
   async #ask(): Promise<DeliveryJson[]> {
     const requests = this.#requests
@@ -230,7 +228,6 @@ export class WebConsumer extends ConsumerShell {
     const turn = await requests.turns.take(stop, signal)
     signal.addEventListener('abort', stop)
     const lostMs = Math.min(Math.max(this.serverTimeoutMs / 2, lostMsMin), lostMsMax)
-    const waitMs = Math.min(lostMs * 2 ** this.#losses, lostMsMax)
     let isLost = false
     try {
       this.#hasAsked = true
@@ -240,15 +237,14 @@ export class WebConsumer extends ConsumerShell {
         waitMs: requests.everAnswered ? Math.ceil(lostMs / 2) : firstWaitMs,
       })
       const { deliveries } = await requests.answer<{ deliveries: DeliveryJson[] }>(request, {
-        deadline: requests.deadline() + waitMs,
+        deadline: requests.deadline() + lostMs,
         signal: asking.signal,
-        waitMs,
+        waitMs: lostMs,
         onLate: () => {
           isLost = true
           stop()
         },
       })
-      this.#losses = 0
       return deliveries
     } catch (error) {
       if (!asking.signal.aborted) throw error
@@ -257,7 +253,6 @@ export class WebConsumer extends ConsumerShell {
       turn.end()
     }
     if (isLost) {
-      this.#losses++
       this.#window = 1
       // A take must not go out twice, so it cannot look for a live connection. Released servers know no `cancel`.
       const more = { received: this.#received, number: ++this.#cancels }
