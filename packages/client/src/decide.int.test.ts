@@ -1,10 +1,11 @@
 import { manualClock } from '@goethe/core/testing'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { authorized } from '../../server/src/auth/authorized-log.js'
 import type { Grant } from '../../server/src/identity.js'
 import { Served } from '../tests-support/served.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
 import { connect, decide } from './index.js'
+import { WebReader } from './web/read/event-reader.js'
 
 const match = { tags: ['course:1'] }
 const seats = {
@@ -43,6 +44,30 @@ it.each([
     expect((await served.log.describe('courses')).count).toBe(1)
   },
 )
+
+it('a decision that one answer serves reads once', async () => {
+  await using served = await Served.start()
+  const client = served.connect({ deadlineMs: 600_000 })
+  await client.append('courses', [book(0), book(1)])
+  const read = vi.spyOn(client, 'read')
+  await decide(client, 'courses', seats, book)
+  expect(read).toHaveBeenCalledOnce()
+})
+
+it.each([
+  [1, false],
+  [100, true],
+])('a read of %i blocks tells a decision whether it has resumed', async (count, isResumed) => {
+  await using served = await Served.start()
+  const client = served.connect({ deadlineMs: 600_000 })
+  for (let at = 0; at < count; at++) await client.append('courses', 'x'.repeat(10_000))
+  const reader = client.read('courses')
+  const events = await reader.toArray()
+  const pages = events.map((event) => [event])
+  const web = new WebReader(() => ({ next: async () => pages.shift(), close: () => undefined }))
+  await web.toArray()
+  expect([reader.isResumed, web.isResumed]).toEqual([isResumed, isResumed])
+})
 
 it('a decision needs the rights to read its topics and to append to its own', async () => {
   await using log = await memoryLog()

@@ -50,12 +50,15 @@ export interface ReadRequest {
 const endMs = 1000
 
 export class ReadSource implements RangeSource {
+  /** True once a request has continued behind the events of an earlier one. */
+  isResumed = false
   readonly #connection: Connection
   readonly #request: ReadRequest
   #from: Position | undefined
   #left: number
   #client: GrpcClient | undefined
   #stream: ReadStream | undefined
+  #hasEvents = false
   #failures = 0
   #ended = false
   /** Time at which the read gives up unless a message arrives. */
@@ -189,6 +192,7 @@ export class ReadSource implements RangeSource {
   }
 
   async #open(): Promise<ReadStream> {
+    this.isResumed = this.#hasEvents
     const { signal, follow } = this.#request
     const { clock } = this.#connection.options
     const deadline = this.#follows ? Infinity : this.#deadline
@@ -227,6 +231,7 @@ export class ReadSource implements RangeSource {
 
   /** Notes where a new stream has to continue. */
   #note(ranges: readonly BlockRange[]): void {
+    this.#hasEvents = true
     for (const { count } of ranges) this.#left -= count
     const { firstId, lastId } = ranges.at(-1)!
     this.#from = this.#request.reverse ? firstId - 1n : { after: lastId }

@@ -4,6 +4,7 @@ import type { ReadSource } from './read-source.js'
 
 /** A reader whose `toArray` asks the server for all events at once, as an application does before each decision. */
 export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
+  isResumed = false
   readonly #open: () => ReadSource
   readonly #bounds: ReaderBounds
   readonly #loading = new Set<ReadSource>()
@@ -15,15 +16,17 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
   }
 
   override async toArray(): Promise<Event[]> {
-    if (this.#bounds.limit !== Infinity) return super.toArray()
     const source = this.#open()
     this.#loading.add(source)
     try {
-      const events = (await source.load()) as Event[] | undefined
+      const events = (this.#bounds.limit === Infinity ? await source.load() : undefined) as
+        | Event[]
+        | undefined
       return (
         events ?? (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray())
       )
     } finally {
+      this.isResumed ||= source.isResumed
       this.#loading.delete(source)
       void source.close()
     }

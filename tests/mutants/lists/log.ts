@@ -103,6 +103,14 @@ export const mutants: Mutant[] = [
     tests: ['packages/core/src/decide/decide.test.ts'],
   },
   {
+    name: 'decide keeps events of a topic that was deleted during its read',
+    promise: 'Decisions miss no event',
+    file: 'packages/core/src/decide/basis.ts',
+    before: 'if (from === undefined) return events',
+    after: 'if (from !== 0n) return events',
+    tests: ['packages/core/src/decide/decide.test.ts'],
+  },
+  {
     name: 'decide repeats an append whose outcome is unknown',
     promise: 'Decisions miss no event',
     file: 'packages/core/src/decide/decide.ts',

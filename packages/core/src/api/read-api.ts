@@ -114,6 +114,11 @@ export interface EventReader<Event = LogEvent> extends AsyncIterable<Event> {
   batches(): AsyncIterableIterator<Event[]>
   /** All events in one array; not for `follow`. */
   toArray(): Promise<Event[]>
+  /**
+   * On the reader of a client: true once `toArray` has joined the answers to several requests. The log may have changed
+   * between them. `decide` checks that, also for a reader of your own that does not say false here.
+   */
+  readonly isResumed?: boolean
   /** Ends the running iterations without an error, also while they wait for new events. */
   close(): Promise<void>
 }

@@ -6,6 +6,7 @@ import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
 import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
+import { Reader } from '../read/reader.js'
 
 export class Basis<State> {
   readonly topics: ReadTopics
@@ -36,6 +37,18 @@ export class Basis<State> {
     return this.#log.read(this.topics, { match, from, consistency, signal })
   }
 
+  /**
+   * One request reads up to where the log ended at its start, so the append notices each later deletion. A read of several
+   * requests may go on behind a deletion, and hide it. Such a read keeps only the own events that the topic still has.
+   */
+  load(reader: EventReader): Promise<LogEvent[]> {
+    const loading = reader.toArray()
+    if (reader.isResumed === undefined && reader instanceof Reader) return loading
+    return loading.then((events) =>
+      reader.isResumed === false ? events : this.#withoutRemoved(events),
+    )
+  }
+
   /** Makes a new state from all events. */
   begin(events: readonly LogEvent[]): void {
     this.state = checkState('initial', this.#options.initial())
@@ -50,7 +63,7 @@ export class Basis<State> {
     const lastId = this.last?.id
     // Later events of other topics must not hide that the decision's own topic was deleted.
     const from = this.#ownId ?? lastId
-    const events = await this.read('local', from).toArray()
+    const events = await this.load(this.read('local', from))
     // The read begins with a known event. Without it, the history was removed, redacted or restored.
     if (from === undefined) return this.#add(events, 0)
     const known = events.findIndex(({ id }) => id === lastId) + 1
@@ -62,7 +75,7 @@ export class Basis<State> {
    * events, because a follower may also lack a trim or a redaction.
    */
   async confirm(): Promise<boolean> {
-    const events = await this.read('linearizable').toArray()
+    const events = await this.load(this.read('linearizable'))
     this.isCurrent = true
     const known = events.slice(0, this.#count)
     const isSame =
@@ -84,6 +97,15 @@ export class Basis<State> {
     // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
     const expect = this.#ownId === undefined ? undefined : 'exists'
     return { expect, unless: { match, in: this.#options.in, after }, schedule, unschedule, signal }
+  }
+
+  async #withoutRemoved(events: LogEvent[]): Promise<LogEvent[]> {
+    const from = events.find(({ topic }) => topic === this.#topic)?.id
+    if (from === undefined) return events
+    const { match, signal } = this.#options
+    const options = { match, from, limit: 1, consistency: 'linearizable', signal } as const
+    const [kept] = await this.#log.read(this.#topic, options).toArray()
+    return events.filter(({ topic, id }) => topic !== this.#topic || id >= (kept?.id ?? Infinity))
   }
 
   /** Returns false if there was no event to add. */

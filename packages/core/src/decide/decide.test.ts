@@ -38,6 +38,7 @@ function view(members: Partial<DecisionLog> = {}): DecisionLog {
 
 function reading(toArray: (topics: string, options: ReadOptions) => Promise<LogEvent[]>) {
   const read = (topics: string, options: ReadOptions) => ({
+    isResumed: false,
     toArray: () => toArray(topics, options),
   })
   return { read: read as unknown as DecisionLog['read'] }
@@ -140,6 +141,80 @@ test('a retry reads from its last event on, and evolve may change the state', as
   })
   expect(state).toEqual([1, 2, 3])
   expect(read.mock.calls.map(([, given]) => given?.from)).toEqual([undefined, lastId])
+})
+
+describe.each([
+  ['its topic', {}],
+  ['a query', { match }],
+  ['all topics', { in: '*' }],
+  ['a query of all topics', { match, in: '*' }],
+])('a decision on %s whose read takes two requests', (_, query) => {
+  const named = (data: string) => ({ ...booked, data })
+  const options = {
+    ...query,
+    initial: () => '',
+    evolve: (seen: string, { topic, data }: LogEvent) =>
+      topic === 'courses' && typeof data === 'string' ? seen + data : seen,
+  }
+  const renew = async (...events: object[]): Promise<void> => {
+    await log.deleteTopic('courses')
+    await log.append('courses', events)
+    await log.append('other', booked)
+  }
+
+  /** Changes the log behind the first event of one read. Its readers do not say whether they have resumed. */
+  function interrupted(readNumber: number, change: () => Promise<unknown>): DecisionLog {
+    let count = 0
+    const read = (topics: string, given: ReadOptions) => ({
+      async toArray() {
+        if (given.limit !== undefined || ++count !== readNumber)
+          return log.read(topics, given).toArray()
+        const [first] = await log.read(topics, given).toArray()
+        await change()
+        return [first, ...(await log.read(topics, { ...given, from: first!.id + 1n }).toArray())]
+      },
+    })
+    return view({ read: read as unknown as DecisionLog['read'] })
+  }
+
+  beforeEach(() => log.append('courses', [named('a'), named('b')]).then(() => undefined))
+
+  describe.each<[string, () => Promise<unknown>, string]>([
+    ['a deletion', () => log.deleteTopic('courses'), ''],
+    ['a new topic', () => renew(named('x')), 'x'],
+    ['a new topic whose first events do not match', () => renew({ data: 1 }, named('x')), 'x'],
+    ['a new topic without a match', () => renew({ data: 1 }), ''],
+    [
+      'a new topic that is trimmed to the next sequence',
+      () => renew(named('x'), named('y')).then(() => log.trim('courses', { before: 2 })),
+      'y',
+    ],
+  ])('has no old event after %s', (_, change, state) => {
+    test('in its first read', async () => {
+      const decided = await decide(interrupted(1, change), 'courses', options, () => booked)
+      expect(decided.state).toBe(state)
+    })
+
+    test('in the read that confirms it', async () => {
+      const decided = await decide(interrupted(2, change), 'courses', options, () => [])
+      expect(decided.state).toBe(state)
+    })
+
+    test('in the read after a conflict', async () => {
+      let calls = 0
+      const decided = await decide(interrupted(2, change), 'courses', options, async () => {
+        if (calls++ === 0) await log.append('courses', named('c'))
+        return booked
+      })
+      expect(decided.state).toBe(state)
+    })
+  })
+
+  test('takes one attempt after a trim', async () => {
+    const trimming = interrupted(1, () => log.trim('courses', { before: 2 }))
+    const decided = await decide(trimming, 'courses', options, () => booked)
+    expect(decided).toMatchObject({ state: 'b', attempts: 1 })
+  })
 })
 
 describe('on a stale follower', () => {

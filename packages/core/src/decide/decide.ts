@@ -98,7 +98,7 @@ class Command<State> {
     const turn = this.#turns.take(this.#key, this.#options.signal)
     if (turn !== undefined) await turn
     try {
-      basis.begin(await reader.toArray())
+      basis.begin(await basis.load(reader))
       for (let attempts = 1; ; attempts++) {
         const asked = this.#ask()
         const answer = asked instanceof Promise ? await asked : asked

@@ -10,6 +10,7 @@ export interface EventSource {
 }
 
 export class WebReader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
+  isResumed = false
   readonly #open: () => EventSource | Promise<EventSource>
   readonly #running = new Set<AsyncIterator<unknown>>()
 
@@ -32,7 +33,11 @@ export class WebReader<Event extends LogEvent = LogEvent> implements EventReader
 
   async toArray(): Promise<Event[]> {
     const all: Event[] = []
-    for await (const events of this.batches()) for (const event of events) all.push(event)
+    // Each batch is the answer to one request.
+    for await (const events of this.batches()) {
+      this.isResumed ||= all.length > 0
+      for (const event of events) all.push(event)
+    }
     return all
   }
 
