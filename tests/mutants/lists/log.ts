@@ -106,8 +106,8 @@ export const mutants: Mutant[] = [
     name: 'decide keeps events of a topic that was deleted during its read',
     promise: 'Decisions miss no event',
     file: 'packages/core/src/decide/basis.ts',
-    before: 'if (from === undefined) return events',
-    after: 'if (from !== 0n) return events',
+    before: 'return kept?.id === from',
+    after: 'return kept?.id !== 0n',
     tests: ['packages/core/src/decide/decide.test.ts'],
   },
   {

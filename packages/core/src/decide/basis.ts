@@ -4,7 +4,7 @@ import type { DecideOptions, DecidedWrite, DecisionLog } from '../api/decision-a
 import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
 import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
-import { ArgumentError } from '../errors.js'
+import { ArgumentError, GoetheError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
 import { Reader } from '../read/reader.js'
 
@@ -18,17 +18,19 @@ export class Basis<State> {
   readonly #log: DecisionLog
   readonly #topic: string
   readonly #options: DecideOptions<State>
+  readonly #readsMax: number
   #count = 0
   #redactedCount = 0
   /** The last event that was read from the topic that the decision appends to. */
   #ownId: bigint | undefined
   #selector: CheckedTopics | undefined
 
-  constructor(log: DecisionLog, topic: string, options: DecideOptions<State>) {
+  constructor(log: DecisionLog, topic: string, options: DecideOptions<State>, readsMax: number) {
     this.topics = options.in === undefined ? topic : options.in
     this.#log = log
     this.#topic = topic
     this.#options = options
+    this.#readsMax = readsMax
   }
 
   /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. */
@@ -39,14 +41,11 @@ export class Basis<State> {
 
   /**
    * One request reads up to where the log ended at its start, so the append notices each later deletion. A read of several
-   * requests may go on behind a deletion, and hide it. Such a read keeps only the own events that the topic still has.
+   * requests may go on behind a deletion, and hide it. Such a read counts only if the topic still has its events.
    */
-  load(reader: EventReader): Promise<LogEvent[]> {
-    const loading = reader.toArray()
-    if (reader.isResumed === undefined && reader instanceof Reader) return loading
-    return loading.then((events) =>
-      reader.isResumed === false ? events : this.#withoutRemoved(events),
-    )
+  load(reader: EventReader, from?: bigint): Promise<LogEvent[]> {
+    const isLocal = reader.isResumed === undefined && reader instanceof Reader
+    return isLocal ? reader.toArray() : this.#loadIntact(reader, from)
   }
 
   /** Makes a new state from all events. */
@@ -63,7 +62,7 @@ export class Basis<State> {
     const lastId = this.last?.id
     // Later events of other topics must not hide that the decision's own topic was deleted.
     const from = this.#ownId ?? lastId
-    const events = await this.load(this.read('local', from))
+    const events = await this.load(this.read('local', from), from)
     // The read begins with a known event. Without it, the history was removed, redacted or restored.
     if (from === undefined) return this.#add(events, 0)
     const known = events.findIndex(({ id }) => id === lastId) + 1
@@ -99,13 +98,32 @@ export class Basis<State> {
     return { expect, unless: { match, in: this.#options.in, after }, schedule, unschedule, signal }
   }
 
-  async #withoutRemoved(events: LogEvent[]): Promise<LogEvent[]> {
+  /** Reads again until a read has needed one request, or has lost no own event. */
+  async #loadIntact(reader: EventReader, from: bigint | undefined): Promise<LogEvent[]> {
+    for (let reads = 1; ; reads++) {
+      const events = await reader.toArray()
+      if (reader.isResumed === false || (await this.#isIntact(events))) return events
+      if (reads >= this.#readsMax) {
+        throw new GoetheError(
+          'GOETHE_CONFLICT',
+          `Topic '${this.#topic}' lost events during each read of a decision ` +
+            `(attemptsMax is ${reads}); it appended nothing`,
+          { details: { topic: this.#topic } },
+        )
+      }
+      // A follower may still have the removed events.
+      reader = this.read('linearizable', from)
+    }
+  }
+
+  /** Events go only from the start of a topic, so the first one stands for all. */
+  async #isIntact(events: readonly LogEvent[]): Promise<boolean> {
     const from = events.find(({ topic }) => topic === this.#topic)?.id
-    if (from === undefined) return events
+    if (from === undefined) return true
     const { match, signal } = this.#options
     const options = { match, from, limit: 1, consistency: 'linearizable', signal } as const
     const [kept] = await this.#log.read(this.#topic, options).toArray()
-    return events.filter(({ topic, id }) => topic !== this.#topic || id >= (kept?.id ?? Infinity))
+    return kept?.id === from
   }
 
   /** Returns false if there was no event to add. */

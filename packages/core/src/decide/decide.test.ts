@@ -215,6 +215,31 @@ describe.each([
     const decided = await decide(trimming, 'courses', options, () => booked)
     expect(decided).toMatchObject({ state: 'b', attempts: 1 })
   })
+
+  /** Before each of the first checks, a new event replaces all others. */
+  function replacing(count: number): DecisionLog {
+    const read = (topics: string, given: ReadOptions) => ({
+      async toArray() {
+        if (given.limit !== undefined && count-- > 0) {
+          const { firstId } = await log.append('courses', named('x'))
+          await log.trim('courses', { before: firstId })
+        }
+        return log.read(topics, given).toArray()
+      },
+    })
+    return view({ read: read as unknown as DecisionLog['read'] })
+  }
+
+  test('sees only states that the topic has had', async () => {
+    const states: string[] = []
+    await decide(replacing(2), 'courses', options, (state) => (states.push(state), []))
+    expect(states).toEqual(['x'])
+  })
+
+  test('gives up if events go during each read', async () => {
+    const deciding = decide(replacing(3), 'courses', { ...options, attemptsMax: 3 }, () => booked)
+    await expect(deciding).rejects.toMatchObject({ code: 'GOETHE_CONFLICT' })
+  })
 })
 
 describe('on a stale follower', () => {

@@ -86,7 +86,7 @@ class Command<State> {
     this.#topic = topic
     this.#options = options
     this.#callback = callback
-    this.#basis = new Basis(log, topic, options)
+    this.#basis = new Basis(log, topic, options, this.#limits.attemptsMax)
     this.#turns = Turns.of(log)
   }
 
