@@ -240,13 +240,32 @@ test.each(['\n', '\r\n', '\r'])('a quoted %j counts as one line end', async (end
 
 describe.each(['\n', '\r\n', '\r', '\r\r\n'])('rows that end with %j', (end) => {
   test.each(['\n', '\r\n', '\r'])('keep a quoted %j in a name and in a value', async (inner) => {
-    const text = [`"a${inner}b",c`, `"x${inner}y",1`, 'z,2', ''].join(end)
+    const text = [`"a${inner}b",c`, `"x${inner}y",1`, 'z,"2, 3"', ''].join(end)
     for (const bytes of [1, Infinity]) {
       const { events } = await read('t.csv', text, bytes)
-      const values = events.map(
-        (event) => (JSON.parse(event) as Record<string, string>)[`a${inner}b`],
-      )
-      expect(values).toEqual([`x${inner}y`, 'z'])
+      expect(events.map((event) => JSON.parse(event) as unknown)).toEqual([
+        { [`a${inner}b`]: `x${inner}y`, c: '1' },
+        { [`a${inner}b`]: 'z', c: '2, 3' },
+      ])
+    }
+  })
+
+  test.each([
+    ['a row', ['id,text', '1,a', '2,"Best', '3,b', '4,The 12" one', '5,c'], 3, 5],
+    ['a second value', ['id,text', '"1', '1","Best', '4,The 12" one'], 3, 4],
+    ['the header', ['id,"text', '1,a', '2,The 12" one', '3,b'], 1, 3],
+  ])('are not joined by a stray quotation mark in %s', async (_, lines, first, last) => {
+    const { said, hasStopped } = await read('t.csv', lines.join(end), 1)
+    expect(hasStopped).toBe(true)
+    expect(said).toMatch(new RegExp(`Line ${first} of t.csv opens a quot.* in line ${last}`))
+  })
+
+  test('keep the quotation marks within their values', async () => {
+    const text = ['id,text', `1,"""Bäst${end}one"" ever"`, '2,"Best" ever', '3,12" long'].join(end)
+    for (const bytes of [1, Infinity]) {
+      const { events } = await read('t.csv', text, bytes)
+      const values = events.map((event) => (JSON.parse(event) as { text: string }).text)
+      expect(values).toEqual([`"Bäst${end}one" ever`, '"Best" ever', '12" long'])
     }
   })
 })

@@ -25,6 +25,12 @@ interface TableOptions {
   onNote: (note: string) => Promise<void>
 }
 
+interface Row {
+  record: readonly string[]
+  /** The row as the input has it. */
+  raw: string
+}
+
 export async function* tableRecordsOf(
   source: AsyncIterable<Uint8Array>,
   name: string,
@@ -46,8 +52,9 @@ export async function* tableRecordsOf(
     delimiter: shape.delimiter,
     max_record_size: lineBytesMax,
     // Some files mix line endings.
-    record_delimiter: lineEnd === '\n' ? ['\r\n', '\n'] : ['\r\n', '\n', '\r'],
+    record_delimiter: lineEnd === '\n' ? ['\r\r\n', '\r\n', '\n'] : ['\r\n', '\n', '\r'],
     ltrim: isSpaced(sample, shape),
+    raw: true,
     relax_column_count: true,
     relax_quotes: true,
     from_line: linesBefore + 1,
@@ -56,7 +63,7 @@ export async function* tableRecordsOf(
   let failure: unknown
   parser.on('error', (error) => (failure = error))
   const rows = function* (): Generator<InputRecord> {
-    for (let row: string[] | null; (row = parser.read() as string[] | null) !== null;) {
+    for (let row: Row | null; (row = parser.read() as Row | null) !== null;) {
       const record = table.take(row)
       if (record !== undefined) yield record
     }
@@ -129,13 +136,15 @@ class Table {
     this.#lineEnd = lineEnd
   }
 
-  take(record: readonly string[]): InputRecord | undefined {
+  take(row: Row): InputRecord | undefined {
+    const { record } = row
     const line = this.#lines + 1
     // The parser's own count takes a quoted CR LF for two lines.
     this.#lines = line + countIn(record, this.#lineEnd)
     if (record.every((value) => value.trim() === '')) return undefined
     const place = `Line ${line} of ${this.#name}`
     if (this.#names !== undefined) {
+      this.#checkQuotes(row, line)
       if (this.#shape.columns === 1 && this.#titles > 0) {
         this.#refuseSkipped('one column, but comments with several above it')
       }
@@ -156,6 +165,7 @@ class Table {
         advice: 'Remove the comment',
       })
     }
+    this.#checkQuotes(row, line)
     // Such comments may be the rows of a wider table, and the header its footer.
     const isWide = skipped === 'a comment' && record.length > this.#shape.columns
     if ((skipped === 'a title' || isWide) && ++this.#titles > titlesMax) {
@@ -210,6 +220,28 @@ class Table {
       `${this.#name} is not a valid table: ${reason}, in the row at line ${this.#lines + 1}`,
       { cause: error },
     )
+  }
+
+  /** The parser lets text follow a closing quotation mark. In a value of several lines, two stray marks would join rows. */
+  #checkQuotes({ record, raw }: Row, line: number): void {
+    let at = 0
+    for (const value of record) {
+      if (!value.includes('\n') && !value.includes(this.#lineEnd)) continue
+      const lastLine = line + countIn([value], this.#lineEnd)
+      const quoted = `"${value.replaceAll('"', '""')}"`
+      at = raw.indexOf(quoted, at)
+      if (at === -1) {
+        throw new InputError(
+          `Line ${line} of ${this.#name} opens a quotation mark that closes in the middle of a value in line ${lastLine}`,
+          {
+            advice:
+              'Put each value that has a quotation mark into quotation marks, and double the marks within it',
+          },
+        )
+      }
+      at += quoted.length
+      line = lastLine
+    }
   }
 
   #refuseSkipped(fault: string): never {

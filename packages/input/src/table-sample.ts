@@ -26,10 +26,10 @@ export function completeRowsOf(sample: string): string {
   return last === undefined ? '' : sample.slice(0, last.end + 1)
 }
 
-/** The first line end outside of quotation marks. Some programs write several CR before each LF. */
+/** The first line end outside of quotation marks. Python on Windows may write CR CR LF. */
 export function lineEndOf(sample: string, delimiter: string): '\r' | '\n' {
   const [first] = rowsOf(sample, [delimiter], false)
-  return first === undefined || /^\r*\n/.test(sample.slice(first.end)) ? '\n' : '\r'
+  return first === undefined || /^\r{0,2}\n/.test(sample.slice(first.end)) ? '\n' : '\r'
 }
 
 /** Whether a text has enough data. Comments do not count, because they show nothing of the table. */
