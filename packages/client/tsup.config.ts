@@ -37,7 +37,12 @@ export default (options: Options): Options[] => [
     terserOptions: {
       module: false,
       compress: { toplevel: true, inline: false, reduce_funcs: false, hoist_funs: true, passes: 2 },
-      mangle: { toplevel: true, reserved: visibleClasses },
+      mangle: {
+        toplevel: true,
+        reserved: visibleClasses,
+        // These belong to `Requests`, which no program sees.
+        properties: { regex: /^(assertGoingOn|everAnswered|mayRepeat|onAnswer|onLate)$/ },
+      },
       keep_classnames: true,
       keep_fnames:
         /^(?!(check|describe|escape|parse|has|may|opens|reads|is(?!GoetheError))[A-Z]|\w+(Of([A-Z\d]|$)|(Error(?<!isGoetheError)|Answer(InTime)?|Argument|Bytes|Json|Ms\d?|Names?|Query|Renamed|Text)$)|(afterSilence|appendRequest|asThrown|atMostBeyond|joined|mapped|nanoseconds|optionsToSchedule|pathPart|plainCopy|remedyFor|selects)$)/,

@@ -553,6 +553,39 @@ describe('a web worker whose idle connections are dead', () => {
     body.close()
     expect((await coming).event.text()).toBe('päy')
   })
+
+  it.each([
+    ['its body', 0, [12_000, 12_000]],
+    ['its headers and its body', 14_000, [8000, 9000]],
+  ])('gives an event back that may have expired during %s', async (_, headersMs, piecesMs) => {
+    let takes = 0
+    const deliveries = await connectWith(async (url, init) => {
+      const response = await fetch(url, init)
+      if (!(url as string).includes('/take') || takes++ > 0) return response
+      const text = (await response.text()).replace('"pay"', '"late"')
+      own.advance(headersMs)
+      const delays = [...piecesMs]
+      const pull = async (body: ReadableStreamDefaultController): Promise<void> => {
+        await nextTurn()
+        own.advance(delays.shift()!)
+        body.enqueue(Buffer.from(delays.length > 0 ? ' ' : text))
+        if (delays.length === 0) body.close()
+      }
+      return new Response(new ReadableStream({ pull }))
+    })
+    const { event, attempt } = await next(deliveries)
+    expect([event.text(), attempt]).toEqual(['pay', 1])
+  })
+
+  it('works with a fetch whose bodies have no getReader', async () => {
+    const deliveries = await connectWith(async (url, init) => {
+      const response = await fetch(url, init)
+      const { ok, status, headers } = response
+      return { ok, status, headers, body: {}, json: () => response.json() } as Response
+    })
+    await (await next(deliveries)).ack()
+    expect(await log.cursor('jobs', 'bank').lag()).toBe(0)
+  })
 })
 
 it('a web worker names all its busy keys, also beyond 64 KiB', async () => {

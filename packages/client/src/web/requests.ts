@@ -44,6 +44,8 @@ export interface Patience {
    */
   readonly waitMs?: number
   readonly onLate?: () => void
+  /** The answer begins. Gets the time at which the request went out. */
+  readonly onAnswer?: (sentMs: number) => void
 }
 
 /** An answer that comes in pieces. */
@@ -153,7 +155,8 @@ export class Requests {
   async answer<Answer>(request: WebRequest, patience: Patience): Promise<Answer> {
     const { response, failure, release, watch } = await this.open(request, patience)
     try {
-      const pieces = patience.onLate && response.body?.getReader()
+      // The body of node-fetch is a stream of Node.js.
+      const pieces = patience.onLate && response.body?.getReader?.()
       if (pieces === undefined) return (await response.json()) as Answer
       const decoder = new TextDecoder()
       for (let text = ''; ;) {
@@ -176,7 +179,7 @@ export class Requests {
    */
   async open(
     { method = 'GET', path, query = {}, body, accept = 'application/json' }: WebRequest,
-    { deadline, signal, waitMs, onLate }: Patience,
+    { deadline, signal, waitMs, onLate, onAnswer }: Patience,
   ): Promise<Exchange> {
     const { clock, nowMs, deadlineMs, token } = this.options
     const { url } = this
@@ -229,12 +232,14 @@ export class Requests {
         signal: connection.signal,
         body: body ?? null,
       }
+      const sentMs = nowMs()
       const response = await this.options
         .fetch(`${url}/v1${path}${textOfQuery(query)}`, init)
         .catch((cause: unknown) => {
           throw failure(cause)
         })
       this.everAnswered = true
+      onAnswer?.(sentMs)
       if (!response.ok) throw await errorOfAnswer(url, response)
       return { response, keep, watch, end, release, failure }
     } catch (error) {

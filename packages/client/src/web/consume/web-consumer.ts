@@ -50,6 +50,9 @@ const aheadMax = 256
 /** The longest time for which the program may leave events that were taken ahead. */
 const aheadMsMax = 2000
 
+/** The program gets an event of this age with any timeout, because a tiny timeout would let none through. */
+const freshMsMin = 1000
+
 /** Time for sending the server that the instance ends. Without that, its events time out. */
 const leaveMs = 5000
 
@@ -79,6 +82,7 @@ export class WebConsumer extends ConsumerShell {
   readonly #leaving = new AbortController()
   /** Taken from the server, but not by the program. */
   #ahead: WebDelivery[] = []
+  /** When their answer began. Their timeouts run while it comes. */
   #aheadSinceMs = 0
   #stopReturn: (() => void) | undefined
   /** How many events the next request takes. */
@@ -176,8 +180,11 @@ export class WebConsumer extends ConsumerShell {
       if (this.#options.signal?.aborted === true) throw abortedError(this.#options.signal)
       if (this.#isClosed) return { done: true, value: undefined }
       if (this.#failure !== undefined) throw this.#failure
+      const heldMs = this.#requests.options.nowMs() - this.#aheadSinceMs
+      // Others may have these events by now. The last quarter covers the server's wait, in which it may have sent them.
+      if (heldMs > Math.max(this.serverTimeoutMs * 0.75, freshMsMin)) this.#returnAhead()
       const delivery = this.#ahead.shift()
-      if (delivery !== undefined) return { done: false, value: this.#begin(delivery) }
+      if (delivery !== undefined) return { done: false, value: this.#begin(delivery, heldMs) }
       // An event that the program has returned comes before new ones.
       await new Promise<void>((resolve, reject) => {
         this.#wake = resolve
@@ -187,11 +194,10 @@ export class WebConsumer extends ConsumerShell {
   }
 
   /** Records that the program gets the delivery now. */
-  #begin(delivery: WebDelivery): WebDelivery {
+  #begin(delivery: WebDelivery, heldMs: number): WebDelivery {
     this.#begun.add(delivery)
     delivery.beginIn(this.#busy)
     // Its timeout runs since the server has sent it.
-    const heldMs = this.#requests.options.nowMs() - this.#aheadSinceMs
     if (heldMs > this.#ackTimeoutMs / 20) delivery.extend()
     return delivery
   }
@@ -228,13 +234,14 @@ export class WebConsumer extends ConsumerShell {
     const turn = await requests.turns.take(stop, signal)
     signal.addEventListener('abort', stop)
     const lostMs = Math.min(Math.max(this.serverTimeoutMs / 2, lostMsMin), lostMsMax)
+    const waitMs = requests.everAnswered ? Math.ceil(lostMs / 2) : firstWaitMs
     let isLost = false
     try {
       this.#hasAsked = true
       const request = this.#requestTo('take', {
         max: this.#window,
         received: this.#received,
-        waitMs: requests.everAnswered ? Math.ceil(lostMs / 2) : firstWaitMs,
+        waitMs,
       })
       const { deliveries } = await requests.answer<{ deliveries: DeliveryJson[] }>(request, {
         deadline: requests.deadline() + lostMs,
@@ -243,6 +250,10 @@ export class WebConsumer extends ConsumerShell {
         onLate: () => {
           isLost = true
           stop()
+        },
+        onAnswer: (sentMs) => {
+          // An answer that begins after the server's wait was held up on its way.
+          this.#aheadSinceMs = Math.min(requests.options.nowMs(), sentMs + waitMs)
         },
       })
       return deliveries
@@ -271,8 +282,7 @@ export class WebConsumer extends ConsumerShell {
   }
 
   #receive(deliveries: readonly DeliveryJson[]): void {
-    const { nowMs, clock } = this.#requests.options
-    this.#aheadSinceMs = nowMs()
+    const { clock } = this.#requests.options
     this.#received = deliveries.at(-1)!.token
     this.#ahead = deliveries.map(({ token, attempt, event }) => {
       return new WebDelivery(token, eventOfJson(event), attempt, this.#send)
