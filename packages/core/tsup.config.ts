@@ -3,6 +3,7 @@ import { packageConfig } from '../../scripts/package-config.mjs'
 const entry = {
   index: 'src/index.ts',
   contract: 'src/contract.ts',
+  internal: 'src/internal.ts',
   testing: 'src/testing.ts',
   conformance: 'conformance/index.ts',
 }

@@ -1,4 +1,4 @@
-/** Small limits, so that a short log has packs, reuses memory, and loads by tag from pieces of blocks. */
+/** Small limits, so that a short log has packs and reuses memory. */
 import * as limits from '../../packages/core/src/limits.js'
 
 type Limits = Record<keyof typeof limits, number>
@@ -18,7 +18,6 @@ const small: Partial<Limits> = {
   packedPercentMax: 300,
   reusedBlockBytesMin: 1024,
   shortTopicBytesMax: 8192,
-  outlinePieceBytes: 256,
 }
 
 /** Sets the limits of all logs in this process. */

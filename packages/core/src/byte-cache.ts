@@ -1,4 +1,3 @@
-/** Texts are slow to make, so blocks have numbers from 0 on, and parts of the label index negative ones. */
 type Key = string | number
 
 interface Entry {
@@ -10,8 +9,7 @@ interface Entry {
 
 /**
  * Keeps values in memory up to a number of bytes in all, and drops those first that were not used for
- * long. Its users share it, so it holds more of what the application needs most. Each has keys of its
- * own.
+ * long.
  */
 export class ByteCache {
   readonly bytesMax: number

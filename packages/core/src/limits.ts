@@ -94,19 +94,13 @@ export const topicLoadsMax = 1000
 export const topicStatesMax = 65_536
 
 /**
- * Topics of at most this many events and bytes are read and kept in memory as a whole: aggregates of
- * event sourcing have some dozen events.
+ * Topics of at most this many events and bytes are read through the database's index. For longer ones, an
+ * iterator is faster. Aggregates of event sourcing have some dozen events.
  */
 export const shortTopicEventsMax = 1000
 export const shortTopicBytesMax = 64 * 1024
 
-/** The index names the blocks of a topic up to this sequence. For more, an iterator is as fast as reads by key. */
-export const namedEventsMax = 32
-
-/**
- * Memory for what reads of short topics and queries have found, so that the next ones need not read
- * the store: enough for the events of some ten thousand orders.
- */
+/** Memory for the parts of the label index that queries have read. */
 export const cacheBytesMaxDefault = 128 * 1024 * 1024
 
 /**
@@ -149,23 +143,18 @@ export const sectionReadsMax = 64
 /** Blocks that a query reads at a time, once the label index has found them. */
 export const matchedBlocksAtATime = 32
 
-/** The same for a load of all matching events: so many blocks of any size fit into memory that the store lends. */
-export const loadedBlocksAtATime = 12
+/** Entries of a label that a search in the database's index looks at: first few, because the reader may stop. */
+export const firstPostingsMax = 64
+export const searchedPostingsMax = 512
 
-/** A load reads and verifies about so many bytes for an event of a block that it knows. */
-export const outlinePieceBytes = 512
+/** The same for the condition of an append, which mostly finds none. */
+export const conflictPostingsMax = 32
 
-/**
- * After so many reads of its pieces, a block stays in memory. The copy costs as much as eight reads, and takes four
- * times the memory of the outline.
- */
-export const outlineReadsMax = 32
+/** Types and tags of a query for that index. Each search reads some pages for each tag. */
+export const directTermsMax = 256
 
-/** If more events of a block match, reading it as a whole is faster than copying them. */
-export const loadedEventsPerBlockMax = 8
-
-/** Merged commits whose blocks a query finds without a search. Each has 1,024 events or more. */
-export const knownCommitsMax = 32_768
+/** Topics whose names a query of several topics need not look up in their commits. */
+export const namedTopicsMax = 65_536
 
 /** In a topic with so few events, a query reads all of them instead of the label index. */
 export const scannedEventsMax = 4096

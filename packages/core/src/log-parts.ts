@@ -1,6 +1,5 @@
 /** Creates the parts of an open log and connects them. */
 import type TypedEmitter from 'typed-emitter'
-import { ReadCaches } from './state/read-caches.js'
 import { AppendValidator } from './append/append-validator.js'
 import type { Clock } from './clock.js'
 import { BlockMerges } from './upkeep/merges/block-merges.js'
@@ -56,7 +55,6 @@ export class LogParts {
   readonly recent: Recent
   readonly feed: WriteFeed
   readonly ages = new LabelAges()
-  readonly caches: ReadCaches
   readonly labels: LabelIndex
   readonly labelMerges: LabelMerges
   readonly blockMerges: BlockMerges
@@ -101,9 +99,7 @@ export class LogParts {
       this.history,
       () => this.access.imported?.complete === false,
     )
-    const cache = new ByteCache(options.cacheBytesMax)
-    this.caches = new ReadCaches(cache, this.ages)
-    this.labels = new LabelIndex(store, cache)
+    this.labels = new LabelIndex(store, new ByteCache(options.cacheBytesMax))
     this.#clock = options.clock
     this.#intervalNs = BigInt(meta.index.intervalMs) * 1_000_000n
     this.#emitter = emitter
@@ -117,7 +113,7 @@ export class LogParts {
     this.recent = new Recent(options.recentBytesMax)
     const producers = new ProducerStates(store)
     const removed = new RemovedEvents(store.keyspaces.events)
-    const { states, recent, format, ages, labels, caches } = this
+    const { states, recent, format, ages, labels } = this
     this.feed = new WriteFeed({
       store,
       states,
@@ -129,7 +125,6 @@ export class LogParts {
       history: this.history,
       ages,
       labels,
-      caches,
     })
     this.throttle = new TrimThrottle(options.clock, () => this.counts.bytes)
     this.validator = new AppendValidator(
@@ -262,7 +257,6 @@ export class LogParts {
       spans: this.#spans,
       ages: this.ages,
       memory: this.feed.memory,
-      answers: this.caches.answers,
       findConflict: (conflict) => this.readers.firstConflict(conflict),
       states: this.states,
       producers,
@@ -300,7 +294,6 @@ export class LogParts {
       erased: this.#erased,
       cursors: this.cursors,
       labels: this.labels,
-      caches: this.caches,
       intervalNs: this.#intervalNs,
       lastId: () => this.feed.lastId,
       assertOpen: () => {

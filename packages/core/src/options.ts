@@ -37,8 +37,8 @@ export interface EventLogOptions {
   /** Bytes of recent commits kept for live readers. Default: 16 MiB. */
   recentBytesMax?: number | undefined
   /**
-   * Bytes of events kept in memory because they may be read again: short topics, and what queries have
-   * found. Default: 128 MiB.
+   * Bytes of the label index that queries keep in memory. The directory store needs it only for queries by
+   * type. Default: 128 MiB.
    */
   cacheBytesMax?: number | undefined
   /**

@@ -1,8 +1,9 @@
-/** Turns a batch into a group for a segment, and a written group into entries for LevelDB. */
-import { type EncodedGroup, type Operation, type StoredOperation, encodeGroup } from './group.js'
+/** Turns a batch into a group for a segment, and a written group into entries for LevelDB and postings. */
+import type { DerivedIndex } from './event-index/derived-index.js'
+import { type EncodedGroup, type Operation, encodeGroup } from './group.js'
 import type { JournalEntries } from './journal-entries.js'
 import type { IndexEntry } from './pending-entries.js'
-import type { Pointers } from './pointer.js'
+import type { Place, Pointers } from './pointer.js'
 import type { Segment } from './segment.js'
 import type { WalkedGroup } from './walk.js'
 import type { WrittenOnce } from './written-once.js'
@@ -17,6 +18,7 @@ export type WriteOperation = Operation & {
 
 export interface BatchGroupsOptions {
   readonly pointers: Pointers
+  readonly events: DerivedIndex
   readonly journal: JournalEntries
   /** Values of this size and larger ones stay in the segments. */
   readonly largeBytes: number
@@ -65,7 +67,7 @@ export class BatchGroups {
     { segment, offset }: GroupStart,
     entries: IndexEntry[],
   ): void {
-    const { journal, writtenOnce, onTrimmed } = this.#options
+    const { events, journal, pointers, writtenOnce, onTrimmed } = this.#options
     for (let at = 0; at < operations.length; at++) {
       const operation = operations[at]!
       const { type, key } = operation
@@ -76,39 +78,46 @@ export class BatchGroups {
         segment.live += value.length
         operation.isReleased = true
       } else if (type === 'put') segment.noteUnused(0)
-      if (isEntry && type === 'put') {
-        const place = { segment: segment.number, offset: offset + value!.offset }
-        journal.add(key, operation.value, place)
-      } else if (isEntry) onTrimmed()
-      const stored = value === undefined ? operation : ({ type: 'large', key, ...value } as const)
-      entries.push(this.#entryOf(stored, segment, offset, replaces))
+      const place = value && placeOf(value, segment, offset)
+      const bytes = type === 'put' ? operation.value : undefined
+      if (isEntry && type === 'put') journal.add(key, operation.value, place!)
+      else if (isEntry) onTrimmed()
+      else if (events.covers(key)) events.note(key, bytes, place)
+      entries.push({ key, value: place === undefined ? bytes : pointers.encode(place), replaces })
     }
   }
 
   /** Like `noteWritten`, for groups that a segment had before a crash. */
-  noteFound(segment: Segment, groups: readonly WalkedGroup[]): IndexEntry[] {
-    segment.noteUnused(0)
-    return groups.flatMap(({ offset, operations }) =>
-      operations.map((operation): IndexEntry => {
-        const counts = !this.#options.journal.has(operation.key)
-        if (operation.type === 'large' && counts) segment.live += operation.length
-        return this.#entryOf(operation, segment, offset, counts)
-      }),
-    )
-  }
-
-  /** `begin` is where the group of the operation begins. */
-  #entryOf(
-    operation: StoredOperation,
+  async noteFound(
     segment: Segment,
-    begin: number,
-    replaces: boolean,
-  ): IndexEntry {
-    const { key } = operation
-    if (operation.type === 'del') return { key, value: undefined, replaces }
-    if (operation.type === 'put') return { key, value: operation.value, replaces }
-    const { offset, length, checksum } = operation
-    const place = { segment: segment.number, offset: begin + offset, length, checksum }
-    return { key, value: this.#options.pointers.encode(place), replaces }
+    groups: readonly WalkedGroup[],
+    read: (places: readonly Place[]) => Promise<Uint8Array[]>,
+  ): Promise<IndexEntry[]> {
+    const { events, journal, pointers } = this.#options
+    segment.noteUnused(0)
+    const found = groups.flatMap(({ offset, operations }) =>
+      operations.map((one) => ({
+        key: one.key,
+        small: one.type === 'put' ? one.value : undefined,
+        place: one.type === 'large' ? placeOf(one, segment, offset) : undefined,
+      })),
+    )
+    const blocks = found.filter(({ key }) => events.covers(key))
+    const large = (await read(blocks.flatMap(({ place }) => place ?? []))).reverse()
+    for (const { key, small, place } of blocks) events.note(key, place ? large.pop() : small, place)
+    return found.map(({ key, small, place }) => {
+      const replaces = !journal.has(key)
+      if (place !== undefined && replaces) segment.live += place.length
+      return { key, value: place === undefined ? small : pointers.encode(place), replaces }
+    })
   }
+}
+
+/** `begin` is where the group of the value begins. */
+function placeOf(
+  { offset, length, checksum }: Omit<Place, 'segment'>,
+  segment: Segment,
+  begin: number,
+): Place {
+  return { segment: segment.number, offset: begin + offset, length, checksum }
 }

@@ -1,6 +1,6 @@
 /** The operations on files that the store needs, as functions with promises. */
 import { close, fdatasync, ftruncate, open, read, readSync, writev, writevSync } from 'node:fs'
-import { open as openHandle, readFile, rename } from 'node:fs/promises'
+import { open as openHandle, readFile, rename, statfs } from 'node:fs/promises'
 import { setTimeout as delay } from 'node:timers/promises'
 import { promisify } from 'node:util'
 
@@ -173,6 +173,14 @@ export async function replaceFile(from: string, to: string): Promise<void> {
       await delay(delayMs)
     }
   }
+}
+
+/** Some file systems do not tell their size. */
+export function freeBytesIn(directory: string): Promise<number> {
+  return statfs(directory).then(
+    ({ bavail, bsize, blocks }) => (blocks === 0 ? Infinity : bavail * bsize),
+    () => Infinity,
+  )
 }
 
 export function hasCode(error: unknown, ...codes: string[]): boolean {

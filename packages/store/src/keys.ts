@@ -15,3 +15,10 @@ export function isWithin({ gt, gte, lt, lte }: KeyRange, key: Uint8Array): boole
 export function textOfKey(key: Uint8Array): string {
   return Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1')
 }
+
+/** The first key after all that begin with a prefix of text. */
+export function successor(prefix: Uint8Array): Uint8Array {
+  const next = Uint8Array.from(prefix)
+  next[next.length - 1]!++
+  return next
+}

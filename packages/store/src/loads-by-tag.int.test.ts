@@ -18,10 +18,10 @@ const historyOf = (order: number) => Array.from({ length: 10 }, (_, step) => tex
 const textsOf = (events: LogEvent[]) => events.map((event) => event.text())
 
 /** Opens a log anew whose orders have ten events each. */
-async function shop(orders: number, eventsPerAppend: number, cacheBytesMax?: number) {
+async function shop(orders: number, eventsPerAppend: number) {
   const folder = await tempFolder()
   const level = new SegmentLevel(folder.path)
-  const options = { clock: manualClock(), durability: 'os', cacheBytesMax } as const
+  const options = { clock: manualClock(), durability: 'os' } as const
   const first = await EventLog.open(level, options)
   for (let step = 0; step < 10; step++) {
     for (let order = 0; order < orders; order += eventsPerAppend) {
@@ -39,21 +39,23 @@ async function shop(orders: number, eventsPerAppend: number, cacheBytesMax?: num
   const log = await EventLog.open(level, options)
   const load = (order: number) => log.read('orders', { match: matchOf(order) }).toArray()
   await log.describe('orders')
-  await load(0)
-  const getNow = vi.spyOn(level, 'getNow')
+  await log.read('*', { match: matchOf(0) }).toArray()
   return {
     log,
     level,
     load,
+    /** Counts the keys and scans of LevelDB, and the reads of segments. */
     async costOf(work: () => Promise<unknown>) {
-      getNow.mockClear()
-      const { storeReads } = log.status()
+      using getNow = vi.spyOn(level, 'getNow')
+      using getMany = vi.spyOn(level, 'getMany')
+      using iterator = vi.spyOn(level, 'iterator')
+      using fill = vi.spyOn(Segment.prototype, 'fillNow')
       await work()
-      const values = getNow.mock.results.flatMap(({ value }) => value as Uint8Array[])
-      const bytes = values.reduce((sum, { length }) => sum + length, 0)
+      const bytes = fill.mock.calls.reduce((sum, [, { length }]) => sum + length, 0)
       return {
-        reads: log.status().storeReads - storeReads,
-        keys: values.length,
+        keys: [...getNow.mock.calls, ...getMany.mock.calls].flatMap(([keys]) => [...keys]).length,
+        scans: iterator.mock.calls.length,
+        reads: fill.mock.calls.length,
         kB: Math.round(bytes / 1000),
       }
     },
@@ -65,68 +67,76 @@ async function shop(orders: number, eventsPerAppend: number, cacheBytesMax?: num
 }
 
 it.for([
-  { eventsPerAppend: 1, kB: 101 },
-  { eventsPerAppend: 8, kB: 104 },
+  { eventsPerAppend: 1, cost: { keys: 5, reads: 5, kB: 47 } },
+  { eventsPerAppend: 8, cost: { keys: 0, reads: 10, kB: 41 } },
 ])(
-  'after appends of $eventsPerAppend, a load is one read of $kB kB, and its condition none',
-  async ({ eventsPerAppend, kB }) => {
+  'after merged appends of $eventsPerAppend, a load reads each event once, and its condition nothing',
+  async ({ eventsPerAppend, cost }) => {
     await using subject = await shop(210 * eventsPerAppend, eventsPerAppend)
     const { log, level, load, costOf } = subject
     expect(await mergedBlockCount(level)).toBeGreaterThan(0)
     let seen: LogEvent[] = []
-    expect(await costOf(async () => (seen = await load(100)))).toEqual({ reads: 1, keys: 10, kB })
+    expect(await costOf(async () => (seen = await load(100)))).toEqual({ scans: 0, ...cost })
     const match = matchOf(100)
     const decide = () => log.append('orders', match, { unless: { match, after: seen.at(-1)!.id } })
-    expect(await costOf(decide)).toMatchObject({ reads: 0 })
-    expect(await costOf(() => load(100))).toMatchObject({ reads: 0 })
+    expect(await costOf(decide)).toEqual({ keys: 0, scans: 0, reads: 0, kB: 0 })
     expect(textsOf(await load(100))).toEqual([...historyOf(100), ''])
   },
 )
 
-it('a load from known blocks looks up no key, and reads only the pieces with its events', async () => {
+it('every kind of read by tag takes the same path: one read up to each event, and no key', async () => {
   await using subject = await shop(160, 80)
-  const { load, costOf } = subject
-  await load(1)
-  const fill = vi.spyOn(Segment.prototype, 'fillNow')
-  expect(await costOf(() => load(40))).toMatchObject({ keys: 0 })
-  const sizes = () => fill.mock.calls.splice(0).map(([, { length }]) => length)
-  // These events reach from one piece into the next.
-  expect(sizes()).toEqual(Array(10).fill(1024))
-  expect(textsOf(await load(41))).toEqual(historyOf(41))
-  expect(sizes()).toEqual(Array(10).fill(512))
-})
-
-it('in a topic far larger than the cache, only the second load of a block outlines it', async () => {
-  await using subject = await shop(160, 80, 150_000)
-  const { load, costOf } = subject
-  expect(await costOf(() => load(1))).toMatchObject({ keys: 10 })
-  expect(await costOf(() => load(2))).toMatchObject({ keys: 0 })
-  expect(textsOf(await load(3))).toEqual(historyOf(3))
-})
-
-it('a block that loads read often stays in memory, until it changes', async () => {
-  await using subject = await shop(160, 80)
-  const { log, load } = subject
-  const fill = vi.spyOn(Segment.prototype, 'fillNow')
-  for (let order = 1; order < 60; order++) {
-    const events = await load(order)
-    expect(textsOf(events)).toEqual(historyOf(order))
-    for (const { payload } of events) payload.fill(0)
+  const { log, costOf } = subject
+  const match = matchOf(10)
+  const reads = [
+    () => log.read('orders', { match }).toArray(),
+    () => log.read('*', { match }).toArray(),
+    () => log.read(['orders', 'returns'], { match }).toArray(),
+    () => log.read({ prefix: 'or' }, { match }).toArray(),
+    async () => (await log.read('orders', { match, reverse: true }).toArray()).reverse(),
+    async () => {
+      const events: LogEvent[] = []
+      for await (const event of log.read('orders', { match })) events.push(event)
+      return events
+    },
+  ]
+  for (const read of reads) {
+    const cost = await costOf(async () => expect(textsOf(await read())).toEqual(historyOf(10)))
+    expect(cost).toEqual({ keys: 0, scans: 0, reads: 10, kB: 32 })
   }
-  // For each of ten blocks, 32 pieces and then the whole.
-  expect(fill).toHaveBeenCalledTimes(10 * 33)
-  await log.redact('orders', { match: matchOf(60), reason: 'asked' })
-  expect(await load(60)).toEqual([])
-  expect(textsOf(await load(61))).toEqual(historyOf(61))
 })
 
-it('a load of a few blocks waits for nothing', async () => {
-  await using subject = await shop(160, 80)
-  const loaded = subject.log.read('orders', { match: matchOf(40) }).load(Infinity)
-  expect(textsOf(loaded as LogEvent[])).toEqual(historyOf(40))
+it('a tag that most events have is read in whole blocks, and other types cost no read', async () => {
+  await using subject = await shop(10, 10)
+  const { log, costOf } = subject
+  const typeOf = (at: number) => (at % 500 === 7 ? 'Rare' : 'Usual')
+  const events = Array.from({ length: 5000 }, (_, at) => ({
+    type: typeOf(at),
+    tags: ['shop'],
+    payload: `${at}`,
+  }))
+  await log.append('orders', events)
+  const count = async (match: object) => (await log.read('orders', { match }).toArray()).length
+  const all = await costOf(async () => expect(await count({ tags: ['shop'] })).toBe(5000))
+  expect(all.keys + all.reads).toBeLessThan(40)
+  const rare = await costOf(async () =>
+    expect(await count({ tags: ['shop'], types: ['Rare'] })).toBe(10),
+  )
+  expect(rare).toMatchObject({ keys: 0, scans: 0, reads: 10 })
 })
 
-it('a load from known blocks notices damage', async () => {
+it('a load goes on while a loop of other calls uses up each turn', async () => {
+  await using subject = await shop(10, 10)
+  let now = 0
+  vi.mocked(performance.now).mockImplementation(() => (now += 0.1))
+  let loaded = 0
+  const lag = () => subject.log.cursor('orders', 'worker').lag()
+  for (let count = 0; count < 20; count++) void subject.load(1).then(() => loaded++)
+  for (let left = 100_000; left > 0; left--) if ((await lag()) > 0 && loaded === 20) break
+  expect(loaded).toBe(20)
+})
+
+it('a load notices damage', async () => {
   await using subject = await shop(160, 80)
   await subject.load(1)
   const path = join(subject.level.location, 'segments', '0000000001.segment')
@@ -136,7 +146,7 @@ it('a load from known blocks notices damage', async () => {
   await expect(subject.load(40)).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
 })
 
-it('a load from known blocks follows a redaction, a trim and a moved block', async () => {
+it('a load follows a redaction, a trim and a moved block', async () => {
   await using subject = await shop(160, 80)
   const { log, load } = subject
   await load(1)
@@ -179,6 +189,7 @@ it('a load that a redaction overtakes neither returns nor keeps the content', as
   const { log, level, load } = subject
   await load(21)
   vi.spyOn(level, 'getNow').mockReturnValue(undefined)
+  vi.spyOn(Segment.prototype, 'fillNow').mockReturnValue(false)
   const getMany = level._getMany.bind(level)
   let redaction: Promise<unknown> | undefined
   vi.spyOn(level, '_getMany').mockImplementationOnce(async (keys, options) => {

@@ -2,7 +2,6 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { EventLog } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { decodeIndexEntry, encodeIndexEntry } from '../../core/src/format/index-entry.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { logDatabase } from './index.js'
 
@@ -45,23 +44,35 @@ it('a command reads the record, the index entry and each block by key', async ()
   expect(await command()).toEqual({ texts: [...texts, 'paid'], keys: 13, scans: 0 })
 })
 
-it('a load leaves out named blocks that were trimmed', async () => {
+it('a load leaves out blocks that were trimmed', async () => {
   await using folder = await tempFolder()
   const command = await stored(folder.path, (log) => log.trim('order', { before: 4 }))
   expect(await command()).toMatchObject({ texts: texts.slice(3), scans: 0 })
 })
 
-it('a topic that an earlier version has written needs a scan only until its next command', async () => {
+it.for([70, 600])('a load of %i blocks with several events each misses none', async (count) => {
   await using folder = await tempFolder()
-  const command = await stored(folder.path, async (_, level) => {
-    for await (const [key, value] of level.iterator(under('index')))
-      await level.put(
-        key,
-        encodeIndexEntry({ ...decodeIndexEntry(value), earlierBlocks: undefined }),
-      )
-  })
-  expect(await command()).toMatchObject({ texts, scans: 1 })
-  expect(await command()).toMatchObject({ texts: [...texts, 'paid'], scans: 0 })
+  const level = logDatabase(folder.path)
+  await using log = await EventLog.open(level, { clock: manualClock(), durability: 'os' })
+  const all = Array.from({ length: count }, (_, at) =>
+    at < 100 ? [`${at}a`, `${at}b`] : [`${at}`],
+  )
+  for (const some of all) await log.append('order', some)
+  const iterator = vi.spyOn(level, 'iterator')
+  expect((await log.read('order').toArray()).map((event) => event.text())).toEqual(all.flat())
+  expect(iterator).not.toHaveBeenCalled()
+})
+
+it('a load finds the first events of a merged block behind the postings of its parts', async () => {
+  await using folder = await tempFolder()
+  const level = logDatabase(folder.path)
+  await using log = await EventLog.open(level, { clock: manualClock(), durability: 'os' })
+  for (let step = 0; step < 300; step++) await log.append('order', `${step}`)
+  // The checkpoint puts the postings into a run.
+  await level.compactRange(Buffer.from('~'), Buffer.from('~~'), { erases: false })
+  for (let step = 0; step < 1800; step++) await log.append('other', `${step}`)
+  await expect.poll(() => level.has(Buffer.from('!meta!merged'))).toBe(true)
+  expect(await log.read('order').toArray()).toHaveLength(300)
 })
 
 it.for([0, 4, 9])('a load notices that block %i is missing', async (index) => {
@@ -72,27 +83,27 @@ it.for([0, 4, 9])('a load notices that block %i is missing', async (index) => {
   await expect(command()).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
 })
 
-it('topics that rest need no scan once the log has met many of them', async () => {
+it('topics that rest need no scan, and new ones neither', async () => {
   await using folder = await tempFolder()
   const level = logDatabase(folder.path)
   const options = { clock: manualClock(), durability: 'os' } as const
-  const topics = Array.from({ length: 140 }, (_, number) => `order-${number}`)
+  const topics = Array.from({ length: 3 }, (_, number) => `order-${number}`)
   const appendLater = (log: EventLog, some: string[], text: string) => {
     options.clock.advance(5 * 3_600_000)
     return Promise.all(some.map((topic) => log.append(topic, text)))
   }
   const first = await EventLog.open(level, options)
   for (const text of ['placed', 'paid']) await appendLater(first, topics, text)
-  await appendLater(first, ['order-139'], 'shipped')
+  await appendLater(first, ['order-2'], 'shipped')
   await appendLater(first, ['other'], 'placed')
   await first.close()
   await using log = await EventLog.open(level, options)
   const load = async (topic: string) => (await log.read(topic).toArray()).map((one) => one.text())
-  for (const topic of topics.slice(0, 138)) expect(await load(topic)).toEqual(['placed', 'paid'])
   const [getNow, iterator] = [vi.spyOn(level, 'getNow'), vi.spyOn(level, 'iterator')]
-  expect(await load('order-138')).toEqual(['placed', 'paid'])
-  expect(await load('order-139')).toEqual(['placed', 'paid', 'shipped'])
+  expect(await load('order-1')).toEqual(['placed', 'paid'])
+  expect(await load('order-2')).toEqual(['placed', 'paid', 'shipped'])
   expect(getNow.mock.calls.flatMap(([keys]) => keys)).toHaveLength(4 + 5)
+  expect(await load('order-3')).toEqual([])
   expect(iterator).not.toHaveBeenCalled()
 })
 
@@ -112,7 +123,6 @@ it('many loads at once give the event loop its turns, and none needs a scan', as
   expect(loaded.map((events) => events.map((event) => event.text()))).toEqual(
     topics.map(() => texts),
   )
-  expect(await loadsInFirstTurn).toBe(10)
-  expect(getNow).toHaveBeenCalledTimes(40)
+  expect(await loadsInFirstTurn).toBe(12)
   expect(iterator).not.toHaveBeenCalled()
 })

@@ -18,6 +18,7 @@ export function logDatabase(
     ...options,
     keyEncoding: 'view',
     valueEncoding: 'view',
+    eventsPrefix: `${prefix}!events!`,
     writtenOnce: writtenOncePrefixes.map((part) => `${prefix}${part}`),
   })
 }

@@ -122,10 +122,7 @@ it.runIf(process.platform === 'linux')(
     syncBuiltinESMExports()
     await log.append('orders', 'Faust')
     expect(spies.map(({ mock }) => mock.calls.length)).toEqual([1, 1, 0, 0, 0])
-    // The index entry names the earlier blocks, until the topic has 32 events.
-    expect(spies[0]).toHaveLastReturnedWith(351)
-    for (let count = 0; count < 14; count++) await log.append('orders', 'Faust')
-    expect(spies[0]).toHaveLastReturnedWith(189)
+    expect(spies[0]).toHaveLastReturnedWith(188)
   },
 )
 

@@ -3,10 +3,13 @@ import { GoetheError } from '@goethe/core'
 import type { DirectoryLock } from '@goethe/directory-lock'
 import { ClassicLevel } from 'classic-level'
 import { damageError } from './damage.js'
+import { DerivedIndex } from './event-index/derived-index.js'
+import { DirectReads } from './event-index/direct-reads.js'
 import { HeldGroups } from './held-groups.js'
-import { views } from './index-view.js'
+import { IndexView, views } from './index-view.js'
 import type { Index } from './index-writer.js'
 import { JournalEntries } from './journal-entries.js'
+import { successor } from './keys.js'
 import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
 import { lostKeys } from './lost-keys.js'
@@ -25,7 +28,7 @@ import { Writer, type WriterOptions } from './writer.js'
 
 export interface OpenStore extends StoreParts {
   readonly upkeep: Upkeep
-  readonly tables: OpenTables
+  readonly directReads: DirectReads
   readonly indexLock: DirectoryLock | undefined
 }
 
@@ -34,6 +37,7 @@ export interface StoreSettings extends Pick<
   'largeBytes' | 'segmentBytes' | 'writtenOnce' | 'loop' | 'onDistrust'
 > {
   readonly journalPrefix: string
+  readonly eventsPrefix: string
   readonly reserveBytes: number
   readonly checkedTableBytes: number
   /** True if the caller takes care of the hold. */
@@ -58,7 +62,14 @@ const comparedSegments = 3
 /** The caller has locked the directory. */
 export async function openStore(
   directory: PinnedDirectory,
-  { journalPrefix, checkedTableBytes, ownsHold, onDamage, ...settings }: StoreSettings,
+  {
+    journalPrefix,
+    eventsPrefix,
+    checkedTableBytes,
+    ownsHold,
+    onDamage,
+    ...settings
+  }: StoreSettings,
   { createIfMissing, errorIfExists }: OpenFlags,
 ): Promise<OpenStore> {
   const address = unlockedAddress(directory)
@@ -80,9 +91,19 @@ export async function openStore(
     durable: end.group,
     checkpoint: state.flushed.group,
   }
+  const events = new DerivedIndex({
+    prefix: eventsPrefix,
+    mark: state.mark,
+    segments,
+    onFull: () => upkeep.noteIndexFull(),
+    onChange: () => upkeep.noteIndexChange(),
+  })
+  const tables = new OpenTables(index)
   const shared = {
     directory,
     index,
+    tables,
+    events,
     segments,
     pointers,
     journal,
@@ -107,7 +128,6 @@ export async function openStore(
     splitKeys: new SplitKeys(index, writer, splits),
   }
   const upkeep: Upkeep = new Upkeep(parts, state, onDamage)
-  const tables = new OpenTables(index)
   let indexLock: DirectoryLock | undefined
   try {
     await index.open({ createIfMissing, errorIfExists })
@@ -116,12 +136,17 @@ export async function openStore(
     directory.pin('CURRENT')
     segments.pinCurrent()
     if (!hasUnchecked) await tables.openAll()
-    await replay(segments, state.flushed, (segment, groups) => writer.repeat(segment, groups))
+    await events.open(state.events, state.flushed.group)
+    await replay(segments, state.flushed, (segment, groups) =>
+      writer.repeat(segment, groups, parts.values),
+    )
     await parts.splitKeys.start(() => upkeep.noteCompaction())
     if (provenLog(state) === undefined) {
       const problem = await lostKeys(parts, comparedSegments)
       if (problem !== undefined) throw damageError(problem.message)
     }
+    if (events.builtTo !== undefined && !hasUnchecked && !(await hasBlocks(parts)))
+      events.beginEmpty()
   } catch (error) {
     await closeFiles({ ...parts, indexLock }).catch(() => undefined)
     throw error
@@ -129,11 +154,22 @@ export async function openStore(
   parts.spares.refill()
   upkeep.start()
   if (hasUnchecked) upkeep.checkRest(() => tables.openAll())
-  return { ...parts, upkeep, tables, indexLock }
+  return { ...parts, upkeep, directReads: new DirectReads(parts), indexLock }
+}
+
+async function hasBlocks(parts: StoreParts): Promise<boolean> {
+  const { prefix } = parts.events
+  const reads = new IndexView(parts).reads({ gt: prefix, lt: successor(prefix), values: false })
+  try {
+    return (await reads.nextv(1)).length > 0
+  } finally {
+    await reads.close()
+  }
 }
 
 export async function closeFiles({
   index,
+  events,
   segments,
   watermark,
   splitKeys,
@@ -142,6 +178,7 @@ export async function closeFiles({
 }: StoreParts & Pick<OpenStore, 'indexLock'>): Promise<void> {
   splitKeys.close()
   spares.close()
+  await events.close()
   await index.close()
   indexLock?.release()
   await segments.close()

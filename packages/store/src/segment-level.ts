@@ -7,6 +7,7 @@ import { mkdir } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
 import { mapped } from '@goethe/core/contract'
+import type { EventIndex } from '@goethe/core/internal'
 import { type AbstractIteratorOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level'
 import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from './busy-loop.js'
@@ -30,7 +31,7 @@ import { PinnedDirectory } from './pinned-directory.js'
 import { type ByteOperations, SegmentBatch, reportWrite, writeOperations } from './segment-batch.js'
 import { SegmentIterator } from './segment-iterator.js'
 import { SegmentSnapshot } from './segment-snapshot.js'
-import { type LendPart, checkIntact } from './value-reader.js'
+import { checkIntact } from './value-reader.js'
 import { verifyFiles } from './verify-files.js'
 import type { WriteOperation } from './batch-groups.js'
 import type { WriteOptions } from './writer.js'
@@ -58,6 +59,8 @@ export interface SegmentLevelOptions {
   checkedTableBytes?: number | undefined
   /** What the keys of a journal begin with, whose entries share their bytes with later values. */
   journalPrefix?: string | undefined
+  /** What the keys of the log's blocks begin with. The database indexes them. Default: those of a log at the root. */
+  eventsPrefix?: string | undefined
   /** True if the caller keeps the directory to this process, so that the database need not. */
   isLocked?: boolean | undefined
   /** True if the caller copies the store to a bucket, and so moves its hold. Only `@goethe/bucket` sets this. */
@@ -107,6 +110,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       segmentBytes = 64 * 1024 * 1024,
       writtenOnce,
       journalPrefix = usualJournalPrefix,
+      eventsPrefix = '!events!',
       reserveBytes = 0,
       checkedTableBytes = 256 * 1024 * 1024,
       isLocked = false,
@@ -137,6 +141,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       writtenOnce: new WrittenOnce(writtenOnce),
       loop: this.#loop,
       journalPrefix,
+      eventsPrefix,
       reserveBytes,
       checkedTableBytes,
       ownsHold,
@@ -241,6 +246,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const parts = this.#parts
     // A close that rejected has released everything.
     if (parts === undefined) return
+    parts.directReads.close()
     try {
       await parts.upkeep.close()
     } finally {
@@ -284,19 +290,22 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   /**
    * Reads a few keys at once, as bytes and with `emptyIfDamaged`. Returns undefined if that might keep the event
-   * loop waiting: use `getMany` then. With `borrows`, the values are valid only until the next such call.
+   * loop waiting: use `getMany` then.
    */
-  getNow(keys: readonly Bytes[], borrows = false): (Bytes | undefined)[] | undefined {
+  getNow(keys: readonly Bytes[], _borrows?: boolean): (Bytes | undefined)[] | undefined {
     const stored =
       this.status === 'open' && !this.#loop.needsTurn() ? this.#storedNow(keys) : undefined
-    if (stored === undefined) return undefined
-    const { values } = this.#opened()
-    return borrows ? values.lendNow(stored) : values.resolveNow(stored)
+    return stored && this.#opened().values.resolveNow(stored)
   }
 
-  /** Returns a function that borrows parts of a large value that the last `getNow` has lent. */
-  partsOf(value: Bytes): LendPart | undefined {
-    return this.#opened().values.partsOf(value)
+  /** @deprecated Returns undefined. The log reads parts of blocks through `eventIndex`. */
+  partsOf(_value: Bytes): ((from: number, to: number) => Bytes | undefined) | undefined {
+    return undefined
+  }
+
+  /** @internal See `Database.eventIndex`. */
+  eventIndex(prefix: Bytes): EventIndex | undefined {
+    return this.#parts?.events.prefix.equals(prefix) ? this.#parts.directReads : undefined
   }
 
   /** Resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
@@ -480,6 +489,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   async *verifyFiles(): AsyncGenerator<FileProblem, void, undefined> {
     const parts = this.#opened()
     parts.directory.checkDirectory()
+    await parts.upkeep.checkIndex()
     for await (const problem of verifyFiles(parts)) {
       // After a closing, the descriptor may belong to another file.
       parts.directory.pathToInspect()

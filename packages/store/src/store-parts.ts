@@ -1,6 +1,8 @@
+import type { DerivedIndex } from './event-index/derived-index.js'
 import type { HeldGroups } from './held-groups.js'
 import type { Index } from './index-writer.js'
 import type { JournalEntries } from './journal-entries.js'
+import type { OpenTables } from './leveldb/open-tables.js'
 import type { PinnedDirectory } from './pinned-directory.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
@@ -14,6 +16,8 @@ import type { Writer } from './writer.js'
 export interface StoreParts {
   readonly directory: PinnedDirectory
   readonly index: Index
+  readonly tables: OpenTables
+  readonly events: DerivedIndex
   readonly segments: Segments
   readonly pointers: Pointers
   readonly values: ValueReader

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
 import { damageError } from './damage.js'
+import type { IndexState } from './event-index/run-format.js'
 import {
   closeFile,
   openFile,
@@ -82,6 +83,7 @@ export interface StoreState {
   /** True if a table was damaged, so that the next opening checks all of them first. */
   readonly mustCheck?: true | undefined
   readonly hold?: HoldState | undefined
+  readonly events?: IndexState | undefined
   readonly segments: readonly SegmentFacts[]
 }
 

@@ -17,9 +17,6 @@ const damageKey = Symbol.for('@goethe/core/damage')
 /** Reads in the thread pool at a time. Each may keep a file open. */
 const readsMax = 16
 
-/** Returns unverified bytes of a value. Undefined if they are gone, or might keep the event loop waiting. */
-export type LendPart = (from: number, to: number) => Uint8Array | undefined
-
 interface Run {
   readonly segment: number
   readonly from: number
@@ -31,9 +28,6 @@ export class ValueReader {
   readonly #segments: Segments
   readonly #pointers: Pointers
   readonly #onDamage: (error: GoetheError) => void
-  #lent: ArrayBuffer | undefined
-  #lentBytes = 0
-  #lentValues: { value: Uint8Array; place: Place }[] = []
 
   constructor(segments: Segments, pointers: Pointers, onDamage: (error: GoetheError) => void) {
     this.#onDamage = onDamage
@@ -66,41 +60,6 @@ export class ValueReader {
       for (const member of run.members) stored[member] = this.#valueIn(bytes, run, places[member]!)
     }
     return stored
-  }
-
-  /** Like `resolveNow`, into memory that the next call uses again. Also returns undefined for damage. */
-  lendNow(stored: (Uint8Array | undefined)[]): (Uint8Array | undefined)[] | undefined {
-    this.#lentBytes = 0
-    this.#lentValues = []
-    for (let index = 0; index < stored.length; index++) {
-      const place = this.placeOf(stored[index])
-      if (place === undefined) continue
-      const value = this.#lend(place.segment, place.offset, place.length)
-      if (value === undefined || crc32Of(value, 0, value.length) !== place.checksum)
-        return undefined
-      noteCrc32(value, place.checksum)
-      stored[index] = value
-      this.#lentValues.push({ value, place })
-    }
-    return stored
-  }
-
-  /** Finds a value of the last `lendNow` again, without its key. Each part is valid until the next `lendNow`. */
-  partsOf(value: Uint8Array): LendPart | undefined {
-    for (const lent of this.#lentValues) {
-      if (lent.value !== value) continue
-      const { segment, offset } = lent.place
-      return (from, to) => this.#lend(segment, offset + from, to - from)
-    }
-    return undefined
-  }
-
-  #lend(segment: number, offset: number, length: number): Uint8Array | undefined {
-    if (this.#lentBytes + length > readNowMax) return undefined
-    this.#lent ??= new ArrayBuffer(readNowMax)
-    const bytes = new Uint8Array(this.#lent, this.#lentBytes, length)
-    this.#lentBytes += length
-    return this.#segments.find(segment)?.fillNow(offset, bytes) === true ? bytes : undefined
   }
 
   /** Like `resolve`, for places. */

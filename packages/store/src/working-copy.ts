@@ -11,6 +11,7 @@ import { type DirectoryLock, lockForReading } from '@goethe/directory-lock'
 import type { FileProblem } from './damage.js'
 import { absolutePath } from './absolute-path.js'
 import { isAnybodys } from './data-directory.js'
+import { isRunName } from './event-index/run-format.js'
 import { hasCode, unlessMissing } from './files.js'
 import { PinnedDirectory } from './pinned-directory.js'
 import { segmentNumber } from './segment.js'
@@ -121,7 +122,7 @@ export class WorkingCopy {
     const state = await readState(folder).catch(() => undefined)
     const firstChanged = state?.mustErase ? 0 : (state?.flushed.segment ?? Infinity)
     for (const name of names.filter((one) => !isAnybodys(one))) {
-      const isSealed = (segmentNumber(name) ?? Infinity) < firstChanged
+      const isSealed = isRunName(name) || (segmentNumber(name) ?? Infinity) < firstChanged
       await this.#add(join('segments', name), mayLink && isSealed)
     }
   }

@@ -21,6 +21,7 @@ import type { HeldGroups } from './held-groups.js'
 import { type Index, IndexWriter } from './index-writer.js'
 import type { IndexEntry, PendingEntries } from './pending-entries.js'
 import type { PinnedDirectory } from './pinned-directory.js'
+import type { Place } from './pointer.js'
 import { type Segment, smallBytes } from './segment.js'
 import type { Segments } from './segments.js'
 import type { SpareDescriptors } from './spare-descriptors.js'
@@ -28,6 +29,7 @@ import type { Position, StoreState } from './store-state.js'
 import type { BusyLoop } from './busy-loop.js'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { UnwrittenEntries } from './unwritten-entries.js'
+import type { ValueReader } from './value-reader.js'
 import type { WalkedGroup } from './walk.js'
 import type { Watermark } from './watermark.js'
 
@@ -142,6 +144,11 @@ export class Writer {
       this.checkTrusted()
       return run(unwritten)
     })
+  }
+
+  /** False after `distrustIndex`. */
+  get isTrusted(): boolean {
+    return !this.#isDistrusted
   }
 
   /** Throws after `distrustIndex`. */
@@ -283,8 +290,13 @@ export class Writer {
   }
 
   /** Applies groups again that are in a segment. */
-  async repeat(segment: Segment, groups: readonly WalkedGroup[]): Promise<void> {
-    await this.#index.repeat(this.#groups.noteFound(segment, groups))
+  async repeat(
+    segment: Segment,
+    groups: readonly WalkedGroup[],
+    values: ValueReader,
+  ): Promise<void> {
+    const read = (places: readonly Place[]): Promise<Uint8Array[]> => values.read(places)
+    await this.#index.repeat(await this.#groups.noteFound(segment, groups, read))
   }
 
   /** Resolves when all writes have ended. */

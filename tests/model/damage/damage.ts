@@ -56,7 +56,7 @@ export async function runDamage(
   world.trace('--- round with damage:', when, ...victims)
 
   const records = changes ? undefined : await recordsOf(world.log)
-  // The log now knows where each event is, and may read only those bytes for the next query.
+  // The log has now opened the segments, and may read only the bytes of an event for the next query.
   for (const { topic, queries } of loads) await loadAll(world, topic, queries.pop())
   if (when !== 'open') await place.stop(when)
   const kinds = when === 'open' && !ofOpenLevelDb ? ownFiles : [...ownFiles, ...levelDbFiles]
@@ -106,7 +106,7 @@ export async function runDamage(
   for (const judge of round.judges) await judge()
 }
 
-/** One event of each topic, mostly its last large one: only a segment has that, and no cache yet. */
+/** One event of each topic, mostly its last large one: only a segment has that. */
 function chooseVictims({ random, history, choose }: World): StoredEvent[] {
   return choose.topicNames.flatMap((topic) => {
     const whole = history.present.filter((event) => {

@@ -11,7 +11,15 @@ export interface Damage {
 }
 
 /** The kinds of files, by the ends of their names. Those with events come more often. */
-export const ownFiles = ['.segment', '.segment', '.segment', '.segment', 'state', 'goethe.durable']
+export const ownFiles = [
+  '.segment',
+  '.segment',
+  '.segment',
+  '.segment',
+  '.index',
+  'state',
+  'goethe.durable',
+]
 export const levelDbFiles = ['.ldb', '.ldb', '.ldb', '.log', 'MANIFEST', 'CURRENT']
 
 const sectorBytes = 512

@@ -21,7 +21,7 @@ export async function readSome(world: World): Promise<void> {
   while (random.chance(0.3))
 }
 
-/** Loads a topic, or all that a query finds in it. The log has its own paths and caches for that. */
+/** Loads a topic, or all that a query finds in it. The directory store has an index for that. */
 export async function load(world: World): Promise<void> {
   const { random, choose } = world
   const topics = choose.topic()

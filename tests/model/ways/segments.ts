@@ -77,11 +77,9 @@ export class SegmentsWay implements Way {
     const { random } = this.options
     await (how === 'empty' ? this.close() : this.#closeLog())
     if (how === 'empty') this.#replaceDisk()
-    // Most fast paths need a cache.
-    const options = {
-      ...this.options.logOptions(),
-      ...(random.chance(0.6) && { cacheBytesMax: 1e7 }),
-    }
+    const options = this.options.logOptions()
+    // The store must build its index again, as after an upgrade.
+    if (random.chance(0.1)) this.#removeIndex()
     if (random.chance(0.15)) return this.#open(() => openLog(this.#directory, options))
     // The store of `openLog`, with sizes that a short log reaches.
     const largeBytes = random.pick([64, 64, 200, 1024])
@@ -108,6 +106,10 @@ export class SegmentsWay implements Way {
     this.#speed = simulateSpeed(this.options.random)
     this.log = await open()
     this.#mustClose = true
+  }
+
+  #removeIndex(): void {
+    for (const [path] of filesIn(this.#directory)) if (path.endsWith('.index')) rmSync(path)
   }
 
   #kill(): Promise<void> {

@@ -177,16 +177,6 @@ export const mutants: Mutant[] = [
     title: 'on segments',
   },
   {
-    name: 'a cached outline survives a redaction',
-    promise: 'Erasure is finished',
-    file: 'packages/core/src/state/block-cache.ts',
-    before: '    this.#changes++\n    this.#cache.delete(hashOfId(lastId))',
-    after:
-      '    this.#changes++\n    if (this.#cache.get(hashOfId(lastId)) instanceof Block) this.#cache.delete(hashOfId(lastId))',
-    tests: ['packages/store/src/loads-by-tag.int.test.ts'],
-    title: 'until it changes',
-  },
-  {
     name: 'recent commits survive a redaction',
     promise: 'Erasure is finished',
     file: 'packages/core/src/state/write-feed.ts',
@@ -243,14 +233,6 @@ export const mutants: Mutant[] = [
     after: "if (effect === 'edit' || span.changes > 0) return",
     tests: ['packages/core/conformance/memory-level.int.test.ts'],
     title: 'includes each point at which it has stood',
-  },
-  {
-    name: 'a partial read skips its checksum',
-    promise: 'Damage is reported',
-    file: 'packages/core/src/format/block-outline.ts',
-    before: 'bytes && crc32(bytes, this.#checksums[first]) === this.#checksums[end]',
-    after: 'bytes && bytes.length > 0',
-    tests: ['packages/core/src/format/block-outline.test.ts'],
   },
   {
     name: 'a block passes if the store has any checksum for it',

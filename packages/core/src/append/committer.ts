@@ -29,7 +29,6 @@ import { WorkPreparation } from './work-preparation.js'
 import { WorkQueue } from './work-queue.js'
 import { Work, type WorkOptions } from './work.js'
 import { copyOf, outOfOrder, refusalBehind, writeFailure } from './write-failure.js'
-import type { AnswerCache } from '../state/answer-cache.js'
 
 /** The result of a commit, for events and metrics. */
 export interface Commit {
@@ -49,7 +48,6 @@ interface CommitterOptions {
   producers: ProducerStates
   memory: BlockMemory
   ages: LabelAges
-  answers: AnswerCache
   /** Finds the first stored event that prevents an append. */
   findConflict(conflict: CheckedConflict): Promise<LogEvent | undefined>
   clock: Clock
@@ -83,10 +81,11 @@ export class Committer {
     this.#options = options
     this.#elapsedMs = elapsedMsOf(options.clock)
     this.#queue = new WorkQueue(options.queueBytesMax)
-    const { states, producers, ages, answers, findConflict } = options
+    const { states, producers, ages, findConflict } = options
     this.#conflicts = new Conflicts({
       ages,
-      answers,
+      index: options.store.eventIndex,
+      storedId: options.lastId,
       lastId: () => this.#underWay.lastId ?? options.lastId(),
       headOf: (topic) => this.#underWay.head(topic) ?? states.peek(topic),
       createdIdOf: (topic) => states.peek(topic)?.record?.createdId,
@@ -297,10 +296,7 @@ export class Committer {
           () => work.resolve(outcome),
           (error: unknown) => work.reject(error),
         )
-      } else {
-        this.#conflicts.noteWritten(work.parts, outcome[0])
-        work.resolve(outcome)
-      }
+      } else work.resolve(outcome)
     }
     if (plan.events === 0) return
     const { events, bytes, lastId } = plan

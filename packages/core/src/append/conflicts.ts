@@ -1,20 +1,21 @@
 /**
- * Decides whether the events that an append names in `unless` exist. Most of the time, memory is
- * enough to know that there are none. Otherwise the log reads them before it plans the commit.
+ * Decides whether the events that an append names in `unless` exist. Most of the time, memory or
+ * the database's index is enough to know that there are none. Otherwise the log reads them before it plans the commit.
  */
 import type { AppendPart, CheckedConflict } from './append-part.js'
 import { readsTopic } from '../arguments/position.js'
-import { mapped } from '../mapped.js'
 import { GoetheError } from '../errors.js'
 import type { LabelAges } from '../state/label-ages.js'
-import { LogEvent } from '../api/log-event.js'
+import type { LogEvent } from '../api/log-event.js'
+import { conflictPostingsMax } from '../limits.js'
+import { type EventIndex, isDirect } from '../store/event-index.js'
 import type { TopicHead } from './topic-draft.js'
-import type { Receipt } from '../api/append-api.js'
-import type { AnswerCache } from '../state/answer-cache.js'
 
 interface ConflictsContext {
   ages: LabelAges
-  answers: AnswerCache
+  index: EventIndex | undefined
+  /** The last id of the log without the commits in flight. */
+  storedId(): bigint
   /** The last id of the log after the commits in flight. */
   lastId(): bigint
   /** The end of a topic after the commits in flight; undefined if it is not known. */
@@ -32,17 +33,19 @@ export class Conflicts {
   readonly #found = new Map<CheckedConflict, LogEvent | undefined>()
   /** The conditions of the next commit that rest on a topic which was deleted since. */
   readonly #outlived = new Set<CheckedConflict>()
+  /** The results of `#freeUpTo` for the next commit. */
+  readonly #searched = new Map<CheckedConflict, bigint>()
 
   constructor(context: ConflictsContext) {
     this.#context = context
   }
 
-  /** True if memory is enough to know that no event conflicts with the part. */
+  /** True if the log knows without a wait that no event conflicts with the part. */
   isFree(part: AppendPart): boolean {
     const { unless } = part
     if (unless === undefined) return true
     if (this.#mayOutliveTopic(part)) return false
-    const { ages, answers, lastId, headOf } = this.#context
+    const { ages, lastId, headOf } = this.#context
     const { selector, query, after } = unless
     ages.start(lastId())
     if (lastId() <= after) return true
@@ -50,9 +53,27 @@ export class Conflicts {
     if (head !== undefined && head.lastId <= after) return true
     if (query === undefined) return false
     if (!ages.mayMatchAfter(query, after)) return true
-    if (selector.type !== 'topic') return false
-    // The read before the decision has searched the older events already.
-    return !ages.mayMatchAfter(query, answers.freeUpTo(selector.topic, query, after))
+    const freeId = this.#freeUpTo(unless)
+    return lastId() <= freeId || !ages.mayMatchAfter(query, freeId)
+  }
+
+  /** An id up to which no event conflicts, as far as the database's index tells at once. */
+  #freeUpTo(conflict: CheckedConflict): bigint {
+    const { index, storedId } = this.#context
+    const { selector, query, after } = conflict
+    let freeId = this.#searched.get(conflict)
+    if (freeId !== undefined || index === undefined || !isDirect(query!)) return freeId ?? after
+    const found = index.findNow({
+      topic: selector.type === 'topic' ? selector.topic : undefined,
+      items: query!.items,
+      from: after + 1n,
+      reverse: false,
+      limit: conflictPostingsMax,
+      withBytes: false,
+    })
+    freeId = found?.hits.length === 0 && found.next === undefined ? storedId() : after
+    this.#searched.set(conflict, freeId)
+    return freeId
   }
 
   /** Reads what `refusal` needs. No commit may be in flight. */
@@ -72,33 +93,11 @@ export class Conflicts {
     return event && conflictWith(topic, event)
   }
 
-  /**
-   * Takes note of an append that is written. Its condition has proved that its events are the next ones that
-   * match, so the next decision need not search for them.
-   */
-  noteWritten(parts: readonly AppendPart[], receipt: Receipt | undefined): void {
-    // The condition of one part says nothing about the other parts.
-    if (parts.length !== 1) return
-    const { topic, unless, payloads, attributes } = parts[0]!
-    if (unless?.query === undefined || receipt!.repeated || payloads.length === 0) return
-    if (unless.selector.type !== 'topic' || unless.selector.topic !== topic) return
-    const { firstId, firstSequence } = receipt!
-    const events = mapped(payloads, (payload, at) => {
-      return new LogEvent(
-        firstId + BigInt(at),
-        firstSequence + at,
-        topic,
-        payload,
-        attributes?.[at],
-      )
-    })
-    this.#context.answers.extend(unless.query, unless.after, events)
-  }
-
   /** Drops what was read. Call this after each planned commit. */
   clear(): void {
     if (this.#found.size > 0) this.#found.clear()
     if (this.#outlived.size > 0) this.#outlived.clear()
+    if (this.#searched.size > 0) this.#searched.clear()
   }
 
   /** True if the part wants the topic that its caller has read, and that topic began later. */

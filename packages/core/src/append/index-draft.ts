@@ -1,7 +1,5 @@
-import { type BlockIds, withBlockIds } from '../format/block-ids.js'
 import type { RecordMemory } from '../format/record.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
-import { namedEventsMax } from '../limits.js'
 import type { StoreOperation } from '../store/store.js'
 import type { TopicState } from '../state/topic-state.js'
 
@@ -16,8 +14,7 @@ interface IndexedBlock {
 export class IndexDraft {
   readonly #state: TopicState
   #start = 0n
-  #lastId: bigint
-  #earlierBlocks: BlockIds | undefined
+  #lastId = 0n
   #lastSequence = 0
   #bytes: number
   firstId = 0n
@@ -26,8 +23,6 @@ export class IndexDraft {
   constructor(state: TopicState, bytes: number) {
     this.#state = state
     this.#bytes = bytes
-    this.#lastId = state.lastId
-    this.#earlierBlocks = state.earlierBlocks
   }
 
   get isEmpty(): boolean {
@@ -44,8 +39,6 @@ export class IndexDraft {
     else if (intervalStart !== this.#start) this.flush(operations)
     this.#start = intervalStart
     this.#lastSequence = firstSequence + payloads.length - 1
-    const isNamed = this.#lastId > 0n && this.#lastSequence <= namedEventsMax
-    this.#earlierBlocks = isNamed ? withBlockIds(this.#earlierBlocks, this.#lastId) : undefined
     this.#lastId = lastId
     for (const payload of payloads) this.#bytes += payload.length
   }
@@ -55,7 +48,6 @@ export class IndexDraft {
       lastId: this.#lastId,
       lastSequence: this.#lastSequence,
       bytes: this.#bytes,
-      earlierBlocks: this.#earlierBlocks,
     }
     const key = this.#state.indexKey(this.#start)
     operations.push({ type: 'put', key, value: encodeIndexEntry(entry, memory) })

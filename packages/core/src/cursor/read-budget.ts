@@ -7,7 +7,7 @@ import { eventBytesMaxDefault, lagStepBytes, readAheadBytes } from '../limits.js
 import type { Store } from '../store/store.js'
 import type { CursorContext } from './cursor.js'
 
-type Reads = Pick<Store, 'get' | 'getMany' | 'getNow' | 'first' | 'scan'>
+type Reads = Pick<Store, 'get' | 'getMany' | 'getNow' | 'first' | 'scan' | 'eventIndex'>
 
 export class ReadBudget {
   /** Its reads reject with GOETHE_LIMIT once the budget is spent. The last one may go beyond it. */
@@ -60,6 +60,8 @@ export class ReadBudget {
       this.#bytes += key.length + (isDamaged ? eventBytesMaxDefault : (value?.length ?? 0))
     }
     return {
+      // The index would read past the budget.
+      eventIndex: undefined,
       get: async (key, snapshot) => {
         this.#assertLeft()
         const value = await store.get(key, snapshot)
@@ -72,8 +74,8 @@ export class ReadBudget {
         for (const [at, key] of keys.entries()) pay(key, values[at])
         return values
       },
-      getNow: (keys, borrows) => {
-        const values = this.isSpent ? undefined : store.getNow(keys, borrows)
+      getNow: (keys) => {
+        const values = this.isSpent ? undefined : store.getNow(keys)
         if (values !== undefined) for (const [at, key] of keys.entries()) pay(key, values[at])
         return values
       },

@@ -109,6 +109,7 @@ export class BlockAttributes {
     return this.#metadata.length > 0
   }
 
+  /** @deprecated The log does not use it. */
   layout(): AttributeLayout {
     const { typeOf, tagsOf } = this.#decodeNumbers()
     return {

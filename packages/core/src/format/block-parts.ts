@@ -11,11 +11,7 @@ import { encodeIds } from './merged-ids.js'
  * false, leaves out types, tags and metadata.
  */
 export function partsOf(range: BlockRange, attributes = true): Block[] {
-  return blocksOf(range.events(), attributes)
-}
-
-/** Like `partsOf`, for events of a topic in their order. */
-export function blocksOf(events: readonly LogEvent[], attributes = true): Block[] {
+  const events = range.events()
   const parts: Block[] = []
   for (let from = 0, to = 1; from < events.length; from = to++) {
     while (to < events.length && events[to]!.id === events[to - 1]!.id + 1n) to++

@@ -1,5 +1,5 @@
 import type { Block } from './block.js'
-import type { CheckedQuery } from '../arguments/event-query.js'
+import { type CheckedQuery, isMatch } from '../arguments/event-query.js'
 import type { CheckedTopics } from '../arguments/position.js'
 import { isCopyWithin } from './dead-letter-origin.js'
 import type { LogEvent } from '../api/log-event.js'
@@ -13,8 +13,6 @@ export class BlockRange {
   readonly from: number
   readonly to: number
   readonly picked: readonly number[] | undefined
-  /** A query that is known to match all of these events. */
-  #query: CheckedQuery | undefined
   #events: LogEvent[] | undefined
 
   constructor(block: Block, from: number, to: number, picked?: readonly number[]) {
@@ -70,21 +68,17 @@ export class BlockRange {
 
   /** Those of these events that match a query. */
   matching(query: CheckedQuery): BlockRange {
-    if (this.#query === query) return this
     const { block, from, to } = this
+    if (block.count === 1 && to > from) {
+      const matches = isMatch(query, block.events()[0]!.attributes)
+      return matches ? this : new BlockRange(block, from, to, [])
+    }
     const picked = block.attributes?.matching(query, from, to) ?? []
-    const matching = new BlockRange(
-      block,
-      from,
-      to,
-      picked.length === to - from ? undefined : picked,
-    )
-    return matching.matchedBy(query)
+    return new BlockRange(block, from, to, picked.length === to - from ? undefined : picked)
   }
 
-  /** Notes that a query matches all of these events. */
-  matchedBy(query: CheckedQuery): this {
-    this.#query = query
+  /** @deprecated Does nothing. */
+  matchedBy(_query: CheckedQuery): this {
     return this
   }
 

@@ -34,15 +34,18 @@ const firstIdTag = 0x09
 const firstSequenceTag = 0x11
 const countTag = 0x1d
 const checksumTag = 0x25
-const payloadTag = 0x2a
-const attributesTag = 0x32
-const idsTag = 0x3a
+export const payloadTag = 0x2a
+export const attributesTag = 0x32
+export const idsTag = 0x3a
 
 const firstIdAt = 1
 const firstSequenceAt = 10
 const countAt = 19
 const checksumFieldAt = 23
 const checksumAt = 24
+
+/** Where the values of the header begin. */
+export const blockOffsets = { firstIdAt, firstSequenceAt, countAt, checksumAt } as const
 
 /** Bytes of a block before its attributes and payloads. */
 export const blockHeaderBytes = 28
@@ -90,7 +93,7 @@ export function encodeBlock(
   if (ids !== undefined) at = putField(bytes, at, idsTag, ids)
   if (attributes !== undefined) at = putField(bytes, at, attributesTag, attributes)
   for (const payload of payloads) at = putField(bytes, at, payloadTag, payload)
-  putUint32LittleEndian(bytes, checksumAt, checksumOf(bytes))
+  putUint32LittleEndian(bytes, checksumAt, checksumOfBlock(bytes))
   return bytes
 }
 
@@ -108,9 +111,10 @@ function putField(bytes: Uint8Array, begin: number, tag: number, value: Uint8Arr
   return at + value.length
 }
 
-function checksumOf(bytes: Uint8Array): number {
+/** The checksum that belongs into the header of a block, which ends at `end`. */
+export function checksumOfBlock(bytes: Uint8Array, end = bytes.length): number {
   const header = crc32Of(bytes, 0, checksumFieldAt)
-  return crc32Of(bytes, blockHeaderBytes, bytes.length, header)
+  return crc32Of(bytes, blockHeaderBytes, end, header)
 }
 
 /**
@@ -171,7 +175,8 @@ export class Block {
     }
     const stored = uint32LittleEndian(bytes, checksumAt)
     const known = knownCrc32(bytes)
-    const actual = known !== undefined && known === crc32OfBlock(bytes) ? stored : checksumOf(bytes)
+    const actual =
+      known !== undefined && known === crc32OfBlock(bytes) ? stored : checksumOfBlock(bytes)
     if (stored !== actual) {
       throw new BlockError(
         `its checksum is ${hexadecimal(actual)} but ${hexadecimal(stored)} was stored`,
@@ -309,7 +314,7 @@ export class Block {
     const plain = new Uint8Array(start.length + payloads.length)
     plain.set(start)
     plain.set(payloads, start.length)
-    putUint32LittleEndian(plain, checksumAt, checksumOf(plain))
+    putUint32LittleEndian(plain, checksumAt, checksumOfBlock(plain))
     return new Block(topic, plain)
   }
 

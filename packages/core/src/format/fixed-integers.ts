@@ -3,7 +3,6 @@
  * as a key or a small record, creating the view moves the bytes out of V8's heap. That costs more
  * than all other work on them.
  */
-import { endOfHash, hashWith } from './label-hash.js'
 
 /** Converts between bigints and numbers, several times as fast as arithmetic does. */
 const scratch = new DataView(new ArrayBuffer(8))
@@ -28,12 +27,6 @@ export function putUint64LittleEndian(bytes: Uint8Array, at: number, value: bigi
 export function uint64LittleEndian(bytes: Uint8Array, at: number): bigint {
   fillScratch(bytes, at)
   return scratch.getBigUint64(0, true)
-}
-
-/** A number of 30 bits that differs for most ids. */
-export function hashOfId(id: bigint): number {
-  scratch.setBigUint64(0, id)
-  return endOfHash(hashWith(scratch.getInt32(0), 0) ^ scratch.getInt32(4)) >>> 2
 }
 
 export function putUint32LittleEndian(bytes: Uint8Array, at: number, value: number): void {

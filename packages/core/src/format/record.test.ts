@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 import { checking } from '../../tests-support/seeds.js'
 import { decodeCommit, encodeCommit } from './commit-record.js'
 import { decodeCursorRecord, encodeCursorRecord } from './cursor-record.js'
-import { withBlockIds } from './block-ids.js'
 import { decodeIndexEntry, encodeIndexEntry } from './index-entry.js'
 import { crc32 } from './crc32.js'
 import { noteCrc32 } from './known-crc32.js'
@@ -93,15 +92,7 @@ const records = {
     decodeLogCursorRecord,
   ],
   'index entry': [
-    fc.record(
-      {
-        lastId: id,
-        lastSequence: number,
-        bytes: number,
-        earlierBlocks: fc.array(id, { maxLength: 31 }).map((ids) => withBlockIds([], ...ids)),
-      },
-      { requiredKeys: ['lastId', 'lastSequence', 'bytes'] },
-    ),
+    fc.record({ lastId: id, lastSequence: number, bytes: number }),
     encodeIndexEntry,
     decodeIndexEntry,
   ],

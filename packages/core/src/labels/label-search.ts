@@ -55,43 +55,6 @@ export class LabelSearch {
     })
   }
 
-  /** The last ids of all blocks after an id; undefined if the index knows some only as a range. */
-  async singleBlocks(after: bigint): Promise<bigint[] | undefined> {
-    const ids: bigint[] = []
-    for (let next: bigint | undefined = after; next !== undefined;) {
-      const found: Found = await this.following(next)
-      for (const { first, last } of found.spans) {
-        if (first !== last) return undefined
-        ids.push(first)
-      }
-      next = found.next
-    }
-    return ids
-  }
-
-  /** `singleBlocks` for a query of one label, without a wait. Returns undefined if the caller must use that. */
-  singleBlocksNow(after: bigint): bigint[] | undefined {
-    const { sections, recent, unknown } = this.#index
-    if (this.#hashes.length > 1 || unknown.length > 0 || sections.length > sectionReadsMax)
-      return undefined
-    const hash = this.#hashes[0]!
-    const ids: bigint[] = []
-    let last = after
-    for (let index = 0; index < sections.length; index++) {
-      if (sections[index]!.lastId <= after) continue
-      const postings = this.#partNow(sections[index]!, hash)
-      if (postings === undefined) return undefined
-      const { hashes } = postings
-      for (let at = placeOf(hashes, hash, 0); at >= 0; at = placeOf(hashes, hash, at + 1)) {
-        const id = postings.ids[at]!
-        if (id >= rangeMark) return undefined
-        if (id > last) ids.push((last = id))
-      }
-    }
-    for (const id of recent.find(hash)) if (id > last) ids.push((last = id))
-    return ids
-  }
-
   /** Searches the blocks whose last id is higher than `after`. */
   async following(after: bigint): Promise<Found> {
     const sections = this.#index.sections.filter(({ lastId }) => lastId > after)
@@ -184,24 +147,10 @@ export class LabelSearch {
     return parts
   }
 
-  /** Undefined if the part is damaged or missing, or the store does not answer at once. */
-  #partNow(section: KnownSection, hash: number): Postings | undefined {
-    if (section.isDamaged === true) return undefined
-    const number = partOf(hash, section.partBits)
-    const known = this.#index.cache.get(section.cacheKey - number) as Postings | undefined
-    if (known !== undefined) return known
-    const key = partKey(this.#store.keyspaces.labels, section, number)
-    const value = this.#store.getNow([key], true)?.[0]
-    const postings = value && decoded(() => decodePart(value))
-    if (postings === undefined || postings instanceof Error) return undefined
-    this.#take({ section, number, postings }, postings)
-    return postings
-  }
-
   async #read(parts: readonly SearchedPart[]): Promise<void> {
     const { labels } = this.#store.keyspaces
     const keys = parts.map(({ section, number }) => partKey(labels, section, number))
-    const values = this.#store.getNow(keys, true) ?? (await this.#store.getMany(keys))
+    const values = await this.#store.getMany(keys)
     for (const [index, part] of parts.entries()) {
       const value = values[index]
       if (value !== undefined)

@@ -3,33 +3,30 @@
  * after the block has become a part of a merged one. Mostly one point read finds it; otherwise its commit
  * tells where it is.
  */
-import type { LogEvent } from '../api/log-event.js'
-import type { CheckedQuery } from '../arguments/event-query.js'
 import type { Block } from '../format/block.js'
 import { BlockRange } from '../format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
-import type { BlockCache } from '../state/block-cache.js'
 import { type TopicFilter, matches } from '../state/recent.js'
 import { compareBytes } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
-import { BlockReading, type Wanted } from './block-reading.js'
 import { type CommitBlock, blocksOfCommit, holderOf } from '../store/commit-blocks.js'
+import { blockAt } from '../store/stored-entry.js'
 
 export interface LabelledContext {
   store: Store
-  cache: BlockCache
   filter: TopicFilter
-}
-
-/** A load reads one topic. */
-export interface TopicContext extends LabelledContext {
-  /** Payload bytes of its stored events. */
-  topicBytes: number
 }
 
 /** A damaged or missing block comes as its name. */
 export type Labelled = BlockRange | BlockName
+
+interface Wanted {
+  readonly id: bigint
+  /** The block that should have the event, and its content if it could be read. */
+  name: BlockName | undefined
+  block: Block | undefined
+}
 
 /**
  * Returns the events of the blocks that ended with these ids, without those of other topics and removed ones.
@@ -39,7 +36,11 @@ export async function labelledBlocks(
   context: LabelledContext,
   ids: readonly bigint[],
 ): Promise<Labelled[]> {
-  const all = guessNames(context, ids)
+  const { filter } = context
+  const all = ids.map((id): Wanted => {
+    const name = typeof filter === 'string' ? { topic: filter, lastId: id } : undefined
+    return { id, name, block: undefined }
+  })
   await read(context, all)
   // The others may have been merged or removed, even after their commit was read.
   for (let left = all.filter(isUnread); left.length > 0; left = left.filter(isUnread)) {
@@ -49,50 +50,6 @@ export async function labelledBlocks(
   return rangesOf(all)
 }
 
-/**
- * The events of `labelledBlocks` that match. Their payloads are valid only until the next read. Undefined unless all
- * can be read at once.
- */
-export function borrowedEvents(
-  context: TopicContext,
-  ids: readonly bigint[],
-  query: CheckedQuery,
-): LogEvent[] | undefined {
-  const all = guessNames(context, ids)
-  if (!borrow(context, all)) return undefined
-  const events: LogEvent[] = []
-  for (const { id, name, block, outline } of all) {
-    const found = block
-      ? (rangeOf(block, id)?.matching(query).events() ?? [])
-      : outline!.matching(query, id)
-    if (found === undefined) {
-      // The store may have moved the block.
-      context.cache.forget(name!)
-      return undefined
-    }
-    for (const event of found) events.push(event)
-  }
-  return events
-}
-
-/** Finds an outline or a block for each event. Returns false if one is missing. */
-function borrow(context: TopicContext, all: readonly Wanted[]): boolean {
-  const { store, cache } = context
-  const others: Wanted[] = []
-  for (const wanted of all) {
-    wanted.outline = wanted.name && cache.outline(wanted.name)
-    if (wanted.outline === undefined || wanted.id < wanted.outline.firstId) others.push(wanted)
-  }
-  const reading = new BlockReading(context, others)
-  // Also without keys: the store then takes back the memory that it has lent.
-  const values = store.getNow(reading.keys, true)
-  if (values === undefined) return false
-  reading.take(values)
-  if (others.some(isUnread)) return false
-  reading.rememberOutlines(store, context.topicBytes)
-  return true
-}
-
 function rangesOf(all: readonly Wanted[]): Labelled[] {
   const found: Labelled[] = []
   for (const { id, name, block } of all) {
@@ -100,17 +57,6 @@ function rangesOf(all: readonly Wanted[]): Labelled[] {
     if (one !== undefined) found.push(one)
   }
   return found
-}
-
-function guessNames({ cache, filter }: LabelledContext, ids: readonly bigint[]): Wanted[] {
-  const all: Wanted[] = []
-  for (const id of ids) {
-    let name = cache.holders.find(id)
-    if (name !== undefined && !matches(filter, name.topic)) continue
-    if (typeof filter === 'string') name ??= { topic: filter, lastId: id }
-    all.push({ id, name, block: undefined, outline: undefined })
-  }
-  return all
 }
 
 function isUnread({ id, block }: Wanted): boolean {
@@ -124,18 +70,25 @@ function rangeOf(block: Block, id: bigint): BlockRange | undefined {
   return new BlockRange(block, block.consecutiveFrom(index), index + 1)
 }
 
-async function read(context: LabelledContext, all: readonly Wanted[]): Promise<void> {
-  const { store } = context
-  const reading = new BlockReading(context, all)
-  if (reading.keys.length === 0) return
-  // Without a pause, queries that run at the same time find each other's blocks in the cache.
-  reading.take(store.getNow(reading.keys) ?? (await store.getMany(reading.keys)))
-  reading.remember()
+/** Events of a damaged or missing block get none. Those of one block share a read. */
+async function read({ store }: LabelledContext, all: readonly Wanted[]): Promise<void> {
+  const names = [
+    ...new Map(all.flatMap(({ name }) => (name ? [[name.lastId, name]] : []))).values(),
+  ]
+  const keys = store.keyspaces.events.blockKeys(names)
+  const values = await store.getMany(keys)
+  const blocks = new Map(
+    names.map(({ topic, lastId }, at) => [lastId, blockAt(topic, keys[at]!, values[at])]),
+  )
+  for (const wanted of all) {
+    const block = wanted.name && blocks.get(wanted.name.lastId)
+    wanted.block = block instanceof Error ? undefined : block
+  }
 }
 
 /** Takes the names from the commits. Returns the events that are in another block than expected. */
 async function rename(context: LabelledContext, all: readonly Wanted[]): Promise<Wanted[]> {
-  const { store, cache, filter } = context
+  const { store, filter } = context
   const entries = await commitsOf(store, all)
   const renamed: Wanted[] = []
   let last: { value: Uint8Array; blocks: CommitBlock[] } | undefined
@@ -143,7 +96,6 @@ async function rename(context: LabelledContext, all: readonly Wanted[]): Promise
     const entry = entries[index]
     if (entry && !(last?.value.length && compareBytes(last.value, entry[1]) === 0)) {
       last = { value: entry[1], blocks: await blocksOfCommit(store, entry) }
-      cache.holders.note(last.blocks)
     }
     const name = entry && nameOf(wanted.id, last!.blocks, filter)
     if (name !== undefined && name.lastId !== wanted.name?.lastId) renamed.push(wanted)

@@ -7,14 +7,15 @@ import { BlockRange } from '../format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
 import type { Block } from '../format/block.js'
 import { RangeOrder, inReadOrder, neededAt } from './range-order.js'
-import { within } from '../store/keyspace.js'
+import { trailingId, within } from '../store/keyspace.js'
 import { type TopicFilter, matches } from '../state/recent.js'
 import { BlockFetches } from './block-fetches.js'
+import { ListingCheck, isIndexed } from './listing-check.js'
 import { PackFetches } from './pack-fetches.js'
 import type { IdSpan } from '../format/pack.js'
 import { packedBlocksMin } from '../limits.js'
 import type { Store } from '../store/store.js'
-import type { StoreScan } from '../store/store-scan.js'
+import type { StoreEntry, StoreScan } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
 import { type BlockScan, firstKeptId, gapError } from './topic-scan.js'
 import { blockAt, reading } from '../store/stored-entry.js'
@@ -36,6 +37,8 @@ interface LogScanOptions {
   needed?: number | undefined
   /** The scan ends early when it has skipped so many blocks of other topics in a row. */
   skippedMax?: number | undefined
+  /** The last id of the log. With it, the scan notices missing commits if the database has an index. */
+  lastId?: bigint | undefined
   /** Takes no packs, which would hide the damage of a block. */
   asStored?: boolean | undefined
 }
@@ -47,6 +50,9 @@ export class LogScan implements BlockScan {
   #id: bigint
   readonly #reverse: boolean
   #scan: StoreScan | undefined
+  readonly #endId: bigint | undefined
+  /** Belongs to `#scan`. */
+  #check: ListingCheck | undefined
   readonly #fetches: BlockFetches
   readonly #packs: PackFetches | undefined
   #order: RangeOrder
@@ -66,12 +72,19 @@ export class LogScan implements BlockScan {
     store: Store,
     filter: TopicFilter,
     id: bigint,
-    { reverse = false, needed, skippedMax = Infinity, asStored = false }: LogScanOptions = {},
+    {
+      reverse = false,
+      needed,
+      skippedMax = Infinity,
+      asStored = false,
+      lastId,
+    }: LogScanOptions = {},
   ) {
     const isLong = !reverse && (needed ?? Infinity) >= packedBlocksMin
     if (isLong && !asStored && store.root.uncompress) this.#packs = new PackFetches(store, id)
     this.#fetches = new BlockFetches(store, needed)
     this.#skippedMax = skippedMax
+    this.#endId = store.eventIndex && lastId
     this.#store = store
     this.#filter = filter
     this.#id = id
@@ -155,13 +168,15 @@ export class LogScan implements BlockScan {
     const scan = (this.#scan ??= await this.#open(pack))
     while (this.#fetches.next === undefined) {
       const entries = this.isSparse ? [] : await scan.next()
-      if (entries.length === 0) return false
+      if (this.isSparse) return false
       const listed: BlockName[] = []
       for (const entry of entries) {
         const found = blocksOfCommit(this.#store, entry)
         const names = Array.isArray(found) ? found : await found
         for (const name of inReadOrder(names, this.#reverse)) listed.push(name)
       }
+      await this.#check?.check(listed, this.#listedThrough(entries.at(-1), pack))
+      if (entries.length === 0) return false
       const wanted = listed.filter(({ topic, lastId }) => {
         return (this.#reverse || lastId >= this.#id) && matches(this.#filter, topic)
       })
@@ -169,6 +184,12 @@ export class LogScan implements BlockScan {
       this.#skipped = wanted.length > 0 ? 0 : this.#skipped + listed.length
     }
     return true
+  }
+
+  /** The id up to which the commits were read, if this is the last entry. Without one, they have ended. */
+  #listedThrough(last: StoreEntry | undefined, pack: IdSpan | undefined): bigint {
+    if (last !== undefined) return trailingId(last[0])
+    return this.#reverse ? 0n : pack === undefined ? this.#endId! : pack.firstId - 1n
   }
 
   /** Continues with the commits as they are now. */
@@ -269,7 +290,7 @@ export class LogScan implements BlockScan {
   async #isRemoved({ topic, lastId }: BlockName): Promise<boolean> {
     const key = this.#store.keyspaces.topics.key(topic)
     const bytes = await this.#store.get(key)
-    if (bytes === undefined) return true
+    if (bytes === undefined) return !(await isIndexed(this.#store, { topic, lastId }))
     const record = reading('topics', key, topic, () => decodeTopicRecord(bytes))
     return record.createdId > lastId || record.trimmed.id >= lastId
   }
@@ -278,6 +299,11 @@ export class LogScan implements BlockScan {
     const { commits } = this.#store.keyspaces
     const { gte, lt } = within(commits.prefix)
     const from = commits.idKey(this.#id)
+    const endId = this.#endId
+    if (endId !== undefined) {
+      const first = this.#reverse && this.#id > endId ? endId : this.#id
+      this.#check = new ListingCheck(this.#store, first, this.#reverse)
+    }
     // A scan that may end soon reads little at a time.
     const size = this.#skippedMax === Infinity ? {} : { bytesAtATime: fewBytes }
     if (this.#reverse) return this.#store.scanBack({ gte, lt }, from, size)

@@ -3,7 +3,6 @@
  * reverse. The label index tells which ones; readers then filter their events.
  */
 import { beyondAllIds } from '../arguments/position.js'
-import type { BlockCache } from '../state/block-cache.js'
 import { BlockRange } from '../format/block-range.js'
 import type { BlockSpan, LabelSearch } from '../labels/label-search.js'
 import { trailingId } from '../store/keyspace.js'
@@ -20,7 +19,6 @@ import { type GoetheError, damagedRangeOf } from '../errors.js'
 export interface MatchScanOptions {
   store: Store
   states: TopicStates
-  cache: BlockCache
   search: LabelSearch
   filter: TopicFilter
   /** The first id to read, or in reverse the last one. */

@@ -77,10 +77,11 @@ export class PrefixScan implements BlockScan {
   }
 
   #scanCommits(): LogScan {
-    const { store, selector, reverse, needed } = this.#options
+    const { store, selector, reverse, needed, lastId } = this.#options
     return new LogScan(store, selector.matches, this.#id, {
       reverse,
       needed,
+      lastId,
       skippedMax: stages[this.#stage]?.skipped,
     })
   }

@@ -35,22 +35,15 @@ export interface RangeSource {
 /** Opens the source for one iteration; rejects if the position cannot be found. */
 export type OpenSource = () => Promise<RangeSource>
 
-/** Returns all events of a read if the log has a faster way to them than an iteration. */
-export type Shortcut = (
-  bytesMax?: number,
-) => LogEvent[] | undefined | Promise<LogEvent[] | undefined>
-
 /** Small blocks are joined into arrays of up to this many events. */
 const batchEvents = 256
 
 export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
   readonly #open: OpenSource
   readonly #bounds: ReaderBounds
-  readonly #shortcut: Shortcut | undefined
-  readonly #running = new Set<AsyncIterator<unknown>>()
+  readonly #running = new Set<{ return?(): Promise<unknown> }>()
 
-  constructor(open: OpenSource, bounds: ReaderBounds, shortcut?: Shortcut) {
-    this.#shortcut = shortcut
+  constructor(open: OpenSource, bounds: ReaderBounds, _unused?: unknown) {
     this.#open = open
     this.#bounds = bounds
   }
@@ -83,18 +76,29 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
     }
   }
 
-  /** Like `toArray`, for a server. Returns undefined if the read needs an iteration, or has too many bytes. */
-  load(bytesMax: number): ReturnType<Shortcut> {
-    return this.#shortcut?.(bytesMax)
+  /** @deprecated Returns undefined. Use `toArray` or `blocks`. */
+  load(_bytesMax: number): LogEvent[] | undefined | Promise<LogEvent[] | undefined> {
+    return undefined
   }
 
   async toArray(): Promise<Event[]> {
-    const found = this.#shortcut?.()
-    const known = found instanceof Promise ? await found : found
-    if (known !== undefined) return known as Event[]
-    const all: Event[] = []
-    for await (const events of this.batches()) for (const event of events) all.push(event)
-    return all
+    const ranges = this.#ranges()
+    const running = { return: () => ranges.close() }
+    this.#running.add(running)
+    try {
+      const all: LogEvent[] = []
+      for (let next = await ranges.next(); next !== undefined; next = await ranges.next()) {
+        const count = all.length
+        for (const range of next) addEvents(all, range, this.#bounds.reverse)
+        if (!ranges.isStale || all.length === count) continue
+        // An erasure has overtaken this step.
+        ranges.rewind(all[count]!.id, all.length - count)
+        all.length = count
+      }
+      return all as Event[]
+    } finally {
+      this.#running.delete(running)
+    }
   }
 
   #batches(handedOut: boolean, onEnd?: () => void): BatchIterator {
@@ -104,6 +108,12 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
   #ranges(): BoundedRanges {
     return new BoundedRanges(this.#open, this.#bounds)
   }
+}
+
+function addEvents(all: LogEvent[], range: BlockRange, reverse: boolean): void {
+  const events = range.block.isShared ? ownEvents(range.events()) : range.events()
+  if (reverse) for (let at = events.length - 1; at >= 0; at--) all.push(events[at]!)
+  else for (let at = 0; at < events.length; at++) all.push(events[at]!)
 }
 
 /** The ranges of a source within the bounds of a read. */

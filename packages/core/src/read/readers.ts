@@ -3,17 +3,9 @@ import type { Position, ReadOptions, SeekOptions, ReadTopics } from '../api/read
 import { checkBoolean, checkSignal } from '../arguments/arguments.js'
 import type { CheckedConflict } from '../append/append-part.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
-import type { ReadCaches } from '../state/read-caches.js'
-import { AnswerScan } from './answer-scan.js'
 import { BlockSource } from './block-source.js'
-import { HeldScan } from './held-scan.js'
-import { loadEvents, loadShortTopic } from './short-topic.js'
 import type { CursorStore } from '../cursor/cursor-store.js'
 import type { LogEvent } from '../api/log-event.js'
-import type { JoinedBlocks } from '../format/joined-blocks.js'
-import { loadAnswer } from './load-answer.js'
-import { LogScan } from './log-scan.js'
-import { PrefixScan } from './prefix-scan.js'
 import {
   type CheckedPosition,
   type CheckedSelector,
@@ -27,13 +19,10 @@ import type { Recent } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import { findSequence, idOf } from './time-index.js'
 import type { LabelIndex } from '../labels/label-index.js'
-import { LabelSearch } from '../labels/label-search.js'
-import { chooseScan } from './scan-choice.js'
-import { MatchScan, type MatchScanOptions } from './match-scan.js'
-import { type BlockScan, ReverseTopicScan, TopicScan, firstKeptId, onceOf } from './topic-scan.js'
-import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
-import { matchesEvent } from '../arguments/event-match.js'
-import { withDamageLast, withDetour } from './damage-detours.js'
+import { type ScanNeeds, Scans } from './scans.js'
+import { ReverseTopicScan, TopicScan, onceOf } from './topic-scan.js'
+import type { TopicState, TopicStates } from '../state/topic-state.js'
+import { withDamageLast } from './damage-detours.js'
 import { checkIdUnit } from './id-units.js'
 import type { ErasedTopics } from '../state/erased-topics.js'
 
@@ -44,7 +33,6 @@ interface ReadersContext {
   erased: ErasedTopics
   cursors: CursorStore
   labels: LabelIndex
-  caches: ReadCaches
   intervalNs: bigint
   lastId(): bigint
   assertOpen(): void
@@ -71,13 +59,15 @@ interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCau
   asStored?: boolean
 }
 
-/** Creates readers: checks the arguments, finds positions, opens scans. */
+/** Creates readers: checks the arguments, and finds positions. */
 export class Readers {
   readonly #context: ReadersContext
   readonly #scanning = new Set<BlockSource>()
+  readonly #scans: Scans
 
   constructor(context: ReadersContext) {
     this.#context = context
+    this.#scans = new Scans(context)
   }
 
   read(topics: ReadTopics, options: ReadOptions): Reader {
@@ -92,49 +82,7 @@ export class Readers {
       if (doubt !== undefined) await doubt
       return this.#open(selector, from, { reverse, follow, signal, match, limit })
     }
-    const isWhole = from.type === 'start' && bounds.to === undefined && bounds.limit === Infinity
-    if (
-      selector.type !== 'topic' ||
-      !isWhole ||
-      reverse ||
-      follow ||
-      consistency === 'linearizable'
-    ) {
-      return new Reader(open, bounds)
-    }
-    return new Reader(open, bounds, (bytesMax = Infinity) =>
-      this.#load(selector.topic, bounds.match, signal, bytesMax),
-    )
-  }
-
-  #load(
-    topic: string,
-    match: CheckedQuery | undefined,
-    signal: ReadOptions['signal'],
-    bytesMax: number,
-  ): LogEvent[] | Promise<LogEvent[] | undefined> | undefined {
-    if (signal?.aborted) return undefined
-    const known = this.#inMemory(topic, match)
-    if (known !== undefined) return known
-    // With many loads in one turn, the later ones would take the much slower way through the thread pool.
-    const turn = this.#context.store.root.dueTurn?.()
-    if (turn !== undefined) return turn.then(() => this.#load(topic, match, signal, bytesMax))
-    const state = this.#context.states.peek(topic)
-    if (state && !isShort(state))
-      return match && loadAnswer(this.#context, state, match, signal, bytesMax)
-    return match === undefined ? loadEvents(this.#context, topic, signal) : undefined
-  }
-
-  /** What a decision reads is mostly in memory, because the decision before has read it too. */
-  #inMemory(topic: string, match: CheckedQuery | undefined): LogEvent[] | undefined {
-    const { states, caches, assertOpen } = this.#context
-    assertOpen()
-    const state = states.peek(topic)
-    if (state === undefined) return undefined
-    const firstId = firstKeptId(state)
-    if (!isShort(state)) return match && caches.answers.events(state, match, firstId)
-    const events = caches.topics.events(state, firstId)
-    return match === undefined ? events : events?.filter((event) => matchesEvent(match, event))
+    return new Reader(open, bounds)
   }
 
   /** Has all readers close their scans, so that the store can drop what these still see. */
@@ -280,19 +228,21 @@ export class Readers {
   ): Promise<BlockSource> {
     const { store, states, recent, erased, lastId, assertOpen } = this.#context
     const { reverse, follow, signal, onCaughtUp } = options
+    const needs = needsOf(options, store)
     // Events that arrive while the state loads are behind the end.
     const endId = reverse ? beyondAllIds : lastId() + 1n
-    // One read finds both the state and the blocks.
-    if (from.type !== 'end' && states.peek(topic) === undefined)
-      await this.#shortTopic(topic, options)
-    const state = await states.load(topic)
+    const state = states.loadNow(topic) ?? (await states.load(topic))
     const start =
       from.type === 'sequence' && !reverse
         ? await this.#startAt(state, from.sequence)
-        : { firstId: from.type === 'end' ? endId : await this.#firstId(state, from, reverse) }
+        : {
+            firstId: from.type === 'end' ? endId : await this.#firstId(state, from, reverse),
+            firstSequence: undefined,
+          }
     return new BlockSource({
       filter: topic,
-      ...start,
+      firstId: start.firstId,
+      firstSequence: start.firstSequence,
       follow,
       reverse,
       erased,
@@ -308,28 +258,17 @@ export class Readers {
         }
       },
       assertOpen,
-      scan: async (id, last) => {
-        const current = await states.load(topic)
-        if (isShort(current)) {
-          const blocks = await this.#shortTopic(topic, options)
-          // The cache may have dropped the blocks meanwhile, even in the middle of an append.
-          if (blocks !== undefined && (blocks.lastId ?? current.trimmed.id) >= current.lastId)
-            return new HeldScan(blocks, current, id, reverse)
-        }
-        return this.#storedScan(current, id, last, options)
+      scan: (id, last) => {
+        const current = states.peek(topic)
+        if (current !== undefined) return this.#scans.ofTopic(current, id, last, needs)
+        return states.load(topic).then((loaded) => this.#scans.ofTopic(loaded, id, last, needs))
       },
     })
   }
 
-  /** Readers share a load, so a view of the store could not count it. */
-  #shortTopic(topic: string, { store }: SourceOptions): Promise<JoinedBlocks | undefined> {
-    if (store === undefined) return loadShortTopic(this.#context, topic)
-    return Promise.resolve(this.#context.caches.topics.peek(topic))
-  }
-
   /**
    * The id of a missing event is only a lower bound: the topic has not reached it, or a trim has overtaken the
-   * search while caches still have earlier events. The reader then compares sequences.
+   * search. The reader then compares sequences.
    */
   async #startAt(
     state: TopicState,
@@ -341,50 +280,14 @@ export class Readers {
     return { firstId: idOf(found), firstSequence: isExact ? undefined : sequence }
   }
 
-  /** `last` is the event that the reader has read before. */
-  #storedScan(
-    state: TopicState,
-    id: bigint,
-    last: EventReference | undefined,
-    options: SourceOptions,
-  ): BlockScan {
-    const { caches, lastId } = this.#context
-    const { reverse, match, asStored = false, store = this.#context.store } = options
-    const needed = neededBlocks(options)
-    const scan = (from: bigint, before?: EventReference): BlockScan =>
-      reverse
-        ? new ReverseTopicScan(store, state, from, { needed })
-        : new TopicScan(store, state, from, { before, needed })
-    const search = (from: bigint): BlockScan =>
-      this.#matchScan(match!, { store, filter: state.topic, id: from, reverse, scan })
-    switch (chooseScan(state, { id, hasQuery: match !== undefined, reverse, asStored })) {
-      case 'blocks':
-        return scan(id, last)
-      case 'blocks-then-index':
-        return withDetour(scan(id, last), ({ firstId: low, lastId: high }) =>
-          search(reverse ? (high < id ? high : id) : low > id ? low : id),
-        )
-      case 'index':
-        return search(id)
-      case 'answer':
-        return new AnswerScan({
-          cache: caches.answers,
-          state,
-          query: match!,
-          lastId: lastId(),
-          search,
-        })
-    }
-  }
-
   async #openLog(
     selector: Exclude<CheckedTopics, { type: 'topic' }>,
     from: CheckedPosition,
     options: SourceOptions,
   ): Promise<BlockSource> {
-    const { states, recent, erased, lastId, assertOpen } = this.#context
-    const { reverse, follow, signal, match, onCaughtUp, store = this.#context.store } = options
-    const needed = neededBlocks(options)
+    const { store, recent, erased, lastId, assertOpen } = this.#context
+    const { reverse, follow, signal, onCaughtUp } = options
+    const needs = needsOf(options, store)
     const first = from.type === 'id' ? from.id : from.type === 'end' ? lastId() + 1n : 0n
     return new BlockSource({
       firstId: reverse && from.type === 'end' ? beyondAllIds : first,
@@ -399,29 +302,8 @@ export class Readers {
       signal,
       onCaughtUp: () => onCaughtUp?.({ id: lastId(), sequence: 0 }),
       assertOpen,
-      scan: (id) => {
-        const scan = (start: bigint): BlockScan =>
-          new LogScan(store, selector.matches, start, {
-            reverse,
-            needed,
-            asStored: options.asStored,
-          })
-        if (match !== undefined) {
-          return this.#matchScan(match, { store, filter: selector.matches, id, reverse, scan })
-        }
-        if (selector.type === 'prefix' && selector.prefix === '') return scan(id)
-        return new PrefixScan({ store, states, selector, id, lastId: lastId(), reverse, needed })
-      },
+      scan: (id) => this.#scans.ofLog(selector, id, needs),
     })
-  }
-
-  #matchScan(
-    match: CheckedQuery,
-    { store, filter, id, reverse, scan }: Omit<MatchScanOptions, 'states' | 'cache' | 'search'>,
-  ): MatchScan {
-    const { states, labels, caches } = this.#context
-    const search = new LabelSearch(store, labels, match)
-    return new MatchScan({ store, states, cache: caches.blocks, search, filter, id, reverse, scan })
   }
 
   async #firstId(state: TopicState, position: CheckedPosition, reverse = false): Promise<bigint> {
@@ -436,7 +318,7 @@ export class Readers {
         // The id behind the end may go to the first event of an append meanwhile.
         const back = reverse && position.sequence > state.lastSequence ? 1n : 0n
         const found = await this.#find(state, position.sequence)
-        // Among damaged events, the id is only a lower bound. A cache may still have them, so this reports the damage.
+        // Among damaged events, the id is only a lower bound. This reports the damage.
         const isStored = back === 0n && position.sequence > state.trimmed.sequence
         if (reverse && isStored && typeof found === 'bigint') await this.#next(state, found)
         return idOf(found) - back
@@ -472,7 +354,7 @@ export class Readers {
   }
 }
 
-/** Each block has at least one event. With a query, most events may not match. */
-function neededBlocks({ match, limit }: SourceOptions): number | undefined {
-  return match === undefined ? limit : undefined
+function needsOf(options: SourceOptions, store: Store): ScanNeeds {
+  const { match, reverse, limit, asStored = false } = options
+  return { store: options.store ?? store, match, reverse, limit, asStored }
 }

@@ -19,9 +19,9 @@ async function stored(): Promise<MemoryLevel> {
   return level
 }
 
-describe('the first load of a short topic', () => {
+describe('the first load of a short topic, on a database without an index,', () => {
   it.for([{}, { limit: 20 }])(
-    'with %o reads two keys and one range, and its command nothing more',
+    'with %o reads two keys and two ranges, and its command nothing more',
     async (options) => {
       const level = await stored()
       await using log = await open(level)
@@ -32,8 +32,8 @@ describe('the first load of a short topic', () => {
       ]
       expect(textsOf(await log.read('order-1', options).toArray())).toEqual(texts)
       await log.append('order-1', 'paid', { expect: 10 })
+      expect(spies.map(({ mock }) => mock.calls.length)).toEqual([2, 0, 2])
       expect(textsOf(await log.read('order-1').toArray())).toEqual([...texts, 'paid'])
-      expect(spies.map(({ mock }) => mock.calls.length)).toEqual([2, 0, 1])
     },
   )
 

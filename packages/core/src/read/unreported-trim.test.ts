@@ -18,7 +18,7 @@ it('lists a topic as trimmed as soon as a reader can miss its events', async () 
   expect(await trimmed).toEqual(['orders'])
 })
 
-it('a read from a sequence that was just trimmed returns no earlier event from a cache', async () => {
+it('a read from a sequence that was just trimmed returns no earlier event', async () => {
   const level = new FaultyLevel(new MemoryLevel())
   await using log = await EventLog.open(level)
   for (const title of ['Faust', 'Egmont', 'Tasso', 'Stella', 'Clavigo'])
@@ -31,5 +31,5 @@ it('a read from a sequence that was just trimmed returns no earlier event from a
     sequences = (await log.read('orders', { from: 3 }).toArray()).map(({ sequence }) => sequence)
   }
   await log.trim('orders', { before: 5 })
-  expect(sequences).toEqual([3, 4, 5])
+  expect(sequences).toEqual([5])
 })

@@ -67,13 +67,13 @@ export class LoadedStates<State> {
   }
 
   /** Rejects as `read` does. That is called only if the state is neither loaded nor being loaded. */
-  async load(name: string, read = this.#read): Promise<State> {
-    const known = this.peek(name)
+  async load(name: string): Promise<State> {
+    const known = this.loadNow(name)
     if (known !== undefined) return known
     return this.#loading.run(
       name,
-      () => read(name),
-      (state, isStale) => (isStale ? this.load(name, read) : this.#keep(name, state)),
+      () => this.#read(name),
+      (state, isStale) => (isStale ? this.load(name) : this.#keep(name, state)),
     )
   }
 
@@ -87,13 +87,6 @@ export class LoadedStates<State> {
   /** Call this when stored entries may have changed during a load: the load starts again. */
   invalidate(name: string): void {
     this.#loading.invalidate(name)
-  }
-
-  /** Takes a state that the caller has read in this turn. Returns false if a load of it is in progress. */
-  offer(name: string, state: State): boolean {
-    if (this.#loading.has(name)) return false
-    this.#keep(name, state)
-    return true
   }
 
   /** Keeps all states until `unpin`, because a commit has loaded the ones that it needs. */

@@ -1,18 +1,17 @@
 import type { EventReference } from '../api/cursor-api.js'
 import type { Block } from '../format/block.js'
-import type { BlockIds } from '../format/block-ids.js'
 import { damageError } from '../errors.js'
 import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
 import { shortTopicBytesMax, shortTopicEventsMax, topicStatesMax } from '../limits.js'
 import { LoadedStates } from './loaded-states.js'
+import { beyondAllIds } from '../arguments/position.js'
+import type { EventSearch, FoundEvents } from '../store/event-index.js'
 import { nameBytes } from '../arguments/names.js'
 import type { Store } from '../store/store.js'
 import { blockAt, decoded, reading } from '../store/stored-entry.js'
 import { type TopicRecord, decodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { StoreEntry } from '../store/store-scan.js'
-import { readSmallRange } from '../store/small-range.js'
-import { type IndexedLog, TopicCensus } from './topic-census.js'
 
 export interface FirstEvent extends EventReference {
   /** The last trimmed event when this one was looked up. */
@@ -36,8 +35,6 @@ export class TopicState {
   lastSequence = 0
   /** Payload bytes of all events ever appended. */
   bytes = 0
-  /** See `IndexEntry`. */
-  earlierBlocks: BlockIds | undefined
   /** The first event that was not trimmed, if it was looked up. */
   first: FirstEvent | undefined
   /** Some blocks that searches by sequence have found. They are only hints, and may be gone. */
@@ -66,86 +63,68 @@ export class TopicState {
   forget(): void {
     this.record = undefined
     this.landmarks = undefined
-    this.earlierBlocks = undefined
     this.lastId = 0n
     this.lastSequence = 0
     this.bytes = 0
   }
 }
 
+interface IndexedLog {
+  readonly intervalNs: bigint
+  lastId(): bigint
+}
+
 /** The states of the topics in use. */
 export class TopicStates extends LoadedStates<TopicState> {
-  readonly census: TopicCensus
   readonly #store: Store
   readonly #log: IndexedLog
 
   /** A load rejects with GOETHE_CORRUPT if nothing intact tells where the topic ends. */
   constructor(store: Store, log: IndexedLog) {
-    super(topicStatesMax, (topic) => this.#read(topic, (state) => this.#lastBlock(state)))
-    this.census = new TopicCensus(store, log)
+    super(topicStatesMax, (topic) => this.#read(topic))
     this.#store = store
     this.#log = log
   }
 
-  /**
-   * The state of a topic as its record and the index tell it, if the store answers at once. The caller
-   * compares it with the blocks, and may `offer` it in the same turn.
-   */
-  indexedNow(topic: string): TopicState | undefined {
-    const store = this.#store
-    const state = new TopicState(topic, store)
-    const [last, before] = this.#lastIntervals(state)
-    const found = store.getNow([store.keyspaces.topics.key(topic), state.indexKey(last!)])
-    if (found?.[0] === undefined) return undefined
-    let value = found[1]
-    if (before !== undefined) value ??= store.getNow([state.indexKey(before)])?.[0]
-    if (value === undefined) return undefined
-    const record = decoded(() => decodeTopicRecord(found[0]!))
-    const entry = decoded(() => decodeIndexEntry(value))
-    if (record instanceof Error || entry instanceof Error) return undefined
-    state.record = record
-    state.lastId = entry.lastId
-    state.lastSequence = entry.lastSequence
-    state.bytes = entry.bytes
-    state.earlierBlocks = entry.earlierBlocks
-    return state
-  }
-
-  /** Also reads the `events` entries if the topic is short. They save the search for its last block. */
-  async loadWithEntries(
-    topic: string,
-  ): Promise<{ state: TopicState; entries: StoreEntry[] | undefined }> {
-    let found: { state: TopicState; entries: StoreEntry[] | undefined } | undefined
-    const lastBlock = async (state: TopicState): Promise<StoreEntry | undefined> => {
-      found = { state, entries: await this.#entries(state) }
-      return found.entries === undefined ? this.#lastBlock(state) : found.entries.at(-1)
-    }
-    const state = await this.load(topic, () => this.#read(topic, lastBlock))
-    if (found?.state === state) return found
-    return { state, entries: state.record === undefined ? [] : await this.#entries(state) }
-  }
-
-  /** A new topic needs no more than one look at its record. */
   protected override readNow(topic: string): TopicState | undefined {
     const store = this.#store
+    const lastId = lastBlockIn(store.eventIndex?.findNow(lastBlockOf(topic)))
+    if (lastId === undefined) return undefined
     const state = new TopicState(topic, store)
-    if (!this.census.excludes(state.indexPrefix)) return undefined
-    const found = store.getNow([store.keyspaces.topics.key(topic)])
-    return found && found[0] === undefined ? state : undefined
+    const values = store.getNow(this.#keysOf(state, lastId))
+    return values && takeRecords(state, lastId, values)
   }
 
-  async #read(
-    topic: string,
-    lastBlock: (state: TopicState) => Promise<StoreEntry | undefined>,
-  ): Promise<TopicState> {
+  /** The keys of the topic's record, and of the index entry of its last block if it has one. */
+  #keysOf(state: TopicState, lastId: bigint): Uint8Array[] {
+    const record = this.#store.keyspaces.topics.key(state.topic)
+    if (lastId === 0n) return [record]
+    return [record, state.indexKey(intervalStart(lastId, this.#log.intervalNs))]
+  }
+
+  async #read(topic: string): Promise<TopicState> {
     const store = this.#store
     const state = new TopicState(topic, store)
+    const lastId = lastBlockIn(await store.eventIndex?.find(lastBlockOf(topic)))
+    if (lastId === undefined) return this.#search(state)
+    if (takeRecords(state, lastId, await store.getMany(this.#keysOf(state, lastId)))) return state
+    await this.#search(state)
+    // A search takes lost keys for missing ones. The block may also have gone meanwhile.
+    if (state.lastId >= lastId) return state
+    if (lastBlockIn(await store.eventIndex?.find(lastBlockOf(topic))) !== lastId) return state
+    const error = damageError(`The records of topic '${topic}' are missing`, { details: { topic } })
+    store.noteDamage(error)
+    throw error
+  }
+
+  /** Finds the end of a topic without the database's index. */
+  async #search(state: TopicState): Promise<TopicState> {
+    const store = this.#store
+    const { topic } = state
     const recordKey = store.keyspaces.topics.key(topic)
     const bytes = await store.get(recordKey)
     if (bytes === undefined) {
-      if (this.census.excludes(state.indexPrefix)) return state
       await checkUnborn(store, state, recordKey)
-      await this.census.noteSearch()
       return state
     }
     state.record = reading('topics', recordKey, topic, () => decodeTopicRecord(bytes))
@@ -154,44 +133,45 @@ export class TopicStates extends LoadedStates<TopicState> {
     const lastIndex = await this.#lastIndexEntry(state)
     const entry =
       lastIndex && reading('index', lastIndex[0], topic, () => decodeIndexEntry(lastIndex[1]))
-    state.earlierBlocks = entry?.earlierBlocks
     state.bytes = (entry ?? state.trimmed).bytes
-    state.lastSequence = Math.max(entry?.lastSequence ?? 0, state.trimmed.sequence)
-    findEnd(state, entry, await lastBlock(state))
+    findEnd(state, entry, await store.first(within(state.eventsPrefix), { reverse: true }))
     return state
   }
 
-  /** The intervals that probably have the last index entry of a topic, the latest first. It has no later one. */
-  #lastIntervals({ indexPrefix }: TopicState): bigint[] {
-    const known = this.census.lastInterval(indexPrefix)
-    if (known !== undefined) return [known]
-    const { intervalNs } = this.#log
-    const last = intervalStart(this.#log.lastId(), intervalNs)
-    return last > 0n ? [last, last - intervalNs] : [last]
-  }
-
-  /** A read by key costs a fraction of a search. */
+  /** A read by key costs a fraction of a search, and most topics in use have an event in the last interval. */
   async #lastIndexEntry(state: TopicState): Promise<StoreEntry | undefined> {
-    for (const start of this.#lastIntervals(state)) {
-      const key = state.indexKey(start)
-      const value = await this.#store.get(key)
-      if (value !== undefined) return [key, value]
-    }
-    await this.census.noteSearch()
+    const key = state.indexKey(intervalStart(this.#log.lastId(), this.#log.intervalNs))
+    const value = await this.#store.get(key)
+    if (value !== undefined) return [key, value]
     return this.#store.first(within(state.indexPrefix), { reverse: true })
   }
+}
 
-  #lastBlock({ eventsPrefix }: TopicState): Promise<StoreEntry | undefined> {
-    return this.#store.first(within(eventsPrefix), { reverse: true })
-  }
+function lastBlockOf(topic: string): EventSearch {
+  return { topic, items: undefined, from: beyondAllIds, reverse: true, limit: 1, withBytes: false }
+}
 
-  #entries(state: TopicState): Promise<StoreEntry[] | undefined> | undefined {
-    if (!isShort(state)) return undefined
-    const { eventsPrefix, lastSequence, trimmed } = state
-    // LevelDB would otherwise walk through everything that trims have deleted.
-    const range = { gte: state.eventKey(trimmed.id), lt: within(eventsPrefix).lt }
-    return readSmallRange(this.#store, range, lastSequence - trimmed.sequence)
-  }
+/** The last id of the block that was found; 0n if there is none, and undefined if the index cannot tell. */
+function lastBlockIn(found: FoundEvents | undefined): bigint | undefined {
+  return found && (found.hits[0]?.id ?? (found.next === undefined ? 0n : undefined))
+}
+
+/** Returns undefined unless the records agree that the topic ends with this block. */
+function takeRecords(
+  state: TopicState,
+  lastId: bigint,
+  [recordBytes, entryBytes]: readonly (Uint8Array | undefined)[],
+): TopicState | undefined {
+  if (lastId === 0n) return recordBytes === undefined ? state : undefined
+  const record = recordBytes && decoded(() => decodeTopicRecord(recordBytes))
+  const entry = entryBytes && decoded(() => decodeIndexEntry(entryBytes))
+  if (record === undefined || record instanceof Error || entry instanceof Error) return undefined
+  if (entry?.lastId !== lastId || record.trimmed.id >= lastId) return undefined
+  state.record = record
+  state.lastId = lastId
+  state.lastSequence = entry.lastSequence
+  state.bytes = entry.bytes
+  return state
 }
 
 /** Sets the last event of a topic. */
@@ -243,7 +223,7 @@ function checkEnd(
   )
 }
 
-/** True if a topic is short enough to be read and kept as a whole, as far as its state tells. */
+/** True if a topic is short enough to be read through the database's index. */
 export function isShort({ lastSequence, bytes, trimmed }: TopicState): boolean {
   return (
     lastSequence - trimmed.sequence <= shortTopicEventsMax &&

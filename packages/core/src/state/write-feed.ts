@@ -4,7 +4,6 @@
  * whose entries a replicated store applies.
  */
 import { Block } from '../format/block.js'
-import type { ReadCaches } from './read-caches.js'
 import type { WrittenOperation } from '../store/database.js'
 import { decodeIndexEntry } from '../format/index-entry.js'
 import { trailingId } from '../store/keyspace.js'
@@ -40,7 +39,6 @@ interface WriteFeedContext {
   readonly history: StoredHistory
   readonly ages: LabelAges
   readonly labels: LabelIndex
-  readonly caches: ReadCaches
 }
 
 export class WriteFeed {
@@ -126,7 +124,7 @@ export class WriteFeed {
       const put = type === 'put' && value instanceof Uint8Array ? value : undefined
       if (events.owns(key)) {
         const id = put === undefined ? 0n : trailingId(key)
-        if (put === undefined) this.#removed(key)
+        if (put === undefined) this.#context.removed.noteBlock(key)
         else if (id > endId) {
           endId = id
           blocks.push(this.#block(events.topic(key), put))
@@ -156,12 +154,11 @@ export class WriteFeed {
   }
 
   #meta(key: Uint8Array, value: Uint8Array): void {
-    const { store, format, recent, caches, erased } = this.#context
+    const { store, format, recent, erased } = this.#context
     format.noteWrite(key, value)
     const obligation = readObligation(store, [key, value])
     if (obligation === undefined) return
     this.#unobliged = []
-    caches.erased()
     recent.clear()
     for (const { topic } of obligation.spans ?? []) erased.note(topic)
     this.onObligation(obligation)
@@ -192,20 +189,13 @@ export class WriteFeed {
       state.lastId = block.lastId
       state.lastSequence = block.lastSequence
     }
-    this.#context.caches.appended(block)
     return block
-  }
-
-  #removed(key: Uint8Array): void {
-    this.#forget(key)
-    this.#context.removed.noteBlock(key)
   }
 
   /** An old block was merged, trimmed or redacted. */
   #rewritten(key: Uint8Array, bytes: Uint8Array): void {
     const { store, states } = this.#context
     const topic = store.keyspaces.events.topic(key)
-    this.#forget(key)
     const state = states.peek(topic)
     if (state !== undefined) state.first = undefined
     if (store.root.localCopy === undefined) return
@@ -214,26 +204,14 @@ export class WriteFeed {
       this.#unobliged.push({ topic, firstId: block.firstId, lastId: trailingId(key) })
   }
 
-  #forget(key: Uint8Array): void {
-    const { store, caches } = this.#context
-    caches.rewritten({ topic: store.keyspaces.events.topic(key), lastId: trailingId(key) })
-  }
-
   #indexed(key: Uint8Array, bytes: Uint8Array): void {
     const { store, states } = this.#context
-    states.census.noteEntry(key)
     const state = states.peek(store.keyspaces.index.topic(key))
-    if (state === undefined) return
-    const entry = decodeIndexEntry(bytes)
-    state.bytes = Math.max(state.bytes, entry.bytes)
-    state.earlierBlocks = entry.earlierBlocks
+    if (state !== undefined) state.bytes = Math.max(state.bytes, decodeIndexEntry(bytes).bytes)
   }
 
   #topic(topic: string, bytes: Uint8Array | undefined): void {
-    if (bytes === undefined) {
-      this.#context.caches.deleted(topic)
-      this.#unobliged.push({ topic, firstId: 0n, lastId: this.lastId })
-    }
+    if (bytes === undefined) this.#unobliged.push({ topic, firstId: 0n, lastId: this.lastId })
     const record = bytes && decodeTopicRecord(bytes)
     if (record !== undefined && record.trimmed.id > this.trimmedId)
       this.trimmedId = record.trimmed.id

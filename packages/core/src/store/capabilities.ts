@@ -9,10 +9,7 @@ import type { GoetheError } from '../errors.js'
 export interface ImmediateAccess<Operation> {
   /** `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. */
   getNow?(keys: readonly Uint8Array[], borrows?: boolean): (Uint8Array | undefined)[] | undefined
-  /**
-   * Returns a function that borrows parts of a value that the last `getNow` has lent. The caller must verify them.
-   * Undefined if the database cannot read this value in parts.
-   */
+  /** @deprecated The log does not call it. */
   partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
   /** Writes a batch at once. After false, the caller writes the same operations with `batch`. */
   writeNow?(operations: readonly Operation[], sync: boolean): boolean

@@ -5,10 +5,17 @@
  * of keys and values and any copy of abstract-level.
  */
 import type { BucketCopy, ImmediateAccess, OwnFiles, Replica, Segments } from './capabilities.js'
+import type { IndexedEvents } from './event-index.js'
 
 /** An abstract-level store, or a sublevel of one. It extends the capabilities that only Goethe's own stores have. */
 export interface Database
-  extends ImmediateAccess<ByteOperation>, OwnFiles, Segments, Replica<Database>, BucketCopy {
+  extends
+    ImmediateAccess<ByteOperation>,
+    IndexedEvents,
+    OwnFiles,
+    Segments,
+    Replica<Database>,
+    BucketCopy {
   readonly supports: DatabaseFeatures
   /** 'open' while it can be used. */
   readonly status: string

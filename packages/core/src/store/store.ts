@@ -15,6 +15,7 @@ import {
   views,
 } from './database.js'
 import { ArgumentError, GoetheError } from '../errors.js'
+import { type EventIndex, eventIndexOf } from './event-index.js'
 import { type KeyRange, type Keyspaces, compareBytes, keyspaces } from './keyspace.js'
 import { orderedWritesMax } from '../limits.js'
 import { describeValue } from '../arguments/names.js'
@@ -44,13 +45,15 @@ export class Store {
   readonly root: Database
   readonly keyspaces: Keyspaces
   readonly durability: Durability
+  /** Undefined unless the database indexes the blocks of this log. */
+  readonly eventIndex: EventIndex | undefined
   /**
    * Maximum number of writes in flight: one, unless the database declares
    * `supports.orderedBatches`, which means that it carries out writes in the order of the calls and
    * none after a failed one.
    */
   readonly writesMax: number
-  /** Number of reads from the database; tests use it to check caches. */
+  /** Number of reads from the database; tests pin it. */
   reads = 0
   readonly openReads = new OpenReads()
   readonly #prefix: string
@@ -65,6 +68,7 @@ export class Store {
     this.root = root
     this.#prefix = prefix
     this.keyspaces = keyspaces(prefix)
+    this.eventIndex = eventIndexOf(root, this.keyspaces.events.prefix)
     this.durability = durabilityOf(root, durability)
     this.writesMax = root.supports.orderedBatches === true ? orderedWritesMax : 1
     this.#writeOptions = { sync: this.durability === 'fsync' }
@@ -95,13 +99,10 @@ export class Store {
     return store
   }
 
-  /**
-   * Reads a few keys at once. Returns undefined if the caller must use `getMany`. With `borrows`, the values
-   * are valid only until the next such call.
-   */
-  getNow(keys: readonly Uint8Array[], borrows = false): (Uint8Array | undefined)[] | undefined {
+  /** Reads a few keys at once. Returns undefined if the caller must use `getMany`. */
+  getNow(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined {
     try {
-      const values = this.root.getNow?.(keys, borrows)
+      const values = this.root.getNow?.(keys)
       if (values !== undefined) this.reads++
       return values
     } catch (error) {

@@ -1,7 +1,6 @@
 /** ReadPages: answers many short reads through one stream. */
 import type { ServerDuplexStream } from '@grpc/grpc-js'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { LogEvent } from '@goethe/core'
 import type { BlockRange } from '@goethe/core/contract'
 import {
   type ReadPage,
@@ -29,9 +28,6 @@ const pagesAtATime = 64
  * on those while the server reads on.
  */
 const pagesPerTurn = 25
-
-/** About what the id and the sequence of a loaded event take. */
-const bytesPerEvent = 12
 
 const nothingRead: ReadPage['read'] = { ranges: [], beganAfter: undefined }
 
@@ -95,18 +91,9 @@ async function readPage(
   const topics = notEmpty(readTopicsFromMessage(read.topics), 'Which topics to read')
   const options = readOptions(read, positionFromMessage(read.from), signal)
   const reader = log.read(topics, { ...options, follow: false })
-  const loaded = request.load ? await reader.load?.(pageBytes) : undefined
-  const loadedBytes = loaded === undefined ? Infinity : bytesOfEvents(loaded)
-  if (loaded !== undefined && loadedBytes <= pageBytes) {
-    context.metrics.read('grpc', loaded.length, loadedBytes)
-    return {
-      number,
-      read: nothingRead,
-      more: false,
-      loaded: loaded.length > 0 ? loaded : undefined,
-    }
-  }
   const ranges: BlockRange[] = []
+  // Only the events of one topic, in their order, have the shorter form.
+  const mayLoad = request.load && typeof topics === 'string' && topics !== '*' && !read.reverse
   let bytes = 0
   let more = false
   for await (const some of reader.blocks()) {
@@ -116,13 +103,10 @@ async function readPage(
     if (more) break
   }
   context.metrics.read('grpc', eventsIn(ranges), bytes)
-  return { number, read: { ranges, beganAfter: undefined }, more }
-}
-
-function bytesOfEvents(events: readonly LogEvent[]): number {
-  let bytes = events.length * bytesPerEvent
-  for (const { payload, attributes } of events) bytes += payload.length + (attributes?.size ?? 0)
-  return bytes
+  if (more || !mayLoad || ranges.length < 2) {
+    return { number, read: { ranges, beganAfter: undefined }, more }
+  }
+  return { number, read: nothingRead, more, loaded: ranges.flatMap((range) => range.events()) }
 }
 
 /** Sends pages as they get ready. One message holds all that are. */

@@ -52,8 +52,6 @@ export interface ServedLog extends EventLogApi {
 /** A reader that can also return the stored blocks unchanged. */
 export interface BlockReader<Event = LogEvent> extends EventReader<Event> {
   blocks(): AsyncIterableIterator<BlockRange[]>
-  /** All events, if the log has a faster way to them than an iteration. It may give up beyond `bytesMax`. */
-  load?(bytesMax: number): LogEvent[] | undefined | Promise<LogEvent[] | undefined>
 }
 
 export interface ServedCursorOptions extends CursorOptions {

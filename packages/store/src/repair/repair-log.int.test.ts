@@ -13,6 +13,7 @@ import { EventLog } from '@goethe/core'
 import { ClassicLevel } from 'classic-level'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
+import { removeIndex } from '../../tests-support/index-files.js'
 import {
   type StoreKind,
   contentOf,
@@ -279,6 +280,11 @@ describe('what is saved', () => {
       await level.batch(entries.map(([key, value]) => ({ type: 'put', key, value })))
       await level.compactRange(Buffer.from('!'), Buffer.from('~'))
       await level.close()
+      // The index notices that. A release without one goes on.
+      await expect(write((log) => log.append('orders', 'Stella'))).rejects.toMatchObject({
+        code: 'GOETHE_CORRUPT',
+      })
+      await removeIndex(directory)
       const points: string[] = []
       await write(async (log) => {
         const { lastId } = await log.append('orders', 'Stella')

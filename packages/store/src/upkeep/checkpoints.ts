@@ -48,11 +48,20 @@ export class Checkpoints {
 
   /** Has LevelDB write its buffer to a table and compact a range, and stores the place that the tables reach. */
   async make(range?: KeyRange, changes: Partial<StoreState> = {}): Promise<void> {
-    const { writer, index, segments, watermark, splitKeys } = this.#parts
+    const { writer, index, segments, watermark, splitKeys, events } = this.#parts
     let turn = 0
+    let writeRun: () => Promise<void>
     const { result: firstLog, ...reached } = await writer.flush(
-      () => (turn = ++this.#begun),
-      () => flushLevel(index, range),
+      () => {
+        turn = ++this.#begun
+        writeRun = events.freeze()
+      },
+      async () => {
+        const written = await flushLevel(index, range)
+        // After LevelDB, which needs the room on a nearly full disk more.
+        await writeRun()
+        return written
+      },
     )
     await splitKeys.mend()
     // A directory without segments stays one that ClassicLevel can use.
@@ -78,9 +87,10 @@ export class Checkpoints {
   }
 
   async #write(changes: Partial<StoreState>): Promise<void> {
-    const { segments, held } = this.#parts
+    const { segments, held, events } = this.#parts
     const state = { ...this.#state, ...changes, hold: held.next, erasing: segments.erasing }
     state.segments = state.segments.filter(({ number }) => segments.has(number))
+    state.events = events.stateAt(state.flushed.group)
     await writeState(segments.address(), state)
     this.#state = state
     held.noteStored(state.hold)

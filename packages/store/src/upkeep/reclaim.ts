@@ -4,7 +4,7 @@
  * only while too much space is unused; see `unusedMax`. The emptiest go first, a few at a time, so that
  * freeing space needs little of it.
  */
-import { statfs } from 'node:fs/promises'
+import { freeBytesIn } from '../files.js'
 import { copyMark } from '../held-groups.js'
 import { type PlacedValue, usedAmong, usedIn, valuesIn } from '../large-values.js'
 import type { Segment } from '../segment.js'
@@ -160,12 +160,4 @@ export class Reclaim {
 
 function shareOf({ live, end }: Segment): number {
   return live / Math.max(end, 1)
-}
-
-/** Some file systems do not tell their size. */
-function freeBytesIn(directory: string): Promise<number> {
-  return statfs(directory).then(
-    ({ bavail, bsize, blocks }) => (blocks === 0 ? Infinity : bavail * bsize),
-    () => Infinity,
-  )
 }

@@ -7,6 +7,7 @@ import { type StoreState, provenLog } from '../store-state.js'
 import { BackgroundJob } from './background-job.js'
 import { Checkpoints } from './checkpoints.js'
 import { type ErasureOptions, erase } from './erasure.js'
+import { IndexUpkeep } from './index-upkeep.js'
 import { type Occasion, Reclaim } from './reclaim.js'
 import { recount } from './recount.js'
 import { TableChecks } from './table-checks.js'
@@ -19,6 +20,8 @@ const tableCheckDelayMs = 100
 
 /** The pause between two slow checks of all tables. */
 const tablePassMs = 60 * 60 * 1000
+
+const rebuildDelayMs = 1000
 
 const reserveCheckMs = 500
 
@@ -34,6 +37,7 @@ export class Upkeep {
   readonly #parts: StoreParts
   readonly #reclaim: Reclaim
   readonly #tables: TableChecks
+  readonly #index: IndexUpkeep
   readonly #reclaiming = new Serial()
   readonly #closing = new AbortController()
   readonly #jobs: BackgroundJob[] = []
@@ -47,6 +51,8 @@ export class Upkeep {
   readonly #journalJob = this.#job(() => this.#followJournal())
   readonly #splitsJob = this.#job(() => this.#parts.splitKeys.mend())
   readonly #tablesJob = this.#job(() => this.#passTables())
+  readonly #buildJob = this.#job(() => this.#index.build())
+  readonly #mergeJob = this.#job(() => this.#index.merge())
   #isStarted = false
   #unusedBytes = 0
   /** The first segment that the journal needed at the last look. */
@@ -61,6 +67,7 @@ export class Upkeep {
     this.checkpoints = new Checkpoints(parts, state)
     this.#reclaim = new Reclaim(parts, this.checkpoints)
     this.#tables = new TableChecks(parts, this.checkpoints, this.#closing.signal, onDamage)
+    this.#index = new IndexUpkeep(parts, this.checkpoints, this.#tables, this.#closing.signal)
   }
 
   /** Continues what the last process has left undone. */
@@ -96,6 +103,25 @@ export class Upkeep {
     await this.checkpoints.beforeFirstWrite()
     this.#seenGroup = this.#parts.writer.applied.group
     this.#quietJob.beginIn(quietMs)
+    if (this.#parts.events.builtTo !== undefined) this.#buildJob.begin()
+    if (this.#parts.events.isFull) this.begin()
+  }
+
+  /** The replay of an opening can fill the index too. The first write then makes the checkpoint. */
+  noteIndexFull(): void {
+    if (this.#seenGroup !== undefined) this.begin()
+  }
+
+  /** Runs were added or discarded. A process that only reads leaves the index as it is. */
+  noteIndexChange(): void {
+    if (this.#seenGroup === undefined) return
+    this.#mergeJob.begin()
+    // The reason, such as a full disk, may last.
+    if (this.#parts.events.builtTo !== undefined) this.#buildJob.beginIn(rebuildDelayMs)
+  }
+
+  checkIndex(): Promise<void> {
+    return this.#call(() => this.#index.check())
   }
 
   /** Begins a checkpoint, and frees space after it. */
@@ -165,6 +191,7 @@ export class Upkeep {
     if (state.isClean && provenLog(state) !== undefined) return
     if (writer.failure !== undefined || segments.current === undefined) return
     await writer.sync()
+    if (this.#seenGroup !== undefined) await this.#index.mergeAtClosing().catch(nothing)
     // The segments have everything, so without a checkpoint the next opening only takes longer.
     await this.checkpoints
       .make(undefined, { isClean: true, mended: this.#parts.splitKeys.mended })

@@ -1,0 +1,6 @@
+/** Shared by Goethe's own packages. These names may change in any version: applications must not use them. */
+export { EventWalk } from './format/event-excerpts.js'
+export { checksumOfBlock, crc32OfBlock } from './format/block.js'
+export { uint64BigEndian } from './format/fixed-integers.js'
+export type { EventIndex, EventSearch, FoundEvents, Hit } from './store/event-index.js'
+export { putText } from './text/utf8.js'

@@ -1,0 +1,239 @@
+/**
+ * The postings of all blocks: those since the checkpoint in memory, and earlier ones in runs. Each checkpoint writes a
+ * run, so recovery derives the rest from the groups that it repeats. Nothing exists only here. If something goes wrong, the
+ * store discards the index and builds it again.
+ */
+import { Serial } from '@goethe/core/contract'
+import type { Place } from '../pointer.js'
+import type { Segments } from '../segments.js'
+import { startsWith } from '../written-once.js'
+import { BlockPostings, idBytes } from './block-postings.js'
+import { LabelHashes } from './label-hashes.js'
+import { type PostingSource, field, idAt } from './posting.js'
+import { RecentPostings } from './recent-postings.js'
+import { RunFiles } from './run-files.js'
+import type { IndexState } from './run-format.js'
+import { mergeRuns, neededRemovals } from './run-merges.js'
+import type { Run } from './run.js'
+
+export interface DerivedIndexOptions {
+  /** What the keys of blocks begin with. */
+  readonly prefix: string
+  readonly mark: Uint8Array
+  readonly segments: Pick<Segments, 'address'>
+  /** Called when memory has so many postings that a checkpoint is due. */
+  onFull(): void
+  /** Called when runs were added or discarded. */
+  onChange(): void
+}
+
+/** They take 6 MiB, and about as much for their lists. */
+const recentPostingsMax = 2 ** 17
+
+/** Beyond 200 MiB of postings since a checkpoint, or so many checkpoints that could write no run, the index gives up. */
+const heldPostingsMax = 2 ** 22
+const frozenMax = 16
+
+export class DerivedIndex {
+  readonly prefix: Buffer
+  readonly hashes: LabelHashes
+  readonly files: RunFiles
+  /** The oldest first. */
+  sources: readonly PostingSource[]
+  readonly #options: DerivedIndexOptions
+  readonly #blocks: BlockPostings
+  readonly #flushes = new Serial()
+  #runs: readonly Run[] = []
+  /** Those that checkpoints are writing, and then the one that takes the writes. */
+  #recent = [new RecentPostings()]
+  /** The index has the keys up to this one, and ignores writes of later ones. Undefined once it is complete. */
+  #builtTo: Uint8Array | undefined
+  /** The same at the end of each frozen part of `#recent`. */
+  readonly #frozenTo = new WeakMap<RecentPostings, Uint8Array | undefined>()
+  /** The same for the runs alone. */
+  #storedTo: Uint8Array | undefined
+  /** No block has a higher id, so a write of a higher one replaces nothing. */
+  #lastId = 0n
+  #discards = 0
+  /** True if the last checkpoint could not write its run. */
+  #isBehind = false
+
+  constructor(options: DerivedIndexOptions) {
+    this.#options = options
+    this.prefix = Buffer.from(options.prefix)
+    this.hashes = new LabelHashes(options.mark)
+    this.files = new RunFiles(options.segments)
+    this.#blocks = new BlockPostings(this.hashes)
+    this.#builtTo = this.#storedTo = this.prefix
+    this.sources = this.#recent
+  }
+
+  get runs(): readonly Run[] {
+    return this.#runs
+  }
+
+  /** Undefined if the index is complete. */
+  get builtTo(): Uint8Array | undefined {
+    return this.#builtTo
+  }
+
+  /** Changes with each `discard`. */
+  get generation(): number {
+    return this.#discards
+  }
+
+  get isFull(): boolean {
+    return this.#current.size >= recentPostingsMax
+  }
+
+  /** For the state with a checkpoint at this group, after its attempt to write a run. */
+  stateAt(group: number): IndexState | undefined {
+    if (this.#isBehind) return undefined
+    const builtTo = this.#storedTo && Buffer.from(this.#storedTo).toString('hex')
+    const runs = this.#runs.map(({ facts }) => facts)
+    return { group, prefix: this.#options.prefix, runs, builtTo }
+  }
+
+  /** Opens the runs of a state with a checkpoint at this group. Without them, the index has yet to be built. */
+  async open(state: IndexState | undefined, group: number): Promise<void> {
+    if (state?.group !== group || state.prefix !== this.#options.prefix) return
+    const runs: Run[] = []
+    try {
+      for (const facts of state.runs) runs.push(await this.files.open(facts))
+    } catch {
+      return this.files.release(runs)
+    }
+    for (const { lastId } of runs) if (lastId > this.#lastId) this.#lastId = lastId
+    this.#builtTo = this.#storedTo =
+      state.builtTo === undefined ? undefined : Buffer.from(state.builtTo, 'hex')
+    this.#setRuns(runs)
+  }
+
+  /** True if the index must hear of a write of this key. */
+  covers(key: Uint8Array): boolean {
+    if (!this.isBlockKey(key)) return false
+    return this.#builtTo === undefined || Buffer.compare(key, this.#builtTo) <= 0
+  }
+
+  isBlockKey(key: Uint8Array): boolean {
+    return key.length > this.prefix.length + idBytes && startsWith(key, this.prefix)
+  }
+
+  /** Takes a write of a key that it `covers`. Without a value, the key was deleted. */
+  note(key: Uint8Array, value: Uint8Array | undefined, place: Place | undefined): void {
+    const recent = this.#current
+    const wasFull = this.isFull
+    const name = this.#blocks.nameOf(key, this.prefix.length)
+    if (idAt(name, field.blockId) <= this.#lastId) recent.remove(name)
+    if (value !== undefined) this.#derive(name, value, place)
+    if (recent.size > heldPostingsMax) this.discard()
+    else if (this.isFull && !wasFull) this.#options.onFull()
+  }
+
+  /** Takes the stored block that follows `builtTo`. */
+  extend(key: Uint8Array, value: Uint8Array, place: Place | undefined): void {
+    if (this.isBlockKey(key))
+      this.#derive(this.#blocks.nameOf(key, this.prefix.length), value, place)
+    this.#builtTo = Uint8Array.from(key)
+  }
+
+  /** No stored block follows `builtTo`. */
+  complete(): void {
+    this.#builtTo = undefined
+  }
+
+  /** For a database without any block. */
+  beginEmpty(): void {
+    this.discard()
+    this.#builtTo = this.#storedTo = undefined
+  }
+
+  /** Call it at the place of a checkpoint. The result writes the run once the groups are durable, and never rejects. */
+  freeze(): () => Promise<void> {
+    const last = this.#current
+    this.#frozenTo.set(last, this.#builtTo)
+    this.#recent = [...this.#recent, new RecentPostings()]
+    this.#setRuns(this.#runs)
+    return () =>
+      this.#flushes.run(async () => {
+        const { generation } = this
+        try {
+          // An earlier checkpoint may have failed, or a later one may have been faster.
+          while (this.#recent.includes(last)) await this.#flush(this.#recent[0]!)
+          this.#isBehind = false
+        } catch {
+          // On a full disk, the checkpoint matters more: it frees space. The next one tries again.
+          if (generation !== this.generation) return
+          this.#isBehind = true
+          if (this.#recent.length > frozenMax) this.discard()
+        }
+      })
+  }
+
+  /** Replaces consecutive runs by one. With `dropsRemovals`, the earlier runs must have no postings that these hide. */
+  async merge(inputs: readonly Run[], dropsRemovals: boolean, signal?: AbortSignal): Promise<void> {
+    const all = this.#runs
+    const first = all.indexOf(inputs[0]!)
+    if (first < 0) return
+    const lists = dropsRemovals ? [] : inputs.map(({ removals }) => removals)
+    const run = await this.files.create(
+      inputs.reduce((sum, { facts }) => sum + facts.postings, 0),
+      neededRemovals(lists, all.slice(0, first)),
+      (writer) => mergeRuns(inputs, all, writer, signal),
+    )
+    if (this.#runs[first] !== inputs[0]) return this.files.release([run])
+    const isEmpty = run.facts.postings + run.facts.removals === 0
+    this.#setRuns(this.#runs.toSpliced(first, inputs.length, ...(isEmpty ? [] : [run])))
+    await this.files.release(isEmpty ? [...inputs, run] : inputs)
+  }
+
+  /** Forgets everything. */
+  discard(): void {
+    void this.files.release(this.#runs)
+    this.#discards++
+    this.#isBehind = false
+    this.#recent = [new RecentPostings()]
+    this.#builtTo = this.#storedTo = this.prefix
+    this.#lastId = 0n
+    this.#setRuns([])
+    this.#options.onChange()
+  }
+
+  async close(): Promise<void> {
+    await this.#flushes.settled()
+    await this.files.release(this.#runs)
+  }
+
+  get #current(): RecentPostings {
+    return this.#recent[this.#recent.length - 1]!
+  }
+
+  #derive(name: Uint32Array, value: Uint8Array, place: Place | undefined): void {
+    const id = idAt(name, field.blockId)
+    if (id > this.#lastId) this.#lastId = id
+    this.#blocks.derive(value, place, this.#current.add)
+  }
+
+  async #flush(recent: RecentPostings): Promise<void> {
+    const { words, offsets } = recent.sorted()
+    const removals = neededRemovals([recent.removals()], this.#runs)
+    const runs: Run[] = []
+    if (offsets.length + removals.length > 0) {
+      const run = await this.files.create(offsets.length, removals, async (writer) => {
+        for (let next = 0; next < offsets.length; next++)
+          if (writer.add(words, offsets[next]!)) await writer.drain()
+      })
+      runs.push(run)
+    }
+    if (this.#recent[0] !== recent) return this.files.release(runs)
+    this.#recent = this.#recent.slice(1)
+    this.#storedTo = this.#frozenTo.get(recent)
+    this.#setRuns([...this.#runs, ...runs])
+    if (runs.length > 0) this.#options.onChange()
+  }
+
+  #setRuns(runs: readonly Run[]): void {
+    this.#runs = runs
+    this.sources = [...runs, ...this.#recent]
+  }
+}

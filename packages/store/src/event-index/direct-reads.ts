@@ -1,0 +1,155 @@
+/** What the log gets of the index: it finds postings, and reads their bytes straight from the segments. */
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { BlockError, Serial } from '@goethe/core/contract'
+import {
+  type EventIndex,
+  type EventSearch,
+  EventWalk,
+  type FoundEvents,
+} from '@goethe/core/internal'
+import type { BusyLoop } from '../busy-loop.js'
+import { readNowMax } from '../segment.js'
+import type { Segments } from '../segments.js'
+import type { Writer } from '../writer.js'
+import { excerptedBlockBytesMax } from './block-postings.js'
+import type { DerivedIndex } from './derived-index.js'
+import { type Page, type PlacedHit, PostingSearch } from './posting-search.js'
+import { type Fetches, wholeBlock } from './posting.js'
+import { IndexDamage } from './run-format.js'
+import { hasCode } from '../files.js'
+
+interface DirectReadsParts {
+  readonly events: DerivedIndex
+  readonly segments: Segments
+  readonly writer: Pick<Writer, 'isTrusted'>
+  readonly loop: BusyLoop
+}
+
+/** For so many hits in a row in one block, one read of the whole block is faster. */
+const excerptsPerBlockMax = 8
+
+const lastId = 2n ** 64n - 1n
+
+export class DirectReads implements EventIndex {
+  readonly #parts: DirectReadsParts
+  readonly #walk = new EventWalk()
+  readonly #turns = new Serial()
+  /** Takes the beginning of a block, and the bytes of all hits. */
+  #memory: { readonly block: Uint8Array; readonly hits: Uint8Array } | undefined
+  #isClosed = false
+
+  constructor(parts: DirectReadsParts) {
+    this.#parts = parts
+  }
+
+  find(search: EventSearch): FoundEvents | undefined | Promise<FoundEvents | undefined> {
+    const { loop } = this.#parts
+    if (!loop.needsTurn()) return this.#find(search)
+    // One search at a time waits for a turn. So many of them cannot stop the event loop, and none waits for ever.
+    const waited = this.#turns.run(async () => {
+      if (loop.needsTurn()) await nextTurn()
+      return { found: this.#find(search) }
+    })
+    return waited.then(({ found }) => found)
+  }
+
+  findNow(search: EventSearch): FoundEvents | undefined {
+    const found = this.#attempt(search, undefined)
+    return found !== undefined && 'hits' in found ? found : undefined
+  }
+
+  close(): void {
+    this.#isClosed = true
+  }
+
+  #find(search: EventSearch): ReturnType<EventIndex['find']> {
+    const found = this.#attempt(search, undefined)
+    return found === undefined || 'hits' in found ? found : this.#fetching(search, found)
+  }
+
+  /** Begins again after each page that it has waited for. So the result is that of one moment. */
+  async #fetching(search: EventSearch, first: Missing): Promise<FoundEvents | undefined> {
+    const { events } = this.#parts
+    const pages = new Map<string, Uint32Array>()
+    for (let missing = first; ;) {
+      const { generation, sources } = events
+      try {
+        pages.set(missing.name, await missing.read())
+      } catch (error) {
+        const isDamage = error instanceof IndexDamage || hasCode(error, 'EIO')
+        if (isDamage && generation === events.generation) events.discard()
+        if (sources === events.sources) return undefined
+      }
+      const found = this.#attempt(search, pages)
+      if (found === undefined || 'hits' in found) return found
+      missing = found
+    }
+  }
+
+  #attempt(search: EventSearch, pages: Fetches['pages']): FoundEvents | Missing | undefined {
+    const { events, writer } = this.#parts
+    if (this.#isClosed || events.builtTo !== undefined || !writer.isTrusted) return undefined
+    if (search.from > lastId) {
+      if (!search.reverse) return { hits: [], next: undefined }
+      search = { ...search, from: lastId }
+    }
+    if (search.from < 0n) return this.#attempt({ ...search, from: 0n }, pages)
+    const postings = new PostingSearch(events, search, pages)
+    let page: Page | undefined
+    try {
+      page = postings.run()
+    } catch (error) {
+      if (!(error instanceof IndexDamage)) throw error
+      events.discard()
+      return undefined
+    }
+    if (postings.missing !== undefined || page === undefined) return postings.missing
+    const { hits, horizon } = page
+    if (search.withBytes) this.#read(hits)
+    const isEnd = horizon === undefined || (search.reverse && horizon === 0n)
+    return { hits, next: isEnd ? undefined : horizon + (search.reverse ? -1n : 1n) }
+  }
+
+  /** Gives the hits their bytes, as far as the system has them at once. The log reads the others by their keys. */
+  #read(hits: readonly PlacedHit[]): void {
+    const ends: number[] = []
+    let end = 0
+    for (let at = 0, next = 1; at < hits.length; at = next++) {
+      while (next < hits.length && hits[next]!.blockId === hits[at]!.blockId) next++
+      const isDense = next - at > (hits[at]!.index === wholeBlock ? 1 : excerptsPerBlockMax)
+      for (let one = at; one < next; one++)
+        ends.push((end = isDense ? end : this.#add(hits[one]!, end)))
+    }
+    if (end === 0) return
+    const own = this.#memory!.hits.slice(0, end).buffer
+    for (let at = 0, begin = 0; at < hits.length; begin = ends[at++]!) {
+      if (ends[at]! > begin) hits[at]!.bytes = new Uint8Array(own, begin, ends[at]! - begin)
+    }
+  }
+
+  /** Returns where the bytes of the hit end, which is `begin` if it gets none. */
+  #add({ id, segment, offset, length, index, checksum }: PlacedHit, begin: number): number {
+    const file = segment === 0 ? undefined : this.#parts.segments.find(segment)
+    if (file === undefined || length > excerptedBlockBytesMax) return begin
+    const { block, hits } = (this.#memory ??= {
+      block: new Uint8Array(excerptedBlockBytesMax),
+      hits: new Uint8Array(readNowMax),
+    })
+    if (index === wholeBlock) {
+      const end = begin + length
+      return end <= hits.length && file.fillNow(offset, hits.subarray(begin, end)) ? end : begin
+    }
+    const bytes = block.subarray(0, length)
+    if (!file.fillNow(offset, bytes)) return begin
+    try {
+      this.#walk.begin(bytes)
+      this.#walk.seek(index)
+      return this.#walk.write(id, checksum, hits, begin) || begin
+    } catch (error) {
+      if (error instanceof BlockError) return begin
+      throw error
+    }
+  }
+}
+
+type Missing = NonNullable<Fetches['missing']>

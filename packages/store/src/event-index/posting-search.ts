@@ -1,0 +1,195 @@
+/** Finds the postings for a topic or a query in all sources, without those of removed blocks. It reads no event. */
+import { type EventSearch, type Hit, putText } from '@goethe/core/internal'
+import { type LabelHashes, topicLabel } from './label-hashes.js'
+import {
+  type Fetches,
+  type PostingSource,
+  allBlocks,
+  field,
+  idAt,
+  putId,
+  unknownTags,
+} from './posting.js'
+
+/** A hit, and where its bytes are. */
+export interface PlacedHit extends Hit {
+  bytes: Uint8Array | undefined
+  readonly segment: number
+  readonly offset: number
+  readonly length: number
+  readonly index: number
+  readonly checksum: number
+}
+
+/** Hits in the order of the search. They are complete up to `horizon`, or to the end if that is undefined. */
+export interface Page {
+  readonly hits: PlacedHit[]
+  readonly horizon: bigint | undefined
+}
+
+const start = new Uint32Array(3)
+/** A name has at most 255 bytes. */
+const name = new Uint8Array(1024)
+
+export class PostingSearch implements Fetches {
+  readonly pages: Fetches['pages']
+  missing: Fetches['missing']
+  readonly #sources: readonly PostingSource[]
+  readonly #hashes: LabelHashes
+  readonly #search: EventSearch
+  readonly #topic: number | undefined
+  readonly #topicCheck: number | undefined
+
+  constructor(
+    { sources, hashes }: { sources: readonly PostingSource[]; hashes: LabelHashes },
+    search: EventSearch,
+    pages: Fetches['pages'],
+  ) {
+    const { topic } = search
+    this.pages = pages
+    this.#sources = sources
+    this.#hashes = hashes
+    this.#search = search
+    if (topic === undefined) return
+    const end = putText(name, 0, topic)
+    this.#topic = hashes.topic(0, name, 0, end)
+    this.#topicCheck = hashes.topic(1, name, 0, end)
+  }
+
+  /** Returns undefined if a damaged block may match. The result is void if `missing` is set. Throws IndexDamage. */
+  run(): Page | undefined {
+    const { items } = this.#search
+    if (items === undefined)
+      return this.#pageOf(this.#topic === undefined ? allBlocks : topicLabel(this.#topic))
+    if (this.#hasUnknownTags()) return undefined
+    if (items.length === 1) return this.#pageOfItem(items[0]!)
+    const hits: PlacedHit[] = []
+    let horizon: bigint | undefined
+    for (const item of items) {
+      const page = this.#pageOfItem(item)
+      for (const hit of page.hits) hits.push(hit)
+      horizon = this.#nearer(horizon, page.horizon)
+    }
+    return this.#ordered(hits, horizon)
+  }
+
+  #hasUnknownTags(): boolean {
+    if (!this.#sources.some(({ hasUnknownTags }) => hasUnknownTags)) return false
+    const { hits, horizon } = this.#pageOf(unknownTags, undefined, { from: 0n, reverse: false })
+    return hits.length > 0 || horizon !== undefined
+  }
+
+  /** An event must have all tags of an item, so the rarest one is enough to find it. */
+  #pageOfItem({ types, tags }: NonNullable<EventSearch['items']>[number]): Page {
+    const { tag, type } = this.#hashes
+    const typeHashes = types && new Set(types.map(({ bytes }) => type(bytes, 0, bytes.length)))
+    let best: Page | undefined
+    for (const { bytes } of tags) {
+      const page = this.#pageOf(tag(bytes, 0, bytes.length), typeHashes)
+      const isBetter =
+        best === undefined ||
+        (page.horizon === best.horizon
+          ? page.hits.length < best.hits.length
+          : this.#nearer(page.horizon, best.horizon) === best.horizon)
+      if (isBetter) best = page
+    }
+    return best!
+  }
+
+  #pageOf(
+    label: number,
+    types?: ReadonlySet<number>,
+    { from, reverse }: Pick<EventSearch, 'from' | 'reverse'> = this.#search,
+  ): Page {
+    const sources = this.#sources
+    const hits: PlacedHit[] = []
+    let horizon: bigint | undefined
+    let number = 0
+    let left = 0
+    const visit = (words: Uint32Array, at: number): boolean => {
+      if (this.#isWanted(words, at, types) && !isRemoved(sources, number, words, at))
+        hits.push(this.#hitAt(words, at))
+      if (--left > 0) return true
+      horizon = this.#nearer(horizon, idAt(words, at + field.id), reverse)
+      return false
+    }
+    start[field.label] = label
+    putId(start, field.id, from)
+    // Later sources mostly have later ids, so one that is cut short saves the reads of the others.
+    for (let step = 0; step < sources.length && this.missing === undefined; step++) {
+      number = reverse ? sources.length - 1 - step : step
+      const source = sources[number]!
+      const [low, high] = reverse ? [horizon, from] : [from, horizon]
+      if (
+        (low !== undefined && source.lastId < low) ||
+        (high !== undefined && source.firstId > high)
+      )
+        continue
+      left = this.#search.limit
+      source.visit(start, reverse, this, visit)
+    }
+    return this.#ordered(hits, horizon, reverse)
+  }
+
+  #isWanted(words: Uint32Array, at: number, types: ReadonlySet<number> | undefined): boolean {
+    if (types !== undefined && !types.has(words[at + field.event]! & 0xffff)) return false
+    return (
+      this.#topic === undefined ||
+      (words[at + field.topic] === this.#topic && words[at + field.topic + 1] === this.#topicCheck)
+    )
+  }
+
+  #hitAt(words: Uint32Array, at: number): PlacedHit {
+    return {
+      id: idAt(words, at + field.id),
+      blockId: idAt(words, at + field.blockId),
+      topicCode: this.#topic === undefined ? idAt(words, at + field.topic) : 0n,
+      bytes: undefined,
+      segment: words[at + field.segment]!,
+      offset: words[at + field.offset]!,
+      length: words[at + field.length]!,
+      index: words[at + field.event]! >>> 16,
+      checksum: words[at + field.checksum]!,
+    }
+  }
+
+  /** Sorts hits, and drops repeated ones and those beyond the horizon. */
+  #ordered(hits: PlacedHit[], horizon: bigint | undefined, reverse = this.#search.reverse): Page {
+    let isOrdered = true
+    for (let at = 1; at < hits.length && isOrdered; at++)
+      isOrdered = isBefore(hits[at - 1]!.id, hits[at]!.id, reverse)
+    if (!isOrdered) {
+      hits.sort((one, other) => (isBefore(one.id, other.id, reverse) ? -1 : 1))
+      hits = hits.filter(({ id }, at, all) => at === 0 || id !== all[at - 1]!.id)
+    }
+    if (horizon !== undefined) hits = hits.filter(({ id }) => !isBefore(horizon, id, reverse))
+    return { hits, horizon }
+  }
+
+  #nearer(
+    one: bigint | undefined,
+    other: bigint | undefined,
+    reverse = this.#search.reverse,
+  ): bigint | undefined {
+    if (one === undefined || other === undefined) return one ?? other
+    return isBefore(one, other, reverse) ? one : other
+  }
+}
+
+function isBefore(one: bigint, other: bigint, reverse: boolean): boolean {
+  return reverse ? one > other : one < other
+}
+
+/** True if a source after the one with this number removes the block of a posting. */
+function isRemoved(
+  sources: readonly PostingSource[],
+  number: number,
+  words: Uint32Array,
+  at: number,
+): boolean {
+  for (let later = number + 1; later < sources.length; later++) {
+    const source = sources[later]!
+    if (source.removalCount > 0 && source.removes(words, at + field.blockId)) return true
+  }
+  return false
+}

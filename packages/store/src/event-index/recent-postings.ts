@@ -1,0 +1,153 @@
+/** The postings of the writes since a checkpoint, in memory. */
+import {
+  type Fetches,
+  type PostingSource,
+  type Visit,
+  compareIds,
+  field,
+  firstNotBefore,
+  idAt,
+  postingWords,
+  removalWords,
+  unknownTags,
+} from './posting.js'
+
+interface Removal {
+  /** The words that name the block. */
+  readonly name: readonly [number, number, number]
+  /** It hides the postings before this offset. */
+  end: number
+}
+
+export class RecentPostings implements PostingSource {
+  removalCount = 0
+  #words = new Uint32Array(0)
+  #end = 0
+  /** The offsets of the postings with the lowest and the highest id. */
+  #first = 0
+  #last = 0
+  /** The offsets of each label's postings. Most labels have only one. */
+  readonly #lists = new Map<number, number | number[]>()
+  readonly #unsorted = new Set<number>()
+  /** By the lower word of the block's id. */
+  readonly #removals = new Map<number, Removal[]>()
+
+  /** The number of postings and removals. */
+  get size(): number {
+    return this.#end / postingWords + this.removalCount
+  }
+
+  get firstId(): bigint {
+    return this.#end === 0 ? 1n : idAt(this.#words, this.#first + field.id)
+  }
+
+  get lastId(): bigint {
+    return this.#end === 0 ? 0n : idAt(this.#words, this.#last + field.id)
+  }
+
+  get hasUnknownTags(): boolean {
+    return this.#lists.has(unknownTags)
+  }
+
+  /** Copies a posting. */
+  readonly add = (posting: Uint32Array): void => {
+    const at = this.#end
+    if (at === this.#words.length) this.#grow()
+    const words = this.#words
+    for (let word = 0; word < postingWords; word++) words[at + word] = posting[word]!
+    this.#end += postingWords
+    if (this.#compare(at, this.#last) > 0) this.#last = at
+    else if (this.#compare(at, this.#first) < 0) this.#first = at
+    const label = posting[field.label]! | 0
+    const list = this.#lists.get(label)
+    if (list === undefined) return void this.#lists.set(label, at)
+    const isOne = typeof list === 'number'
+    if (this.#compare(at, isOne ? list : list[list.length - 1]!) < 0) this.#unsorted.add(label)
+    if (isOne) this.#lists.set(label, [list, at])
+    else list.push(at)
+  }
+
+  /** Hides all postings so far of the block that a posting names. */
+  remove(posting: Uint32Array): void {
+    const at = field.blockId
+    const known = this.#removalOf(posting, at)
+    if (known !== undefined) return void (known.end = this.#end)
+    const removal: Removal = {
+      name: [posting[at]!, posting[at + 1]!, posting[at + 2]!],
+      end: this.#end,
+    }
+    const others = this.#removals.get(posting[at]! | 0)
+    if (others === undefined) this.#removals.set(posting[at]! | 0, [removal])
+    else others.push(removal)
+    this.removalCount++
+  }
+
+  removes(words: Uint32Array, at: number): boolean {
+    return this.#removalOf(words, at) !== undefined
+  }
+
+  visit(from: Uint32Array, reverse: boolean, _: Fetches, visit: Visit): void {
+    const list = this.#listOf(from[field.label]! | 0)
+    if (list === undefined) return
+    const words = this.#words
+    const start = firstNotBefore(list.length, (number) => {
+      const order = compareIds(words, list[number]! + field.id, from, field.id)
+      return reverse ? order <= 0 : order < 0
+    })
+    const step = reverse ? -1 : 1
+    for (let next = reverse ? start - 1 : start; next >= 0 && next < list.length; next += step) {
+      const at = list[next]!
+      if (!this.#isHidden(at) && !visit(words, at)) return
+    }
+  }
+
+  /** The postings that no removal here hides, in their order. Nothing may be added any more. */
+  sorted(): { words: Uint32Array; offsets: Int32Array } {
+    const offsets = new Int32Array(this.#end / postingWords)
+    let count = 0
+    for (const label of Int32Array.from(this.#lists.keys()).sort()) {
+      for (const at of this.#listOf(label)!) if (!this.#isHidden(at)) offsets[count++] = at
+    }
+    return { words: this.#words, offsets: offsets.subarray(0, count) }
+  }
+
+  /** The words of all removals, in no order. */
+  removals(): Uint32Array {
+    const words = new Uint32Array(this.removalCount * removalWords)
+    let at = 0
+    for (const some of this.#removals.values()) {
+      for (const { name } of some) for (const word of name) words[at++] = word
+    }
+    return words
+  }
+
+  #listOf(label: number): readonly number[] | undefined {
+    const list = this.#lists.get(label)
+    if (typeof list === 'number') return [list]
+    if (this.#unsorted.size > 0 && this.#unsorted.delete(label))
+      list!.sort((one, other) => this.#compare(one, other))
+    return list
+  }
+
+  #isHidden(at: number): boolean {
+    return (
+      this.removalCount > 0 && at < (this.#removalOf(this.#words, at + field.blockId)?.end ?? 0)
+    )
+  }
+
+  #removalOf(words: Uint32Array, at: number): Removal | undefined {
+    return this.#removals
+      .get(words[at]! | 0)
+      ?.find(({ name }) => name[1] === words[at + 1] && name[2] === words[at + 2])
+  }
+
+  #compare(one: number, other: number): number {
+    return compareIds(this.#words, one + field.id, this.#words, other + field.id)
+  }
+
+  #grow(): void {
+    const larger = new Uint32Array(Math.max(2 * this.#end, 64 * postingWords))
+    larger.set(this.#words)
+    this.#words = larger
+  }
+}

@@ -1,0 +1,99 @@
+/** Writes a run. */
+import { randomInt } from 'node:crypto'
+import { syncFile, writeParts } from '../files.js'
+import { allBlocks, compareIds, field, postingWords, removalWords } from './posting.js'
+import {
+  type RunFacts,
+  bytesOfWords,
+  checksumWord,
+  fenceWords,
+  footerChecksum,
+  footerField,
+  pageChecksum,
+  pagePostings,
+  pageWords,
+} from './run-format.js'
+
+/** Pages of one write. The event loop gets a turn between two writes. */
+const bufferedPages = 128
+
+export class RunWriter {
+  readonly #file: number
+  /** The footer up to the fences. */
+  readonly #head = new Uint32Array(footerField.fences)
+  readonly #fences: Uint32Array
+  readonly #buffer: Uint32Array
+  #at = 0
+  #writtenPages = 0
+  #postings = 0
+  #blocks = 0
+
+  constructor(file: number, postingsMax: number) {
+    const pages = Math.ceil(postingsMax / pagePostings)
+    this.#file = file
+    this.#fences = new Uint32Array(pages * fenceWords)
+    this.#buffer = new Uint32Array(Math.min(pages, bufferedPages) * pageWords)
+    this.#head[footerField.salt] = randomInt(1, 2 ** 32)
+    this.#head.fill(2 ** 32 - 1, footerField.firstId, footerField.lastId)
+  }
+
+  /** Copies the next posting. Returns true if the caller must wait for `drain` before the next one. */
+  add(words: Uint32Array, at: number): boolean {
+    const buffer = this.#buffer
+    const head = this.#head
+    for (let word = 0; word < postingWords; word++) buffer[this.#at + word] = words[at + word]!
+    if (this.#postings % pagePostings === 0)
+      this.#fences.set(words.subarray(at, at + fenceWords), this.#pages * fenceWords)
+    const id = at + field.id
+    if (compareIds(words, id, head, footerField.firstId) < 0)
+      head.set(words.subarray(id, id + 2), footerField.firstId)
+    if (compareIds(words, id, head, footerField.lastId) > 0)
+      head.set(words.subarray(id, id + 2), footerField.lastId)
+    if (words[at + field.label] === allBlocks) this.#blocks++
+    this.#at += postingWords
+    if (++this.#postings % pagePostings > 0) return false
+    return ++this.#at === buffer.length
+  }
+
+  /** Writes the pages in memory. */
+  async drain(): Promise<void> {
+    const pages = Math.ceil(this.#at / pageWords)
+    const words = this.#buffer.subarray(0, pages * pageWords).fill(0, this.#at)
+    const first = this.#writtenPages
+    for (let page = 0, at = 0; page < pages; page++, at += pageWords) {
+      const postings = bytesOfWords(words.subarray(at, at + checksumWord))
+      words[at + checksumWord] = pageChecksum(postings, this.#head[footerField.salt]!, first + page)
+    }
+    this.#at = 0
+    this.#writtenPages += pages
+    if (pages > 0) await writeParts(this.#file, [bytesOfWords(words)], 4 * first * pageWords)
+  }
+
+  /** Writes the rest, and resolves when the content of the file is durable. */
+  async finish(
+    number: number,
+    removals: Uint32Array,
+  ): Promise<{ facts: RunFacts; footer: Uint32Array }> {
+    await this.drain()
+    const fences = this.#fences.subarray(0, this.#pages * fenceWords)
+    const footer = new Uint32Array(footerField.fences + fences.length + removals.length)
+    footer.set(this.#head)
+    footer.set(fences, footerField.fences)
+    footer.set(removals, footerField.fences + fences.length)
+    await writeParts(this.#file, [bytesOfWords(footer)], 4 * this.#writtenPages * pageWords)
+    await syncFile(this.#file)
+    const facts = {
+      number,
+      postings: this.#postings,
+      blocks: this.#blocks,
+      removals: removals.length / removalWords,
+      checksum: footerChecksum(footer),
+    }
+    return { facts, footer }
+  }
+
+  /** The number of pages that have begun. */
+  get #pages(): number {
+    return Math.ceil(this.#postings / pagePostings)
+  }
+}

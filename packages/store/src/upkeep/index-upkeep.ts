@@ -1,0 +1,161 @@
+/** Builds the index of events if the store has none, and merges its runs. */
+import { setTimeout as delay } from 'node:timers/promises'
+import { postingWords } from '../event-index/posting.js'
+import { IndexDamage } from '../event-index/run-format.js'
+import { runsToMerge, runsToPurge } from '../event-index/run-merges.js'
+import type { Run } from '../event-index/run.js'
+import { freeBytesIn, hasCode } from '../files.js'
+import { IndexView } from '../index-view.js'
+import { successor } from '../keys.js'
+import type { StoreParts } from '../store-parts.js'
+import type { Checkpoints } from './checkpoints.js'
+import type { TableChecks } from './table-checks.js'
+
+/** Appends wait while a step of the build reads so many blocks or bytes. */
+const stepBlocksMax = 500
+const stepBytesMax = 1024 * 1024
+
+const closingPostingsMax = 2 ** 18
+
+/** The build waits unless the disk has room for a few more runs. */
+const buildRoomBytes = 16 * 1024 * 1024
+
+const pagesPerCheck = 256
+
+export class IndexUpkeep {
+  constructor(
+    private readonly parts: StoreParts,
+    private readonly checkpoints: Checkpoints,
+    private readonly tables: TableChecks,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  /** Continues where the last process has stopped. */
+  async build(): Promise<void> {
+    const { events } = this.parts
+    while (events.builtTo !== undefined) {
+      await this.#buildToEnd(undefined)
+      const { generation } = events
+      // LevelDB takes a damaged page for missing keys.
+      await this.tables.expectIntact()
+      await this.#buildToEnd(generation)
+      await this.checkpoints.make()
+    }
+  }
+
+  /** A process that lives for a moment adds a run, and would abort each merge. So it does a small one at its end. */
+  async mergeAtClosing(): Promise<void> {
+    const runs = runsToMerge(this.parts.events.runs, closingPostingsMax)
+    if (runs !== undefined) await this.#merge(runs, false, undefined)
+  }
+
+  /** Merges until no merge is worth it, and deletes the files that the index no longer uses. */
+  async merge(): Promise<void> {
+    const { events } = this.parts
+    const { signal } = this
+    await events.files.sweep()
+    for (;;) {
+      const merged = runsToMerge(events.runs)
+      const purge = runsToPurge(events.runs)
+      if (merged !== undefined) await this.#merge(merged, false, signal)
+      else if (purge === undefined) break
+      else {
+        for (const run of purge.targets) await this.#merge([run], false, signal)
+        await this.#merge([purge.run], true, signal)
+      }
+    }
+  }
+
+  /** Reads all runs, and discards the index if one is damaged. */
+  async check(): Promise<void> {
+    const { events } = this.parts
+    for (const run of events.runs) {
+      for (let page = 0; page < run.pages && events.runs.includes(run); page += pagesPerCheck) {
+        this.signal.throwIfAborted()
+        await this.#unlessDamaged(() =>
+          run.readPages(page, Math.min(run.pages - page, pagesPerCheck)),
+        )
+      }
+    }
+  }
+
+  async #merge(
+    runs: readonly Run[],
+    dropsRemovals: boolean,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
+    const { events } = this.parts
+    await this.#expectRoom(
+      runs.reduce((sum, { facts }) => sum + 4 * postingWords * facts.postings, 0),
+    )
+    await this.#unlessDamaged(() => events.merge(runs, dropsRemovals, signal))
+    await this.checkpoints.store()
+    await events.files.sweep()
+  }
+
+  /** The index must not take the room that appends need. After the rejection, its job tries again later. */
+  async #expectRoom(bytes: number): Promise<void> {
+    const { segments, reserveBytes } = this.parts
+    if ((await freeBytesIn(segments.directory)) < reserveBytes + 2 * bytes)
+      throw new Error('The disk has no room for the index')
+  }
+
+  async #unlessDamaged(read: () => Promise<unknown>): Promise<void> {
+    const { events } = this.parts
+    const { generation } = events
+    try {
+      await read()
+    } catch (error) {
+      if (generation !== events.generation) return
+      if (!(error instanceof IndexDamage) && !hasCode(error, 'EIO')) throw error
+      events.discard()
+    }
+  }
+
+  /** Pauses for as long as each step took. The index is then complete if it still has the generation `checked`. */
+  async #buildToEnd(checked: number | undefined): Promise<void> {
+    const { events, writer, splitKeys } = this.parts
+    for (const { signal } = this; ;) {
+      signal.throwIfAborted()
+      if (events.isFull) await this.checkpoints.make()
+      await this.#expectRoom(buildRoomBytes)
+      await splitKeys.mend()
+      const begunMs = performance.now()
+      const isAtEnd = await writer.exclusively(async () => {
+        const hasEnded = await this.#step()
+        if (hasEnded && events.generation === checked) events.complete()
+        return hasEnded
+      })
+      if (isAtEnd) return
+      await delay(performance.now() - begunMs, undefined, { signal, ref: false })
+    }
+  }
+
+  /** Indexes the next blocks. Resolves with true if no more follow. */
+  async #step(): Promise<boolean> {
+    const { events, values, writer, splitKeys } = this.parts
+    const { builtTo, generation } = events
+    if (writer.failure !== undefined) throw writer.failure
+    if (builtTo === undefined) return true
+    const range = { gt: builtTo, lt: successor(events.prefix), highWaterMarkBytes: stepBytesMax }
+    const reads = new IndexView(this.parts).reads(range)
+    let entries: [Uint8Array, Uint8Array][]
+    let isAtEnd: boolean
+    try {
+      const all = await reads.nextv(stepBlocksMax)
+      let bytes = 0
+      entries = all.filter(([, stored]) => {
+        const fits = bytes < stepBytesMax
+        bytes += values.placeOf(stored)?.length ?? 0
+        return fits
+      })
+      isAtEnd = entries.length === all.length && (await reads.nextv(1)).length === 0
+    } finally {
+      await reads.close()
+    }
+    const blocks = await values.resolve(entries.map(([, stored]) => stored))
+    if ((await splitKeys.arePending()) || generation !== events.generation) return false
+    entries.forEach(([key, stored], at) => events.extend(key, blocks[at]!, values.placeOf(stored)))
+    return isAtEnd
+  }
+}
