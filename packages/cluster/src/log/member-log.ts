@@ -375,7 +375,7 @@ export class MemberLog {
       })
       log.on('error', (error) => {
         const isImporting = isGoetheError(error, 'GOETHE_IMPORT_INCOMPLETE')
-        if (log.status().writable || isImporting) {
+        if (!leads || log.status().writable || isImporting) {
           logger.warn({ error }, 'A maintenance task of the log failed')
           return
         }
