@@ -94,7 +94,7 @@ export async function openStore(
   const events = new DerivedIndex({
     prefix: eventsPrefix,
     mark: state.mark,
-    segments,
+    folder: segments,
     onFull: () => upkeep.noteIndexFull(),
     onChange: () => upkeep.noteIndexChange(),
   })

@@ -5,13 +5,12 @@
  */
 import { Serial } from '@goethe/core/contract'
 import type { Place } from '../pointer.js'
-import type { Segments } from '../segments.js'
 import { startsWith } from '../written-once.js'
 import { BlockPostings, idBytes } from './block-postings.js'
 import { LabelHashes } from './label-hashes.js'
 import { type PostingSource, field, idAt } from './posting.js'
 import { RecentPostings } from './recent-postings.js'
-import { RunFiles } from './run-files.js'
+import { RunFiles, type RunFolder } from './run-files.js'
 import type { IndexState } from './run-format.js'
 import { mergeRuns, neededRemovals } from './run-merges.js'
 import type { Run } from './run.js'
@@ -20,7 +19,7 @@ export interface DerivedIndexOptions {
   /** What the keys of blocks begin with. */
   readonly prefix: string
   readonly mark: Uint8Array
-  readonly segments: Pick<Segments, 'address'>
+  readonly folder: RunFolder
   /** Called when memory has so many postings that a checkpoint is due. */
   onFull(): void
   /** Called when runs were added or discarded. */
@@ -62,7 +61,7 @@ export class DerivedIndex {
     this.#options = options
     this.prefix = Buffer.from(options.prefix)
     this.hashes = new LabelHashes(options.mark)
-    this.files = new RunFiles(options.segments)
+    this.files = new RunFiles(options.folder)
     this.#blocks = new BlockPostings(this.hashes)
     this.#builtTo = this.#storedTo = this.prefix
     this.sources = this.#recent

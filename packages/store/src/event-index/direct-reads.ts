@@ -8,20 +8,18 @@ import {
   type FoundEvents,
 } from '@goethe/core/internal'
 import type { BusyLoop } from '../busy-loop.js'
-import { readNowMax } from '../segment.js'
-import type { Segments } from '../segments.js'
-import type { Writer } from '../writer.js'
+import { hasCode } from '../files.js'
+import { type Segment, readNowMax } from '../segment.js'
 import { excerptedBlockBytesMax } from './block-postings.js'
 import type { DerivedIndex } from './derived-index.js'
 import { type Page, type PlacedHit, PostingSearch } from './posting-search.js'
 import { type Fetches, wholeBlock } from './posting.js'
 import { IndexDamage } from './run-format.js'
-import { hasCode } from '../files.js'
 
 interface DirectReadsParts {
   readonly events: DerivedIndex
-  readonly segments: Segments
-  readonly writer: Pick<Writer, 'isTrusted'>
+  readonly segments: { find(number: number): Segment | undefined }
+  readonly writer: { readonly isTrusted: boolean }
   readonly loop: BusyLoop
 }
 

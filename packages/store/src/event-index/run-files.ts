@@ -3,20 +3,24 @@ import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { closeFile, openFile } from '../files.js'
 import { Pace } from '../pace.js'
-import type { Segments } from '../segments.js'
 import { type RunFacts, isRunName, runName } from './run-format.js'
 import { RunWriter } from './run-writer.js'
 import { Run } from './run.js'
 
+export interface RunFolder {
+  /** The path that reaches the folder. */
+  address(): string
+}
+
 export class RunFiles {
-  readonly #segments: Pick<Segments, 'address'>
+  readonly #folder: RunFolder
   readonly #pace = new Pace(2)
   /** The names of the files that are open. */
   readonly #used = new Set<string>()
   #last = 0
 
-  constructor(segments: Pick<Segments, 'address'>) {
-    this.#segments = segments
+  constructor(folder: RunFolder) {
+    this.#folder = folder
   }
 
   async open(facts: RunFacts): Promise<Run> {
@@ -60,7 +64,7 @@ export class RunFiles {
 
   /** Deletes the files that are not open. */
   async sweep(): Promise<void> {
-    for (const name of await readdir(this.#segments.address())) {
+    for (const name of await readdir(this.#folder.address())) {
       // A new run may get the name of a leftover meanwhile.
       this.#last = Math.max(this.#last, isRunName(name) ? Number.parseInt(name) : 0)
       if (isRunName(name) && !this.#used.has(name)) await rm(this.#pathOf(name), { force: true })
@@ -68,6 +72,6 @@ export class RunFiles {
   }
 
   #pathOf(name: string): string {
-    return join(this.#segments.address(), name)
+    return join(this.#folder.address(), name)
   }
 }
