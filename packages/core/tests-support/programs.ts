@@ -21,7 +21,11 @@ export async function program(name: string, packageFolder = corePackage): Promis
     format: 'esm',
     platform: 'node',
     target: 'node20',
-    alias: { '@goethe/core/contract': sourceOf('contract'), '@goethe/core': sourceOf('index') },
+    alias: {
+      '@goethe/core/contract': sourceOf('contract'),
+      '@goethe/core/internal': sourceOf('internal'),
+      '@goethe/core': sourceOf('index'),
+    },
     external: ['@goethe/directory-lock', 'classic-level', 'abstract-level', 'events'],
     logLevel: 'error',
   })

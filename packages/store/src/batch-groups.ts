@@ -82,7 +82,7 @@ export class BatchGroups {
       const bytes = type === 'put' ? operation.value : undefined
       if (isEntry && type === 'put') journal.add(key, operation.value, place!)
       else if (isEntry) onTrimmed()
-      else if (events.covers(key)) events.note(key, bytes, place)
+      else events.note(key, bytes, place)
       entries.push({ key, value: place === undefined ? bytes : pointers.encode(place), replaces })
     }
   }

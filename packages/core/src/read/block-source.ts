@@ -32,6 +32,8 @@ interface BlockSourceOptions {
   scanning: Set<BlockSource>
   /** The last id of the log. */
   lastId(): bigint
+  /** The last trimmed id of the topic. Needed if the scans have no snapshot. */
+  trimmedId?: (() => bigint) | undefined
   /** See `Store.written`. */
   written(): Promise<void>
   /**
@@ -65,6 +67,8 @@ export class BlockSource {
   /** Where the log ended for the first scan. Without `follow`, later scans stop there too. */
   #endId = 0n
   #hasEnd = false
+  /** The id behind the events that were supplied first. */
+  #secondId: bigint | undefined
 
   constructor(options: BlockSourceOptions) {
     this.#options = options
@@ -92,6 +96,7 @@ export class BlockSource {
         const { block, lastId: id, to } = ranges.at(-1)!
         this.#last = { id, sequence: block.firstSequence + to - 1 }
         this.#nextId = this.#options.reverse ? ranges.at(-1)!.firstId - 1n : id + 1n
+        this.#secondId ??= this.#nextId
         const wanted = this.#fromFirstSequence(ranges)
         if (wanted.length > 0) return wanted
         continue
@@ -110,6 +115,12 @@ export class BlockSource {
     if (erased.hasSince(this.#erasures, filter)) return true
     this.#erasures = erased.count
     return false
+  }
+
+  /** True if a trim has overtaken the source, which may thus have supplied some of its events and skipped others. */
+  get isTorn(): boolean {
+    const { trimmedId, reverse } = this.#options
+    return !reverse && this.#secondId !== undefined && (trimmedId?.() ?? 0n) >= this.#secondId
   }
 
   /** Continues with an event that it has supplied before. */

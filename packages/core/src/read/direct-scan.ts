@@ -74,7 +74,7 @@ export class DirectScan implements BlockScan {
     this.#start = start
     this.#endId = context.lastId()
     this.#topicEnd = state?.lastId ?? 0n
-    this.#from = id
+    this.#from = this.#searchFrom(id)
     this.#last = last ?? (state && id <= state.trimmed.id + 1n ? state.trimmed : undefined)
   }
 
@@ -99,7 +99,7 @@ export class DirectScan implements BlockScan {
         continue
       }
       this.#hasMore ||= found!.next !== undefined
-      this.#from = behind(found!, read.count, from, reverse)
+      this.#from = this.#searchFrom(behind(found!, read.count, from, reverse))
       const kept = state
         ? keptIn(read.ranges, state, unread, reverse)
         : await this.#kept(read.ranges)
@@ -116,6 +116,15 @@ export class DirectScan implements BlockScan {
     const ranges = await other.next()
     if (this.#read.reverse || (ranges.at(-1)?.lastId ?? 0n) <= this.#endId) return ranges
     return ranges.map((range) => range.within(0n, this.#endId)).filter(({ count }) => count > 0)
+  }
+
+  /** Where a search from an id begins, if it skips the trimmed events. Their postings may still be there. */
+  #searchFrom(id: bigint | undefined): bigint | undefined {
+    const { state } = this.#start
+    if (state === undefined || id === undefined) return id
+    if (state.record === undefined) return undefined
+    const keptId = firstKeptId(state)
+    return id >= keptId ? id : this.#read.reverse ? undefined : keptId
   }
 
   #firstUnread(): bigint {

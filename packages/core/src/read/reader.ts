@@ -28,6 +28,8 @@ export interface RangeSource {
   close(): Promise<void>
   /** True if the ranges that it returned last may have events that were erased since. */
   readonly isStale?: boolean
+  /** True if a trim has overtaken the source, so that its ranges may have a gap. */
+  readonly isTorn?: boolean
   /** Continues with an event that it has returned before. Needed with `isStale`. */
   rewind?(id: bigint): void
 }
@@ -95,7 +97,8 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
         ranges.rewind(all[count]!.id, all.length - count)
         all.length = count
       }
-      return all as Event[]
+      // No moment had the events on both sides of a gap.
+      return ranges.wasTorn ? await this.toArray() : (all as Event[])
     } finally {
       this.#running.delete(running)
     }
@@ -124,6 +127,8 @@ class BoundedRanges {
   #left: number
   #ended = false
   #hasReachedEnd = false
+  /** Set when the source has ended by itself. */
+  wasTorn = false
 
   constructor(open: OpenSource, bounds: ReaderBounds) {
     this.#open = open
@@ -146,6 +151,7 @@ class BoundedRanges {
         throw error
       }
     }
+    this.wasTorn = this.#source?.isTorn === true
     await this.close()
     return undefined
   }

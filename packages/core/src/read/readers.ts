@@ -21,7 +21,7 @@ import { findSequence, idOf } from './time-index.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { type ScanNeeds, Scans } from './scans.js'
 import { ReverseTopicScan, TopicScan, onceOf } from './topic-scan.js'
-import type { TopicState, TopicStates } from '../state/topic-state.js'
+import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
 import { withDamageLast } from './damage-detours.js'
 import { checkIdUnit } from './id-units.js'
 import type { ErasedTopics } from '../state/erased-topics.js'
@@ -241,6 +241,11 @@ export class Readers {
           }
     return new BlockSource({
       filter: topic,
+      // An iterator reads a long topic at one moment.
+      trimmedId:
+        follow || (options.match === undefined && !isShort(state))
+          ? undefined
+          : () => (states.peek(topic) ?? state).trimmed.id,
       firstId: start.firstId,
       firstSequence: start.firstSequence,
       follow,

@@ -47,15 +47,13 @@ export class DerivedIndex {
   #recent = [new RecentPostings()]
   /** The index has the keys up to this one, and ignores writes of later ones. Undefined once it is complete. */
   #builtTo: Uint8Array | undefined
-  /** The same at the end of each frozen part of `#recent`. */
-  readonly #frozenTo = new WeakMap<RecentPostings, Uint8Array | undefined>()
   /** The same for the runs alone. */
   #storedTo: Uint8Array | undefined
+  /** Where each part of `#recent` ends that a checkpoint has frozen. */
+  readonly #ends = new WeakMap<RecentPostings, { group: number; builtTo: Uint8Array | undefined }>()
   /** No block has a higher id, so a write of a higher one replaces nothing. */
   #lastId = 0n
   #discards = 0
-  /** True if the last checkpoint could not write its run. */
-  #isBehind = false
 
   constructor(options: DerivedIndexOptions) {
     this.#options = options
@@ -85,9 +83,11 @@ export class DerivedIndex {
     return this.#current.size >= recentPostingsMax
   }
 
-  /** For the state with a checkpoint at this group, after its attempt to write a run. */
+  /** For the state with a checkpoint at this group. Undefined if the runs lack earlier writes. */
   stateAt(group: number): IndexState | undefined {
-    if (this.#isBehind) return undefined
+    const isEarlier = (part: RecentPostings): boolean =>
+      part.size > 0 && (this.#ends.get(part)?.group ?? Infinity) <= group
+    if (this.#recent.some(isEarlier)) return undefined
     const builtTo = this.#storedTo && Buffer.from(this.#storedTo).toString('hex')
     const runs = this.#runs.map(({ facts }) => facts)
     return { group, prefix: this.#options.prefix, runs, builtTo }
@@ -118,8 +118,9 @@ export class DerivedIndex {
     return key.length > this.prefix.length + idBytes && startsWith(key, this.prefix)
   }
 
-  /** Takes a write of a key that it `covers`. Without a value, the key was deleted. */
+  /** Takes a write. Without a value, the key was deleted. */
   note(key: Uint8Array, value: Uint8Array | undefined, place: Place | undefined): void {
+    if (!this.covers(key)) return
     const recent = this.#current
     const wasFull = this.isFull
     const name = this.#blocks.nameOf(key, this.prefix.length)
@@ -148,22 +149,18 @@ export class DerivedIndex {
   }
 
   /** Call it at the place of a checkpoint. The result writes the run once the groups are durable, and never rejects. */
-  freeze(): () => Promise<void> {
+  freeze(group: number): () => Promise<void> {
     const last = this.#current
-    this.#frozenTo.set(last, this.#builtTo)
+    this.#ends.set(last, { group, builtTo: this.#builtTo })
     this.#recent = [...this.#recent, new RecentPostings()]
     this.#setRuns(this.#runs)
     return () =>
       this.#flushes.run(async () => {
-        const { generation } = this
         try {
           // An earlier checkpoint may have failed, or a later one may have been faster.
           while (this.#recent.includes(last)) await this.#flush(this.#recent[0]!)
-          this.#isBehind = false
         } catch {
           // On a full disk, the checkpoint matters more: it frees space. The next one tries again.
-          if (generation !== this.generation) return
-          this.#isBehind = true
           if (this.#recent.length > frozenMax) this.discard()
         }
       })
@@ -190,7 +187,6 @@ export class DerivedIndex {
   discard(): void {
     void this.files.release(this.#runs)
     this.#discards++
-    this.#isBehind = false
     this.#recent = [new RecentPostings()]
     this.#builtTo = this.#storedTo = this.prefix
     this.#lastId = 0n
@@ -226,7 +222,7 @@ export class DerivedIndex {
     }
     if (this.#recent[0] !== recent) return this.files.release(runs)
     this.#recent = this.#recent.slice(1)
-    this.#storedTo = this.#frozenTo.get(recent)
+    this.#storedTo = this.#ends.get(recent)!.builtTo
     this.#setRuns([...this.#runs, ...runs])
     if (runs.length > 0) this.#options.onChange()
   }

@@ -314,6 +314,71 @@ it('a read does not go on in a topic that was deleted and made anew', async () =
   expect(new Set(events.map((event) => event.text()))).toEqual(new Set(['old']))
 })
 
+it.for([undefined, { tags: ['door'] }])(
+  'a load of %o that a trim overtakes has no gap',
+  async (match) => {
+    await using folder = await tempFolder()
+    await using store = await open(folder.path)
+    const { log, level } = store
+    for (let count = 0; count < 100; count++) await log.append('doors', { tags: ['door'] })
+    // A query of a small topic searches only once.
+    if (match) await log.append('doors', Array<string>(5000).fill('other'))
+    const index = level.eventIndex(Buffer.from('!events!'))!
+    const find = index.find.bind(index)
+    vi.spyOn(index, 'find')
+      .mockImplementationOnce(find)
+      .mockImplementationOnce(async (search) => {
+        await log.trim('doors', { before: 99 })
+        return find(search)
+      })
+    const events = await log.read('doors', { match }).toArray()
+    expect(events.map(({ sequence }) => sequence)).toEqual([99, 100])
+  },
+)
+
+it('a load does not search the postings of trimmed events', async () => {
+  await using folder = await tempFolder()
+  await using store = await open(folder.path)
+  const { log, level } = store
+  for (let count = 0; count < 100; count++) await log.append('doors', { tags: ['door'] })
+  await log.trim('doors', { before: 99 })
+  await store.checkpoint()
+  const { id } = (await log.seek('doors', 99))!
+  const find = vi.spyOn(level.eventIndex(Buffer.from('!events!'))!, 'find')
+  await log.read('doors').toArray()
+  await log.read('doors', { match: { tags: ['door'] } }).toArray()
+  expect(find.mock.calls.map(([{ from }]) => from > 0n && from <= id)).toEqual([true, true])
+})
+
+it('an earlier checkpoint that ends last does not vouch for the run of a later one', async () => {
+  await using folder = await tempFolder()
+  const mark = new Uint8Array(12)
+  const index = new DerivedIndex({
+    prefix: '!events!',
+    mark,
+    folder: { address: () => folder.path },
+    onFull() {},
+    onChange() {},
+  })
+  index.beginEmpty()
+  const note = (id: string) =>
+    index.note(Buffer.from(`!events!users:0000000${id}`), new Uint8Array(1), undefined)
+  note('1')
+  const earlier = index.freeze(1)
+  note('2')
+  const later = index.freeze(2)
+  vi.spyOn(RunWriter.prototype, 'finish').mockRejectedValueOnce(new Error('ENOSPC'))
+  await later()
+  await earlier()
+  expect(index.stateAt(1)?.runs).toHaveLength(1)
+  expect(index.stateAt(2)).toBeUndefined()
+  // A replay may go on with its writes after the index has given up.
+  index.discard()
+  note('3')
+  expect(index.sources).toMatchObject([{ size: 0 }])
+  await index.close()
+})
+
 it('a checkpoint succeeds without its run, and the next one writes that', async () => {
   await using folder = await filled()
   await using store = await open(folder.path)

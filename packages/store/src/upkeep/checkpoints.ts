@@ -54,7 +54,7 @@ export class Checkpoints {
     const { result: firstLog, ...reached } = await writer.flush(
       () => {
         turn = ++this.#begun
-        writeRun = events.freeze()
+        writeRun = events.freeze(writer.applied.group)
       },
       async () => {
         const written = await flushLevel(index, range)
