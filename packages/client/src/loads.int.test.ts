@@ -1,8 +1,8 @@
 /** `toArray` gets the events of an entity in one block. */
 import type { LogEvent } from '@goethe/core'
-import { Reader } from '@goethe/core/contract'
 import { afterEach, expect, it, vi } from 'vitest'
 import { Served, untilConnected } from '../tests-support/served.js'
+import { ReadSource } from './read-source.js'
 
 afterEach(() => void vi.restoreAllMocks())
 
@@ -39,12 +39,14 @@ const reads = [
 ]
 
 it.for(reads)(
-  'loads a short answer from $topic without an iteration',
+  'gets a short answer from $topic at once, without an iteration in the client',
   async ({ topic, options }) => {
     await using served = await withOrders(10, 10)
-    const iterations = [vi.spyOn(Reader.prototype, 'blocks'), vi.spyOn(Reader.prototype, 'batches')]
+    const load = vi.spyOn(ReadSource.prototype, 'load')
+    const next = vi.spyOn(ReadSource.prototype, 'next')
     const events = await served.connect().read(topic, options).toArray()
-    for (const spy of iterations) expect(spy).not.toHaveBeenCalled()
+    expect(await load.mock.results[0]!.value).toHaveLength(10)
+    expect(next).not.toHaveBeenCalled()
     expect(events).toHaveLength(10)
     expect(contentOf(events)).toEqual(contentOf(await served.log.read(topic, options).toArray()))
   },
@@ -54,7 +56,7 @@ it.for(reads)(
   'streams a long answer from $topic, which the server does not load',
   async ({ topic, options }) => {
     await using served = await withOrders(100, 5000)
-    const load = vi.spyOn(Reader.prototype, 'load')
+    const load = vi.spyOn(ReadSource.prototype, 'load')
     const events = await served.connect().read(topic, options).toArray()
     expect(await load.mock.results[0]!.value).toBeUndefined()
     expect(contentOf(events)).toEqual(contentOf(await served.log.read(topic, options).toArray()))
