@@ -5,7 +5,7 @@
 import { type GoetheError, damageError } from '../errors.js'
 import type { BlockName } from '../format/commit-record.js'
 import { searchedPostingsMax } from '../limits.js'
-import type { FoundEvents } from '../store/event-index.js'
+import type { EventSearch } from '../store/event-index.js'
 import type { Store } from '../store/store.js'
 
 /**
@@ -34,8 +34,15 @@ export class ListingCheck {
     for (const { lastId } of names) listed.add(lastId)
     const limit = Math.min(listed.size + 1, searchedPostingsMax)
     for (let from: bigint | undefined = this.#from; from !== undefined && !isBehind(from);) {
-      const search = { topic: undefined, items: undefined, from, reverse, limit, withBytes: false }
-      const found: FoundEvents | undefined = await this.#store.eventIndex?.find(search)
+      const search: EventSearch = {
+        topic: undefined,
+        items: undefined,
+        from,
+        reverse,
+        limit,
+        withBytes: false,
+      }
+      const found = await this.#store.eventIndex?.find(search)
       const lost = found?.hits.find(({ id }) => !isBehind(id) && !listed.has(id))
       if (lost !== undefined) throw lostCommitError(this.#store, lost.id)
       from = found?.next
