@@ -9,13 +9,13 @@ import { writeWrappedLogs } from './wrapped-logs.mjs'
 
 /**
  * Runs the programs in the README that import the package, and compares their output with their
- * comments.
+ * comments. They infer all their types, so they also run as JavaScript.
  *
  * @param {string} folder
  */
 async function runReadme(folder) {
   const readme = readFileSync(join(root, 'README.md'), 'utf8')
-  const blocks = [...readme.matchAll(/^```js\n(.*?)^```$/gms)].map(([, block]) => block ?? '')
+  const blocks = [...readme.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, block]) => block ?? '')
   const programs = blocks.filter((block) => block.includes("from 'goethe'"))
   if (programs.length === 0) throw new Error('The README has no program that imports goethe')
   for (const program of programs) {

@@ -1,14 +1,21 @@
-// @ts-nocheck: plain JavaScript, which knows no types of events
-//#region
 import { decide, openLog } from 'goethe'
+import { withSchemas } from 'goethe/schemas'
+import { z } from 'zod'
 
-const log = await openLog('./my-log')
-const tags = ['order:17']
-await log.append('orders', { type: 'OrderPlaced', data: { item: 'Faust' }, tags })
-const [placed] = await log.read('*', { match: { tags } }).toArray() // by tag, in all topics
-console.log(placed.type, placed.data) //=> OrderPlaced { item: 'Faust' }
-// Ship it once, however many programs try: decide() runs again if the order has changed.
-const status = { match: { tags }, initial: () => 'new', evolve: (_, event) => event.type }
-await decide(log, 'orders', status, (now) => (now === 'OrderPlaced' ? { type: 'Sent', tags } : []))
+// An event. All types below follow from its schema.
+const schema = z.object({ seat: z.string(), guest: z.string() })
+const log = withSchemas(await openLog('./my-log'), {
+  Booked: { schema, tags: ({ seat }) => [`seat:${seat}`] },
+})
+
+// A command. One guest gets the seat, however many try at once.
+const seat = { match: { tags: ['seat:12A'] }, initial: () => 'free', evolve: () => 'taken' }
+await decide(log, 'bookings', seat, (state) =>
+  state === 'free' ? { type: 'Booked', data: { seat: '12A', guest: 'Lotte' } } : [],
+)
+
+// A consumer. It retries after an error, and continues after a restart.
+const mailer = log.consumer('bookings', 'mailer')
+void mailer.idle().then(() => mailer.close()) // ends this demo
+await mailer.run(({ data }) => console.log(`${data.guest} has ${data.seat}`)) //=> Lotte has 12A
 await log.close()
-//#endregion

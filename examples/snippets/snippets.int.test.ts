@@ -75,5 +75,5 @@ function announced(source: string): string[] {
 }
 
 function snippetsIn(page: string): string[] {
-  return blocks(page, ['js'])
+  return blocks(page, page === pages[0] ? ['ts'] : ['js'])
 }
