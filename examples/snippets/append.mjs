@@ -4,18 +4,16 @@ import { MemoryLevel } from 'memory-level'
 const log = await EventLog.open(new MemoryLevel())
 
 //#region
-// Append one event, or several that become visible together.
-await log.append('orders', JSON.stringify({ item: 'Faust' }))
-const receipt = await log.append('orders', [
-  JSON.stringify({ item: 'Egmont' }),
-  JSON.stringify({ item: 'Iphigenie' }),
-])
-console.log(receipt.firstSequence, receipt.lastSequence) //=> 2 3
-console.log(receipt.lastId - receipt.firstId) //=> 1n
+// Plain events are text or bytes, without type, tags and metadata.
+const receipt = await log.append('orders', ['Faust', 'Egmont'])
+console.log(receipt.firstSequence, receipt.lastSequence) //=> 1 2
 
-// Append to several topics, all or nothing.
 await log.appendAll([
-  { topic: 'orders', payloads: JSON.stringify({ item: 'Götz' }) },
-  { topic: 'invoices', payloads: JSON.stringify({ item: 'Götz', cents: 1200 }) },
+  { topic: 'orders', payloads: 'Stella' },
+  { topic: 'invoices', payloads: { type: 'Billed', data: { cents: 1200 } } },
 ])
+
+const producer = { id: 'till-3', sequence: 1 }
+await log.append('sales', '350', { producer })
+console.log((await log.append('sales', '350', { producer })).repeated) //=> true
 //#endregion

@@ -5,7 +5,7 @@ import { MemoryLevel } from 'memory-level'
 const log = await EventLog.open(new MemoryLevel())
 
 //#region
-import { decide } from 'goethe'
+import { decide } from 'goethe/core'
 
 // A course has 30 seats.
 const book = (student) =>

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { errorCodes } from '@goethe/core'
 import { describe, expect, test } from 'vitest'
 
-const page = readFileSync(new URL('../../docs/errors.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../docs/reference/errors.md', import.meta.url), 'utf8')
 const [, ...sections] = page.split(/^### /m)
 const described = new Map(
   sections.map((section) => {
@@ -11,7 +11,7 @@ const described = new Map(
   }),
 )
 
-describe('docs/errors.md', () => {
+describe('docs/reference/errors.md', () => {
   test('it describes all codes and no others, in the order of the source', () => {
     expect([...described.keys()]).toEqual(Object.keys(errorCodes))
   })

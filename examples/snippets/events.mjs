@@ -1,18 +1,17 @@
-// @ts-nocheck: plain JavaScript, which knows no types of events
-import { EventLog } from 'goethe/core'
-import { MemoryLevel } from 'memory-level'
+import { openLog } from 'goethe'
 
-const log = await EventLog.open(new MemoryLevel())
-
-//#region
+const log = await openLog('./my-log')
 await log.append('orders', {
   type: 'OrderPlaced',
-  data: { item: 'Faust', cents: 1250 }, // stored as JSON; `payload` takes bytes or text instead
+  data: { item: 'Faust' }, // stored as JSON; `payload` takes bytes or text instead
   tags: ['order:17', 'customer:4'],
   metadata: { user: 'gretchen' },
 })
+await log.append('payments', { type: 'OrderPaid', data: { cents: 1250 }, tags: ['order:17'] })
 
-for await (const event of log.read('orders')) {
-  console.log(event.type, event.data.item, event.tags[0]) //=> OrderPlaced Faust order:17
+for await (const event of log.read('*', { match: { tags: ['order:17'] } })) {
+  console.log(event.topic, event.sequence, event.data)
 }
-//#endregion
+//=> orders 1 { item: 'Faust' }
+//=> payments 1 { cents: 1250 }
+await log.close()

@@ -17,11 +17,19 @@ const here = fileURLToPath(new URL('.', import.meta.url))
 // `npm run smoke` names a project that has installed the packed package, with a copy of the snippets.
 const programs = process.env.GOETHE_TEST_PROJECT ?? here
 const files = readdirSync(here).filter((name) => name.endsWith('.mjs'))
+const tutorial = readdirSync(join(here, 'tutorial')).map((name) => `tutorial/${name}`)
 const pages = [
   'README.md',
-  'docs/guide.md',
+  'docs/tutorial.md',
+  'docs/commands.md',
+  'docs/consumers.md',
+  'docs/schemas.md',
+  'docs/testing.md',
+  'docs/modelling.md',
+  'docs/deploying.md',
+  'docs/backup.md',
   'docs/events.md',
-  'docs/event-sourcing.md',
+  'docs/integrations.md',
   'docs/projections.md',
   'docs/schedule.md',
   'docs/sharing.md',
@@ -64,8 +72,12 @@ describe.each(files)('%s', (name) => {
   })
 })
 
+test.each(tutorial)('a page shows %s unchanged', (name) => {
+  expect(pages.flatMap(snippetsIn)).toContain(readFileSync(join(here, name), 'utf8'))
+})
+
 test('all code in these pages is a snippet that runs', () => {
-  const all = files.map((name) => shown(readFileSync(join(here, name), 'utf8')))
+  const all = [...files, ...tutorial].map((name) => shown(readFileSync(join(here, name), 'utf8')))
   for (const block of pages.flatMap(snippetsIn)) expect(all).toContain(block)
 })
 
@@ -75,5 +87,5 @@ function announced(source: string): string[] {
 }
 
 function snippetsIn(page: string): string[] {
-  return blocks(page, page === pages[0] ? ['ts'] : ['js'])
+  return blocks(page, ['js', 'ts'])
 }

@@ -2,7 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { tables } from './tables.js'
 
-const pages = ['operating', 'api'].map((name) => new URL(`../../docs/${name}.md`, import.meta.url))
+const pages = ['settings', 'metrics', 'routes', 'errors'].map(
+  (name) => new URL(`../../docs/reference/${name}.md`, import.meta.url),
+)
 const expected = await tables()
 
 // This command updates the tables: UPDATE=tables npx vitest run examples/snippets/tables
@@ -22,7 +24,7 @@ if (process.env['UPDATE'] === 'tables') {
   }
 }
 
-describe('docs/operating.md and docs/api.md', () => {
+describe('the pages of docs/reference', () => {
   const text = pages.map((page) => readFileSync(page, 'utf8')).join('\n')
   const shown = new Map(
     [...text.matchAll(/<!-- (\w+):begin -->\n\n(.*?)\n\n<!-- \1:end -->/gs)].map(

@@ -47,8 +47,8 @@ describe('alerts and dashboard', async () => {
   const read = (path: string): string => readFileSync(new URL(path, chart), 'utf8')
   const alerts = parse(read('files/alerts.yaml'))
   const dashboard = JSON.parse(read('files/dashboard.json'))
-  const operating = readFileSync(new URL('../../docs/operating.md', import.meta.url), 'utf8')
-  const documented = new Set(operating.match(/goethe_[a-z_]+/g))
+  const page = readFileSync(new URL('../../docs/reference/metrics.md', import.meta.url), 'utf8')
+  const documented = new Set(page.match(/goethe_[a-z_]+/g))
   const clusterMetrics = await describeClusterMetrics()
 
   const expressions: [string, string][] = [
@@ -68,7 +68,7 @@ describe('alerts and dashboard', async () => {
   })
 
   test('the chart has an alert for each metric that the manual recommends one for', () => {
-    const [recommended] = /^Alert on:\n\n(?: {4}.*\n)+/m.exec(operating)!
+    const [recommended] = /^Alert on:\n\n(?: {4}.*\n)+/m.exec(page)!
     const alerted = JSON.stringify(alerts).match(/goethe_[a-z_]+/g)
     expect(alerted).toEqual(expect.arrayContaining(recommended.match(/goethe_[a-z_]+/g)!))
   })

@@ -1,5 +1,5 @@
 /**
- * Requests of many tiny items, within the limit of bytes. docs/operating.md plans 1 GiB for the default
+ * Requests of many tiny items, within the limit of bytes. docs/reference/limits.md plans 1 GiB for the default
  * limits. To be quick, the server has an eighth of that as its heap, and an eighth of those limits.
  */
 import { gzipSync } from 'node:zlib'

@@ -2,7 +2,7 @@
 export type GoetheErrorCode = keyof typeof errorCodes
 
 /**
- * Every error code, with its meaning and the remedy. A test compares docs/errors.md with this
+ * Every error code, with its meaning and the remedy. A test compares docs/reference/errors.md with this
  * table.
  */
 export const errorCodes = {

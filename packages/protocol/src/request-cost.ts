@@ -6,7 +6,7 @@ import { type DescField, type DescMessage, ScalarType } from '@bufbuild/protobuf
 import { GoetheError } from '@goethe/core'
 import { MessageError, MessageReader, wireType } from './message-reader.js'
 
-/** The bytes that each item costs. docs/operating.md shows this table. */
+/** The bytes that each item costs. docs/reference/limits.md shows this table. */
 export const itemCosts = {
   /** An append to one topic. */
   append: 2048,

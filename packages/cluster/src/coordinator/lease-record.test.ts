@@ -3,9 +3,12 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { type Lease, leaseOf, recordOfLease } from './lease-record.js'
 
-const page = readFileSync(new URL('../../../../docs/cluster.md', import.meta.url), 'utf8')
+const page = readFileSync(
+  new URL('../../../../docs/reference/cluster-record.md', import.meta.url),
+  'utf8',
+)
 
-describe('docs/cluster.md', () => {
+describe('docs/reference/cluster-record.md', () => {
   it('shows a Lease as members read and write it', () => {
     const [, shown = ''] = /```yaml\n(.*?)```/s.exec(page) ?? []
     const lease = parse(shown) as Lease

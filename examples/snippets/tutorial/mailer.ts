@@ -1,0 +1,11 @@
+import type { Library } from './events.js'
+
+export function startMailer(log: Library, send: (text: string) => unknown) {
+  const consumer = log.consumer('loans', 'mailer', {
+    match: { types: ['Overdue'] },
+    maxAttempts: 5,
+    deadLetter: 'mails-failed',
+  })
+  const running = consumer.run(({ data }) => send(`${data.member}, please return ${data.book}`))
+  return { consumer, running }
+}

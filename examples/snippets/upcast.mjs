@@ -1,0 +1,18 @@
+import { EventLog } from 'goethe/core'
+import { withSchemas } from 'goethe/schemas'
+import { MemoryLevel } from 'memory-level'
+import { z } from 'zod'
+
+const log = await EventLog.open(new MemoryLevel())
+
+//#region
+await log.append('orders', { type: 'OrderPaid', data: { euros: 12 } }) // version 1
+
+const checked = withSchemas(log, {
+  OrderPaid: {
+    schema: z.object({ cents: z.number() }), // version 2
+    upcasts: [({ euros }) => ({ cents: euros * 100 })],
+  },
+})
+for await (const { data } of checked.read('orders')) console.log(data.cents) //=> 1200
+//#endregion
