@@ -339,3 +339,13 @@ test.skipIf(tools === undefined)('the chart gives members a role without a secre
   expect(egressOf(installed)).not.toContain('169.254.169.254')
   expect(egressOf(await install(',config.bucket.instanceRole=true'))).toContain('169.254.169.254')
 })
+
+test.skipIf(tools === undefined)(
+  'the alert for a member that is down covers any release',
+  async () => {
+    const text = await charted('events', ...insecure, '--set', 'prometheusRule.enabled=true')
+    const [, jobs] = /up\{job=~"(.*?)"\}/.exec(text)!
+    expect(text).toContain('name: events-members')
+    expect('events-members').toMatch(new RegExp(`^(${jobs})$`))
+  },
+)

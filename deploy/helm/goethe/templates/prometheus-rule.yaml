@@ -12,5 +12,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  {{- .Files.Get "files/alerts.yaml" | fromYaml | toYaml | nindent 2 }}
+  {{- /* Prometheus names the job after the Service, whose name need not have "goethe" in it. */}}
+  {{- $jobs := printf ".*goethe.*|%s-members" (include "goethe.name" .) }}
+  {{- .Files.Get "files/alerts.yaml" | replace ".*goethe.*" $jobs | fromYaml | toYaml | nindent 2 }}
 {{- end }}
