@@ -111,11 +111,16 @@ async function* withoutSilence(
   }
 }
 
+/** `{`, `[`, and the first byte of a byte order mark, which `cat` leaves between files. */
+const jsonFirstBytes = new Set([0x7b, 0x5b, 0xef])
+
 function isWrongJson({ payload }: InputRecord): boolean {
-  if (payload.find((byte) => !isBlankByte(byte)) !== 0x7b) return opensJsonLines(payload)
-  // Only `{"a"` or `{ "a"` looks like JSON. Other text in braces is no mistake.
+  const first = payload.find((byte) => !isBlankByte(byte))!
+  if (!jsonFirstBytes.has(first)) return false
+  // Only `{"a"` or `[{"a"` looks like JSON. Other text in brackets is no mistake.
   const line = String(payload)
-  return /^\s*\{\s*("|$)/.test(line) && !isJson(line)
+  if (/^\s*(\[\s*)?\{\s*("|$)/.test(line)) return !isJson(line)
+  return first === 0x5b && opensJsonLines(payload)
 }
 
 function isBlank(line: Uint8Array): boolean {

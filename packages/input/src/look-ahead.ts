@@ -22,6 +22,19 @@ export async function lookAhead(
   return { start, all: joined(start, chunks) }
 }
 
+/** Leaves out the first bytes of a stream. */
+export async function* withoutFirst(
+  bytes: number,
+  source: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
+  let left = bytes
+  for await (const chunk of source) {
+    const rest = chunk.subarray(left)
+    left -= chunk.length - rest.length
+    if (rest.length > 0) yield rest
+  }
+}
+
 async function* joined(
   start: Uint8Array,
   rest: AsyncIterator<Uint8Array>,

@@ -303,6 +303,64 @@ describe.each([8000, 60_000])('a cell of %i lines', (count) => {
   })
 })
 
+test.each(['```\n', '# end', 'y,"open\n'])(
+  'stored totals get a note if %j stops the table',
+  async (last) => {
+    const { events, said, hasStopped } = await read(
+      't.csv',
+      `a,b\n${'x,1\n'.repeat(30)}Total,30\n${last}`,
+      1,
+    )
+    expect({ count: events.length, hasStopped }).toEqual({ count: 31, hasStopped: true })
+    expect(said).toContain('Line 32 of t.csv looks like a row of totals')
+  },
+)
+
+test.each([
+  ['# id,name\n1,a\n# checked, twice\n', [1, 3]],
+  ['name\na\n#b\n# c\n```\n# d\n#e\n', [3, 4, 5]],
+  ['id,name\n//1,a\n2,b\n', [2]],
+])('a note names the first remark of each kind among the rows (%#)', async (text, lines) => {
+  const { said } = await read('t.csv', text, 7)
+  expect(said.match(/\d+/g)!.map(Number)).toEqual(lines)
+})
+
+test.each(['sep=;\r', 'sep=;\r\r\n', 'sep=;;\n', 'sep=;,,\r\n'])(
+  '%j takes no other line with it',
+  async (first) => {
+    const { events, said } = await read('t.csv', `${first}a;b\nx;1\nSum;1\n`, 1)
+    expect(events).toEqual(['{"a":"x","b":"1"}', '{"a":"Sum","b":"1"}'])
+    expect(said).toMatch(/^Line 4 of/)
+  },
+)
+
+test('a line with text behind sep= is not skipped', async () => {
+  expect((await read('t.csv', 'sep=,a\nx,y\n', 1)).events).toEqual(['{"sep=":"x","a":"y"}'])
+})
+
+test.each([
+  ['"a,b",c', '  y'],
+  ['"a,b", c', 'y'],
+  ['5" disks, "c"', 'y'],
+  ['# a,c', '  y'],
+  ['"Weimar, May"\na,c', '  y'],
+])('only the header of %j decides whether values keep their spaces', async (header, c) => {
+  const { events } = await read('t.csv', `${header}\nx,  y\n`, 7)
+  expect(JSON.parse(events[0]!)).toMatchObject({ c })
+})
+
+test('a doubled mark counts as one, also if text follows the quoted part', async () => {
+  const { events } = await read('t.csv', 'a,b\nx,"a ""b"" c" d\n', 7)
+  expect(JSON.parse(events[0]!)).toEqual({ a: 'x', b: '"a "b" c" d' })
+})
+
+test.each(['[{"a":1},]', '[{"a":1}] // all', '[{"a":1},{"a', '{}\n\ufeff{"a":1}'])(
+  '%j gets a note as invalid JSON',
+  async (text) => {
+    expect((await read('t.json', text, 7)).said).toContain('starts like JSON but is not valid')
+  },
+)
+
 /** Reads a file. `said` has its notes and its error. */
 async function read(
   name: string,

@@ -12,15 +12,12 @@ export interface TableShape {
 /** Whether a space follows each delimiter of the header, as in `name, city`. */
 export function isSpaced(sample: string, { delimiter, columns }: TableShape): boolean {
   if (delimiter === ' ' || columns === 1) return false
-  const header = dataRowsOf(sample, [delimiter], true).find(
-    ({ text }) => text.split(delimiter).length === columns,
+  // A spreadsheet fills up its titles with empty cells.
+  const filling = delimiter.repeat(columns - 1)
+  const header = rowsOf(sample, [delimiter], true).find(
+    ({ width, text }) => width === columns && !text.endsWith(filling),
   )
-  return (
-    header?.text
-      .split(delimiter)
-      .slice(1)
-      .every((name) => name.startsWith(' ')) ?? false
-  )
+  return header?.isSpaced ?? false
 }
 
 /** A footer has only a few lines. */

@@ -5,7 +5,7 @@
 import { type CsvError, parse } from 'csv-parse'
 import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
-import { lookAhead } from './look-ahead.js'
+import { lookAhead, withoutFirst } from './look-ahead.js'
 import { type TableShape, columnsOfTable, isSpaced, shapeOfTable } from './table-delimiter.js'
 import {
   completeRowsOf,
@@ -16,6 +16,7 @@ import {
 } from './table-sample.js'
 import { InputError } from './input-error.js'
 import { type Remark, refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
+import { RowRemarks } from './row-remarks.js'
 import { TotalsRow } from './totals-row.js'
 
 interface TableOptions {
@@ -37,7 +38,7 @@ export async function* tableRecordsOf(
   { delimiter, onNote }: TableOptions,
 ): AsyncGenerator<InputRecord[]> {
   const { start, all } = await lookAhead(source, isSample)
-  const { text, named } = textOf(start)
+  const { text, named, bytesBefore } = textOf(start)
   const sample = (isSample(start) && completeRowsOf(text)) || text
   const shape = shapeOf(sample, delimiter ?? named, name)
   if (shape.columns === 1 && start.length >= sampleBytesMax && !hasEnoughData(text)) {
@@ -57,7 +58,6 @@ export async function* tableRecordsOf(
     raw: true,
     relax_column_count: true,
     relax_quotes: true,
-    from_line: linesBefore + 1,
   })
   // The loop below throws this error after it has yielded the rows before it.
   let failure: unknown
@@ -68,24 +68,35 @@ export async function* tableRecordsOf(
       if (record !== undefined) yield record
     }
   }
-  for await (const chunk of all) {
-    const written = new Promise((resolve) => parser.write(chunk, resolve))
-    const records = [...rows()]
-    await written
-    records.push(...rows())
+  let totals: string[] = []
+  const passOn = async function* (records: InputRecord[]): AsyncGenerator<InputRecord[]> {
     for (const note of table.notes.splice(0)) await onNote(note)
+    totals = table.totals
     if (records.length > 0) yield records
     if (failure !== undefined) throw table.wrong(failure as CsvError)
   }
-  const ended = new Promise((resolve) => parser.once('end', resolve).once('error', resolve))
-  parser.end()
-  const records = [...rows()]
-  await ended
-  records.push(...rows())
-  if (failure === undefined) table.end()
-  for (const note of table.notes) await onNote(note)
-  if (records.length > 0) yield records
-  if (failure !== undefined) throw table.wrong(failure as CsvError)
+  try {
+    for await (const chunk of withoutFirst(bytesBefore, all)) {
+      const written = new Promise((resolve) => parser.write(chunk, resolve))
+      const records = [...rows()]
+      await written
+      yield* passOn([...records, ...rows()])
+    }
+    const ended = new Promise((resolve) => parser.once('end', resolve).once('error', resolve))
+    parser.end()
+    const records = [...rows()]
+    await ended
+    records.push(...rows())
+    if (failure === undefined) table.end()
+    yield* passOn(records)
+  } finally {
+    // The rows so far stay in the log, also if a later line stops the command.
+    for (const place of totals) {
+      await onNote(
+        `${place} looks like a row of totals, but is read as an event like the other rows`,
+      )
+    }
+  }
 }
 
 function isSample(start: Uint8Array): boolean {
@@ -93,10 +104,14 @@ function isSample(start: Uint8Array): boolean {
 }
 
 /** Excel reads the delimiter from a first line such as `sep=;`. */
-function textOf(start: Uint8Array): { text: string; named: string | undefined } {
+function textOf(start: Uint8Array): {
+  text: string
+  named: string | undefined
+  bytesBefore: number
+} {
   const text = String(start)
-  const [first = '', named] = /^sep=(.)\r?\n?/i.exec(text) ?? []
-  return { text: text.slice(first.length), named }
+  const [first = '', named] = /^sep=(.)(?:\1*|[,;|\t ]*)(?:\r{0,2}\n|\r|$)/i.exec(text) ?? []
+  return { text: text.slice(first.length), named, bytesBefore: Buffer.byteLength(first) }
 }
 
 function shapeOf(sample: string, delimiter: string | undefined, name: string): TableShape {
@@ -114,7 +129,7 @@ class Table {
   /** Notes about the last rows, to be shown to the user. */
   readonly notes: string[] = []
   readonly #totals = new TotalsRow()
-  #hasToldRemark = false
+  readonly #remarks = new RowRemarks((remark, place) => this.#noteRemark(remark, place, 'a row'))
   #titles = 0
   /** Says what the first skipped line seems to be. */
   #firstSkipped: string | undefined
@@ -136,6 +151,11 @@ class Table {
     this.#lineEnd = lineEnd
   }
 
+  /** The places of the totals among the last rows so far. */
+  get totals(): string[] {
+    return this.#totals.places
+  }
+
   take(row: Row): InputRecord | undefined {
     const { record } = row
     const line = this.#lines + 1
@@ -149,7 +169,7 @@ class Table {
         this.#refuseSkipped('one column, but comments with several above it')
       }
       const payload = this.#object(record, place)
-      this.#noteRemark(remarkOf(record[0]!), place, 'a row')
+      this.#remarks.take(record[0]!, place)
       this.#totals.take(record, place)
       this.#hasRow = true
       return { payload, place, isRow: true }
@@ -207,11 +227,6 @@ class Table {
         },
       )
     }
-    for (const place of this.#totals.places) {
-      this.notes.push(
-        `${place} looks like a row of totals, but is read as an event like the other rows`,
-      )
-    }
   }
 
   wrong(error: CsvError): InputError {
@@ -252,8 +267,7 @@ class Table {
   }
 
   #noteRemark(remark: Remark | undefined, place: string, role: string): void {
-    if (remark === undefined || this.#hasToldRemark) return
-    this.#hasToldRemark = true
+    if (remark === undefined) return
     this.notes.push(`${place} looks like ${remark}, but is read as ${role} of the table`)
   }
 

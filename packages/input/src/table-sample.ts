@@ -8,6 +8,8 @@ export interface SampleRow {
   readonly end: number
   /** The number of values. */
   readonly width: number
+  /** Whether a space follows each delimiter. */
+  readonly isSpaced: boolean
 }
 
 export const delimiters = [',', ';', '\t', '|']
@@ -60,13 +62,15 @@ export function rowsOf(sample: string, splitAt: readonly string[], isWhole: bool
   const rows: SampleRow[] = []
   let begin = 0
   let width = 1
+  let isSpaced = true
   let isQuoted = false
   let isEmptyValue = true
   const endRow = (end: number): void => {
     const text = sample.slice(begin, end)
-    if (/[^ ]/.test(text)) rows.push({ text, end, width })
+    if (/[^ ]/.test(text)) rows.push({ text, end, width, isSpaced })
     begin = end + 1
     width = 1
+    isSpaced = true
     isEmptyValue = true
   }
   for (let at = 0; at < sample.length; at++) {
@@ -82,6 +86,7 @@ export function rowsOf(sample: string, splitAt: readonly string[], isWhole: bool
     if (character === '\n' || character === '\r') endRow(at)
     else if (splitAt.includes(character)) {
       width++
+      isSpaced &&= sample[at + 1] === ' '
       isEmptyValue = true
     }
   }

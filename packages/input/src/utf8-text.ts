@@ -1,7 +1,7 @@
 /** Converts text in any encoding to UTF-8. */
 import { isUtf8 } from 'node:buffer'
 import { encodingBytes, encodingOf } from '@goethe/protocol/text'
-import { lookAhead } from './look-ahead.js'
+import { lookAhead, withoutFirst } from './look-ahead.js'
 import { InputError } from './input-error.js'
 
 /** The value of --encoding that stores lines unchanged, whether they are text or not. */
@@ -33,7 +33,7 @@ export async function* utf8TextOf(
   const isShown = shown.markBytes > 0 || shown.encoding !== 'utf-8'
   const known = isShown || encoding === undefined ? shown.encoding : encoding
   yield* known === 'utf-8'
-    ? checked(without(shown.markBytes, all), name)
+    ? checked(withoutFirst(shown.markBytes, all), name)
     : decoded(all, name, known)
 }
 
@@ -45,18 +45,6 @@ function showsEncoding(start: Uint8Array): boolean {
   const [first = 0, second = 0] = start
   const mayBeMark = first === 0 || first === 0xef || first >= 0xfe
   return start.length >= encodingBytes || first === lineFeed || !(mayBeMark || second === 0)
-}
-
-async function* without(
-  markBytes: number,
-  source: AsyncIterable<Uint8Array>,
-): AsyncGenerator<Uint8Array> {
-  let left = markBytes
-  for await (const chunk of source) {
-    const rest = chunk.subarray(left)
-    left -= chunk.length - rest.length
-    if (rest.length > 0) yield rest
-  }
 }
 
 async function* decoded(
