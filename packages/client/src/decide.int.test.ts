@@ -4,8 +4,9 @@ import { authorized } from '../../server/src/auth/authorized-log.js'
 import type { Grant } from '../../server/src/identity.js'
 import { Served } from '../tests-support/served.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
+import { WebServer } from '../tests-support/web-server.js'
 import { connect, decide } from './index.js'
-import { WebReader } from './web/read/event-reader.js'
+import { connect as connectWeb } from './web/index.js'
 
 const match = { tags: ['course:1'] }
 const seats = {
@@ -55,18 +56,40 @@ it('a decision that one answer serves reads once', async () => {
 })
 
 it.each([
-  [1, false],
-  [100, true],
-])('a read of %i blocks tells a decision whether it has resumed', async (count, isResumed) => {
-  await using served = await Served.start()
-  const client = served.connect({ deadlineMs: 600_000 })
-  for (let at = 0; at < count; at++) await client.append('courses', 'x'.repeat(10_000))
-  const reader = client.read('courses')
-  const events = await reader.toArray()
-  const pages = events.map((event) => [event])
-  const web = new WebReader(() => ({ next: async () => pages.shift(), close: () => undefined }))
-  await web.toArray()
-  expect([reader.isResumed, web.isResumed]).toEqual([isResumed, isResumed])
+  [1, 'local', false],
+  [100, 'local', true],
+  [100, 'linearizable', true],
+] as const)(
+  'a read of %i blocks (%s) says whether it may be torn',
+  async (count, consistency, mayBeTorn) => {
+    await using served = await Served.start()
+    const client = served.connect({ deadlineMs: 600_000 })
+    for (let at = 0; at < count; at++) await served.log.append('courses', 'x'.repeat(10_000))
+    const reader = client.read('courses', { consistency })
+    await reader.toArray()
+    expect(reader.mayBeTorn).toBe(mayBeTorn)
+  },
+)
+
+it('a decision over HTTP drops its first page if a trim empties the second', async () => {
+  await using log = await memoryLog()
+  await log.append(
+    'courses',
+    Array.from({ length: 101 }, (_, at) => book(at)),
+  )
+  const server = await WebServer.start(log)
+  try {
+    await using client = connectWeb(server.url, {
+      deadlineMs: 600_000,
+      async fetch(url, init) {
+        if ((url as string).includes('from=after')) await log.trim('courses', { before: 102 })
+        return fetch(url, init)
+      },
+    })
+    expect((await decide(client, 'courses', seats, book)).state).toBe(0)
+  } finally {
+    await server.stop(0)
+  }
 })
 
 it('a decision needs the rights to read its topics and to append to its own', async () => {

@@ -50,15 +50,14 @@ export interface ReadRequest {
 const endMs = 1000
 
 export class ReadSource implements RangeSource {
-  /** True once a request has continued behind the events of an earlier one. */
-  isResumed = false
+  /** True once the read needs a stream, for which the server reads only as fast as the client receives. */
+  mayBeTorn = false
   readonly #connection: Connection
   readonly #request: ReadRequest
   #from: Position | undefined
   #left: number
   #client: GrpcClient | undefined
   #stream: ReadStream | undefined
-  #hasEvents = false
   #failures = 0
   #ended = false
   /** Time at which the read gives up unless a message arrives. */
@@ -192,7 +191,7 @@ export class ReadSource implements RangeSource {
   }
 
   async #open(): Promise<ReadStream> {
-    this.isResumed = this.#hasEvents
+    this.mayBeTorn = true
     const { signal, follow } = this.#request
     const { clock } = this.#connection.options
     const deadline = this.#follows ? Infinity : this.#deadline
@@ -231,7 +230,6 @@ export class ReadSource implements RangeSource {
 
   /** Notes where a new stream has to continue. */
   #note(ranges: readonly BlockRange[]): void {
-    this.#hasEvents = true
     for (const { count } of ranges) this.#left -= count
     const { firstId, lastId } = ranges.at(-1)!
     this.#from = this.#request.reverse ? firstId - 1n : { after: lastId }

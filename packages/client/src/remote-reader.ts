@@ -4,7 +4,7 @@ import type { ReadSource } from './read-source.js'
 
 /** A reader whose `toArray` asks the server for all events at once, as an application does before each decision. */
 export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
-  isResumed = false
+  mayBeTorn = false
   readonly #open: () => ReadSource
   readonly #bounds: ReaderBounds
   readonly #loading = new Set<ReadSource>()
@@ -26,7 +26,7 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
         events ?? (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray())
       )
     } finally {
-      this.isResumed ||= source.isResumed
+      this.mayBeTorn ||= source.mayBeTorn
       this.#loading.delete(source)
       void source.close()
     }

@@ -115,10 +115,10 @@ export interface EventReader<Event = LogEvent> extends AsyncIterable<Event> {
   /** All events in one array; not for `follow`. */
   toArray(): Promise<Event[]>
   /**
-   * On the reader of a client: true once `toArray` has joined the answers to several requests. The log may have changed
-   * between them. `decide` checks that, also for a reader of your own that does not say false here.
+   * On the reader of a client: false if one short answer had all events of `toArray`. Otherwise a trim or a deletion may
+   * have overtaken the read. `decide` checks that, also for a reader of your own that does not say false here.
    */
-  readonly isResumed?: boolean
+  readonly mayBeTorn?: boolean
   /** Ends the running iterations without an error, also while they wait for new events. */
   close(): Promise<void>
 }

@@ -40,12 +40,15 @@ export class Basis<State> {
   }
 
   /**
-   * One request reads up to where the log ended at its start, so the append notices each later deletion. A read of several
-   * requests may go on behind a deletion, and hide it. Such a read counts only if the topic still has its events.
+   * A trim or a deletion may overtake a read, which then has only some of the removed events. Such a read would give a
+   * state that never existed, so it counts only if the log still has its events. A local or short read of the own
+   * topic needs no check, because the append or `confirm` notices a deletion.
    */
   load(reader: EventReader, from?: bigint): Promise<LogEvent[]> {
-    const isLocal = reader.isResumed === undefined && reader instanceof Reader
-    return isLocal ? reader.toArray() : this.#loadIntact(reader, from)
+    const isGuarded = this.topics === this.#topic
+    return isGuarded && isLocal(reader)
+      ? reader.toArray()
+      : this.#loadIntact(reader, from, isGuarded)
   }
 
   /** Makes a new state from all events. */
@@ -74,7 +77,7 @@ export class Basis<State> {
    * events, because a follower may also lack a trim or a redaction.
    */
   async confirm(): Promise<boolean> {
-    const events = await this.load(this.read('linearizable'))
+    const events = await this.#loadIntact(this.read('linearizable'), undefined, false)
     this.isCurrent = true
     const known = events.slice(0, this.#count)
     const isSame =
@@ -98,15 +101,21 @@ export class Basis<State> {
     return { expect, unless: { match, in: this.#options.in, after }, schedule, unschedule, signal }
   }
 
-  /** Reads again until a read has needed one request, or has lost no own event. */
-  async #loadIntact(reader: EventReader, from: bigint | undefined): Promise<LogEvent[]> {
+  /** Reads again until a read has lost no event. */
+  async #loadIntact(
+    reader: EventReader,
+    from: bigint | undefined,
+    isGuarded: boolean,
+  ): Promise<LogEvent[]> {
     for (let reads = 1; ; reads++) {
       const events = await reader.toArray()
-      if (reader.isResumed === false || (await this.#isIntact(events))) return events
+      if (isGuarded && reader.mayBeTorn === false) return events
+      // A client may ask another member next, which has not seen the removal.
+      if (await this.#isIntact(events, isLocal(reader) ? 'local' : 'linearizable')) return events
       if (reads >= this.#readsMax) {
         throw new GoetheError(
           'GOETHE_CONFLICT',
-          `Topic '${this.#topic}' lost events during each read of a decision ` +
+          `Events were removed during each read of a decision for topic '${this.#topic}' ` +
             `(attemptsMax is ${reads}); it appended nothing`,
           { details: { topic: this.#topic } },
         )
@@ -116,14 +125,20 @@ export class Basis<State> {
     }
   }
 
-  /** Events go only from the start of a topic, so the first one stands for all. */
-  async #isIntact(events: readonly LogEvent[]): Promise<boolean> {
-    const from = events.find(({ topic }) => topic === this.#topic)?.id
-    if (from === undefined) return true
+  /** Events go only from the start of a topic, so this reads again up to the first event of each. */
+  async #isIntact(events: readonly LogEvent[], consistency: Consistency): Promise<boolean> {
+    const topics = new Set<string>()
+    let limit = 0
+    for (const [at, { topic }] of events.entries()) {
+      if (!topics.has(topic)) limit = at + 1
+      topics.add(topic)
+    }
+    if (limit === 0) return true
     const { match, signal } = this.#options
-    const options = { match, from, limit: 1, consistency: 'linearizable', signal } as const
-    const [kept] = await this.#log.read(this.#topic, options).toArray()
-    return kept?.id === from
+    const from = events[0]!.id
+    const options = { match, from, limit, consistency, signal }
+    const kept = await this.#log.read(this.topics, options).toArray()
+    return kept[limit - 1]?.id === events[limit - 1]!.id
   }
 
   /** Returns false if there was no event to add. */
@@ -148,6 +163,10 @@ export class Basis<State> {
     if (event.attributes?.metadataJson === undefined) return false
     return originsOf(event).some(({ topic }) => readsTopic(selector, topic))
   }
+}
+
+function isLocal(reader: EventReader): boolean {
+  return reader.mayBeTorn === undefined && reader instanceof Reader
 }
 
 function checkState<State>(name: string, state: State): State {

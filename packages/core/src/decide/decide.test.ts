@@ -38,7 +38,7 @@ function view(members: Partial<DecisionLog> = {}): DecisionLog {
 
 function reading(toArray: (topics: string, options: ReadOptions) => Promise<LogEvent[]>) {
   const read = (topics: string, options: ReadOptions) => ({
-    isResumed: false,
+    mayBeTorn: false,
     toArray: () => toArray(topics, options),
   })
   return { read: read as unknown as DecisionLog['read'] }
@@ -162,7 +162,7 @@ describe.each([
     await log.append('other', booked)
   }
 
-  /** Changes the log behind the first event of one read. Its readers do not say whether they have resumed. */
+  /** Changes the log behind the first event of one read. Its readers do not say whether they may be torn. */
   function interrupted(readNumber: number, change: () => Promise<unknown>): DecisionLog {
     let count = 0
     const read = (topics: string, given: ReadOptions) => ({
@@ -208,6 +208,12 @@ describe.each([
       })
       expect(decided.state).toBe(state)
     })
+  })
+
+  test('has no part of another topic that is deleted', async () => {
+    const deleting = interrupted(1, () => log.deleteTopic('courses'))
+    const decided = await decide(deleting, 'other', { in: 'courses', ...options }, () => booked)
+    expect(decided.state).toBe('')
   })
 
   test('takes one attempt after a trim', async () => {
@@ -528,3 +534,37 @@ test('the compiler infers the state, and evolve may say which events it expects'
   expectTypeOf(state).toEqualTypeOf<number>()
   expect(state).toBe(2)
 })
+
+test('a decision checks a torn read up to the first event of its last topic', async () => {
+  for (const topic of ['courses', 'courses', 'rooms', 'rooms']) await log.append(topic, booked)
+  const torn = [(await log.read('*').toArray()).slice(0, 3)]
+  await log.deleteTopic('rooms')
+  const read = (topics: string, given: ReadOptions) => ({
+    toArray: async () => torn.pop() ?? log.read(topics, given).toArray(),
+  })
+  const tearing = view({ read: read as unknown as DecisionLog['read'] })
+  expect((await decide(tearing, 'courses', { ...seats, in: '*' }, () => booked)).state).toBe(2)
+})
+
+test.each([
+  ['another topic', 'other', 1, [booked]],
+  ['the confirmation', 'courses', 2, []],
+])(
+  'a decision drops an embedded read of %s that a deletion cuts short',
+  async (_, topic, number, events) => {
+    await log.append('courses', [booked, booked])
+    let reads = 0
+    const read = (topics: string, given: ReadOptions) => {
+      const reader = log.read(topics, given)
+      if (++reads !== number) return reader
+      reader.toArray = async () => {
+        const part = await log.read(topics, { limit: 1 }).toArray()
+        await log.deleteTopic('courses')
+        return part
+      }
+      return reader
+    }
+    const cutting = view({ read: read as DecisionLog['read'] })
+    expect((await decide(cutting, topic, { ...seats, in: 'courses' }, () => events)).state).toBe(0)
+  },
+)

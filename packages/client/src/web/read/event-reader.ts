@@ -10,7 +10,6 @@ export interface EventSource {
 }
 
 export class WebReader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
-  isResumed = false
   readonly #open: () => EventSource | Promise<EventSource>
   readonly #running = new Set<AsyncIterator<unknown>>()
 
@@ -33,11 +32,7 @@ export class WebReader<Event extends LogEvent = LogEvent> implements EventReader
 
   async toArray(): Promise<Event[]> {
     const all: Event[] = []
-    // Each batch is the answer to one request.
-    for await (const events of this.batches()) {
-      this.isResumed ||= all.length > 0
-      for (const event of events) all.push(event)
-    }
+    for await (const events of this.batches()) for (const event of events) all.push(event)
     return all
   }
 
