@@ -149,7 +149,7 @@ export class ConsumerGroup {
 
   join(options: InstanceOptions, program: InstanceProgram = {}): GroupInstance {
     const instance = newInstance(options, program)
-    this.handover.join(instance, program.busyKeys)
+    this.handover.join(instance, program)
     this.#instances.add(instance)
     this.#wanted.update(this.#instances)
     const { orderBy } = options

@@ -97,8 +97,8 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
    */
   attend(attendance: Attendance): void {
     if (this.#settings.orderBy === undefined) return
-    const { busyKeys, endsWithLog = false } = attendance
-    const joined = this.#join({ isRemote: true, endsWithLog, busyKeys })
+    const { busyKeys, formerName, endsWithLog = false } = attendance
+    const joined = this.#join({ isRemote: true, endsWithLog, busyKeys, formerName })
     if (joined === undefined) return
     const { group, instance } = joined
     if (group.failure !== undefined) throw group.failure as Error

@@ -35,6 +35,7 @@ export interface GroupInstance {
 /** What is known of the program when its instance joins. */
 export interface InstanceProgram extends Partial<Pick<GroupInstance, 'isRemote' | 'endsWithLog'>> {
   readonly busyKeys?: readonly string[]
+  readonly formerName?: string | undefined
 }
 
 export function newInstance(

@@ -92,6 +92,23 @@ describe.each<[string, TopicSelector]>([
     expect(await next(worker()).text).toBe('slow')
   })
 
+  it('counts a worker once that returns twice', async () => {
+    await begin(worker(), worker())
+    await restart()
+    const returning = (formerName: string): Consumer => {
+      const consumer = open()
+      consumer.attend({ busyKeys: [], formerName })
+      return consumer
+    }
+    returning('one')
+    const first = next(returning('one'))
+    await first.isWaiting()
+    returning('one')
+    expect(await first.isWaiting()).toBe(true)
+    returning('other')
+    expect(await first.text).toBe('slow')
+  })
+
   it('still waits after a second restart', async () => {
     await begin(worker(), worker())
     await restart()

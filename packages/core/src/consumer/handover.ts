@@ -1,7 +1,7 @@
 /** Keeps the order of a consumer while its workers in other processes go from one group to the next. */
 import type { Clock } from '../clock.js'
 import { BusyKeys } from './busy-keys.js'
-import type { GroupInstance } from './group-instance.js'
+import type { GroupInstance, InstanceProgram } from './group-instance.js'
 import { ReturningWorkers } from './returning-workers.js'
 import type { NextDelivery } from './unsettled-events.js'
 
@@ -9,6 +9,8 @@ import type { NextDelivery } from './unsettled-events.js'
 export interface Attendance {
   /** The values of `orderBy` for which it still runs handlers: topics or tags. */
   readonly busyKeys: readonly string[]
+  /** The name of the instance that it had before, if it had one. */
+  readonly formerName?: string | undefined
   /** True if it runs in the process of the log. */
   readonly endsWithLog?: boolean
   /** Called when the consumer ends. A busy program asks for no event, and would not hear of that. */
@@ -39,9 +41,9 @@ export class Handover {
     })
   }
 
-  join(instance: GroupInstance, busyKeys: readonly string[] = []): void {
+  join(instance: GroupInstance, { busyKeys = [], formerName }: InstanceProgram): void {
     this.keys.claim(instance, busyKeys)
-    this.workers.join(instance)
+    this.workers.join(instance, formerName)
   }
 
   /** Renews or frees the keys with which the instance has joined. */

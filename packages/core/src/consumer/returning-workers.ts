@@ -21,6 +21,8 @@ export class ReturningWorkers {
   /** Number of remote instances that came before the group knew the stored number; undefined afterwards. */
   #early: number | undefined = 0
   #missing = 0
+  /** The former names of the workers that count as back. One that loses the first answer joins twice. */
+  readonly #returned = new Set<string>()
   /** The number that the cursor has or is about to get. */
   #stored = 0
   /** Number of writes under way that raise it. */
@@ -38,14 +40,11 @@ export class ReturningWorkers {
     return this.#missing + this.#raising > 0 && this.#present.size > 0
   }
 
-  join(instance: GroupInstance): void {
+  join(instance: GroupInstance, formerName?: string): void {
     if (instance.options.orderBy === undefined) return
     this.#present.add(instance)
     // An instance in the log's own process cannot be one of the earlier workers.
-    if (instance.isRemote) {
-      if (this.#early !== undefined) this.#early++
-      else if (this.#missing > 0) this.#expect(this.#missing - 1)
-    }
+    if (instance.isRemote) this.#countReturn(formerName)
     this.#store()
   }
 
@@ -75,6 +74,16 @@ export class ReturningWorkers {
   stop(): void {
     this.#isStopped = true
     this.#stopTimer?.()
+  }
+
+  #countReturn(formerName: string | undefined): void {
+    if (this.#early === undefined && this.#missing === 0) return
+    if (formerName !== undefined) {
+      if (this.#returned.has(formerName)) return
+      this.#returned.add(formerName)
+    }
+    if (this.#early !== undefined) this.#early++
+    else this.#expect(this.#missing - 1)
   }
 
   #expect(missing: number): void {

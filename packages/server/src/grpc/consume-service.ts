@@ -41,7 +41,7 @@ export async function consume(
   })
   let ended = false
   const take = async (): Promise<void> => {
-    consumer.attend(first.value.busy ?? [], open.endsWithLog)
+    consumer.attend(first.value.busy ?? [], open.endsWithLog, open.instance || undefined)
     consumer.command(
       isAbout(first.value, consumer.instance) ? first.value : withoutPositions(first.value),
     )

@@ -141,9 +141,14 @@ export class StreamedConsumer {
   }
 
   /** Passes on for which keys the program still runs handlers. */
-  attend(busyKeys: readonly string[], endsWithLog = false): void {
+  attend(busyKeys: readonly string[], endsWithLog = false, formerName?: string): void {
     try {
-      this.#consumer.attend?.({ busyKeys, endsWithLog, onEnd: (error) => this.#end(error) })
+      this.#consumer.attend?.({
+        busyKeys,
+        endsWithLog,
+        formerName,
+        onEnd: (error) => this.#end(error),
+      })
     } catch (error) {
       this.#end(error)
     }
