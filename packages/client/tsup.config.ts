@@ -40,8 +40,11 @@ export default (options: Options): Options[] => [
       mangle: {
         toplevel: true,
         reserved: visibleClasses,
-        // These belong to `Requests`, which no program sees.
-        properties: { regex: /^(assertGoingOn|everAnswered|mayRepeat|onAnswer|onLate)$/ },
+        // These belong to `Requests`, which no program sees, or are internal members of consumers.
+        properties: {
+          regex:
+            /^(assertGoingOn|everAnswered|mayRepeat|onAnswer|onLate|beginIn|lastAction|sendExtension|sendSettlement|comesAgain|serverTimeoutMs|usesRun|closeNow|nextDelivery|waitUntilIdle|handlersEnded|lateEnds)$/,
+        },
       },
       keep_classnames: true,
       keep_fnames:

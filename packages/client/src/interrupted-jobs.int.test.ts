@@ -577,6 +577,46 @@ describe('a web worker whose idle connections are dead', () => {
     expect([event.text(), attempt]).toEqual(['pay', 1])
   })
 
+  it.each(['works', 'has left'])(
+    'loses nothing to a take that arrives when it %s',
+    async (state) => {
+      let late!: () => Promise<Response>
+      const deliveries = await connectWith((url, init) => {
+        if ((url as string).includes('/take')) late ??= () => fetch(url, { ...init, signal: null })
+        return fetch(url, init)
+      })
+      const held = await next(deliveries)
+      if (state === 'has left') await held.ack().then(() => deliveries.return!())
+      await log.append('jobs', 'later')
+      expect(await (await late()).json()).toEqual({ deliveries: [] })
+      await held.ack()
+    },
+  )
+
+  it('uses no attempt of an event whose answer is on the way when it closes', async () => {
+    const answered = signal()
+    const deliveries = await connectWith(async (url, init) => {
+      const response = await fetch(url, init)
+      if (!(url as string).includes('/take')) return response
+      await response.text()
+      answered.give()
+      return silence(init)
+    })
+    const coming = deliveries.next()
+    await answered.given
+    await Promise.all([deliveries.return!(), coming])
+    expect(await log.topics()).toEqual(['jobs'])
+    const other = await next(log.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]())
+    expect(other.attempt).toBe(1)
+  })
+
+  it('works with a server that knows no numbers of takes', async () => {
+    const deliveries = await connectWith((url, init) =>
+      fetch((url as string).replace('&number=', '&unknown='), init),
+    )
+    expect((await next(deliveries)).event.text()).toBe('pay')
+  })
+
   it('works with a fetch whose bodies have no getReader', async () => {
     const deliveries = await connectWith(async (url, init) => {
       const response = await fetch(url, init)

@@ -39,8 +39,8 @@ export class PolledConsumer {
   readonly #isOwn: boolean
   #fenced: GoetheError | undefined
   #asking = false
-  /** The highest number that `cancel` has got. */
-  #cancelled = 0
+  /** The highest number that `admit` has got. */
+  #admitted = 0
   #stopTimer: (() => void) | undefined
 
   /** Calls `expire` once nobody has used the instance for a while, and when its consumer fails. */
@@ -140,20 +140,26 @@ export class PolledConsumer {
   }
 
   /**
-   * For an instance of one program, which has received the events up to this number and asks again:
+   * For an instance of one program, which has received the events up to this token and asks again or leaves:
    * gives back those behind it, whose answer was lost, and answers its earlier requests with none.
    */
-  resume(received: number): void {
+  resume(token: string): void {
+    const [id, number] = token.split('.')
+    // The token of an earlier instance says that nothing of this one has arrived.
+    const received = id === this.id ? Number(number) : 0
     for (const request of this.#requests) request.resolve([])
     this.#requests.clear()
     this.giveBack(this.#deliveries.after(received))
   }
 
-  /** Like `resume`, but only once for each number. So a late copy gives back nothing that the program has got since. */
-  cancel(number: number, received: number): void {
-    if (number <= this.#cancelled) return
-    this.#cancelled = number
-    this.resume(received)
+  /**
+   * Notes the number of a take or a cancellation. Returns false for a repeated or overtaken request, which would give
+   * back what the program has got since.
+   */
+  admit(number: number): boolean {
+    if (number <= this.#admitted) return false
+    this.#admitted = number
+    return true
   }
 
   /** Gives back the events with these numbers, which the program did not begin. */

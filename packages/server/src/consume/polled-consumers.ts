@@ -22,6 +22,8 @@ export class PolledConsumers {
   readonly #clock: Clock
   readonly #byKey = new Map<string, Known>()
   readonly #byId = new Map<string, Known>()
+  /** The owners and names of the last `instancesMax` programs that have left. */
+  readonly #left = new Set<string>()
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -63,11 +65,22 @@ export class PolledConsumers {
     return mayContinue(known.opening, caller) ? known.instance : undefined
   }
 
-  /** Ends the instances that this caller has named so; others get their events. */
-  async leave(name: string, caller: Identity): Promise<void> {
+  /** True if the caller has lately ended the instance with this name. */
+  hasLeft(name: string, caller: Identity): boolean {
+    return this.#left.has(JSON.stringify([caller.name, name]))
+  }
+
+  /**
+   * Ends the instances that this caller has named so; others get their events. Those after the token `received` count
+   * no attempt.
+   */
+  async leave(name: string, caller: Identity, received?: string): Promise<void> {
+    this.#left.add(JSON.stringify([caller.name, name]))
+    if (this.#left.size > instancesMax) this.#left.delete(this.#left.values().next().value!)
     const named = [...this.#byId.values()].filter((known) => {
       return known.name === name && known.owner === caller.name
     })
+    if (received !== undefined) for (const { instance } of named) instance.resume(received)
     await Promise.all(named.map((known) => this.#remove(known)))
   }
 

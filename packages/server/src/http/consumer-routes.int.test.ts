@@ -150,6 +150,14 @@ describe('a consumer over HTTP', () => {
       expect(await tell('ack', again)).toEqual(settled)
     })
 
+    test('ignores a cancellation that a take has overtaken', async () => {
+      await append('a')
+      const query = 'topic=mails&instance=mine&received='
+      const taken = await take(`/v1/consumers/mailer/take?${query}&number=2`)
+      await server.send('POST', `/v1/consumers/mailer/cancel?${query}&number=1`)
+      expect(await tell('ack', taken)).toEqual(settled)
+    })
+
     test('gives everything back when it leaves', async () => {
       await append('a', 'b', 'c')
       const [, b] = await take(own)

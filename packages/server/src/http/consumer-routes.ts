@@ -19,7 +19,6 @@ import { countRead, oneTopic, selectorOf } from './read-routes.js'
 import { answers, consumerParams, object, selectorProperties } from './schemas.js'
 import {
   busyBody,
-  cancelProperties,
   consumerParam,
   deliveriesSchema,
   idleProperties,
@@ -48,6 +47,7 @@ interface TakeQuery {
   deadLetter?: string
   instance?: string
   received?: string
+  number?: number
   maxInFlight?: number
   payload: PayloadFormat
 }
@@ -160,7 +160,7 @@ function cancelRoute(
         summary: 'Give up on a take of an instance: the events of its lost answer count no attempt',
         tags,
         params: consumerParam,
-        querystring: object({ ...selectorProperties, ...cancelProperties }, [
+        querystring: object({ ...selectorProperties, ...takeProperties }, [
           'instance',
           'received',
           'number',
@@ -174,7 +174,7 @@ function cancelRoute(
       if (refusal !== undefined) throw refusal
       const { query } = request
       const consumer = instanceOf(context, consumers, request, selectorOf(query))
-      consumer.cancel(query.number, receivedNumber(consumer, query.received))
+      if (consumer.admit(query.number)) consumer.resume(query.received)
       return sendJson(reply, '{}')
     },
   )
@@ -257,12 +257,13 @@ function deliveryRoutes(
     tokensBody,
     () => (consumer, numbers) => consumer.giveBack(numbers),
   )
-  app.post<{ Body: { instance: string; begun?: string[] } }>(
+  app.post<{ Body: { instance: string; begun?: string[] }; Querystring: { received?: string } }>(
     '/deliveries/leave',
     {
       schema: {
         summary: 'End an instance of a consumer: others get the events that it still has',
         tags,
+        querystring: object({ received: takeProperties.received }),
         body: leaveBody,
         response: answers(object({ left: { type: 'string' } })),
       },
@@ -271,7 +272,7 @@ function deliveryRoutes(
       const { instance, begun = [] } = request.body
       const caller = request.call.identity!
       await actOn(consumers, begun, caller, (consumer, numbers) => consumer.extend(numbers))
-      await consumers.leave(instance, caller)
+      await consumers.leave(instance, caller, request.query.received)
       return sendJson(reply, toJson({ left: instance }))
     },
   )
@@ -286,9 +287,15 @@ async function take(
 ): Promise<FastifyReply> {
   const { call, query } = request
   const consumer = instanceOf(context, consumers, request, topics)
-  if (query.instance !== undefined) consumer.attend(busyKeysOf(request.body))
-  if (query.instance !== undefined && query.received !== undefined) {
-    consumer.resume(receivedNumber(consumer, query.received))
+  if (query.instance !== undefined) {
+    const { number } = query
+    // The network may deliver a take long after its program has given it up.
+    const isLate =
+      number !== undefined &&
+      (consumers.hasLeft(query.instance, call.identity!) || !consumer.admit(number))
+    if (isLate) return sendJson(reply, '{"deliveries":[]}')
+    consumer.attend(busyKeysOf(request.body))
+    if (query.received !== undefined) consumer.resume(query.received)
   }
   becomeStream(request, context)
   // A connection without any traffic would be closed after `idleMs`.
@@ -309,12 +316,6 @@ async function take(
   )
   const deliveries = taken.map((one) => deliveryJson(consumer, one, query.payload))
   return sendJson(reply, `{"deliveries":[${deliveries.join(',')}]}`)
-}
-
-/** The token of an earlier instance says that nothing of this one has arrived. */
-function receivedNumber(consumer: PolledConsumer, token: string): number {
-  const [id, number] = token.split('.')
-  return id === consumer.id ? Number(number) : 0
 }
 
 /** `take` may have the body of `busy`. It has no schema, because released servers ignore any body. */

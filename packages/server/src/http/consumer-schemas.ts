@@ -68,6 +68,13 @@ export const takeProperties = {
       'With `instance`: the last token that has arrived, or nothing if none has. What the instance ' +
       'took after it was lost on the way, and comes again',
   },
+  number: {
+    type: 'integer',
+    minimum: 1,
+    description:
+      'With `instance`: counts its takes and cancellations. Such a request does nothing after one ' +
+      'with the same or a higher number, or after `leave`',
+  },
   maxInFlight: {
     type: 'integer',
     minimum: 1,
@@ -75,15 +82,6 @@ export const takeProperties = {
     description: 'Events without ack or nack that the instance may have. Default: 10000',
   },
   payload: payloadProperty,
-}
-
-export const cancelProperties = {
-  ...takeProperties,
-  number: {
-    type: 'integer',
-    minimum: 1,
-    description: 'Counts the cancellations of the instance. A repeated one does nothing',
-  },
 }
 
 export const consumerParam = object(

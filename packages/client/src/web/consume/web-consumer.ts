@@ -94,7 +94,12 @@ export class WebConsumer extends ConsumerShell {
   /** Resolves when the server knows which events the program has returned. */
   #returning: Promise<unknown> = Promise.resolve()
   #hasAsked = false
-  #cancels = 0
+  /** Counts takes and cancellations, so that the server can ignore one that a later one has overtaken. */
+  #number = 0
+  /** False once a server has refused a take. Released servers know no `number`. */
+  #numbersTakes = true
+  /** The token of the last event that the program has got. */
+  #lastBegun = ''
   /** The last token that has arrived. The server repeats what it has sent since. */
   #received = ''
   #isClosed = false
@@ -196,6 +201,7 @@ export class WebConsumer extends ConsumerShell {
   /** Records that the program gets the delivery now. */
   #begin(delivery: WebDelivery, heldMs: number): WebDelivery {
     this.#begun.add(delivery)
+    this.#lastBegun = delivery.token
     delivery.beginIn(this.#busy)
     // Its timeout runs since the server has sent it.
     if (heldMs > this.#ackTimeoutMs / 20) delivery.extend()
@@ -213,6 +219,10 @@ export class WebConsumer extends ConsumerShell {
       } catch (failure) {
         if (signal.aborted) return
         if (!(failure instanceof GoetheError)) return void this.end(failure as Error)
+        if (this.#numbersTakes && failure.code === 'GOETHE_INVALID_ARGUMENT') {
+          this.#numbersTakes = false
+          continue
+        }
         const error = afterSilence(failure)
         const patience = { deadline: Infinity, signal }
         if (!(await this.#requests.mayRepeat(error, failures++, patience))) {
@@ -241,6 +251,7 @@ export class WebConsumer extends ConsumerShell {
       const request = this.#requestTo('take', {
         max: this.#window,
         received: this.#received,
+        number: this.#numbersTakes ? ++this.#number : undefined,
         waitMs,
       })
       const { deliveries } = await requests.answer<{ deliveries: DeliveryJson[] }>(request, {
@@ -266,7 +277,7 @@ export class WebConsumer extends ConsumerShell {
     if (isLost) {
       this.#window = 1
       // A take must not go out twice, so it cannot look for a live connection. Released servers know no `cancel`.
-      const more = { received: this.#received, number: ++this.#cancels }
+      const more = { received: this.#received, number: ++this.#number }
       await requests.insist(this.#requestTo('cancel', more)).catch(() => undefined)
       await requests.pause(freeMs, signal)
     }
@@ -344,7 +355,8 @@ export class WebConsumer extends ConsumerShell {
       const begun = held.slice(0, tokensMax).map(({ token }) => token)
       const body = JSON.stringify({ instance: this.#instance, begun })
       const patience = { deadline: this.#requests.options.nowMs() + leaveMs, signal: undefined }
-      const request = { method: 'POST', path: '/deliveries/leave', body } as const
+      const query = { received: this.#lastBegun }
+      const request = { method: 'POST', path: '/deliveries/leave', query, body } as const
       // If the server does not hear of it, the events time out.
       await this.#requests.answer(request, patience).catch(() => undefined)
     }
