@@ -81,10 +81,12 @@ export class ForgetfulNames {
     this.#undos = this.#undos.filter((undo) => !synced.has(undo))
   }
 
+  /** Also forgets the files that have gone past this class, as by damage. */
   #noteNew(address: string): void {
-    for (const name of namesIn(address)) {
-      if (this.#known.has(name)) continue
-      this.#known.add(name)
+    const before = this.#known
+    this.#known = new Set(namesIn(address))
+    for (const name of this.#known) {
+      if (before.has(name)) continue
       this.#undos.push(() => fs.rmSync(join(this.#folder, name), { force: true }))
     }
   }

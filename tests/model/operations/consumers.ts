@@ -3,6 +3,7 @@ import {
   type ConsumerApi,
   type ConsumerOptions,
   type Delivery,
+  type EventLog,
   type EventLogApi,
   isGoetheError,
 } from '@goethe/core'
@@ -17,6 +18,7 @@ const tooLate = ['GOETHE_DELIVERY_EXPIRED', 'GOETHE_FENCED', 'GOETHE_CLOSED'] as
 export class Consumers {
   readonly #works: Work[]
   #replayed = 0
+  #heard: EventLog | undefined
 
   constructor(private readonly world: World) {
     const { random, choose, history } = world
@@ -51,6 +53,7 @@ export class Consumers {
       retryDelayMs: random.pick([0, 5, 1000]),
       ...(random.chance(0.8) && { maxAttempts: random.int(1, 2), deadLetter: deadLetterTopic }),
     }
+    this.#listen()
     const stop = this.#instance(work, options, async (delivery, consumer) => {
       await world.pause(0.3)
       if (--left === 0) return consumer.close().then(() => undefined)
@@ -58,7 +61,12 @@ export class Consumers {
       if (random.chance(0.05)) return undefined
       return random.chance(failures) ? 'nack' : 'ack'
     })
-    world.round.stops.push(stop)
+    const { round, way } = world
+    round.stops.push(() => {
+      const hasCrashed = way.hasCrashed === true || round.hasOtherDirectory
+      round.judges.push(() => work.noteEnd(hasCrashed))
+      return stop()
+    })
     await world.pause(0.85)
   }
 
@@ -124,6 +132,14 @@ export class Consumers {
     }
   }
 
+  #listen(): void {
+    if (this.#heard === this.world.way.embedded) return
+    this.#heard = this.world.way.embedded
+    this.#heard?.on('consumerNarrowed', ({ consumer, after }) => {
+      this.#works.find((work) => work.consumer.name === consumer)?.noteNarrowed(after)
+    })
+  }
+
   async #untilIdle({ consumer }: Work, lag: () => Promise<number>): Promise<void> {
     const { world } = this
     const { topics, name, wide: match, orderBy } = consumer
@@ -164,7 +180,9 @@ export class Consumers {
       const answer = async (): Promise<void> => {
         // Errors often quote the data.
         const call = decided === 'ack' ? delivery.ack() : delivery.nack({ error: event.text() })
-        if ((await orCode(call, ...tooLate)) === undefined) span.ended = world.now()
+        if ((await orCode(call, ...tooLate)) !== undefined) return
+        span.ended = world.now()
+        work.noteWrite(span)
       }
       answers.push(world.attempt('acknowledgement', answer))
       if (world.random.chance(0.3)) await answers.at(-1)

@@ -25,6 +25,7 @@ class SearchableLevel extends SegmentLevel<Uint8Array, Uint8Array> {
 export class SegmentsWay implements Way {
   readonly largeShare: number
   log!: EventLog
+  hasCrashed = false
   readonly #directory = mkdtempSync(join(tmpdir(), 'goethe-model-'))
   #disk: Disk | undefined
   #speed: Disposable | undefined
@@ -43,8 +44,8 @@ export class SegmentsWay implements Way {
   get replaceable(): Replaceable {
     const close = async (): Promise<void> => {
       await this.#closeLog()
-      // The disk knows files by their paths.
-      this.#replaceDisk()
+      // The disk knows files by their paths, so the next one must wait until the directory is back.
+      this.#dropDisk()
     }
     return { directory: this.#directory, close }
   }
@@ -76,7 +77,7 @@ export class SegmentsWay implements Way {
   async reopen(how?: 'empty'): Promise<void> {
     const { random } = this.options
     await (how === 'empty' ? this.close() : this.#closeLog())
-    if (how === 'empty') this.#replaceDisk()
+    this.#disk ??= new Disk(this.#directory)
     const options = this.options.logOptions()
     // The store must build its index again, as after an upgrade.
     if (random.chance(0.1)) this.#removeIndex()
@@ -97,7 +98,7 @@ export class SegmentsWay implements Way {
 
   async close(): Promise<void> {
     await this.#closeLog()
-    this.#disk?.[Symbol.dispose]()
+    this.#dropDisk()
     this.#speed?.[Symbol.dispose]()
     rmSync(this.#directory, { recursive: true, force: true })
   }
@@ -106,6 +107,7 @@ export class SegmentsWay implements Way {
     this.#speed = simulateSpeed(this.options.random)
     this.log = await open()
     this.#mustClose = true
+    this.hasCrashed = false
   }
 
   #removeIndex(): void {
@@ -113,6 +115,7 @@ export class SegmentsWay implements Way {
   }
 
   #kill(): Promise<void> {
+    this.hasCrashed = true
     return this.#disk!.halt(() => this.#closeLog())
   }
 
@@ -122,8 +125,8 @@ export class SegmentsWay implements Way {
     await this.log.close()
   }
 
-  #replaceDisk(): void {
+  #dropDisk(): void {
     this.#disk?.[Symbol.dispose]()
-    this.#disk = new Disk(this.#directory)
+    this.#disk = undefined
   }
 }
