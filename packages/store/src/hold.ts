@@ -13,6 +13,7 @@ import {
   groupHeaderBytes,
 } from './group.js'
 import { copyMark, markKey } from './held-groups.js'
+import { IndexView } from './index-view.js'
 import type { OpenStore } from './open-store.js'
 import { type Segment, damageAt } from './segment.js'
 import type { HoldState, Position } from './store-state.js'
@@ -238,7 +239,7 @@ export class Hold {
   /** The last receipt that was written. */
   async receipt(): Promise<string | undefined> {
     await this.settled()
-    const value = await this.#store.index.get(receiptKey)
+    const [value] = await new IndexView(this.#store).getMany([receiptKey])
     return value && Buffer.from(value).toString()
   }
 

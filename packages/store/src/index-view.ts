@@ -1,20 +1,28 @@
 /** What a read sees of LevelDB: its present state or a snapshot, together with the entries that it could not take. */
-import type { AbstractIteratorOptions, AbstractSnapshot } from 'abstract-level'
-import type { Index } from './index-writer.js'
+import type { AbstractSnapshot } from 'abstract-level'
+import type { ClassicLevel, IteratorOptions } from 'classic-level'
 import { type Reads, checkedReads } from './leveldb/checked-reads.js'
+import { GuardedReads } from './leveldb/guarded-reads.js'
 import type { OpenTables } from './leveldb/open-tables.js'
+import type { ReadGuard } from './leveldb/read-guard.js'
 import type { UnwrittenEntries } from './unwritten-entries.js'
 
 type Bytes = Uint8Array
-type Options = AbstractIteratorOptions<Bytes, Bytes>
+type Options = IteratorOptions<Bytes, Bytes>
 
 export const views = { keyEncoding: 'view', valueEncoding: 'view' } as const
+
+export interface ViewedLevel {
+  readonly index: ClassicLevel<Bytes, Bytes>
+  readonly tables: OpenTables
+  readonly guard: ReadGuard
+}
 
 export class IndexView {
   readonly #options: typeof views & { snapshot?: AbstractSnapshot }
 
   constructor(
-    private readonly store: { readonly index: Index; readonly tables: OpenTables },
+    private readonly store: ViewedLevel,
     private readonly unwritten?: UnwrittenEntries,
     private readonly snapshot?: AbstractSnapshot,
   ) {
@@ -26,9 +34,19 @@ export class IndexView {
     return new IndexView(this.store, this.unwritten, this.store.index.snapshot())
   }
 
-  /** Small values, and pointers to large ones. */
-  async getMany(keys: Bytes[]): Promise<(Bytes | undefined)[]> {
-    const stored = await this.store.index.getMany(keys, this.#options)
+  /** Small values, and pointers to large ones. If `provesItself` is true for a key, the caller verifies its value. */
+  async getMany(
+    keys: Bytes[],
+    provesItself?: (key: Bytes) => boolean,
+  ): Promise<(Bytes | undefined)[]> {
+    const { index, guard } = this.store
+    const stored = await index.getMany(keys, this.#options)
+    const intact = new Set<string>()
+    for (let at = 0; at < keys.length; at++) {
+      const [key, isFound] = [keys[at]!, stored[at] !== undefined]
+      if (isFound && provesItself?.(key) === true) continue
+      if (!guard.confirms(key, isFound, intact)) await guard.checkKey(key)
+    }
     return this.unwritten?.correct(keys, stored) ?? stored
   }
 
@@ -36,13 +54,24 @@ export class IndexView {
     return this.unwritten?.merge(options, (wider) => this.#open(wider)) ?? this.#open(options)
   }
 
+  /** The first entry of a range. */
+  async first(range: Options): Promise<[key: Bytes, value: Bytes] | undefined> {
+    const reads = this.reads({ limit: 1, ...range })
+    try {
+      return (await reads.nextv(1))[0]
+    } finally {
+      await reads.close()
+    }
+  }
+
   async close(): Promise<void> {
     await this.snapshot?.close()
   }
 
   #open(options: Options): Reads {
-    const { index, tables } = this.store
-    const own = { ...options, ...this.#options }
-    return tables.areAll() ? index.iterator(own) : checkedReads(index, own)
+    const { index, tables, guard } = this.store
+    const own = { ...options, ...this.#options, keys: true }
+    const reads = tables.areAll() ? index.iterator(own) : checkedReads(index, own)
+    return new GuardedReads(reads, guard, own)
   }
 }

@@ -3,7 +3,7 @@
  * Each entry goes to a segment. When the member applies it, LevelDB gets pointers into that entry, so the
  * events are on the disk only once.
  */
-import type { ClassicLevel } from 'classic-level'
+import type { IndexView } from './index-view.js'
 import type { Place, Pointers } from './pointer.js'
 import { startsWith } from './written-once.js'
 
@@ -47,15 +47,9 @@ export class JournalEntries {
   }
 
   /** Finds the segment of the oldest entry. No write may be in progress. */
-  async firstSegment(
-    index: ClassicLevel<Uint8Array, Uint8Array>,
-    pointers: Pointers,
-  ): Promise<number | undefined> {
-    const [first] = await index.iterator({ gte: this.#lowest, lt: this.#beyond, limit: 1 }).all()
+  async firstSegment(view: IndexView, pointers: Pointers): Promise<number | undefined> {
+    const first = await view.first({ gte: this.#lowest, lt: this.#beyond })
     if (first === undefined) return undefined
-    // An iterator skips a table that it cannot open, and reports that only at the end of its range.
-    const skipped = await index.keys({ gte: this.#lowest, lte: first[0], limit: 2 }).all()
-    if (skipped.length > 1) return this.firstSegment(index, pointers)
     this.#lowest = first[0]
     return pointers.decode(first[1])?.segment ?? 0
   }

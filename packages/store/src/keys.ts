@@ -22,3 +22,13 @@ export function successor(prefix: Uint8Array): Uint8Array {
   next[next.length - 1]!++
   return next
 }
+
+/** Compares `one`, or a part of it, with `other`. For short keys, `Buffer.compare` takes several times as long. */
+export function compareKeys(one: Uint8Array, other: Uint8Array, from = 0, to = one.length): number {
+  const length = Math.min(to - from, other.length)
+  for (let at = 0; at < length; at++) {
+    const difference = one[from + at]! - other[at]!
+    if (difference !== 0) return difference
+  }
+  return to - from - other.length
+}

@@ -1,5 +1,6 @@
 /** Finds large values, and tells which of them are in use. */
 import type { AbstractSnapshot } from 'abstract-level'
+import { IndexView } from './index-view.js'
 import { type Place, isSamePlace } from './pointer.js'
 import type { Segment } from './segment.js'
 import type { StoreParts } from './store-parts.js'
@@ -24,26 +25,28 @@ export function valuesIn({ number }: Segment, groups: readonly WalkedGroup[]): P
 
 /** Those of the values to which LevelDB points. */
 export async function usedAmong(
-  { index, values }: StoreParts,
+  parts: StoreParts,
   candidates: readonly PlacedValue[],
   snapshot?: AbstractSnapshot,
 ): Promise<PlacedValue[]> {
-  const stored = await index.getMany(
+  const stored = await new IndexView(parts, undefined, snapshot).getMany(
     candidates.map(({ key }) => key),
-    { snapshot },
   )
   return candidates.filter((candidate, at) => {
-    const place = values.placeOf(stored[at])
+    const place = parts.values.placeOf(stored[at])
     return place !== undefined && isSamePlace(place, candidate)
   })
 }
 
 /** All values in use, without those of the journal. This reads all of LevelDB. */
 export async function* allUsed(
-  { index, values, journal }: StoreParts,
+  parts: StoreParts,
   snapshot?: AbstractSnapshot,
 ): AsyncGenerator<PlacedValue[], void, undefined> {
-  const entries = index.iterator({ snapshot, highWaterMarkBytes: 256 * 1024 })
+  const { values, journal } = parts
+  const entries = new IndexView(parts, undefined, snapshot).reads({
+    highWaterMarkBytes: 256 * 1024,
+  })
   try {
     for (;;) {
       const some = await entries.nextv(entriesPerRead)

@@ -10,8 +10,10 @@ import { IndexView, views } from './index-view.js'
 import type { Index } from './index-writer.js'
 import { JournalEntries } from './journal-entries.js'
 import { successor } from './keys.js'
+import { LiveManifest } from './leveldb/live-manifest.js'
 import { replaceLock, unlockedAddress } from './leveldb/lock-file.js'
 import { OpenTables } from './leveldb/open-tables.js'
+import { ReadGuard } from './leveldb/read-guard.js'
 import { lostKeys } from './lost-keys.js'
 import type { PinnedDirectory } from './pinned-directory.js'
 import { Pointers } from './pointer.js'
@@ -99,10 +101,24 @@ export async function openStore(
     onChange: () => upkeep.noteIndexChange(),
   })
   const tables = new OpenTables(index)
+  const guard = new ReadGuard({
+    directory,
+    loop: settings.loop,
+    onDamage: (finding) => upkeep.stopForTable(finding),
+  })
+  const manifest: LiveManifest = new LiveManifest({
+    onWritten: () => upkeep.noteCompaction(),
+    onRead(listed, fresh) {
+      guard.follow(listed)
+      parts.splitKeys.add(fresh)
+    },
+  })
   const shared = {
     directory,
     index,
     tables,
+    manifest,
+    guard,
     events,
     segments,
     pointers,
@@ -125,7 +141,7 @@ export async function openStore(
     ...shared,
     values: new ValueReader(segments, pointers, onDamage),
     writer,
-    splitKeys: new SplitKeys(index, writer, splits),
+    splitKeys: new SplitKeys(index, writer, manifest),
   }
   const upkeep: Upkeep = new Upkeep(parts, state, onDamage)
   let indexLock: DirectoryLock | undefined
@@ -140,7 +156,9 @@ export async function openStore(
     await replay(segments, state.flushed, (segment, groups) =>
       writer.repeat(segment, groups, parts.values),
     )
-    await parts.splitKeys.start(() => upkeep.noteCompaction())
+    parts.splitKeys.add(splits)
+    await manifest.start(address)
+    await parts.splitKeys.mend()
     if (provenLog(state) === undefined) {
       const problem = await lostKeys(parts, comparedSegments)
       if (problem !== undefined) throw damageError(problem.message)
@@ -159,12 +177,7 @@ export async function openStore(
 
 async function hasBlocks(parts: StoreParts): Promise<boolean> {
   const { prefix } = parts.events
-  const reads = new IndexView(parts).reads({ gt: prefix, lt: successor(prefix), values: false })
-  try {
-    return (await reads.nextv(1)).length > 0
-  } finally {
-    await reads.close()
-  }
+  return (await new IndexView(parts).first({ gt: prefix, lt: successor(prefix) })) !== undefined
 }
 
 export async function closeFiles({
@@ -172,14 +185,16 @@ export async function closeFiles({
   events,
   segments,
   watermark,
-  splitKeys,
+  manifest,
+  guard,
   spares,
   indexLock,
 }: StoreParts & Pick<OpenStore, 'indexLock'>): Promise<void> {
-  splitKeys.close()
+  manifest.close()
   spares.close()
   await events.close()
   await index.close()
+  guard.close()
   indexLock?.release()
   await segments.close()
   watermark.close()

@@ -1,4 +1,5 @@
 /** The entries that the segments have and LevelDB does not have yet. Most reads need not wait for them. */
+import { compareKeys } from './keys.js'
 
 /** What LevelDB gets. Without a value, it deletes the key. */
 export interface IndexEntry {
@@ -52,14 +53,16 @@ export class PendingEntries {
     const hash = hashOf(key)
     if (this.#counts[hash] === 0) return undefined
     for (let at = entries.length - 1; at >= 0; at--) {
-      if (hashes[at] === hash && compare(entries[at]!.key, key) === 0) return entries[at]
+      if (hashes[at] === hash && compareKeys(entries[at]!.key, key) === 0) return entries[at]
     }
     return undefined
   }
 
   /** True if some key lies between two others, inclusive. */
   hasBetween(first: Uint8Array, last: Uint8Array): boolean {
-    return this.#entries.some(({ key }) => compare(key, first) >= 0 && compare(key, last) <= 0)
+    return this.#entries.some(
+      ({ key }) => compareKeys(key, first) >= 0 && compareKeys(key, last) <= 0,
+    )
   }
 }
 
@@ -67,11 +70,4 @@ function hashOf(key: Uint8Array): number {
   let hash = 0
   for (let at = 0; at < key.length; at++) hash = (Math.imul(hash, 31) + key[at]!) | 0
   return Math.imul(hash, 0x9e3779b1) >>> (32 - hashBits)
-}
-
-/** For short keys, a call of `Buffer.compare` takes several times as long. */
-function compare(one: Uint8Array, other: Uint8Array): number {
-  const length = Math.min(one.length, other.length)
-  for (let at = 0; at < length; at++) if (one[at] !== other[at]) return one[at]! - other[at]!
-  return one.length - other.length
 }

@@ -6,7 +6,6 @@
 import { mkdir } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
-import { mapped } from '@goethe/core/contract'
 import type { EventIndex } from '@goethe/core/internal'
 import { type AbstractIteratorOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level'
 import { isAddingSegments } from './add-segments.js'
@@ -97,6 +96,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   readonly #getPace = new Pace(2)
   readonly #loop = new BusyLoop()
   readonly #keyCopy = new OutsideHeap()
+  /** A block has a checksum and the id of its key, and the log compares both. */
+  readonly #provesItself = (key: Bytes): boolean => this.#parts?.events.isBlockKey(key) === true
   #parts: OpenStore | undefined
   #damage: GoetheError | undefined
   #divert: ((operations: readonly WriteOperation[]) => Promise<void>) | undefined
@@ -275,7 +276,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const generation = segments.readers.enter()
     try {
       let stored = snapshot === undefined ? this.#storedNow(keys) : undefined
-      if (stored === undefined) stored = await this.#read(snapshot, (view) => view.getMany(keys))
+      if (stored === undefined)
+        stored = await this.#read(snapshot, (view) => view.getMany(keys, this.#provesItself))
       else if (this.#loop.needsTurn()) await nextTurn()
       if (stored.every((value) => values.placeOf(value) === undefined)) return stored
       const found = await values.resolve(stored)
@@ -314,19 +316,22 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   #storedNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {
-    const {
-      index,
-      writer: { pending },
-    } = this.#opened()
+    const { index, guard, writer } = this.#opened()
+    const { pending } = writer
     if (pending === undefined || keys.length > keysNowMax) return undefined
-    return this.#getPace.try(() =>
-      mapped(keys, (key) => {
+    return this.#getPace.try(() => {
+      const stored: (Bytes | undefined)[] = []
+      for (const key of keys) {
         const entry = pending.find(key)
-        return entry === undefined
-          ? index.getSync(this.#keyCopy.of(key))
-          : entry.value && Buffer.from(entry.value)
-      }),
-    )
+        const value = entry
+          ? entry.value && Buffer.from(entry.value)
+          : index.getSync(this.#keyCopy.of(key))
+        const isSure = entry !== undefined || (value !== undefined && this.#provesItself(key))
+        if (!isSure && !guard.confirms(key, value !== undefined)) return undefined
+        stored.push(value)
+      }
+      return stored
+    })
   }
 
   async _has(key: Bytes, options: ReadOptions): Promise<boolean> {

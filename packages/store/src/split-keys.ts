@@ -5,16 +5,11 @@
  *
  * The MANIFEST shows each split. The store writes the newest version of that key again, above all others.
  */
-import { type FSWatcher, watch } from 'node:fs'
-import { open } from 'node:fs/promises'
-import { basename } from 'node:path'
 import { Serial } from '@goethe/core/contract'
-import { readBytes } from './files.js'
 import type { Index } from './index-writer.js'
-import { type LevelFiles, listLevelFiles } from './leveldb/check-files.js'
-import { type SplitKey, decodeManifest } from './leveldb/manifest.js'
+import type { LiveManifest } from './leveldb/live-manifest.js'
+import type { SplitKey } from './leveldb/manifest.js'
 import { newestEntries } from './leveldb/newest-entries.js'
-import { pageBytes } from './leveldb/records.js'
 import type { StoreState } from './store-state.js'
 import type { Writer } from './writer.js'
 
@@ -23,43 +18,28 @@ export class SplitKeys {
   repairs = 0
   readonly #index: Index
   readonly #writer: Writer
-  readonly #reading = new Serial()
+  readonly #manifest: LiveManifest
   readonly #mending = new Serial()
-  readonly #pending: SplitKey[]
-  #manifest = ''
-  /** Where the last record begins that was read. The first one repeats the MANIFEST before. */
-  #readAt = 0
-  #readBytes = 0
-  #watcher: FSWatcher | undefined
+  readonly #pending: SplitKey[] = []
 
-  /** `earlier` are those that the last process may have left. */
-  constructor(index: Index, writer: Writer, earlier: readonly SplitKey[]) {
+  constructor(index: Index, writer: Writer, manifest: LiveManifest) {
     this.#index = index
     this.#writer = writer
-    this.#pending = [...earlier]
+    this.#manifest = manifest
   }
 
   /** The last record of the MANIFEST that was read, unless one of its keys waits. */
   get mended(): StoreState['mended'] {
-    return this.#pending.length > 0
-      ? undefined
-      : { manifest: basename(this.#manifest), offset: this.#readAt }
+    return this.#pending.length > 0 ? undefined : this.#manifest.place
   }
 
-  /** LevelDB must be open. `onChange` is called after each compaction. */
-  async start(onChange: () => void): Promise<void> {
-    this.#manifest = ((await listLevelFiles(this.#index.location)) as LevelFiles).manifest
-    try {
-      this.#watcher = watch(this.#manifest, { persistent: false }, onChange).on('error', onChange)
-    } catch {
-      // Each checkpoint looks too.
-    }
-    await this.mend()
+  add(splits: readonly SplitKey[]): void {
+    this.#pending.push(...splits)
   }
 
   /** True if a read that has ended may have seen an old version. */
   async arePending(): Promise<boolean> {
-    await this.#reading.run(() => this.#readManifest())
+    await this.#manifest.read()
     return this.#pending.length > 0
   }
 
@@ -85,24 +65,5 @@ export class SplitKeys {
       this.#pending.splice(0, count)
       this.repairs++
     })
-  }
-
-  close(): void {
-    this.#watcher?.close()
-  }
-
-  async #readManifest(): Promise<void> {
-    const file = await open(this.#manifest)
-    try {
-      const { size } = await file.stat()
-      if (size <= this.#readBytes) return
-      const from = this.#readAt - (this.#readAt % pageBytes)
-      const { splits, lastAt } = decodeManifest(await readBytes(file.fd, from, size - from))
-      this.#pending.push(...splits.filter(({ offset }) => from + offset > this.#readAt))
-      this.#readAt = from + lastAt
-      this.#readBytes = size
-    } finally {
-      await file.close()
-    }
   }
 }

@@ -2,7 +2,9 @@ import type { DerivedIndex } from './event-index/derived-index.js'
 import type { HeldGroups } from './held-groups.js'
 import type { Index } from './index-writer.js'
 import type { JournalEntries } from './journal-entries.js'
+import type { LiveManifest } from './leveldb/live-manifest.js'
 import type { OpenTables } from './leveldb/open-tables.js'
+import type { ReadGuard } from './leveldb/read-guard.js'
 import type { PinnedDirectory } from './pinned-directory.js'
 import type { Pointers } from './pointer.js'
 import type { Segments } from './segments.js'
@@ -17,6 +19,8 @@ export interface StoreParts {
   readonly directory: PinnedDirectory
   readonly index: Index
   readonly tables: OpenTables
+  readonly manifest: LiveManifest
+  readonly guard: ReadGuard
   readonly events: DerivedIndex
   readonly segments: Segments
   readonly pointers: Pointers

@@ -31,6 +31,8 @@ it('reads a segment that could not be opened a moment ago', async () => {
   for (const key of ['a', 'b']) await level.put(key, large)
   await level.close()
   await level.open()
+  // This opens the table, so that the next file is the segment.
+  await level.has('a')
   vi.spyOn(fs, 'open').mockImplementationOnce((_path, _flags, ...[done]: any[]) =>
     done(failure('EMFILE')),
   )

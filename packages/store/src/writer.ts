@@ -18,7 +18,8 @@ import {
 } from './batch-groups.js'
 import type { Operation } from './group.js'
 import type { HeldGroups } from './held-groups.js'
-import { type Index, IndexWriter } from './index-writer.js'
+import { IndexView, type ViewedLevel } from './index-view.js'
+import { IndexWriter } from './index-writer.js'
 import type { IndexEntry, PendingEntries } from './pending-entries.js'
 import type { PinnedDirectory } from './pinned-directory.js'
 import type { Place } from './pointer.js'
@@ -35,10 +36,9 @@ import type { Watermark } from './watermark.js'
 
 type Flushed = Pick<StoreState, 'flushed' | 'segments'>
 
-export interface WriterOptions extends BatchGroupsOptions {
+export interface WriterOptions extends BatchGroupsOptions, ViewedLevel {
   readonly directory: PinnedDirectory
   readonly segments: Segments
-  readonly index: Index
   readonly held: HeldGroups
   readonly watermark: Watermark
   readonly spares: SpareDescriptors
@@ -206,9 +206,9 @@ export class Writer {
 
   /** Resolves with the first segment that the journal or a hold needs, or else with the current one. */
   firstNeeded(): Promise<number> {
-    const { index, pointers, segments, held, journal } = this.#options
+    const { pointers, segments, held, journal } = this.#options
     return this.exclusively(async () => {
-      const first = await journal.firstSegment(index, pointers)
+      const first = await journal.firstSegment(new IndexView(this.#options), pointers)
       return Math.min(first ?? segments.current?.number ?? 0, held.firstSegment)
     })
   }

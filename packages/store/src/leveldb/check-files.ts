@@ -8,7 +8,7 @@ import { type FileProblem, damageError, damagedAt, missing } from '../damage.js'
 import { readIfThere } from '../files.js'
 import { checkTable } from './check-table.js'
 import { compactedTables } from './compacted-tables.js'
-import { type NumberedFile, levelFilesIn } from './file-names.js'
+import { type NumberedFile, levelFileName, levelFilesIn } from './file-names.js'
 import type { KeyRange } from './flush.js'
 import { type ListedTable, type SplitKey, decodeManifest, manifestName } from './manifest.js'
 import { recordsOf } from './records.js'
@@ -95,7 +95,7 @@ export async function listLevelFiles(
     return fatal(manifest, damagedAt(manifest, file.length, 'it ends early'))
   const names = new Map(found.tables.map((table) => [table.number, table.name]))
   const pathOf = (number: number): string =>
-    join(directory, names.get(number) ?? nameOf(number, 'ldb'))
+    join(directory, names.get(number) ?? levelFileName(number, 'ldb'))
   return {
     manifest,
     firstLog,
@@ -114,7 +114,7 @@ async function* logProblems(
 ): AsyncGenerator<FileProblem, void, undefined> {
   // A new database has no log yet.
   if (firstLog > 0 && logs[0]?.number !== firstLog) {
-    const path = join(directory, nameOf(firstLog, 'log'))
+    const path = join(directory, levelFileName(firstLog, 'log'))
     yield fatal(path, `${missing(path)}, or ${manifest} has lost its end`)
   }
   for (const { name } of logs) {
@@ -123,10 +123,6 @@ async function* logProblems(
       if (type === 'damaged') yield badRecord(path, offset)
     }
   }
-}
-
-function nameOf(number: number, suffix: string): string {
-  return `${String(number).padStart(6, '0')}.${suffix}`
 }
 
 function badRecord(path: string, offset: number): FileProblem {

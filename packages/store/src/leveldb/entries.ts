@@ -10,7 +10,7 @@ export interface LevelEntry {
 }
 
 /** In tables, a type of 1 byte and a sequence of 7 follow each key. */
-const suffixBytes = 8
+export const suffixBytes = 8
 const put = 1
 
 /** The entries in a record of a write-ahead log. */

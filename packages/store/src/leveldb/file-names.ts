@@ -19,3 +19,7 @@ export async function levelFilesIn(
       .sort((one, other) => one.number - other.number)
   return { logs: matching(/^\d+\.log$/), tables: matching(/^\d+\.(ldb|sst)$/) }
 }
+
+export function levelFileName(number: number, suffix: 'ldb' | 'log'): string {
+  return `${String(number).padStart(6, '0')}.${suffix}`
+}

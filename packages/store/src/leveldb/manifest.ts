@@ -38,11 +38,11 @@ export function manifestName(current: Buffer): string | undefined {
   return /^(MANIFEST-\d+)\n$/.exec(current.toString('latin1'))?.[1]
 }
 
-/** Applies all intact records of a MANIFEST. */
-export function decodeManifest(file: Buffer): Manifest {
+/** Applies all intact records of a MANIFEST. For its last part, pass the tables of the records before. */
+export function decodeManifest(file: Buffer, tables = new Map<number, ListedTable>()): Manifest {
   const manifest: Manifest = {
     firstLog: undefined,
-    tables: new Map(),
+    tables,
     splits: [],
     lastAt: 0,
     damagedAt: undefined,
@@ -71,7 +71,8 @@ function apply(manifest: Manifest, fields: Fields, offset: number): void {
     else if (tag === tags.deletedTable) manifest.tables.delete(fields.varint())
     else if (tag === tags.newTable) {
       const [number, bytes] = [fields.varint(), fields.varint()]
-      const [smallest, last] = [userKey(fields.bytes()), fields.bytes()]
+      // Copies, because a view would keep all bytes of the file in memory.
+      const [smallest, last] = [userKey(Buffer.from(fields.bytes())), Buffer.from(fields.bytes())]
       // The tables of level 0 overlap, and LevelDB knows that.
       if (first > 0 && before?.level === first && userKey(before.last).equals(smallest)) {
         manifest.splits.push({ key: smallest, sequence: sequenceOf(before.last), offset })

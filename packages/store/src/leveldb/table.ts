@@ -21,8 +21,13 @@ export interface TableBlock extends BlockPlace {
   readonly to?: Buffer | undefined
 }
 
-const trailerBytes = 5
-const footerBytes = 48
+interface Footer {
+  readonly filters: BlockPlace
+  readonly index: BlockPlace
+}
+
+export const trailerBytes = 5
+export const footerBytes = 48
 const magic = Buffer.from('57fb808b247547db', 'hex')
 const compressed = 1
 
@@ -72,14 +77,12 @@ export class Table {
     return entriesOfBlock(this.#content(block))
   }
 
-  #content({ offset, length }: BlockPlace): Buffer {
-    const bytes = this.#file.subarray(offset, offset + length)
-    return this.#file[offset + length] === compressed ? uncompress(bytes) : bytes
+  #content(place: BlockPlace): Buffer {
+    return contentOf(this.#file, place)
   }
 
   #matches(place: BlockPlace): boolean {
-    const at = endOf(place) - 4
-    return this.#file.readUInt32LE(at) === levelChecksum(this.#file, place.offset, at)
+    return matchesChecksum(this.#file, place)
   }
 
   /** True if a block is intact, or is so after the correction of one bit. */
@@ -93,18 +96,11 @@ export class Table {
     return this.#correct({ offset: place.offset + bit.offset, mask: bit.mask }, unpacks)
   }
 
-  /** The footer has no checksum, but its two blocks must lie right before it. */
-  #footer(): { filters: BlockPlace; index: BlockPlace } | undefined {
-    const at = this.#file.length - footerBytes
-    if (at < 0 || !magic.equals(this.#file.subarray(-magic.length))) return undefined
-    return unlessInvalid(() => {
-      const fields = new Fields(this.#file.subarray(at))
-      const [filters, index] = [placeIn(fields), placeIn(fields)]
-      return endOf(filters) === index.offset && endOf(index) === at ? { filters, index } : undefined
-    })
+  #footer(): Footer | undefined {
+    return decodeFooter(this.#file.subarray(-footerBytes), this.#file.length)
   }
 
-  #correctFooter(): { filters: BlockPlace; index: BlockPlace } | undefined {
+  #correctFooter(): Footer | undefined {
     const isRight = (): boolean => {
       const footer = this.#footer()
       return footer !== undefined && this.#matches(footer.filters) && this.#matches(footer.index)
@@ -128,11 +124,36 @@ export class Table {
   }
 }
 
-function placeIn(fields: Fields): BlockPlace {
+/** The footer has no checksum, but its two blocks must lie right before it. */
+export function decodeFooter(bytes: Buffer, tableBytes: number): Footer | undefined {
+  if (bytes.length < footerBytes || !magic.equals(bytes.subarray(-magic.length))) return undefined
+  return unlessInvalid(() => {
+    const fields = new Fields(bytes)
+    const [filters, index] = [placeIn(fields), placeIn(fields)]
+    const fits = endOf(filters) === index.offset && endOf(index) === tableBytes - footerBytes
+    return fits ? { filters, index } : undefined
+  })
+}
+
+export function matchesChecksum(bytes: Buffer, place: BlockPlace): boolean {
+  const at = endOf(place) - 4
+  return at + 4 <= bytes.length && bytes.readUInt32LE(at) === levelChecksum(bytes, place.offset, at)
+}
+
+export function isCompressed(bytes: Buffer, { offset, length }: BlockPlace): boolean {
+  return bytes[offset + length] === compressed
+}
+
+export function contentOf(bytes: Buffer, place: BlockPlace): Buffer {
+  const stored = bytes.subarray(place.offset, place.offset + place.length)
+  return isCompressed(bytes, place) ? uncompress(stored) : stored
+}
+
+export function placeIn(fields: Fields): BlockPlace {
   return { offset: fields.varint(), length: fields.varint() }
 }
 
-function endOf({ offset, length }: BlockPlace): number {
+export function endOf({ offset, length }: BlockPlace): number {
   return offset + length + trailerBytes
 }
 

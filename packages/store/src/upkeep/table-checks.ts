@@ -38,6 +38,16 @@ export class TableChecks {
     if (damage !== undefined) throw this.parts.writer.distrustIndex(damage)
   }
 
+  /** Damage stops reads and writes, and each later opening. */
+  async stop(finding: string): Promise<GoetheError> {
+    const { directory, writer } = this.parts
+    directory.check()
+    const damage = writer.distrustIndex(damagedTableError(finding))
+    this.onDamage(damage)
+    await this.noteDamage(damage)
+    return damage
+  }
+
   /** Remembers what another check has found, because a compaction may hide it from the next one. */
   async noteDamage(damage: GoetheError): Promise<void> {
     this.#damage ??= damage
@@ -50,16 +60,9 @@ export class TableChecks {
     await this.checkpoints.store({ mustCheck: true })
   }
 
-  /** Damage stops reads and writes, and each later opening. */
   async #check(check: TableCheck): Promise<GoetheError | undefined> {
-    const { directory, writer } = this.parts
-    for await (const { message } of verifyPinnedLevel(directory, check)) {
-      directory.check()
-      const damage = writer.distrustIndex(damagedTableError(message))
-      this.onDamage(damage)
-      await this.noteDamage(damage)
-      return damage
-    }
+    for await (const { message } of verifyPinnedLevel(this.parts.directory, check))
+      return this.stop(message)
     return undefined
   }
 }

@@ -95,6 +95,11 @@ export class Upkeep {
     return this.#call(() => this.#tables.expectIntact())
   }
 
+  /** Stops the store because a read has met a damaged table. Resolves with the error for that read. */
+  stopForTable(finding: string): Promise<GoetheError> {
+    return this.#call(() => this.#tables.stop(finding))
+  }
+
   noteTableDamage(damage: GoetheError): Promise<void> {
     return this.#call(() => this.#tables.noteDamage(damage))
   }

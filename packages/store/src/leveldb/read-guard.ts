@@ -1,0 +1,184 @@
+/**
+ * LevelDB compares no checksum when it reads, and takes a damaged block for missing keys. So after each read, the store
+ * compares the blocks that LevelDB has used. The system has them in memory then.
+ */
+import { closeSync, openSync, readSync } from 'node:fs'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { ByteCache } from '@goethe/core/internal'
+import type { BusyLoop } from '../busy-loop.js'
+import { damagedAt } from '../damage.js'
+import { closeFile, hasCode, openFile, readBytes } from '../files.js'
+import { Pace } from '../pace.js'
+import type { PinnedDirectory } from '../pinned-directory.js'
+import { bloomHash } from './bloom-filter.js'
+import { levelFileName } from './file-names.js'
+import type { ListedTable } from './manifest.js'
+import { type Span, TableLayout, spanBytesMax } from './table-layout.js'
+import { TableLevels } from './table-levels.js'
+
+type Bytes = Uint8Array
+
+interface ReadGuardOptions {
+  readonly directory: PinnedDirectory
+  readonly loop: BusyLoop
+  /** Stops the store, and resolves with the error for the read. */
+  onDamage(finding: string): Promise<Error>
+}
+
+/** A layout takes about 3 % of its table. */
+const layoutBytesMax = 32 * 1024 * 1024
+
+/** Opening a table takes longer than the check of a block. */
+const openTablesMax = 8
+
+export class ReadGuard {
+  readonly #options: ReadGuardOptions
+  readonly #pace = new Pace(2)
+  readonly #layouts = new ByteCache(layoutBytesMax)
+  readonly #loading = new Map<number, Promise<TableLayout | undefined>>()
+  /** Only reads that end at once use these descriptors, so they can close at any time. */
+  readonly #files = new Map<number, number>()
+  readonly #buffer = Buffer.allocUnsafeSlow(spanBytesMax)
+  #numbers = new Set<number>()
+  #levels = new TableLevels([])
+
+  constructor(options: ReadGuardOptions) {
+    this.#options = options
+  }
+
+  /** Takes the tables that LevelDB has now. */
+  follow(tables: ReadonlyMap<number, ListedTable>): void {
+    for (const number of this.#numbers) if (!tables.has(number)) this.#layouts.delete(number)
+    this.#numbers = new Set(tables.keys())
+    this.#levels = new TableLevels(tables.values())
+    this.#closeFiles()
+  }
+
+  /** True if LevelDB's answer for a key was right. After false, `checkKey` must tell. The keys of one read share `intact`. */
+  confirms(key: Bytes, isFound: boolean, intact?: Set<string>): boolean {
+    const tables = this.#levels.between(key, key)
+    if (tables.length === 0) return true
+    const hash = bloomHash(key)
+    let holders = 0
+    for (const { number } of tables) {
+      const layout = this.#layouts.get(number) as TableLayout | undefined
+      if (layout === undefined) return false
+      const spans: Span[] = []
+      layout.addForKey(spans, key, hash, !isFound)
+      // A damaged filter can hide a key. If LevelDB has found one, that matters only if it has several versions.
+      if (spans.length > 0 && isFound && ++holders > 1) return this.confirms(key, false, intact)
+      for (const span of spans) {
+        if (intact?.has(`${number} ${span.offset}`) === true) continue
+        if (!this.#isIntactNow(number, span)) return false
+        intact?.add(`${number} ${span.offset}`)
+      }
+    }
+    return true
+  }
+
+  /** Rejects with GOETHE_CORRUPT if a search for a key has met damage. */
+  checkKey(key: Bytes): Promise<void> {
+    return this.#check(this.#levels.between(key, key), (layout, spans) =>
+      layout.addForKey(spans, key, bloomHash(key), true),
+    )
+  }
+
+  /** The same for a scan between two keys, inclusive. */
+  checkRange(low: Bytes | undefined, high: Bytes | undefined): Promise<void> {
+    return this.#check(this.#levels.between(low, high), (layout, spans) =>
+      layout.addForRange(spans, low, high),
+    )
+  }
+
+  close(): void {
+    this.follow(new Map())
+  }
+
+  async #check(
+    tables: readonly ListedTable[],
+    add: (layout: TableLayout, spans: Span[]) => void,
+  ): Promise<void> {
+    for (const table of tables) {
+      const { number } = table
+      const spans: Span[] = []
+      const layout = (this.#layouts.get(number) as TableLayout) ?? (await this.#load(table))
+      if (layout !== undefined) add(layout, spans)
+      for (const span of spans) {
+        if (this.#options.loop.needsTurn()) await nextTurn()
+        if (this.#isIntactNow(number, span)) continue
+        await this.#verified(number, span.offset, async (file) => {
+          const bytes = await readBytes(file, span.offset, span.length)
+          return (bytes.length === span.length && span.isIntact(bytes)) || undefined
+        })
+      }
+    }
+  }
+
+  #load({ number, bytes }: ListedTable): Promise<TableLayout | undefined> {
+    const loading =
+      this.#loading.get(number) ??
+      this.#verified(number, bytes, async (file) => {
+        const layout = await TableLayout.read(file, bytes)
+        if (layout !== undefined && this.#numbers.has(number))
+          this.#layouts.set(number, layout, layout.memoryBytes)
+        return layout
+      }).finally(() => this.#loading.delete(number))
+    this.#loading.set(number, loading)
+    return loading
+  }
+
+  /** `read` resolves with undefined for damage. This resolves with undefined if the table cannot be checked. */
+  async #verified<Result>(
+    number: number,
+    offset: number,
+    read: (file: number) => Promise<Result | undefined>,
+  ): Promise<Result | undefined> {
+    const { directory, onDamage } = this.#options
+    if (!this.#numbers.has(number)) return undefined
+    const path = this.#pathOf(number)
+    try {
+      const file = await openFile(path, 'r')
+      try {
+        const result = await read(file)
+        if (result !== undefined) return result
+      } finally {
+        await closeFile(file)
+      }
+    } catch (error) {
+      // A compaction may have replaced the table. And a lack of descriptors must not fail reads or writes.
+      if (hasCode(error, 'ENOENT', 'EMFILE', 'ENFILE', 'EACCES')) return undefined
+      if (!hasCode(error, 'EIO')) throw error
+    }
+    const finding = damagedAt(path, offset, 'a block near it does not match its checksum')
+    throw await onDamage(directory.withPath(finding))
+  }
+
+  #isIntactNow(number: number, { offset, length, isIntact }: Span): boolean {
+    if (length > spanBytesMax || !this.#numbers.has(number)) return false
+    const buffer = this.#buffer
+    try {
+      const count = this.#pace.try(() => readSync(this.#fileOf(number), buffer, 0, length, offset))
+      return count === length && isIntact(buffer)
+    } catch {
+      // `#verified` tries again.
+      return false
+    }
+  }
+
+  #fileOf(number: number): number {
+    let file = this.#files.get(number)
+    if (file !== undefined) return file
+    if (this.#files.size === openTablesMax) this.#closeFiles()
+    this.#files.set(number, (file = openSync(this.#pathOf(number), 'r')))
+    return file
+  }
+
+  #pathOf(number: number): string {
+    return this.#options.directory.pathToInspect(levelFileName(number, 'ldb'))
+  }
+
+  #closeFiles(): void {
+    for (const file of this.#files.values()) closeSync(file)
+    this.#files.clear()
+  }
+}
