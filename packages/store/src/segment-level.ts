@@ -294,9 +294,13 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
    * Reads a few keys at once, as bytes and with `emptyIfDamaged`. Returns undefined if that might keep the event
    * loop waiting: use `getMany` then.
    */
-  getNow(keys: readonly Bytes[], _borrows?: boolean): (Bytes | undefined)[] | undefined {
+  getNow(
+    keys: readonly Bytes[],
+    _borrows?: boolean,
+    checked?: Bytes,
+  ): (Bytes | undefined)[] | undefined {
     const stored =
-      this.status === 'open' && !this.#loop.needsTurn() ? this.#storedNow(keys) : undefined
+      this.status === 'open' && !this.#loop.needsTurn() ? this.#storedNow(keys, checked) : undefined
     return stored && this.#opened().values.resolveNow(stored)
   }
 
@@ -315,7 +319,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return this.#loop.dueTurn()
   }
 
-  #storedNow(keys: readonly Bytes[]): (Bytes | undefined)[] | undefined {
+  #storedNow(keys: readonly Bytes[], checked?: Bytes): (Bytes | undefined)[] | undefined {
     const { index, guard, writer } = this.#opened()
     const { pending } = writer
     if (pending === undefined || keys.length > keysNowMax) return undefined
@@ -327,7 +331,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
           ? entry.value && Buffer.from(entry.value)
           : index.getSync(this.#keyCopy.of(key))
         const isSure = entry !== undefined || (value !== undefined && this.#provesItself(key))
-        if (!isSure && !guard.confirms(key, value !== undefined)) return undefined
+        if (!isSure && key !== checked && !guard.confirms(key, value !== undefined))
+          return undefined
         stored.push(value)
       }
       return stored

@@ -91,7 +91,9 @@ export class TopicStates extends LoadedStates<TopicState> {
     const lastId = lastBlockIn(store.eventIndex?.findNow(lastBlockOf(topic)))
     if (lastId === undefined) return undefined
     const state = new TopicState(topic, store)
-    const values = store.getNow(this.#keysOf(state, lastId))
+    const keys = this.#keysOf(state, lastId)
+    // The index entry must name the last block.
+    const values = store.getNow(keys, keys[1])
     return values && takeRecords(state, lastId, values)
   }
 

@@ -7,8 +7,15 @@ import type { GoetheError } from '../errors.js'
 
 /** Reads and writes that need no promise. */
 export interface ImmediateAccess<Operation> {
-  /** `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. */
-  getNow?(keys: readonly Uint8Array[], borrows?: boolean): (Uint8Array | undefined)[] | undefined
+  /**
+   * `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. The database need not verify the
+   * key `checked`, because the caller notices if its value is wrong, old or missing.
+   */
+  getNow?(
+    keys: readonly Uint8Array[],
+    borrows?: boolean,
+    checked?: Uint8Array,
+  ): (Uint8Array | undefined)[] | undefined
   /** @deprecated The log does not call it. */
   partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
   /** Writes a batch at once. After false, the caller writes the same operations with `batch`. */

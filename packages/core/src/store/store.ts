@@ -100,9 +100,12 @@ export class Store {
   }
 
   /** Reads a few keys at once. Returns undefined if the caller must use `getMany`. */
-  getNow(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined {
+  getNow(
+    keys: readonly Uint8Array[],
+    checked?: Uint8Array,
+  ): (Uint8Array | undefined)[] | undefined {
     try {
-      const values = this.root.getNow?.(keys)
+      const values = this.root.getNow?.(keys, false, checked)
       if (values !== undefined) this.reads++
       return values
     } catch (error) {
