@@ -168,11 +168,12 @@ export class Erasures {
       } while (isErased && this.#waiters.size > 0)
     } catch (cause) {
       isErased = false
-      const error = erasureError(cause)
+      const error = erasureError('GOETHE_WRITE_FAILED', cause)
       for (const waiter of this.#waiters) waiter.end(error)
       // The committer reports its own failure.
       const isNews = this.#refusal === undefined && this.#context.committer.failure === undefined
-      if (isNews) this.#context.onError(error)
+      // GOETHE_WRITE_FAILED would tell listeners that the log takes no more appends.
+      if (isNews) this.#context.onError(erasureError('GOETHE_INTERNAL', cause))
     }
     // The delay before the next run begins now.
     this.#job.cancel()
@@ -254,8 +255,8 @@ function rangeOfWaiting(store: Store, nameStart: string): EmptyRange {
   return { gte, lte }
 }
 
-function erasureError(cause: unknown): GoetheError {
+function erasureError(code: GoetheError['code'], cause: unknown): GoetheError {
   if (isGoetheError(cause)) return cause
   const message = `The store could not erase old bytes, and will try again: ${String(cause)}`
-  return new GoetheError('GOETHE_WRITE_FAILED', message, { cause })
+  return new GoetheError(code, message, { cause })
 }
