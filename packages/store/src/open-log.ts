@@ -23,9 +23,10 @@ import {
 } from './data-directory.js'
 import { logDatabase } from './log-database.js'
 import { replacedAtOpening } from './lost-files.js'
+import { watchUser } from './other-user.js'
 import { PinnedDirectory } from './pinned-directory.js'
 import { PlainLevel } from './plain-level.js'
-import { WorkingCopy, isUnwritable } from './working-copy.js'
+import { WorkingCopy, isUnwritable, needsCopy } from './working-copy.js'
 
 /** Options for opening a directory as a log. */
 export interface OpenLogOptions extends EventLogOptions {
@@ -50,7 +51,7 @@ export interface OpenLogOptions extends EventLogOptions {
  *   it is empty and `create` is false.
  */
 export async function openLog(directory: string, options: OpenLogOptions = {}): Promise<EventLog> {
-  if (!options.readOnly || !isUnwritable(directory)) return openDirectory(directory, options)
+  if (!options.readOnly || !needsCopy(directory)) return openDirectory(directory, options)
   await prepareDirectory(directory, false)
   try {
     return await openCopy(await WorkingCopy.of(directory, { mayLink: true }), options)
@@ -133,6 +134,7 @@ export interface DirectoryLook {
 export async function lookAtDirectory(directory: string, create: boolean): Promise<DirectoryLook> {
   await prepareDirectory(directory, create)
   const pinned = pinForLook(directory)
+  const warnOfNewUser = watchUser(directory)
   let hasEnded = false
   const checkPath = (): void => {
     if (!hasEnded && !leadsTo(directory, pinned)) throw replacedAtOpening(directory)
@@ -140,6 +142,7 @@ export async function lookAtDirectory(directory: string, create: boolean): Promi
   const end = (): void => {
     hasEnded = true
     pinned.close()
+    warnOfNewUser()
   }
   try {
     const address = pinned.pathOf()

@@ -30,6 +30,23 @@ export function otherUserError(
   )
 }
 
+/**
+ * Call it before an opening, and call its result afterwards. That warns if root has taken the log from another user.
+ * A program gets no refusal, because released versions have let it open such a log.
+ */
+export function watchUser(directory: string): () => void {
+  const path = join(directory, 'CURRENT')
+  const user = process.geteuid?.() === 0 ? userOf(path) : undefined
+  return () => {
+    if (user === undefined || user === 0 || userOf(path) !== 0) return
+    process.emitWarning(
+      `The log in ${directory} now has files of root, so the user ${user} may be unable to open it. To give ` +
+        `it back, close it and run \`chown -R ${user}\` on the directory`,
+      { code: 'GOETHE_OTHER_USER' },
+    )
+  }
+}
+
 function userOf(path: string): number | undefined {
   try {
     return statSync(path).uid

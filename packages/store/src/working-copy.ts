@@ -1,5 +1,5 @@
 /**
- * Lets a process read a log in a directory that it cannot write. LevelDB writes at each opening, and so does the
+ * Lets a process read a log in a directory that it must not write. LevelDB writes at each opening, and so does the
  * recovery after a crash. Both work in a temporary directory, which has links to the large files and copies of the others.
  */
 import { accessSync, constants, rmSync } from 'node:fs'
@@ -13,6 +13,7 @@ import { absolutePath } from './absolute-path.js'
 import { isAnybodys } from './data-directory.js'
 import { isRunName } from './event-index/run-format.js'
 import { hasCode, unlessMissing } from './files.js'
+import { otherUserError } from './other-user.js'
 import { PinnedDirectory } from './pinned-directory.js'
 import { segmentNumber } from './segment.js'
 import { readState } from './store-state.js'
@@ -33,6 +34,12 @@ export function isUnwritable(path: string): boolean {
   } catch (error) {
     return hasCode(error, 'EROFS', 'EACCES', 'EPERM')
   }
+}
+
+/** True if a reader cannot create files in the directory, or if these would lock its user out. */
+export function needsCopy(directory: string): boolean {
+  if (isUnwritable(directory)) return true
+  return otherUserError(directory, { evenIfEmpty: false }) !== undefined && !isUnwritable(tmpdir())
 }
 
 export class WorkingCopy {
@@ -127,10 +134,14 @@ export class WorkingCopy {
     }
   }
 
-  /** Links only a file that this process cannot write, so nothing can change the original. */
+  /**
+   * Nothing may change a read-only directory, so this links only those of its files that the process cannot write.
+   * In another directory, the opening may correct a flipped bit through a link. That file keeps its user.
+   */
   async #add(name: string, mayLink: boolean): Promise<void> {
     const [from, to] = [this.#original.pathOf(name), join(this.path, name)]
-    if (mayLink && isUnwritable(from)) return symlink(from, to)
+    const mayChange = !isUnwritable(this.#original.pathOf())
+    if (mayLink && (mayChange || isUnwritable(from))) return symlink(from, to)
     await copyFile(from, to, constants.COPYFILE_FICLONE)
     await chmod(to, 0o600)
   }
@@ -142,6 +153,6 @@ function lockOf(directory: string): DirectoryLock {
   const holder = refusal.holder === undefined ? '' : ` in ${refusal.holder}`
   throw new GoetheError(
     'GOETHE_LOCKED',
-    `The log in ${directory} is open${holder}. This process cannot write the directory, so it can read the log only while that is closed`,
+    `The log in ${directory} is open${holder}. This process may not write the directory, so it can read the log only while that is closed`,
   )
 }
