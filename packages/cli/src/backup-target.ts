@@ -66,7 +66,8 @@ async function fileTarget(
         if (reason === undefined) return
         await shell.notes.line(
           `The former ${path} may have changes that the log lacks (${reason}). ` +
-            `It is now ${await setAside(path)}: delete it if nobody needs it`,
+            `It is now ${await setAside(path)}: delete it if nobody needs it. ` +
+            'Goethe never deletes such files, and they keep events that you redact or delete',
         )
       })
       return given

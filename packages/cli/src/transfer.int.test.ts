@@ -200,7 +200,9 @@ describe('backup and restore', () => {
     expect(await json('backup', single)).toMatchObject([{ events: 2 }])
     data = earlier
     const later = await readFile(single)
-    expect((await goethe(['backup', single])).stderr).toContain('changes that the log lacks')
+    expect((await goethe(['backup', single])).stderr).toMatch(
+      /changes that the log lacks.*keep events that you redact/,
+    )
     data = join(folder, 'unrelated')
     await goethe(['append', 'plays', 'Tasso'])
     expect((await goethe(['backup', single])).stderr).toContain(`now ${single}.kept-2`)
