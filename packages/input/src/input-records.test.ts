@@ -190,9 +190,20 @@ describe('a line that is no data is named', () => {
   const csv = { format: 'csv' } as const
   const table = 'item,cents\nFaust,5\nEgmont,7\n'
 
-  test.each<[string, InputOptions, number, string]>([
-    ['```json\n{"a":1}\n```', {}, 3, 'Line 1 of standard input looks like a Markdown fence'],
-    ['{"a":1}\n// next\n# last', {}, 3, 'Line 2 of standard input looks like a comment'],
+  test.each<[string, InputOptions, number, string | string[]]>([
+    [
+      '```json\n{"a":1}\n```',
+      {},
+      3,
+      ['Line 1 of standard input looks like a Markdown fence', 'events: 1'],
+    ],
+    [
+      '{"a":1}\n// next\n# last',
+      {},
+      3,
+      ['Line 2 of standard input looks like a comment', 'events: 1'],
+    ],
+    ['{"a":1}\n\ufeff# next file', {}, 2, 'Line 2 of standard input looks like a comment'],
     [
       `\`\`\`csv\n${table}`,
       csv,
@@ -218,7 +229,7 @@ describe('a line that is no data is named', () => {
       `${table}${'Subtotal,1\nUrfaust,1\nTasso,1\n'.repeat(3)}Grand Total,6`,
       csv,
       12,
-      'Line 13 of standard input looks like a row of totals',
+      ['Line 4 of', 'Line 13 of standard input looks like a row of totals', 'events: 2'],
     ],
     [
       `${table}${',1\n'.repeat(4)}Total,16`,
@@ -255,7 +266,7 @@ describe('a line that is no data is named', () => {
     for (const chunkBytes of [1, Infinity]) {
       const notes: string[] = []
       expect(await read(input, options, chunkBytes, notes)).toHaveLength(count)
-      expect(notes).toEqual([expect.stringContaining(note)])
+      expect(notes).toEqual([note].flat().map((text): unknown => expect.stringContaining(text)))
     }
   })
 
@@ -263,6 +274,7 @@ describe('a line that is no data is named', () => {
     ['```json\n[{"a":1}]\n```', { format: 'json' }, 'Line 1 of standard input is a Markdown fence'],
     ['[\n{"a":1},\n// next\n{"a":2}\n]', {}, 'Line 3 of standard input is a comment'],
     ['{\n  // the "id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
+    ['[\n1,\n# next\n2]', {}, 'Line 3 of standard input is a comment'],
     ['{\n  # id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
     [`${table}\`\`\``, csv, 'Line 4 of standard input is a Markdown fence'],
     [`${table}# the end`, csv, 'Line 4 of standard input is a comment'],

@@ -9,7 +9,8 @@ import { withoutFragments } from './json-fragments.js'
 import type { InputRecord } from './input-record.js'
 import { jsonRecordsOf } from './json-records.js'
 import { linesOf } from './lines.js'
-import { type Remark, beginsLikeRemark, possibleRemarkOf, remarkOf } from './remarks.js'
+import { beginsLikeRemark } from './remarks.js'
+import { StoredRemarks } from './stored-remarks.js'
 import { tableRecordsOf } from './table-records.js'
 import { bytesEncoding, utf8TextOf } from './utf8-text.js'
 
@@ -52,7 +53,7 @@ export async function* recordsOf(
     if (note !== undefined) await onNote(note)
     if (found === 'json') yield* jsonRecordsOf(all, name)
     else if (needsJson) yield* lineRecordsOf(all, name)
-    else yield* withoutSilence(withoutFragments(lineRecordsOf(all, name)), onNote)
+    else yield* withoutSilence(withoutFragments(lineRecordsOf(all, name)), name, onNote)
   }
 }
 
@@ -71,43 +72,36 @@ async function* lineRecordsOf(
   }
 }
 
-/**
- * Reports the first line that looks like invalid JSON, and the first remark of each kind, because they are
- * stored as text.
- */
+/** Reports the remarks and the first line that looks like invalid JSON, because they are stored as text. */
 async function* withoutSilence(
   lines: AsyncIterable<InputRecord[]>,
+  name: string,
   say: OnNote,
 ): AsyncGenerator<InputRecord[]> {
   let isTold = false
-  const told = new Set<Remark>()
-  const tell = async (remark: Remark, place: string): Promise<void> => {
-    if (told.has(remark)) return
-    told.add(remark)
-    await say(`${place} looks like ${remark}. Such lines are stored as text, like all others`)
-  }
   let hasJson = false
-  // A line such as `#note` is a comment only beside JSON.
-  let doubtful: [Remark, string] | undefined
-  for await (const records of lines) {
-    for (const { payload, place } of records) {
-      hasJson ||= payload.find((byte) => !isBlankByte(byte) && byte !== 0x5b) === 0x7b
-      if (beginsLikeRemark(payload)) {
-        const line = String(payload.subarray(0, 200))
-        const remark = possibleRemarkOf(line)
-        if (remarkOf(line) !== undefined) await tell(remark!, place)
-        else doubtful ??= remark && [remark, place]
+  const notes: string[] = []
+  const remarks = new StoredRemarks((remark, place) => {
+    notes.push(`${place} looks like ${remark}. Such lines are stored as text, like all others`)
+  })
+  try {
+    for await (const records of lines) {
+      for (const { payload, place } of records) {
+        // A line such as `#note` is a comment only beside JSON.
+        hasJson ||= payload.find((byte) => !isBlankByte(byte) && byte !== 0x5b) === 0x7b
+        if (hasJson) remarks.takeOtherData()
+        if (beginsLikeRemark(payload)) remarks.take(String(payload), place)
       }
-      if (!hasJson || doubtful === undefined) continue
-      await tell(...doubtful)
-      doubtful = undefined
+      for (const note of notes.splice(0)) await say(note)
+      const wrong = isTold ? undefined : records.find(isWrongJson)
+      if (wrong !== undefined) {
+        isTold = true
+        await say(`${wrong.place} starts like JSON but is not valid. Such lines are stored as text`)
+      }
+      yield records
     }
-    const wrong = isTold ? undefined : records.find(isWrongJson)
-    if (wrong !== undefined) {
-      isTold = true
-      await say(`${wrong.place} starts like JSON but is not valid. Such lines are stored as text`)
-    }
-    yield records
+  } finally {
+    for (const note of remarks.summary(name)) await say(note)
   }
 }
 

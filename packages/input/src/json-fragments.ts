@@ -14,9 +14,7 @@ export async function* withoutFragments(
   let comment: string | undefined
   for await (const records of lines) {
     for (const { payload, place } of records) {
-      const remark = beginsLikeRemark(payload)
-        ? possibleRemarkOf(String(payload.subarray(0, 200)))
-        : undefined
+      const remark = beginsLikeRemark(payload) ? possibleRemarkOf(String(payload)) : undefined
       if (remark === 'a Markdown fence') fence ??= place
       if (remark === 'a comment') comment ??= place
       if (fence !== undefined && missingBracketsOf(String(payload)) !== '') {

@@ -24,11 +24,22 @@ export async function* jsonRecordsOf(
   name: string,
 ): AsyncGenerator<InputRecord[]> {
   const splitter = new JsonSplitter(name)
-  for await (const chunk of source) {
+  for await (const chunk of withWholeDashes(source)) {
     const records = splitter.push(chunk)
     if (records.length > 0) yield records
   }
   splitter.end()
+}
+
+/** Moves a single minus from the end of a chunk to the next one, because a second minus makes it a comment. */
+async function* withWholeDashes(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let isHeld = false
+  for await (const next of source) {
+    const chunk: Uint8Array = isHeld ? Buffer.concat([Buffer.of(minus), next]) : next
+    isHeld = chunk.at(-1) === minus && chunk.at(-2) !== minus
+    yield isHeld ? chunk.subarray(0, -1) : chunk
+  }
+  if (isHeld) yield Buffer.of(minus)
 }
 
 /** Where in the text the splitter is. */
@@ -79,8 +90,7 @@ class JsonSplitter {
       } else if (!isSpace(byte)) {
         if (remarkStarts.has(byte))
           refuseRemark(remarkStarts.get(byte)!, this.#placeOf(this.#line), 'JSON')
-        // In an array, a minus may begin a number.
-        if (byte === minus && this.#place !== 'begun' && chunk[at + 1] === minus)
+        if (byte === minus && chunk[at + 1] === minus)
           refuseRemark('--', this.#placeOf(this.#line), 'JSON')
         if (this.#begins(byte)) start = at
       }
@@ -123,7 +133,7 @@ class JsonSplitter {
       // An array of other values is one event, including its opening bracket.
       this.#isElement = false
       this.#open(this.#startLine, 1)
-      this.#keep(Buffer.of(openArray))
+      this.#keep(Buffer.from(`[${'\n'.repeat(this.#line - this.#startLine)}`))
       this.#endsValue(byte)
       return true
     }

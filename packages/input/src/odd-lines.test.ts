@@ -322,7 +322,7 @@ test.each([
   ['id,name\n//1,a\n2,b\n', [2]],
 ])('a note names the first remark of each kind among the rows (%#)', async (text, lines) => {
   const { said } = await read('t.csv', text, 7)
-  expect(said.match(/\d+/g)!.map(Number)).toEqual(lines)
+  expect(said.match(/(?<=Line )\d+/g)!.map(Number)).toEqual(lines)
 })
 
 test.each(['sep=;\r', 'sep=;\r\r\n', 'sep=;;\n', 'sep=;,,\r\n'])(
@@ -360,6 +360,11 @@ test.each(['[{"a":1},]', '[{"a":1}] // all', '[{"a":1},{"a', '{}\n\ufeff{"a":1}'
     expect((await read('t.json', text, 7)).said).toContain('starts like JSON but is not valid')
   },
 )
+
+test('totals count also behind the rows that show what is usual', async () => {
+  const { said } = await read('t.csv', `a,b\n${`${'x,1\n'.repeat(9)},9\n`.repeat(200)}`, 4096)
+  expect(said.match(/\d+/g)).toEqual(['11', '2001', '198'])
+})
 
 /** Reads a file. `said` has its notes and its error. */
 async function read(

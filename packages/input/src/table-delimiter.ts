@@ -9,17 +9,6 @@ export interface TableShape {
   readonly rival?: string | undefined
 }
 
-/** Whether a space follows each delimiter of the header, as in `name, city`. */
-export function isSpaced(sample: string, { delimiter, columns }: TableShape): boolean {
-  if (delimiter === ' ' || columns === 1) return false
-  // A spreadsheet fills up its titles with empty cells.
-  const filling = delimiter.repeat(columns - 1)
-  const header = rowsOf(sample, [delimiter], true).find(
-    ({ width, text }) => width === columns && !text.endsWith(filling),
-  )
-  return header?.isSpaced ?? false
-}
-
 /** A footer has only a few lines. */
 const footerLinesMax = 5
 

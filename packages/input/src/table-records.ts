@@ -6,7 +6,8 @@ import { type CsvError, parse } from 'csv-parse'
 import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { lookAhead, withoutFirst } from './look-ahead.js'
-import { type TableShape, columnsOfTable, isSpaced, shapeOfTable } from './table-delimiter.js'
+import { type TableShape, columnsOfTable, shapeOfTable } from './table-delimiter.js'
+import { isBlank, isSpaced, leadingCellOf, whyNoHeader } from './table-header.js'
 import {
   completeRowsOf,
   hasEnoughData,
@@ -16,7 +17,7 @@ import {
 } from './table-sample.js'
 import { InputError } from './input-error.js'
 import { type Remark, refuseRemark, remarkOf, remarkOfRefused } from './remarks.js'
-import { RowRemarks } from './row-remarks.js'
+import { StoredRemarks } from './stored-remarks.js'
 import { TotalsRow } from './totals-row.js'
 
 interface TableOptions {
@@ -68,10 +69,10 @@ export async function* tableRecordsOf(
       if (record !== undefined) yield record
     }
   }
-  let totals: string[] = []
+  let summary: string[] = []
   const passOn = async function* (records: InputRecord[]): AsyncGenerator<InputRecord[]> {
     for (const note of table.notes.splice(0)) await onNote(note)
-    totals = table.totals
+    summary = table.summary
     if (records.length > 0) yield records
     if (failure !== undefined) throw table.wrong(failure as CsvError)
   }
@@ -91,11 +92,7 @@ export async function* tableRecordsOf(
     yield* passOn(records)
   } finally {
     // The rows so far stay in the log, also if a later line stops the command.
-    for (const place of totals) {
-      await onNote(
-        `${place} looks like a row of totals, but is read as an event like the other rows`,
-      )
-    }
+    for (const note of summary) await onNote(note)
   }
 }
 
@@ -129,7 +126,7 @@ class Table {
   /** Notes about the last rows, to be shown to the user. */
   readonly notes: string[] = []
   readonly #totals = new TotalsRow()
-  readonly #remarks = new RowRemarks((remark, place) => this.#noteRemark(remark, place, 'a row'))
+  readonly #remarks = new StoredRemarks((remark, place) => this.#noteRemark(remark, place, 'a row'))
   #titles = 0
   /** Says what the first skipped line seems to be. */
   #firstSkipped: string | undefined
@@ -151,9 +148,9 @@ class Table {
     this.#lineEnd = lineEnd
   }
 
-  /** The places of the totals among the last rows so far. */
-  get totals(): string[] {
-    return this.#totals.places
+  /** The notes for the end, about the rows so far. */
+  get summary(): string[] {
+    return [...this.#remarks.summary(this.#name), ...this.#totals.summary(this.#name)]
   }
 
   take(row: Row): InputRecord | undefined {
@@ -161,7 +158,8 @@ class Table {
     const line = this.#lines + 1
     // The parser's own count takes a quoted CR LF for two lines.
     this.#lines = line + countIn(record, this.#lineEnd)
-    if (record.every((value) => value.trim() === '')) return undefined
+    if (record.every(isBlank)) return undefined
+    const leading = leadingCellOf(record, this.#shape.delimiter)
     const place = `Line ${line} of ${this.#name}`
     if (this.#names !== undefined) {
       this.#checkQuotes(row, line)
@@ -169,12 +167,12 @@ class Table {
         this.#refuseSkipped('one column, but comments with several above it')
       }
       const payload = this.#object(record, place)
-      this.#remarks.take(record[0]!, place)
+      if (!this.#remarks.take(leading, place)) this.#remarks.takeOtherData()
       this.#totals.take(record, place)
       this.#hasRow = true
       return { payload, place, isRow: true }
     }
-    const skipped = this.#whyNoHeader(record)
+    const skipped = whyNoHeader(record, this.#shape.columns)
     // A column of row numbers is often named `#`.
     const isNumbered = record.length > 1 && record[0]!.trim() === '#'
     // A line break in the first value shows that the line begins with a quotation mark, and so is no comment.
@@ -202,7 +200,7 @@ class Table {
         this.#longHeader = place
         this.notes.push(`${place}, the header, has a line break within a column name`)
       }
-      if (!isNumbered) this.#noteRemark(remarkOfRefused(record[0]!), place, 'the header')
+      if (!isNumbered) this.#noteRemark(remarkOfRefused(leading), place, 'the header')
       const { delimiter, rival } = this.#shape
       if (rival !== undefined) {
         this.notes.push(
@@ -271,20 +269,6 @@ class Table {
     this.notes.push(`${place} looks like ${remark}, but is read as ${role} of the table`)
   }
 
-  #whyNoHeader(record: readonly string[]): string | undefined {
-    if (this.#isTitle(record)) return remarkOfRefused(record[0]!) ?? 'a title'
-    const remark = remarkOfRefused(record[0]!)
-    // A header may begin like a comment: `# id,name`.
-    const mayBeHeader = remark === 'a comment' && record.length === this.#shape.columns
-    return mayBeHeader ? undefined : remark
-  }
-
-  #isTitle(record: readonly string[]): boolean {
-    const { columns } = this.#shape
-    const isAlone = record.slice(1).every((value) => value.trim() === '')
-    return isAlone && (record.length < columns || columns > 2)
-  }
-
   #object(record: readonly string[], place: string): Uint8Array {
     const names = this.#names!
     if (record.length < names.length) {
@@ -307,7 +291,7 @@ class Table {
 
   /** Throws for a row with too few or too many values, and says what the row seems to be. */
   #refuse(record: readonly string[], place: string, fault: string, advice: string): never {
-    const first = record[0]!
+    const first = leadingCellOf(record, this.#shape.delimiter)
     if (record.length === 1 || remarkOf(first)) refuseRemark(first, place, 'a row of the table')
     if (this.#totals.isTotals(record)) {
       throw new InputError(`${place} is a row of totals, it seems, and ${fault}`, {

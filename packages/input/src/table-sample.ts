@@ -8,8 +8,8 @@ export interface SampleRow {
   readonly end: number
   /** The number of values. */
   readonly width: number
-  /** Whether a space follows each delimiter. */
-  readonly isSpaced: boolean
+  /** Where the delimiters are in the text. */
+  readonly cuts: readonly number[]
 }
 
 export const delimiters = [',', ';', '\t', '|']
@@ -61,16 +61,14 @@ export function commentsOf(rows: readonly SampleRow[]): number {
 export function rowsOf(sample: string, splitAt: readonly string[], isWhole: boolean): SampleRow[] {
   const rows: SampleRow[] = []
   let begin = 0
-  let width = 1
-  let isSpaced = true
+  let cuts: number[] = []
   let isQuoted = false
   let isEmptyValue = true
   const endRow = (end: number): void => {
     const text = sample.slice(begin, end)
-    if (/[^ ]/.test(text)) rows.push({ text, end, width, isSpaced })
+    if (/[^ ]/.test(text)) rows.push({ text, end, width: cuts.length + 1, cuts })
     begin = end + 1
-    width = 1
-    isSpaced = true
+    cuts = []
     isEmptyValue = true
   }
   for (let at = 0; at < sample.length; at++) {
@@ -85,11 +83,15 @@ export function rowsOf(sample: string, splitAt: readonly string[], isWhole: bool
     if (isQuoted) continue
     if (character === '\n' || character === '\r') endRow(at)
     else if (splitAt.includes(character)) {
-      width++
-      isSpaced &&= sample[at + 1] === ' '
+      cuts.push(at - begin)
       isEmptyValue = true
     }
   }
   if (isWhole) endRow(sample.length)
   return rows
+}
+
+/** Returns the values of a row, without the quotation marks around them. */
+export function cellsOf({ text, cuts }: SampleRow): string[] {
+  return [-1, ...cuts].map((cut, at) => text.slice(cut + 1, cuts[at]).replace(/^ *"(.*)"$/s, '$1'))
 }

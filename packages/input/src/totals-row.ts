@@ -1,50 +1,99 @@
 /** Recognises the row with which a spreadsheet or a report sums up its table. */
 
-const word = String.raw`((grand|sub|zwischen|end)[ -]?)?(totals?|totale|totaal|totalt|sum|summe|summa|suma|soma|somme|gesamt\p{L}*|insgesamt|razem|итого|всего|合计|合計|总计|Σ|∑)`
+const stem = String.raw`(totals?|totale|totaal|totalt|sum|summe|summa|suma|soma|somme|gesamt\p{L}*|insgesamt|razem|итого|всего|合计|合計|总计|Σ|∑)`
+const word = `((grand|sub|zwischen|end)[ -]?)?${stem}`
 
 /** The first or the last word of a cell. Signs around it do not count, as in `**Total:**`. */
 const label = new RegExp(String.raw`^[^\p{L}]*?${word}(?!\p{L})|(?<!\p{L})${word}[^\p{L}]*$`, 'iu')
+
+/** A fast first test, because each cell gets it. */
+const anyWord = new RegExp(stem, 'iu')
 
 /** An amount has at most three letters in a row, as in `US$ 3`, `3 NZD` or `3h 20m`. */
 const longWord = /\p{L}{4}/u
 
 /** A few rows may follow the totals, such as a tax. */
 const lastRowsMax = 3
-/** So many rows show what is usual in a table. Further rows need no work. */
+/** So many rows show what is usual in a table. */
 const countedRowsMax = 1000
 /** A longer cell is a text. */
 const labelLengthMax = 100
 
+interface SignedRow {
+  readonly signs: readonly string[]
+  readonly place: string
+}
+
 export class TotalsRow {
-  readonly #last: { cells: readonly string[]; place: string }[] = []
+  readonly #last: SignedRow[] = []
+  /** The rows with signs that have left `#last` before it was known what is usual. */
+  readonly #early: SignedRow[] = []
+  /** The totals between `#early` and `#last`. */
+  #laterCount = 0
+  #firstLater: string | undefined
   /** How many of the counted rows have each sign. */
   readonly #counts = new Map<string, number>()
   #countedRows = 0
 
   /** The places of the totals among the last rows so far. */
   get places(): string[] {
-    return this.#last.filter(({ cells }) => this.isTotals(cells)).map(({ place }) => place)
+    return this.#placesIn(this.#last)
   }
 
-  /** Whether a row has a sign of totals that most rows do not have. */
+  /** Notes that name the totals among the last rows so far, and count the others. */
+  summary(name: string): string[] {
+    const early = this.#placesIn(this.#early)
+    const first = early[0] ?? this.#firstLater
+    const named = [...(first === undefined ? [] : [first]), ...this.places].map(
+      (place) => `${place} looks like a row of totals, but is read as an event like the other rows`,
+    )
+    const count = early.length + this.#laterCount - 1
+    if (count <= 0) return named
+    return [
+      ...named,
+      `Further rows of ${name} that look like totals and are read as events: ${count}`,
+    ]
+  }
+
   isTotals(cells: readonly string[]): boolean {
-    const usual = Math.max(this.#countedRows / 2, 1)
-    return signsOf(cells).some((sign) => (this.#counts.get(sign) ?? 0) <= usual)
+    return this.#hasUnusual(signsOf(cells))
   }
 
   take(cells: readonly string[], place: string): void {
-    if (this.#last.push({ cells, place }) > lastRowsMax) this.#last.shift()
+    const signs = signsOf(cells)
+    if (this.#last.push({ signs, place }) > lastRowsMax) this.#keep(this.#last.shift()!)
     if (this.#countedRows === countedRowsMax) return
     this.#countedRows++
-    for (const sign of signsOf(cells)) this.#counts.set(sign, (this.#counts.get(sign) ?? 0) + 1)
+    for (const sign of signs) this.#counts.set(sign, (this.#counts.get(sign) ?? 0) + 1)
+  }
+
+  #keep(row: SignedRow): void {
+    if (row.signs.length === 0) return
+    if (this.#countedRows < countedRowsMax) this.#early.push(row)
+    else if (this.#hasUnusual(row.signs)) {
+      this.#laterCount++
+      this.#firstLater ??= row.place
+    }
+  }
+
+  #placesIn(rows: readonly SignedRow[]): string[] {
+    return rows.filter(({ signs }) => this.#hasUnusual(signs)).map(({ place }) => place)
+  }
+
+  /** Whether most rows lack one of these signs. */
+  #hasUnusual(signs: readonly string[]): boolean {
+    const usual = Math.max(this.#countedRows / 2, 1)
+    return signs.some((sign) => (this.#counts.get(sign) ?? 0) <= usual)
   }
 }
 
 /** Returns what a row has in common with totals: each label with its column, and bare amounts by their pattern. */
 function signsOf(cells: readonly string[]): string[] {
-  const labels = cells.flatMap((cell, column) => {
+  const labels: string[] = []
+  cells.forEach((cell, column) => {
     const text = cell.trim()
-    return text.length <= labelLengthMax && label.test(text) ? `${column} ${text}` : []
+    const isLabel = text.length <= labelLengthMax && anyWord.test(text) && label.test(text)
+    if (isLabel) labels.push(`${column} ${text}`)
   })
   return isBare(cells) ? [cells.map(kindOf).join(), ...labels] : labels
 }
