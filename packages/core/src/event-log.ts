@@ -49,6 +49,7 @@ import { checkHistory } from './arguments/history-options.js'
 import type { ScheduledOptions } from './api/schedule-api.js'
 import type { WaitingEvent } from './api/waiting-event.js'
 import { optionsToSchedule } from './append/schedule-check.js'
+import { isGoetheError } from './errors.js'
 import { listWaiting } from './schedule/waiting-list.js'
 import { checkOptions, checkSignal } from './arguments/arguments.js'
 import { checkConsistencyOptions } from './arguments/consistency.js'
@@ -382,6 +383,12 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       await deleteTopic(forTrims, topic, options, {
         keepsReplays: true,
         eraseCopies: (lastId) => redactLettersOf(forRedactions, topic, lastId),
+      }).catch(async (error: unknown) => {
+        // A projection may have reported an error after an earlier deletion.
+        if (isGoetheError(error, 'GOETHE_TOPIC_NOT_FOUND')) {
+          await reports.eraseMessages({ type: 'topic', topic })
+        }
+        throw error
       })
       retention.note(topic, null)
       this.emit('delete', topic)

@@ -10,6 +10,7 @@ import {
   projectionsMax,
   reportedQueryMax,
 } from '../limits.js'
+import { Readers } from '../read/readers.js'
 import { ReadBudget } from './read-budget.js'
 
 const ok = { version: 1, state: 'ok' } as const
@@ -214,6 +215,50 @@ test('a stretch of damage that costs more than a whole budget does not hide late
   for (const key of keys.slice(10)) await level.put(key, new Uint8Array(0), { keyEncoding: 'view' })
   await log.cursors()
   expect(await log.cursors({ topic: 'a' })).toMatchObject([{ failed: 20 }])
+})
+
+test('the deletion of a topic that is gone still erases a late message', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('a', 'Anna')
+  await log.deleteTopic('a')
+  await log.reportProjection('a', 'late', { ...ok, error: { message: 'Anna', attempts: 1 } })
+  await expect(log.deleteTopic('a')).rejects.toMatchObject({ code: 'GOETHE_TOPIC_NOT_FOUND' })
+  expect((await log.projections())[0]!.lastError).not.toHaveProperty('message')
+})
+
+test('appends go on while an erasure reads the events that reports name', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const { lastId: id } = await log.append('a', 'one')
+  const error = { message: 'kept', attempts: 1, event: { topic: 'a', id, sequence: 1 } }
+  for (const name of ['x', 'y']) await log.reportProjection('a', name, { ...ok, error })
+  const [event] = await log.read('a').toArray()
+  using readOne = vi.spyOn(Readers.prototype, 'readOne').mockImplementation(async () => {
+    await log.append('c', 'meanwhile')
+    return event
+  })
+  await log.redact('b', { match: { tags: ['user:1'] }, reason: 'asked' })
+  expect(readOne).toHaveBeenCalledOnce()
+  expect((await log.projections())[0]!.lastError).toMatchObject({ message: 'kept' })
+})
+
+test('an append does not wait for a burst of errors, and each projection keeps its order', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const failed = { ...ok, state: 'failed', error: { message: 'no', attempts: 1 } } as const
+  let stored = 0
+  const burst = range(1, 20).map((at) =>
+    log.reportProjection('a', `${at}`, failed).then(() => stored++),
+  )
+  const stop = new AbortController()
+  const aborted = log.reportProjection('a', 'aborted', failed, { signal: stop.signal })
+  stop.abort()
+  await expect(aborted).rejects.toMatchObject({ code: 'GOETHE_ABORTED' })
+  const recovered = log.reportProjection('a', '20', ok)
+  await log.append('b', 'meanwhile')
+  expect(stored).toBeLessThan(3)
+  await Promise.all([...burst, recovered])
+  expect((await log.projections()).filter(({ state }) => state === 'ok')).toMatchObject([
+    { name: '20' },
+  ])
 })
 
 /** Counts the bytes of the values that leave the database from now on. */

@@ -32,6 +32,7 @@ import type { StoreFormat } from '../store/store-format.js'
 import { decoded } from '../store/stored-entry.js'
 import { HashedQuery } from './hashed-query.js'
 import { crowdedPlaces } from './report-places.js'
+import { ReportTurns } from './report-turns.js'
 import { reportedQuery } from './reported-query.js'
 
 interface ReportsContext {
@@ -72,6 +73,7 @@ export class ProjectionReports {
   readonly #context: ReportsContext
   /** The first reports of projections that are being written. They count for the limit. */
   readonly #arriving = new Map<CheckedReport | null, Arrival>()
+  readonly #turns = new ReportTurns()
   #reading: Promise<Places> | undefined
 
   constructor(context: ReportsContext) {
@@ -97,10 +99,26 @@ export class ProjectionReports {
     options?: ReportOptions,
   ): Promise<void> {
     const { selector, checked } = checkReport(topics, name, report, options)
-    const { format, committer } = this.#context
+    const { format } = this.#context
     const refusal = checked === null ? undefined : format.refusal('attributes')
     if (refusal !== undefined) throw refusal
     if (checked !== null && this.#context.onlyReads()) return
+    const listed = sorted(selector)
+    const commit = (): Promise<void> => this.#commit(listed, name, checked, options)
+    // The reports of a projection keep their order. An error has its own commit, which reads its event, so
+    // appends must not find many of them in the queue.
+    await this.#turns.run(JSON.stringify([listed, name]), options?.signal, () =>
+      checked?.error ? this.#turns.run('errors', options?.signal, commit) : commit(),
+    )
+  }
+
+  async #commit(
+    topics: ReadTopics,
+    name: string,
+    checked: CheckedReport | null,
+    options: ReportOptions | undefined,
+  ): Promise<void> {
+    const { format, committer } = this.#context
     const query = reportedQuery(HashedQuery.of(checked?.match).text)
     let operations: StoreOperation[] = []
     const stored = committer.commit({
@@ -110,7 +128,7 @@ export class ProjectionReports {
       // Another report of the same commit would not know of the message.
       alone: checked === null || checked.error !== undefined,
       prepare: async () => {
-        operations = await this.#plan(sorted(selector), name, checked, query)
+        operations = await this.#plan(topics, name, checked, query)
       },
       operations: () =>
         checked === null ? operations : [...format.add('attributes'), ...operations],
@@ -121,14 +139,18 @@ export class ProjectionReports {
 
   /** Erases the messages of the projections that read these topics, and those about events that are gone. */
   async eraseMessages(erased: CheckedSelector): Promise<void> {
+    const reads = ({ topics }: StoredReport): boolean => overlap(checkReadTopics(topics), erased)
     const withMessages = async (): Promise<ReportEntry[]> =>
       (await this.all()).filter(({ report }) => report.error?.message !== undefined)
-    if ((await withMessages()).length === 0) return
+    const entries = await withMessages()
+    if (entries.length === 0) return
+    // Appends must not wait for these reads. A later report checks its own event.
+    const gone = await this.#goneEvents(entries.filter(({ report }) => !reads(report)))
     await this.#context.committer.change(async () => {
       const operations = this.#context.oblige([reportsSpan])
       for (const { key, updatedAt, report } of await withMessages()) {
         const error = report.error!
-        if (overlap(checkReadTopics(report.topics), erased) || (await this.#isGone(error.event))) {
+        if (reads(report) || gone.has(keyOfEvent(error.event))) {
           operations.push(
             put(key, updatedAt, { ...report, error: { ...error, message: undefined } }),
           )
@@ -136,6 +158,17 @@ export class ProjectionReports {
       }
       return operations
     })
+  }
+
+  /** Returns the keys of the events that these reports name and that are gone. */
+  async #goneEvents(entries: readonly ReportEntry[]): Promise<Set<string>> {
+    const events = entries.map(({ report }) => report.error?.event)
+    const gone = new Set<string>()
+    for (const [key, event] of new Map(events.map((one) => [keyOfEvent(one), one]))) {
+      await this.#context.store.root.dueTurn?.()
+      if (await this.#isGone(event)) gone.add(key)
+    }
+    return gone
   }
 
   async #plan(
@@ -227,6 +260,10 @@ export class ProjectionReports {
 }
 
 const goneMessage = 'The event is redacted or removed, so the log keeps no message about it'
+
+function keyOfEvent(event: FailedEvent | undefined): string {
+  return event === undefined ? '' : `${event.topic}:${event.id}`
+}
 
 function entryOf(key: Uint8Array, value: Uint8Array): ReportEntry | undefined {
   const record = decoded(() => decodeLogCursorRecord(value))
