@@ -1,4 +1,4 @@
-import type { CursorDescription, CursorsOptions } from '@goethe/core'
+import type { CursorDescription, CursorsOptions, ProjectionDescription } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { expect, test } from 'vitest'
 import { WorkList, listWaitMs, namedCursorsMax, pausePerListMs, slowListMs } from './work-list.js'
@@ -56,4 +56,16 @@ test('a scrape gets the last list if the new one takes too long, and starts no s
     expect(await answer).toBe(last)
   }
   expect(log.lists).toBe(2)
+})
+
+test('many long lists of topics get short labels that differ', async () => {
+  const shared = ['a'.repeat(255), 'b'.repeat(255)]
+  const projections = Array.from({ length: 500 }, (_, at): ProjectionDescription => ({
+    ...{ name: 'p', topics: [...shared, `${at}`], version: 1, lastId: 0n, updatedAt: new Date(0) },
+    ...{ state: 'failed', lag: 0, lagMs: 0, isLagPartial: false },
+  }))
+  const text = await workMetrics({ cursors: [], projections }, () => true)
+  expect(text.match(/_failed\{topics="a{255},\.{3}\w{12}",projection="p"\} 1/g)).toHaveLength(500)
+  const few = await workMetrics({ cursors: [], projections: projections.slice(0, 2) }, () => true)
+  expect(few).toContain(`topics="${shared.join()},1"`)
 })

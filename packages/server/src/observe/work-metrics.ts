@@ -2,6 +2,7 @@
  * The metrics of consumers and projections. Names are only for callers that may list them: what the
  * others have is in one series with empty labels, so that every scraper can raise an alarm.
  */
+import { createHash } from 'node:crypto'
 import type { ProjectionDescription } from '@goethe/core'
 import { type CheckedTopics, checkCursorTopics, checkReadTopics } from '@goethe/core/contract'
 import { Gauge, Registry } from 'prom-client'
@@ -86,8 +87,9 @@ export function workMetrics(
     }
   }
   const unnamed = JSON.stringify(['', ''])
-  const labelsOf = (topics: CheckedTopics, name: string): string =>
-    sees(topics) ? JSON.stringify([topicsLabel(topics), name]) : unnamed
+  const labelOf = (topics: CheckedTopics): string => (sees(topics) ? topicsLabel(topics) : '')
+  const labelsOf = (label: string, name: string): string =>
+    label === '' ? unnamed : JSON.stringify([label, name])
   const further = furtherCursors === undefined ? [] : [furtherCursors]
   add(
     'consumer',
@@ -95,16 +97,17 @@ export function workMetrics(
     [...cursors, ...further],
     [
       ...cursors.map(({ topic, consumer }) =>
-        labelsOf(checkCursorTopics(topic).selector, consumer),
+        labelsOf(labelOf(checkCursorTopics(topic).selector), consumer),
       ),
       ...further.map(() => unnamed),
     ],
   )
+  const labels = bounded(projections.map(({ topics }) => labelOf(checkReadTopics(topics))))
   add(
     'projection',
     ofProjections,
     projections,
-    projections.map(({ topics, name }) => labelsOf(checkReadTopics(topics), name)),
+    projections.map(({ name }, at) => labelsOf(labels[at]!, name)),
   )
   return registry.metrics()
 }
@@ -112,4 +115,21 @@ export function workMetrics(
 function topicsLabel(topics: CheckedTopics): string {
   if (topics.type === 'topic') return topics.topic
   return topics.type === 'list' ? topics.topics.join(',') : `${topics.prefix}*`
+}
+
+/** Each series repeats its labels, so long lists of topics would make most of a scrape. */
+const allLabelsMax = 256_000
+/** One topic or prefix always fits. */
+const listLabelMax = 256
+
+function bounded(labels: string[]): string[] {
+  const length = labels.reduce((sum, label) => sum + label.length, 0)
+  return length > allLabelsMax ? labels.map(shortened) : labels
+}
+
+/** The hash keeps the series of two lists apart. */
+function shortened(list: string): string {
+  if (list.length <= listLabelMax) return list
+  const hash = createHash('sha256').update(list).digest('hex').slice(0, 12)
+  return `${list.slice(0, list.lastIndexOf(',', listLabelMax))},...${hash}`
 }
