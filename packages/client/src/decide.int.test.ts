@@ -118,3 +118,25 @@ it('a decision needs the rights to read its topics and to append to its own', as
     await server.stop(0)
   }
 })
+
+it('a decision has no gap if a trim overtakes its only page', async () => {
+  await using served = await Served.start()
+  const { log } = served
+  // A query reads a long topic in several steps.
+  await log.append('courses', new Array(1100).fill('other'))
+  for (let at = 0; at < 100; at++) await log.append('courses', book(at))
+  const read = log.read.bind(log)
+  vi.spyOn(log, 'read').mockImplementationOnce((topics, options) => {
+    const reader = read(topics, options)
+    const blocks = reader.blocks()
+    reader.blocks = async function* () {
+      for await (const ranges of blocks) {
+        yield ranges
+        await log.trim('courses', { before: 1200 })
+      }
+    }
+    return reader as never
+  })
+  const client = served.connect({ deadlineMs: 600_000 })
+  expect((await decide(client, 'courses', seats, book)).state).toBe(1)
+})

@@ -106,8 +106,8 @@ export const mutants: Mutant[] = [
     name: 'decide keeps events of a topic that was deleted during its read',
     promise: 'Decisions miss no event',
     file: 'packages/core/src/decide/basis.ts',
-    before: 'return kept[limit - 1]?.id === events[limit - 1]!.id',
-    after: 'return kept[limit - 1]?.id !== 0n',
+    before: 'return kept[length - 1]?.id === lastId',
+    after: 'return kept[length - 1]?.id !== 0n',
     tests: ['packages/core/src/decide/decide.test.ts'],
   },
   {

@@ -3,10 +3,12 @@ import type { AppendOptions } from '../api/append-api.js'
 import type { DecideOptions, DecidedWrite, DecisionLog } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
+import { checkQuery } from '../arguments/event-query.js'
 import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
 import { ArgumentError, GoetheError } from '../errors.js'
 import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
 import { Reader } from '../read/reader.js'
+import { ReadHead } from './read-head.js'
 
 export class Basis<State> {
   readonly topics: ReadTopics
@@ -19,6 +21,7 @@ export class Basis<State> {
   readonly #topic: string
   readonly #options: DecideOptions<State>
   readonly #readsMax: number
+  #head!: ReadHead
   #count = 0
   #redactedCount = 0
   /** The last event that was read from the topic that the decision appends to. */
@@ -42,19 +45,17 @@ export class Basis<State> {
   /**
    * A trim or a deletion may overtake a read, which then has only some of the removed events. Such a read would give a
    * state that never existed, so it counts only if the log still has its events. A local or short read of the own
-   * topic needs no check, because the append or `confirm` notices a deletion.
+   * topic without a gap needs no check, because the append or `confirm` notices a deletion.
    */
   load(reader: EventReader, from?: bigint): Promise<LogEvent[]> {
-    const isGuarded = this.topics === this.#topic
-    return isGuarded && isLocal(reader)
-      ? reader.toArray()
-      : this.#loadIntact(reader, from, isGuarded)
+    return this.#loadIntact(reader, from, this.topics === this.#topic)
   }
 
   /** Makes a new state from all events. */
   begin(events: readonly LogEvent[]): void {
     this.state = checkState('initial', this.#options.initial())
     this.last = undefined
+    this.#head = new ReadHead()
     this.#count = this.#redactedCount = 0
     this.#ownId = undefined
     this.#add(events, 0)
@@ -65,7 +66,12 @@ export class Basis<State> {
     const lastId = this.last?.id
     // Later events of other topics must not hide that the decision's own topic was deleted.
     const from = this.#ownId ?? lastId
-    const events = await this.load(this.read('local', from), from)
+    const reader = this.read('local', from)
+    const events = await this.load(reader, from)
+    // A known event stands only for its own topic.
+    if (this.#head.topics.size > 1 && !(await this.#isIntact(this.#head, reader))) {
+      return this.confirm()
+    }
     // The read begins with a known event. Without it, the history was removed, redacted or restored.
     if (from === undefined) return this.#add(events, 0)
     const known = events.findIndex(({ id }) => id === lastId) + 1
@@ -109,9 +115,13 @@ export class Basis<State> {
   ): Promise<LogEvent[]> {
     for (let reads = 1; ; reads++) {
       const events = await reader.toArray()
-      if (isGuarded && reader.mayBeTorn === false) return events
-      // A client may ask another member next, which has not seen the removal.
-      if (await this.#isIntact(events, isLocal(reader) ? 'local' : 'linearizable')) return events
+      const isWhole = isLocal(reader) || reader.mayBeTorn === false
+      // Only for a query does the log always look for a gap itself.
+      if (isGuarded && isWhole && (!hasGap(events) || checkQuery(this.#options.match)))
+        return events
+      const head = new ReadHead()
+      for (const event of events) head.add(event)
+      if (await this.#isIntact(head, reader)) return events
       if (reads >= this.#readsMax) {
         throw new GoetheError(
           'GOETHE_CONFLICT',
@@ -125,20 +135,15 @@ export class Basis<State> {
     }
   }
 
-  /** Events go only from the start of a topic, so this reads again up to the first event of each. */
-  async #isIntact(events: readonly LogEvent[], consistency: Consistency): Promise<boolean> {
-    const topics = new Set<string>()
-    let limit = 0
-    for (const [at, { topic }] of events.entries()) {
-      if (!topics.has(topic)) limit = at + 1
-      topics.add(topic)
-    }
-    if (limit === 0) return true
+  /** Whether the log still has these events. */
+  async #isIntact({ firstId, lastId, length }: ReadHead, reader: EventReader): Promise<boolean> {
+    if (length === 0) return true
     const { match, signal } = this.#options
-    const from = events[0]!.id
-    const options = { match, from, limit, consistency, signal }
+    // A client may ask another member next, which has not seen the removal.
+    const consistency: Consistency = isLocal(reader) ? 'local' : 'linearizable'
+    const options = { match, from: firstId, limit: length, consistency, signal }
     const kept = await this.#log.read(this.topics, options).toArray()
-    return kept[limit - 1]?.id === events[limit - 1]!.id
+    return kept[length - 1]?.id === lastId
   }
 
   /** Returns false if there was no event to add. */
@@ -148,6 +153,7 @@ export class Basis<State> {
       if (!this.#isCopy(event)) {
         this.state = checkState('evolve', this.#options.evolve(this.state, event))
       }
+      this.#head.add(event)
       this.#count++
       if (event.redacted !== undefined) this.#redactedCount++
       if (event.topic === this.#topic) this.#ownId = event.id
@@ -167,6 +173,10 @@ export class Basis<State> {
 
 function isLocal(reader: EventReader): boolean {
   return reader.mayBeTorn === undefined && reader instanceof Reader
+}
+
+function hasGap(events: readonly LogEvent[]): boolean {
+  return events.length > 0 && events.at(-1)!.sequence - events[0]!.sequence >= events.length
 }
 
 function checkState<State>(name: string, state: State): State {

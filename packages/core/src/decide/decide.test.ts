@@ -568,3 +568,31 @@ test.each([
     expect((await decide(cutting, topic, { ...seats, in: 'courses' }, () => events)).state).toBe(0)
   },
 )
+
+test.each([
+  ['a trim', () => log.trim('rooms', { before: 3 })],
+  ['a deletion', () => log.deleteTopic('rooms')],
+])('a retry adds nothing to events of another topic that %s has removed', async (_, remove) => {
+  await log.append('rooms', 'a')
+  await log.append('courses', '-')
+  const evolve = (seen: string, event: LogEvent): string => seen + event.text()
+  const states: string[] = []
+  await decide(log, 'courses', { in: '*', initial: () => '', evolve }, async (state) => {
+    if (states.push(state) > 1) return booked
+    await log.append('rooms', 'b')
+    await remove()
+    await log.append('rooms', 'c')
+    return booked
+  })
+  expect(states).toEqual(['a-', '-c'])
+})
+
+test('a decision drops an embedded read of its whole topic that has a gap', async () => {
+  await log.append('courses', [booked, booked, booked])
+  const reader = log.read('courses')
+  const [first, , last] = await reader.toArray()
+  await log.trim('courses', { before: 3 })
+  reader.toArray = async () => [first!, last!]
+  vi.spyOn(log, 'read').mockReturnValueOnce(reader as never)
+  expect((await decide(log, 'courses', { ...seats, match: undefined }, () => booked)).state).toBe(1)
+})

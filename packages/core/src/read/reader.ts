@@ -41,6 +41,8 @@ export type OpenSource = () => Promise<RangeSource>
 const batchEvents = 256
 
 export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
+  /** True once `blocks` has ended after a trim has overtaken it. Its blocks may have a gap. */
+  hasTornBlocks?: boolean
   readonly #open: OpenSource
   readonly #bounds: ReaderBounds
   readonly #running = new Set<{ return?(): Promise<unknown> }>()
@@ -73,6 +75,7 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
       for (let next = await ranges.next(); next !== undefined; next = await ranges.next()) {
         yield next
       }
+      this.hasTornBlocks = ranges.wasTorn
     } finally {
       await ranges.close()
     }

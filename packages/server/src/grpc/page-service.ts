@@ -102,6 +102,8 @@ async function readPage(
     more = bytes >= pageBytes
     if (more) break
   }
+  // A decision trusts a complete page, but checks what it gets from Read.
+  if (reader.hasTornBlocks) return { number, read: nothingRead, more: true }
   context.metrics.read('grpc', eventsIn(ranges), bytes)
   if (more || !mayLoad || ranges.length < 2) {
     return { number, read: { ranges, beganAfter: undefined }, more }

@@ -52,6 +52,8 @@ export interface ServedLog extends EventLogApi {
 /** A reader that can also return the stored blocks unchanged. */
 export interface BlockReader<Event = LogEvent> extends EventReader<Event> {
   blocks(): AsyncIterableIterator<BlockRange[]>
+  /** See `Reader.hasTornBlocks`. */
+  readonly hasTornBlocks?: boolean
 }
 
 export interface ServedCursorOptions extends CursorOptions {
