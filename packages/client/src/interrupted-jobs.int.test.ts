@@ -3,8 +3,9 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type BasicLogApi, type Delivery, EventLog, type LogEvent } from '@goethe/core'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { steadyClock } from '../../core/tests-support/steady-clock.js'
+import { StreamedConsumer } from '../../server/src/grpc/streamed-consumer.js'
 import { skippingClock } from '../tests-support/hasty-clock.js'
 import { TcpProxy } from '../tests-support/tcp-proxy.js'
 import { TestServer } from '../tests-support/test-server.js'
@@ -324,6 +325,43 @@ describe('while the connection is lost', () => {
   })
 })
 
+describe('while the first answer of a stream is on its way', () => {
+  beforeEach(async () => {
+    await start('gRPC')
+    await log.append('jobs', 'pay')
+  })
+
+  /** Holds up all answers once the server has the next opening. */
+  async function nextOpening(): Promise<void> {
+    const opened = signal()
+    const attend = vi.spyOn(StreamedConsumer.prototype, 'attend').mockImplementation(() => {
+      proxy.freeze('down')
+      opened.give()
+    })
+    await opened.given
+    attend.mockRestore()
+  }
+
+  it('a close keeps the ack before it', async () => {
+    const worker = client.consumer('jobs', 'bank', lastAttempt)
+    const held = await next(worker[Symbol.asyncIterator]())
+    proxy.cut()
+    await nextOpening()
+    const ended = Promise.all([held.ack(), worker.close()])
+    proxy.heal()
+    await ended
+    expect(await log.topics()).toEqual(['jobs'])
+  })
+
+  it('no attempt of a new instance times out', async () => {
+    const coming = next(client.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]())
+    coming.catch(() => undefined)
+    await nextOpening()
+    await pass(100)
+    expect(await log.topics()).toEqual(['jobs'])
+  })
+})
+
 describe('after an outage that outlasts the deadline of a web client', () => {
   let isDown: boolean
   let held: Delivery
@@ -411,6 +449,28 @@ describe('a web worker whose requests are slow', () => {
     own.advance(3000)
     await acked
     expect(await log.cursor('jobs', 'bank').lag()).toBe(0)
+  })
+
+  it('names the keys that it has when its token comes', async () => {
+    const [issued, told] = [signal(), signal()]
+    let slowCount = 0
+    let body: unknown
+    const held = await hold({
+      token: async () => (slowCount-- > 0 ? issued.given.then(() => 'any') : 'any'),
+      fetch: (url, init) => {
+        if ((url as string).includes('/busy')) {
+          body = init!.body
+          told.give()
+        }
+        return fetch(url, init)
+      },
+    })
+    slowCount = 1
+    own.advance(3000)
+    await held.ack()
+    issued.give()
+    await told.given
+    expect(body).toBe('{"busy":[]}')
   })
 
   it('says that it is busy although its token takes long', async () => {
@@ -617,6 +677,43 @@ describe('a web worker whose idle connections are dead', () => {
     expect((await next(deliveries)).event.text()).toBe('pay')
   })
 
+  it('numbers its takes again when another server may answer', async () => {
+    const urls: string[] = []
+    const deliveries = await connectWith(async (url, init) => {
+      const count = urls.push(url as string)
+      if (count === 3) throw new Error('The server restarts')
+      return fetch(count === 2 ? `${url as string}&unknown=1` : url, init)
+    })
+    const coming = next(deliveries)
+    while (urls.length < 4) await (own.advance(urls.length === 3 ? 10 : 0), nextTurn())
+    await coming
+    expect(urls.slice(1, 4).map((url) => url.includes('&number='))).toEqual([true, false, true])
+  })
+
+  it('gives a lost event back before it waits for another turn', async () => {
+    await connectWith(fetch)
+    const answered = signal()
+    await using narrow = connectTo('HTTP', proxy, {
+      clock: own,
+      liveRequestsMax: 1,
+      async fetch(url, init) {
+        const response = await fetch(url, init)
+        if (!(url as string).includes('bank/take')) return response
+        await response.text()
+        answered.give()
+        return silence(init)
+      },
+    })
+    next(narrow.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]()).catch(
+      () => undefined,
+    )
+    next(narrow.consumer('mails', 'mailer')[Symbol.asyncIterator]()).catch(() => undefined)
+    await answered.given
+    own.advance(1200)
+    const other = await next(log.consumer('jobs', 'bank', lastAttempt)[Symbol.asyncIterator]())
+    expect(other.attempt).toBe(1)
+  })
+
   it('works with a fetch whose bodies have no getReader', async () => {
     const deliveries = await connectWith(async (url, init) => {
       const response = await fetch(url, init)
@@ -626,6 +723,34 @@ describe('a web worker whose idle connections are dead', () => {
     await (await next(deliveries)).ack()
     expect(await log.cursor('jobs', 'bank').lag()).toBe(0)
   })
+})
+
+it('`run` with a short timeout still names its key after a pause of the process', async () => {
+  await start('HTTP')
+  const [own, begun, released] = [manualClock(), signal(), signal()]
+  const bodies: unknown[] = []
+  let pausedMs = 0
+  await using paused = connectTo('HTTP', proxy, {
+    clock: {
+      now: () => own.now(),
+      elapsedMs: () => own.elapsedMs() + pausedMs,
+      setTimer: own.setTimer.bind(own),
+    },
+    fetch: (url, init) => {
+      if ((url as string).includes('/busy')) bodies.push(init!.body)
+      return fetch(url, init)
+    },
+  })
+  await log.append('jobs', 'pay')
+  const worker = paused.consumer('jobs', 'bank', { orderBy: 'topic', ackTimeoutMs: 2400 })
+  const running = worker.run(() => (begun.give(), released.given))
+  await begun.given
+  own.advance(2900)
+  pausedMs = 2400
+  own.advance(100)
+  released.give()
+  await Promise.all([worker.close(), running])
+  expect(bodies).toEqual(['{"busy":["jobs"]}'])
 })
 
 it('a web worker names all its busy keys, also beyond 64 KiB', async () => {

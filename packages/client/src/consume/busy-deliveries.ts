@@ -17,15 +17,16 @@ export class BusyDeliveries {
   /** Sends the keys to the server. */
   readonly tell: () => void
   readonly #orderBy: string
-  readonly #ackTimeoutMs: number
+  readonly #timeoutMs: () => number
   readonly #timing: Timing
   /** With the time at which the program has last shown that it works on each. */
   readonly #sinceMs = new Map<Delivery, number>()
   #stopTimer: (() => void) | undefined
 
-  constructor(orderBy: string, ackTimeoutMs: number, timing: Timing, tell: () => void) {
+  /** `timeoutMs` returns the timeout of a delivery on the server. */
+  constructor(orderBy: string, timeoutMs: () => number, timing: Timing, tell: () => void) {
     this.#orderBy = orderBy
-    this.#ackTimeoutMs = ackTimeoutMs
+    this.#timeoutMs = timeoutMs
     this.#timing = timing
     this.tell = tell
   }
@@ -62,7 +63,7 @@ export class BusyDeliveries {
     if (this.#sinceMs.size === 0) return
     // A program may drop a delivery without an ack.
     for (const [delivery, sinceMs] of this.#sinceMs) {
-      if (this.#timing.nowMs() - sinceMs >= this.#ackTimeoutMs) this.#sinceMs.delete(delivery)
+      if (this.#timing.nowMs() - sinceMs >= this.#timeoutMs()) this.#sinceMs.delete(delivery)
     }
     this.tell()
     this.#watch()

@@ -47,6 +47,8 @@ export class ConsumeStream {
   #attached = false
   #command: ConsumeCommand = emptyCommand()
   #sending = false
+  /** Sends the last commands and ends the stream. Set while these wait for the name of the instance. */
+  #finish: (() => void) | undefined
   /** Called when the commands so far have left this process. */
   #onTold: (() => void)[] = []
 
@@ -81,6 +83,7 @@ export class ConsumeStream {
   /** Records that the server has named the instance. */
   attach(): void {
     this.#attached = true
+    this.#finish?.()
     if (!isEmpty(this.#command) || this.#onTold.length > 0) this.#sendSoon()
   }
 
@@ -107,9 +110,13 @@ export class ConsumeStream {
     this.#tellAll()
     const stream = this.#stream
     if (stream !== undefined) {
-      // Before the server has named the instance, only the opening message was sent.
-      if (this.#attached) stream.write({ ...this.#take(), credit: 0, open: opening })
-      stream.end()
+      const finish = (): void => {
+        stream.write({ ...this.#take(), credit: 0, open: opening })
+        stream.end()
+      }
+      if (this.#attached) finish()
+      else if (isEmpty(this.#command)) stream.end()
+      else this.#finish = finish
     } else if (!this.#context.hasUnanswered()) {
       this.#over.abort()
       return
@@ -200,6 +207,7 @@ export class ConsumeStream {
     })
     this.#stream = stream
     this.#attached = false
+    this.#finish = undefined
     this.#command = emptyCommand()
     stream.write(this.#context.opening())
     if (this.#context.isEnded()) stream.end()

@@ -115,11 +115,12 @@ export class RemoteConsumer extends ConsumerShell {
     this.#connection = connection
     this.#options = options
     this.#deliveries = new OpenDeliveries(this.#maxInFlight)
-    const { orderBy, ackTimeoutMs } = checked
+    const { orderBy } = checked
+    const timeoutMs = (): number => this.serverTimeoutMs
     this.#busy =
       orderBy === undefined
         ? undefined
-        : new BusyDeliveries(orderBy, ackTimeoutMs, connection.options, () => this.#tellBusy())
+        : new BusyDeliveries(orderBy, timeoutMs, connection.options, () => this.#tellBusy())
     this.#window = new DeliveryWindow(this.#maxInFlight)
     this.#stream = this.#newStream()
     this.#deliveryContext = {
@@ -265,7 +266,10 @@ export class RemoteConsumer extends ConsumerShell {
     command.busy = this.#busy?.keys(this.#deliveries.ahead)
     this.#deliveries.repeat(command)
     if (this.#begun > 0) command.begun = this.#begun
-    if (this.#waiters.length > 0) command.awaited = this.#received + this.#waiters.length
+    // If the first answer is lost, the client cannot return to that instance. Its timeouts must make no dead letter.
+    const mayAwait = this.#instance !== '' || this.#options.deadLetter === undefined
+    if (mayAwait && this.#waiters.length > 0)
+      command.awaited = this.#received + this.#waiters.length
     if (this.#ended) this.#window.close()
     else command.credit = this.#window.askAgain(this.#deliveries.aheadCount, this.#waiters.length)
     return command

@@ -178,7 +178,7 @@ export class Requests {
    * server answers, or with one of `answers.ts`.
    */
   async open(
-    { method = 'GET', path, query = {}, body, accept = 'application/json' }: WebRequest,
+    request: WebRequest,
     { deadline, signal, waitMs, onLate, onAnswer }: Patience,
   ): Promise<Exchange> {
     const { clock, nowMs, deadlineMs, token } = this.options
@@ -217,6 +217,8 @@ export class Requests {
     try {
       const text =
         typeof token === 'function' ? await this.#tokenOf(token, connection.signal) : token
+      // Only now, because the body may have changed while the token came.
+      const { method = 'GET', path, query = {}, body, accept = 'application/json' } = request
       const headers = {
         accept,
         ...(body !== undefined && {

@@ -39,7 +39,7 @@ export class BusyKeys {
     this.#set(instance, keys.filter((key) => key.length <= labelBytesMax).slice(0, busyKeysMax))
   }
 
-  /** Renews these keys of an instance, and frees its others. It adds none, so a late message does no harm. */
+  /** Renews these keys of an instance, and frees its others. It adds none, so a late message blocks no free key. */
   renew(instance: GroupInstance, keys: readonly string[]): void {
     const claim = this.#claims.get(instance)
     if (claim === undefined) return

@@ -12,6 +12,9 @@ import { NumberedDeliveries, releaseAll } from './numbered-deliveries.js'
 /** How long an instance without deliveries waits for the next request. */
 const idleMs = 10_000
 
+/** The same with busy keys. It covers an outage of ten seconds, and the pauses between notices on both sides. */
+const busyMs = 20_000
+
 /** The payload bytes after which an answer takes no more events. */
 const answerBytesMax = 8 * 1024 * 1024
 
@@ -39,6 +42,7 @@ export class PolledConsumer {
   readonly #isOwn: boolean
   #fenced: GoetheError | undefined
   #asking = false
+  #hasBusyKeys = false
   /** The highest number that `admit` has got. */
   #admitted = 0
   #stopTimer: (() => void) | undefined
@@ -57,8 +61,12 @@ export class PolledConsumer {
     return this.#isOwn ? this.#fenced : undefined
   }
 
-  /** True if no program waits for an event or has one. */
+  /** True if no program waits for an event or has one, also from before a restart. */
   get isIdle(): boolean {
+    return this.#isEmpty && !this.#hasBusyKeys
+  }
+
+  get #isEmpty(): boolean {
     return this.#requests.size === 0 && this.#deliveries.size === 0
   }
 
@@ -118,6 +126,7 @@ export class PolledConsumer {
 
   /** Passes on for which keys the program still runs handlers. Throws if the consumer has ended. */
   attend(busyKeys: readonly string[]): void {
+    this.#hasBusyKeys = busyKeys.length > 0
     this.#rest()
     try {
       this.#consumer.attend?.({ busyKeys })
@@ -232,8 +241,8 @@ export class PolledConsumer {
   /** Starts or stops the time after which the instance expires. */
   #rest(): void {
     this.#stopTimer?.()
-    this.#stopTimer = this.isIdle
-      ? this.#clock.setTimer(this.#expire, idleMs, 'background')
+    this.#stopTimer = this.#isEmpty
+      ? this.#clock.setTimer(this.#expire, this.#hasBusyKeys ? busyMs : idleMs, 'background')
       : undefined
   }
 }

@@ -132,3 +132,13 @@ test('a consumer that fails tells all who wait, and the next request begins anew
   expect(await later).toMatchObject([fenced, fenced])
   expect(payloadsOf(await open().take(1, 5000, signal))).toEqual(['a'])
 })
+
+test('an instance with busy keys outlasts a short outage and a lack of room', () => {
+  const busy = open()
+  busy.attend(['mails'])
+  for (let at = 0; at < 1000; at++) open(String(at))
+  clock.advance(16_000)
+  expect(consumers.find(busy.id, everybody)).toBe(busy)
+  clock.advance(4000)
+  expect(consumers.find(busy.id, everybody)).toBeUndefined()
+})

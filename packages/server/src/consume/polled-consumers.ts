@@ -70,6 +70,11 @@ export class PolledConsumers {
     return this.#left.has(JSON.stringify([caller.name, name]))
   }
 
+  /** A program uses the name of an ended instance again. */
+  reuse(name: string, caller: Identity): void {
+    this.#left.delete(JSON.stringify([caller.name, name]))
+  }
+
   /**
    * Ends the instances that this caller has named so; others get their events. Those after the token `received` count
    * no attempt.

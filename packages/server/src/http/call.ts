@@ -22,6 +22,8 @@ export interface Call {
   hold(release: Release): void
   /** Gives back what the request holds. Follows at its end, if nothing has called it before. */
   release(): void
+  /** Gives back what the request holds now. It can hold more afterwards. */
+  releaseSoFar(): void
   /** Fires when the client goes away before it has the whole response. */
   readonly gone: AbortSignal
 }
@@ -51,9 +53,12 @@ export function trackCalls(app: FastifyInstance, context: ServerContext): void {
     const gone = new AbortController()
     const releases: Release[] = []
     let released = false
+    const releaseSoFar = (): void => {
+      for (const one of releases.splice(0)) one()
+    }
     const release = (): void => {
       released = true
-      for (const one of releases.splice(0)) one()
+      releaseSoFar()
     }
     const call: Call = {
       span,
@@ -66,6 +71,7 @@ export function trackCalls(app: FastifyInstance, context: ServerContext): void {
         else releases.push(one)
       },
       release,
+      releaseSoFar,
       gone: gone.signal,
     }
     request.call = call

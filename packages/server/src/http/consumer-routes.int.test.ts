@@ -51,6 +51,24 @@ describe('a consumer over HTTP', () => {
     expect(await lag()).toBe(0)
   })
 
+  test('leaves the bytes in flight to appends while it waits', async () => {
+    const waiting = server.send('POST', `${mailer}?orderBy=to&instance=one`, { busy: ['to:lotte'] })
+    await waiters(1)
+    const { text } = await server.get('/metrics')
+    await append('a')
+    await waiting
+    expect(text).toMatch(/^goethe_in_flight_bytes 0$/m)
+  })
+
+  test('blocks no key with a notice that comes after it has left', async () => {
+    const busy = '/v1/consumers/mailer/busy?topic=mails&orderBy=topic&instance=one'
+    await server.send('POST', '/v1/deliveries/leave', { instance: 'one' })
+    await server.send('POST', busy, { busy: ['mails'] })
+    await append('a')
+    expect(await server.server.log.cursors()).toEqual([])
+    expect(payloadsOf(await take(`${mailer}?orderBy=topic`))).toEqual(['a'])
+  })
+
   test('waits for events, and gets an empty answer if none come', async () => {
     const waiting = take(mailer)
     await append('late')

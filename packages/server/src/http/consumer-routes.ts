@@ -139,7 +139,9 @@ function busyRoute(app: FastifyInstance, context: ServerContext, consumers: Poll
       // Only the leader has the consumers.
       const refusal = context.refusal()
       if (refusal !== undefined) throw refusal
-      instanceOf(context, consumers, request, selectorOf(request.query)).attend(request.body.busy)
+      const { query, call, body } = request
+      const consumer = instanceOf(context, consumers, request, selectorOf(query))
+      if (!consumers.hasLeft(query.instance!, call.identity!)) consumer.attend(body.busy)
       return sendJson(reply, '{}')
     },
   )
@@ -294,9 +296,13 @@ async function take(
       number !== undefined &&
       (consumers.hasLeft(query.instance, call.identity!) || !consumer.admit(number))
     if (isLate) return sendJson(reply, '{"deliveries":[]}')
+    if (number === undefined) consumers.reuse(query.instance, call.identity!)
     consumer.attend(busyKeysOf(request.body))
     if (query.received !== undefined) consumer.resume(query.received)
   }
+  // The wait needs no body, and appends need the room.
+  request.body = undefined
+  call.releaseSoFar()
   becomeStream(request, context)
   // A connection without any traffic would be closed after `idleMs`.
   const waitMs = Math.min(query.waitMs, context.config.keepalive.idleMs / 2)

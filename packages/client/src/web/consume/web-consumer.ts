@@ -143,7 +143,8 @@ export class WebConsumer extends ConsumerShell {
       deadLetter,
     }
     if (orderBy !== undefined) {
-      this.#busy = new BusyDeliveries(orderBy, this.#ackTimeoutMs, requests.options, () => {
+      const timeoutMs = (): number => this.serverTimeoutMs
+      this.#busy = new BusyDeliveries(orderBy, timeoutMs, requests.options, () => {
         // The next message repeats it, and an old server does not know it.
         requests.notify(this.#requestTo('busy'), this.#leaving.signal)
       })
@@ -223,6 +224,8 @@ export class WebConsumer extends ConsumerShell {
           this.#numbersTakes = false
           continue
         }
+        // Another release may answer next.
+        this.#numbersTakes = true
         const error = afterSilence(failure)
         const patience = { deadline: Infinity, signal }
         if (!(await this.#requests.mayRepeat(error, failures++, patience))) {
@@ -274,7 +277,8 @@ export class WebConsumer extends ConsumerShell {
       signal.removeEventListener('abort', stop)
       turn.end()
     }
-    if (isLost) {
+    // A take that has given way may have lost its answer too, and the next turn may come after the timeout.
+    if (isLost || (this.#options.deadLetter && !signal.aborted)) {
       this.#window = 1
       // A take must not go out twice, so it cannot look for a live connection. Released servers know no `cancel`.
       const more = { received: this.#received, number: ++this.#number }
@@ -284,12 +288,19 @@ export class WebConsumer extends ConsumerShell {
     return []
   }
 
-  /** The body of `take` and `busy` names the keys that the program still handles. */
+  /** The body of `take` and `busy` names the keys that the program handles when the request goes out. */
   #requestTo(route: 'take' | 'busy' | 'cancel', more?: Query): WebRequest {
     const query = { ...this.#settings, ackTimeoutMs: this.serverTimeoutMs, ...more }
-    const busy = route === 'cancel' ? undefined : this.#busy?.keys(this.#ahead)
-    const body = busy && JSON.stringify({ busy })
-    return { method: 'POST', path: this.#path + route, query, body }
+    const busy = route === 'cancel' ? undefined : this.#busy
+    const bodyOf = () => busy && JSON.stringify({ busy: busy.keys(this.#ahead) })
+    return {
+      method: 'POST',
+      path: this.#path + route,
+      query,
+      get body() {
+        return bodyOf()
+      },
+    }
   }
 
   #receive(deliveries: readonly DeliveryJson[]): void {
