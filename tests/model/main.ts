@@ -30,18 +30,6 @@ interface Report {
   cpuMs: number
 }
 
-/**
- * A seed runs much code a few times, and makes short-lived garbage. So V8 optimizes later, and collects less often and
- * without threads. Later versions of Node.js lack the flag for the budget.
- */
-const thriftyFlags = [
-  '--min-semi-space-size=16',
-  '--single-threaded-gc',
-  ...(process.versions.node.startsWith('20.')
-    ? ['--interrupt-budget=400000', '--max-inlined-bytecode-size-cumulative=200']
-    : []),
-]
-
 const text = { type: 'string' } as const
 const flag = { type: 'boolean', default: false } as const
 const { values } = parseArgs({
@@ -96,10 +84,9 @@ async function runSeeds(): Promise<void> {
       const way = (values.way as WayName | undefined) ?? wayOf(seed)
       child ??= fork(fileURLToPath(import.meta.url), [], {
         env: { ...process.env, TMPDIR: folder },
+        // Logs warn of each replaced directory, and of each bit that they correct.
         execArgv: [
-          ...thriftyFlags,
           ...process.execArgv,
-          // Logs warn of each replaced directory, and of each bit that they correct.
           '--disable-warning=GOETHE_SHARED_LOG',
           '--disable-warning=GOETHE_CORRECTED',
         ],
