@@ -22,6 +22,8 @@ function packagesOf(checkout) {
     name: 'packages-of-checkout',
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /^(\.\.\/)+packages\// }, ({ path, resolveDir }) => {
+        // The simulated disk is a part of the model, and that of an earlier version can do less.
+        if (path.endsWith('/forgetful-disk.js')) return undefined
         const other = join(checkout, relative(root, join(resolveDir, path))).replace(/js$/, 'ts')
         return existsSync(other) ? { path: other } : undefined
       })
