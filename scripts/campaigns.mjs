@@ -1,7 +1,7 @@
 // `npm run campaigns`: fills a disk below a log, and damages its files.
 //
-//     npm run campaigns                                           1,000 and 3,000 rounds
-//     npm run campaigns -- --full-disk 0 --damage 1 --from 4711   one seed
+//     npm run campaigns                             all of them
+//     npm run campaigns -- --damage 1 --from 4711   one seed of one campaign
 import './check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.

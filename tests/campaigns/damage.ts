@@ -1,58 +1,57 @@
 /**
- * One round: a file gets a flipped bit, loses its end, or goes. The log must be whole or report the damage,
+ * One round: a file gets a flipped bit or a page of zeros, loses its end, or goes. The log must be whole or report the damage,
  * and must never give a wrong answer. A repair must then give a sound log, and account for each missing event.
  */
 import assert from 'node:assert/strict'
-import { readFileSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { isGoetheError } from '@goethe/core'
 import { openLog, repairLog } from '@goethe/store'
 import { problemsOf } from '../../packages/core/tests-support/problems.js'
 import { Random } from '../../packages/core/tests-support/random.js'
 import { type Expected, compareOne, nameOf, questions } from './expected.js'
-import { copyAtOnce, filesIn, remove } from './files.js'
+import { copyAtOnce, remove } from './files.js'
 import type { Kind, Samples } from './samples.js'
-
-type Fault = 'bit' | 'cut' | 'missing'
+import { type Fault, kindOf, spoil } from './spoil.js'
+import type { OpenDamage } from './while-open.js'
 
 export interface DamageResult {
   readonly fault: Fault
   readonly kind: string
   readonly outcome: 'whole' | 'reported' | 'refused'
+  /** True if LevelDB has ended the process. */
+  readonly hasCrashed: boolean
   /** Events that the repaired log lacks. */
   readonly lost: number
   /** True if the report covers some difference only as damage with unknown content. */
   readonly isVague: boolean
 }
 
-/** The files with events come more often. */
-const kinds = [
-  '.segment',
-  '.segment',
-  '.segment',
-  '.ldb',
-  '.ldb',
-  '.ldb',
-  '.log',
-  'MANIFEST',
-  'CURRENT',
-  'state',
-  'goethe.durable',
-  'other',
-]
-
+/** With `open`, the damage comes while the log is open. */
 export async function damageRound(
   seed: number,
   folder: string,
   samples: Samples,
+  open?: OpenDamage,
 ): Promise<DamageResult> {
   const random = new Random(seed)
   const { closed, killed, expected } = await samples.for(seed, sampleOf(seed))
   const [data, repaired] = [join(folder, 'damaged'), join(folder, 'repaired')]
   copyAtOnce(random.pick([closed, killed]), data)
   remove(repaired)
-  const fault = random.pick<Fault>(['bit', 'bit', 'bit', 'cut', 'missing'])
-  const name = spoil(data, fault, random)
+  const fault = random.pick<Fault>(
+    open ? ['bit', 'zeros'] : ['bit', 'bit', 'bit', 'cut', 'missing'],
+  )
+  const trial = {
+    seed: 7919 * seed,
+    directory: data,
+    fault,
+    expected,
+    hasSmallLimits: sampleOf(seed) === 'packed',
+  }
+  const { name, hasCrashed } = (await open?.run(trial)) ?? {
+    name: spoil(data, fault, random),
+    hasCrashed: false,
+  }
   try {
     const outcome = await use(data, expected)
     const cost = await repair(data, repaired, expected)
@@ -60,7 +59,7 @@ export async function damageRound(
       outcome !== 'whole' || (cost.lost === 0 && !cost.isVague),
       'the repair has changed a whole log',
     )
-    return { fault, kind: kindOf(name), outcome, ...cost }
+    return { fault, kind: kindOf(name), outcome, hasCrashed, ...cost }
   } catch (cause) {
     throw new Error(`${fault}: ${name}`, { cause })
   }
@@ -69,30 +68,6 @@ export async function damageRound(
 function sampleOf(seed: number): Kind {
   if (seed % 20 === 0) return 'merged'
   return seed % 3 === 0 ? 'packed' : 'mixed'
-}
-
-function kindOf(name: string): string {
-  return kinds.find((kind) => basename(name).replace(/-\d+$/, '').endsWith(kind)) ?? 'other'
-}
-
-/** Returns the name of the file. */
-function spoil(directory: string, fault: Fault, random: Random): string {
-  for (;;) {
-    const kind = random.pick(kinds)
-    const names = filesIn(directory).filter((one) => kindOf(one) === kind)
-    if (names.length === 0) continue
-    const name = random.pick(names)
-    const path = join(directory, name)
-    const bytes = readFileSync(path)
-    // The zeros at the end of a segment would take most of the faults.
-    const last = bytes.findLastIndex((byte) => byte !== 0)
-    const at = random.int(0, random.chance(0.9) ? last : bytes.length - 1)
-    if (fault === 'missing') remove(path)
-    else if (last < 0) continue
-    else if (fault === 'cut') writeFileSync(path, bytes.subarray(0, at))
-    else writeFileSync(path, bytes.fill(bytes[at]! ^ (1 << random.int(0, 7)), at, at + 1))
-    return name
-  }
 }
 
 async function use(directory: string, expected: Expected): Promise<DamageResult['outcome']> {

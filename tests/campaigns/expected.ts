@@ -70,6 +70,13 @@ export function questions(log: EventLog, { events, cursors }: Expected): (() => 
         ),
     ),
     async () => compare(await log.read('*').toArray(), events),
+    ...Array.from(new Set(events.map(({ type }) => type)), (type) => async () => {
+      const found = await log.read('*', { match: { types: [type] } }).toArray()
+      compare(
+        found,
+        events.filter((event) => event.type === type),
+      )
+    }).slice(0, 2),
     ...[...ownTags, ...sharedTags].map(
       (tag) => async () =>
         compare(await log.read('*', { match: { tags: [tag] } }).toArray(), tagged(tag)),
