@@ -459,6 +459,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
       recentBytes: recent.bytes,
       storeReads: store.reads,
       segments: store.root.space,
+      indexBuildBlocks: store.eventIndex?.builtBlocks,
       clockBehindMs: counts.clockBehindMs,
       retentionHeldMs: retention.heldMs,
       pendingErasures: this.#parts.erasures.pending,

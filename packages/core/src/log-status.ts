@@ -29,6 +29,11 @@ export interface LogStatus {
   /** Disk space of the segments; undefined if the store has none. */
   segments?: SegmentSpace | undefined
   /**
+   * Defined while the store has yet to build its index of events: the blocks that this process has read for it. The
+   * build begins with the first write, and loads are slower until it ends.
+   */
+  indexBuildBlocks?: number | undefined
+  /**
    * How many milliseconds the clock was behind the last id when the log last noticed it; 0 if it is
    * not behind.
    */

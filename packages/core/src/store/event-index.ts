@@ -12,6 +12,8 @@ export interface IndexedEvents {
 }
 
 export interface EventIndex {
+  /** The blocks that this process has read to build the index. Undefined once that is complete. */
+  readonly builtBlocks: number | undefined
   /** The result is undefined if the index cannot tell, for example while it is being built. */
   find(search: EventSearch): FoundEvents | undefined | Promise<FoundEvents | undefined>
   /** Like `find`. Also returns undefined if the index would have to wait. */

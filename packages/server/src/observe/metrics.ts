@@ -225,6 +225,14 @@ export class Metrics {
     gauge('log_damaged_segments', 'Damaged files, whose space is not freed.', () => {
       return status()?.segments?.damaged
     })
+    gauge('log_index_complete', '0 while the store has yet to build its index of events.', () => {
+      const current = status()
+      return current && Number(current.indexBuildBlocks === undefined)
+    })
+    gauge('log_index_build_blocks', 'Blocks that a running build of the index has read.', () => {
+      const current = status()
+      return current && (current.indexBuildBlocks ?? 0)
+    })
     gauge('log_clock_behind_seconds', 'How far the clock is behind the last id.', () => {
       const current = status()
       return current && current.clockBehindMs / 1000

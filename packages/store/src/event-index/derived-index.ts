@@ -39,6 +39,8 @@ export class DerivedIndex {
   readonly files: RunFiles
   /** The oldest first. */
   sources: readonly PostingSource[]
+  /** The calls of `extend` since the opening, or since the last `discard`. */
+  builtBlocks = 0
   readonly #options: DerivedIndexOptions
   readonly #blocks: BlockPostings
   readonly #flushes = new Serial()
@@ -135,6 +137,7 @@ export class DerivedIndex {
     if (this.isBlockKey(key))
       this.#derive(this.#blocks.nameOf(key, this.prefix.length), value, place)
     this.#builtTo = Uint8Array.from(key)
+    this.builtBlocks++
   }
 
   /** No stored block follows `builtTo`. */
@@ -187,6 +190,7 @@ export class DerivedIndex {
   discard(): void {
     void this.files.release(this.#runs)
     this.#discards++
+    this.builtBlocks = 0
     this.#recent = [new RecentPostings()]
     this.#builtTo = this.#storedTo = this.prefix
     this.#lastId = 0n

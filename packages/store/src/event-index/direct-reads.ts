@@ -40,6 +40,11 @@ export class DirectReads implements EventIndex {
     this.#parts = parts
   }
 
+  get builtBlocks(): number | undefined {
+    const { builtTo, builtBlocks } = this.#parts.events
+    return builtTo && builtBlocks
+  }
+
   find(search: EventSearch): FoundEvents | undefined | Promise<FoundEvents | undefined> {
     const { loop } = this.#parts
     if (!loop.needsTurn()) return this.#find(search)

@@ -156,6 +156,7 @@ it('a build goes on where it has stopped, and follows the writes meanwhile', asy
       .mockImplementation(() => (extend.mock.calls.length > 0 ? 86_400_000 : 0))
     await store.log.append('users', 'begins the build')
     await expect.poll(() => extend.mock.calls.length > 0).toBe(true)
+    expect(store.log.status().indexBuildBlocks).toBe(extend.mock.calls.length)
     expect(await store.log.read('*', { match }).toArray()).toHaveLength(1500)
     for (const topic of [topics[0]!, topics[1499]!]) await store.log.deleteTopic(topic)
     for (const topic of [topics[1]!, topics[1498]!]) await store.log.append(topic, tagged)
@@ -164,6 +165,7 @@ it('a build goes on where it has stopped, and follows the writes meanwhile', asy
   await using store = await open(folder.path)
   await store.log.append('users', 'continues it')
   await expect.poll(store.isBuilt).toBe(true)
+  expect(store.log.status().indexBuildBlocks).toBeUndefined()
   // One block went, and three came, behind the first step.
   expect(extend).toHaveBeenCalledTimes(1502)
   const found = await store.log.read('*', { match }).toArray()
