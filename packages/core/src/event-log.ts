@@ -498,6 +498,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     await blockMerges.close()
     await this.#parts.packs.close()
     await groups.close(closedError())
+    await this.#parts.reports.settled()
     await this.#parts.erasures.close()
     await committer.close(closedError)
     recent.close(closedError())

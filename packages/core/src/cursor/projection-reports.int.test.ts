@@ -261,6 +261,28 @@ test('an append does not wait for a burst of errors, and each projection keeps i
   ])
 })
 
+test.for<[string, (log: EventLog) => Promise<unknown>]>([
+  ['a deletion', (log) => log.deleteTopic('a')],
+  ['a redaction', (log) => log.redact('a', { match: { tags: ['user:1'] }, reason: 'asked' })],
+])('%s erases the messages that still wait for their turn', async ([, erase]) => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('a', { payload: 'Anna', tags: ['user:1'] })
+  await Promise.all([reportErrors(log, 40), erase(log)])
+  const messages = (await log.projections()).map(({ lastError }) => lastError!.message)
+  expect(messages).toEqual(range(1, 40).map(() => undefined))
+})
+
+test('a log that closes stores the reports that it has accepted', async () => {
+  const log = await EventLog.open(new MemoryLevel())
+  const [stored] = await Promise.all([reportErrors(log, 10), log.close()])
+  expect(stored).toHaveLength(10)
+})
+
+function reportErrors(log: EventLog, count: number): Promise<void[]> {
+  const report = { ...ok, error: { message: 'Anna', attempts: 1 } }
+  return Promise.all(range(1, count).map((at) => log.reportProjection('a', `${at}`, report)))
+}
+
 /** Counts the bytes of the values that leave the database from now on. */
 function watchReads(level: MemoryLevel): { bytes: number } {
   const read = { bytes: 0 }

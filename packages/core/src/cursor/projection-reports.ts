@@ -74,6 +74,8 @@ export class ProjectionReports {
   /** The first reports of projections that are being written. They count for the limit. */
   readonly #arriving = new Map<CheckedReport | null, Arrival>()
   readonly #turns = new ReportTurns()
+  /** The reports that the log has accepted, but not yet stored. */
+  readonly #accepted = new Set<Promise<void>>()
   #reading: Promise<Places> | undefined
 
   constructor(context: ReportsContext) {
@@ -107,9 +109,16 @@ export class ProjectionReports {
     const commit = (): Promise<void> => this.#commit(listed, name, checked, options)
     // The reports of a projection keep their order. An error has its own commit, which reads its event, so
     // appends must not find many of them in the queue.
-    await this.#turns.run(JSON.stringify([listed, name]), options?.signal, () =>
+    const stored = this.#turns.run(JSON.stringify([listed, name]), options?.signal, () =>
       checked?.error ? this.#turns.run('errors', options?.signal, commit) : commit(),
     )
+    this.#accepted.add(stored)
+    await stored.finally(() => this.#accepted.delete(stored))
+  }
+
+  /** Waits for the reports so far. Other writes overtake those that wait for their turn. */
+  async settled(): Promise<void> {
+    await Promise.allSettled(this.#accepted)
   }
 
   async #commit(
@@ -142,6 +151,7 @@ export class ProjectionReports {
     const reads = ({ topics }: StoredReport): boolean => overlap(checkReadTopics(topics), erased)
     const withMessages = async (): Promise<ReportEntry[]> =>
       (await this.all()).filter(({ report }) => report.error?.message !== undefined)
+    await this.settled()
     const entries = await withMessages()
     if (entries.length === 0) return
     // Appends must not wait for these reads. A later report checks its own event.
