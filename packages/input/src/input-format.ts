@@ -3,7 +3,7 @@ import { elementsOfJson, isJson } from '@goethe/protocol/text'
 import type { Input } from './input.js'
 import { lineBytesMax } from './lines.js'
 import { type LookedAhead, lookAhead } from './look-ahead.js'
-import { LeadingRemarks, possibleRemarkOf } from './remarks.js'
+import { LeadingRemarks, beforeComment, possibleRemarkOf } from './remarks.js'
 import { looksLikeTable } from './table-delimiter.js'
 
 /** The values of --format. */
@@ -124,12 +124,13 @@ function isArrayOfObjects(start: Uint8Array): boolean {
 
 /**
  * Whether a line begins JSON that continues on the next line: it would be valid if its brackets
- * were closed here. A line of a log such as `[INFO] started` is not such a beginning.
+ * were closed here, or before its comment. A line of a log such as `[INFO] started` is not such a beginning.
  */
 function isJsonBegun(line: string): boolean {
-  const end = missingBracketsOf(line)
+  if (missingBracketsOf(line) === '') return false
+  const begun = beforeComment(line).trimEnd()
+  const end = missingBracketsOf(begun)
   if (end === '') return false
-  const begun = line.trimEnd()
   return [begun, begun.replace(/,$/, ''), `${begun}null`, `${begun}:null`].some((text) => {
     return isJson(text + end)
   })

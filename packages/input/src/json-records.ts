@@ -7,7 +7,7 @@ import { compactJson } from '@goethe/protocol/text'
 import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { InputError } from './input-error.js'
-import { refuseRemark } from './remarks.js'
+import { beforeComment, refuseRemark } from './remarks.js'
 
 const quote = 0x22
 const comma = 0x2c
@@ -182,10 +182,15 @@ class JsonSplitter {
     return { payload: Buffer.from(compactJson(text)), place }
   }
 
-  /** Throws if a line of the current value, which is not valid, is a remark. */
+  /** Throws if a line of the current value, which is not valid, is a remark or has a comment. */
   #refuseRemarks(text: string): void {
     for (const [at, line] of text.split('\n').entries()) {
-      refuseRemark(line, this.#placeOf(this.#startLine + at), 'JSON')
+      const place = this.#placeOf(this.#startLine + at)
+      refuseRemark(line, place, 'JSON')
+      if (beforeComment(line) === line) continue
+      throw new InputError(`${place} seems to have a comment, and is not valid JSON`, {
+        advice: 'Remove the comment. If it is part of a text, correct the quotation marks',
+      })
     }
   }
 

@@ -185,7 +185,15 @@ test('a note names a fence that closes on its own line', async () => {
   expect(said).toContain('Line 2 of t.json looks like a Markdown fence')
 })
 
-test.each(['```json\n[ // orders', '```[', 'Here:\n````md\n```json\n[', '```js\nconst all = ['])(
+test('a fence is named also if the bracket below it has a comment', async () => {
+  expect(await read('t.json', '```json\n[ // orders\n{"a":1}\n]\n', Infinity)).toEqual({
+    events: [],
+    said: 'Line 1 of t.json is a Markdown fence, not JSON',
+    hasStopped: true,
+  })
+})
+
+test.each(['```json\n[ orders', '```[', 'Here:\n````md\n```json\n[', '```js\nconst all = ['])(
   'an open bracket stops the lines from a fence on (%#)',
   async (start) => {
     const { said, hasStopped } = await read('t.json', `${start}\n{"a":1}\n]\n`, Infinity)
@@ -365,6 +373,26 @@ test('totals count also behind the rows that show what is usual', async () => {
   const { said } = await read('t.csv', `a,b\n${`${'x,1\n'.repeat(9)},9\n`.repeat(200)}`, 4096)
   expect(said.match(/\d+/g)).toEqual(['11', '2001', '198'])
 })
+
+test.for([
+  '{ // orders\n"a": 1\n}',
+  '[{ /* orders */\n"a": 1\n}]',
+  '[ // orders\n{"a": 1}\n]',
+  '{"a": "http://b\\"", # see [1\n"c": 2}',
+])('a comment in the first line does not split %j into lines', async (text) => {
+  for (const bytes of [1, Infinity]) {
+    const { events, said } = await read('t.json', text, bytes)
+    expect(events).toEqual([])
+    expect(said).toMatch(/^Line 1 .* a comment/)
+  }
+})
+
+test.for(['[ # 1] started', '[//host/a] open', '[####   ', '{"a":1} // {'])(
+  '%j begins no JSON of several lines',
+  async (line) => {
+    expect((await read('t', `${line}\nnext\n`, Infinity)).events).toEqual([line, 'next'])
+  },
+)
 
 /** Reads a file. `said` has its notes and its error. */
 async function read(

@@ -37,6 +37,16 @@ export function beginsLikeRemark(line: Uint8Array): boolean {
   return firstBytes.has(first) || rareSpaceBytes.has(first)
 }
 
+/** Returns the part of a line of JSON before a comment, such as `{ ` for `{ // orders`. */
+export function beforeComment(line: string): string {
+  let inString = false
+  for (const { 0: token, index } of line.matchAll(/\\.|"|\/[/*]|\s#\s/g)) {
+    if (token === '"') inString = !inString
+    else if (!inString && !token.startsWith('\\')) return line.slice(0, index)
+  }
+  return line
+}
+
 /** The remarks and empty lines at the beginning of a text that is still arriving. */
 export class LeadingRemarks {
   bytes = 0
