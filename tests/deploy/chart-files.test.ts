@@ -73,6 +73,17 @@ describe('alerts and dashboard', async () => {
     expect(alerted).toEqual(expect.arrayContaining(recommended.match(/goethe_[a-z_]+/g)!))
   })
 
+  test('one burst of failures stays in the window of a rate until its alert fires', () => {
+    const rules: { expr: string; for: string }[] = alerts.groups[0].rules
+    const margins = rules.flatMap((rule) =>
+      [...rule.expr.matchAll(/rate\(.*\[(\d+)m\]/g)].map(
+        ([, minutes]) => Number(minutes) - Number(rule.for.replace(/m$/, '')),
+      ),
+    )
+    expect(margins).not.toEqual([])
+    expect(Math.min(...margins)).toBeGreaterThan(1)
+  })
+
   test('the component for kustomize has the same alerts', () => {
     const rule = parse(
       readFileSync(

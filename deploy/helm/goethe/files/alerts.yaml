@@ -10,6 +10,17 @@ groups:
         annotations:
           summary: No member of {{ $labels.job }} takes writes.
           action: Run `goethe cluster status`. It names the cause.
+      # Without metrics, the other alerts are silent. A pod that is pending or deleted has not even `up`.
+      - alert: GoetheIsGone
+        expr: |-
+          count by (namespace, job) (last_over_time(goethe_log_writable[1d]))
+            unless count by (namespace, job) (goethe_log_writable)
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Prometheus gets no metrics from any member of {{ $labels.job }}.
+          action: Look at the pods. This alert ends after a day, even if they do not return.
       - alert: GoetheMemberIsDown
         expr: up{job=~".*goethe.*"} < 1
         for: 5m
@@ -29,13 +40,13 @@ groups:
           summary: If {{ $labels.job }} loses one more member, it takes no writes.
           action: Run `goethe cluster status`, and bring back the member that is missing.
       - alert: GoetheCoordinatorDoesNotAnswer
-        expr: max by (namespace, job) (goethe_cluster_coordinator_answers) < 1
+        expr: min by (namespace, job) (goethe_cluster_coordinator_answers) < 1
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: The coordinator of {{ $labels.job }} does not answer, so no member can take over.
-          action: Check etcd or the Kubernetes API server. Reads and writes continue meanwhile.
+          summary: The coordinator of {{ $labels.job }} does not answer some or all members, so these cannot take over.
+          action: Run `goethe cluster status`, and check etcd or the Kubernetes API server.
       - alert: GoetheClusterHasAProblem
         expr: goethe_cluster_problem > 0
         for: 5m
@@ -68,10 +79,13 @@ groups:
         annotations:
           summary: Member {{ $labels.member }} of {{ $labels.job }} is damaged, or cannot catch up.
           action: Run `goethe cluster status`, which says why.
+      # A series begins with its first failures, so `rate` does not see these.
       - alert: GoetheRequestsFail
         expr: |-
           sum by (namespace, job, code) (
-            rate(goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}[5m])
+            goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}
+              unless last_over_time(goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}[1h] offset 10m)
+            or rate(goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}[10m])
           ) > 0
         for: 5m
         labels:
@@ -96,8 +110,8 @@ groups:
           summary: The clock of {{ $labels.pod }} has jumped ahead, and retention by age will follow it within a day.
           action: Check the clock, and correct it before retention removes events too early.
       - alert: GoetheErasureDoesNotEnd
-        expr: min_over_time(goethe_log_pending_erasures[1h]) > 0
-        for: 5m
+        expr: last_over_time(goethe_log_pending_erasures[5m]) > 0
+        for: 1h
         labels:
           severity: warning
         annotations:
