@@ -8,6 +8,7 @@ export default defineConfig({
     main: 'src/main.ts',
     child: 'src/child.ts',
     'empty-service': 'server/empty-service.ts',
+    'http-clients': 'everyday/http-clients.ts',
     'file-sender': 'cluster/file-sender.ts',
   },
   format: 'esm',

@@ -3,33 +3,23 @@ import { setImmediate, setTimeout } from 'node:timers/promises'
 import { eachInFlight } from '../events/in-flight'
 import { lapsInRound, measureLaps } from '../src/laps'
 import { mustEqual } from '../src/measure'
-import type { Contestant, RatioGoal, Run, Sample, Scenario } from '../src/scenario'
-import { copyStore, diskBytes, loadIntoPageCache } from '../src/store-files'
-import {
-  directoryOf,
-  long,
-  longOrders,
-  type Stock,
-  tenfold,
-  twoSizes,
-  usual,
-  usualOrders,
-} from './data-sets'
+import type { Contestant, Run, Sample, Scenario } from '../src/scenario'
+import { diskBytes } from '../src/store-files'
+import { directoryOf, long, longOrders, tenfold, twoSizes, usual, usualOrders } from './data-sets'
 import { mustBeOrder } from './order-events'
-import { byTag, byTopic, type Shop, type ShopKind, table } from './shops'
+import type { ShopKind } from './shops'
+import {
+  type Measure,
+  type Stocked,
+  againstTable,
+  contestants,
+  kinds,
+  orderAt,
+  ours,
+} from './stocked-shops'
 
-/** An open shop, and what it has. */
-interface Stocked {
-  shop: Shop
-  orders: number
-  steps: number
-}
-
-type Measure = (stocked: Stocked, run: Run) => Promise<Sample | Sample[]>
 type Call = (stocked: Stocked, index: number) => Promise<unknown>
 
-const ours = [byTag, byTopic]
-const kinds = [...ours, table]
 const warmUpLaps = 3
 const delayP99 = 'delay p99 ms'
 const longestDelay = 'longest delay ms'
@@ -109,37 +99,7 @@ export const orderScenarios: readonly Scenario[] = [
     // A load may take 1.5 times as long.
     goals: ours.map(({ name }) => ({ ours: tenTimes(name), theirs: name, atLeast: 0.67 })),
   },
-  {
-    name: 'command-tenfold',
-    title: 'command among ten times as many orders',
-    unit: 'commands/s',
-    extra: true,
-    data: twoSizes,
-    contestants: contestants(tenfold, calls(command, 200), { writes: true }),
-    goals: againstTable(0.8),
-  },
 ]
-
-function againstTable(atLeast: number): RatioGoal[] {
-  return ours.map(({ name }) => ({ ours: name, theirs: table.name, atLeast }))
-}
-
-function contestants(stock: Stock, measure: Measure, { writes = false } = {}): Contestant[] {
-  return kinds.map((kind) => ({
-    name: kind.name,
-    async run(run) {
-      const original = directoryOf(run.data, stock, kind)
-      await (writes ? copyStore(original, run.directory) : loadIntoPageCache(original))
-      const shop = await kind.open(writes ? run.directory : original, 'fsync')
-      const samples = await measure(
-        { shop, orders: stock.orders(run.scale), steps: stock.steps },
-        run,
-      )
-      await shop.close()
-      return samples
-    },
-  }))
-}
 
 function diskSpace(kind: ShopKind): Contestant {
   return {
@@ -160,12 +120,6 @@ function calls(call: Call, inLap: number): Measure {
     await eachInFlight(warmUpLaps, 1, (number) => lap(lapsInRound + number))
     return measureLaps(run, inLap, lap)
   }
-}
-
-/** Goes through the orders in steps of a prime number, so that none comes twice. */
-function orderAt(index: number, orders: number): number {
-  if (index >= orders) throw new Error('All orders have been used')
-  return (index * 7919) % orders
 }
 
 async function load({ shop, orders, steps }: Stocked, index: number) {

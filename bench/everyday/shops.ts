@@ -1,4 +1,4 @@
-import type { EventLog, LogEvent } from '@goethe/core'
+import { type EventLog, type LogEvent, decide } from '@goethe/core'
 import type { Durability } from '../src/durability'
 import { openSqlite } from '../src/stores/better-sqlite3'
 import { type OrderEvent, orderEvent } from './order-events'
@@ -11,6 +11,8 @@ export interface Shop {
   load(order: number): Promise<OrderEvent[]> | OrderEvent[]
   /** Appends the next event on the condition that the order has only the events that `load` returned. */
   appendAfter(order: number, loaded: readonly OrderEvent[]): unknown
+  /** Loads an order and appends its next event, on the same condition. Returns the events before. */
+  command(order: number): Promise<OrderEvent[]> | OrderEvent[]
   replay(see: (data: OrderEvent['data']) => void): unknown
   close(): unknown
 }
@@ -54,6 +56,15 @@ export function shopOn(log: EventLog, hasTags: boolean): Shop {
         : { expect: loaded.length }
       return log.append(topicOf(order), eventOf(order, loaded.length), conditions)
     },
+    async command(order) {
+      const events = {
+        match: hasTags ? selection(order).match : undefined,
+        initial: (): OrderEvent[] => [],
+        evolve: (all: OrderEvent[], event: LogEvent) => [...all, event as OrderEvent],
+      }
+      return (await decide(log, topicOf(order), events, ({ length }) => eventOf(order, length)))
+        .state
+    },
     async replay(see) {
       for await (const { data } of log.read<OrderEvent>('*')) see(data)
     },
@@ -77,6 +88,8 @@ function openTable(directory: string, durability: Durability): Shop {
   )
   const all = db.prepare<Row>('SELECT id, stream, type, data FROM events ORDER BY id')
   const dataOf = (row: Row) => JSON.parse(row.data) as OrderEvent['data']
+  const load = (order: number) =>
+    ofStream.all(streamOf(order)).map((row) => ({ type: row.type, data: dataOf(row) }))
   function append(order: number, step: number) {
     const { type, data } = orderEvent(order, step)
     insert.run(streamOf(order), step, type, Date.now(), JSON.stringify(data))
@@ -86,8 +99,12 @@ function openTable(directory: string, durability: Durability): Shop {
     appendTogether: db.transaction((orders: readonly number[], step: number) => {
       for (const order of orders) append(order, step)
     }),
-    load: (order) =>
-      ofStream.all(streamOf(order)).map((row) => ({ type: row.type, data: dataOf(row) })),
+    load,
+    command(order) {
+      const loaded = load(order)
+      append(order, loaded.length)
+      return loaded
+    },
     appendAfter: (order, loaded) => append(order, loaded.length),
     replay(see) {
       for (const row of all.iterate()) see(dataOf(row))

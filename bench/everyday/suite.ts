@@ -2,14 +2,16 @@ import { embeddedSuite } from '../src/embedded-suite'
 import type { Suite } from '../src/suite'
 import { orderScenarios } from './order-scenarios'
 import { servedAppendScenario } from './served-append'
+import { serviceScenarios } from './service-scenarios'
 import { taggedAppendScenario } from './tagged-append'
 
-/** Measures what an application does: one call at a time, on entities that are not in memory. */
+/** Measures what an application does with entities that are not in memory. */
 export const everydaySuite: Suite = {
   name: 'everyday',
-  description: 'Measures one call at a time against an events table in SQLite.',
+  description: 'Measures loads and commands against an events table in SQLite.',
   scenarios: [
     ...orderScenarios,
+    ...serviceScenarios,
     taggedAppendScenario('os'),
     taggedAppendScenario('fsync'),
     servedAppendScenario,
