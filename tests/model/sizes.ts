@@ -13,7 +13,7 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
   { blockBytesMax: [100, 1000], labelledBlockBytesMax: [150, 1000] },
   { commitBytesMax: [200, 4000] },
   { commitAheadBytesMin: [1, 200] },
-  { calmCommits: [1, 2] },
+  { gatheredBytesMax: [1, 1000] },
   { reusedBlockBytesMin: [1, 100] },
   { blocksPerEntryMax: [2, 6] },
   { readAheadBlocks: [1, 4], matchedBlocksAtATime: [1, 4] },

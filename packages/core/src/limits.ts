@@ -52,11 +52,8 @@ export const orderedWritesMax = 2
 /** Bytes that must be queued before a commit starts while another one is still in flight. */
 export const commitAheadBytesMin = 256 * 1024
 
-/** After so many commits that met no other work, the next ones are probably alone too. */
-export const calmCommits = 16
-
-/** One of so many lone commits uses the thread pool, so that the log notices further callers. */
-export const commitsPerProbe = 64
+/** A commit of so many bytes does not wait for the other callers of the event loop's turn. */
+export const gatheredBytesMax = 32 * 1024
 
 /** The log uses the memory of written blocks again if they are this large, and keeps so much of it. */
 export const reusedBlockBytesMin = 16 * 1024

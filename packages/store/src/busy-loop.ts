@@ -1,5 +1,8 @@
 import { setImmediate } from 'node:timers'
 
+/** Each synced append waits for this function, so the fake timers of a program's tests must not replace it. */
+const afterTurn = setImmediate
+
 const busyMsMax = 10
 
 /** Reads and writes may end at once. A loop of them must not keep timers and requests waiting. */
@@ -12,9 +15,12 @@ export class BusyLoop {
   /** Gives the turn a little early, which costs less than a call that has to use the thread pool. */
   dueTurn(): Promise<void> | undefined {
     const isDue = this.#sinceMs !== undefined && performance.now() - this.#sinceMs > 0.8 * busyMsMax
-    if (!isDue) return undefined
+    return isDue ? this.nextTurn() : undefined
+  }
+
+  nextTurn(): Promise<void> {
     return (this.#turn ??= new Promise((resolve) => {
-      setImmediate(() => {
+      afterTurn(() => {
         this.#turn = undefined
         resolve()
       })

@@ -31,8 +31,8 @@ afterEach(() => {
 })
 
 it.runIf(process.platform === 'linux').for([
-  { callers: 1, diskMs: 0, pooled: 1 },
-  { callers: 2, diskMs: 0, pooled: 64 },
+  { callers: 1, diskMs: 0, pooled: 0 },
+  { callers: 2, diskMs: 0, pooled: 0 },
   { callers: 1, diskMs: 2, pooled: 64 },
 ])(
   '$callers callers on a disk of $diskMs ms: $pooled of 64 commits use the pool',
@@ -52,6 +52,27 @@ it.runIf(process.platform === 'linux').for([
     expect(writev).toHaveBeenCalledTimes(pooled)
   },
 )
+
+it('appends of one turn of the event loop share a sync, also after many lone ones', async () => {
+  await using folder = await tempFolder()
+  await using log = await withLoneAppends(folder.path)
+  const { commits } = log.status()
+  // Like requests, each of them has a callback of its own.
+  await Promise.all([1, 2, 3].map(() => nextTurn().then(() => log.append('orders', 'Egmont'))))
+  expect(log.status().commits).toBe(commits + 1)
+})
+
+it("an append does not wait for a program's fake timers", async () => {
+  await using folder = await tempFolder()
+  await using log = await withLoneAppends(folder.path)
+  vi.useFakeTimers({ toFake: ['setImmediate'] })
+  syncBuiltinESMExports()
+  try {
+    expect((await log.append('orders', 'Egmont')).count).toBe(1)
+  } finally {
+    vi.useRealTimers()
+  }
+})
 
 it.runIf(process.platform === 'linux')(
   'a loop of appends gives the event loop its turns, and needs no pool for that',

@@ -314,6 +314,11 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return this.#parts?.events.prefix.equals(prefix) ? this.#parts.directReads : undefined
   }
 
+  /** @internal See `Database.nextTurn`. */
+  nextTurn(): Promise<void> {
+    return this.#loop.nextTurn()
+  }
+
   /** Resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
   dueTurn(): Promise<void> | undefined {
     return this.#loop.dueTurn()

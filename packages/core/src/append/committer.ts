@@ -11,7 +11,6 @@ import type { Receipt } from '../api/append-api.js'
 import { type Clock, elapsedMsOf } from '../clock.js'
 import { type CommitPlan, type Outcome, planCommit } from './commit.js'
 import { Conflicts } from './conflicts.js'
-import { Contention } from './contention.js'
 import { CommitsUnderWay } from './commits-under-way.js'
 import type { GoetheError } from '../errors.js'
 import type { CheckedConflict } from './append-part.js'
@@ -20,7 +19,7 @@ import type { Effect, SpanWriter } from '../history/span-writer.js'
 import type { BlockMemory } from '../state/block-memory.js'
 import type { LabelAges } from '../state/label-ages.js'
 import type { LogEvent } from '../api/log-event.js'
-import { commitAheadBytesMin, queueBytesPerPayload } from '../limits.js'
+import { commitAheadBytesMin, gatheredBytesMax, queueBytesPerPayload } from '../limits.js'
 import { type ProducerStates, producerName } from '../state/producer-states.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
@@ -67,7 +66,6 @@ export class Committer {
   readonly #queue: WorkQueue
   readonly #preparation: WorkPreparation
   readonly #underWay = new CommitsUnderWay()
-  readonly #contention = new Contention()
   readonly #conflicts: Conflicts
   /** Resolves with whether the last started commit was written; never rejects. */
   #written: Promise<boolean> = Promise.resolve(true)
@@ -164,13 +162,9 @@ export class Committer {
 
   /** Starts commits as long as there is work and another commit may be in flight. */
   async #begin(): Promise<void> {
-    const { writesMax, root } = this.#options.store
-    // A turn costs less than a write through the thread pool.
-    const turn = this.#contention.isCalm && !this.#queue.isEmpty ? root.dueTurn?.() : undefined
-    if (turn !== undefined) {
-      await turn
-      this.#contention.noteTurn()
-    }
+    const { writesMax } = this.#options.store
+    const turn = this.#gather()
+    if (turn !== undefined) await turn
     for (;;) {
       this.#queue.refill()
       if (this.#queue.isEmpty || this.#underWay.count >= writesMax) break
@@ -194,6 +188,18 @@ export class Committer {
     this.#idle = undefined
   }
 
+  /**
+   * A store may wait for a fast disk without the thread pool, and no other caller can arrive meanwhile. So a small commit
+   * first lets the event loop finish its turn, and the requests of that turn share a sync.
+   */
+  #gather(): Promise<void> | undefined {
+    const { root, durability } = this.#options.store
+    const queue = this.#queue
+    if (queue.isEmpty || queue.admittedBytes >= gatheredBytesMax || this.#underWay.count > 0)
+      return undefined
+    return durability === 'fsync' ? root.nextTurn?.() : root.dueTurn?.()
+  }
+
   /** Whether the log must read events to decide a condition of the work. */
   #mustRead({ parts }: Work): boolean {
     return parts.some((part) => part.unless !== undefined && !this.#conflicts.isFree(part))
@@ -213,8 +219,7 @@ export class Committer {
       const begunMs = this.#elapsedMs()
       plan = this.#plan(ready, this.#options.clock.now())
       const isLazy = ready.every(({ options }) => options?.isLazy?.() === true)
-      if (taken.length > 1 || before !== undefined) this.#contention.note()
-      const isLone = this.#contention.isLone() && plan.operations.length > 0
+      const isLone = before === undefined && plan.operations.length > 0
       if (!isLone || !store.writeNow(plan.operations, isLazy)) {
         const writing = plan.operations.length > 0 ? store.write(plan.operations, isLazy) : done
         this.#underWay.add(plan)
@@ -227,7 +232,6 @@ export class Committer {
         }
         await writing
       }
-      if (!this.#queue.isEmpty) this.#contention.note()
       this.#settle(ready, plan, begunMs)
       return true
     } catch (cause) {

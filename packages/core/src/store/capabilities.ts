@@ -20,7 +20,9 @@ export interface ImmediateAccess<Operation> {
   partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
   /** Writes a batch at once. After false, the caller writes the same operations with `batch`. */
   writeNow?(operations: readonly Operation[], sync: boolean): boolean
-  /** Resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
+  /** Resolves after a turn of the event loop. */
+  nextTurn?(): Promise<void>
+  /** Like `nextTurn`. Undefined unless `getNow` and `writeNow` soon need one. */
   dueTurn?(): Promise<void> | undefined
 }
 
