@@ -165,11 +165,20 @@ describe('goethe cluster', () => {
   })
 
   test('recover on a leader says that nothing is lost', async () => {
+    cluster.writable = true
     cluster.furthest = ['goethe-1']
     const { stderr } = await goethe('recover', '--yes')
     expect(stderr).toBe(
       'goethe-0 is the leader and has all acknowledged writes: creating its record again loses nothing.\n',
     )
+  })
+
+  test('recover on a leader that takes no writes warns of losses', async () => {
+    Object.assign(cluster, { writable: false, furthest: ['goethe-1'] })
+    const { stderr } = await goethe('recover', '--yes')
+    expect(stderr).toContain('If another member has led since, its writes are lost.')
+    expect(stderr).toContain('goethe-1 has more writes')
+    expect(stderr).not.toContain('loses nothing')
   })
 
   test('recover fails while another member leads and accepts writes', async () => {

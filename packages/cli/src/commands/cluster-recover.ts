@@ -38,8 +38,8 @@ export function recoverCommand(shell: Shell): Command {
       `Use this command only if the cluster cannot elect a leader: all in-sync members are lost for good, or
 somebody deleted the cluster record (the Lease or the etcd key). Connect to the most up-to-date
 member, with its address alone. Acknowledged writes that this member does not have are lost, and other
-members discard them when they follow it. If the cluster record was deleted while a leader was
-running, choose that leader: then nothing is lost. The command fails while another member leads, or
+members discard them when they follow it. If the cluster record was deleted and the leader still
+takes writes, choose that leader: then nothing is lost. The command fails while another member leads, or
 while this member leads and the record exists.`,
       `With --cluster static, this command moves the leadership: first set cluster.leader to the new leader
 on all members. A majority of the members must answer, and none of them may have more writes than the
@@ -64,13 +64,19 @@ function refuseWhileLed({ member, leader, namedLeader, writable }: ClusterStatus
 
 /** Describes what the new leader has, and which members and writes may be lost. */
 function lossOf(status: ClusterStatus): string[] {
+  // If another member had led since, the others would no longer answer this one.
+  if (status.role === 'leader' && status.writable) {
+    return [
+      `${status.member} is the leader and has all acknowledged writes: creating its record again loses nothing.`,
+    ]
+  }
   return [...lossFor(status), ...moreElsewhere(status)]
 }
 
 function lossFor({ member, role, namedLeader, inSync, members, epoch }: ClusterStatus): string[] {
   if (role === 'leader') {
     return [
-      `${member} is the leader and has all acknowledged writes: creating its record again loses nothing.`,
+      `${member} leads in epoch ${epoch}, but takes no writes. If another member has led since, its writes are lost.`,
     ]
   }
   const own = members.find((one) => one.member === member)
@@ -109,8 +115,8 @@ function lossFor({ member, role, namedLeader, inSync, members, epoch }: ClusterS
  * Warns if another member has more writes: that member is the better choice, because it would
  * discard them. If the configuration names the leader, the members check this themselves.
  */
-function moreElsewhere({ member, role, namedLeader, members, furthest }: ClusterStatus): string[] {
-  if (namedLeader !== undefined || role === 'leader') return []
+function moreElsewhere({ member, namedLeader, members, furthest }: ClusterStatus): string[] {
+  if (namedLeader !== undefined) return []
   const most = members.find((one) => one.member === furthest[0])
   const own = members.find((one) => one.member === member)
   if (most === undefined || own === undefined || furthest.includes(member)) return []
