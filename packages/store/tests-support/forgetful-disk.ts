@@ -53,13 +53,18 @@ export class ForgetfulDisk {
         const path = String(address).replace(/^\/proc\/self\/fd\/\d+/, (link) =>
           fs.readlinkSync(link),
         )
-        if (!path.startsWith(folder)) return open(address, flags, ...rest)
+        // LevelDB writes and deletes its tables past this class. The store only reads them.
+        if (!path.startsWith(folder) || path.endsWith('.ldb')) return open(address, flags, ...rest)
         // Numbers ask for synced writes. This class records those, so the real disk need not wait.
         const unsynced = typeof flags === 'number' ? flags & ~fs.constants.O_DSYNC : flags
-        open(address, unsynced, (error, descriptor) => {
-          if (error === null) this.#opened(path, address, flags, descriptor)
-          rest[0](error, descriptor)
-        })
+        // In one step, because the file may go before a callback runs.
+        try {
+          const descriptor = fs.openSync(address, unsynced)
+          this.#opened(path, flags, descriptor)
+          setImmediate(rest[0], null, descriptor)
+        } catch (error) {
+          setImmediate(rest[0], error as Error)
+        }
       },
       writevSync: (descriptor: number, parts: Buffer[], offset: number) =>
         this.#open.has(descriptor)
@@ -124,10 +129,9 @@ export class ForgetfulDisk {
     syncBuiltinESMExports()
   }
 
-  /** The directory may have moved during the opening. Then only `address` still leads to the file. */
-  #opened(path: string, address: string, flags: string | number, descriptor: number): void {
+  #opened(path: string, flags: string | number, descriptor: number): void {
     if (String(flags).startsWith('w') || !this.#files.has(path)) {
-      this.#files.set(path, { durable: fs.readFileSync(address), unsynced: [] })
+      this.#files.set(path, { durable: fs.readFileSync(path), unsynced: [] })
     }
     this.#open.set(descriptor, {
       file: this.#files.get(path)!,

@@ -33,3 +33,11 @@ it('the disk replaces a file that damage has removed before', async () => {
   await fs.promises.rename(`${path}.new`, path)
   expect(fs.readFileSync(path, 'utf8')).toBe('new')
 })
+
+it('the disk opens a file that goes before the caller hears of the opening', async () => {
+  const opening = new Promise<number>((resolve, reject) => {
+    fs.open(`${path}.new`, 'w', (error, file) => (error === null ? resolve(file) : reject(error)))
+  })
+  fs.rmSync(`${path}.new`)
+  await expect(opening.then(fs.closeSync)).resolves.toBeUndefined()
+})
