@@ -169,6 +169,8 @@ export class GroupCursor {
     for (const given of this.#given.splice(0)) this.#replays.give(given)
     if (!this.#isOver) this.#onWorkers(record.workers)
     this.#wanted.restore(record)
+    // After a crash, the next group can report that it gives up a query only if the cursor has it.
+    if (!this.#wanted.isStoredIn(record)) await this.store()
     return record
   }
 

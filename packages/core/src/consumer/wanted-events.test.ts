@@ -2,6 +2,8 @@ import { MemoryLevel } from 'memory-level'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { iterate, nextOf } from '../../conformance/support.js'
 import { problemsOf } from '../../tests-support/problems.js'
+import { Random } from '../../tests-support/random.js'
+import { UnsteadyLevel } from '../../tests-support/unsteady-level.js'
 import { type ConsumerOptions, type Delivery, EventLog } from '../index.js'
 import { absentQueryMs } from '../limits.js'
 import { manualClock } from '../testing.js'
@@ -128,5 +130,23 @@ test.each(['orders', '*'])(
     const options = { ...narrow, maxAttempts: 5, deadLetter: 'failed' }
     await (await nextOf(iterate(log.consumer(topics, 'billing', options)))).ack()
     expect((await log.read('failed').toArray()).map((event) => event.text())).toEqual(['begun'])
+  },
+)
+
+test.each(['orders', '*'])(
+  'a crash during the first delivery of %s keeps the query',
+  async (topics) => {
+    const database = new UnsteadyLevel(new Random(1))
+    const crashed = await EventLog.open(database)
+    await crashed.append('orders', [refund('begun'), { type: 'Placed' }])
+    await nextOf(iterate(crashed.consumer(topics, 'billing', wide)))
+    database.isBroken = true
+    await crashed.close()
+    database.isBroken = false
+    await using log = await EventLog.open(database)
+    let reports = 0
+    log.on('consumerNarrowed', () => reports++)
+    await nextOf(iterate(log.consumer(topics, 'billing', narrow)))
+    expect(reports).toBe(1)
   },
 )

@@ -128,6 +128,13 @@ export class WantedEvents {
     this.#changed()
   }
 
+  /** Whether the record has each query that leaves events out. */
+  isStoredIn({ queries = [] }: CursorRecord): boolean {
+    return [...this.#queries.values()].every(
+      ({ hashed }) => hashed.text === '' || queries.some(({ text }) => text === hashed.text),
+    )
+  }
+
   /** Returns the queries to store with the cursor's next record. */
   toRecord(record: CursorRecord): CursorRecord['queries'] {
     if (this.differ && this.#forgetRetired(record)) {
