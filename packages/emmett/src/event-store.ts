@@ -53,10 +53,7 @@ export function getGoetheEventStore(
   // `{ ...store }`.
   const store: GoetheEventStore = {
     async aggregateStream(streamName, { evolve, initialState, read }) {
-      let state = initialState()
-      const { version, lastId } = await reader.read(streamName, read, (event) => {
-        state = evolve(state, event)
-      })
+      const { state, version, lastId } = await reader.read(streamName, read, initialState, evolve)
       const result = { state, currentStreamVersion: version }
       return lastId === undefined
         ? { ...result, streamExists: false }
@@ -67,11 +64,16 @@ export function getGoetheEventStore(
       streamName: string,
       readOptions?: ReadStreamOptions<bigint, EventType, StoredType>,
     ): Promise<ReadStreamResult<EventType, GoetheReadEventMetadata>> {
-      const events: GoetheReadEvent<EventType>[] = []
-      const { version, lastId } = await reader.read(streamName, readOptions, (event) => {
-        events.push(event)
-      })
-      return { events, currentStreamVersion: version, streamExists: lastId !== undefined }
+      const { state, version, lastId } = await reader.read(
+        streamName,
+        readOptions,
+        (): GoetheReadEvent<EventType>[] => [],
+        (events, event) => {
+          events.push(event)
+          return events
+        },
+      )
+      return { events: state, currentStreamVersion: version, streamExists: lastId !== undefined }
     },
 
     async appendToStream(streamName, events, { expectedStreamVersion, schema } = {}) {

@@ -15,3 +15,24 @@ test.each([0n, 1n])(
     expect(read.currentStreamVersion).toBe(known + BigInt(read.events.length))
   },
 )
+
+test.each([0, 1, 5])(
+  'a read begins again if a new stream of %i events replaces its own',
+  async (count) => {
+    await using log = await memoryLog()
+    await log.append('account', new Array(3).fill({ type: 'Old' }))
+    const reader = log.read('account')
+    const old = await reader.toArray()
+    // As a client does, which asks for the next page after the deletion.
+    reader[Symbol.asyncIterator] = async function* () {
+      yield* old.slice(0, 2)
+      await log.deleteTopic('account')
+      if (count > 0) await log.append('account', new Array(count).fill({ type: 'New' }))
+      yield* log.read('account')
+    }
+    vi.spyOn(log, 'read').mockReturnValueOnce(reader as never)
+    const read = await getGoetheEventStore(log).readStream('account')
+    expect(read.events.map(({ type }) => type)).toEqual(new Array(count).fill('New'))
+    expect(read).toMatchObject({ currentStreamVersion: BigInt(count), streamExists: count > 0 })
+  },
+)

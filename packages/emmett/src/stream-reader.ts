@@ -35,32 +35,43 @@ export class StreamReader {
   }
 
   /**
-   * Calls `handle` with the events from position `from` to position `to`, both included. Rejects
-   * with ExpectedVersionConflictError if the stream does not have the expected version there.
+   * Folds the events from position `from` to position `to`, both included. Rejects with
+   * ExpectedVersionConflictError if the stream does not have the expected version there.
    */
-  async read<EventType extends Event, StoredType extends Event>(
+  async read<State, EventType extends Event, StoredType extends Event>(
     streamName: string,
     options: ReadStreamOptions<bigint, EventType, StoredType> = {},
-    handle: (event: GoetheReadEvent<EventType>) => void,
-  ): Promise<StreamState> {
-    let state = await this.#readEvents(streamName, options, handle)
-    if (state === undefined) {
-      // The version may be that of an event that came after the read. A second read finds that event.
-      state = await this.current(streamName)
-      if (state.version >= (options.from ?? 1n)) {
-        state = (await this.#readEvents(streamName, options, handle)) ?? state
+    initialState: () => State,
+    evolve: (state: State, event: GoetheReadEvent<EventType>) => State,
+  ): Promise<StreamState & { state: State }> {
+    let before: StreamState | undefined
+    for (;;) {
+      let state = initialState()
+      const last = await this.#readEvents(streamName, options, (event) => {
+        state = evolve(state, event)
+      })
+      let stream: StreamState
+      if (last !== undefined) {
+        before = undefined
+        if (!(await this.#stillHas(streamName, last))) continue
+        stream = stateAt(last)
+      } else if (before !== undefined) stream = before
+      else {
+        // The version may be that of an event that came after the read. A second read finds that event.
+        stream = before = await this.current(streamName)
+        if (stream.version >= (options.from ?? 1n)) continue
       }
+      checkVersion(stream.version, options.expectedStreamVersion)
+      return { state, version: stream.version, lastId: stream.lastId }
     }
-    checkVersion(state.version, options.expectedStreamVersion)
-    return state
   }
 
-  /** Returns the state after the last event of the range; undefined if the range has none. */
+  /** Returns the last event of the range; undefined if the range has none. */
   async #readEvents<EventType extends Event, StoredType extends Event>(
     streamName: string,
     options: ReadStreamOptions<bigint, EventType, StoredType>,
     handle: (event: GoetheReadEvent<EventType>) => void,
-  ): Promise<StreamState | undefined> {
+  ): Promise<LogEvent | undefined> {
     const { from = 1n, to = lastPosition, maxCount = lastPosition } = options
     const reader = this.#log.read(topicOf(streamName), {
       from: from > 1n ? Number(from) : 'start',
@@ -71,12 +82,21 @@ export class StreamReader {
     for await (const stored of reader) {
       // If the first events were removed, the limit alone would let later ones through.
       if (stored.sequence > to) break
+      // The stream was deleted and has begun again.
+      if (last !== undefined && stored.sequence <= last.sequence) break
       last = stored
       if (this.#replaceRedacted === undefined && stored.redacted?.lost) throw lostError(stored)
       const event = readEventOf<StoredType>(stored, this.#replaceRedacted)
       if (event) handle(upcastRecordedMessage(event, options.schema?.versioning))
     }
-    return last && stateAt(last)
+    return last
+  }
+
+  /** A deletion ends a read early and without an error. `describe` may learn of it later than a read. */
+  async #stillHas(streamName: string, { id }: LogEvent): Promise<boolean> {
+    const options = { from: id, limit: 1, consistency: this.#consistency }
+    const [event] = await this.#log.read(topicOf(streamName), options).toArray()
+    return event?.id === id
   }
 
   /** Returns the state of a stream without reading its events. */

@@ -157,10 +157,16 @@ export class BlockSource {
   async #nextStored(): Promise<BlockRange[]> {
     this.#isReading = true
     try {
+      const { reverse, follow, lastId, written } = this.#options
+      const earlierId = lastId()
       const ranges = await this.#scanned()
-      const { reverse, lastId, written } = this.#options
       // Other calls must know an event by the time that a reader has it.
       if ((ranges.at(reverse ? 0 : -1)?.lastId ?? 0n) > lastId()) await written()
+      if (!follow && !reverse && this.isStale) {
+        // The end must not move past a deletion, or the read would go on in the topic that was made anew.
+        this.#endId ||= earlierId
+        this.#hasEnd = true
+      }
       return this.#upToEnd(ranges)
     } finally {
       this.#isReading = false
