@@ -40,3 +40,13 @@ test('the end of an outage ends the backoff', async () => {
   clock.advance(2000)
   expect(runs).toBe(2)
 })
+
+test('an unknown error of a job does not tell listeners that appends have ended', async () => {
+  const jobs = new Jobs(manualClock())
+  const codes: string[] = []
+  jobs.onError = ({ code }) => codes.push(code)
+  await expect(jobs.run('upload', () => Promise.reject(new Error('EMFILE')))).rejects.toThrow(
+    'EMFILE',
+  )
+  expect(codes).toEqual(['GOETHE_INTERNAL'])
+})

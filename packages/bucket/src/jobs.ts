@@ -57,7 +57,8 @@ export class Jobs {
       const error = asGoetheError(cause)
       const isNews = ![...this.#errors.values()].some(({ code }) => code === error.code)
       if (!this.#isStopped) this.#errors.set(name, error)
-      if (!this.#isStopped && isNews) this.onError(error)
+      // GOETHE_WRITE_FAILED would tell listeners that the log takes no more appends.
+      if (!this.#isStopped && isNews) this.onError(asGoetheError(cause, 'GOETHE_INTERNAL'))
       throw error
     }
   }
@@ -86,8 +87,11 @@ export function mayPass(error: unknown): boolean {
   return isGoetheError(error) && outageCodes.includes(error.code)
 }
 
-export function asGoetheError(cause: unknown): GoetheError {
+export function asGoetheError(
+  cause: unknown,
+  code: GoetheError['code'] = 'GOETHE_WRITE_FAILED',
+): GoetheError {
   if (isGoetheError(cause)) return cause
   const message = `The log could not be copied to or from its bucket: ${(cause as Error).message}`
-  return new GoetheError('GOETHE_WRITE_FAILED', message, { cause })
+  return new GoetheError(code, message, { cause })
 }
