@@ -6,7 +6,7 @@ import { manualClock } from '@goethe/core/testing'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mergedBlockCount } from '../../core/tests-support/stored-blocks.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
-import { SegmentLevel } from './index.js'
+import { SegmentLevel, logDatabase } from './index.js'
 import { Segment } from './segment.js'
 
 beforeEach(() => void vi.spyOn(performance, 'now').mockReturnValue(0))
@@ -201,4 +201,21 @@ it('a load that a redaction overtakes neither returns nor keeps the content', as
   expect(await load(20)).toEqual([])
   expect(await redaction).toMatchObject({ count: 10 })
   expect(await load(20)).toEqual([])
+})
+
+it('a query does not wait for a trim that the store has not written yet', async () => {
+  await using folder = await tempFolder()
+  const level = logDatabase(folder.path)
+  await using log = await EventLog.open(level)
+  const match = { tags: ['door'] }
+  for (let count = 0; count < 3; count++) await log.append('doors', match)
+  let release!: () => void
+  let outage: Promise<void> | undefined = new Promise((resolve) => (release = resolve))
+  const asked = new Promise<void>((resolve) => level.delayWrites(() => (resolve(), outage)))
+  const trim = log.trim('doors', { before: 3 })
+  await asked
+  expect(await log.read('doors', { match }).toArray()).toHaveLength(3)
+  outage = undefined
+  release()
+  await trim
 })

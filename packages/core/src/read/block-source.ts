@@ -34,6 +34,8 @@ interface BlockSourceOptions {
   lastId(): bigint
   /** The last trimmed id of the topic. Needed if the scans have no snapshot. */
   trimmedId?: (() => bigint) | undefined
+  /** Resolves when `trimmedId` knows each trim that the store shows. Returns undefined if it does already. */
+  trimsKnown?: (() => Promise<void> | undefined) | undefined
   /** See `Store.written`. */
   written(): Promise<void>
   /**
@@ -162,6 +164,8 @@ export class BlockSource {
       const ranges = await this.#scanned()
       // Other calls must know an event by the time that a reader has it.
       if ((ranges.at(reverse ? 0 : -1)?.lastId ?? 0n) > lastId()) await written()
+      const known = ranges.length === 0 ? this.#options.trimsKnown?.() : undefined
+      if (known !== undefined) await known
       if (!follow && !reverse && this.isStale) {
         // The end must not move past a deletion, or the read would go on in the topic that was made anew.
         this.#endId ||= earlierId

@@ -18,6 +18,7 @@ import { type RangeSource, Reader } from './reader.js'
 import type { Recent } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import { findSequence, idOf } from './time-index.js'
+import { topicRecords } from './topic-catalog.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { type ScanNeeds, Scans } from './scans.js'
 import { ReverseTopicScan, TopicScan, onceOf } from './topic-scan.js'
@@ -246,6 +247,11 @@ export class Readers {
         follow || (options.match === undefined && !isShort(state))
           ? undefined
           : () => (states.peek(topic) ?? state).trimmed.id,
+      // Without a query, the sequences show a gap.
+      trimsKnown:
+        follow || options.match === undefined
+          ? undefined
+          : () => (store.isDeleting ? this.#trimsKnown(topic) : undefined),
       firstId: start.firstId,
       firstSequence: start.firstSequence,
       follow,
@@ -269,6 +275,14 @@ export class Readers {
         return states.load(topic).then((loaded) => this.#scans.ofTopic(loaded, id, last, needs))
       },
     })
+  }
+
+  /** The store may show a write before it reports it. A write that it does not show may wait for long, as in an outage. */
+  async #trimsKnown(topic: string): Promise<void> {
+    const { store, states } = this.#context
+    const stored = (await topicRecords(store, [topic])).get(topic)
+    const known = (await states.load(topic)).record
+    if (stored?.trimmed.id !== known?.trimmed.id && store.isDeleting) await store.written()
   }
 
   /**

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
 import { expect, it } from 'vitest'
 import { FaultyLevel } from '../../tests-support/faulty-level.js'
@@ -32,4 +33,25 @@ it('a read from a sequence that was just trimmed returns no earlier event', asyn
   }
   await log.trim('orders', { before: 5 })
   expect(sequences).toEqual([5])
+})
+
+it('a query knows of a trim that has overtaken it before its write ends', async () => {
+  const level = new FaultyLevel(new MemoryLevel())
+  await using log = await EventLog.open(level)
+  // A query reads a long topic in several steps.
+  await log.append('orders', new Array(4200).fill('other'))
+  for (let at = 0; at < 100; at++) await log.append('orders', { type: 'Placed' })
+  const reader = log.read('orders', { match: { types: ['Placed'] } })
+  const blocks = reader.blocks()
+  await blocks.next()
+  let ending: Promise<unknown> | undefined
+  level.faults.write = async (operations, write) => {
+    level.faults.write = undefined
+    await write(operations)
+    ending = blocks.next()
+    for (let turn = 0; turn < 20; turn++) await nextTurn()
+  }
+  await log.trim('orders', { before: 4301 })
+  await ending
+  expect(reader.hasTornBlocks).toBe(true)
 })

@@ -55,6 +55,8 @@ export class Store {
   readonly writesMax: number
   /** Number of reads from the database; tests pin it. */
   reads = 0
+  /** True while a write is under way that deletes keys. No other write runs beside such a one. */
+  isDeleting = false
   readonly openReads = new OpenReads()
   readonly #prefix: string
   readonly #writeOptions: { sync: boolean }
@@ -226,7 +228,13 @@ export class Store {
       throw error
     }
     this.#withNextWrite = undefined
-    await (this.#lastWrite = batch.write(lazy ? lazyWrite : this.#writeOptions))
+    this.#lastWrite = batch.write(lazy ? lazyWrite : this.#writeOptions)
+    this.isDeleting = operations.some(({ type }) => type === 'del')
+    try {
+      await this.#lastWrite
+    } finally {
+      this.isDeleting = false
+    }
   }
 
   /** Like `write`, at once. Returns false if the caller must use `write`. */
