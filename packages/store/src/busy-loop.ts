@@ -1,7 +1,5 @@
 import { setImmediate } from 'node:timers'
-
-/** Each synced append waits for this function, so the fake timers of a program's tests must not replace it. */
-const afterTurn = setImmediate
+import timers from 'node:timers/promises'
 
 const busyMsMax = 10
 
@@ -18,12 +16,10 @@ export class BusyLoop {
     return isDue ? this.nextTurn() : undefined
   }
 
+  /** Each synced append waits for this. The fake timers of a program's tests replace `setImmediate`, but not `yield`. */
   nextTurn(): Promise<void> {
-    return (this.#turn ??= new Promise((resolve) => {
-      afterTurn(() => {
-        this.#turn = undefined
-        resolve()
-      })
+    return (this.#turn ??= (timers.scheduler?.yield?.() ?? timers.setImmediate()).then(() => {
+      this.#turn = undefined
     }))
   }
 

@@ -1,6 +1,7 @@
 /** What a read sees of LevelDB: its present state or a snapshot, together with the entries that it could not take. */
 import type { AbstractSnapshot } from 'abstract-level'
 import type { ClassicLevel, IteratorOptions } from 'classic-level'
+import { hasCode } from './files.js'
 import { type Reads, checkedReads } from './leveldb/checked-reads.js'
 import { GuardedReads } from './leveldb/guarded-reads.js'
 import type { OpenTables } from './leveldb/open-tables.js'
@@ -40,7 +41,10 @@ export class IndexView {
     provesItself?: (key: Bytes) => boolean,
   ): Promise<(Bytes | undefined)[]> {
     const { index, guard } = this.store
-    const stored = await index.getMany(keys, this.#options)
+    const stored = await index.getMany(keys, this.#options).catch(async (error: unknown) => {
+      if (hasCode(error, 'LEVEL_CORRUPTION')) for (const key of keys) await guard.checkKey(key)
+      throw error
+    })
     const intact = new Set<string>()
     for (let at = 0; at < keys.length; at++) {
       const [key, isFound] = [keys[at]!, stored[at] !== undefined]

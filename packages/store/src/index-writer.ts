@@ -1,5 +1,6 @@
 /** Writes to LevelDB what the segments have: small values, and pointers to large ones. */
 import type { ClassicLevel } from 'classic-level'
+import { IndexView, type ViewedLevel } from './index-view.js'
 import { textOfKey } from './keys.js'
 import { OutsideHeap } from './outside-heap.js'
 import { type IndexEntry, PendingEntries } from './pending-entries.js'
@@ -20,8 +21,7 @@ interface Entries {
   readonly position: Position
 }
 
-interface IndexWriterOptions {
-  readonly index: Index
+interface IndexWriterOptions extends ViewedLevel {
   readonly pointers: Pointers
   readonly segments: Segments
   readonly journal: JournalEntries
@@ -254,8 +254,8 @@ export class IndexWriter {
   async #forget(entries: readonly IndexEntry[]): Promise<void> {
     const replacing = entries.filter(({ replaces }) => replaces)
     if (replacing.length === 0) return
-    const { index, pointers, segments, journal } = this.#options
-    const stored = await index.getMany(replacing.map(({ key }) => key))
+    const { pointers, segments, journal } = this.#options
+    const stored = await new IndexView(this.#options).getMany(replacing.map(({ key }) => key))
     const current = new Map<string, Uint8Array | undefined>()
     let at = 0
     // The same key may occur several times.

@@ -328,7 +328,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     const { index, guard, writer } = this.#opened()
     const { pending } = writer
     if (pending === undefined || keys.length > keysNowMax) return undefined
-    return this.#getPace.try(() => {
+    const read = (): (Bytes | undefined)[] | undefined => {
       const stored: (Bytes | undefined)[] = []
       for (const key of keys) {
         const entry = pending.find(key)
@@ -341,7 +341,13 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
         stored.push(value)
       }
       return stored
-    })
+    }
+    try {
+      return this.#getPace.try(read)
+    } catch {
+      // `getMany` tries again, looks for damage, and reports the error.
+      return undefined
+    }
   }
 
   async _has(key: Bytes, options: ReadOptions): Promise<boolean> {

@@ -23,13 +23,13 @@ export const mutants: Mutant[] = [
     title: 'a changed value',
   },
   {
-    name: 'a scan does not check its last block',
+    name: 'a scan does not check the block behind its range',
     promise: 'Damage is reported',
     file: 'packages/store/src/leveldb/table-layout.ts',
-    before: 'this.#blockAt(high, 1) + 1',
-    after: 'this.#blockAt(high, 1)',
+    before: 'this.#blockAt(high, 1) + 2',
+    after: 'this.#blockAt(high, 1) + 1',
     tests,
-    title: 'an empty scan',
+    title: 'beside its range',
   },
   {
     name: 'a scan checks from its place before a seek',

@@ -11,8 +11,11 @@ type Level = ClassicLevel<Uint8Array, Uint8Array>
 
 export type KeyRange = readonly [start: Uint8Array, end: Uint8Array]
 
-/** A compaction of this range has nothing to do but to write the buffer: no text begins with 255. */
-const noKeys: KeyRange = [Uint8Array.of(255), Uint8Array.of(255)]
+/**
+ * A compaction of this range has nothing to do but to write the buffer, and so hides no damage. The range ends before it
+ * begins, because a table may span any single key.
+ */
+const noKeys: KeyRange = [Uint8Array.of(255), Uint8Array.of(0)]
 
 const attemptsMax = 5
 

@@ -1,5 +1,6 @@
 /** Has the guard check the keys that each step of a scan has passed. */
 import type { AbstractIteratorOptions } from 'abstract-level'
+import { hasCode } from '../files.js'
 import { compareKeys } from '../keys.js'
 import type { Reads } from './checked-reads.js'
 import type { ReadGuard } from './read-guard.js'
@@ -28,12 +29,14 @@ export class GuardedReads implements Reads {
   }
 
   async nextv(size: number): ReturnType<Reads['nextv']> {
-    const entries = await this.#below.nextv(size)
-    const from = this.#position
+    const entries = await this.#below.nextv(size).catch(async (error: unknown) => {
+      if (hasCode(error, 'LEVEL_CORRUPTION')) await this.#checkTo(this.#end)
+      throw error
+    })
     const last = entries.at(-1)?.[0]
     // Damage can make up any key. One that is out of order tells nothing about the scan's place.
     const to = last !== undefined && this.#areInOrder(entries) ? Uint8Array.from(last) : this.#end
-    await (this.#reverse ? this.#guard.checkRange(to, from) : this.#guard.checkRange(from, to))
+    await this.#checkTo(to)
     if (last !== undefined) this.#position = to
     return entries
   }
@@ -45,6 +48,11 @@ export class GuardedReads implements Reads {
 
   close(): Promise<void> {
     return this.#below.close()
+  }
+
+  #checkTo(key: Bytes | undefined): Promise<void> {
+    const [low, high] = this.#reverse ? [key, this.#position] : [this.#position, key]
+    return this.#guard.checkRange(low, high, this.#reverse)
   }
 
   #areInOrder(entries: readonly (readonly [Bytes, Bytes])[]): boolean {

@@ -2,6 +2,7 @@
 import { type FSWatcher, watch } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { basename } from 'node:path'
+import { clearInterval, setInterval } from 'node:timers'
 import { Serial } from '@goethe/core/contract'
 import { readBytes } from '../files.js'
 import { type LevelFiles, listLevelFiles } from './check-files.js'
@@ -9,11 +10,13 @@ import { type ListedTable, type SplitKey, decodeManifest } from './manifest.js'
 import { pageBytes } from './records.js'
 
 export interface ManifestListener {
-  /** Called when the file has changed. The listener should call `read`. */
+  /** Called when the file may have changed. The listener should call `read`. */
   onWritten(): void
   /** Gets all tables, and the splits of the new records. */
   onRead(tables: ReadonlyMap<number, ListedTable>, splits: readonly SplitKey[]): void
 }
+
+const pollMs = 250
 
 export class LiveManifest {
   readonly #listener: ManifestListener
@@ -24,6 +27,7 @@ export class LiveManifest {
   #readAt = 0
   #readBytes = 0
   #watcher: FSWatcher | undefined
+  #poll: NodeJS.Timeout | undefined
 
   constructor(listener: ManifestListener) {
     this.#listener = listener
@@ -38,10 +42,12 @@ export class LiveManifest {
   async start(directory: string): Promise<void> {
     this.#path = ((await listLevelFiles(directory)) as LevelFiles).manifest
     const { onWritten } = this.#listener
+    const poll = (): void => void (this.#poll ??= setInterval(onWritten, pollMs).unref())
     try {
-      this.#watcher = watch(this.#path, { persistent: false }, onWritten).on('error', onWritten)
+      this.#watcher = watch(this.#path, { persistent: false }, onWritten).on('error', poll)
     } catch {
-      // Each checkpoint reads it too.
+      // The system limits the number of watches.
+      poll()
     }
   }
 
@@ -67,5 +73,6 @@ export class LiveManifest {
 
   close(): void {
     this.#watcher?.close()
+    clearInterval(this.#poll)
   }
 }

@@ -89,6 +89,57 @@ it.for(Object.keys(reads).flatMap((name) => [1, 2].map((versions) => ({ name, ve
   },
 )
 
+it.for([
+  {
+    place: 'the next block',
+    lost: 2,
+    range: (blocks: TableBlock[]) => ({ lte: `${blocks[0]!.to!.toString()}!` }),
+  },
+  { place: 'the next table', lost: 0, range: () => ({ lt: 'a' }) },
+  { place: 'the table before', lost: -1, range: () => ({ gt: 'z', reverse: true }) },
+])('a scan reports damage beside its range, in $place', async ({ lost, range }) => {
+  await using folder = await tempFolder()
+  await using level = await filled(folder.path, 1)
+  let data: TableBlock[] = []
+  await spoil(folder.path, (bytes, blocks) => {
+    data = blocks.filter(({ hasEntries }) => hasEntries)
+    bytes.fill(0, data.at(lost)!.offset, endOf(data.at(lost)!))
+  })
+  await expect(level.keys(range(data)).all()).rejects.toMatchObject(corrupt)
+})
+
+it.for(['get', 'a scan'])(
+  'the store stops if LevelDB itself rejects a block in %s',
+  async (name) => {
+    await using folder = await tempFolder()
+    await using level = await filled(folder.path, 1)
+    await spoil(folder.path, (bytes, blocks) => {
+      // No block has this type.
+      for (const { offset, length, hasEntries } of blocks)
+        if (hasEntries) bytes[offset + length] = 9
+    })
+    await expect(reads[name]!(level)).rejects.toMatchObject(corrupt)
+    await expect(level.put('later', 'refused')).rejects.toMatchObject(corrupt)
+  },
+)
+
+it('a deletion reports that a table hides the value to erase', async () => {
+  await using folder = await tempFolder()
+  await using level = await filled(folder.path, 1)
+  await loseKeys(folder.path, keyOf(150))
+  await level.del(keyOf(150))
+  await expect(level.erase()).rejects.toMatchObject(corrupt)
+})
+
+it('a checkpoint compacts no table, whatever keys these span', async () => {
+  await using folder = await tempFolder()
+  for (let count = 0; count < 3; count++) {
+    await using level = new SegmentLevel<Buffer>(folder.path, { keyEncoding: 'buffer' })
+    for (const key of [Buffer.from('a'), Buffer.of(255, 1)]) await level.put(key, 'Faust')
+  }
+  expect(((await listLevelFiles(folder.path)) as LevelFiles).tables).toHaveLength(3)
+})
+
 it.for([150, 151, 152, 153])('a damaged filter does not hide key %d', async (at) => {
   await using folder = await tempFolder()
   const versions = 1 + (at % 2)

@@ -56,7 +56,7 @@ export class ReadGuard {
 
   /** True if LevelDB's answer for a key was right. After false, `checkKey` must tell. The keys of one read share `intact`. */
   confirms(key: Bytes, isFound: boolean, intact?: Set<string>): boolean {
-    const tables = this.#levels.between(key, key)
+    const tables = this.#levels.withKey(key)
     if (tables.length === 0) return true
     const hash = bloomHash(key)
     let holders = 0
@@ -78,15 +78,15 @@ export class ReadGuard {
 
   /** Rejects with GOETHE_CORRUPT if a search for a key has met damage. */
   checkKey(key: Bytes): Promise<void> {
-    return this.#check(this.#levels.between(key, key), (layout, spans) =>
+    return this.#check(this.#levels.withKey(key), (layout, spans) =>
       layout.addForKey(spans, key, bloomHash(key), true),
     )
   }
 
   /** The same for a scan between two keys, inclusive. */
-  checkRange(low: Bytes | undefined, high: Bytes | undefined): Promise<void> {
-    return this.#check(this.#levels.between(low, high), (layout, spans) =>
-      layout.addForRange(spans, low, high),
+  checkRange(low: Bytes | undefined, high: Bytes | undefined, reverse: boolean): Promise<void> {
+    return this.#check(this.#levels.forScan(low, high, reverse), (layout, spans) =>
+      layout.addForRange(spans, low, high, reverse),
     )
   }
 

@@ -94,11 +94,18 @@ export class TableLayout {
     if (spans.length > before) this.#addIndex(spans)
   }
 
-  /** Adds the bytes that a scan between two keys depends on, inclusive. */
-  addForRange(spans: Span[], low: Uint8Array | undefined, high: Uint8Array | undefined): void {
+  /** Adds the bytes that a scan between two keys depends on, inclusive. It looks at the next entry beyond them too. */
+  addForRange(
+    spans: Span[],
+    low: Uint8Array | undefined,
+    high: Uint8Array | undefined,
+    reverse: boolean,
+  ): void {
     const offsets = this.#offsets
-    const end = Math.min(high === undefined ? Infinity : this.#blockAt(high, 1) + 1, this.#count)
-    for (let first = low === undefined ? 0 : this.#blockAt(low, 0); first < end;) {
+    const begin = low === undefined ? 0 : this.#blockAt(low, 0) - (reverse ? 1 : 0)
+    // The key of a block in the index may be higher than its last entry.
+    const end = Math.min(high === undefined ? Infinity : this.#blockAt(high, 1) + 2, this.#count)
+    for (let first = Math.max(begin, 0); first < end;) {
       let next = first + 1
       while (next < end && offsets[next + 1]! - offsets[first]! <= spanBytesMax) next++
       spans.push(this.#blocks(first, next))

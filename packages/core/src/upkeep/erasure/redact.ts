@@ -58,7 +58,8 @@ export async function redactEvents(
   // Damage must not keep the content of the other events.
   let damage: Error | undefined
   const noteDamage = (error: unknown): number => {
-    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+    // Damage may stop the store, and then explains each later error.
+    if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw damage ?? error
     damage ??= error
     return 0
   }
