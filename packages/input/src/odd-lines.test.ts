@@ -376,6 +376,9 @@ test('totals count also behind the rows that show what is usual', async () => {
 
 test.for([
   '{ // orders\n"a": 1\n}',
+  ...[' #orders', '# orders', '## orders', ' #', ' -- orders', ' <!-- orders -->'].map(
+    (comment) => `{${comment}\n"a": 1\n}`,
+  ),
   '[{ /* orders */\n"a": 1\n}]',
   '[ // orders\n{"a": 1}\n]',
   '{"a": "http://b\\"", # see [1\n"c": 2}',
@@ -387,12 +390,27 @@ test.for([
   }
 })
 
-test.for(['[ # 1] started', '[//host/a] open', '[####   ', '{"a":1} // {'])(
+test.for(['[ # 1] started', '[//host/a] open', '[####   ', '[#|INFO|', '{"a":1} // {'])(
   '%j begins no JSON of several lines',
   async (line) => {
     expect((await read('t', `${line}\nnext\n`, Infinity)).events).toEqual([line, 'next'])
   },
 )
+
+test.for([
+  ['#,name\n1,a,\n2,b,\n', '{"#":"1","name":"a"}'],
+  ['#id,name\nx,a,\ny,b,\n', '{"#id":"x","name":"a"}'],
+  ['# a, b\nx,y,z\n1,2,\n3,4,\n', '{"x":"1","y":"2","z":""}'],
+  ['# Export\n#id,name\nx,a,\ny,b,\n', '{"#id":"x","name":"a"}'],
+  ['id;Price, net\nx;1,5;\ny;2;\n', '{"id":"x","Price, net":"1,5"}'],
+  ['# of items,name\n--,a\n--,b\n', '{"# of items":"--","name":"a"}'],
+  ['Report,\na,b,\n1,2,\n3,4,\n', '{"a":"1","b":"2"}'],
+  ['# of items;price\n1;1,5\n2;2,5\n', '{"# of items":"1","price":"1,5"}'],
+] as const)('%j keeps its header and both rows', async ([text, first]) => {
+  for (const bytes of [1, Infinity]) {
+    expect((await read('t.csv', text, bytes)).events).toEqual([first, expect.any(String)])
+  }
+})
 
 /** Reads a file. `said` has its notes and its error. */
 async function read(

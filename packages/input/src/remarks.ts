@@ -8,6 +8,9 @@ const fence = /^\s*(```|~{3,4}\s*([\w+-]+\s*)?$)/
 const clearComment = /^\s*((#+|\/\/+|--)(\s+\S|\[?\{")|(#+|\/\/+)\s*$|\/\*+(\s|$)|<!--)/
 const possibleComment = /^\s*(#|\/\/|\/\*|--)/
 
+/** `#` and `--` need white space on one side, because lines of logs begin with `[#|` or `[####`. */
+const quoteOrComment = /\\.|"|\/[/*]|<!--|\s(#|--)|(#{1,3}|--)\s(?=\S)/g
+
 /** Comments that may have several lines. A pattern for files, such as `/*.log`, opens none. */
 const blockEnds = [
   [/^\/\*[^./]/, '*/'],
@@ -40,7 +43,7 @@ export function beginsLikeRemark(line: Uint8Array): boolean {
 /** Returns the part of a line of JSON before a comment, such as `{ ` for `{ // orders`. */
 export function beforeComment(line: string): string {
   let inString = false
-  for (const { 0: token, index } of line.matchAll(/\\.|"|\/[/*]|\s#\s/g)) {
+  for (const { 0: token, index } of line.matchAll(quoteOrComment)) {
     if (token === '"') inString = !inString
     else if (!inString && !token.startsWith('\\')) return line.slice(0, index)
   }

@@ -1,10 +1,19 @@
 /** Detects the delimiter of a table from its first rows. */
-import { commentsOf, dataRowsOf, delimiters, rowsOf, titlesMax } from './table-sample.js'
+import {
+  type SampleRow,
+  commentsOf,
+  dataRowsOf,
+  delimiters,
+  rowsOf,
+  titlesMax,
+} from './table-sample.js'
 
 /** The delimiter and the number of columns of a table. */
 export interface TableShape {
   readonly delimiter: string
   readonly columns: number
+  /** The number of columns without a last one that is always empty. */
+  readonly usedColumns?: number
   /** Another delimiter that fits nearly as well. */
   readonly rival?: string | undefined
 }
@@ -28,12 +37,31 @@ interface Fit extends TableShape {
  */
 export function shapeOfTable(sample: string, isWhole: boolean): Fit | undefined {
   const [best, ...others] = fitsOf(sample, delimiters, isWhole)
+  const [regular, second] = delimiters.flatMap((one) => regularFitOf(sample, one, isWhole) ?? [])
+  if (regular !== undefined && second === undefined) {
+    const rival = [best, ...others].find(
+      (fit) => fit?.titles === 0 && fit.delimiter !== regular.delimiter,
+    )
+    return { ...regular, rival: rival?.delimiter }
+  }
   const single = singleColumnOf(sample)
   // One column wins unless a wider header has a row. Its values would be titles otherwise.
   if (single !== undefined && (single.misfits === 0 || (best?.rows ?? 1) === 1)) return single
   const other = others.find(({ delimiter }) => delimiter !== best!.delimiter)
   if (best === undefined || other === undefined || other.titles > best.titles) return best
   return compare(best, other) === 0 ? undefined : { ...best, rival: other.delimiter }
+}
+
+/** A table whose rows all fit its first line needs no guess about titles and comments. A row may end with a delimiter. */
+function regularFitOf(sample: string, delimiter: string, isWhole: boolean): Fit | undefined {
+  const rows = rowsOf(sample, [delimiter], isWhole)
+  const columns = rows[0]?.width ?? 1
+  const fits = ({ width, text }: SampleRow): boolean =>
+    width === columns || (width === columns + 1 && text.endsWith(delimiter))
+  if (columns === 1 || rows.length === 1 || !rows.every(fits)) return undefined
+  // A first line such as `Report,` may be a title.
+  if (rows[0]!.text.endsWith(delimiter)) return undefined
+  return { delimiter, columns, titles: 0, rows: rows.length, misfits: 0 }
 }
 
 /**
@@ -106,7 +134,7 @@ export function looksLikeTable(start: Uint8Array): boolean {
 
 /** Returns the number of columns of a table whose delimiter is known. */
 export function columnsOfTable(sample: string, delimiter: string): number {
-  const [best] = fitsOf(sample, [delimiter], true)
+  const best = regularFitOf(sample, delimiter, true) ?? fitsOf(sample, [delimiter], true)[0]
   return (
     best?.columns ??
     dataRowsOf(sample, [delimiter], true).reduce((max, { width }) => Math.max(max, width), 1)

@@ -1,19 +1,30 @@
 /** Tells the header of a table from the lines above it. */
 import { remarkOfRefused } from './remarks.js'
 import type { TableShape } from './table-delimiter.js'
-import { cellsOf, rowsOf } from './table-sample.js'
+import { type SampleRow, cellsOf, rowsOf } from './table-sample.js'
 
 export function isBlank(cell: string): boolean {
   return cell.trim() === ''
 }
 
 /** Says what a row is if it cannot be the header. */
-export function whyNoHeader(cells: readonly string[], columns: number): string | undefined {
+export function whyNoHeader(
+  cells: readonly string[],
+  { columns, usedColumns = columns }: TableShape,
+): string | undefined {
   const remark = remarkOfRefused(cells[0]!)
   const isTitle = cells.slice(1).every(isBlank) && (cells.length < columns || columns > 2)
   if (isTitle) return remark ?? 'a title'
   // A header may begin like a comment: `# id,name`.
-  return remark === 'a comment' && cells.length === columns ? undefined : remark
+  const namesAll = cells.length >= usedColumns && cells.length <= columns
+  return remark === 'a comment' && namesAll ? undefined : remark
+}
+
+/** Some programs end each row with a delimiter, but not the header. */
+export function withUsedColumns(sample: string, shape: TableShape): TableShape {
+  const rows = rowsOf(sample, [shape.delimiter], true)
+  const endsEmpty = (row: SampleRow): boolean => isBlank(cellsOf(row)[shape.columns - 1] ?? '')
+  return rows.every(endsEmpty) ? { ...shape, usedColumns: shape.columns - 1 } : shape
 }
 
 /** The cell that tells a remark. In TSV, a tab that indents a comment makes an empty cell. */
@@ -22,11 +33,12 @@ export function leadingCellOf(cells: readonly string[], delimiter: string): stri
 }
 
 /** Whether a space follows each delimiter of the header, as in `name, city`. */
-export function isSpaced(sample: string, { delimiter, columns }: TableShape): boolean {
+export function isSpaced(sample: string, shape: TableShape): boolean {
+  const { delimiter } = shape
   if (delimiter === ' ') return false
   const header = rowsOf(sample, [delimiter], true).find((row) => {
     const cells = cellsOf(row)
-    return !cells.every(isBlank) && whyNoHeader(cells, columns) === undefined
+    return !cells.every(isBlank) && whyNoHeader(cells, shape) === undefined
   })
   if (header === undefined || header.width === 1) return false
   return header.cuts.every((at) => header.text[at + 1] === ' ')

@@ -7,7 +7,7 @@ import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { lookAhead, withoutFirst } from './look-ahead.js'
 import { type TableShape, columnsOfTable, shapeOfTable } from './table-delimiter.js'
-import { isBlank, isSpaced, leadingCellOf, whyNoHeader } from './table-header.js'
+import { isBlank, isSpaced, leadingCellOf, whyNoHeader, withUsedColumns } from './table-header.js'
 import {
   completeRowsOf,
   hasEnoughData,
@@ -41,7 +41,7 @@ export async function* tableRecordsOf(
   const { start, all } = await lookAhead(source, isSample)
   const { text, named, bytesBefore } = textOf(start)
   const sample = (isSample(start) && completeRowsOf(text)) || text
-  const shape = shapeOf(sample, delimiter ?? named, name)
+  const shape = withUsedColumns(sample, shapeOf(sample, delimiter ?? named, name))
   if (shape.columns === 1 && start.length >= sampleBytesMax && !hasEnoughData(text)) {
     throw new InputError(`${name} begins with too many comments to find its header`, {
       advice: 'Remove the comments. To store each line unchanged, pass --format lines',
@@ -172,7 +172,7 @@ class Table {
       this.#hasRow = true
       return { payload, place, isRow: true }
     }
-    const skipped = whyNoHeader(record, this.#shape.columns)
+    const skipped = whyNoHeader(record, this.#shape)
     // A column of row numbers is often named `#`.
     const isNumbered = record.length > 1 && record[0]!.trim() === '#'
     // A line break in the first value shows that the line begins with a quotation mark, and so is no comment.
