@@ -79,12 +79,15 @@ groups:
         annotations:
           summary: Member {{ $labels.member }} of {{ $labels.job }} is damaged, or cannot catch up.
           action: Run `goethe cluster status`, which says why.
-      # A series begins with its first failures, so `rate` does not see these.
+      # A series begins with its first failures, also after a restart, so `rate` does not see these.
       - alert: GoetheRequestsFail
         expr: |-
           sum by (namespace, job, code) (
             goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}
               unless last_over_time(goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}[1h] offset 10m)
+            or goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}
+              unless goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"} offset 10m
+              and on (namespace, job, instance) up offset 10m == 1
             or rate(goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}[10m])
           ) > 0
         for: 5m
