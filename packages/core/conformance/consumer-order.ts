@@ -149,7 +149,15 @@ export function consumerOrderTests({ group, test }: Suite): void {
     })
 
     test('a wrong name is refused', async ({ log }) => {
-      for (const orderBy of ['account:', 'account:*', '', 5, null, 'a\n'] as string[]) {
+      for (const orderBy of [
+        'account:',
+        'account: ',
+        'account:*',
+        '',
+        5,
+        null,
+        'a\n',
+      ] as string[]) {
         await assertArgumentError(() => log.consumer('orders', 'worker', { orderBy }))
       }
     })
