@@ -51,6 +51,15 @@ export function packages() {
     .map((folder) => ({ folder, manifest: readJson(join(folder, 'package.json')) }))
 }
 
+/** Returns the tools that pnpm-workspace.yaml hoists, and that the root lacks. */
+export function missingTools() {
+  const settings = readFileSync(inRoot('pnpm-workspace.yaml'), 'utf8')
+  const hoisted = settings.slice(settings.indexOf('publicHoistPattern:')).split(/[\s'*]+/)
+  return Object.keys(readJson(inRoot('scripts/package.json')).devDependencies).filter(
+    (name) => hoisted.includes(name) && !existsSync(inRoot(`node_modules/${name}`)),
+  )
+}
+
 function install() {
   const manifests = members().map((folder) => join(folder, 'package.json'))
   const inputs = [inRoot('pnpm-lock.yaml'), inRoot('pnpm-workspace.yaml'), ...manifests]
@@ -62,9 +71,7 @@ function install() {
     await run('npx', pnpmInstall)
     // If a tool moves from the dependencies of the root to another package, pnpm removes its link
     // even if it now hoists the tool. Then only a fresh install helps.
-    const { devDependencies } = readJson(inRoot('scripts/package.json'))
-    const tools = Object.keys(devDependencies).map((name) => inRoot(`node_modules/${name}`))
-    if (tools.every((path) => existsSync(path))) return
+    if (missingTools().length === 0) return
     rmSync(inRoot('node_modules'), { recursive: true })
     await run('npx', pnpmInstall)
   })
