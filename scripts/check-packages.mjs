@@ -1,6 +1,6 @@
 // Users get the tarballs, not this folder. So this packs the packages, checks the tarballs,
 // installs them into a project outside the workspace, and type-checks and runs that project.
-import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { root, run, runTool } from './run.mjs'
@@ -19,9 +19,7 @@ export async function checkPackages() {
       const tarball = /** @type {string} */ (tarballs.get(manifest.name))
       await runTool('publint/src/cli.js', ['run', tarball, '--strict'])
       // A package that only has a command exports nothing.
-      if (manifest.exports !== undefined) {
-        await runTool('@arethetypeswrong/cli/dist/index.js', [tarball, '--profile', 'esm-only'])
-      }
+      if (manifest.exports !== undefined) await checkDeclarations(tarball)
     }
     await checkConsumer(join(folder, 'consumer'), [...tarballs.values()])
     return names.join(', ')
@@ -45,6 +43,26 @@ async function pack(names, destination) {
   const missing = names.find((name) => !tarballs.has(name))
   if (missing !== undefined) throw new Error(`pnpm has not packed ${missing}`)
   return tarballs
+}
+
+/**
+ * Throws if a module of a user would get wrong types. The command needs over a second to load its
+ * compiler, so it runs only to describe what its library has found.
+ *
+ * @param {string} tarball
+ */
+async function checkDeclarations(tarball) {
+  // This module loads before the tools are installed.
+  const { checkPackage, createPackageFromTarballData } = await import('@arethetypeswrong/core')
+  const bytes = new Uint8Array(readFileSync(tarball))
+  const result = await checkPackage(createPackageFromTarballData(bytes))
+  if (result.types === false) throw new Error(`${tarball} has no types`)
+  const onlyForCommonJs = result.problems.every(
+    (problem) =>
+      'resolutionKind' in problem && ['node10', 'node16-cjs'].includes(problem.resolutionKind),
+  )
+  if (onlyForCommonJs) return
+  await runTool('@arethetypeswrong/cli/dist/index.js', [tarball, '--profile', 'esm-only'])
 }
 
 /**
