@@ -11,6 +11,7 @@ import { filesIn } from './scripts/unless-done.mjs'
 // Marks of test files, the longest first: a long one begun last would leave the other cores idle.
 const longest = [
   '/model.e2e.',
+  '/console.e2e.',
   '/real-data.',
   '/kubernetes-cluster.',
   '/conformance/',

@@ -35,7 +35,6 @@ const browserSuites = [
   'tests/browser/conformance.e2e.test.ts',
   'tests/browser/web-client.e2e.test.ts',
 ]
-const outsideBrowser = inBrowser.map((start) => without(`${start}*.e2e.test.ts`))
 
 /**
  * Without CI, filters that leave out what takes minutes: tests that start processes or an etcd, and
@@ -81,14 +80,15 @@ const onOtherNode = [
 
 /**
  * The steps. A step with `leftToCi`, which describes it, runs only in CI or if `--only` names it. A
- * step with `ownJob` runs only if `--only` names it, as its job in .github/workflows/test.yml does. A
+ * step with `ownJob` runs only if `--only` names it, as its job in .github/workflows/test.yml does. So
+ * does one with `partOfTests`: in CI the step `tests` has its files, so that no core waits for them. A
  * step with `onSources` needs no built packages.
  *
  * Steps with `beside` start first, at the same time: each mostly uses one core, and needs nothing but
  * the built packages. The other steps run in this order. In CI they do not wait for those with
  * `beside`, which then use the time in which tests wait for a server or an election.
  *
- * @type {Record<string, { title: string, work: () => Promise<string>, beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, onSources?: boolean }>}
+ * @type {Record<string, { title: string, work: () => Promise<string>, beside?: boolean, loud?: boolean, leftToCi?: string, ownJob?: boolean, partOfTests?: boolean, onSources?: boolean }>}
  */
 const checks = {
   packages: {
@@ -150,9 +150,14 @@ const checks = {
     },
     leftToCi: 'the rendered manifests',
   },
+  chromium: {
+    title: 'Looking for Chromium and nginx, for the tests in a browser',
+    work: () => findDebian('chromium', 'nginx'),
+    leftToCi: 'tests in a browser',
+  },
   tests: {
     title: `Testing on Node ${process.versions.node}`,
-    work: async () => test(undefined, isCi ? outsideBrowser : quickTests, seeds),
+    work: async () => test(undefined, isCi ? browserSuites.map(without) : quickTests, seeds),
     loud: true,
   },
   browser: {
@@ -162,7 +167,7 @@ const checks = {
       return test(undefined, [...inBrowser, ...browserSuites.map(without)], {})
     },
     loud: true,
-    leftToCi: 'tests in a browser',
+    partOfTests: true,
   },
   'browser-suites': {
     title: 'Running the conformance suites in Chromium',
@@ -217,7 +222,7 @@ function readArguments(args) {
   const at = args.indexOf('--only')
   if (at === -1 && args.length > 0) return { chosen: ['tests'], filters: args }
   if (at === -1) {
-    const usual = names.filter((name) => !checks[name]?.ownJob)
+    const usual = names.filter((name) => !checks[name]?.ownJob && !checks[name]?.partOfTests)
     return { chosen: usual.filter((name) => isCi || !checks[name]?.leftToCi), filters: args }
   }
   const chosen = (args[at + 1] ?? '').split(',')
