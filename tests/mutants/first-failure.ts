@@ -8,8 +8,8 @@ import type { WorkingCopy } from './working-copy.js'
 
 export interface Selection {
   readonly files: readonly string[]
-  /** A part of the titles. */
-  readonly title?: string | undefined
+  /** Only the tests whose title has one of these texts. */
+  readonly titles?: readonly string[] | undefined
 }
 
 export interface Failure {
@@ -70,7 +70,7 @@ export async function firstFailure(
 
 function runVitest(
   copy: WorkingCopy,
-  { files, title }: Selection,
+  { files, titles }: Selection,
   report: string,
 ): Promise<{ code: number | null; output: string }> {
   const args = [
@@ -80,7 +80,7 @@ function runVitest(
     '--reporter=dot',
     '--reporter=json',
     `--outputFile.json=${report}`,
-    ...(title === undefined ? [] : ['-t', patternOf(title), `--testTimeout=${titledMsMax}`]),
+    ...(titles === undefined ? [] : ['-t', patternOf(titles), `--testTimeout=${titledMsMax}`]),
     ...files.map((file) => join(copy.path, file)),
   ]
   const hasGroups = process.platform !== 'win32'
@@ -112,6 +112,6 @@ function runVitest(
   })
 }
 
-function patternOf(text: string): string {
-  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+function patternOf(texts: readonly string[]): string {
+  return texts.map((text) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|')
 }

@@ -25,11 +25,30 @@ export class Judge {
     this.#files = testFilesIn(copy.path)
   }
 
+  /**
+   * Runs the named tests of many mutants together, without a bug, because most take less time than the start of
+   * vitest. If that fails, each file gets its own run later.
+   */
+  async prepare(mutants: readonly Mutant[]): Promise<void> {
+    for (const isTitled of [false, true]) {
+      const group = mutants.filter(({ title }) => (title !== undefined) === isTitled)
+      const selection = selectionOf(group)
+      if (selection.files.length < 2) continue
+      const failure = await firstFailure(this.#copy, selection).catch((error: Error) => error)
+      if (failure !== undefined) continue
+      for (const { files, titles } of group.map((mutant) => selectionOf([mutant]))) {
+        for (const file of files) {
+          this.#soundRuns.set(keyOf({ files: [file], titles }), Promise.resolve(undefined))
+        }
+      }
+    }
+  }
+
   async judge(mutant: Mutant): Promise<Verdict> {
     try {
       const unknown = mutant.tests.find((file) => !this.#files.includes(file))
       if (unknown !== undefined) throw new Error(`.ci/run does not run ${unknown}`)
-      const named = { files: mutant.tests, title: mutant.title }
+      const named = selectionOf([mutant])
       const by = named.files.length > 0 ? await this.#noticedBy(mutant, named) : undefined
       if (by !== undefined) return { kind: 'noticed', by, isNamed: true }
       const groups = this.#search ? testsAround(mutant.file, this.#files, this.#search) : []
@@ -51,11 +70,21 @@ export class Judge {
   }
 
   async #assertSound(selection: Selection): Promise<void> {
-    const key = JSON.stringify([selection.files, selection.title])
+    const key = keyOf(selection)
     if (!this.#soundRuns.has(key)) this.#soundRuns.set(key, firstFailure(this.#copy, selection))
     const failure = await this.#soundRuns.get(key)
     if (failure === undefined) return
     const { file, title, message } = failure
     throw new Error(`A test fails without the mutant: ${file}: ${title}: ${message}`)
   }
+}
+
+function selectionOf(mutants: readonly Mutant[]): Selection {
+  const files = [...new Set(mutants.flatMap(({ tests }) => tests))]
+  const titles = mutants.flatMap(({ title }) => title ?? [])
+  return { files, titles: titles.length > 0 ? titles : undefined }
+}
+
+function keyOf({ files, titles }: Selection): string {
+  return JSON.stringify([files, titles])
 }

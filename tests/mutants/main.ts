@@ -59,6 +59,7 @@ async function judgeAll(mutants: readonly Mutant[], search: Search): Promise<boo
   await copy.update()
   const errors = await compileErrors(copy, mutants)
   const judge = new Judge(copy, search)
+  await judge.prepare(mutants)
   const failed: string[] = []
   for (const mutant of mutants) {
     const begunMs = performance.now()
