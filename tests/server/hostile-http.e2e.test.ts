@@ -78,7 +78,7 @@ describe('a path', () => {
     ['with backslashes', '/v1/topics/..\\..\\etc\\passwd'],
     ['that names the prototype', '/v1/__proto__'],
     ['that names a method of objects', '/v1/topics/constructor/prototype'],
-    ['that is a whole address', 'http://169.254.169.254/latest/meta-data'],
+    ['that is a whole address', 'http://localhost/etc/passwd'],
     ['that is a star', '*'],
     ['with a semicolon', '/v1/topics;admin=true'],
     ['with slashes only', '////////'],
