@@ -12,7 +12,8 @@ import { publish } from './release/publish.mjs'
 import { run } from './run.mjs'
 import { packages } from './set-up.mjs'
 
-test('a dry run packs every package, and publishes none', async () => {
+// It builds the declarations and packs all packages, and only a hang should meet the timeout.
+test('a dry run packs every package, and publishes none', { timeout: 900_000 }, async () => {
   const registry = await startRegistry()
   const options = ['--dry-run', '--no-smoke', `--registry=${registry.url}`]
   const NODE_EXTRA_CA_CERTS = process.env['GOETHE_TEST_CERTIFICATES_FOR_NPM']

@@ -178,11 +178,11 @@ const lastOf = ({ base, entries }: Model): Position => {
 
 describe('a journal after random operations', () => {
   // In parts, so that only a hang meets the timeout.
-  it.for([1, 2, 3, 4])(
+  it.for(Array.from({ length: 20 }, (_, at) => at + 1))(
     'keeps all acknowledged entries when the disk fails at any call, part %d',
     { timeout: randomTimeout },
     () =>
-      assertForSeeds(10, async (random) => {
+      assertForSeeds(2, async (random) => {
         await using folder = await tempFolder()
         using files = new ForgetfulDisk(folder.path)
         const disk = new MemoryDisk()
