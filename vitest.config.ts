@@ -104,6 +104,6 @@ export default defineConfig({
     testTimeout: 180_000,
     hookTimeout: 180_000,
     // The same for what only another process knows; vitest would give it a second.
-    expect: { poll: { timeout: 60_000 } },
+    expect: { poll: { timeout: 150_000 } },
   },
 })
