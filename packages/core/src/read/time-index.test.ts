@@ -90,7 +90,7 @@ it.for([1, 2, 3, 4, 5])('finds a sequence if a merge comes before read %i', asyn
   expect((await log.seek('a', 6))?.sequence).toBe(6)
 })
 
-it('does not read back from the wrong event of a damaged block that is still in memory', async () => {
+it.for(['damaged', 'missing'])('a read back from an event of a %s block rejects', async (kind) => {
   const database = new MemoryLevel<Uint8Array, Uint8Array>({
     keyEncoding: 'view',
     valueEncoding: 'view',
@@ -102,7 +102,7 @@ it('does not read back from the wrong event of a damaged block that is still in 
   // A disk does not tell the log of its damage.
   const key = appendId(keyspaces('').events.topicPrefix('a'), lastId)
   database.removeAllListeners('write')
-  await database.put(key, new Uint8Array(0))
+  await (kind === 'missing' ? database.del(key) : database.put(key, new Uint8Array(0)))
   const back = log.read('a', { from: 6, reverse: true }).toArray()
   await expect(back).rejects.toMatchObject({ code: 'GOETHE_CORRUPT' })
 })
