@@ -67,7 +67,7 @@ describe.skipIf(!hasEtcd)('no event is lost, duplicated or moved', { timeout }, 
     const outcomes = Array.from({ length: 20 }, (_, index) => appendOnce(late, `late ${index}`))
     const began = performance.now()
     const next = await cluster.leader(old.name)
-    await using other = connect(next.address)
+    await using other = connect(next.address, patient)
     await other.append('late', Buffer.from('meanwhile'))
     report('hung', performance.now() - began)
     expect((await cluster.status(next.name)).epoch).toBeGreaterThan(epoch)

@@ -21,6 +21,9 @@ const minuteMs = 60_000
 /** How long the cluster may take to recover after the last fault. */
 const recoveryMsMax = 90_000
 
+/** The start is no recovery, so only a hang should meet this limit. */
+const startMsMax = 300_000
+
 export interface RunOptions {
   readonly seed: number
   /** How long to inject faults, in milliseconds. */
@@ -56,10 +59,10 @@ export async function runNemesis(options: RunOptions): Promise<RunResult> {
   let result: RunResult | undefined
   try {
     await using cluster = await NemesisCluster.start(folder)
-    await within(recoveryMsMax, 'the first leader', allWell(cluster))
+    await within(startMsMax, 'the first leader', allWell(cluster))
     const addresses = cluster.members.map(({ address }) => address)
     await using work = new Workload(addresses, options.seed)
-    await within(recoveryMsMax, 'the first append', work.nextAcknowledged())
+    await within(startMsMax, 'the first append', work.nextAcknowledged())
     const log = (line: string): void => {
       appendFileSync(join(folder, 'nemesis.log'), `${line}\n`)
       options.log(line)

@@ -58,8 +58,9 @@ test('lines that arrive one by one are also appended with their topics and times
   const fields = ['--topic-field', 'source', '--time-field', 'time']
   const environment = { GOETHE_SERVER: other.address }
   const append = startGoethe(['append', ...fields], environment)
-  const { code, stdout } = await resultOf(append, textOf(some))
-  expect({ code, ...(JSON.parse(stdout) as object) }).toMatchObject({ code: 0, count: 20_000 })
+  const { code, stdout, stderr } = await resultOf(append, textOf(some))
+  expect({ code, failure: code === 0 ? '' : stderr }).toEqual({ code: 0, failure: '' })
+  expect(JSON.parse(stdout)).toMatchObject({ count: 20_000 })
   await using log = connect(other.address)
   const read = await log.read('*', { from: new Date(some[100]!.time) }).toArray()
   const expected = some.filter(({ time }) => time >= some[100]!.time)

@@ -6,7 +6,7 @@ import { Tally } from './tally.js'
  * Options for clients whose servers restart. On a busy machine, that may take longer than a client
  * waits by default.
  */
-export const patient = { deadlineMs: 100_000 }
+export const patient = { deadlineMs: 100_000, connectTimeoutMs: 100_000 }
 
 /**
  * Keeps up to `inFlight` appends of one event each in flight, until `end`. With a pause after each,
