@@ -1,4 +1,5 @@
 /** Determines how many files this process can have open, and how many of them the log needs. */
+import { readFileSync } from 'node:fs'
 
 /** The types of Node.js 20 lack this property. */
 type Report = typeof process.report & { excludeNetwork?: boolean }
@@ -11,14 +12,27 @@ interface UserLimits {
  * one.
  */
 export function openFilesMax(): number | undefined {
+  const soft = Number(limitOfLinux() ?? reportedLimit())
+  return Number.isFinite(soft) && soft > 0 ? soft : undefined
+}
+
+function limitOfLinux(): string | undefined {
+  try {
+    return /^Max open files +(\S+)/m.exec(readFileSync('/proc/self/limits', 'latin1'))?.[1]
+  } catch {
+    return undefined
+  }
+}
+
+/** Works on other systems too, but describes the whole process, which takes much longer. */
+function reportedLimit(): number | string | undefined {
   const report: Report = process.report
   const { excludeNetwork = false } = report
   // Otherwise the report would look up the host names of all connections.
   report.excludeNetwork = true
   try {
     const { userLimits } = report.getReport() as UserLimits
-    const soft = Number(userLimits?.open_files?.soft)
-    return Number.isFinite(soft) && soft > 0 ? soft : undefined
+    return userLimits?.open_files?.soft
   } finally {
     report.excludeNetwork = excludeNetwork
   }
