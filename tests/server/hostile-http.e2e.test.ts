@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { gzipSync } from 'node:zlib'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { HostileTarget, closed, flood, readToEnd } from './hostile-target.js'
@@ -101,24 +102,26 @@ describe('a path', () => {
 })
 
 describe('a query', () => {
-  test.each([
-    'limit=-1',
-    'limit=NaN',
-    'limit=1&limit=2',
-    'limit[]=1',
-    'from=%00',
-    'from=-99999999999999999999d',
-    `from=${'9'.repeat(10_000)}`,
-    'from=9999-99-99',
-    'to=1e400',
-    'follow=maybe',
-    '__proto__[limit]=1',
-    '__proto__=1',
-    'constructor=1',
-    'hasOwnProperty=1',
-    'unknown=1',
-    `${'a=1&'.repeat(3_000)}`,
-  ])('?%s is refused', async (query) => {
+  test.each(
+    [
+      'limit=-1',
+      'limit=NaN',
+      'limit=1&limit=2',
+      'limit[]=1',
+      'from=%00',
+      'from=-99999999999999999999d',
+      `from=${'9'.repeat(10_000)}`,
+      'from=9999-99-99',
+      'to=1e400',
+      'follow=maybe',
+      '__proto__[limit]=1',
+      '__proto__=1',
+      'constructor=1',
+      'hasOwnProperty=1',
+      'unknown=1',
+      'a=1&'.repeat(3_000),
+    ].map((query) => [query.slice(0, 40), query]),
+  )('?%s is refused', async (_start, query) => {
     const [answer] = await raw(get(`/v1/topics/witness/events?${query}`, 'connection: close\r\n'))
     assertClear(answer!, [400, 414, 431])
   })
@@ -222,16 +225,20 @@ describe('a body', () => {
     assertClear(answer!, [400])
   })
 
+  // The server would wait 30 seconds for the rest. unread-bodies.int.test.ts turns its clock to check that.
   test('that claims to have 4 GiB is refused before it arrives', async () => {
     const socket = await target.socket('http')
     const answer = readToEnd(socket)
     socket.write(post('/v1/topics/t/events', 'content-length: 4294967296\r\n', 'x'))
+    await once(socket, 'data')
+    socket.end()
     assertClear(answersIn(await answer)[0]!, [413, 429])
   })
 
   test('of endless chunks is refused once it is too large', async () => {
     const socket = await target.socket('http')
     const answer = readToEnd(socket)
+    const answered = once(socket, 'data')
     socket.write(post('/v1/topics/t/events', 'transfer-encoding: chunked\r\n', ''))
     function* chunks(): Generator<Buffer> {
       const chunk = Buffer.concat([
@@ -242,8 +249,9 @@ describe('a body', () => {
       for (let sent = 0; sent < 1_000; sent++) yield chunk
     }
     await flood(socket, chunks())
-    const [first] = answersIn(await answer)
-    if (first !== undefined) assertClear(first, [413])
+    await answered
+    socket.end()
+    assertClear(answersIn(await answer)[0]!, [413])
     await expect.poll(() => target.metric('goethe_in_flight_bytes')).toBe(0)
   })
 

@@ -107,6 +107,8 @@ function countedBody(
     admission.resize(held, 0, caller)
   })
   raw.on('error', (error) => counted.destroy(error))
+  // After a refusal nobody reads the body, and an error without a listener would end the process.
+  counted.on('error', () => undefined)
   return counted
 }
 

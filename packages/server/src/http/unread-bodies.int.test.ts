@@ -50,3 +50,17 @@ test('a client gets the answer before it has sent all, and has 30 seconds for th
   clock.advance(30_000)
   await closed
 })
+
+test('a client whose chunks never end has 30 seconds too', async () => {
+  const clock = manualClock(new Date())
+  await using server = await startTestServer({ flags, clock })
+  const socket = await begin(server, 'transfer-encoding: chunked')
+  const answered = once(socket, 'data')
+  socket.write(`${(40 * mebibyte.length).toString(16)}\r\n`)
+  await send(socket, mebibyte, 18)
+  await answered
+  // The server may reset a connection whose last bytes it has not read.
+  const closed = once(socket, 'close').catch(() => undefined)
+  clock.advance(30_000)
+  await closed
+})
