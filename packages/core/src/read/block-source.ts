@@ -5,6 +5,7 @@
  * that ordinal or a higher one, and the ids tell which events the store has already supplied.
  */
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
+import { beyondAllIds } from '../arguments/position.js'
 import { BlockRange } from '../format/block-range.js'
 import { abortedError } from '../errors.js'
 import { readAheadBytes } from '../limits.js'
@@ -34,8 +35,8 @@ interface BlockSourceOptions {
   lastId(): bigint
   /** The last trimmed id of the topic. Needed if the scans have no snapshot. */
   trimmedId?: (() => bigint) | undefined
-  /** Resolves when `trimmedId` knows each trim that the store shows. Returns undefined if it does already. */
-  trimsKnown?: (() => Promise<void> | undefined) | undefined
+  /** Reads the last removed id from the store. Returns undefined if `trimmedId` knows all that the store shows. */
+  storedTrim?: (() => Promise<bigint> | undefined) | undefined
   /** See `Store.written`. */
   written(): Promise<void>
   /**
@@ -71,6 +72,10 @@ export class BlockSource {
   #hasEnd = false
   /** The id behind the events that were supplied first. */
   #secondId: bigint | undefined
+  /** The last result of `storedTrim`. */
+  #storedTrim = 0n
+  /** True unless the source has read all its events at one moment. */
+  #mayTear = false
 
   constructor(options: BlockSourceOptions) {
     this.#options = options
@@ -121,8 +126,13 @@ export class BlockSource {
 
   /** True if a trim has overtaken the source, which may thus have supplied some of its events and skipped others. */
   get isTorn(): boolean {
-    const { trimmedId, reverse } = this.#options
-    return !reverse && this.#secondId !== undefined && (trimmedId?.() ?? 0n) >= this.#secondId
+    if (this.#options.reverse || this.#secondId === undefined) return false
+    return this.#trimmedId >= this.#secondId
+  }
+
+  get #trimmedId(): bigint {
+    const known = this.#options.trimmedId?.() ?? 0n
+    return known > this.#storedTrim ? known : this.#storedTrim
   }
 
   /** Continues with an event that it has supplied before. */
@@ -159,13 +169,21 @@ export class BlockSource {
   async #nextStored(): Promise<BlockRange[]> {
     this.#isReading = true
     try {
-      const { reverse, follow, lastId, written } = this.#options
+      const { reverse, follow, lastId, written, storedTrim } = this.#options
       const earlierId = lastId()
-      const ranges = await this.#scanned()
+      let ranges = await this.#scanned()
       // Other calls must know an event by the time that a reader has it.
       if ((ranges.at(reverse ? 0 : -1)?.lastId ?? 0n) > lastId()) await written()
-      const known = ranges.length === 0 ? this.#options.trimsKnown?.() : undefined
-      if (known !== undefined) await known
+      const isFirst = this.#secondId === undefined && ranges.length > 0
+      const mayBeLast =
+        this.#secondId !== undefined && (ranges.length === 0 || ranges[0]!.firstId > this.#endId)
+      if (isFirst) this.#mayTear = this.#scan?.mayTear === true
+      if (storedTrim !== undefined && this.#mayTear && (isFirst || mayBeLast)) {
+        const reading = storedTrim()
+        if (reading !== undefined) this.#storedTrim = await reading
+        // A trim during the first step may have left some of its events.
+        if (isFirst) ranges = after(this.#trimmedId, ranges)
+      }
       if (!follow && !reverse && this.isStale) {
         // The end must not move past a deletion, or the read would go on in the topic that was made anew.
         this.#endId ||= earlierId
@@ -207,6 +225,7 @@ export class BlockSource {
   async #scanned(): Promise<BlockRange[]> {
     if (this.#scan === undefined) {
       this.#options.scanning.add(this)
+      this.#mayTear = this.#secondId !== undefined
       this.#ordinal = this.#options.recent.nextOrdinal
       const scan = await this.#options.scan(this.#nextId, this.#last)
       if (this.#ended) {
@@ -269,4 +288,9 @@ export class BlockSource {
       this.#cancel = undefined
     }
   }
+}
+
+function after(id: bigint, ranges: BlockRange[]): BlockRange[] {
+  if (ranges.length === 0 || ranges[0]!.firstId > id) return ranges
+  return ranges.map((range) => range.within(id + 1n, beyondAllIds)).filter(({ count }) => count > 0)
 }

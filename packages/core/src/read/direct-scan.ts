@@ -108,6 +108,10 @@ export class DirectScan implements BlockScan {
     }
   }
 
+  get mayTear(): boolean {
+    return this.#other === undefined ? this.#from !== undefined : this.#other.mayTear === true
+  }
+
   async close(): Promise<void> {
     await this.#other?.close()
   }

@@ -36,6 +36,7 @@ interface SpanScan {
 }
 
 export class MatchScan implements BlockScan {
+  readonly mayTear = true
   readonly #options: MatchScanOptions
   #spans: BlockSpan[] = []
   /** Where the next search begins; undefined once there is nothing more to find. */

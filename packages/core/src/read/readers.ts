@@ -21,7 +21,7 @@ import { findSequence, idOf } from './time-index.js'
 import { topicRecords } from './topic-catalog.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { type ScanNeeds, Scans } from './scans.js'
-import { ReverseTopicScan, TopicScan, onceOf } from './topic-scan.js'
+import { ReverseTopicScan, TopicScan, firstKeptId, onceOf } from './topic-scan.js'
 import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
 import { withDamageLast } from './damage-detours.js'
 import { checkIdUnit } from './id-units.js'
@@ -248,10 +248,10 @@ export class Readers {
           ? undefined
           : () => (states.peek(topic) ?? state).trimmed.id,
       // Without a query, the sequences show a gap.
-      trimsKnown:
-        follow || options.match === undefined
+      storedTrim:
+        follow || reverse || options.match === undefined
           ? undefined
-          : () => (store.isDeleting ? this.#trimsKnown(topic) : undefined),
+          : () => this.#storedTrim(topic),
       firstId: start.firstId,
       firstSequence: start.firstSequence,
       follow,
@@ -277,12 +277,14 @@ export class Readers {
     })
   }
 
-  /** The store may show a write before it reports it. A write that it does not show may wait for long, as in an outage. */
-  async #trimsKnown(topic: string): Promise<void> {
-    const { store, states } = this.#context
-    const stored = (await topicRecords(store, [topic])).get(topic)
-    const known = (await states.load(topic)).record
-    if (stored?.trimmed.id !== known?.trimmed.id && store.isDeleting) await store.written()
+  /** The store may show a write before it reports it. A member of a cluster cannot tell when one is under way. */
+  #storedTrim(topic: string): Promise<bigint> | undefined {
+    const { store } = this.#context
+    if (!store.isDeleting && store.root.localCopy === undefined) return undefined
+    return topicRecords(store, [topic]).then((records) => {
+      const record = records.get(topic)
+      return record === undefined ? 0n : firstKeptId({ record, trimmed: record.trimmed }) - 1n
+    })
   }
 
   /**

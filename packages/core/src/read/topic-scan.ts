@@ -18,6 +18,8 @@ export interface BlockScan {
   /** The next blocks; an empty array at the end. Returns all events before damage, and then rejects. */
   next(): Promise<BlockRange[]>
   close(): Promise<void>
+  /** After the first step: true if the scan of a topic goes on without a snapshot. */
+  readonly mayTear?: boolean
 }
 
 /** An event of a topic. */

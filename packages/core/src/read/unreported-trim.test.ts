@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { FaultyLevel } from '../../tests-support/faulty-level.js'
 import { EventLog } from '../index.js'
 
@@ -55,3 +55,35 @@ it('a query knows of a trim that has overtaken it before its write ends', async 
   await ending
   expect(reader.hasTornBlocks).toBe(true)
 })
+
+it.each([1, 2])(
+  'a query of a follower has no gap if a trim overtakes its step %i',
+  async (step) => {
+    const views = { keyEncoding: 'view', valueEncoding: 'view' }
+    const [original, copy] = [new MemoryLevel(views), new MemoryLevel(views)]
+    const level = Object.assign(new FaultyLevel(copy), {
+      localCopy: { database: copy, prefix: new Uint8Array() },
+    })
+    // The follower's log does not hear of these writes.
+    const replicate = async (): Promise<void> => {
+      await copy.clear()
+      for await (const [key, value] of original.iterator()) await copy.put(key, value)
+    }
+    await using log = await EventLog.open(original)
+    await log.append('orders', new Array(4200).fill('other'))
+    for (let at = 0; at < 100; at++) await log.append('orders', { type: 'Placed' })
+    await replicate()
+    await using follower = await EventLog.open(level, { readOnly: true })
+    await log.trim('orders', { before: 4291 })
+    const getMany = level._getMany.bind(level)
+    let steps = 0
+    vi.spyOn(level, '_getMany').mockImplementation(async (keys) => {
+      const values = await getMany(keys)
+      if (Buffer.from(keys[0]!).includes('!events!') && ++steps === step) await replicate()
+      return values
+    })
+    expect(await follower.read('orders', { match: { types: ['Placed'] } }).toArray()).toHaveLength(
+      10,
+    )
+  },
+)
