@@ -91,7 +91,8 @@ export class Basis<State> {
       known.at(-1)?.id === this.last?.id &&
       known.filter(({ redacted }) => redacted !== undefined).length === this.#redactedCount
     if (isSame) return this.#add(events, this.#count)
-    this.begin(events)
+    // The removal may have overtaken this read, which then also lacks the events that replace the removed ones.
+    this.begin(await this.#loadIntact(this.read('linearizable'), undefined, false))
     return true
   }
 

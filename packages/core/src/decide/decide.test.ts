@@ -596,3 +596,19 @@ test('a decision drops an embedded read of its whole topic that has a gap', asyn
   vi.spyOn(log, 'read').mockReturnValueOnce(reader as never)
   expect((await decide(log, 'courses', { ...seats, match: undefined }, () => booked)).state).toBe(1)
 })
+
+test('a decision to append nothing sees the event that replaces a trimmed one', async () => {
+  await log.append('courses', booked)
+  const overtaken = log.read('courses')
+  // Its end was fixed before the append, and the trim took all before that end.
+  overtaken.toArray = async () => {
+    await log.append('courses', booked)
+    await log.trim('courses', { before: 2 })
+    return []
+  }
+  const first = log.read('courses')
+  vi.spyOn(log, 'read')
+    .mockReturnValueOnce(first as never)
+    .mockReturnValueOnce(overtaken as never)
+  expect(await decide(log, 'courses', seats, () => [])).toMatchObject({ state: 1 })
+})
