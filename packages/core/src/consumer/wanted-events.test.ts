@@ -133,20 +133,21 @@ test.each(['orders', '*'])(
   },
 )
 
-test.each(['orders', '*'])(
-  'a crash during the first delivery of %s keeps the query',
-  async (topics) => {
-    const database = new UnsteadyLevel(new Random(1))
-    const crashed = await EventLog.open(database)
-    await crashed.append('orders', [refund('begun'), { type: 'Placed' }])
-    await nextOf(iterate(crashed.consumer(topics, 'billing', wide)))
-    database.isBroken = true
-    await crashed.close()
-    database.isBroken = false
-    await using log = await EventLog.open(database)
-    let reports = 0
-    log.on('consumerNarrowed', () => reports++)
-    await nextOf(iterate(log.consumer(topics, 'billing', narrow)))
-    expect(reports).toBe(1)
-  },
-)
+test.each([
+  ['orders', wide],
+  ['*', wide],
+  ['*', {}],
+])('a crash during the first delivery of %s keeps the query %j', async (topics, options) => {
+  const database = new UnsteadyLevel(new Random(1))
+  const crashed = await EventLog.open(database)
+  await crashed.append('orders', [refund('begun'), { type: 'Placed' }])
+  await nextOf(iterate(crashed.consumer(topics, 'billing', options)))
+  database.isBroken = true
+  await crashed.close()
+  database.isBroken = false
+  await using log = await EventLog.open(database)
+  let reports = 0
+  log.on('consumerNarrowed', () => reports++)
+  await nextOf(iterate(log.consumer(topics, 'billing', narrow)))
+  expect(reports).toBe(1)
+})

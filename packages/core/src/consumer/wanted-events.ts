@@ -109,7 +109,7 @@ export class WantedEvents {
   /** Adds the queries of the stored cursor. */
   restore(record: CursorRecord): void {
     this.#positionId = record.id
-    const stored = record.queries ?? (isOfOneTopic(record) ? [{ text: '', waitMs: 0 }] : [])
+    const stored = queriesOf(record)
     // A program whose instances agreed has ended, and starts with another query: that is no restart.
     const isReplaced = stored.filter(({ waitMs }) => waitMs > 0).length === 1
     for (const { text, waitMs } of stored) {
@@ -128,10 +128,10 @@ export class WantedEvents {
     this.#changed()
   }
 
-  /** Whether the record has each query that leaves events out. */
-  isStoredIn({ queries = [] }: CursorRecord): boolean {
-    return [...this.#queries.values()].every(
-      ({ hashed }) => hashed.text === '' || queries.some(({ text }) => text === hashed.text),
+  /** Whether the record has each query. */
+  isStoredIn(record: CursorRecord): boolean {
+    return [...this.#queries.values()].every(({ hashed }) =>
+      queriesOf(record).some(({ text }) => text === hashed.text),
     )
   }
 
@@ -194,6 +194,10 @@ export class WantedEvents {
 
 function matches({ query, hashed, isRestored }: KnownQuery, event: LogEvent): boolean {
   return isRestored ? hashed.matches(hashedLabels(event)) : matchesEvent(query, event)
+}
+
+function queriesOf(record: CursorRecord): NonNullable<CursorRecord['queries']> {
+  return record.queries ?? (isOfOneTopic(record) ? [{ text: '', waitMs: 0 }] : [])
 }
 
 /** Such a record tells without the queries which events were delivered. Spans of ids do not. */
