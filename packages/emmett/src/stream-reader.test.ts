@@ -36,3 +36,15 @@ test.each([0, 1, 5])(
     expect(read).toMatchObject({ currentStreamVersion: BigInt(count), streamExists: count > 0 })
   },
 )
+
+test('a stream that comes and goes during a read does not exist', async () => {
+  await using log = await memoryLog()
+  vi.spyOn(log, 'describe').mockImplementationOnce(async (topic) => {
+    await log.append(topic, { type: 'Opened' })
+    const description = await log.describe(topic)
+    await log.deleteTopic(topic)
+    return description
+  })
+  const read = await getGoetheEventStore(log).readStream('account')
+  expect(read).toEqual({ events: [], currentStreamVersion: 0n, streamExists: false })
+})

@@ -53,10 +53,13 @@ export class StreamReader {
       let stream: StreamState
       if (last !== undefined) {
         before = undefined
-        if (!(await this.#stillHas(streamName, last))) continue
+        if (!(await this.#stillHas(streamName, last.id))) continue
         stream = stateAt(last)
-      } else if (before !== undefined) stream = before
-      else {
+      } else if (before !== undefined) {
+        stream = before
+        before = undefined
+        if (await this.#isGone(streamName, stream)) continue
+      } else {
         // The version may be that of an event that came after the read. A second read finds that event.
         stream = before = await this.current(streamName)
         if (stream.version >= (options.from ?? 1n)) continue
@@ -93,10 +96,16 @@ export class StreamReader {
   }
 
   /** A deletion ends a read early and without an error. `describe` may learn of it later than a read. */
-  async #stillHas(streamName: string, { id }: LogEvent): Promise<boolean> {
+  async #stillHas(streamName: string, id: bigint): Promise<boolean> {
     const options = { from: id, limit: 1, consistency: this.#consistency }
     const [event] = await this.#log.read(topicOf(streamName), options).toArray()
     return event?.id === id
+  }
+
+  /** A stream keeps its version if a trim has removed all its events. */
+  async #isGone(streamName: string, { lastId }: StreamState): Promise<boolean> {
+    if (lastId === undefined || (await this.current(streamName)).lastId === lastId) return false
+    return !(await this.#stillHas(streamName, lastId))
   }
 
   /** Returns the state of a stream without reading its events. */
