@@ -7,6 +7,9 @@ interface Leaf {
   readonly value: unknown
 }
 
+/** Stands for an object or a list without members. The key of its field may be a secret too. */
+const empty = Symbol('empty')
+
 /** The names of fields with a value that the output lacks. */
 export interface HiddenFields {
   /** The output has no value in these fields. */
@@ -19,7 +22,8 @@ export interface HiddenFields {
 export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   const kept = new Set<string>()
   const spare = new Map<unknown, Map<string, number>>()
-  for (const { name, value } of leavesOf(output)) {
+  const present = new Set<string>()
+  for (const { name, value } of leavesOf(output, present)) {
     kept.add(name)
     const counts = spare.get(value) ?? new Map<string, number>()
     spare.set(value, counts.set(name, (counts.get(name) ?? 0) + 1))
@@ -34,6 +38,8 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   // Values that have kept their fields come first, so that the result names the right one of two equal values.
   const hidden = leavesOf(input)
     .filter(({ name, value }) => !take(value, name))
+    // Defaults may have filled it.
+    .filter(({ name, value }) => value !== empty || !present.has(name))
     .filter(({ value }) => !take(value, spare.get(value)?.keys().next().value))
   const names = [...new Set(hidden.map(({ name }) => name))]
   return {
@@ -42,18 +48,23 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   }
 }
 
-function leavesOf(data: unknown): Leaf[] {
+/** Adds the names of all fields to `names`, also of those with members. */
+function leavesOf(data: unknown, names?: Set<string>): Leaf[] {
   const leaves: Leaf[] = []
   // A transform may return a circle.
   const seen = new Set<unknown>()
   const visit = (value: unknown, name: string): void => {
-    if (value === undefined || seen.has(value)) return
+    if (value === undefined) return
+    names?.add(name)
+    if (seen.has(value)) return
     if (value instanceof Date) return visit(value.toJSON(), name)
     if (!isObject(value)) return void leaves.push({ name, value })
     seen.add(value)
+    const { length } = leaves
     if (Array.isArray(value) || value instanceof Map || value instanceof Set) {
       for (const member of value) visit(member, `${name}[]`)
     } else for (const [key, member] of Object.entries(value)) visit(member, `${name}.${key}`)
+    if (leaves.length === length && name !== 'data') leaves.push({ name, value: empty })
   }
   visit(data, 'data')
   return leaves

@@ -328,6 +328,14 @@ describe('the default warns about a stripped password', () => {
       'data[].password',
     ],
     ['within JSON text', parsed.pipe(user), JSON.stringify(ada), 'data'],
+    ['in the key of an empty object', user, { name: 'Ada', keys: { k: {} } }, 'data.keys.k'],
+    ['in the key of an empty list', z.object({}), { k: [] }, 'data.k'],
+    [
+      'that equals a default',
+      user.extend({ level: z.string().default('secret') }),
+      ada,
+      'data.password',
+    ],
     ['that equals a kept value', user, { password: 'Ada', name: 'Ada' }, 'data.password'],
   ])('%s', async (_, schema, data, name) => {
     await store(schema, data)
@@ -411,4 +419,14 @@ test('exact refuses a payload that would lose digits, and the default warns', as
   expect(await stored.topics()).toEqual([])
   await withSchemas(stored, schemas).append('a', event)
   expect(warn.mock.calls).toEqual([[expect.stringContaining('digits')]])
+})
+
+test('an empty value that is kept, filled or renamed gives no warning', async () => {
+  const list = z.array(z.string())
+  await store(z.object({ list, inner: z.object({ id }) }), { list: [], inner: {} })
+  await store(
+    z.object({ list }).transform((data) => ({ all: data.list })),
+    { list: [] },
+  )
+  expect(warn).not.toHaveBeenCalled()
 })

@@ -31,13 +31,13 @@ export class StoredInput {
   #jsonOf(data: CheckedData): string {
     const input = dataOfJson(data.json)
     if (isSameOutput(input, data.output)) return data.json
-    if (this.#warns) this.#warnOfHidden(data, input)
-    if (hasLongNumber(data.json)) {
-      if (this.#warns) this.#warnOfDigits(data, input)
-      return data.json
-    }
-    const json = withDefaults(data)
-    if (this.#warns) this.#warnOfUnstored({ ...data, json })
+    const keepsDigits = hasLongNumber(data.json)
+    const json = keepsDigits ? data.json : withDefaults(data)
+    if (!this.#warns) return json
+    // Without the defaults, a dropped value that equals one of them would look renamed.
+    this.#warnOfHidden(data, json === data.json ? input : dataOfJson(json))
+    if (keepsDigits) this.#warnOfDigits(data, input)
+    else this.#warnOfUnstored({ ...data, json })
     return json
   }
 
