@@ -319,8 +319,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     report: ProjectionReport | null,
     options?: ReportOptions,
   ): Promise<void> {
-    this.#assertWritable()
-    await this.#parts.reports.store(topics, name, report, options)
+    const { access, reports } = this.#parts
+    await access.edit(() => reports.store(topics, name, report, options))
   }
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {

@@ -1,3 +1,4 @@
+import { PassThrough } from 'node:stream'
 import { MemoryLevel } from 'memory-level'
 import { expect, test, vi } from 'vitest'
 import { range } from '../../conformance/support.js'
@@ -11,6 +12,7 @@ import {
   reportedQueryMax,
 } from '../limits.js'
 import { Readers } from '../read/readers.js'
+import { ProjectionReports } from './projection-reports.js'
 import { ReadBudget } from './read-budget.js'
 
 const ok = { version: 1, state: 'ok' } as const
@@ -276,6 +278,31 @@ test('a log that closes stores the reports that it has accepted', async () => {
   const log = await EventLog.open(new MemoryLevel())
   const [stored] = await Promise.all([reportErrors(log, 10), log.close()])
   expect(stored).toHaveLength(10)
+})
+
+test('a burst of first errors reads the list once, and fills just the free places', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await Promise.all(range(6, projectionsMax).map((at) => log.reportProjection('a', `ok-${at}`, ok)))
+  using all = vi.spyOn(ProjectionReports.prototype, 'all')
+  const report = { ...ok, error: { message: 'no', attempts: 1 } }
+  const results = await Promise.allSettled([
+    ...range(1, 10).map((at) => log.reportProjection('a', `${at}`, report)),
+    log.reportProjection('a', '1', null),
+    ...range(1, 3).map((at) => log.reportProjection('b', `${at}`, report)),
+  ])
+  expect(all).toHaveBeenCalledOnce()
+  expect(results.filter(({ status }) => status === 'rejected')).toHaveLength(4)
+  expect(await log.projections()).toHaveLength(projectionsMax)
+})
+
+test('an import does not overtake the reports that wait for their turn', async () => {
+  await using source = await EventLog.open(new MemoryLevel())
+  await using log = await EventLog.open(new MemoryLevel())
+  await source.append('a', 'Faust')
+  const backup = new PassThrough()
+  await source.exportTo((bytes) => void backup.write(bytes.slice()))
+  await Promise.all([reportErrors(log, 40), log.importFrom(backup.end())])
+  expect(await log.projections()).toEqual([])
 })
 
 function reportErrors(log: EventLog, count: number): Promise<void[]> {

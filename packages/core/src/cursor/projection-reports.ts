@@ -76,7 +76,8 @@ export class ProjectionReports {
   readonly #turns = new ReportTurns()
   /** The reports that the log has accepted, but not yet stored. */
   readonly #accepted = new Set<Promise<void>>()
-  #reading: Promise<Places> | undefined
+  /** The stored list. It stays in memory only while reports wait, so that a burst reads it once. */
+  #places: Promise<Places> | undefined
 
   constructor(context: ReportsContext) {
     this.#context = context
@@ -113,7 +114,10 @@ export class ProjectionReports {
       checked?.error ? this.#turns.run('errors', options?.signal, commit) : commit(),
     )
     this.#accepted.add(stored)
-    await stored.finally(() => this.#accepted.delete(stored))
+    await stored.finally(() => {
+      this.#accepted.delete(stored)
+      if (this.#accepted.size === 0) this.#places = undefined
+    })
   }
 
   /** Waits for the reports so far. Other writes overtake those that wait for their turn. */
@@ -139,8 +143,10 @@ export class ProjectionReports {
       prepare: async () => {
         operations = await this.#plan(topics, name, checked, query)
       },
-      operations: () =>
-        checked === null ? operations : [...format.add('attributes'), ...operations],
+      operations: () => {
+        this.#updatePlaces(operations)
+        return checked === null ? operations : [...format.add('attributes'), ...operations]
+      },
       isLazy: () => checked !== null,
     })
     await stored.finally(() => this.#arriving.delete(checked))
@@ -166,6 +172,7 @@ export class ProjectionReports {
           )
         }
       }
+      this.#updatePlaces(operations)
       return operations
     })
   }
@@ -208,9 +215,11 @@ export class ProjectionReports {
     key: Uint8Array,
     topics: ReadTopics,
   ): Promise<StoreOperation[]> {
-    // The reports of one commit share the read, for which appends wait.
-    this.#reading ??= this.#storedPlaces().finally(() => (this.#reading = undefined))
-    const places = new Map(await this.#reading)
+    this.#places ??= this.#storedPlaces().catch((error: unknown) => {
+      this.#places = undefined
+      throw error
+    })
+    const places = new Map(await this.#places)
     for (const arrival of this.#arriving.values()) {
       for (const { name } of arrival.displaced) places.delete(name)
       places.set(arrival.name, arrival)
@@ -241,6 +250,23 @@ export class ProjectionReports {
       places.set(name, { name, topics: entry.report.topics, entry })
     }
     return places
+  }
+
+  /** Takes the operations of a commit. If that fails, the log plans no further report. */
+  #updatePlaces(operations: readonly StoreOperation[]): void {
+    const { store } = this.#context
+    const update = (places: Places): void => {
+      for (const operation of operations) {
+        const key = operation.key as Uint8Array
+        if (!isReportKey(store, key)) continue
+        const name = store.keyspaces.cursors.text(key)
+        const entry =
+          operation.type === 'put' ? entryOf(key, operation.value as Uint8Array) : undefined
+        if (entry === undefined) places.delete(name)
+        else places.set(name, { name, topics: entry.report.topics, entry })
+      }
+    }
+    void this.#places?.then(update, () => undefined)
   }
 
   #removal(key: Uint8Array, entry: ReportEntry | undefined): StoreOperation[] {
