@@ -376,9 +376,16 @@ test('totals count also behind the rows that show what is usual', async () => {
 
 test.for([
   '{ // orders\n"a": 1\n}',
-  ...[' #orders', '# orders', '## orders', ' #', ' -- orders', ' <!-- orders -->'].map(
-    (comment) => `{${comment}\n"a": 1\n}`,
-  ),
+  ...[
+    ' #orders',
+    '# orders',
+    '## orders',
+    '#### orders',
+    '--- orders',
+    ' #',
+    ' -- orders',
+    ' <!-- orders -->',
+  ].map((comment) => `{${comment}\n"a": 1\n}`),
   '[{ /* orders */\n"a": 1\n}]',
   '[ // orders\n{"a": 1}\n]',
   '{"a": "http://b\\"", # see [1\n"c": 2}',
@@ -411,6 +418,15 @@ test.for([
     expect((await read('t.csv', text, bytes)).events).toEqual([first, expect.any(String)])
   }
 })
+
+test.for(['name;price, net;\na;1,5;\nb;2,5;\n', 'id\tname, full\t\n1\ta, b\t\n'])(
+  '%j is a tie, although a delimiter ends its lines',
+  async (text) => {
+    const { events, said } = await read('t.csv', text, Infinity)
+    expect(events).toEqual([])
+    expect(String(said)).toContain('cannot be detected')
+  },
+)
 
 /** Reads a file. `said` has its notes and its error. */
 async function read(

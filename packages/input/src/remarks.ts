@@ -9,7 +9,7 @@ const clearComment = /^\s*((#+|\/\/+|--)(\s+\S|\[?\{")|(#+|\/\/+)\s*$|\/\*+(\s|$
 const possibleComment = /^\s*(#|\/\/|\/\*|--)/
 
 /** `#` and `--` need white space on one side, because lines of logs begin with `[#|` or `[####`. */
-const quoteOrComment = /\\.|"|\/[/*]|<!--|\s(#|--)|(#{1,3}|--)\s(?=\S)/g
+const quoteOrComment = /\\.|"|\/[/*]|<!--|\s(#|--)|(?<![#-])(#+|--+)\s(?=\S)/g
 
 /** Comments that may have several lines. A pattern for files, such as `/*.log`, opens none. */
 const blockEnds = [

@@ -38,7 +38,7 @@ interface Fit extends TableShape {
 export function shapeOfTable(sample: string, isWhole: boolean): Fit | undefined {
   const [best, ...others] = fitsOf(sample, delimiters, isWhole)
   const [regular, second] = delimiters.flatMap((one) => regularFitOf(sample, one, isWhole) ?? [])
-  if (regular !== undefined && second === undefined) {
+  if (regular !== undefined && second === undefined && !endsFirstRow(sample, regular.delimiter)) {
     const rival = [best, ...others].find(
       (fit) => fit?.titles === 0 && fit.delimiter !== regular.delimiter,
     )
@@ -59,9 +59,12 @@ function regularFitOf(sample: string, delimiter: string, isWhole: boolean): Fit 
   const fits = ({ width, text }: SampleRow): boolean =>
     width === columns || (width === columns + 1 && text.endsWith(delimiter))
   if (columns === 1 || rows.length === 1 || !rows.every(fits)) return undefined
-  // A first line such as `Report,` may be a title.
-  if (rows[0]!.text.endsWith(delimiter)) return undefined
   return { delimiter, columns, titles: 0, rows: rows.length, misfits: 0 }
+}
+
+/** A first line such as `Report,` may be a title. */
+function endsFirstRow(sample: string, delimiter: string): boolean {
+  return rowsOf(sample, [delimiter], true)[0]?.text.endsWith(delimiter) ?? false
 }
 
 /**
@@ -134,7 +137,10 @@ export function looksLikeTable(start: Uint8Array): boolean {
 
 /** Returns the number of columns of a table whose delimiter is known. */
 export function columnsOfTable(sample: string, delimiter: string): number {
-  const best = regularFitOf(sample, delimiter, true) ?? fitsOf(sample, [delimiter], true)[0]
+  const regular = endsFirstRow(sample, delimiter)
+    ? undefined
+    : regularFitOf(sample, delimiter, true)
+  const best = regular ?? fitsOf(sample, [delimiter], true)[0]
   return (
     best?.columns ??
     dataRowsOf(sample, [delimiter], true).reduce((max, { width }) => Math.max(max, width), 1)
