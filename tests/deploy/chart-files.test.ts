@@ -84,6 +84,12 @@ describe('alerts and dashboard', async () => {
     expect(Math.min(...margins)).toBeGreaterThan(1)
   })
 
+  test('the failures of a new process count until the comparison with earlier values can see them', () => {
+    const rule = alerts.groups[0].rules.find(({ alert }: any) => alert === 'GoetheRequestsFail')
+    const minutes = Number(/offset (\d+)m/.exec(rule.expr)![1]) + parseInt(rule.for)
+    expect(rule.expr).toContain(`time() - process_start_time_seconds < ${minutes * 60}`)
+  })
+
   test('the component for kustomize has the same alerts', () => {
     const rule = parse(
       readFileSync(

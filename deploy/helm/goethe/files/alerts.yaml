@@ -88,6 +88,8 @@ groups:
             or goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}
               unless goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"} offset 10m
               and on (namespace, job, instance) up offset 10m == 1
+            or goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}
+              and on (namespace, job, instance) time() - process_start_time_seconds < 900
             or rate(goethe_requests_total{code=~"GOETHE_(INTERNAL|CORRUPT|WRITE_FAILED)"}[10m])
           ) > 0
         for: 5m
