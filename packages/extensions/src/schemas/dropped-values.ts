@@ -23,8 +23,12 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   const kept = new Set<string>()
   const spare = new Map<unknown, Map<string, number>>()
   const present = new Set<string>()
-  for (const { name, value } of leavesOf(output, present)) {
+  const given = new Set<string>()
+  const leaves = leavesOf(input, given)
+  for (const { name, value } of leavesOf(output, present, given)) {
     kept.add(name)
+    // An object that has lost all its fields does not stand for one of them.
+    if (value === empty && given.has(name)) continue
     const counts = spare.get(value) ?? new Map<string, number>()
     spare.set(value, counts.set(name, (counts.get(name) ?? 0) + 1))
   }
@@ -36,7 +40,7 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
     return true
   }
   // Values that have kept their fields come first, so that the result names the right one of two equal values.
-  const hidden = leavesOf(input)
+  const hidden = leaves
     .filter(({ name, value }) => !take(value, name))
     // Defaults may have filled it.
     .filter(({ name, value }) => value !== empty || !present.has(name))
@@ -48,15 +52,18 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   }
 }
 
-/** Adds the names of all fields to `names`, also of those with members. */
-function leavesOf(data: unknown, names?: Set<string>): Leaf[] {
+/**
+ * Adds the names of all fields to `names`, also of those with members. An object that occurs twice, such as a default,
+ * counts again only in the `given` fields.
+ */
+function leavesOf(data: unknown, names: Set<string>, given?: ReadonlySet<string>): Leaf[] {
   const leaves: Leaf[] = []
   // A transform may return a circle.
   const seen = new Set<unknown>()
   const visit = (value: unknown, name: string): void => {
     if (value === undefined) return
-    names?.add(name)
-    if (seen.has(value)) return
+    names.add(name)
+    if (seen.has(value) && given?.has(name) !== true) return
     if (value instanceof Date) return visit(value.toJSON(), name)
     if (!isObject(value)) return void leaves.push({ name, value })
     seen.add(value)

@@ -330,6 +330,7 @@ describe('the default warns about a stripped password', () => {
     ['within JSON text', parsed.pipe(user), JSON.stringify(ada), 'data'],
     ['in the key of an empty object', user, { name: 'Ada', keys: { k: {} } }, 'data.keys.k'],
     ['in the key of an empty list', z.object({}), { k: [] }, 'data.k'],
+    ['in the only key of an object', z.object({ a: z.object({}) }), { a: { k: [] } }, 'data.a.k'],
     [
       'that equals a default',
       user.extend({ level: z.string().default('secret') }),
@@ -428,5 +429,11 @@ test('an empty value that is kept, filled or renamed gives no warning', async ()
     z.object({ list }).transform((data) => ({ all: data.list })),
     { list: [] },
   )
+  expect(warn).not.toHaveBeenCalled()
+})
+
+test('a default that several rows share gives no warning', async () => {
+  const options = z.object({ by: z.array(z.string()) }).default({ by: ['mail'] })
+  await store(z.array(z.object({ options })), [{}, {}])
   expect(warn).not.toHaveBeenCalled()
 })
