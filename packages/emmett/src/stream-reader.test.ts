@@ -48,3 +48,18 @@ test('a stream that comes and goes during a read does not exist', async () => {
   const read = await getGoetheEventStore(log).readStream('account')
   expect(read).toEqual({ events: [], currentStreamVersion: 0n, streamExists: false })
 })
+
+test('a read ends although a trim overtakes each attempt', async () => {
+  await using log = await memoryLog()
+  await log.append('account', new Array(10).fill({ type: 'Paid' }))
+  const read = log.read.bind(log)
+  let before = 1
+  vi.spyOn(log, 'read').mockImplementation((topic, options) => {
+    const reader = read(topic, options)
+    const toArray = reader.toArray.bind(reader)
+    reader.toArray = () => log.trim('account', { before: ++before }).then(toArray)
+    return reader
+  })
+  const found = await getGoetheEventStore(log).readStream('account', { maxCount: 1n })
+  expect(found).toMatchObject({ currentStreamVersion: 3n, events: [{ type: 'Paid' }] })
+})

@@ -18,6 +18,8 @@ interface StreamState {
   readonly lastId: bigint | undefined
 }
 
+const overtakenReadsMax = 3
+
 /** Reads the streams of a log. */
 export class StreamReader {
   readonly #log: BasicLogApi
@@ -45,7 +47,7 @@ export class StreamReader {
     evolve: (state: State, event: GoetheReadEvent<EventType>) => State,
   ): Promise<StreamState & { state: State }> {
     let before: StreamState | undefined
-    for (;;) {
+    for (let overtaken = 0; ;) {
       let state = initialState()
       const last = await this.#readEvents(streamName, options, (event) => {
         state = evolve(state, event)
@@ -53,7 +55,11 @@ export class StreamReader {
       let stream: StreamState
       if (last !== undefined) {
         before = undefined
-        if (!(await this.#stillHas(streamName, last.id))) continue
+        if (!(await this.#stillHas(streamName, last.id))) {
+          // Steady trims overtake each read. Unlike a deletion, they leave the stream its version.
+          if (++overtaken < overtakenReadsMax) continue
+          if ((await this.current(streamName)).version < last.sequence) continue
+        }
         stream = stateAt(last)
       } else if (before !== undefined) {
         stream = before

@@ -69,7 +69,10 @@ export class Basis<State> {
     const reader = this.read('local', from)
     const events = await this.load(reader, from)
     // A known event stands only for its own topic.
-    if (this.#head.topics.size > 1 && !(await this.#isIntact(this.#head, reader))) {
+    if (
+      this.#head.topics.size > 1 &&
+      (await this.#endNow(this.#head, reader)) !== this.#head.lastId
+    ) {
       return this.confirm()
     }
     // The read begins with a known event. Without it, the history was removed, redacted or restored.
@@ -122,7 +125,11 @@ export class Basis<State> {
         return events
       const head = new ReadHead()
       for (const event of events) head.add(event)
-      if (await this.#isIntact(head, reader)) return events
+      const keptId = await this.#endNow(head, reader)
+      if (keptId === head.lastId) return events
+      // A topic with steady trims loses its first event before each check. The sequences prove that none was skipped.
+      if (reads > 1 && areConsecutive(events) && events.some(({ id }) => id === keptId))
+        return events
       if (reads >= this.#readsMax) {
         throw new GoetheError(
           'GOETHE_CONFLICT',
@@ -136,15 +143,14 @@ export class Basis<State> {
     }
   }
 
-  /** Whether the log still has these events. */
-  async #isIntact({ firstId, lastId, length }: ReadHead, reader: EventReader): Promise<boolean> {
-    if (length === 0) return true
+  /** The id with which the head ends if it is read again. That is its `lastId` if the log still has its events. */
+  async #endNow({ firstId, length }: ReadHead, reader: EventReader): Promise<bigint | undefined> {
+    if (length === 0) return undefined
     const { match, signal } = this.#options
     // A client may ask another member next, which has not seen the removal.
     const consistency: Consistency = isLocal(reader) ? 'local' : 'linearizable'
     const options = { match, from: firstId, limit: length, consistency, signal }
-    const kept = await this.#log.read(this.topics, options).toArray()
-    return kept[length - 1]?.id === lastId
+    return (await this.#log.read(this.topics, options).toArray())[length - 1]?.id
   }
 
   /** Returns false if there was no event to add. */
@@ -178,6 +184,11 @@ function isLocal(reader: EventReader): boolean {
 
 function hasGap(events: readonly LogEvent[]): boolean {
   return events.length > 0 && events.at(-1)!.sequence - events[0]!.sequence >= events.length
+}
+
+function areConsecutive(events: readonly LogEvent[]): boolean {
+  const { topic, sequence } = events[0]!
+  return events.every((event, at) => event.topic === topic && event.sequence === sequence + at)
 }
 
 function checkState<State>(name: string, state: State): State {
