@@ -106,8 +106,8 @@ export const mutants: Mutant[] = [
     name: 'decide keeps events of a topic that was deleted during its read',
     promise: 'Decisions miss no event',
     file: 'packages/core/src/decide/basis.ts',
-    before: 'return kept[length - 1]?.id === lastId',
-    after: 'return kept[length - 1]?.id !== 0n',
+    before: 'if (keptId === head.lastId) return events',
+    after: 'if (keptId !== undefined || events.length === 0) return events',
     tests: ['packages/core/src/decide/decide.test.ts'],
   },
   {
