@@ -11,7 +11,7 @@ export const mutants: Mutant[] = [
     before: 'if (!guard.confirms(key, isFound, intact)) await',
     after: 'if (isFound && !guard.confirms(key, isFound, intact)) await',
     tests,
-    title: 'keeps the values',
+    title: 'reports a lost block',
   },
   {
     name: 'a read that ends at once skips the check of its table',
