@@ -195,8 +195,10 @@ export function lifecycleTests({ group, test }: Suite): void {
 
 /** Makes every batch of the database's root fail until it is taken back. */
 function failWrites(database: TestDatabase): () => void {
-  const root: { batch: unknown } = rootOf(database).root
-  const own = Object.getOwnPropertyDescriptor(root, 'batch')
+  const root: { batch: unknown; writeNow?: unknown } = rootOf(database).root
+  const own = Object.getOwnPropertyDescriptors(root)
+  // A store that can write at once would need no batch.
+  root.writeNow = () => false
   const batch = root.batch as (...args: unknown[]) => { write(): Promise<void> }
   root.batch = (...args: unknown[]) => {
     const chained = batch.apply(root, args)
@@ -204,7 +206,9 @@ function failWrites(database: TestDatabase): () => void {
     return chained
   }
   return () => {
-    if (own === undefined) delete (root as { batch?: unknown }).batch
-    else Object.defineProperty(root, 'batch', own)
+    for (const name of ['batch', 'writeNow']) {
+      if (own[name] === undefined) Reflect.deleteProperty(root, name)
+      else Object.defineProperty(root, name, own[name])
+    }
   }
 }

@@ -58,7 +58,7 @@ test('a read ends although a trim overtakes each attempt', async () => {
     const reader = read(topic, options)
     const toArray = reader.toArray.bind(reader)
     reader.toArray = () => log.trim('account', { before: ++before }).then(toArray)
-    return reader
+    return reader as never
   })
   const found = await getGoetheEventStore(log).readStream('account', { maxCount: 1n })
   expect(found).toMatchObject({ currentStreamVersion: 3n, events: [{ type: 'Paid' }] })

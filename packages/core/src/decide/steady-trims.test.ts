@@ -14,7 +14,7 @@ it('a decision ends on a topic that gains and loses an event before each read', 
       await log.trim('prices', { before: lastSequence - 9 })
       return toArray()
     }
-    return reader
+    return reader as never
   })
   const count = { in: 'prices', initial: () => 0, evolve: (sum: number) => sum + 1, attemptsMax: 5 }
   expect((await decide(log, 'orders', count, () => [])).state).toBe(10)

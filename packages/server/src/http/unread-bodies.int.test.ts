@@ -58,7 +58,7 @@ test('a client whose chunks never end has 30 seconds too', async () => {
   const answered = once(socket, 'data')
   socket.write(`${(40 * mebibyte.length).toString(16)}\r\n`)
   await send(socket, mebibyte, 18)
-  await answered
+  expect(String((await answered)[0])).toMatch(/^HTTP\/1\.1 4\d\d /)
   // The server may reset a connection whose last bytes it has not read.
   const closed = once(socket, 'close').catch(() => undefined)
   clock.advance(30_000)
