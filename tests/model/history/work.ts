@@ -21,11 +21,6 @@ interface NotedDelivery {
   /** From when the instance asked for it until it came. */
   readonly span: Span
   ack: Span
-  /**
-   * A crash before the cursor's next write makes it 'doubtful'. Its event counts as new only once the log has
-   * 'reported' that it gives up a query.
-   */
-  state: 'unstored' | 'stored' | 'doubtful' | 'reported'
 }
 
 export class Work {
@@ -38,26 +33,8 @@ export class Work {
   ) {}
 
   note(event: LogEvent, match: EventQuery | undefined, span: Span): NotedDelivery {
-    this.deliveries.push({ event, match, span, ack: never, state: 'unstored' })
+    this.deliveries.push({ event, match, span, ack: never })
     return this.deliveries.at(-1)!
-  }
-
-  /** A write of the cursor has all deliveries that came before it. */
-  noteWrite(span: Span): void {
-    for (const one of this.deliveries)
-      if (one.state === 'unstored' && isBefore(one.span, span)) one.state = 'stored'
-  }
-
-  /** Call this when the instances of a round have ended. Without a crash, they have stored their deliveries. */
-  noteEnd(hasCrashed: boolean): void {
-    for (const one of this.deliveries)
-      if (one.state === 'unstored') one.state = hasCrashed ? 'doubtful' : 'stored'
-  }
-
-  /** The log has emitted `consumerNarrowed`. */
-  noteNarrowed(after: bigint): void {
-    for (const one of this.deliveries)
-      if (one.state === 'doubtful' && one.event.id > after) one.state = 'reported'
   }
 
   judge({ event: got, match, span }: NotedDelivery): void {
@@ -76,8 +53,7 @@ export class Work {
     for (const event of this.history.present) {
       const deliveries = this.#deliveriesOf(event)
       // The consumer passes over an event if none of its present instances wants it.
-      const isBegun =
-        deliveries.some(({ state }) => state !== 'reported') && event.redacted === never
+      const isBegun = deliveries.length > 0 && event.redacted === never
       if (!event.staysIn(this.#wanted(isBegun ? wide : narrow), never)) continue
       const letter = this.#lettersOf(event).at(-1)
       const isDropped = letter !== undefined && !this.#wentBack(letter)

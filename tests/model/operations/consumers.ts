@@ -3,7 +3,6 @@ import {
   type ConsumerApi,
   type ConsumerOptions,
   type Delivery,
-  type EventLog,
   type EventLogApi,
   isGoetheError,
 } from '@goethe/core'
@@ -18,7 +17,6 @@ const tooLate = ['GOETHE_DELIVERY_EXPIRED', 'GOETHE_FENCED', 'GOETHE_CLOSED'] as
 export class Consumers {
   readonly #works: Work[]
   #replayed = 0
-  #heard: EventLog | undefined
 
   constructor(private readonly world: World) {
     const { random, choose, history } = world
@@ -53,7 +51,6 @@ export class Consumers {
       retryDelayMs: random.pick([0, 5, 1000]),
       ...(random.chance(0.8) && { maxAttempts: random.int(1, 2), deadLetter: deadLetterTopic }),
     }
-    this.#listen()
     const stop = this.#instance(work, options, async (delivery, consumer) => {
       await world.pause(0.3)
       if (--left === 0) return consumer.close().then(() => undefined)
@@ -61,12 +58,7 @@ export class Consumers {
       if (random.chance(0.05)) return undefined
       return random.chance(failures) ? 'nack' : 'ack'
     })
-    const { round, way } = world
-    round.stops.push(() => {
-      const hasCrashed = way.hasCrashed === true || round.hasOtherDirectory
-      round.judges.push(() => work.noteEnd(hasCrashed))
-      return stop()
-    })
+    world.round.stops.push(stop)
     await world.pause(0.85)
   }
 
@@ -132,14 +124,6 @@ export class Consumers {
     }
   }
 
-  #listen(): void {
-    if (this.#heard === this.world.way.embedded) return
-    this.#heard = this.world.way.embedded
-    this.#heard?.on('consumerNarrowed', ({ consumer, after }) => {
-      this.#works.find((work) => work.consumer.name === consumer)?.noteNarrowed(after)
-    })
-  }
-
   async #untilIdle({ consumer }: Work, lag: () => Promise<number>): Promise<void> {
     const { world } = this
     const { topics, name, wide: match, orderBy } = consumer
@@ -180,9 +164,7 @@ export class Consumers {
       const answer = async (): Promise<void> => {
         // Errors often quote the data.
         const call = decided === 'ack' ? delivery.ack() : delivery.nack({ error: event.text() })
-        if ((await orCode(call, ...tooLate)) !== undefined) return
-        span.ended = world.now()
-        work.noteWrite(span)
+        if ((await orCode(call, ...tooLate)) === undefined) span.ended = world.now()
       }
       answers.push(world.attempt('acknowledgement', answer))
       if (world.random.chance(0.3)) await answers.at(-1)

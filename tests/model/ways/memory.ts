@@ -20,10 +20,6 @@ export class MemoryWay implements Way {
     return this.log
   }
 
-  get hasCrashed(): boolean {
-    return this.#level.isBroken
-  }
-
   async interrupt(): Promise<void> {
     if (this.options.random.chance(0.7)) this.crash()
     await this.log.close()

@@ -25,7 +25,6 @@ class SearchableLevel extends SegmentLevel<Uint8Array, Uint8Array> {
 export class SegmentsWay implements Way {
   readonly largeShare: number
   log!: EventLog
-  hasCrashed = false
   readonly #directory = mkdtempSync(join(tmpdir(), 'goethe-model-'))
   #disk: Disk | undefined
   #speed: Disposable | undefined
@@ -107,7 +106,6 @@ export class SegmentsWay implements Way {
     this.#speed = simulateSpeed(this.options.random)
     this.log = await open()
     this.#mustClose = true
-    this.hasCrashed = false
   }
 
   #removeIndex(): void {
@@ -115,7 +113,6 @@ export class SegmentsWay implements Way {
   }
 
   #kill(): Promise<void> {
-    this.hasCrashed = true
     return this.#disk!.halt(() => this.#closeLog())
   }
 

@@ -24,8 +24,6 @@ export interface Way {
   readonly damageable?: Damageable
   /** The share of events that are large, besides the few that each seed has. */
   readonly largeShare?: number
-  /** True from a crash until `reopen`. Only ways whose callers use the embedded log tell that. */
-  readonly hasCrashed?: boolean
   /** Whether the disk would have this text after a loss of power. */
   isDurable?(text: string): boolean
   /** Strikes in the middle of calls, which may fail until `reopen`. */
