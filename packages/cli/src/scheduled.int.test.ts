@@ -22,7 +22,9 @@ const keys = async (...args: string[]) =>
 
 test('lists the waiting events, and leaves an overdue one in its directory', async () => {
   const { stdout, stderr } = await goethe('scheduled', '--text', '--limit', '1')
-  expect(stdout).toMatch(/^DUE +TOPIC +KEY +TYPE +UNLESS +PAYLOAD\n.* mails +overdue +no +late\n$/)
+  expect(stdout).toMatch(
+    /^DUE +TOPIC +KEY +TYPE +UNLESS +REPEATS +PAYLOAD\n.* mails +overdue +no +no +late\n$/,
+  )
   expect(stderr).toContain('More events wait')
   expect([await keys(), await keys('orders')]).toEqual([['overdue', 'expire'], ['expire']])
 })
@@ -35,4 +37,13 @@ test('removes one event, or all with their topic', async () => {
   expect(await keys()).toEqual(['overdue'])
   expect((await goethe('delete', 'mails', '--yes')).stderr).toContain('the waiting events')
   expect(await keys()).toEqual([])
+})
+
+test('runs one event now, and no other', async () => {
+  const run = (...more: string[]) =>
+    goethe('scheduled', 'orders', '--key', 'expire', '--run', ...more)
+  expect(await run('--remove')).toMatchObject({ code: 2 })
+  expect(jsonLines((await run('--json')).stdout)).toMatchObject([{ outcome: 'appended' }])
+  expect((await run()).stderr).toContain('No event waits as expire')
+  expect(await keys()).toEqual(['overdue'])
 })

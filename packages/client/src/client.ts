@@ -38,6 +38,7 @@ import type {
   ReplayResult,
   ReportOptions,
   Retention,
+  RunOutcome,
   ScheduleOptions,
   ScheduledOptions,
   SeekOptions,
@@ -193,6 +194,12 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
     return this.#operate('scheduled', [topics, options]).catch((error: unknown) => {
       throw isUnknownMethod(error) ? unknownToServer('scheduled events') : error
+    })
+  }
+
+  runScheduled(topic: string, position: string): Promise<RunOutcome> {
+    return this.#operate('runScheduled', [topic, position]).catch((error: unknown) => {
+      throw isUnknownMethod(error) ? unknownToServer("'runScheduled'") : error
     })
   }
 

@@ -1,8 +1,9 @@
 import type { EventLogApi } from '../src/api/api.js'
 import type { ScheduleOptions } from '../src/api/append-api.js'
 import type { TopicSelector } from '../src/api/read-api.js'
-import type { LogEvent } from '../src/api/log-event.js'
 import { assert, assertArgumentError, assertEqual, assertRejects } from './assert.js'
+import { recurrenceTests, runTests } from './schedule-occurrences.js'
+import { appended, settle } from './schedule-waits.js'
 import type { Suite } from './suite.js'
 import { assertSound, eventsOf, noise, range, texts } from './support.js'
 
@@ -10,26 +11,8 @@ const dayMs = 86_400_000
 const later = new Date('2400-01-01')
 const withClock = { needs: ['clock'] } as const
 
-/** Waits until there are so many events. */
-function appended(log: EventLogApi, topics: TopicSelector, limit: number): Promise<LogEvent[]> {
-  return collect(log.read(topics, { follow: true, limit }))
-}
-
-async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]> {
-  const all: Item[] = []
-  for await (const item of items) all.push(item)
-  return all
-}
-
 async function keysOf(log: EventLogApi, topics: TopicSelector = '*'): Promise<string[]> {
   return (await log.scheduled(topics)).map(({ key }) => key)
-}
-
-/** Waits for an event that is due now, and so for all that were due before. */
-async function settle(log: EventLogApi): Promise<void> {
-  const before = (await eventsOf(log, 'settled')).length
-  await log.schedule('settled', 'now', { key: 'now', delayMs: 0 })
-  await appended(log, 'settled', before + 1)
 }
 
 export function scheduleTests(suite: Suite): void {
@@ -39,6 +22,8 @@ export function scheduleTests(suite: Suite): void {
     appendTests(suite)
     listTests(suite)
     upkeepTests(suite)
+    recurrenceTests(suite)
+    runTests(suite)
   })
 }
 

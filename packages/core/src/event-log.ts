@@ -46,11 +46,11 @@ import type {
 } from './api/upkeep-api.js'
 import type { HistoryOptions, HistoryResult } from './api/history-api.js'
 import { checkHistory } from './arguments/history-options.js'
-import type { ScheduledOptions } from './api/schedule-api.js'
+import type { RunOutcome, ScheduledOptions } from './api/schedule-api.js'
 import type { WaitingEvent } from './api/waiting-event.js'
 import { optionsToSchedule } from './append/schedule-check.js'
 import { isGoetheError } from './errors.js'
-import { listWaiting } from './schedule/waiting-list.js'
+import { checkRunScheduled, listWaiting } from './schedule/waiting-list.js'
 import { checkOptions, checkSignal } from './arguments/arguments.js'
 import { checkConsistencyOptions } from './arguments/consistency.js'
 import { Consumer } from './consumer/consumer.js'
@@ -220,6 +220,12 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   async scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]> {
     this.#assertOpen()
     return listWaiting(this.#parts.store, topics, options)
+  }
+
+  async runScheduled(topic: string, position: string): Promise<RunOutcome> {
+    checkRunScheduled(topic, position)
+    this.#assertWritable()
+    return this.#parts.dueTimer.runNow(position)
   }
 
   /**

@@ -9,7 +9,7 @@ export {
 } from './errors.js'
 export { LogEvent, type Redaction } from './api/log-event.js'
 export type { WaitingEvent } from './api/waiting-event.js'
-export type { ScheduledOptions } from './api/schedule-api.js'
+export type { Occurrence, Recurrence, RunOutcome, ScheduledOptions } from './api/schedule-api.js'
 export type { ScheduleClock } from './schedule/schedule-clock.js'
 export { decide } from './decide/decide.js'
 export { systemClock } from './clock.js'

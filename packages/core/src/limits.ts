@@ -385,6 +385,15 @@ export const scheduleChangesMax = 10_000
 export const scheduleTimeMsMax = Date.UTC(2500, 0, 1)
 export const scheduleDelayMsMax = 100 * 365 * 24 * 60 * 60_000
 
+/** The shortest interval of a recurring event, as that of a cron pattern. Each occurrence costs a write. */
+export const scheduleEveryMsMin = 1000
+
+/** Different cron patterns of one append, and those that a log keeps parsed. Each takes 0.2 ms and 80 kB. */
+export const cronPatternsMax = 100
+
+/** The metadata of a recurring event. The rest of `metadataBytesMax` is for `occurrence`. */
+export const recurringMetadataBytesMax = 63 * 1024
+
 /** Records of waiting events that an append reads at a time, to replace them. */
 export const waitingReadsMax = 256
 

@@ -8,6 +8,9 @@ const foundNoPayloads = 'got an empty array'
 /** The end of the refusal of each version that skips a list of topics in a condition. */
 const foundNoTopic = "at least one character; got ''"
 
+/** The end of the refusal of each version that skips the recurrence of a scheduled event. */
+const foundNoTime = "has either 'at' or 'delayMs'"
+
 /** Part of the conflict of each version that skips the field `exists`, and sees only its `last_id`. */
 const expectedNoEvent = 'was expected at event 0,'
 
@@ -33,6 +36,7 @@ export function explainRefusal(
   if (message.endsWith(foundNoTopic) && appends.some(({ unless }) => Array.isArray(unless?.in))) {
     return unknownToServer('lists of topics', who, error)
   }
+  if (message.endsWith(foundNoTime)) return unknownToServer("'cron' and 'everyMs'", who, error)
   if (!message.endsWith(foundNoPayloads)) return error
   if (appends.some(({ changes }) => changes !== undefined))
     return unknownToServer('scheduled events', who, error)

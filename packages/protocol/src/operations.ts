@@ -49,7 +49,7 @@ import * as messages from './messages.js'
 import { notEmpty } from './not-empty.js'
 import { throwRedactError, unknownToServer } from './older-server.js'
 import { type Operation, type OperationName, operation } from './operation.js'
-import { scheduledOperation } from './scheduled-operation.js'
+import { runScheduledOperation, scheduledOperation } from './scheduled-operation.js'
 import { eventLogMethods as methods } from './service.js'
 import { projectionOperations } from './projection-operations.js'
 
@@ -189,6 +189,7 @@ const table = {
   }),
 
   scheduled: scheduledOperation,
+  runScheduled: runScheduledOperation,
 
   ...projectionOperations,
 

@@ -21,6 +21,8 @@ const sent = appendToSend(
         delayMs: 2 ** 40,
         unless: { match: { tags: ['t'] }, after: 7n },
       },
+      { key: 'c', event: payload, cron: '@daily' },
+      { key: 'e', event: payload, everyMs: 2 ** 40 },
     ],
     unschedule: [{ key: 'old' }],
   }),
@@ -47,6 +49,8 @@ const message = create(AppendRequestSchema, {
         after: 7n,
       },
     },
+    { topic: 'a', key: 'c', event: { payload }, recurrence: { cron: '@daily', timeZone: 'UTC' } },
+    { topic: 'a', key: 'e', event: { payload }, recurrence: { everyMs: 2n ** 40n } },
   ],
   unschedule: [{ topic: 'a', key: 'old' }],
 })
@@ -71,4 +75,6 @@ it('the refusal of an earlier server says what it lacks', () => {
     'An append needs at least one event; got an empty array',
   )
   expect(explainRefusal(refusal, [sent]).message).toContain('does not know scheduled events')
+  const noTime = new GoetheError(refusal.code, "A scheduled event has either 'at' or 'delayMs'")
+  expect(explainRefusal(noTime, [sent]).message).toContain("does not know 'cron' and 'everyMs'")
 })

@@ -1,7 +1,7 @@
-/** The operation that lists waiting events. */
+/** The operations that list waiting events, and run one. */
 import { create } from '@bufbuild/protobuf'
-import type { ConflictingEvents } from '@goethe/core'
-import { WaitingEvent, checkQuery, checkScheduled } from '@goethe/core/contract'
+import type { ConflictingEvents, Recurrence } from '@goethe/core'
+import { WaitingEvent, checkQuery, checkRunScheduled, checkScheduled } from '@goethe/core/contract'
 import { attributesOf } from './attribute-fields.js'
 import {
   consistencyFromMessage,
@@ -43,6 +43,25 @@ export const scheduledOperation = operation('scheduled', eventLogMethods.listSch
   result: ({ events }) => events.map(waitingFromMessage),
 })
 
+export const runScheduledOperation = operation('runScheduled', eventLogMethods.runScheduled, {
+  kind: 'append',
+  request(topic, position) {
+    checkRunScheduled(topic, position)
+    return create(messages.RunScheduledRequestSchema, { topic, position })
+  },
+  async serve(log, { topic, position }) {
+    const outcome = await log.runScheduled(topic, position)
+    return create(messages.RunScheduledResponseSchema, {
+      found: outcome !== 'gone',
+      appended: outcome === 'appended',
+    })
+  },
+  result({ found, appended }) {
+    if (!found) return 'gone'
+    return appended ? 'appended' : 'skipped'
+  },
+})
+
 function waitingToMessage(waiting: WaitingEvent): messages.WaitingEvent {
   const { topic, key, at, position, payload, type = '', tags, attributes, unless } = waiting
   return create(messages.WaitingEventSchema, {
@@ -51,6 +70,7 @@ function waitingToMessage(waiting: WaitingEvent): messages.WaitingEvent {
     atMs: BigInt(at.getTime()),
     position,
     event: { payload, type, tags: [...tags], metadata: attributes?.metadataJson ?? '' },
+    ...(waiting.recurrence && { recurrence: recurrenceToMessage(waiting.recurrence) }),
     ...(unless !== undefined && {
       unless: {
         match: queryToMessage(checkQuery(unless.match)),
@@ -72,6 +92,7 @@ function waitingFromMessage(message: messages.WaitingEvent): WaitingEvent {
     payload,
     attributes: attributesOf(type, tags, metadata),
     unless: unless && conditionFromMessage(unless),
+    recurrence: message.recurrence && recurrenceFromMessage(message.recurrence),
   })
 }
 
@@ -81,4 +102,16 @@ function conditionFromMessage({
   after,
 }: messages.ConflictingEvents): ConflictingEvents {
   return { match: queryFromMessage(match), in: readTopicsFromMessage(topics), after }
+}
+
+function recurrenceToMessage({
+  cron = '',
+  timeZone = '',
+  everyMs = 0,
+}: Recurrence): messages.Recurrence {
+  return create(messages.RecurrenceSchema, { cron, timeZone, everyMs: BigInt(everyMs) })
+}
+
+function recurrenceFromMessage({ cron, timeZone, everyMs }: messages.Recurrence): Recurrence {
+  return cron === '' ? { everyMs: Number(everyMs) } : { cron, timeZone }
 }

@@ -39,7 +39,7 @@ it.for(logFeatures)('reads a log with %s, before and after an upgrade', async (f
   await using folder = await tempFolder()
   await cp(join(fixtures, feature, 'log'), folder.path, { recursive: true })
   for (const upgrade of [false, true]) {
-    await using log = await openLog(folder.path, { upgrade })
+    await using log = await openLog(folder.path, { upgrade, holdScheduled: true })
     expect(await contentOf(log)).toEqual(await expectedOf(feature))
   }
 })
@@ -48,7 +48,7 @@ it.for(logFeatures.filter((feature) => featureFacts[feature].isExported))(
   'imports an export with %s',
   async (feature) => {
     await using folder = await tempFolder()
-    await using log = await openLog(folder.path)
+    await using log = await openLog(folder.path, { holdScheduled: true })
     await log.importFrom(createReadStream(join(fixtures, feature, 'export')))
     expect(await contentOf(log)).toEqual(await expectedOf(feature))
   },

@@ -32,6 +32,7 @@ export type Methods = [
       schedule: 'schedule'
       unschedule: 'schedule'
       scheduled: 'scheduled'
+      runScheduled: 'schedule'
       appendDue: 'appendDue'
       read: 'read'
       seek: 'seek'

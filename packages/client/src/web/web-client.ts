@@ -32,6 +32,7 @@ import type {
   ReplayResult,
   ReportOptions,
   Retention,
+  RunOutcome,
   ScheduleOptions,
   ScheduledOptions,
   SeekOptions,
@@ -169,6 +170,12 @@ export class WebClient implements WebLogApi {
     const query = { ...checkScheduled(topics, options), ...topicsQuery(checkSelector(topics)) }
     const { events } = await this.#call<{ events: WaitingJson[] }>({ path: '/scheduled', query })
     return events.map(waitingOfJson)
+  }
+
+  async runScheduled(topic: string, position: string): Promise<RunOutcome> {
+    this.#assertOpen()
+    const path = `${pathOf(topic)}/run-scheduled`
+    return (await this.#post<{ outcome: RunOutcome }>(path, { position })).outcome
   }
 
   read<Shape extends EventShape = never>(

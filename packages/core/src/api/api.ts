@@ -23,7 +23,7 @@ import type {
   SeekOptions,
   TopicSelector,
 } from './read-api.js'
-import type { ScheduledOptions } from './schedule-api.js'
+import type { RunOutcome, ScheduledOptions } from './schedule-api.js'
 import type {
   HistogramBucket,
   HistogramOptions,
@@ -96,6 +96,11 @@ export interface EventLogApi {
    * empty page is the end.
    */
   scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]>
+  /**
+   * Appends the waiting event with this `position` now instead of at its time, if its `unless` allows that. A
+   * recurring event then waits for the following occurrence, at another position. So a repeated call does nothing.
+   */
+  runScheduled(topic: string, position: string): Promise<RunOutcome>
   /**
    * Reads one topic, or several in the order of the log: a list, those with a prefix, or all. That
    * includes topics that are created later. Reads nothing until it is iterated; each iteration starts anew. A topic that does not

@@ -75,20 +75,26 @@ export interface ConflictingEvents {
   readonly after?: bigint | undefined
 }
 
-/** When the log appends a scheduled event. It has either `at` or `delayMs`. */
+/** When the log appends a scheduled event. It has one of `at`, `delayMs`, `cron` and `everyMs`. */
 export interface ScheduleOptions {
   /**
    * Names the event within its topic while it waits, in 1 to 255 bytes. It replaces a waiting event with the
-   * same key.
+   * same key. With the same `cron` and `timeZone`, or the same `everyMs`, it keeps that event's time.
    */
   readonly key: string
   /** The time. An event whose time has passed is appended at once. */
   readonly at?: Date | undefined
   /** Milliseconds from the moment at which the log stores it, by the log's clock. */
   readonly delayMs?: number | undefined
+  /** Repeats the event by a pattern, such as '30 2 * * *'. `metadata.occurrence` tells each one's time. */
+  readonly cron?: string | undefined
+  /** The time zone of `cron`, such as 'Europe/Berlin'. Default: 'UTC'. */
+  readonly timeZone?: string | undefined
+  /** Repeats the event at this interval of at least 1,000 milliseconds, first after one interval. */
+  readonly everyMs?: number | undefined
   /**
    * The log drops the event if there is such an event when it is due. The default of `in` is the topic of the
-   * scheduled event. Default: none.
+   * scheduled event. A recurring event skips that occurrence, and waits for the next. Default: none.
    */
   readonly unless?: ConflictingEvents | undefined
 }

@@ -1,6 +1,7 @@
 import type { ConflictingEvents } from './append-api.js'
 import type { EventAttributes } from './event-attributes.js'
 import { LogEvent } from './log-event.js'
+import type { Recurrence } from './schedule-api.js'
 
 interface WaitingFields {
   topic: string
@@ -10,6 +11,7 @@ interface WaitingFields {
   payload: Uint8Array
   attributes: EventAttributes | undefined
   unless: ConflictingEvents | undefined
+  recurrence?: Recurrence | undefined
 }
 
 /** An event that is scheduled and not appended yet. */
@@ -18,16 +20,27 @@ export class WaitingEvent {
   readonly key: string
   /** The log appends it at this time, or as soon as it can afterwards. */
   readonly at: Date
-  /** Its place in the list of waiting events, for the option `after`. */
+  /** Its place in the list of waiting events, for the option `after` and for `runScheduled`. */
   readonly position: string
   readonly type: string | undefined
   readonly tags: readonly string[]
   readonly payload: Uint8Array
   /** A server leaves it out for a caller that may not read its topics. */
   readonly unless: ConflictingEvents | undefined
+  /** Undefined if the event comes once. */
+  readonly recurrence: Recurrence | undefined
   readonly #event: LogEvent
 
-  constructor({ topic, key, at, position, payload, attributes, unless }: WaitingFields) {
+  constructor({
+    topic,
+    key,
+    at,
+    position,
+    payload,
+    attributes,
+    unless,
+    recurrence,
+  }: WaitingFields) {
     this.topic = topic
     this.key = key
     this.at = at
@@ -36,6 +49,7 @@ export class WaitingEvent {
     this.tags = attributes?.tags ?? []
     this.payload = payload
     this.unless = unless
+    this.recurrence = recurrence
     this.#event = new LogEvent(0n, 0, topic, payload, attributes)
   }
 
@@ -60,7 +74,7 @@ export class WaitingEvent {
 
   /** What `JSON.stringify` writes. The HTTP API uses the same form. */
   toJSON(): object {
-    const { topic, key, at, position, unless } = this
+    const { topic, key, at, position, unless, recurrence } = this
     const { type, tags, metadata, payload, payloadBase64 } = this.#event.toJSON()
     const condition = unless && { ...unless, after: String(unless.after) }
     return {
@@ -69,6 +83,7 @@ export class WaitingEvent {
       at,
       position,
       unless: condition,
+      recurrence,
       type,
       tags,
       metadata,

@@ -2,6 +2,7 @@ import type { ConflictingEvents, Expectation, ProducerSequence } from '../api/ap
 import type { CheckedQuery } from '../arguments/event-query.js'
 import type { CheckedTopics } from '../arguments/position.js'
 import type { EventAttributes } from '../api/event-attributes.js'
+import type { Recurrence } from '../api/schedule-api.js'
 
 /** The events that prevent an append. */
 export interface CheckedConflict {
@@ -17,13 +18,14 @@ export interface WaitingName {
   key: string
 }
 
-/** An event to schedule. It has either `atMs` or `delayMs`. */
+/** An event to schedule. It has one of `atMs`, `delayMs` and `recurrence`. */
 export interface CheckedSchedule extends WaitingName {
   payload: Uint8Array
   attributes: EventAttributes | undefined
   /** UNIX milliseconds. */
   atMs: number | undefined
   delayMs: number | undefined
+  recurrence?: Recurrence | undefined
   unless: ConflictingEvents | undefined
 }
 

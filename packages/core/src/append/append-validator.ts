@@ -13,6 +13,7 @@ import { checkConflict } from './conflict-check.js'
 import { checkEvents } from './new-event.js'
 import { bytesOfChanges, checkScheduleChanges, scheduledBytes } from './schedule-check.js'
 import { ArgumentError, GoetheError } from '../errors.js'
+import { featuresToWait } from '../format/waiting-record.js'
 import { futureTimeMsMax, queueBytesPerPayload, waitingBytesMax } from '../limits.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { plainCopy } from '../arguments/plain-copy.js'
@@ -91,10 +92,11 @@ export class AppendValidator {
 
   #scheduleRefusal({ added }: ScheduleChanges): GoetheError | undefined {
     for (const one of added) {
-      const { topic, payload, attributes } = one
-      const kept =
-        this.#format.refusal('schedules') ?? (attributes && this.#format.refusal('attributes'))
-      if (kept !== undefined) return kept
+      const { topic, payload } = one
+      for (const feature of featuresToWait(one)) {
+        const refusal = this.#format.refusal(feature)
+        if (refusal !== undefined) return refusal
+      }
       const bytes = scheduledBytes(one)
       if (bytes > waitingBytesMax) return tooLargeToWait(topic, bytes)
       if (payload.length > this.#eventBytesMax)

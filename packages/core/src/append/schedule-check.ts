@@ -8,6 +8,7 @@ import type {
   ScheduleOptions,
   UnscheduleEntry,
 } from '../api/append-api.js'
+import type { Recurrence } from '../api/schedule-api.js'
 import { checkOptions } from '../arguments/arguments.js'
 import { checkLabel } from '../arguments/event-label.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
@@ -17,6 +18,7 @@ import {
   queueBytesPerPayload,
   scheduleChangesMax,
   scheduleDelayMsMax,
+  scheduleEveryMsMin,
   scheduleTimeMsMax,
 } from '../limits.js'
 import { mapped } from '../mapped.js'
@@ -24,7 +26,7 @@ import type { CheckedSchedule, ScheduleChanges, WaitingName } from './append-par
 import { checkConflict } from './conflict-check.js'
 import { checkEvents } from './new-event.js'
 
-const scheduleOptions = ['key', 'at', 'delayMs', 'unless']
+const scheduleOptions = ['key', 'at', 'delayMs', 'cron', 'timeZone', 'everyMs', 'unless']
 export const scheduleEntryFields = ['topic', 'event', ...scheduleOptions]
 const nameFields = ['topic', 'key']
 
@@ -34,8 +36,8 @@ export function optionsToSchedule(
   options: ScheduleOptions,
 ): AppendOptions {
   checkOptions(options ?? null, scheduleOptions)
-  const { key, at, delayMs, unless } = options
-  return { schedule: [{ event, key, at, delayMs, unless }] }
+  const { key, at, delayMs, cron, timeZone, everyMs, unless } = options
+  return { schedule: [{ event, key, at, delayMs, cron, timeZone, everyMs, unless }] }
 }
 
 /** Throws ArgumentError for wrong entries. Returns undefined if there are none. */
@@ -96,8 +98,10 @@ function checkName(ofAppend: string, entry: UnscheduleEntry, known: string[]): W
 function checkEntry(ofAppend: string, entry: ScheduleEntry): CheckedSchedule {
   const { topic, key } = checkName(ofAppend, entry, scheduleEntryFields)
   const { event, at, delayMs, unless } = entry
-  if ((at === undefined) === (delayMs === undefined)) {
-    throw new ArgumentError("A scheduled event has either 'at' or 'delayMs'")
+  if ([at, delayMs, entry.cron, entry.everyMs].filter((time) => time !== undefined).length !== 1) {
+    throw new ArgumentError(
+      "A scheduled event must have one of 'at', 'delayMs', 'cron' and 'everyMs'",
+    )
   }
   // Within an array, an array of events is refused.
   const { payloads, attributes } = checkEvents([event])
@@ -107,7 +111,8 @@ function checkEntry(ofAppend: string, entry: ScheduleEntry): CheckedSchedule {
     payload: payloads[0]!,
     attributes: attributes?.[0],
     atMs: at === undefined ? undefined : checkAt(at),
-    delayMs: delayMs === undefined ? undefined : checkDelay(delayMs),
+    delayMs: delayMs === undefined ? undefined : checkDelay('delayMs', delayMs, 0),
+    recurrence: checkRecurrence(entry),
     unless: unless === undefined ? undefined : checkCondition(topic, unless),
   }
 }
@@ -119,11 +124,24 @@ function checkAt(at: Date): number {
   throw new ArgumentError(`'at' is a Date from 1970 to 2500; got ${got}`)
 }
 
-function checkDelay(delayMs: number): number {
-  const isValid = typeof delayMs === 'number' && delayMs >= 0 && delayMs <= scheduleDelayMsMax
+/** Only the log parses a pattern, so that clients need no library for that. */
+function checkRecurrence({ cron, timeZone, everyMs }: Recurrence): Recurrence | undefined {
+  if (cron !== undefined) {
+    checkLabel("'cron'", cron)
+    if (timeZone !== undefined) checkLabel("'timeZone'", timeZone)
+    return { cron, timeZone: timeZone ?? 'UTC' }
+  }
+  if (timeZone !== undefined) throw new ArgumentError("'timeZone' needs 'cron'")
+  return everyMs === undefined
+    ? undefined
+    : { everyMs: checkDelay('everyMs', everyMs, scheduleEveryMsMin) }
+}
+
+function checkDelay(name: string, delayMs: number, min: number): number {
+  const isValid = typeof delayMs === 'number' && delayMs >= min && delayMs <= scheduleDelayMsMax
   if (isValid) return Math.ceil(delayMs)
   throw new ArgumentError(
-    `'delayMs' is a number from 0 to ${scheduleDelayMsMax}; got ${describeValue(delayMs)}`,
+    `'${name}' is a number from ${min} to ${scheduleDelayMsMax}; got ${describeValue(delayMs)}`,
   )
 }
 

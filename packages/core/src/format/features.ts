@@ -54,6 +54,13 @@ const table = {
     isExported: true,
     isOptional: false,
   },
+  recurrences: {
+    bit: 32,
+    content: 'recurring events',
+    isReplicated: true,
+    isExported: true,
+    isOptional: false,
+  },
 } as const
 
 /** The name of a feature of the stored format. */

@@ -1,12 +1,14 @@
 /**
  * The record of a waiting event: its time, its order, its payload, type, tags and metadata, and its condition
- * as JSON. An empty text stands for a part that the event lacks.
+ * as JSON. An empty text stands for a part that the event lacks. A recurring event ends with its recurrence as JSON.
  */
 import type { ConflictingEvents } from '../api/append-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
+import type { Recurrence } from '../api/schedule-api.js'
 import { putText } from '../text/utf8.js'
 import type { BytePool } from './byte-pool.js'
 import { crc32Of } from './crc32.js'
+import type { LogFeature } from './features.js'
 import { putUint32LittleEndian } from './fixed-integers.js'
 import { RecordReader } from './record.js'
 import { putVarint, varintBytes } from './varint.js'
@@ -22,18 +24,26 @@ export interface WaitingContent {
   readonly payload: Uint8Array
   readonly attributes: EventAttributes | undefined
   readonly unless: ConflictingEvents | undefined
+  readonly recurrence?: Recurrence | undefined
 }
 
 export interface WaitingRecord extends WaitingTime, WaitingContent {}
+
+/** What a log needs for a waiting event, and to append it: nobody could refuse a feature when the event is due. */
+export function featuresToWait({ attributes, recurrence }: WaitingContent): LogFeature[] {
+  if (recurrence !== undefined) return ['schedules', 'attributes', 'recurrences']
+  return attributes === undefined ? ['schedules'] : ['schedules', 'attributes']
+}
 
 /** Writes the fields as a RecordWriter would, whose allocations would take most of the time of scheduling. */
 export function encodeWaiting(
   pool: BytePool,
   { atMs, order }: WaitingTime,
-  { payload, attributes, unless }: WaitingContent,
+  { payload, attributes, unless, recurrence }: WaitingContent,
 ): Uint8Array {
   const condition = unless ? JSON.stringify({ ...unless, after: String(unless.after ?? 0n) }) : ''
-  pool.reserve(64 + payload.length + 3 * ((attributes?.size ?? 0) + condition.length))
+  const rule = recurrence ? JSON.stringify(recurrence) : ''
+  pool.reserve(64 + payload.length + 3 * ((attributes?.size ?? 0) + condition.length + rule.length))
   const { bytes } = pool
   let at = putVarint(bytes, putVarint(bytes, pool.at, atMs), order)
   at = putVarint(bytes, at, payload.length)
@@ -42,7 +52,8 @@ export function encodeWaiting(
   at = putVarint(bytes, at, attributes?.tags.length ?? 0)
   if (attributes !== undefined) for (const tag of attributes.tags) at = putSizedText(bytes, at, tag)
   at = putSizedText(bytes, at, attributes?.metadataJson ?? '')
-  return sealed(pool, putSizedText(bytes, at, condition))
+  at = putSizedText(bytes, at, condition)
+  return sealed(pool, recurrence ? putSizedText(bytes, at, rule) : at)
 }
 
 /** A record with one number. */
@@ -63,7 +74,9 @@ export function decodeWaiting(bytes: Uint8Array): WaitingRecord {
   const metadata = reader.text() || undefined
   const isPlain = type === undefined && tags.length === 0 && metadata === undefined
   const attributes = isPlain ? undefined : new EventAttributes(type, tags, metadata)
-  return { atMs, order, payload, attributes, unless: conditionOf(reader.text()) }
+  const unless = conditionOf(reader.text())
+  const recurrence = reader.ended ? undefined : (JSON.parse(reader.text()) as Recurrence)
+  return { atMs, order, payload, attributes, unless, recurrence }
 }
 
 function conditionOf(json: string): ConflictingEvents | undefined {

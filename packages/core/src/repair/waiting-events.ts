@@ -1,5 +1,12 @@
 /** Copies the records of waiting events, and derives their order from them. */
-import { decodeWaiting } from '../format/waiting-record.js'
+import { BytePool } from '../format/byte-pool.js'
+import {
+  type WaitingRecord,
+  decodeWaiting,
+  encodeWaiting,
+  featuresToWait,
+} from '../format/waiting-record.js'
+import { Calendar } from '../schedule/calendar.js'
 import {
   nameOfKey,
   partsOfName,
@@ -13,6 +20,8 @@ import { decodeRemnant, exists } from './remains.js'
 /** `lastId` is the last id that the damaged log is known to have had. */
 export async function copyWaiting(rebuild: Rebuild, lastId: bigint): Promise<void> {
   const { remains, target, report, features } = rebuild
+  const calendar = new Calendar()
+  const pool = new BytePool(false)
   for await (const remnant of remains.scan(waitingRange(rebuild))) {
     if (!exists(remnant)) continue
     const name = nameOfKey(rebuild, remnant.key)
@@ -26,15 +35,34 @@ export async function copyWaiting(rebuild: Rebuild, lastId: bigint): Promise<voi
       note('is lost')
       continue
     }
-    if (remnant.isDoubtful) {
-      if (BigInt(record.atMs) * 1_000_000n <= lastId) {
-        note('is left out, because it was due and may have been appended')
-        continue
-      }
-      note('may have been replaced or removed')
+    const atMs = remnant.isDoubtful
+      ? timeAfter(calendar, record, Number(lastId / 1_000_000n))
+      : record.atMs
+    if (atMs === undefined) {
+      note('is left out, because it was due and may have been appended')
+      continue
     }
-    features.add('schedules')
-    if (record.attributes !== undefined) features.add('attributes')
-    await target.add(putWaiting(rebuild, name, positionOf(name, record), (await remnant.read())!))
+    if (atMs !== record.atMs)
+      note('skips the occurrences that were due, because they may have been appended')
+    if (remnant.isDoubtful) note('may have been replaced or removed, or run before its time')
+    for (const feature of featuresToWait(record)) features.add(feature)
+    const time = { atMs, order: record.order }
+    await target.add(
+      putWaiting(rebuild, name, positionOf(name, time), encodeWaiting(pool, time, record)),
+    )
+  }
+}
+
+/** The first time of an event after `lastMs`; undefined if it has none, or an unknown time zone. */
+function timeAfter(
+  calendar: Calendar,
+  { atMs, recurrence }: WaitingRecord,
+  lastMs: number,
+): number | undefined {
+  if (atMs > lastMs) return atMs
+  try {
+    return recurrence && calendar.next(recurrence, lastMs, atMs)
+  } catch {
+    return undefined
   }
 }

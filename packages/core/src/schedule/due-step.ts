@@ -1,6 +1,7 @@
 /**
  * Plans one commit that appends due events and deletes their entries. It runs while no other commit is in
- * flight, so a condition is decided at the place where its event gets an id.
+ * flight, so a condition is decided at the place where its event gets an id. The same commit moves a recurring
+ * event to its next time.
  */
 import type { LogEvent } from '../api/log-event.js'
 import type { AppendPart, CheckedConflict } from '../append/append-part.js'
@@ -10,7 +11,7 @@ import { termsOf } from '../arguments/event-query.js'
 import { type Clock, elapsedMsOf } from '../clock.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
 import type { BytePool } from '../format/byte-pool.js'
-import { decodeWaiting } from '../format/waiting-record.js'
+import { type WaitingRecord, decodeWaiting, encodeWaiting } from '../format/waiting-record.js'
 import {
   dueBytesMax,
   dueConditionsMax,
@@ -24,14 +25,18 @@ import { reading } from '../store/stored-entry.js'
 import {
   type Due,
   deleteWaiting,
+  dueAt,
   dueKey,
   dueRange,
   partsOfName,
   poolFor,
   positionOf,
+  putWaiting,
   readDue,
   waitingKey,
 } from '../store/waiting-entries.js'
+import type { Calendar } from './calendar.js'
+import { type DueOccurrence, occurrenceOf } from './occurrence.js'
 
 export interface DueContext {
   store: Store
@@ -41,23 +46,33 @@ export interface DueContext {
   findConflict(conflict: CheckedConflict): Promise<LogEvent | undefined>
 }
 
+/** The time that an event gets, and the time up to which its occurrences are due. */
+interface Moment {
+  time: bigint
+  untilMs: number
+}
+
 export class DueStep {
   readonly parts: AppendPart[] = []
   readonly operations: StoreOperation[] = []
+  /** The next occurrences of recurring events. */
+  readonly added: Due[] = []
   /** True if the step removes a waiting event, also one that it does not append. */
   removesWaiting = false
   /** The first event that the step leaves for later; undefined if there is none. */
   next: Due | undefined
   /** Why the step has passed over an event, which goes on waiting. */
-  damage: GoetheError | undefined
+  failure: GoetheError | undefined
   readonly #context: DueContext
   /** Undefined before the first condition. */
   #fresh: FreshEvents | undefined
-  /** What the conditions have cost so far. */
+  /** What conditions and recurrences have cost so far. */
   readonly #spent = { conditions: 0, terms: 0, ms: 0 }
   readonly #pool: BytePool
+  readonly #calendar: Calendar
 
-  constructor(context: DueContext) {
+  constructor(context: DueContext, calendar: Calendar) {
+    this.#calendar = calendar
     this.#context = context
     this.#pool = poolFor(context.store)
   }
@@ -76,12 +91,27 @@ export class DueStep {
         return
       }
       try {
-        await this.#take(due, keys[index]!, records[index], now)
+        const record = recordAt(due, keys[index]!, records[index])
+        // With a time of its own a part keeps its place, and a slow clock gives it no early id.
+        const at = BigInt(due.atMs) * 1_000_000n
+        const moment = { time: at > now ? at : now, untilMs }
+        if (record !== undefined) await this.#take(due, record, moment)
+        else this.operations.push({ type: 'del', key: dueKey(store, due.position) })
       } catch (error) {
-        if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
-        this.damage ??= error
+        if (!isGoetheError(error, 'GOETHE_CORRUPT') && !isGoetheError(error, 'GOETHE_FORMAT'))
+          throw error
+        this.failure ??= error
       }
     }
+  }
+
+  /** Takes the event at a position, if one waits there, whatever its time. Events up to `untilMs` are due. */
+  async planOne(position: string, untilMs: number): Promise<void> {
+    const { store, clock } = this.#context
+    const due = dueAt(position, 0)
+    const key = waitingKey(store, due.name)
+    const record = recordAt(due, key, await store.get(key))
+    if (record !== undefined) await this.#take(due, record, { time: clock.now(), untilMs })
   }
 
   async #find(from: string, untilMs: number): Promise<Due[]> {
@@ -103,38 +133,45 @@ export class DueStep {
     return dues
   }
 
-  async #take(
-    due: Due,
-    key: Uint8Array,
-    bytes: Uint8Array | undefined,
-    now: bigint,
-  ): Promise<void> {
+  async #take(due: Due, record: WaitingRecord, { time, untilMs }: Moment): Promise<void> {
     const { store, states } = this.#context
     const { name, position } = due
     const { topic } = partsOfName(name)
-    const record = bytes && reading('meta', key, topic, () => decodeWaiting(bytes))
-    if (record === undefined || positionOf(name, record) !== position) {
-      this.operations.push({ type: 'del', key: dueKey(store, position) })
-      return
-    }
-    const { atMs, payload, attributes, unless } = record
+    const { payload, unless, recurrence } = record
+    const occurrence = recurrence && this.#occurrence(name, record, untilMs)
+    const { attributes } = occurrence ?? record
     if (unless === undefined || !(await this.#isPrevented(checkConflict(topic, unless)))) {
       if (states.loadNow(topic) === undefined) await states.load(topic)
-      // With a time of its own a part keeps its place, and a slow clock gives it no early id.
-      const at = BigInt(atMs) * 1_000_000n
       const part = {
         topic,
         payloads: [payload],
         attributes: attributes && [attributes],
         expect: undefined,
         producer: undefined,
-        time: at > now ? at : now,
+        time,
       }
       this.parts.push(part)
       this.#fresh?.add(part)
     }
     this.removesWaiting = true
     this.operations.push(...deleteWaiting(store, name, position, this.#pool))
+    if (occurrence?.nextMs !== undefined) this.#waitAgain(name, record, occurrence.nextMs)
+  }
+
+  #occurrence(name: string, record: WaitingRecord, untilMs: number): DueOccurrence {
+    const elapsedMs = elapsedMsOf(this.#context.clock)
+    const begunMs = elapsedMs()
+    const occurrence = occurrenceOf(this.#calendar, name, record, untilMs)
+    this.#spent.ms += elapsedMs() - begunMs
+    return occurrence
+  }
+
+  #waitAgain(name: string, record: WaitingRecord, atMs: number): void {
+    const time = { atMs, order: record.order }
+    const position = positionOf(name, time)
+    const bytes = encodeWaiting(this.#pool, time, record)
+    this.operations.push(...putWaiting(this.#context.store, name, position, bytes, this.#pool))
+    this.added.push(dueAt(position, bytes.length))
   }
 
   async #isPrevented(conflict: CheckedConflict): Promise<boolean> {
@@ -150,4 +187,14 @@ export class DueStep {
     this.#spent.ms += elapsedMs() - begunMs
     return found !== undefined
   }
+}
+
+/** Undefined if the event is gone, or waits at another position. */
+function recordAt(
+  { name, position }: Due,
+  key: Uint8Array,
+  bytes: Uint8Array | undefined,
+): WaitingRecord | undefined {
+  const record = bytes && reading('meta', key, partsOfName(name).topic, () => decodeWaiting(bytes))
+  return record !== undefined && positionOf(name, record) === position ? record : undefined
 }

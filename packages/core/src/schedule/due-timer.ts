@@ -2,10 +2,12 @@
  * Has the log append waiting events when they are due. It keeps nothing in memory but the time and the position of
  * the first one, and a log that never had one starts no timer.
  */
+import type { RunOutcome } from '../api/schedule-api.js'
 import type { Committer } from '../append/committer.js'
 import { elapsedMsOf } from '../clock.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
 import { dueCheckMs, dueRetryMs, queueBytesPerPayload, restoredHoldMs } from '../limits.js'
+import { Calendar } from './calendar.js'
 import { type DueContext, DueStep } from './due-step.js'
 import type { ScheduleClock } from './schedule-clock.js'
 
@@ -24,6 +26,7 @@ interface TimerContext extends DueContext {
 const end = '~'
 
 export class DueTimer {
+  readonly calendar = new Calendar()
   readonly #context: TimerContext
   readonly #elapsedMs: () => number
   /** No event is due before this time. */
@@ -82,6 +85,19 @@ export class DueTimer {
     await this.#context.committer.change(async () => [])
     this.#wake()
     await this.#running
+  }
+
+  /** See `EventLog.runScheduled`. */
+  async runNow(position: string): Promise<RunOutcome> {
+    const { store, time } = this.#context
+    const { parts, removesWaiting } = await this.#commit((step) => {
+      this.noteRemoved()
+      return step.planOne(position, Number((time.earliest() ?? 0n) / 1_000_000n))
+    })
+    if (removesWaiting) return parts.length > 0 ? 'appended' : 'skipped'
+    // Nothing was written, so a former leader would answer from an outdated state.
+    await store.confirm()
+    return 'gone'
   }
 
   /** Like `appendDue`, but costs nothing unless an event is due. Failures are reported as errors of the log. */
@@ -155,26 +171,34 @@ export class DueTimer {
   }
 
   async #step(): Promise<void> {
-    const { committer, store, isWritable, onError } = this.#context
-    const step = new DueStep(this.#context)
-    await committer.commit({
+    const { store, isWritable, onError } = this.#context
+    const { failure } = await this.#commit(async (step) => {
+      if (!isWritable()) return
+      const untilMs = this.#mustLook ? -Infinity : this.#dueUntilMs()
+      this.#mustLook = this.#mayBeGone = false
+      await step.plan(this.#from, untilMs)
+      this.#nextMs = step.next?.atMs ?? Infinity
+      this.#from = step.next?.position ?? end
+    })
+    if (failure === undefined) return
+    this.#retryAtMs = Math.min(this.#retryAtMs, this.#elapsedMs() + dueRetryMs)
+    if (failure.code === 'GOETHE_CORRUPT') store.noteDamage(failure)
+    onError(failure)
+  }
+
+  async #commit(plan: (step: DueStep) => Promise<void>): Promise<DueStep> {
+    const step = new DueStep(this.#context, this.calendar)
+    await this.#context.committer.commit({
       parts: step.parts,
       bytes: queueBytesPerPayload,
       alone: true,
       prepare: async () => {
-        if (!isWritable()) return
-        const untilMs = this.#mustLook ? -Infinity : this.#dueUntilMs()
-        this.#mustLook = this.#mayBeGone = false
-        await step.plan(this.#from, untilMs)
-        this.#nextMs = step.next?.atMs ?? Infinity
-        this.#from = step.next?.position ?? end
+        await plan(step)
+        for (const { atMs, position } of step.added) this.noteAdded(atMs, position)
       },
       operations: () => step.operations,
       effect: () => (step.removesWaiting ? 'change' : undefined),
     })
-    if (step.damage === undefined) return
-    this.#retryAtMs = Math.min(this.#retryAtMs, this.#elapsedMs() + dueRetryMs)
-    store.noteDamage(step.damage)
-    onError(step.damage)
+    return step
   }
 }

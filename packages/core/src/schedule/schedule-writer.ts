@@ -3,21 +3,30 @@ import type { AbortSignalLike } from '../api/abort-signal.js'
 import type { AppendPart, CheckedSchedule } from '../append/append-part.js'
 import type { WorkOptions } from '../append/work.js'
 import type { BytePool } from '../format/byte-pool.js'
-import { encodeWaiting } from '../format/waiting-record.js'
-import { waitingReadsMax } from '../limits.js'
+import type { LogFeature } from '../format/features.js'
+import {
+  type WaitingContent,
+  type WaitingTime,
+  decodeWaiting,
+  encodeWaiting,
+  featuresToWait,
+} from '../format/waiting-record.js'
+import { scheduleTimeMsMax, waitingReadsMax } from '../limits.js'
 import { mapped } from '../mapped.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
+import { decoded } from '../store/stored-entry.js'
 import {
   deleteWaiting,
   poolFor,
   positionOf,
   putWaiting,
-  storedPosition,
   waitingKey,
   waitingName,
 } from '../store/waiting-entries.js'
+import { ruleOf } from './calendar.js'
 import type { DueTimer } from './due-timer.js'
+import { checkRecurring } from './occurrence.js'
 import type { ScheduleClock } from './schedule-clock.js'
 
 interface WriterContext {
@@ -27,13 +36,18 @@ interface WriterContext {
   timer: DueTimer
 }
 
-/** The positions of waiting events by their names; undefined for a damaged record. */
-type Positions = Map<string, string | undefined>
+/** When an event is due, and by which rule it comes again. */
+interface Place extends WaitingTime {
+  readonly rule: string | undefined
+}
+
+/** The places of waiting events by their names; undefined for a damaged record. */
+type Places = Map<string, Place | undefined>
 
 export class ScheduleWriter {
   readonly #context: WriterContext
   /** What earlier appends of the same commit have changed; null for a removed event. */
-  readonly #planned = new Map<string, string | null>()
+  readonly #planned = new Map<string, Place | null>()
   readonly #pool: BytePool
   #lastOrder = 0
 
@@ -42,13 +56,15 @@ export class ScheduleWriter {
     this.#pool = poolFor(context.store)
   }
 
-  /** The work for parts of which some change waiting events. */
+  /** The work for parts of which some change waiting events. Throws ArgumentError for a wrong recurrence. */
   work(
     parts: readonly AppendPart[],
     bytes: number,
     signal: AbortSignalLike | undefined,
   ): WorkOptions {
-    const stored: Positions = new Map()
+    const { timer, time } = this.#context
+    checkRecurring(timer.calendar, parts, () => time.latest())
+    const stored: Places = new Map()
     return {
       parts,
       bytes,
@@ -64,7 +80,7 @@ export class ScheduleWriter {
     }
   }
 
-  async #load(parts: readonly AppendPart[], stored: Positions): Promise<void> {
+  async #load(parts: readonly AppendPart[], stored: Places): Promise<void> {
     const { store } = this.#context
     const names: string[] = []
     for (const { changes } of parts) {
@@ -79,14 +95,15 @@ export class ScheduleWriter {
       )
       for (let index = 0; index < some.length; index++) {
         const name = some[index]!
-        if (records[index] !== undefined) stored.set(name, storedPosition(name, records[index]))
+        if (records[index] !== undefined) stored.set(name, storedPlace(records[index]!))
       }
     }
   }
 
-  #plan(parts: readonly AppendPart[], stored: Positions): StoreOperation[] {
+  #plan(parts: readonly AppendPart[], stored: Places): StoreOperation[] {
     const { format, time } = this.#context
     const operations: StoreOperation[] = []
+    let needed: Set<LogFeature> | undefined
     const nowNs = time.latest()
     // Rounded up, so that a delay is never shorter.
     const nowMs = Number((nowNs + 999_999n) / 1_000_000n)
@@ -99,33 +116,56 @@ export class ScheduleWriter {
       }
       for (const added of changes.added) {
         const name = waitingName(added.topic, added.key)
-        this.#remove(name, stored, operations)
-        this.#add(name, added, added.atMs ?? nowMs + added.delayMs!, operations)
+        const former = this.#remove(name, stored, operations)
+        this.#add(name, added, this.#timeOf(added, former, nowMs), operations)
+        for (const feature of featuresToWait(added))
+          if (!format.has(feature)) (needed ??= new Set()).add(feature)
       }
-      if (changes.added.length > 0) operations.push(...format.add('schedules'))
-      // Nobody could refuse a feature when the event is due.
-      if (changes.added.some(({ attributes }) => attributes !== undefined))
-        operations.push(...format.add('attributes'))
     }
+    for (const feature of needed ?? []) operations.push(...format.add(feature))
     return operations
   }
 
-  #remove(name: string, stored: Positions, into: StoreOperation[]): void {
-    const { store, timer } = this.#context
-    const planned = this.#planned.get(name)
-    if (planned === null || (planned === undefined && !stored.has(name))) return
-    this.#planned.set(name, null)
-    timer.noteRemoved()
-    into.push(...deleteWaiting(store, name, planned ?? stored.get(name), this.#pool))
+  /** Only the recurrence decides whether an event keeps its time. Its content may differ at each start of a program. */
+  #timeOf(
+    { atMs, delayMs, recurrence }: CheckedSchedule,
+    former: Place | undefined,
+    nowMs: number,
+  ): WaitingTime {
+    if (recurrence === undefined)
+      return { atMs: atMs ?? nowMs + delayMs!, order: ++this.#lastOrder }
+    if (former?.rule === ruleOf(recurrence)) return former
+    const firstMs = this.#context.timer.calendar.next(recurrence, nowMs) ?? scheduleTimeMsMax
+    return { atMs: firstMs, order: ++this.#lastOrder }
   }
 
-  #add(name: string, added: CheckedSchedule, atMs: number, into: StoreOperation[]): void {
+  /** Returns the place that the event had. */
+  #remove(name: string, stored: Places, into: StoreOperation[]): Place | undefined {
     const { store, timer } = this.#context
-    const time = { atMs, order: ++this.#lastOrder }
+    const planned = this.#planned.get(name)
+    if (planned === null || (planned === undefined && !stored.has(name))) return undefined
+    const place = planned ?? stored.get(name)
+    this.#planned.set(name, null)
+    timer.noteRemoved()
+    into.push(...deleteWaiting(store, name, place && positionOf(name, place), this.#pool))
+    return place
+  }
+
+  #add(name: string, added: CheckedSchedule, time: WaitingTime, into: StoreOperation[]): void {
+    const { store, timer } = this.#context
     const position = positionOf(name, time)
-    this.#planned.set(name, position)
-    timer.noteAdded(atMs, position)
+    this.#planned.set(name, placeOf(time, added))
+    timer.noteAdded(time.atMs, position)
     const record = encodeWaiting(this.#pool, time, added)
     into.push(...putWaiting(store, name, position, record, this.#pool))
   }
+}
+
+function placeOf({ atMs, order }: WaitingTime, { recurrence }: WaitingContent): Place {
+  return { atMs, order, rule: recurrence && ruleOf(recurrence) }
+}
+
+function storedPlace(bytes: Uint8Array): Place | undefined {
+  const record = decoded(() => decodeWaiting(bytes))
+  return record instanceof Error ? undefined : placeOf(record, record)
 }

@@ -5,7 +5,7 @@ import { WaitingEvent } from '../api/waiting-event.js'
 import { checkScheduleKey } from '../append/schedule-check.js'
 import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
 import { checkConsistency } from '../arguments/consistency.js'
-import { describeValue } from '../arguments/names.js'
+import { describeValue, nameBytes } from '../arguments/names.js'
 import { checkSelector } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
 import { decodeWaiting } from '../format/waiting-record.js'
@@ -39,13 +39,26 @@ export function checkScheduled(
   if (key !== undefined && type !== 'topic') {
     throw new ArgumentError("'key' names an event of one topic, not of several")
   }
-  if (after !== undefined && (typeof after !== 'string' || !/^\d{30}:.{1,511}$/s.test(after))) {
+  if (after !== undefined && !isPosition(after)) {
     throw new ArgumentError(
       `'after' is the position of a waiting event; got ${describeValue(after)}`,
     )
   }
   const consistency = checkConsistency(options.consistency)
   return { key, after, limit: checkPageLimit(limit), consistency }
+}
+
+/** Throws ArgumentError for wrong arguments. A server checks rights by the topic, so the position must belong to it. */
+export function checkRunScheduled(topic: string, position: string): void {
+  nameBytes('topic', topic)
+  if (isPosition(position) && dueAt(position, 0).name.startsWith(`${topic}:`)) return
+  throw new ArgumentError(
+    `The position must be that of a waiting event of topic '${topic}', as 'scheduled' lists it; got ${describeValue(position)}`,
+  )
+}
+
+function isPosition(value: unknown): boolean {
+  return typeof value === 'string' && /^\d{30}:.{1,511}$/s.test(value)
 }
 
 /** See `EventLog.scheduled`. */

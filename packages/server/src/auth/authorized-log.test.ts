@@ -113,6 +113,9 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
       ],
     },
   ],
+  runScheduled: (a) => [
+    { call: (log) => log.runScheduled(a, `${'0'.repeat(30)}:${a}:k`), needs: [['append', a]] },
+  ],
   scheduled: (a) => [
     { call: (log) => log.scheduled(a), needs: [['read', a]] },
     { call: (log) => log.scheduled({ prefix: a }), needs: [['read', `${a}**`]] },

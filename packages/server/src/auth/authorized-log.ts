@@ -34,6 +34,7 @@ import {
   type ReplayResult,
   type ReportOptions,
   type Retention,
+  type RunOutcome,
   type ScheduleOptions,
   type ScheduledOptions,
   type SeekOptions,
@@ -136,6 +137,11 @@ class AuthorizedLog implements ServedLog {
     this.#checkSelector('read', checkSelector(topics))
     const events = await this.#log.scheduled(topics, options)
     return events.map((event) => visibleWaiting(this.#grants, event))
+  }
+
+  async runScheduled(topic: string, position: string): Promise<RunOutcome> {
+    this.#check('append', topic)
+    return this.#log.runScheduled(topic, position)
   }
 
   read<Shape extends EventShape = never>(

@@ -72,6 +72,9 @@ const questions: Record<string, ReturnType<typeof needs>> = {
       follow: true,
     }),
   ]),
+  runScheduled: needs('append', (topic) => [
+    create(m.RunScheduledRequestSchema, { topic, position: `${'0'.repeat(30)}:${topic}:k` }),
+  ]),
   listScheduled: needs('read', (topic) => [
     create(m.ListScheduledRequestSchema, { topics: selectorToMessage(topic) }),
   ]),

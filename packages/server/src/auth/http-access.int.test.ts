@@ -75,6 +75,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
       },
     ],
   ]),
+  'POST /v1/topics/{topic}/run-scheduled': needs('append', (topic) => [
+    ['POST', `/v1/topics/${topic}/run-scheduled`, { position: `${'0'.repeat(30)}:${topic}:k` }],
+  ]),
   'GET /v1/scheduled': needs('read', (topic) => [['GET', `/v1/scheduled?topic=${topic}`]]),
   'PUT /v1/topics/{topic}/scheduled/{key}': needs('append', (topic) => [
     ['PUT', `/v1/topics/${topic}/scheduled/k`, { event: events[0], at: '2400-01-01' }],

@@ -36,7 +36,16 @@ export function visibleProjections(
 
 /** A condition names topics, types and tags, so it is only for those who may read its topics. */
 export function visibleWaiting(grants: readonly Grant[], event: WaitingEvent): WaitingEvent {
-  const { topic, key, at, position, payload, attributes, unless } = event
+  const { topic, key, at, position, payload, attributes, unless, recurrence } = event
   if (allowsSelector(grants, 'read', checkReadTopics(unless?.in ?? topic))) return event
-  return new WaitingEvent({ topic, key, at, position, payload, attributes, unless: undefined })
+  return new WaitingEvent({
+    topic,
+    key,
+    at,
+    position,
+    payload,
+    attributes,
+    recurrence,
+    unless: undefined,
+  })
 }

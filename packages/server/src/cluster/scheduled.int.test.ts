@@ -23,6 +23,9 @@ test('a cluster appends each event once, whoever leads and whatever one clock sa
     vi.waitFor(async () => expect(await read()).toEqual(texts), patience)
   // The leader refuses the first one until all members have said that they know the feature.
   await vi.waitFor(() => log.schedule('a', 'second', { key: '2', delayMs: 2 * hourMs }), patience)
+  await log.schedule('b', '', { key: 'hourly', everyMs: hourMs })
+  const { at, position } = (await log.scheduled('b', { consistency: 'linearizable' }))[0]!
+  const hour = (count: number): string => new Date(at.getTime() + count * hourMs).toJSON()
 
   aheadMs.set(leader, 24 * hourMs)
   await log.schedule('a', 'first', { key: '1', delayMs: hourMs })
@@ -31,14 +34,20 @@ test('a cluster appends each event once, whoever leads and whatever one clock sa
   const waiting = await log.scheduled('a', { consistency: 'linearizable' })
   expect(waiting.map(({ key }) => key)).toEqual(['1', '2'])
 
+  expect(await log.runScheduled('b', position)).toBe('appended')
   await cluster.close(leader)
   await cluster.settled()
-  for (const name of followers) aheadMs.set(name, 3 * hourMs)
+  for (const name of followers) aheadMs.set(name, 3.5 * hourMs)
   await appended('now', 'first', 'second')
   await cluster.open(leader)
   await cluster.settled()
   const returned = cluster.stores.get(leader)!.log
   await vi.waitFor(() => returned.confirm(), patience)
-  expect(await returned.scheduled('*')).toEqual([])
+  expect(await returned.scheduled('*')).toMatchObject([{ key: 'hourly', at: new Date(hour(3)) }])
+  expect(await log.runScheduled('b', position)).toBe('gone')
+  expect((await returned.read('b').toArray()).map(({ metadata }) => metadata)).toMatchObject([
+    { occurrence: { at: hour(0), lastAt: hour(0) } },
+    { occurrence: { at: hour(1), lastAt: hour(2) } },
+  ])
   await appended('now', 'first', 'second')
 }, 240_000)

@@ -245,14 +245,17 @@ function entryOf(part: SentAppend): AppendEntry {
 function optionsOf({ removed, added }: ScheduleChanges): AppendConditions {
   return {
     unschedule: removed.map(({ topic, key }) => ({ topic: topic || undefined, key })),
-    schedule: added.map(({ topic, key, payload, attributes, atMs, delayMs, unless }) => ({
-      topic: topic || undefined,
-      key,
-      event: eventOf(payload, attributes),
-      at: atMs === undefined ? undefined : new Date(atMs),
-      delayMs,
-      unless,
-    })),
+    schedule: added.map(
+      ({ topic, key, payload, attributes, atMs, delayMs, recurrence, unless }) => ({
+        topic: topic || undefined,
+        key,
+        event: eventOf(payload, attributes),
+        at: atMs === undefined ? undefined : new Date(atMs),
+        delayMs,
+        unless,
+        ...recurrence,
+      }),
+    ),
   }
 }
 

@@ -62,6 +62,12 @@ export const conflictingEvents = {
   description: 'Appends only if there is no such event',
 }
 
+export const recurrenceProperties = {
+  cron: { type: 'string', description: 'Repeats the event by a pattern such as 30 2 * * *' },
+  timeZone: { type: 'string', description: "That of 'cron', such as Europe/Berlin. Default: UTC" },
+  everyMs: { type: 'number', description: 'Repeats the event at this interval, at least 1000' },
+}
+
 export const scheduleProperties = {
   // `eventOfJson` validates it.
   event: { description: 'An event as in an append, of at most 256 KiB' },
@@ -70,6 +76,7 @@ export const scheduleProperties = {
     description: 'When to append it: a date such as 2026-01-31T12:00Z, or an id',
   },
   delayMs: { type: 'number', minimum: 0, description: "Instead of 'at': milliseconds from now" },
+  ...recurrenceProperties,
   unless: {
     ...conflictingEvents,
     description: 'Drops the event if there is such an event by then',

@@ -1,11 +1,11 @@
 /** Events to schedule, as JSON describes them. */
-import type { ScheduleEntry } from '@goethe/core'
+import type { Recurrence, ScheduleEntry } from '@goethe/core'
 import { type ConflictJson, conflictOfJson } from './append-conditions.js'
 import type { Spend } from './body-cost.js'
 import { eventOfJson } from './event-input.js'
 import { parseTime } from './position.js'
 
-export interface ScheduleJson {
+export interface ScheduleJson extends Recurrence {
   topic?: string
   key: string
   /** The JSON text that the client has sent. */

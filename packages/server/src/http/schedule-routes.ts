@@ -1,8 +1,8 @@
-/** Schedules an event, removes a waiting one, and lists them. */
+/** Schedules an event, removes or runs a waiting one, and lists them. */
 import type { Consistency, WaitingEvent } from '@goethe/core'
 import type { FastifyInstance } from 'fastify'
 import type { ServerContext } from '../server-context.js'
-import { conflictingEvents, scheduleProperties } from './append-schemas.js'
+import { conflictingEvents, recurrenceProperties, scheduleProperties } from './append-schemas.js'
 import { logOf, sendJson } from './call.js'
 import { takeEntriesBodies } from './entries-body.js'
 import { type PayloadFormat, contentFields, toJson } from './event-json.js'
@@ -15,6 +15,7 @@ import {
   object,
   payloadProperty,
   selectorProperties,
+  topicParams,
 } from './schemas.js'
 
 interface ListQuery {
@@ -59,6 +60,7 @@ const waitingSchema = object(
     at: { type: 'string', format: 'date-time' },
     position: { type: 'string', description: "The 'after' of the next page" },
     unless: conflictingEvents,
+    recurrence: object(recurrenceProperties),
     ...eventAttributes,
     payload: { type: 'string' },
     payloadJson: {},
@@ -87,6 +89,7 @@ export function waitingRoutes(app: FastifyInstance): void {
       return sendJson(reply, `{"events":[${texts.join(',')}]}`)
     },
   )
+  runRoute(app)
   app.delete<{ Params: KeyParams }>(
     path,
     {
@@ -100,6 +103,34 @@ export function waitingRoutes(app: FastifyInstance): void {
     async (request, reply) => {
       await logOf(request).unschedule(request.params.topic, request.params.key)
       return sendJson(reply, '{}')
+    },
+  )
+}
+
+function runRoute(app: FastifyInstance): void {
+  const outcome = {
+    type: 'string',
+    enum: ['appended', 'skipped', 'gone'],
+    description:
+      "skipped: its 'unless' has prevented the event. gone: no event waits at that position",
+  }
+  app.post<{ Params: { topic: string }; Body: { position: string } }>(
+    '/topics/:topic/run-scheduled',
+    {
+      schema: {
+        summary: 'Run a waiting event now',
+        description: 'A repeated request runs nothing more.',
+        tags,
+        params: topicParams,
+        body: object({ position: { type: 'string', description: 'As /scheduled lists it' } }, [
+          'position',
+        ]),
+        response: answers(object({ outcome }, ['outcome'])),
+      },
+    },
+    async (request, reply) => {
+      const result = await logOf(request).runScheduled(request.params.topic, request.body.position)
+      return sendJson(reply, toJson({ outcome: result }))
     },
   )
 }
@@ -133,6 +164,6 @@ export function scheduleRoutes(app: FastifyInstance, context: ServerContext): vo
 }
 
 function waitingJson(event: WaitingEvent, format: PayloadFormat): string {
-  const { topic, key, at, position, unless } = event
-  return `${toJson({ topic, key, at, position, unless }).slice(0, -1)},${contentFields(event, format)}}`
+  const { topic, key, at, position, unless, recurrence } = event
+  return `${toJson({ topic, key, at, position, unless, recurrence }).slice(0, -1)},${contentFields(event, format)}}`
 }

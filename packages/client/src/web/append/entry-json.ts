@@ -38,6 +38,7 @@ function scheduleJson(entry: CheckedSchedule): string {
     key,
     at: atMs === undefined ? undefined : new Date(atMs),
     delayMs,
+    ...entry.recurrence,
     unless: unless && { ...unless, after: String(unless.after) },
   })
   return `${head.slice(0, -1)},"event":${eventJson(payload, attributes)}}`

@@ -1,5 +1,5 @@
 /** Makes the waiting events of a log equal to those of an export. */
-import { decodeWaiting } from '../../format/waiting-record.js'
+import { decodeWaiting, featuresToWait } from '../../format/waiting-record.js'
 import { waitingSpan } from '../../store/erasure-records.js'
 import { compareBytes } from '../../store/keyspace.js'
 import type { StoreOperation } from '../../store/store.js'
@@ -47,8 +47,7 @@ export class WaitingImport {
     const { store } = this.#context
     const key = waitingKey(store, name)
     const record = reading('export', key, partsOfName(name).topic, () => decodeWaiting(bytes))
-    this.#batch.need('schedules')
-    if (record.attributes !== undefined) this.#batch.need('attributes')
+    for (const feature of featuresToWait(record)) this.#batch.need(feature)
     const stored = await this.#stored.passTo(key, this.#remove)
     if (stored !== undefined && compareBytes(stored, bytes) === 0) return
     if (stored !== undefined) this.#write(deleteWaiting(store, name, storedPosition(name, stored)))

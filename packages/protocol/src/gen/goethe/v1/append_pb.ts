@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/append.proto.
  */
 export const file_goethe_v1_append: GenFile = /*@__PURE__*/
-  fileDesc("ChZnb2V0aGUvdjEvYXBwZW5kLnByb3RvEglnb2V0aGUudjEiuwMKDUFwcGVuZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcGF5bG9hZHMYAiADKAwSJgoGZXhwZWN0GAMgASgLMhYuZ29ldGhlLnYxLkV4cGVjdGF0aW9uEiUKCHByb2R1Y2VyGAQgASgLMhMuZ29ldGhlLnYxLlByb2R1Y2VyEhEKBHRpbWUYBSABKAZIAIgBARImCgRhbHNvGAYgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QSIwoGZXZlbnRzGAcgAygLMhMuZ29ldGhlLnYxLk5ld0V2ZW50EiwKBnVubGVzcxgIIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIUCgxrZWVwX3JlY29yZHMYCSABKAgSKgoIc2NoZWR1bGUYCiADKAsyGC5nb2V0aGUudjEuU2NoZWR1bGVFbnRyeRIuCgp1bnNjaGVkdWxlGAsgAygLMhouZ29ldGhlLnYxLlVuc2NoZWR1bGVFbnRyeRIxChRldmVudHNfd2l0aF9zY2hlZHVsZRgMIAMoCzITLmdvZXRoZS52MS5OZXdFdmVudEIHCgVfdGltZSKqAQoNU2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkSIgoFZXZlbnQYAyABKAsyEy5nb2V0aGUudjEuTmV3RXZlbnQSDwoFYXRfbXMYBCABKARIABISCghkZWxheV9tcxgFIAEoBEgAEiwKBnVubGVzcxgGIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50c0IGCgR0aW1lIi0KD1Vuc2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkiSQoITmV3RXZlbnQSDwoHcGF5bG9hZBgBIAEoDBIMCgR0eXBlGAIgASgJEgwKBHRhZ3MYAyADKAkSEAoIbWV0YWRhdGEYBCABKAkibAoRQ29uZmxpY3RpbmdFdmVudHMSIwoFbWF0Y2gYASADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEiMKBnRvcGljcxgCIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchINCgVhZnRlchgDIAEoBiJjCgtFeHBlY3RhdGlvbhIPCgVlbXB0eRgBIAEoCEgAEhEKB2xhc3RfaWQYAiABKAZIABIXCg1sYXN0X3NlcXVlbmNlGAMgASgESAASDgoGZXhpc3RzGAQgASgIQgcKBXRvcGljIkAKCFByb2R1Y2VyEgoKAmlkGAEgASgJEhAKCHNlcXVlbmNlGAIgASgEEhYKDmZvcmdldF9lYXJsaWVyGAMgASgIIjUKDkFwcGVuZFJlc3BvbnNlEiMKB3JlY2VpcHQYASABKAsyEi5nb2V0aGUudjEuUmVjZWlwdCKwAQoHUmVjZWlwdBINCgV0b3BpYxgBIAEoCRIQCghmaXJzdF9pZBgCIAEoBhIWCg5maXJzdF9zZXF1ZW5jZRgDIAEoBBINCgVjb3VudBgEIAEoDRIpCgpkdXJhYmlsaXR5GAUgASgOMhUuZ29ldGhlLnYxLkR1cmFiaWxpdHkSEAoIcmVwZWF0ZWQYBiABKAgSIAoEYWxzbxgHIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0IkAKE0FwcGVuZFN0cmVhbVJlcXVlc3QSKQoHYXBwZW5kcxgBIAMoCzIYLmdvZXRoZS52MS5BcHBlbmRSZXF1ZXN0IkAKFEFwcGVuZFN0cmVhbVJlc3BvbnNlEigKB3Jlc3VsdHMYASADKAsyFy5nb2V0aGUudjEuQXBwZW5kUmVzdWx0ImIKDEFwcGVuZFJlc3VsdBIlCgdyZWNlaXB0GAEgASgLMhIuZ29ldGhlLnYxLlJlY2VpcHRIABIhCgVlcnJvchgCIAEoCzIQLmdvZXRoZS52MS5FcnJvckgAQggKBnJlc3VsdCI9ChBBcHBlbmRBbGxSZXF1ZXN0EikKB2VudHJpZXMYASADKAsyGC5nb2V0aGUudjEuQXBwZW5kUmVxdWVzdCI5ChFBcHBlbmRBbGxSZXNwb25zZRIkCghyZWNlaXB0cxgBIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0KmgKCkR1cmFiaWxpdHkSGgoWRFVSQUJJTElUWV9VTlNQRUNJRklFRBAAEhUKEURVUkFCSUxJVFlfTUVNT1JZEAESEQoNRFVSQUJJTElUWV9PUxACEhQKEERVUkFCSUxJVFlfRlNZTkMQA2IGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("ChZnb2V0aGUvdjEvYXBwZW5kLnByb3RvEglnb2V0aGUudjEiuwMKDUFwcGVuZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcGF5bG9hZHMYAiADKAwSJgoGZXhwZWN0GAMgASgLMhYuZ29ldGhlLnYxLkV4cGVjdGF0aW9uEiUKCHByb2R1Y2VyGAQgASgLMhMuZ29ldGhlLnYxLlByb2R1Y2VyEhEKBHRpbWUYBSABKAZIAIgBARImCgRhbHNvGAYgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QSIwoGZXZlbnRzGAcgAygLMhMuZ29ldGhlLnYxLk5ld0V2ZW50EiwKBnVubGVzcxgIIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIUCgxrZWVwX3JlY29yZHMYCSABKAgSKgoIc2NoZWR1bGUYCiADKAsyGC5nb2V0aGUudjEuU2NoZWR1bGVFbnRyeRIuCgp1bnNjaGVkdWxlGAsgAygLMhouZ29ldGhlLnYxLlVuc2NoZWR1bGVFbnRyeRIxChRldmVudHNfd2l0aF9zY2hlZHVsZRgMIAMoCzITLmdvZXRoZS52MS5OZXdFdmVudEIHCgVfdGltZSLVAQoNU2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkSIgoFZXZlbnQYAyABKAsyEy5nb2V0aGUudjEuTmV3RXZlbnQSDwoFYXRfbXMYBCABKARIABISCghkZWxheV9tcxgFIAEoBEgAEiwKBnVubGVzcxgGIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIpCgpyZWN1cnJlbmNlGAcgASgLMhUuZ29ldGhlLnYxLlJlY3VycmVuY2VCBgoEdGltZSI/CgpSZWN1cnJlbmNlEgwKBGNyb24YASABKAkSEQoJdGltZV96b25lGAIgASgJEhAKCGV2ZXJ5X21zGAMgASgEIi0KD1Vuc2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkiSQoITmV3RXZlbnQSDwoHcGF5bG9hZBgBIAEoDBIMCgR0eXBlGAIgASgJEgwKBHRhZ3MYAyADKAkSEAoIbWV0YWRhdGEYBCABKAkibAoRQ29uZmxpY3RpbmdFdmVudHMSIwoFbWF0Y2gYASADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEiMKBnRvcGljcxgCIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchINCgVhZnRlchgDIAEoBiJjCgtFeHBlY3RhdGlvbhIPCgVlbXB0eRgBIAEoCEgAEhEKB2xhc3RfaWQYAiABKAZIABIXCg1sYXN0X3NlcXVlbmNlGAMgASgESAASDgoGZXhpc3RzGAQgASgIQgcKBXRvcGljIkAKCFByb2R1Y2VyEgoKAmlkGAEgASgJEhAKCHNlcXVlbmNlGAIgASgEEhYKDmZvcmdldF9lYXJsaWVyGAMgASgIIjUKDkFwcGVuZFJlc3BvbnNlEiMKB3JlY2VpcHQYASABKAsyEi5nb2V0aGUudjEuUmVjZWlwdCKwAQoHUmVjZWlwdBINCgV0b3BpYxgBIAEoCRIQCghmaXJzdF9pZBgCIAEoBhIWCg5maXJzdF9zZXF1ZW5jZRgDIAEoBBINCgVjb3VudBgEIAEoDRIpCgpkdXJhYmlsaXR5GAUgASgOMhUuZ29ldGhlLnYxLkR1cmFiaWxpdHkSEAoIcmVwZWF0ZWQYBiABKAgSIAoEYWxzbxgHIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0IkAKE0FwcGVuZFN0cmVhbVJlcXVlc3QSKQoHYXBwZW5kcxgBIAMoCzIYLmdvZXRoZS52MS5BcHBlbmRSZXF1ZXN0IkAKFEFwcGVuZFN0cmVhbVJlc3BvbnNlEigKB3Jlc3VsdHMYASADKAsyFy5nb2V0aGUudjEuQXBwZW5kUmVzdWx0ImIKDEFwcGVuZFJlc3VsdBIlCgdyZWNlaXB0GAEgASgLMhIuZ29ldGhlLnYxLlJlY2VpcHRIABIhCgVlcnJvchgCIAEoCzIQLmdvZXRoZS52MS5FcnJvckgAQggKBnJlc3VsdCI9ChBBcHBlbmRBbGxSZXF1ZXN0EikKB2VudHJpZXMYASADKAsyGC5nb2V0aGUudjEuQXBwZW5kUmVxdWVzdCI5ChFBcHBlbmRBbGxSZXNwb25zZRIkCghyZWNlaXB0cxgBIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0KmgKCkR1cmFiaWxpdHkSGgoWRFVSQUJJTElUWV9VTlNQRUNJRklFRBAAEhUKEURVUkFCSUxJVFlfTUVNT1JZEAESEQoNRFVSQUJJTElUWV9PUxACEhQKEERVUkFCSUxJVFlfRlNZTkMQA2IGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.AppendRequest
@@ -173,6 +173,13 @@ export type ScheduleEntry = Message<"goethe.v1.ScheduleEntry"> & {
    * @generated from field: goethe.v1.ConflictingEvents unless = 6;
    */
   unless?: ConflictingEvents | undefined;
+
+  /**
+   * Instead of a time. The event keeps the time of a waiting one with the same key and recurrence.
+   *
+   * @generated from field: goethe.v1.Recurrence recurrence = 7;
+   */
+  recurrence?: Recurrence | undefined;
 };
 
 /**
@@ -181,6 +188,41 @@ export type ScheduleEntry = Message<"goethe.v1.ScheduleEntry"> & {
  */
 export const ScheduleEntrySchema: GenMessage<ScheduleEntry> = /*@__PURE__*/
   messageDesc(file_goethe_v1_append, 1);
+
+/**
+ * When an event comes again: by `cron` or by `every_ms`.
+ *
+ * @generated from message goethe.v1.Recurrence
+ */
+export type Recurrence = Message<"goethe.v1.Recurrence"> & {
+  /**
+   * A pattern such as `30 2 * * *`.
+   *
+   * @generated from field: string cron = 1;
+   */
+  cron: string;
+
+  /**
+   * That of `cron`, such as `Europe/Berlin`. Empty: UTC.
+   *
+   * @generated from field: string time_zone = 2;
+   */
+  timeZone: string;
+
+  /**
+   * At least 1,000.
+   *
+   * @generated from field: uint64 every_ms = 3;
+   */
+  everyMs: bigint;
+};
+
+/**
+ * Describes the message goethe.v1.Recurrence.
+ * Use `create(RecurrenceSchema)` to create a new message.
+ */
+export const RecurrenceSchema: GenMessage<Recurrence> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_append, 2);
 
 /**
  * @generated from message goethe.v1.UnscheduleEntry
@@ -204,7 +246,7 @@ export type UnscheduleEntry = Message<"goethe.v1.UnscheduleEntry"> & {
  * Use `create(UnscheduleEntrySchema)` to create a new message.
  */
 export const UnscheduleEntrySchema: GenMessage<UnscheduleEntry> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 2);
+  messageDesc(file_goethe_v1_append, 3);
 
 /**
  * @generated from message goethe.v1.NewEvent
@@ -242,7 +284,7 @@ export type NewEvent = Message<"goethe.v1.NewEvent"> & {
  * Use `create(NewEventSchema)` to create a new message.
  */
 export const NewEventSchema: GenMessage<NewEvent> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 3);
+  messageDesc(file_goethe_v1_append, 4);
 
 /**
  * Events that would have changed the decision behind an append.
@@ -277,7 +319,7 @@ export type ConflictingEvents = Message<"goethe.v1.ConflictingEvents"> & {
  * Use `create(ConflictingEventsSchema)` to create a new message.
  */
 export const ConflictingEventsSchema: GenMessage<ConflictingEvents> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 4);
+  messageDesc(file_goethe_v1_append, 5);
 
 /**
  * The state that a topic must be in for an append to happen (optimistic concurrency).
@@ -328,7 +370,7 @@ export type Expectation = Message<"goethe.v1.Expectation"> & {
  * Use `create(ExpectationSchema)` to create a new message.
  */
 export const ExpectationSchema: GenMessage<Expectation> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 5);
+  messageDesc(file_goethe_v1_append, 6);
 
 /**
  * Identifies an append of a producer to a topic.
@@ -364,7 +406,7 @@ export type Producer = Message<"goethe.v1.Producer"> & {
  * Use `create(ProducerSchema)` to create a new message.
  */
 export const ProducerSchema: GenMessage<Producer> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 6);
+  messageDesc(file_goethe_v1_append, 7);
 
 /**
  * @generated from message goethe.v1.AppendResponse
@@ -381,7 +423,7 @@ export type AppendResponse = Message<"goethe.v1.AppendResponse"> & {
  * Use `create(AppendResponseSchema)` to create a new message.
  */
 export const AppendResponseSchema: GenMessage<AppendResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 7);
+  messageDesc(file_goethe_v1_append, 8);
 
 /**
  * The acknowledgement of an append. Event i of it has the id `first_id + i` and the sequence
@@ -439,7 +481,7 @@ export type Receipt = Message<"goethe.v1.Receipt"> & {
  * Use `create(ReceiptSchema)` to create a new message.
  */
 export const ReceiptSchema: GenMessage<Receipt> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 8);
+  messageDesc(file_goethe_v1_append, 9);
 
 /**
  * @generated from message goethe.v1.AppendStreamRequest
@@ -458,7 +500,7 @@ export type AppendStreamRequest = Message<"goethe.v1.AppendStreamRequest"> & {
  * Use `create(AppendStreamRequestSchema)` to create a new message.
  */
 export const AppendStreamRequestSchema: GenMessage<AppendStreamRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 9);
+  messageDesc(file_goethe_v1_append, 10);
 
 /**
  * @generated from message goethe.v1.AppendStreamResponse
@@ -477,7 +519,7 @@ export type AppendStreamResponse = Message<"goethe.v1.AppendStreamResponse"> & {
  * Use `create(AppendStreamResponseSchema)` to create a new message.
  */
 export const AppendStreamResponseSchema: GenMessage<AppendStreamResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 10);
+  messageDesc(file_goethe_v1_append, 11);
 
 /**
  * @generated from message goethe.v1.AppendResult
@@ -506,7 +548,7 @@ export type AppendResult = Message<"goethe.v1.AppendResult"> & {
  * Use `create(AppendResultSchema)` to create a new message.
  */
 export const AppendResultSchema: GenMessage<AppendResult> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 11);
+  messageDesc(file_goethe_v1_append, 12);
 
 /**
  * @generated from message goethe.v1.AppendAllRequest
@@ -525,7 +567,7 @@ export type AppendAllRequest = Message<"goethe.v1.AppendAllRequest"> & {
  * Use `create(AppendAllRequestSchema)` to create a new message.
  */
 export const AppendAllRequestSchema: GenMessage<AppendAllRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 12);
+  messageDesc(file_goethe_v1_append, 13);
 
 /**
  * @generated from message goethe.v1.AppendAllResponse
@@ -544,7 +586,7 @@ export type AppendAllResponse = Message<"goethe.v1.AppendAllResponse"> & {
  * Use `create(AppendAllResponseSchema)` to create a new message.
  */
 export const AppendAllResponseSchema: GenMessage<AppendAllResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 13);
+  messageDesc(file_goethe_v1_append, 14);
 
 /**
  * How safe an acknowledged event is.

@@ -4,7 +4,7 @@
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
-import type { ConflictingEvents, NewEvent } from "./append_pb.js";
+import type { ConflictingEvents, NewEvent, Recurrence } from "./append_pb.js";
 import { file_goethe_v1_append } from "./append_pb.js";
 import type { Consistency, Selector } from "./read_pb.js";
 import { file_goethe_v1_read } from "./read_pb.js";
@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/schedule.proto.
  */
 export const file_goethe_v1_schedule: GenFile = /*@__PURE__*/
-  fileDesc("Chhnb2V0aGUvdjEvc2NoZWR1bGUucHJvdG8SCWdvZXRoZS52MSKTAQoUTGlzdFNjaGVkdWxlZFJlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEgsKA2tleRgCIAEoCRINCgVhZnRlchgDIAEoCRINCgVsaW1pdBgEIAEoDRIrCgtjb25zaXN0ZW5jeRgFIAEoDjIWLmdvZXRoZS52MS5Db25zaXN0ZW5jeSJAChVMaXN0U2NoZWR1bGVkUmVzcG9uc2USJwoGZXZlbnRzGAEgAygLMhcuZ29ldGhlLnYxLldhaXRpbmdFdmVudCKdAQoMV2FpdGluZ0V2ZW50Eg0KBXRvcGljGAEgASgJEgsKA2tleRgCIAEoCRINCgVhdF9tcxgDIAEoBBIQCghwb3NpdGlvbhgEIAEoCRIiCgVldmVudBgFIAEoCzITLmdvZXRoZS52MS5OZXdFdmVudBIsCgZ1bmxlc3MYBiABKAsyHC5nb2V0aGUudjEuQ29uZmxpY3RpbmdFdmVudHNiBnByb3RvMw", [file_goethe_v1_append, file_goethe_v1_read]);
+  fileDesc("Chhnb2V0aGUvdjEvc2NoZWR1bGUucHJvdG8SCWdvZXRoZS52MSKTAQoUTGlzdFNjaGVkdWxlZFJlcXVlc3QSIwoGdG9waWNzGAEgASgLMhMuZ29ldGhlLnYxLlNlbGVjdG9yEgsKA2tleRgCIAEoCRINCgVhZnRlchgDIAEoCRINCgVsaW1pdBgEIAEoDRIrCgtjb25zaXN0ZW5jeRgFIAEoDjIWLmdvZXRoZS52MS5Db25zaXN0ZW5jeSJAChVMaXN0U2NoZWR1bGVkUmVzcG9uc2USJwoGZXZlbnRzGAEgAygLMhcuZ29ldGhlLnYxLldhaXRpbmdFdmVudCLIAQoMV2FpdGluZ0V2ZW50Eg0KBXRvcGljGAEgASgJEgsKA2tleRgCIAEoCRINCgVhdF9tcxgDIAEoBBIQCghwb3NpdGlvbhgEIAEoCRIiCgVldmVudBgFIAEoCzITLmdvZXRoZS52MS5OZXdFdmVudBIsCgZ1bmxlc3MYBiABKAsyHC5nb2V0aGUudjEuQ29uZmxpY3RpbmdFdmVudHMSKQoKcmVjdXJyZW5jZRgHIAEoCzIVLmdvZXRoZS52MS5SZWN1cnJlbmNlIjYKE1J1blNjaGVkdWxlZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcG9zaXRpb24YAiABKAkiNwoUUnVuU2NoZWR1bGVkUmVzcG9uc2USDQoFZm91bmQYASABKAgSEAoIYXBwZW5kZWQYAiABKAhiBnByb3RvMw", [file_goethe_v1_append, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.ListScheduledRequest
@@ -119,6 +119,13 @@ export type WaitingEvent = Message<"goethe.v1.WaitingEvent"> & {
    * @generated from field: goethe.v1.ConflictingEvents unless = 6;
    */
   unless?: ConflictingEvents | undefined;
+
+  /**
+   * Absent if the event comes once.
+   *
+   * @generated from field: goethe.v1.Recurrence recurrence = 7;
+   */
+  recurrence?: Recurrence | undefined;
 };
 
 /**
@@ -127,4 +134,54 @@ export type WaitingEvent = Message<"goethe.v1.WaitingEvent"> & {
  */
 export const WaitingEventSchema: GenMessage<WaitingEvent> = /*@__PURE__*/
   messageDesc(file_goethe_v1_schedule, 2);
+
+/**
+ * @generated from message goethe.v1.RunScheduledRequest
+ */
+export type RunScheduledRequest = Message<"goethe.v1.RunScheduledRequest"> & {
+  /**
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * That of a waiting event of this topic.
+   *
+   * @generated from field: string position = 2;
+   */
+  position: string;
+};
+
+/**
+ * Describes the message goethe.v1.RunScheduledRequest.
+ * Use `create(RunScheduledRequestSchema)` to create a new message.
+ */
+export const RunScheduledRequestSchema: GenMessage<RunScheduledRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_schedule, 3);
+
+/**
+ * @generated from message goethe.v1.RunScheduledResponse
+ */
+export type RunScheduledResponse = Message<"goethe.v1.RunScheduledResponse"> & {
+  /**
+   * False if no event waits at that position.
+   *
+   * @generated from field: bool found = 1;
+   */
+  found: boolean;
+
+  /**
+   * False also if the event's `unless` has prevented it.
+   *
+   * @generated from field: bool appended = 2;
+   */
+  appended: boolean;
+};
+
+/**
+ * Describes the message goethe.v1.RunScheduledResponse.
+ * Use `create(RunScheduledResponseSchema)` to create a new message.
+ */
+export const RunScheduledResponseSchema: GenMessage<RunScheduledResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_schedule, 4);
 

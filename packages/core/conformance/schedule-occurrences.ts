@@ -1,0 +1,121 @@
+/** Recurring events, and waiting events that run before their time. */
+import type { EventLogApi } from '../src/api/api.js'
+import type { WaitingEvent } from '../src/api/waiting-event.js'
+import { assert, assertArgumentError, assertEqual } from './assert.js'
+import { appended, settle } from './schedule-waits.js'
+import type { Suite } from './suite.js'
+import { assertSound, eventsOf, range, texts } from './support.js'
+
+const everyMs = 3_600_000
+const hourly = { key: 'k', everyMs }
+const leapDays = { cron: '30 2 29 2 *', timeZone: 'Asia/Tokyo' }
+
+async function waiting(log: EventLogApi): Promise<WaitingEvent> {
+  return (await log.scheduled('a', { consistency: 'linearizable' }))[0]!
+}
+
+export function recurrenceTests({ test }: Suite): void {
+  test(
+    'appends each occurrence once, and one for all of a pause',
+    { needs: ['clock'] },
+    async ({ log, clock }) => {
+      await log.schedule('a', { type: 'Due', metadata: { by: 1 } }, hourly)
+      const { at, recurrence } = await waiting(log)
+      assertEqual(recurrence, { everyMs })
+      const hour = (count: number): string => new Date(at.getTime() + count * everyMs).toJSON()
+      clock.advance(everyMs)
+      await appended(log, 'a', 1)
+      clock.advance(3.5 * everyMs)
+      await settle(log)
+      assertEqual(
+        (await eventsOf(log, 'a')).map(({ metadata }) => metadata),
+        [
+          { by: 1, occurrence: { key: 'k', at: hour(0), lastAt: hour(0) } },
+          { by: 1, occurrence: { key: 'k', at: hour(1), lastAt: hour(3) } },
+        ],
+      )
+      assertEqual((await waiting(log)).at.toJSON(), hour(4))
+      await assertSound(log)
+    },
+  )
+
+  test('the same recurrence keeps the next time, whatever the content', async ({ log }) => {
+    await log.schedule('a', 'old', { key: 'k', ...leapDays })
+    const first = await waiting(log)
+    assertEqual([first.recurrence, first.at.toJSON().slice(5, 16)], [leapDays, '02-28T17:30'])
+    await log.runScheduled('a', first.position)
+    const { position } = await waiting(log)
+    const schedule = [{ topic: 'a', key: 'k', event: 'new', ...leapDays }]
+    await Promise.all([1, 2].map(() => log.append('b', 'started', { schedule })))
+    const kept = await waiting(log)
+    assertEqual([kept.position, kept.text()], [position, 'new'])
+    await log.append('a', [], { schedule, unschedule: [{ key: 'k' }] })
+    assertEqual((await waiting(log)).at.toJSON(), first.at.toJSON())
+    await log.schedule('a', 'new', { key: 'k', cron: leapDays.cron })
+    assertEqual((await waiting(log)).at.toJSON().slice(5, 16), '02-29T02:30')
+  })
+
+  test('unless skips occurrences, and the schedule stays', async ({ log }) => {
+    const { lastId } = await log.append('b', 'paused')
+    await log.schedule('a', 'due', { ...hourly, unless: { in: 'b' } })
+    const run = async () => log.runScheduled('a', (await waiting(log)).position)
+    assertEqual([await run(), await run()], ['skipped', 'skipped'])
+    await log.schedule('a', 'due', { ...hourly, unless: { in: 'b', after: lastId } })
+    assertEqual([await run(), texts(await eventsOf(log, 'a'))], ['appended', ['due']])
+  })
+
+  test('a redaction and a deletion end a recurring event', async ({ log }) => {
+    for (const topic of ['a', 'b']) await log.schedule(topic, { tags: [topic] }, hourly)
+    await log.runScheduled('a', (await waiting(log)).position)
+    await log.redact('*', { match: { tags: ['a'] }, reason: 'asked' })
+    await log.deleteTopic('b')
+    assertEqual(await log.scheduled('*', { consistency: 'linearizable' }), [])
+  })
+
+  test('refuses a wrong recurrence with its append, and no other call', async ({ log }) => {
+    const wrong = [
+      { everyMs: 999 },
+      { everyMs, delayMs: 0 },
+      { everyMs, cron: '@daily' },
+      { everyMs, timeZone: 'UTC' },
+      { cron: '@daily', timeZone: 'Europe/Weimar' },
+      { cron: '61 * * * *' },
+      { cron: '0 0 30 2 *' },
+    ]
+    const many = range(0, 100).map((at) => ({
+      key: `${at}`,
+      event: '',
+      cron: `${at % 60} ${at % 23} 29 2 *`,
+    }))
+    await Promise.all([
+      ...wrong.map((rule) =>
+        assertArgumentError(() => log.schedule('a', '', { key: 'k', ...rule })),
+      ),
+      ...many.map(({ key, cron }) => log.schedule('a', '', { key, cron })),
+      assertArgumentError(() => log.append('a', 'refused', { schedule: many })),
+      assertArgumentError(() => log.schedule('a', { metadata: { a: 'a'.repeat(65_000) } }, hourly)),
+    ])
+    assertEqual((await log.scheduled('a', { consistency: 'linearizable' })).length, many.length)
+    assertEqual(await eventsOf(log, 'a'), [])
+  })
+}
+
+export function runTests({ test }: Suite): void {
+  test('runs a waiting event now, once however often it is asked', async ({ log }) => {
+    for (const options of [{ key: 'k', delayMs: everyMs }, hourly]) {
+      await log.schedule('a', 'due', options)
+      const { position, at } = await waiting(log)
+      await assertArgumentError(() => log.runScheduled('b', position))
+      await assertArgumentError(() => log.runScheduled('a', 'k'))
+      const outcomes = await Promise.all([1, 2].map(() => log.runScheduled('a', position)))
+      assertEqual(outcomes.sort(), ['appended', 'gone'])
+      assert((await eventsOf(log, 'a')).at(-1)!.time < at, 'the event has an id in the future')
+      assertEqual(
+        (await waiting(log))?.at.getTime(),
+        options === hourly ? at.getTime() + everyMs : undefined,
+      )
+    }
+    assertEqual(texts(await eventsOf(log, 'a')), ['due', 'due'])
+    await assertSound(log)
+  })
+}

@@ -1,0 +1,81 @@
+/** Turns a recurring event into one occurrence, and checks beforehand that this will work. */
+import { EventAttributes } from '../api/event-attributes.js'
+import type { Occurrence } from '../api/schedule-api.js'
+import type { AppendPart } from '../append/append-part.js'
+import { describeValue } from '../arguments/names.js'
+import { ArgumentError, GoetheError } from '../errors.js'
+import type { WaitingRecord } from '../format/waiting-record.js'
+import { cronPatternsMax, recurringMetadataBytesMax } from '../limits.js'
+import { partsOfName } from '../store/waiting-entries.js'
+import { bytesOfText } from '../text/utf8.js'
+import { type Calendar, ruleOf } from './calendar.js'
+
+export interface DueOccurrence {
+  readonly attributes: EventAttributes
+  /** Undefined after the last one. */
+  readonly nextMs: number | undefined
+}
+
+/** Throws ArgumentError for a recurring event that the log could never append. */
+export function checkRecurring(
+  calendar: Calendar,
+  parts: readonly AppendPart[],
+  now: () => bigint,
+): void {
+  let rules: Set<string> | undefined
+  for (const { changes } of parts) {
+    for (const { recurrence, attributes } of changes?.added ?? []) {
+      if (recurrence === undefined) continue
+      const { length } = bytesOfText(attributes?.metadataJson ?? '')
+      if (length > recurringMetadataBytesMax) {
+        throw new ArgumentError(
+          `The metadata of a recurring event can have at most ${recurringMetadataBytesMax} bytes; got ${length}`,
+        )
+      }
+      if (recurrence.cron === undefined) continue
+      if ((rules ??= new Set()).add(ruleOf(recurrence)).size > cronPatternsMax) {
+        throw new ArgumentError(
+          `An append can schedule at most ${cronPatternsMax} different pairs of 'cron' and 'timeZone'; use several appends`,
+        )
+      }
+      if (calendar.next(recurrence, Number(now() / 1_000_000n)) === undefined) {
+        throw new ArgumentError(
+          `'cron' must match some date, but ${describeValue(recurrence.cron)} never does`,
+        )
+      }
+    }
+  }
+}
+
+/**
+ * The occurrence that waits, joined with all later ones up to a time. Throws GOETHE_FORMAT if this process does
+ * not know the time zone that another one has stored.
+ */
+export function occurrenceOf(
+  calendar: Calendar,
+  name: string,
+  { atMs, attributes, recurrence }: WaitingRecord,
+  untilMs: number,
+): DueOccurrence {
+  const { topic, key } = partsOfName(name)
+  try {
+    const lastMs = calendar.last(recurrence!, untilMs, atMs)
+    const occurrence: Occurrence = {
+      key,
+      at: new Date(atMs).toJSON(),
+      lastAt: new Date(lastMs).toJSON(),
+    }
+    const metadata = JSON.stringify({ ...attributes?.metadata, occurrence })
+    return {
+      attributes: new EventAttributes(attributes?.type, attributes?.tags ?? [], metadata),
+      nextMs: calendar.next(recurrence!, lastMs),
+    }
+  } catch (cause) {
+    throw new GoetheError(
+      'GOETHE_FORMAT',
+      `This process cannot tell the times of the recurring event '${key}' of topic '${topic}'. ` +
+        `Upgrade its runtime, or schedule the event anew: ${(cause as Error).message}`,
+      { cause, details: { topic } },
+    )
+  }
+}
