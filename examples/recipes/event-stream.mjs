@@ -5,7 +5,6 @@ import { toEventStream } from 'goethe/event-stream'
 
 /** @import { EventLogApi } from 'goethe/core' */
 
-//#region
 const headers = { 'content-type': 'text/event-stream', 'cache-control': 'no-store' }
 
 /**
@@ -43,4 +42,3 @@ export function withHono(app, log) {
     return new Response(live(log, context.req.header('last-event-id')), { headers })
   })
 }
-//#endregion

@@ -2,7 +2,6 @@ import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import type { LogEvent } from 'goethe/core'
 import type { Query } from './databases.js'
 
-//#region
 export async function encrypt(query: Query, person: string, data: unknown) {
   const [{ key }] = await query(
     `INSERT INTO person_keys VALUES ($1, $2)
@@ -19,7 +18,6 @@ export async function encrypt(query: Query, person: string, data: unknown) {
 
 export const erase = (query: Query, person: string) =>
   query('UPDATE person_keys SET key = NULL WHERE person = $1', [person])
-//#endregion
 
 /** Decrypts the data in an event. Returns undefined if the person's key was erased. */
 export async function decrypt(query: Query, event: LogEvent) {
