@@ -1,6 +1,6 @@
 /**
  * The result of some batches: for each key its last value, or that it was deleted. Links and parts have the same
- * encoding; see docs/storage.md.
+ * encoding; see docs/reference/storage.md.
  */
 import { crc32Of, putVarint, varintEnd, varintOf } from '@goethe/core/contract'
 import { compress, decompress } from './compression.js'

@@ -11,7 +11,7 @@ import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
 
-/** The cursor that notes which dead letters went back; see docs/storage.md. */
+/** The cursor that notes which dead letters went back; see docs/reference/storage.md. */
 const replayCursor = 'dead-letter-replay'
 const shownMax = 100
 const refreshMs = 5000
