@@ -19,7 +19,7 @@ const help = `npm run model -- [options]
   --jobs N         processes (default: two for each core)
   --trace          prints every call and its answer
   --without A,B    leaves out these operations of operations/index.ts, or branches, command, damage,
-                   exists, idle, keepTags, lists, reload, replace, reports
+                   before, exists, idle, keepTags, keys, lists, reload, replace, reports
   --damage-open-leveldb
                    also damages the files of LevelDB while the log is open, which the store can miss
   --checkout DIR   tests the packages of another installed clone`

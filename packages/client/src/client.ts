@@ -172,9 +172,8 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     entries: readonly AppendEntry[],
     options: AppendAllOptions = {},
   ): Promise<Receipt[]> {
-    checkOptions(options, ['signal'])
+    const parts = checkAppendAll(entries, options)
     checkSignal(options.signal)
-    const parts = checkAppendAll(entries)
     this.#assertOpen()
     return this.#appendAll(parts, options.signal)
   }
@@ -383,7 +382,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   ): Promise<Receipt[]> {
     const [first, ...others] = parts.map(appendToSend)
     const { also = [], ...receipt } = await this.#sender.append({ ...first!, also: others }, signal)
-    const ownProducer = first!.producer !== undefined
+    const ownProducer = (first!.producer ?? first!.idempotency) !== undefined
     return [receipt, ...also].map((one, index) => {
       const { firstId, firstSequence, count, durability } = one
       const repeated = one.repeated && ownProducer

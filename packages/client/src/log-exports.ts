@@ -36,6 +36,7 @@ export type {
   Interval,
   IdleOptions,
   NackOptions,
+  IdempotencyOptions,
   NewEvent,
   Payload,
   Position,

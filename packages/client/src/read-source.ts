@@ -218,6 +218,7 @@ export class ReadSource implements RangeSource {
       match: queryToMessage(match),
       attributes: true,
       mergedBlocks: true,
+      keyTags: true,
       reverse,
       follow,
       consistency: consistencyToMessage(consistency),

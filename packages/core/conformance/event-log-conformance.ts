@@ -18,6 +18,7 @@ import { errorTests } from './errors.js'
 import { expectationTests } from './expectations.js'
 import { failedWorkTests } from './failed-work.js'
 import { followTests } from './follow.js'
+import { idempotencyTests } from './idempotency.js'
 import { importTimeTests } from './import-time.js'
 import { jsonTests } from './json.js'
 import { lifecycleTests } from './lifecycle.js'
@@ -42,6 +43,7 @@ const parts = [
   appendTests,
   expectationTests,
   producerTests,
+  idempotencyTests,
   appendAllTests,
   importTimeTests,
   attributeTests,

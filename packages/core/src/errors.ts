@@ -85,6 +85,8 @@ export interface GoetheErrorDetails {
    * the last damaged event.
    */
   lastSequence?: number
+  /** GOETHE_CONFLICT: the key that was used for other content. Missing if a condition has failed. */
+  idempotencyKey?: string
   /** GOETHE_PRODUCER_SEQUENCE: the sequence that would be accepted next. */
   expectedSequence?: number
   /** GOETHE_LIMIT, GOETHE_READ_ONLY, GOETHE_UNAVAILABLE: when to try again, in milliseconds. */

@@ -191,10 +191,9 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]> {
-    checkOptions(options, ['signal'])
     checkSignal(options?.signal)
     const { validator, access, committer } = this.#parts
-    const parts = validator.parts(entries)
+    const parts = validator.parts(entries, options)
     const refusal = access.refusal() ?? validator.refusal(parts)
     if (refusal !== undefined) throw refusal
     const bytes = parts.reduce((sum, part) => sum + validator.queueBytes(part), 0)

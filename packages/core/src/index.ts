@@ -48,6 +48,7 @@ export type {
   ConflictingEvents,
   Durability,
   Expectation,
+  IdempotencyOptions,
   NewEvent,
   Payload,
   ProducerSequence,

@@ -21,6 +21,7 @@ import {
 } from './message-writer.js'
 import { newEventSize, readNewEvent, writeNewEvent } from './new-event-codec.js'
 import { changeFields, changesSize, readChange, writeChanges } from './schedule-codec.js'
+import { idempotencySize, readIdempotency, writeIdempotency } from './idempotency-codec.js'
 
 const fields = {
   appends: 0x0a,
@@ -35,6 +36,7 @@ const fields = {
     unless: 0x42,
     keepRecords: 0x48,
     eventsWithSchedule: 0x62,
+    idempotency: 0x6a,
   },
   expect: { empty: 0x08, lastId: 0x11, lastSequence: 0x18, exists: 0x20 },
   producer: { id: 0x0a, sequence: 0x10, forgetEarlier: 0x18 },
@@ -113,7 +115,7 @@ export function decodeAppend(bytes: Uint8Array): SentAppend {
 
 function requestSize(part: StreamedAppend): number {
   const { topic, payloads, attributes, expect, unless, producer, time, also } = part
-  let size = textFieldSize(topic)
+  let size = part.idempotency ? bytesFieldSize(idempotencySize(part)) : textFieldSize(topic)
   if (hasNewEvents(part)) {
     for (let index = 0; index < payloads.length; index++) {
       size += bytesFieldSize(newEventSize(payloads[index]!, attributes?.[index]))
@@ -141,7 +143,9 @@ function producerSize({ id, sequence, forgetEarlier }: ProducerSequence): number
 
 function writeRequest(writer: MessageWriter, part: StreamedAppend): void {
   const { topic, payloads, attributes, expect, unless, producer, time, also } = part
-  writer.textField(fields.request.topic, topic)
+  if (part.idempotency) {
+    writeIdempotency(writer.varint(fields.request.idempotency).varint(idempotencySize(part)), part)
+  } else writer.textField(fields.request.topic, topic)
   if (hasNewEvents(part)) {
     const field = part.changes ? fields.request.eventsWithSchedule : fields.request.events
     for (let index = 0; index < payloads.length; index++) {
@@ -211,6 +215,9 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
         break
       case fields.request.producer:
         part.producer = readProducer(reader, part.producer)
+        break
+      case fields.request.idempotency:
+        readIdempotency(reader, part)
         break
       case fields.request.time:
         part.time = reader.fixed64()

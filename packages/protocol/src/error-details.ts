@@ -39,6 +39,7 @@ export function errorToMessage({ code, message, details }: GoetheError): ErrorMe
     consumer,
     leader,
     leaderUrl,
+    idempotencyKey: details.idempotencyKey ?? '',
     ...(firstId !== undefined && { firstId }),
     ...(firstSequence !== undefined && { firstSequence: BigInt(firstSequence) }),
     ...(lastId !== undefined && { lastId }),
@@ -55,6 +56,7 @@ export function errorFromMessage(message: ErrorMessage): GoetheError {
   if (message.consumer !== '') details.consumer = message.consumer
   if (message.leader !== '') details.leader = message.leader
   if (message.leaderUrl !== '') details.leaderUrl = message.leaderUrl
+  if (message.idempotencyKey !== '') details.idempotencyKey = message.idempotencyKey
   if (message.firstId !== undefined) details.firstId = message.firstId
   if (message.firstSequence !== undefined) details.firstSequence = Number(message.firstSequence)
   if (message.lastId !== undefined) details.lastId = message.lastId

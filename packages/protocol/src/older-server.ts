@@ -5,7 +5,7 @@ import { type SentAppend, hasNewEvents } from './append-codec.js'
 /** The end of the refusal of each version that does not know the field `events`. */
 const foundNoPayloads = 'got an empty array'
 
-/** The end of the refusal of each version that skips a list of topics in a condition. */
+/** The end of the refusal of each version that skips a list of topics in a condition, or an idempotency key. */
 const foundNoTopic = "at least one character; got ''"
 
 /** The end of the refusal of each version that skips the recurrence of a scheduled event. */
@@ -33,6 +33,9 @@ export function explainRefusal(
     return isSkipped ? unknownToServer(what, who, error) : error
   }
   if (code !== 'GOETHE_INVALID_ARGUMENT') return error
+  if (message.endsWith(foundNoTopic) && appends[0]?.idempotency !== undefined) {
+    return unknownToServer('idempotency keys', who, error)
+  }
   if (message.endsWith(foundNoTopic) && appends.some(({ unless }) => Array.isArray(unless?.in))) {
     return unknownToServer('lists of topics', who, error)
   }

@@ -21,6 +21,7 @@ const wholeRead = fc.record({
   consistency: fc.nat(2),
   attributes: fc.boolean(),
   mergedBlocks: fc.boolean(),
+  keyTags: fc.boolean(),
 })
 
 const otherFields = fc.oneof(
@@ -70,6 +71,6 @@ it('knows every field of a request', () => {
   )
   expect(names).toEqual([
     'number read load',
-    'topics from to reverse limit follow consistency match attributes merged_blocks',
+    'topics from to reverse limit follow consistency match attributes merged_blocks key_tags',
   ])
 })

@@ -18,7 +18,14 @@ import { itemSize, readItem, writeItem } from './query-item-codec.js'
 const fields = {
   pages: 0x0a,
   page: { number: 0x08, read: 0x12, load: 0x18 },
-  read: { topics: 0x0a, consistency: 0x38, match: 0x42, attributes: 0x48, mergedBlocks: 0x50 },
+  read: {
+    topics: 0x0a,
+    consistency: 0x38,
+    match: 0x42,
+    attributes: 0x48,
+    mergedBlocks: 0x50,
+    keyTags: 0x58,
+  },
   selector: { topic: 0x0a },
 } as const
 
@@ -60,7 +67,7 @@ function pageSize({ number, load }: PageRequest, readBytes: number): number {
 function readSize(read: WholeRead['read']): number {
   let size = bytesFieldSize(textFieldSize(read.topics.topics.value))
   for (const item of read.match) size += bytesFieldSize(itemSize(item))
-  const flags = (read.attributes ? 2 : 0) + (read.mergedBlocks ? 2 : 0)
+  const flags = (read.attributes ? 2 : 0) + (read.mergedBlocks ? 2 : 0) + (read.keyTags ? 2 : 0)
   return size + varintFieldSize(read.consistency) + flags
 }
 
@@ -76,6 +83,7 @@ function writePage(writer: MessageWriter, page: WholeRead, readBytes: number): v
   for (const item of read.match) writeItem(writer.varint(fields.read.match), item)
   writer.varintField(fields.read.attributes, read.attributes ? 1 : 0)
   writer.varintField(fields.read.mergedBlocks, read.mergedBlocks ? 1 : 0)
+  writer.varintField(fields.read.keyTags, read.keyTags ? 1 : 0)
   writer.varintField(fields.page.load, load ? 1 : 0)
 }
 
@@ -102,11 +110,13 @@ function readWholeRead(reader: MessageReader): ReadRequest | undefined {
   let consistency = 0
   let attributes = false
   let mergedBlocks = false
+  let keyTags = false
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.read.match) match.push(readItem(reader))
     else if (tag === fields.read.consistency) consistency = reader.varint()
     else if (tag === fields.read.attributes) attributes = reader.bool()
     else if (tag === fields.read.mergedBlocks) mergedBlocks = reader.bool()
+    else if (tag === fields.read.keyTags) keyTags = reader.bool()
     else if (tag !== fields.read.topics) return undefined
     else if ((topic = readTopic(reader)) === undefined) return undefined
   }
@@ -121,6 +131,7 @@ function readWholeRead(reader: MessageReader): ReadRequest | undefined {
     match,
     attributes,
     mergedBlocks,
+    keyTags,
   }
 }
 

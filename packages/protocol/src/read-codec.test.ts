@@ -50,7 +50,9 @@ describe('answers of Read', () => {
         for (const [index, event] of events.entries()) {
           expect(event.type).toBe(types[(typeOf[index] ?? 0) - 1])
           const count = tagsOf[at++] ?? 0
-          expect(event.tags).toEqual(tagsOf.slice(at, at + count).map((tag) => tags[tag]))
+          expect(event.attributes?.storedTags ?? []).toEqual(
+            tagsOf.slice(at, at + count).map((tag) => tags[tag]),
+          )
           at += count
           expect(event.attributes?.metadataJson ?? '').toBe(metadata[index] ?? '')
         }

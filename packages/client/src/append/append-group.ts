@@ -12,7 +12,7 @@ import { asThrown } from '../connection/failures.js'
 /** One caller's append. */
 export interface Member {
   readonly count: number
-  /** True if the caller named its own producer, and needs to know whether it repeated itself. */
+  /** True if the caller named its own producer or a key, and needs to know whether it repeated itself. */
   readonly ownProducer: boolean
   /** The current group; undefined once the caller has its result. */
   group: Group | undefined
@@ -48,6 +48,7 @@ export function bytesOf({
   attributes,
   unless,
   changes,
+  idempotency,
   also,
 }: Events & StreamedAppend): number {
   let bytes = payloads.length * eventOverheadBytes
@@ -58,6 +59,10 @@ export function bytesOf({
       bytes += eventOverheadBytes + characterBytesMax * length
   }
   if (changes !== undefined) bytes += characterBytesMax * bytesOfChanges(changes)
+  if (idempotency !== undefined) {
+    const { idempotencyKey, fingerprint = '' } = idempotency
+    bytes += characterBytesMax * (idempotencyKey.length + fingerprint.length)
+  }
   for (const part of also ?? []) {
     bytes += bytesOf(part) + characterBytesMax * part.topic.length + eventOverheadBytes
   }

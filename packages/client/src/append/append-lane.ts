@@ -79,7 +79,9 @@ export class AppendLane implements Lane {
 
   add(part: StreamedAppend, member: Member, bytes: number, deadline: number, max: number): void {
     const { expect, unless, producer, time, keepRecords, also, payloads, changes } = part
-    const plain = (expect ?? unless ?? producer ?? time ?? keepRecords ?? also) === undefined
+    const plain =
+      (expect ?? unless ?? producer ?? time ?? keepRecords ?? also ?? part.idempotency) ===
+      undefined
     const gathers = plain && bytes <= max && (changes === undefined || payloads.length === 0)
     const last = this.#last
     if (

@@ -80,7 +80,7 @@ export class AppendSender {
     return new Promise((resolve) => {
       const member: Member = {
         count: part.payloads.length,
-        ownProducer: part.producer !== undefined,
+        ownProducer: (part.producer ?? part.idempotency) !== undefined,
         group: undefined,
         resolve,
         reject(error) {

@@ -9,6 +9,7 @@ import type { GroupOutcome } from './append-group.js'
 export interface NumberedAppend {
   topic: string
   producer: ProducerSequence | undefined
+  idempotency?: object | undefined
   also?: readonly NumberedAppend[] | undefined
 }
 
@@ -33,12 +34,12 @@ export class ProducerPool {
   }
 
   /**
-   * Gives an append a producer and sequences, unless the caller has named a producer. Call the
+   * Gives an append a producer and sequences, unless the caller has named a producer or a key. Call the
    * returned function with the outcome once that is certain; 'unknown' retires the producer.
    */
   assign(to: { part: NumberedAppend }): ((outcome: GroupOutcome) => void) | undefined {
     const { part } = to
-    if (part.producer !== undefined) return undefined
+    if ((part.producer ?? part.idempotency) !== undefined) return undefined
     const producer = this.#take()
     const { id, sequences } = producer
     if (part.also === undefined) {

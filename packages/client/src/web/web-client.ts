@@ -143,9 +143,8 @@ export class WebClient implements WebLogApi {
 
   appendAll(entries: readonly AppendEntry[], options: AppendAllOptions = {}): Promise<Receipt[]> {
     try {
-      checkOptions(options, ['signal'])
+      const parts = checkAppendAll(entries, options)
       checkSignal(options.signal)
-      const parts = checkAppendAll(entries)
       this.#assertOpen()
       return this.#sender.appendAll(parts, options.signal)
     } catch (error) {

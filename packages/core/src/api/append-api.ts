@@ -150,7 +150,22 @@ export interface AppendConditions {
   unschedule?: readonly UnscheduleEntry[] | undefined
 }
 
-export interface AppendOptions extends AppendConditions {
+/** Makes a call safe to repeat, from any process and for as long as its events are in the log. */
+export interface IdempotencyOptions {
+  /**
+   * Names the append within its topic, in 1 to 255 bytes. A repetition stores nothing and gets the first receipt,
+   * whatever `expect` and `unless` say. Other content rejects with GOETHE_CONFLICT. Without events, the call only
+   * looks the key up. It replaces `producer`. Default: none.
+   */
+  idempotencyKey?: string | undefined
+  /**
+   * Stands for the content when the log compares a repetition, in 1 to 255 bytes. Default: a hash of the topics,
+   * payloads, types and tags, also of scheduled events. Metadata and times do not count.
+   */
+  fingerprint?: string | undefined
+}
+
+export interface AppendOptions extends AppendConditions, IdempotencyOptions {
   /**
    * Aborts the append with GOETHE_ABORTED while it waits for its turn; nothing was appended then.
    * The signal does not stop a write that has begun. In a cluster, it does not stop an append that
@@ -170,7 +185,7 @@ export interface AppendEntry extends AppendConditions {
   payloads: Payload | NewEvent | readonly (Payload | NewEvent)[]
 }
 
-export interface AppendAllOptions {
+export interface AppendAllOptions extends IdempotencyOptions {
   /** As for `append`. */
   signal?: AbortSignalLike | undefined
 }
@@ -189,6 +204,6 @@ export interface Receipt {
    * option.
    */
   durability: Durability
-  /** True if the producer repeated an earlier append: this is the receipt of the first time. */
+  /** True if a producer or an idempotency key repeated an earlier append: this is the receipt of the first time. */
   repeated: boolean
 }

@@ -12,10 +12,15 @@ export class EventAttributes {
     this.metadataJson = metadataJson
   }
 
+  /** For the log itself: `tags`, and behind them those that stand for an idempotency key. */
+  get storedTags(): readonly string[] {
+    return this.tags
+  }
+
   /** About how many bytes they take in a block. */
   get size(): number {
     let size = 8 + (this.type?.length ?? 0) + (this.metadataJson?.length ?? 0)
-    for (const tag of this.tags) size += tag.length + 2
+    for (const tag of this.storedTags) size += tag.length + 2
     return size
   }
 

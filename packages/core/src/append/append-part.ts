@@ -35,6 +35,20 @@ export interface ScheduleChanges {
   added: CheckedSchedule[]
 }
 
+/** The tags by which the log compares two appends with the same idempotency key. */
+export interface KeyContent {
+  shape: string
+  /** Undefined after a redaction. */
+  digest: string | undefined
+}
+
+/** An idempotency key in one topic. */
+export interface PartKey extends KeyContent {
+  tag: string
+  /** Finds the event with that tag. */
+  query: CheckedQuery
+}
+
 /** Events for one topic. They get one range of sequences, or none is appended. */
 export interface AppendPart {
   topic: string
@@ -49,6 +63,10 @@ export interface AppendPart {
   keepRecords?: true | undefined
   /** A part with these may have no payloads. */
   changes?: ScheduleChanges | undefined
+  /** The options of the whole call. Only its first part has them. */
+  idempotency?: { idempotencyKey: string; fingerprint: string | undefined } | undefined
+  /** Set by the log that stores the part. */
+  key?: PartKey | undefined
 }
 
 /** Parts that are appended atomically. */

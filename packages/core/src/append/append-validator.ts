@@ -1,7 +1,9 @@
 import type {
+  AppendAllOptions,
   AppendConditions,
   AppendEntry,
   Expectation,
+  IdempotencyOptions,
   NewEvent,
   Payload,
   ProducerSequence,
@@ -20,6 +22,8 @@ import { plainCopy } from '../arguments/plain-copy.js'
 import { atMostBeyond } from '../arguments/position.js'
 import type { StoreFormat } from '../store/store-format.js'
 import type { TopicStates } from '../state/topic-state.js'
+import { checkLabel } from '../arguments/event-label.js'
+import { addKeys } from './part-keys.js'
 
 const conditionNames = [
   'expect',
@@ -30,7 +34,8 @@ const conditionNames = [
   'schedule',
   'unschedule',
 ]
-export const appendOptionNames = [...conditionNames, 'signal']
+const callOptionNames = ['idempotencyKey', 'fingerprint', 'signal']
+export const appendOptionNames = [...conditionNames, ...callOptionNames]
 export const appendEntryFields = ['topic', 'payloads', ...conditionNames]
 
 const noEvents = { payloads: [], attributes: undefined } as const
@@ -57,17 +62,23 @@ export class AppendValidator {
   ): AppendPart {
     // The name of a loaded topic was checked before.
     if (this.#states.peek(topic) === undefined) nameBytes('topic', topic)
-    return checkAppend(topic, events, conditions)
+    const part = checkAppend(topic, events, conditions)
+    if (part.idempotency !== undefined) addKeys([part])
+    return part
   }
 
   /** Throws ArgumentError for wrong arguments. */
-  parts(entries: readonly AppendEntry[]): AppendPart[] {
-    return checkAppendAll(entries)
+  parts(entries: readonly AppendEntry[], options?: AppendAllOptions): AppendPart[] {
+    const parts = checkAppendAll(entries, options)
+    if (parts[0]!.idempotency !== undefined) addKeys(parts)
+    return parts
   }
 
   /** The reason to refuse parts that are well-formed, if there is one. */
   refusal(parts: readonly AppendPart[]): GoetheError | undefined {
-    for (const { topic, payloads, attributes, time, changes } of parts) {
+    for (const { topic, payloads, attributes, time, changes, key } of parts) {
+      const held = key && this.#format.refusal('idempotency')
+      if (held !== undefined) return held
       const unfit = changes && this.#scheduleRefusal(changes)
       if (unfit !== undefined) return unfit
       const kept = attributes && this.#format.refusal('attributes')
@@ -110,13 +121,25 @@ export class AppendValidator {
 export function checkAppend(
   topic: string,
   events: Payload | NewEvent | readonly (Payload | NewEvent)[],
+  options: (AppendConditions & IdempotencyOptions) | undefined,
+): AppendPart {
+  const isKeyed = hasKey(options)
+  const part = checkPart(topic, events, options, isKeyed)
+  if (isKeyed) checkKey([part], options!)
+  return part
+}
+
+function checkPart(
+  topic: string,
+  events: Payload | NewEvent | readonly (Payload | NewEvent)[],
   conditions: AppendConditions | undefined,
+  isKeyed: boolean,
 ): AppendPart {
   const changes =
     conditions?.schedule === undefined && conditions?.unschedule === undefined
       ? undefined
       : checkScheduleChanges(topic, conditions.schedule, conditions.unschedule)
-  const hasNone = changes !== undefined && Array.isArray(events) && events.length === 0
+  const hasNone = (isKeyed || changes !== undefined) && Array.isArray(events) && events.length === 0
   const { payloads, attributes } = hasNone ? noEvents : checkEvents(events, conditions?.keepRecords)
   if (conditions === undefined) {
     return {
@@ -146,7 +169,12 @@ export function checkAppend(
 }
 
 /** Throws ArgumentError for wrong arguments. */
-export function checkAppendAll(entries: readonly AppendEntry[]): AppendPart[] {
+export function checkAppendAll(
+  entries: readonly AppendEntry[],
+  options?: AppendAllOptions,
+): AppendPart[] {
+  checkOptions(options, callOptionNames)
+  const isKeyed = hasKey(options)
   if (!Array.isArray(entries) || entries.length === 0) {
     throw new ArgumentError(`appendAll() takes an array with at least one { topic, payloads }`)
   }
@@ -154,13 +182,31 @@ export function checkAppendAll(entries: readonly AppendEntry[]): AppendPart[] {
     checkOptions(entry, appendEntryFields)
     const { topic, payloads, ...conditions } = plainCopy(entry, appendEntryFields)
     nameBytes('topic', topic)
-    return checkAppend(topic, payloads, conditions)
+    return checkPart(topic, payloads, conditions, isKeyed)
   })
   const producers = parts.filter(({ producer }) => producer !== undefined)
   if (producers.length > 0 && producers.length < parts.length) {
     throw new ArgumentError('Either all parts of an appendAll have a producer, or none')
   }
+  if (isKeyed) checkKey(parts, options!)
   return parts
+}
+
+function hasKey(options: IdempotencyOptions | undefined): boolean {
+  return options?.idempotencyKey !== undefined
+}
+
+/** Gives the first part the key of the call. */
+function checkKey(parts: AppendPart[], { idempotencyKey, fingerprint }: IdempotencyOptions): void {
+  checkLabel("'idempotencyKey'", idempotencyKey)
+  if (fingerprint !== undefined) checkLabel("'fingerprint'", fingerprint)
+  if (parts[0]!.producer) throw new ArgumentError("Pass either 'idempotencyKey' or 'producer'")
+  if (parts.some(({ changes }) => changes) && !parts.some(({ payloads }) => payloads.length > 0)) {
+    throw new ArgumentError(
+      "An append with 'idempotencyKey' and schedules needs at least one event",
+    )
+  }
+  parts[0]!.idempotency = { idempotencyKey: idempotencyKey!, fingerprint }
 }
 
 function checkExpectation(expect: Expectation | undefined): Expectation | undefined {

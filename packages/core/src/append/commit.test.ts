@@ -41,6 +41,7 @@ class PlannedLog {
 
   plan(requests: { parts: AppendPart[] }[], now: bigint): CommitPlan {
     return planCommit(requests, {
+      useOf: () => undefined,
       keyspaces: spaces,
       durability: 'memory',
       intervalNs: this.intervalNs,

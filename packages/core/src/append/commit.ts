@@ -14,7 +14,7 @@
 import type { Expectation, Receipt } from '../api/append-api.js'
 import { mapped } from '../mapped.js'
 import { AppendReceipt } from './append-receipt.js'
-import type { AppendPart, AppendRequest } from './append-part.js'
+import type { AppendPart, AppendRequest, PartKey } from './append-part.js'
 import {
   blockHeaderBytes,
   crc32OfBlock,
@@ -41,6 +41,7 @@ import type { StoreOperation } from '../store/store.js'
 import { type OpenBlock, type Placed, TopicDraft, type TopicHead } from './topic-draft.js'
 import { encodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { TopicState } from '../state/topic-state.js'
+import { type KeyUse, isSameContent, keyConflict } from './used-keys.js'
 
 export type Outcome = Receipt[] | GoetheError
 
@@ -65,6 +66,8 @@ interface CommitContext {
   stateOf(topic: string): TopicState
   /** The reason to refuse a part because of a stored event. */
   conflictWith(part: AppendPart): GoetheError | undefined
+  /** The stored append with an idempotency key. */
+  useOf(key: PartKey): KeyUse | undefined
   /** The end of a topic after the commits in flight that append to it, if there are any. */
   headUnderWay(topic: string): TopicHead | undefined
   /** The results of every producer that a part names, including those of commits in flight. */
@@ -83,6 +86,8 @@ export interface CommitPlan {
   blocks: readonly Pick<OpenBlock, 'firstId' | 'attributes'>[]
   /** The topics that get events. */
   topics: readonly TopicDraft[]
+  /** The new idempotency keys, by their tags. */
+  keys: ReadonlyMap<string, KeyUse> | undefined
   /** The new records of producers, by name. */
   producers: readonly (readonly [name: string, record: Uint8Array])[]
 }
@@ -91,7 +96,7 @@ export function planCommit(requests: readonly AppendRequest[], context: CommitCo
   return new Planner(context).plan(requests)
 }
 
-/** A part that repeats another part of this commit, which has no ids yet. */
+/** A part that repeats another one. If that is in this commit, it has no ids yet. */
 interface RepeatOf {
   part: AppendPart
   repeatOf: Placed
@@ -104,6 +109,7 @@ class Planner {
   #otherDrafts: Map<string, TopicDraft> | undefined
   readonly #blocks: OpenBlock[] = []
   #producers: Map<string, ProducerDraft> | undefined
+  #keys: Map<string, KeyUse> | undefined
   readonly #producerRecords: [name: string, record: Uint8Array][] = []
   readonly #topics: TopicDraft[] = []
   /** Undefined if the commit has only one request, or none with the condition `unless`. */
@@ -142,13 +148,14 @@ class Planner {
       bytes: this.#bytes,
       blocks: this.#blocks,
       topics: this.#topics,
+      keys: this.#keys,
       producers: this.#producerRecords,
     }
   }
 
   #accept(request: AppendRequest): (Placed | RepeatOf)[] | Refusal {
     const { parts } = request
-    const repeated = this.#repeated(parts)
+    const repeated = parts[0]?.idempotency ? this.#repeatedKey(parts) : this.#repeated(parts)
     if (repeated !== undefined) return repeated
     for (const part of parts) {
       if (part.expect === undefined) continue
@@ -204,6 +211,25 @@ class Planner {
     }
   }
 
+  /** The result of a call whose idempotency key was used, or that only looks the key up. */
+  #repeatedKey(parts: readonly AppendPart[]): (Placed | RepeatOf)[] | Refusal | undefined {
+    const uses = parts.map(
+      ({ key }) => key && (this.#keys?.get(key.tag) ?? this.#context.useOf(key)),
+    )
+    // One topic is enough, because trims may have removed the other parts.
+    const repeated = uses.some((use) => use !== undefined)
+    if (parts.some(({ payloads }) => payloads.length > 0)) {
+      if (!repeated) return undefined
+      const other = parts.find(({ key }, at) => uses[at] && !isSameContent(uses[at].content, key!))
+      if (other) return { error: keyConflict(other.topic, parts[0]!.idempotency!.idempotencyKey) }
+    }
+    return parts.map((part, at) =>
+      uses[at]
+        ? { part, repeatOf: uses[at].placed }
+        : { part, firstId: 0n, firstSequence: 0, count: 0, repeated },
+    )
+  }
+
   #take(part: AppendPart, keepsPlace: boolean): Placed {
     if (part.keepRecords) {
       this.#notes ??= []
@@ -231,6 +257,8 @@ class Planner {
     if (part.producer !== undefined) {
       this.#producer(part.topic, part.producer.id).take(part.producer.sequence, placed)
     }
+    if (part.key !== undefined)
+      (this.#keys ??= new Map()).set(part.key.tag, { content: part.key, placed })
     return placed
   }
 

@@ -31,6 +31,12 @@ export class CommitsUnderWay {
     return record && new ProducerResults(record)
   }
 
+  /** Whether one of them stores the idempotency key with this tag. */
+  hasKey(tag: string): boolean {
+    for (const { keys } of this.#plans) if (keys?.has(tag)) return true
+    return false
+  }
+
   add(plan: CommitPlan): void {
     this.#plans.add(plan)
     if (plan.events === 0) return

@@ -28,6 +28,7 @@ import { WorkPreparation } from './work-preparation.js'
 import { WorkQueue } from './work-queue.js'
 import { Work, type WorkOptions } from './work.js'
 import { copyOf, outOfOrder, refusalBehind, writeFailure } from './write-failure.js'
+import { UsedKeys } from './used-keys.js'
 
 /** The result of a commit, for events and metrics. */
 export interface Commit {
@@ -67,6 +68,7 @@ export class Committer {
   readonly #preparation: WorkPreparation
   readonly #underWay = new CommitsUnderWay()
   readonly #conflicts: Conflicts
+  readonly #keys: UsedKeys
   /** Resolves with whether the last started commit was written; never rejects. */
   #written: Promise<boolean> = Promise.resolve(true)
   #beginning = false
@@ -90,7 +92,12 @@ export class Committer {
       wasDeletedSince: (topic, id) => wasDeletedSince(options.store, topic, id),
       find: findConflict,
     })
-    this.#preparation = new WorkPreparation(states, producers, this.#conflicts)
+    this.#keys = new UsedKeys({
+      index: options.store.eventIndex,
+      isUnderWay: (tag) => this.#underWay.hasKey(tag),
+      find: findConflict,
+    })
+    this.#preparation = new WorkPreparation(states, producers, this.#conflicts, this.#keys)
   }
 
   /** Bytes of appends that were accepted and are not finished. */
@@ -200,9 +207,13 @@ export class Committer {
     return durability === 'fsync' ? root.nextTurn?.() : root.dueTurn?.()
   }
 
-  /** Whether the log must read events to decide a condition of the work. */
+  /** Whether the log must read events to decide a condition or a key of the work. */
   #mustRead({ parts }: Work): boolean {
-    return parts.some((part) => part.unless !== undefined && !this.#conflicts.isFree(part))
+    return parts.some(
+      (part) =>
+        (part.unless !== undefined && !this.#conflicts.isFree(part)) ||
+        (part.key !== undefined && !this.#keys.isNew(part.topic, part.key)),
+    )
   }
 
   /**
@@ -261,6 +272,7 @@ export class Committer {
       lastId,
       stateOf: (topic) => states.peek(topic)!,
       conflictWith: (part) => this.#conflicts.refusal(part),
+      useOf: (key) => this.#keys.useOf(key),
       headUnderWay: (topic) => underWay.head(topic),
       producerResults(topic, id) {
         const name = producerName(topic, id)
@@ -268,6 +280,8 @@ export class Committer {
       },
     })
     this.#conflicts.clear()
+    this.#keys.clear()
+    if (plan.keys !== undefined) plan.operations.push(...format.add('idempotency'))
     if (plan.events > 0) ages.noteCommit(plan.lastId, plan.blocks)
     let effect: Effect | undefined
     for (let index = 0; index < works.length; index++) {

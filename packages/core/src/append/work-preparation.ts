@@ -8,16 +8,24 @@ import { topicLoadsMax } from '../limits.js'
 import { type ProducerStates, producerName } from '../state/producer-states.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { Work } from './work.js'
+import type { UsedKeys } from './used-keys.js'
 
 export class WorkPreparation {
   readonly #states: TopicStates
   readonly #producers: ProducerStates
   readonly #conflicts: Conflicts
+  readonly #keys: UsedKeys
 
-  constructor(states: TopicStates, producers: ProducerStates, conflicts: Conflicts) {
+  constructor(
+    states: TopicStates,
+    producers: ProducerStates,
+    conflicts: Conflicts,
+    keys: UsedKeys,
+  ) {
     this.#states = states
     this.#producers = producers
     this.#conflicts = conflicts
+    this.#keys = keys
   }
 
   /** Keeps loaded states in memory until `release`. */
@@ -39,6 +47,7 @@ export class WorkPreparation {
         const { topic, producer } = part
         if (this.#states.loadNow(topic) === undefined) return false
         if (part.unless !== undefined && !this.#conflicts.isFree(part)) return false
+        if (part.key !== undefined && !this.#keys.isNew(topic, part.key)) return false
         if (producer === undefined) continue
         if (this.#producers.loadNow(producerName(topic, producer.id)) === undefined) return false
       }
@@ -55,7 +64,12 @@ export class WorkPreparation {
         try {
           // `prepare` comes last: it may change state on which the next works build, so nothing may
           // fail after it.
-          await Promise.all(work.parts.map((part) => this.#load(part)))
+          const loads = work.parts.map((part) => this.#load(part))
+          await Promise.all(loads).catch(async (error: unknown) => {
+            // A read that ends late would leave an outdated answer for a later commit.
+            await Promise.allSettled(loads)
+            throw error
+          })
           await work.options?.prepare?.()
           return true
         } catch (error) {
@@ -83,6 +97,7 @@ export class WorkPreparation {
     const { topic, producer } = part
     await this.#states.load(topic)
     await this.#conflicts.load(part)
+    if (part.key !== undefined) await this.#keys.load(part, part.key)
     if (producer !== undefined) await this.#producers.load(producerName(topic, producer.id))
   }
 }

@@ -60,7 +60,7 @@ export function termsOf(items: readonly (QueryTerms | EventQueryItem)[]): number
 /** True if an event with these attributes matches the query. */
 export function isMatch(query: CheckedQuery, attributes: EventAttributes | undefined): boolean {
   if (attributes === undefined) return false
-  const { type, tags } = attributes
+  const { type, storedTags: tags } = attributes
   if (query.index !== undefined) return query.index().matches(type, tags)
   return query.items.some(
     (item) =>

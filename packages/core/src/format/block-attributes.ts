@@ -13,12 +13,13 @@
  *
  * A field is missing if no event of the block has a value for it. encode-attributes.ts writes them.
  */
-import { EventAttributes } from '../api/event-attributes.js'
+import type { EventAttributes } from '../api/event-attributes.js'
 import { BlockError } from './block-error.js'
 import { labelHash } from './label-hash.js'
 import { type CheckedQuery, type QueryTerms, isMatch } from '../arguments/event-query.js'
 import { repeatedText, textOfBytes } from '../text/utf8.js'
 import { FieldReader, type Places } from './attribute-fields.js'
+import { keyTagMarks, storedAttributes } from './key-tags.js'
 
 declare class TextDecoder {
   constructor(encoding?: 'utf-8', options?: { ignoreBOM: boolean })
@@ -58,7 +59,7 @@ export function attributesOfOne(
     else if (tag === metadataTag) metadata = textOfBytes(bytes, from, at)
   }
   if (type === undefined && tags.length === 0 && metadata === '') return undefined
-  return new EventAttributes(type, tags.length === 0 ? none : tags, metadata || undefined)
+  return storedAttributes(type, tags.length === 0 ? none : tags, metadata || undefined)
 }
 
 /** The fields of the message: texts by their places in `bytes`. */
@@ -107,6 +108,15 @@ export class BlockAttributes {
   /** Whether any event has metadata. */
   get hasMetadata(): boolean {
     return this.#metadata.length > 0
+  }
+
+  /** Whether any event has an idempotency key. */
+  get hasKeys(): boolean {
+    const mark = keyTagMarks.key.charCodeAt(0)
+    for (let at = 0; at < this.#tags.length; at += 2) {
+      if (this.#bytes[this.#tags[at]!] === mark) return true
+    }
+    return false
   }
 
   /** @deprecated The log does not use it. */
@@ -162,7 +172,7 @@ export class BlockAttributes {
       const tags = numbers.map((number) => known?.tags[number] ?? this.#text(this.#tags, number))
       const metadata = this.#metadata.length === 0 ? '' : this.#text(this.#metadata, index)
       if (type === undefined && tags.length === 0 && metadata === '') return undefined
-      return new EventAttributes(type, tags, metadata === '' ? undefined : metadata)
+      return storedAttributes(type, tags, metadata === '' ? undefined : metadata)
     })
   }
 
@@ -260,7 +270,7 @@ export class BlockAttributes {
       const json = metadata[index] ?? ''
       if (typeNumber === 0 && tagCount === 0 && json === '') continue
       const type = typeNumber === 0 ? undefined : textAt(types, typeNumber - 1)
-      events[index] = new EventAttributes(type, own, json === '' ? undefined : json)
+      events[index] = storedAttributes(type, own, json === '' ? undefined : json)
     }
     return events
   }

@@ -1,5 +1,6 @@
 /** Makes new blocks of the events of others. */
-import type { LogEvent } from '../api/log-event.js'
+import { EventAttributes } from '../api/event-attributes.js'
+import { LogEvent } from '../api/log-event.js'
 import { mapped } from '../mapped.js'
 import { Block, blockHeaderBytes, encodeBlock, payloadBytesInBlock } from './block.js'
 import type { BlockRange } from './block-range.js'
@@ -20,6 +21,19 @@ export function partsOf(range: BlockRange, attributes = true): Block[] {
     parts.push(new Block(some[0]!.topic, bytes, attributes ? some : undefined))
   }
   return parts
+}
+
+/** The block for programs that would take the tags of idempotency keys for those of the events. */
+export function withoutKeys(block: Block): Block {
+  if (block.attributes?.hasKeys !== true) return block
+  const events = mapped(block.events(), (event) => {
+    const { id, sequence, topic, payload, type, tags } = event
+    const json = event.attributes?.metadataJson
+    const own =
+      (type ?? tags[0] ?? json) === undefined ? undefined : new EventAttributes(type, tags, json)
+    return new LogEvent(id, sequence, topic, payload, own)
+  })
+  return new Block(block.topic, encodeEvents(events, { isMerged: block.isMerged }), events)
 }
 
 /** Encodes consecutive events of a topic as one block. Only that of `isMerged` may have gaps in its ids. */

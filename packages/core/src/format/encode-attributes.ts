@@ -25,7 +25,7 @@ export function encodeAttributes(
   for (let index = 0; index < length; index++) {
     const event = events[index]
     if (event === undefined) continue
-    tagCount += event.tags.length
+    tagCount += event.storedTags.length
     if (event.metadataJson !== undefined) hasMetadata = true
   }
   writer.begin()
@@ -58,7 +58,7 @@ function writeTags(events: readonly (EventAttributes | undefined)[], tagCount: n
   const types = labels.count
   tagsOf.reserve(numberBytesMax * (events.length + tagCount))
   for (let index = 0; index < events.length; index++) {
-    const tags = events[index]?.tags ?? []
+    const tags = events[index]?.storedTags ?? []
     tagsOf.number(tags.length)
     for (let at = 0; at < tags.length; at++) tagsOf.number(labels.add(tagsTag, tags[at]!) - types)
   }

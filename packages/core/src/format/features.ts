@@ -61,6 +61,13 @@ const table = {
     isExported: true,
     isOptional: false,
   },
+  idempotency: {
+    bit: 64,
+    content: 'idempotency keys',
+    isReplicated: true,
+    isExported: true,
+    isOptional: false,
+  },
 } as const
 
 /** The name of a feature of the stored format. */

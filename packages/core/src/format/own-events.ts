@@ -1,6 +1,7 @@
 /** Copies what the log keeps in memory, so that no reader can change what another one sees. */
-import { EventAttributes } from '../api/event-attributes.js'
+import type { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
+import { storedAttributes } from './key-tags.js'
 
 /** The copies have their payloads in one new buffer. */
 export function ownEvents(events: readonly LogEvent[]): LogEvent[] {
@@ -22,6 +23,10 @@ export function payloadBytesOf(events: readonly LogEvent[]): number {
   return bytes
 }
 
-export function ownAttributes({ type, tags, metadataJson }: EventAttributes): EventAttributes {
-  return new EventAttributes(type, tags.length === 0 ? [] : tags.slice(), metadataJson)
+export function ownAttributes({
+  type,
+  storedTags: tags,
+  metadataJson,
+}: EventAttributes): EventAttributes {
+  return storedAttributes(type, tags.length === 0 ? [] : tags.slice(), metadataJson)
 }

@@ -1,8 +1,9 @@
 /** The metadata that a redacted event has in place of its own. */
-import { EventAttributes } from '../api/event-attributes.js'
+import type { EventAttributes } from '../api/event-attributes.js'
 import type { Block } from './block.js'
 import { LogEvent } from '../api/log-event.js'
 import { withOriginOf } from './dead-letter-origin.js'
+import { lastingKeyTags, storedAttributes } from './key-tags.js'
 
 /** Returns the redacted event, or undefined if the event stays as it is. */
 export type Redactor = (event: LogEvent) => LogEvent | undefined
@@ -22,7 +23,8 @@ export function redactedEvent(
     redacted !== undefined &&
     attributes!.metadataJson === withOriginOf(event, JSON.stringify({ redacted }))
   if (isBare && tags.length === event.tags.length) return undefined
-  const marked = new EventAttributes(type, tags, withOriginOf(event, mark))
+  const kept = [...tags, ...lastingKeyTags(attributes)]
+  const marked = storedAttributes(type, kept, withOriginOf(event, mark))
   return new LogEvent(id, sequence, topic, new Uint8Array(0), marked)
 }
 

@@ -63,9 +63,9 @@ function* runsOf(block: Block, endId: bigint): Generator<BlockLabels> {
   if (!block.isMerged) return yield { id: block.lastId, hashes: block.attributes!.hashes() }
   const events = block.events()
   const hashes = new Set<number>()
-  for (const [at, { id, type, tags }] of events.entries()) {
+  for (const [at, { id, type, attributes }] of events.entries()) {
     if (type !== undefined) hashes.add(labelHash('type', bytesOfText(type)))
-    for (const tag of tags) hashes.add(labelHash('tag', bytesOfText(tag)))
+    for (const tag of attributes?.storedTags ?? []) hashes.add(labelHash('tag', bytesOfText(tag)))
     if (hashes.size === 0 || (id !== endId && events[at + 1]?.id === id + 1n)) continue
     yield { id, hashes: Uint32Array.from(hashes) }
     hashes.clear()

@@ -72,6 +72,7 @@ export class BlockChain {
     // Merged blocks overlap, and only their commits knew how. The new log merges the parts again.
     for (const block of first.isMerged || kept.from > 0 ? partsOf(kept) : [first]) {
       if (block.hasAttributes) features.add('attributes')
+      if (block.attributes?.hasKeys) features.add('idempotency')
       await target.put(appendId(keyspaces.events.topicPrefix(topic), block.lastId), block.bytes)
       await order.add(topic, block, block.attributes?.hashes())
       await writeErasureNotes(this.#rebuild, block, this.#survey.lastId)

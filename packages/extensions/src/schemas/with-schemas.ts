@@ -25,6 +25,7 @@ import type {
 import type { CheckedData, StoredForm } from './stored-form.js'
 import { StoredInput } from './stored-input.js'
 import { storedOutput } from './stored-output.js'
+import { withGivenContent } from './given-content.js'
 
 /**
  * Returns the log with checks: it appends only events that match the schema of their type, and
@@ -64,7 +65,15 @@ export function withSchemas<
 
   const methods: Pick<BasicLogApi, keyof BasicLogApi & keyof CheckedMethods<Log, Schemas>> = {
     async append(topic, events, options) {
-      return log.append(topic, checkedNew(events), mapScheduled(options, checkedOne))
+      const [payloads, own] = [checkedNew(events), mapScheduled(options, checkedOne)]
+      if (own?.idempotencyKey === undefined) return log.append(topic, payloads, own)
+      const given = {
+        topic,
+        payloads: events,
+        schedule: options!.schedule,
+        unschedule: own.unschedule,
+      }
+      return log.append(topic, payloads, withGivenContent(own, [given]))
     },
     schedule: async (topic, event, options) => log.schedule(topic, checkedOne(event), options),
     async scheduled(topics, options) {
@@ -81,7 +90,8 @@ export function withSchemas<
     },
     async appendAll(entries, options) {
       const checkedEntries = entries.map((entry) => mapEntry(entry, checkedOne))
-      return log.appendAll(checkedEntries, options)
+      if (options?.idempotencyKey === undefined) return log.appendAll(checkedEntries, options)
+      return log.appendAll(checkedEntries, withGivenContent(options, entries))
     },
     read: (topics, options) =>
       mappedReader(log.read(topics, options), checked) as EventReader<never>,

@@ -113,7 +113,7 @@ class AuthorizedLog implements ServedLog {
   }
 
   appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]> {
-    checkAppendAll(entries)
+    checkAppendAll(entries, options)
     for (const entry of entries) {
       const refusal = this.#appendRefusal(entry.topic, entry)
       if (refusal !== undefined) return Promise.reject(refusal)

@@ -73,9 +73,8 @@ export class ForwardingLog extends ReopenableLog {
     const { signal } = options ?? {}
     return this.#forwarder.whenLed(async (target) => {
       if (target === undefined) return super.appendAll(entries, options)
-      checkOptions(options, ['signal'])
       checkSignal(signal)
-      const sent = checkAppendAll(entries).map(appendToSend)
+      const sent = checkAppendAll(entries, options).map(appendToSend)
       const { receipts } = await this.#forward(target, appendAllMethod, sent, sent, signal)
       return receipts.map(receiptFromMessage)
     }, signal)

@@ -64,7 +64,7 @@ export async function appendAll(
   const size = parts.reduce((sum, part) => sum + bytesOf(part), 0)
   const release = context.admission.bytes(size, identity)
   try {
-    const receipts = await log.appendAll(parts.map(entryOf), { signal })
+    const receipts = await log.appendAll(parts.map(entryOf), { signal, ...parts[0]?.idempotency })
     return create(messages.AppendAllResponseSchema, { receipts: receipts.map(receiptToMessage) })
   } finally {
     release()
@@ -219,13 +219,17 @@ function appendPart(
   const { topic, expect, unless, producer, time, keepRecords, also } = part
   if (also !== undefined) {
     return log
-      .appendAll([part, ...also].map(entryOf))
+      .appendAll([part, ...also].map(entryOf), part.idempotency)
       .then(([receipt, ...others]) => ({ ...receipt!, also: others }))
   }
   const events = eventsOf(part)
-  if (part.changes !== undefined) {
+  if ((part.changes ?? part.idempotency) !== undefined) {
     const options = { expect, unless, producer, time, keepRecords, signal }
-    return log.append(topic, events, { ...options, ...optionsOf(part.changes) })
+    return log.append(topic, events, {
+      ...options,
+      ...part.idempotency,
+      ...(part.changes && optionsOf(part.changes)),
+    })
   }
   if (signal !== undefined) {
     return log.append(topic, events, { expect, unless, producer, time, keepRecords, signal })
@@ -236,7 +240,13 @@ function appendPart(
   return log.append(topic, events, { expect, unless, producer, time, keepRecords })
 }
 
-function entryOf(part: SentAppend): AppendEntry {
+function entryOf(part: SentAppend, index: number): AppendEntry {
+  if (index > 0 && part.idempotency !== undefined) {
+    throw new GoetheError(
+      'GOETHE_INVALID_ARGUMENT',
+      "Only the first part of an append can have 'idempotency'",
+    )
+  }
   const { topic, expect, unless, producer, time, keepRecords, changes } = part
   const entry = { topic, payloads: eventsOf(part), expect, unless, producer, time, keepRecords }
   return changes === undefined ? entry : { ...entry, ...optionsOf(changes) }

@@ -1,5 +1,5 @@
 /** Appends events: one event that is the whole body, or several events described in JSON. */
-import { GoetheError, type UnscheduleEntry } from '@goethe/core'
+import { GoetheError, type IdempotencyOptions, type UnscheduleEntry } from '@goethe/core'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
@@ -18,6 +18,7 @@ import { type Events, announceCloudEvents, appendImplied } from './implied-attri
 import { type ScheduleJson, scheduleOfJson } from './schedule-input.js'
 import { answers, object, topicParams } from './schemas.js'
 import { appendAllBody, appendQuery, eventInput, receiptSchema } from './append-schemas.js'
+import { idempotencyKeyOf } from './idempotency-key.js'
 
 interface AppendQuery extends QueryConditions {
   type?: string
@@ -48,7 +49,8 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
           'A list of application/json and the lines of application/x-ndjson describe events in ' +
           'JSON; each element of application/cloudevents-batch+json is an event; any other body ' +
           'is one event as it is. CloudEvents set the type, tags and metadata, also by headers such ' +
-          'as ce-type. Conditions may also be headers, such as Goethe-Expect.',
+          'as ce-type. Conditions may also be headers, such as Goethe-Expect. The header ' +
+          'Idempotency-Key makes the request safe to repeat.',
         tags: ['events'],
         params: topicParams,
         querystring: appendQuery,
@@ -74,7 +76,11 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
     },
     async (request, reply) => {
       const { params, query, headers, call } = request
-      const options = { ...conditionsOfQuery(request, context.clock.now()), signal: call.gone }
+      const options = {
+        idempotencyKey: idempotencyKeyOf(headers),
+        ...conditionsOfQuery(request, context.clock.now()),
+        signal: call.gone,
+      }
       const append = (events: Events) => logOf(request).append(params.topic, events, options)
       const isImplied = query.onlyData !== true && announceCloudEvents(headers)
       const events = eventsOf(context, request)
@@ -89,7 +95,7 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
 /** The parser returns the events of the body as JSON texts. */
 export function appendAllRoutes(app: FastifyInstance, context: ServerContext): void {
   const spenderOfRequest = takeEntriesBodies(app, context)
-  app.post<{ Body: { entries: EntryJson[] } }>(
+  app.post<{ Body: { entries: EntryJson[] } & IdempotencyOptions }>(
     '/append-all',
     {
       schema: {
@@ -116,7 +122,11 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
           unschedule,
         }),
       )
-      const receipts = await logOf(request).appendAll(entries, { signal: request.call.gone })
+      const receipts = await logOf(request).appendAll(entries, {
+        idempotencyKey: idempotencyKeyOf(request.headers, request.body.idempotencyKey),
+        fingerprint: request.body.fingerprint,
+        signal: request.call.gone,
+      })
       return sendJson(reply, JSON.stringify({ receipts: receipts.map(receiptJson) }))
     },
   )

@@ -123,6 +123,14 @@ export const appendAllBody = object(
         ['topic', 'events'],
       ),
     },
+    idempotencyKey: {
+      type: 'string',
+      description: 'Makes the request safe to repeat, as the header Idempotency-Key does',
+    },
+    fingerprint: {
+      type: 'string',
+      description: 'Stands for the content when the server compares a repetition',
+    },
   },
   ['entries'],
 )

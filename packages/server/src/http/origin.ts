@@ -44,7 +44,7 @@ function allow({ headers }: FastifyRequest, reply: FastifyReply, origin: string)
     'access-control-allow-methods': 'GET, POST, PUT, DELETE',
     'access-control-allow-headers':
       'authorization, content-encoding, content-type, last-event-id, goethe-expect, goethe-producer-id, ' +
-      `goethe-producer-sequence, goethe-time, traceparent, tracestate, ${[streamRequestHeaders, ...attributes].join(', ')}`,
+      `goethe-producer-sequence, goethe-time, idempotency-key, traceparent, tracestate, ${[streamRequestHeaders, ...attributes].join(', ')}`,
     'access-control-expose-headers': `retry-after, ${streamAnswerHeaders}, *`,
     'access-control-max-age': '600',
     vary: 'origin',

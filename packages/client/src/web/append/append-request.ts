@@ -19,9 +19,12 @@ export function appendRequest(entries: readonly AppendPart[]): WebRequest {
     first!.unless === undefined &&
     first!.keepRecords === undefined &&
     first!.changes === undefined &&
+    // An earlier server would ignore the header.
+    first!.idempotency === undefined &&
     isPathPart(first!.topic)
   if (!isRaw) {
-    const body = `{"entries":[${entries.map(entryJson).join(',')}]}`
+    const head = JSON.stringify({ ...first!.idempotency, entries: [] }).slice(0, -2)
+    const body = `${head}${entries.map(entryJson).join(',')}]}`
     return { method: 'POST', path: '/append-all', body }
   }
   const { topic, payloads, expect, producer, time } = first!

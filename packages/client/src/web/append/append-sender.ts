@@ -70,7 +70,8 @@ export class AppendSender {
   append(part: AppendPart, signal?: AbortSignalLike): Promise<Receipt> {
     const { expect, unless, producer, keepRecords } = part
     const gathers =
-      (expect ?? unless ?? producer ?? keepRecords) === undefined && kindOf(part) !== 'mixed'
+      (expect ?? unless ?? producer ?? keepRecords ?? part.idempotency) === undefined &&
+      kindOf(part) !== 'mixed'
     return this.#add([part], gathers, signal, (receipts) => receipts[0]!)
   }
 
@@ -184,7 +185,7 @@ export class AppendSender {
   async #deliver(batch: Batch): Promise<void> {
     const { calls } = batch
     const done = this.#producers?.assign(batch)
-    const mayRepeat = batch.part.producer !== undefined
+    const mayRepeat = (batch.part.producer ?? batch.part.idempotency) !== undefined
     const { request } = batch
     const patience = { deadline: batch.deadline, signal: undefined }
     let mayBeStored = false

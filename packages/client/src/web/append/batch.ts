@@ -58,6 +58,7 @@ export class Batch {
   /** Gives each caller its part of the receipts. */
   resolve(receipts: readonly ReceiptJson[]): void {
     for (const { parts, resolve } of this.calls) {
+      const isNamed = (parts[0]!.producer ?? parts[0]!.idempotency) !== undefined
       const own = parts.map((part) => {
         const { entry, before } = this.#places.get(part)!
         const { firstId, firstSequence, count, durability, repeated } = receipts[entry]!
@@ -65,10 +66,10 @@ export class Batch {
           part.topic,
           BigInt(firstId) + BigInt(before),
           firstSequence + before,
-          part.producer === undefined ? part.payloads.length : count,
+          isNamed ? count : part.payloads.length,
           durability,
           // The client's own retries are nobody's business.
-          repeated && part.producer !== undefined,
+          repeated && isNamed,
         )
       })
       resolve(own)

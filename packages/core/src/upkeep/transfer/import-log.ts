@@ -305,6 +305,7 @@ class Importer {
     const hashes = block.attributes?.hashes()
     if (hashes !== undefined) {
       batch.need('attributes')
+      if (block.attributes!.hasKeys) batch.need('idempotency')
       const key = commitKey(this.#context.store.keyspaces.labels, block.lastId)
       const value = encodeCommitLabels([{ id: block.lastId, hashes }])
       batch.add({ type: 'put', key, value }, value.length)

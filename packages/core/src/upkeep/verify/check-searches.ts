@@ -107,8 +107,8 @@ function hasAllLabels(labels: IndexedLabels, block: Block): boolean {
     }
     return false
   }
-  return events.every(({ type, tags }, index) => {
+  return events.every(({ type, attributes }, index) => {
     if (type !== undefined && !isFound('type', type, index)) return false
-    return tags.every((tag) => isFound('tag', tag, index))
+    return (attributes?.storedTags ?? []).every((tag) => isFound('tag', tag, index))
   })
 }

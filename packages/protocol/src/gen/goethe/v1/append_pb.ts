@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/append.proto.
  */
 export const file_goethe_v1_append: GenFile = /*@__PURE__*/
-  fileDesc("ChZnb2V0aGUvdjEvYXBwZW5kLnByb3RvEglnb2V0aGUudjEiuwMKDUFwcGVuZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcGF5bG9hZHMYAiADKAwSJgoGZXhwZWN0GAMgASgLMhYuZ29ldGhlLnYxLkV4cGVjdGF0aW9uEiUKCHByb2R1Y2VyGAQgASgLMhMuZ29ldGhlLnYxLlByb2R1Y2VyEhEKBHRpbWUYBSABKAZIAIgBARImCgRhbHNvGAYgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QSIwoGZXZlbnRzGAcgAygLMhMuZ29ldGhlLnYxLk5ld0V2ZW50EiwKBnVubGVzcxgIIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIUCgxrZWVwX3JlY29yZHMYCSABKAgSKgoIc2NoZWR1bGUYCiADKAsyGC5nb2V0aGUudjEuU2NoZWR1bGVFbnRyeRIuCgp1bnNjaGVkdWxlGAsgAygLMhouZ29ldGhlLnYxLlVuc2NoZWR1bGVFbnRyeRIxChRldmVudHNfd2l0aF9zY2hlZHVsZRgMIAMoCzITLmdvZXRoZS52MS5OZXdFdmVudEIHCgVfdGltZSLVAQoNU2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkSIgoFZXZlbnQYAyABKAsyEy5nb2V0aGUudjEuTmV3RXZlbnQSDwoFYXRfbXMYBCABKARIABISCghkZWxheV9tcxgFIAEoBEgAEiwKBnVubGVzcxgGIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIpCgpyZWN1cnJlbmNlGAcgASgLMhUuZ29ldGhlLnYxLlJlY3VycmVuY2VCBgoEdGltZSI/CgpSZWN1cnJlbmNlEgwKBGNyb24YASABKAkSEQoJdGltZV96b25lGAIgASgJEhAKCGV2ZXJ5X21zGAMgASgEIi0KD1Vuc2NoZWR1bGVFbnRyeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkiSQoITmV3RXZlbnQSDwoHcGF5bG9hZBgBIAEoDBIMCgR0eXBlGAIgASgJEgwKBHRhZ3MYAyADKAkSEAoIbWV0YWRhdGEYBCABKAkibAoRQ29uZmxpY3RpbmdFdmVudHMSIwoFbWF0Y2gYASADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEiMKBnRvcGljcxgCIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchINCgVhZnRlchgDIAEoBiJjCgtFeHBlY3RhdGlvbhIPCgVlbXB0eRgBIAEoCEgAEhEKB2xhc3RfaWQYAiABKAZIABIXCg1sYXN0X3NlcXVlbmNlGAMgASgESAASDgoGZXhpc3RzGAQgASgIQgcKBXRvcGljIkAKCFByb2R1Y2VyEgoKAmlkGAEgASgJEhAKCHNlcXVlbmNlGAIgASgEEhYKDmZvcmdldF9lYXJsaWVyGAMgASgIIjUKDkFwcGVuZFJlc3BvbnNlEiMKB3JlY2VpcHQYASABKAsyEi5nb2V0aGUudjEuUmVjZWlwdCKwAQoHUmVjZWlwdBINCgV0b3BpYxgBIAEoCRIQCghmaXJzdF9pZBgCIAEoBhIWCg5maXJzdF9zZXF1ZW5jZRgDIAEoBBINCgVjb3VudBgEIAEoDRIpCgpkdXJhYmlsaXR5GAUgASgOMhUuZ29ldGhlLnYxLkR1cmFiaWxpdHkSEAoIcmVwZWF0ZWQYBiABKAgSIAoEYWxzbxgHIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0IkAKE0FwcGVuZFN0cmVhbVJlcXVlc3QSKQoHYXBwZW5kcxgBIAMoCzIYLmdvZXRoZS52MS5BcHBlbmRSZXF1ZXN0IkAKFEFwcGVuZFN0cmVhbVJlc3BvbnNlEigKB3Jlc3VsdHMYASADKAsyFy5nb2V0aGUudjEuQXBwZW5kUmVzdWx0ImIKDEFwcGVuZFJlc3VsdBIlCgdyZWNlaXB0GAEgASgLMhIuZ29ldGhlLnYxLlJlY2VpcHRIABIhCgVlcnJvchgCIAEoCzIQLmdvZXRoZS52MS5FcnJvckgAQggKBnJlc3VsdCI9ChBBcHBlbmRBbGxSZXF1ZXN0EikKB2VudHJpZXMYASADKAsyGC5nb2V0aGUudjEuQXBwZW5kUmVxdWVzdCI5ChFBcHBlbmRBbGxSZXNwb25zZRIkCghyZWNlaXB0cxgBIAMoCzISLmdvZXRoZS52MS5SZWNlaXB0KmgKCkR1cmFiaWxpdHkSGgoWRFVSQUJJTElUWV9VTlNQRUNJRklFRBAAEhUKEURVUkFCSUxJVFlfTUVNT1JZEAESEQoNRFVSQUJJTElUWV9PUxACEhQKEERVUkFCSUxJVFlfRlNZTkMQA2IGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("ChZnb2V0aGUvdjEvYXBwZW5kLnByb3RvEglnb2V0aGUudjEi6AMKDUFwcGVuZFJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIcGF5bG9hZHMYAiADKAwSJgoGZXhwZWN0GAMgASgLMhYuZ29ldGhlLnYxLkV4cGVjdGF0aW9uEiUKCHByb2R1Y2VyGAQgASgLMhMuZ29ldGhlLnYxLlByb2R1Y2VyEhEKBHRpbWUYBSABKAZIAIgBARImCgRhbHNvGAYgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QSIwoGZXZlbnRzGAcgAygLMhMuZ29ldGhlLnYxLk5ld0V2ZW50EiwKBnVubGVzcxgIIAEoCzIcLmdvZXRoZS52MS5Db25mbGljdGluZ0V2ZW50cxIUCgxrZWVwX3JlY29yZHMYCSABKAgSKgoIc2NoZWR1bGUYCiADKAsyGC5nb2V0aGUudjEuU2NoZWR1bGVFbnRyeRIuCgp1bnNjaGVkdWxlGAsgAygLMhouZ29ldGhlLnYxLlVuc2NoZWR1bGVFbnRyeRIxChRldmVudHNfd2l0aF9zY2hlZHVsZRgMIAMoCzITLmdvZXRoZS52MS5OZXdFdmVudBIrCgtpZGVtcG90ZW5jeRgNIAEoCzIWLmdvZXRoZS52MS5JZGVtcG90ZW5jeUIHCgVfdGltZSI+CgtJZGVtcG90ZW5jeRINCgV0b3BpYxgBIAEoCRILCgNrZXkYAiABKAkSEwoLZmluZ2VycHJpbnQYAyABKAki1QEKDVNjaGVkdWxlRW50cnkSDQoFdG9waWMYASABKAkSCwoDa2V5GAIgASgJEiIKBWV2ZW50GAMgASgLMhMuZ29ldGhlLnYxLk5ld0V2ZW50Eg8KBWF0X21zGAQgASgESAASEgoIZGVsYXlfbXMYBSABKARIABIsCgZ1bmxlc3MYBiABKAsyHC5nb2V0aGUudjEuQ29uZmxpY3RpbmdFdmVudHMSKQoKcmVjdXJyZW5jZRgHIAEoCzIVLmdvZXRoZS52MS5SZWN1cnJlbmNlQgYKBHRpbWUiPwoKUmVjdXJyZW5jZRIMCgRjcm9uGAEgASgJEhEKCXRpbWVfem9uZRgCIAEoCRIQCghldmVyeV9tcxgDIAEoBCItCg9VbnNjaGVkdWxlRW50cnkSDQoFdG9waWMYASABKAkSCwoDa2V5GAIgASgJIkkKCE5ld0V2ZW50Eg8KB3BheWxvYWQYASABKAwSDAoEdHlwZRgCIAEoCRIMCgR0YWdzGAMgAygJEhAKCG1ldGFkYXRhGAQgASgJImwKEUNvbmZsaWN0aW5nRXZlbnRzEiMKBW1hdGNoGAEgAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIjCgZ0b3BpY3MYAiABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3ISDQoFYWZ0ZXIYAyABKAYiYwoLRXhwZWN0YXRpb24SDwoFZW1wdHkYASABKAhIABIRCgdsYXN0X2lkGAIgASgGSAASFwoNbGFzdF9zZXF1ZW5jZRgDIAEoBEgAEg4KBmV4aXN0cxgEIAEoCEIHCgV0b3BpYyJACghQcm9kdWNlchIKCgJpZBgBIAEoCRIQCghzZXF1ZW5jZRgCIAEoBBIWCg5mb3JnZXRfZWFybGllchgDIAEoCCI1Cg5BcHBlbmRSZXNwb25zZRIjCgdyZWNlaXB0GAEgASgLMhIuZ29ldGhlLnYxLlJlY2VpcHQisAEKB1JlY2VpcHQSDQoFdG9waWMYASABKAkSEAoIZmlyc3RfaWQYAiABKAYSFgoOZmlyc3Rfc2VxdWVuY2UYAyABKAQSDQoFY291bnQYBCABKA0SKQoKZHVyYWJpbGl0eRgFIAEoDjIVLmdvZXRoZS52MS5EdXJhYmlsaXR5EhAKCHJlcGVhdGVkGAYgASgIEiAKBGFsc28YByADKAsyEi5nb2V0aGUudjEuUmVjZWlwdCJAChNBcHBlbmRTdHJlYW1SZXF1ZXN0EikKB2FwcGVuZHMYASADKAsyGC5nb2V0aGUudjEuQXBwZW5kUmVxdWVzdCJAChRBcHBlbmRTdHJlYW1SZXNwb25zZRIoCgdyZXN1bHRzGAEgAygLMhcuZ29ldGhlLnYxLkFwcGVuZFJlc3VsdCJiCgxBcHBlbmRSZXN1bHQSJQoHcmVjZWlwdBgBIAEoCzISLmdvZXRoZS52MS5SZWNlaXB0SAASIQoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3JIAEIICgZyZXN1bHQiPQoQQXBwZW5kQWxsUmVxdWVzdBIpCgdlbnRyaWVzGAEgAygLMhguZ29ldGhlLnYxLkFwcGVuZFJlcXVlc3QiOQoRQXBwZW5kQWxsUmVzcG9uc2USJAoIcmVjZWlwdHMYASADKAsyEi5nb2V0aGUudjEuUmVjZWlwdCpoCgpEdXJhYmlsaXR5EhoKFkRVUkFCSUxJVFlfVU5TUEVDSUZJRUQQABIVChFEVVJBQklMSVRZX01FTU9SWRABEhEKDURVUkFCSUxJVFlfT1MQAhIUChBEVVJBQklMSVRZX0ZTWU5DEANiBnByb3RvMw", [file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.AppendRequest
@@ -110,6 +110,13 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
    * @generated from field: repeated goethe.v1.NewEvent events_with_schedule = 12;
    */
   eventsWithSchedule: NewEvent[];
+
+  /**
+   * Instead of `producer`. In an append to several topics, only the first part has it, for all of them.
+   *
+   * @generated from field: goethe.v1.Idempotency idempotency = 13;
+   */
+  idempotency?: Idempotency | undefined;
 };
 
 /**
@@ -118,6 +125,41 @@ export type AppendRequest = Message<"goethe.v1.AppendRequest"> & {
  */
 export const AppendRequestSchema: GenMessage<AppendRequest> = /*@__PURE__*/
   messageDesc(file_goethe_v1_append, 0);
+
+/**
+ * A repetition stores nothing and gets the first receipt. An append without events only looks the key up.
+ *
+ * @generated from message goethe.v1.Idempotency
+ */
+export type Idempotency = Message<"goethe.v1.Idempotency"> & {
+  /**
+   * Name the topic here and not in the request. A server that does not know keys then refuses the append.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * 1 to 255 bytes without control characters.
+   *
+   * @generated from field: string key = 2;
+   */
+  key: string;
+
+  /**
+   * Stands for the content when the server compares a repetition. Empty: it compares the events.
+   *
+   * @generated from field: string fingerprint = 3;
+   */
+  fingerprint: string;
+};
+
+/**
+ * Describes the message goethe.v1.Idempotency.
+ * Use `create(IdempotencySchema)` to create a new message.
+ */
+export const IdempotencySchema: GenMessage<Idempotency> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_append, 1);
 
 /**
  * An event that the log appends later, exactly once.
@@ -187,7 +229,7 @@ export type ScheduleEntry = Message<"goethe.v1.ScheduleEntry"> & {
  * Use `create(ScheduleEntrySchema)` to create a new message.
  */
 export const ScheduleEntrySchema: GenMessage<ScheduleEntry> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 1);
+  messageDesc(file_goethe_v1_append, 2);
 
 /**
  * When an event comes again: by `cron` or by `every_ms`.
@@ -222,7 +264,7 @@ export type Recurrence = Message<"goethe.v1.Recurrence"> & {
  * Use `create(RecurrenceSchema)` to create a new message.
  */
 export const RecurrenceSchema: GenMessage<Recurrence> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 2);
+  messageDesc(file_goethe_v1_append, 3);
 
 /**
  * @generated from message goethe.v1.UnscheduleEntry
@@ -246,7 +288,7 @@ export type UnscheduleEntry = Message<"goethe.v1.UnscheduleEntry"> & {
  * Use `create(UnscheduleEntrySchema)` to create a new message.
  */
 export const UnscheduleEntrySchema: GenMessage<UnscheduleEntry> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 3);
+  messageDesc(file_goethe_v1_append, 4);
 
 /**
  * @generated from message goethe.v1.NewEvent
@@ -284,7 +326,7 @@ export type NewEvent = Message<"goethe.v1.NewEvent"> & {
  * Use `create(NewEventSchema)` to create a new message.
  */
 export const NewEventSchema: GenMessage<NewEvent> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 4);
+  messageDesc(file_goethe_v1_append, 5);
 
 /**
  * Events that would have changed the decision behind an append.
@@ -319,7 +361,7 @@ export type ConflictingEvents = Message<"goethe.v1.ConflictingEvents"> & {
  * Use `create(ConflictingEventsSchema)` to create a new message.
  */
 export const ConflictingEventsSchema: GenMessage<ConflictingEvents> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 5);
+  messageDesc(file_goethe_v1_append, 6);
 
 /**
  * The state that a topic must be in for an append to happen (optimistic concurrency).
@@ -370,7 +412,7 @@ export type Expectation = Message<"goethe.v1.Expectation"> & {
  * Use `create(ExpectationSchema)` to create a new message.
  */
 export const ExpectationSchema: GenMessage<Expectation> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 6);
+  messageDesc(file_goethe_v1_append, 7);
 
 /**
  * Identifies an append of a producer to a topic.
@@ -406,7 +448,7 @@ export type Producer = Message<"goethe.v1.Producer"> & {
  * Use `create(ProducerSchema)` to create a new message.
  */
 export const ProducerSchema: GenMessage<Producer> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 7);
+  messageDesc(file_goethe_v1_append, 8);
 
 /**
  * @generated from message goethe.v1.AppendResponse
@@ -423,7 +465,7 @@ export type AppendResponse = Message<"goethe.v1.AppendResponse"> & {
  * Use `create(AppendResponseSchema)` to create a new message.
  */
 export const AppendResponseSchema: GenMessage<AppendResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 8);
+  messageDesc(file_goethe_v1_append, 9);
 
 /**
  * The acknowledgement of an append. Event i of it has the id `first_id + i` and the sequence
@@ -481,7 +523,7 @@ export type Receipt = Message<"goethe.v1.Receipt"> & {
  * Use `create(ReceiptSchema)` to create a new message.
  */
 export const ReceiptSchema: GenMessage<Receipt> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 9);
+  messageDesc(file_goethe_v1_append, 10);
 
 /**
  * @generated from message goethe.v1.AppendStreamRequest
@@ -500,7 +542,7 @@ export type AppendStreamRequest = Message<"goethe.v1.AppendStreamRequest"> & {
  * Use `create(AppendStreamRequestSchema)` to create a new message.
  */
 export const AppendStreamRequestSchema: GenMessage<AppendStreamRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 10);
+  messageDesc(file_goethe_v1_append, 11);
 
 /**
  * @generated from message goethe.v1.AppendStreamResponse
@@ -519,7 +561,7 @@ export type AppendStreamResponse = Message<"goethe.v1.AppendStreamResponse"> & {
  * Use `create(AppendStreamResponseSchema)` to create a new message.
  */
 export const AppendStreamResponseSchema: GenMessage<AppendStreamResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 11);
+  messageDesc(file_goethe_v1_append, 12);
 
 /**
  * @generated from message goethe.v1.AppendResult
@@ -548,7 +590,7 @@ export type AppendResult = Message<"goethe.v1.AppendResult"> & {
  * Use `create(AppendResultSchema)` to create a new message.
  */
 export const AppendResultSchema: GenMessage<AppendResult> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 12);
+  messageDesc(file_goethe_v1_append, 13);
 
 /**
  * @generated from message goethe.v1.AppendAllRequest
@@ -567,7 +609,7 @@ export type AppendAllRequest = Message<"goethe.v1.AppendAllRequest"> & {
  * Use `create(AppendAllRequestSchema)` to create a new message.
  */
 export const AppendAllRequestSchema: GenMessage<AppendAllRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 13);
+  messageDesc(file_goethe_v1_append, 14);
 
 /**
  * @generated from message goethe.v1.AppendAllResponse
@@ -586,7 +628,7 @@ export type AppendAllResponse = Message<"goethe.v1.AppendAllResponse"> & {
  * Use `create(AppendAllResponseSchema)` to create a new message.
  */
 export const AppendAllResponseSchema: GenMessage<AppendAllResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_append, 14);
+  messageDesc(file_goethe_v1_append, 15);
 
 /**
  * How safe an acknowledged event is.

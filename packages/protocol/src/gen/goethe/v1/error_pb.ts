@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/error.proto.
  */
 export const file_goethe_v1_error: GenFile = /*@__PURE__*/
-  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSL1AgoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBAUIKCghfbGFzdF9pZEIQCg5fbGFzdF9zZXF1ZW5jZUIUChJfZXhwZWN0ZWRfc2VxdWVuY2VCEQoPX3JldHJ5X2RlbGF5X21zQgsKCV9maXJzdF9pZEIRCg9fZmlyc3Rfc2VxdWVuY2ViBnByb3RvMw");
+  fileDesc("ChVnb2V0aGUvdjEvZXJyb3IucHJvdG8SCWdvZXRoZS52MSKOAwoFRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEg0KBXRvcGljGAMgASgJEhAKCGNvbnN1bWVyGAQgASgJEhQKB2xhc3RfaWQYBSABKAZIAIgBARIaCg1sYXN0X3NlcXVlbmNlGAYgASgESAGIAQESHgoRZXhwZWN0ZWRfc2VxdWVuY2UYByABKARIAogBARIbCg5yZXRyeV9kZWxheV9tcxgIIAEoBEgDiAEBEg4KBmxlYWRlchgJIAEoCRISCgpsZWFkZXJfdXJsGAogASgJEhUKCGZpcnN0X2lkGAsgASgGSASIAQESGwoOZmlyc3Rfc2VxdWVuY2UYDCABKARIBYgBARIXCg9pZGVtcG90ZW5jeV9rZXkYDSABKAlCCgoIX2xhc3RfaWRCEAoOX2xhc3Rfc2VxdWVuY2VCFAoSX2V4cGVjdGVkX3NlcXVlbmNlQhEKD19yZXRyeV9kZWxheV9tc0ILCglfZmlyc3RfaWRCEQoPX2ZpcnN0X3NlcXVlbmNlYgZwcm90bzM");
 
 /**
  * Why something failed, for programs.
@@ -99,6 +99,13 @@ export type Error = Message<"goethe.v1.Error"> & {
    * @generated from field: optional uint64 first_sequence = 12;
    */
   firstSequence?: bigint | undefined;
+
+  /**
+   * GOETHE_CONFLICT: the key that was used for other content.
+   *
+   * @generated from field: string idempotency_key = 13;
+   */
+  idempotencyKey: string;
 };
 
 /**

@@ -1,0 +1,31 @@
+import { contentHash } from '../format/content-hash.js'
+import type { EventAttributes } from '../api/event-attributes.js'
+import { bytesOfText } from '../text/utf8.js'
+import type { AppendPart } from './append-part.js'
+
+/**
+ * The default of the option `fingerprint`. It leaves out what an honest retry may change: metadata, conditions
+ * and times. Stored digests depend on it, so it must never change.
+ */
+export function fingerprintOf(parts: readonly AppendPart[]): string {
+  let hash: number | undefined
+  const add = (...fields: (string | number)[]): void => {
+    hash = contentHash(bytesOfText(`${fields.join('\t')}\n`), hash)
+  }
+  const addEvent = (payload: Uint8Array, own: EventAttributes | undefined): void => {
+    add(payload.length, own?.type ?? '', ...[...(own?.tags ?? [])].sort())
+    hash = contentHash(payload, hash)
+  }
+  for (const { topic, payloads, attributes, changes } of parts) {
+    const { removed = [], added = [] } = changes ?? {}
+    add(topic, payloads.length, removed.length, added.length)
+    payloads.forEach((payload, index) => addEvent(payload, attributes?.[index]))
+    for (const name of [...removed, ...added]) add(name.topic, name.key)
+    for (const scheduled of added) {
+      const { cron = '', timeZone = '', everyMs = '' } = scheduled.recurrence ?? {}
+      add(cron, timeZone, everyMs)
+      addEvent(scheduled.payload, scheduled.attributes)
+    }
+  }
+  return String(hash)
+}

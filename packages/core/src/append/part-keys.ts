@@ -1,0 +1,51 @@
+/** Turns the idempotency key of a call into the tags that its parts store. */
+import { queryOf } from '../arguments/event-query.js'
+import { keyTagMarks, storedAttributes } from '../format/key-tags.js'
+import { sha256 } from '../format/sha256.js'
+import { base64 } from '../text/base64.js'
+import { bytesOfText } from '../text/utf8.js'
+import type { AppendPart, KeyContent } from './append-part.js'
+import { fingerprintOf } from './fingerprint.js'
+
+/** Nobody can find a second key with the same hash. */
+const keyBytes = 15
+
+/** Enough to notice a key that is used twice by mistake. More would only say more about erased content. */
+const digestBytes = 4
+
+/** One event in one part, which needs no tag. */
+const usualShape = `${keyTagMarks.shape}1/1`
+
+/** Gives each part with events its key. If none has any, the call is a look-up, and each part gets one. */
+export function addKeys(parts: readonly AppendPart[]): void {
+  const { idempotencyKey, fingerprint = fingerprintOf(parts) } = parts[0]!.idempotency!
+  // The log does not store the key, so only who knows it can test a guess against the digest.
+  const digest = keyTagMarks.digest + hashOf(`${idempotencyKey}\n${fingerprint}`, digestBytes)
+  const filled = parts.filter(({ payloads }) => payloads.length > 0)
+  const counts = new Map<string, number>()
+  for (const part of filled.length > 0 ? filled : parts) {
+    const { topic, payloads } = part
+    const number = counts.get(topic) ?? 0
+    counts.set(topic, number + 1)
+    const tag = keyTagMarks.key + hashOf(`${topic}\n${number}\n${idempotencyKey}`, keyBytes)
+    const shape = `${keyTagMarks.shape}${payloads.length}/${filled.length}`
+    const query = queryOf([{ types: undefined, tags: [{ text: tag, bytes: bytesOfText(tag) }] }])
+    part.key = { tag, shape, digest, query }
+    if (payloads.length === 0) continue
+    const attributes = part.attributes?.slice() ?? payloads.map(() => undefined)
+    const last = attributes.pop()
+    const tags = [...(last?.tags ?? []), tag, ...(shape === usualShape ? [] : [shape]), digest]
+    part.attributes = [...attributes, storedAttributes(last?.type, tags, last?.metadataJson)]
+  }
+}
+
+/** What the stored tags of an event with a key say about its append. */
+export function contentOfTags(tags: readonly string[]): KeyContent & { count: number } {
+  const shape = tags.find((tag) => tag[0] === keyTagMarks.shape) ?? usualShape
+  const digest = tags.find((tag) => tag[0] === keyTagMarks.digest)
+  return { shape, digest, count: Number.parseInt(shape.slice(1), 10) }
+}
+
+function hashOf(text: string, bytes: number): string {
+  return base64(sha256(bytesOfText(text)).slice(0, bytes)).replaceAll('=', '')
+}

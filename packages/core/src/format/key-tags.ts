@@ -1,0 +1,44 @@
+/**
+ * The last event of an append stores its idempotency key as tags behind its own, so the key goes wherever the
+ * event goes. These tags begin with a control character, which no caller can write or search for.
+ */
+import { EventAttributes } from '../api/event-attributes.js'
+
+/** The first characters of the tags; docs/storage.md describes the rest. */
+export const keyTagMarks = { key: '\u0001', shape: '\u0002', digest: '\u0003' } as const
+
+/** A class of its own, so that other events pay nothing for keys. */
+class KeyedAttributes extends EventAttributes {
+  readonly #storedTags: readonly string[]
+
+  constructor(type: string | undefined, stored: readonly string[], json: string | undefined) {
+    super(type, stored.slice(0, stored.findIndex(isKeyTag)), json)
+    this.#storedTags = stored
+  }
+
+  override get storedTags(): readonly string[] {
+    return this.#storedTags
+  }
+}
+
+/** Creates attributes from the tags as a block has them. */
+export function storedAttributes(
+  type: string | undefined,
+  tags: readonly string[],
+  metadataJson: string | undefined,
+): EventAttributes {
+  return tags.length > 0 && isKeyTag(tags[tags.length - 1]!)
+    ? new KeyedAttributes(type, tags, metadataJson)
+    : new EventAttributes(type, tags, metadataJson)
+}
+
+/** The tags of a key that outlast a redaction. The digest goes, because it could confirm a guess of the content. */
+export function lastingKeyTags(attributes: EventAttributes | undefined): string[] {
+  return (attributes?.storedTags ?? []).filter(
+    (tag) => isKeyTag(tag) && tag[0] !== keyTagMarks.digest,
+  )
+}
+
+function isKeyTag(tag: string): boolean {
+  return tag.charCodeAt(0) < 0x20
+}
