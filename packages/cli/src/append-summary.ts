@@ -85,6 +85,7 @@ function appendedFields({ count, topics, first, last, late }: Appended): object 
     lastId: last.lastId,
     ...(isOne ? { firstSequence: first.firstSequence, lastSequence: last.lastSequence } : {}),
     durability: last.durability,
+    ...(last.repeated ? { repeated: true } : {}),
     ...(late > 0 ? { late } : {}),
   }
 }
@@ -98,7 +99,8 @@ function appendedLine({ count, topics, first, last }: Appended): string {
   }
   const sequences =
     count === 1 ? `#${first.firstSequence}` : `#${first.firstSequence} to #${last.lastSequence}`
-  return `${events} appended to ${escapeControls(first.topic)}: ${sequences}, last id ${last.lastId}`
+  const verb = last.repeated ? 'already appended' : 'appended'
+  return `${events} ${verb} to ${escapeControls(first.topic)}: ${sequences}, last id ${last.lastId}`
 }
 
 /** Describes events that did not get their own time. Returns undefined if there are none. */

@@ -65,6 +65,7 @@ import {
   withJson,
   checkErasureOptions,
 } from '@goethe/core/contract'
+import { startOf } from '@goethe/core/internal'
 import {
   type ArgumentsOf,
   type Method,
@@ -210,7 +211,8 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     const { selector, bounds, reverse, follow, consistency } = checkRead(topics, options)
     // The caller may change its list before the read begins.
     if (selector.type === 'list') topics = selector.topics
-    const { from, signal } = options
+    const { signal } = options
+    const from = startOf(options.from)
     const open = (): ReadSource => {
       this.#assertOpen()
       const { limit, to, match } = bounds

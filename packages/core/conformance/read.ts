@@ -1,5 +1,5 @@
 import type { LogEvent } from '../src/api/log-event.js'
-import { assert, assertEqual, assertRejects } from './assert.js'
+import { assert, assertEqual, assertRejects, assertThrowsArgumentError } from './assert.js'
 import { appendPlaces, placesOf, topic } from './places.js'
 import type { Suite } from './suite.js'
 import {
@@ -84,6 +84,23 @@ export function readTests({ group, test }: Suite): void {
       }
       assertEqual(texts(await read('end')), ['3', '2', '1'])
       assertEqual(texts(await read('start')), [])
+    })
+
+    test('{ before: id } pages backwards', async ({ log }) => {
+      const { firstId, lastId } = await log.append(topic, numbered('o', 4))
+      for (const topics of [topic, '*']) {
+        const page = async (before: bigint) =>
+          sequences(await log.read(topics, { from: { before }, limit: 2 }).toArray())
+        assertEqual(await Promise.all([lastId, firstId + 1n, firstId, 0n].map(page)), [
+          [3, 2],
+          [1],
+          [],
+          [],
+        ])
+      }
+      for (const wrong of [{ reverse: false }, { follow: true }, { from: { before: -1n } }]) {
+        assertThrowsArgumentError(() => log.read(topic, { from: { before: lastId }, ...wrong }))
+      }
     })
 
     test('{ after: id } begins behind that event', async ({ log }) => {

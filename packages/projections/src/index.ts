@@ -1,4 +1,4 @@
-export { Projection, type ProjectionRunOptions } from './projection.js'
+export { type CatchUpOptions, Projection, type ProjectionRunOptions } from './projection.js'
 export type { ProjectionFailure, ProjectionOptions, RedactedEvent } from './projection-options.js'
 export type { ProjectionChange, ProjectionStore } from './projection-store.js'
 export {

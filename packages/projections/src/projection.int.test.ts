@@ -47,6 +47,19 @@ describe.each(Object.keys(logs))('a projection of %s', (kind) => {
     expect(await tally.read()).toEqual(['1 Faust', '2 Egmont', '3 Götz'])
   })
 
+  test('catches up to one receipt', async () => {
+    const upTo = await log.append('orders', ['Faust', 'Egmont'])
+    const ofOtherTopic = await log.append('mails', 'x')
+    await log.append('orders', 'Götz')
+    for (const receipt of [upTo, upTo, ofOtherTopic]) {
+      await project().catchUp({ upTo: receipt })
+      expect(await tally.read()).toEqual(['1 Faust', '2 Egmont'])
+    }
+    await project('orders', tally.projection(2)).catchUp({ upTo })
+    expect(await tally.read()).toHaveLength(3)
+    await expect(project().catchUp({ upTo: 5n as never })).rejects.toThrow(ArgumentError)
+  })
+
   test('applies an event once, also if a consumer gave it up', async () => {
     await log.append('orders', 'Faust')
     const options = { maxAttempts: 1, deadLetter: 'failed' }

@@ -10,7 +10,9 @@ import {
   type ReadOptions,
   type StoredEventOf,
   type ReadTopics,
+  type Receipt,
   type TypedLog,
+  ArgumentError,
   GoetheError,
   isGoetheError,
 } from '@goethe/core'
@@ -20,6 +22,7 @@ import {
   checkOptions,
   checkRead,
   checkSignal,
+  describeValue,
   isCopyWithin,
 } from '@goethe/core/contract'
 import { Attempts } from './attempts.js'
@@ -38,6 +41,14 @@ import { isSamePosition } from './versions.js'
 export interface ProjectionRunOptions {
   /** Ends the call with GOETHE_ABORTED, after the transaction in progress. */
   signal?: AbortSignalLike | undefined
+}
+
+export interface CatchUpOptions extends ProjectionRunOptions {
+  /**
+   * The receipt of an append. The call applies no later event, unless a new version needs it before queries can
+   * read that version. Default: the end of the log.
+   */
+  upTo?: Pick<Receipt, 'lastId'> | undefined
 }
 
 /**
@@ -114,6 +125,7 @@ export class Projection<
    * GOETHE_READ_ONLY if the log is a replica of a bucket.
    */
   async run(options: ProjectionRunOptions = {}): Promise<void> {
+    checkOptions(options, ['signal'])
     await this.#call(options, async (signal) => {
       this.#runs++
       try {
@@ -128,11 +140,19 @@ export class Projection<
    * Applies every event that was acknowledged before the call, and resolves. So queries after it show
    * what the program appended before. Does not retry: rejects with the first error.
    */
-  async catchUp(options: ProjectionRunOptions = {}): Promise<void> {
+  async catchUp(options: CatchUpOptions = {}): Promise<void> {
+    checkOptions(options, ['upTo', 'signal'])
+    const { upTo } = options
+    if (upTo !== undefined && !(typeof upTo?.lastId === 'bigint' && upTo.lastId >= 0n)) {
+      throw new ArgumentError(
+        `'upTo' must be a receipt, or { lastId } with a bigint; got ${describeValue(upTo)}`,
+      )
+    }
     await this.#call(options, async (signal) => {
       const attempts = new Attempts(this.#options)
       try {
-        await this.#applyStored(signal, attempts)
+        if (upTo === undefined) await this.#applyStored(signal, attempts)
+        else await this.#applyUpTo(upTo.lastId, signal, attempts)
       } catch (error) {
         if (this.#closing.signal.aborted) throw closedError(this.#options.store.name)
         await this.#checkNoReplica(error)
@@ -240,6 +260,20 @@ export class Projection<
     }
   }
 
+  /** Without progress it reports no success, because a later event may be failing. */
+  async #applyUpTo(id: bigint, signal: AbortSignal, attempts: Attempts): Promise<void> {
+    const before = await this.#model.begin(this.#history)
+    if (signal.aborted) throw abortedError(signal)
+    this.#reporter.stands(before.progress.lastId)
+    if (before.shownId !== undefined) await this.#applyStored(signal, attempts)
+    else if (before.progress.lastId >= id) await this.#continuity.checkLog(before.progress)
+    else {
+      const options = { to: id + 1n, consistency: 'linearizable', signal } as const
+      const { progress } = await this.#applyAfter(before, options, attempts)
+      await this.#continuity.check(progress, [])
+    }
+  }
+
   /** Applies the events after the last applied one. */
   async #applyAfter(
     before: Standing,
@@ -294,7 +328,6 @@ export class Projection<
     options: ProjectionRunOptions,
     work: (signal: AbortSignal) => Promise<void>,
   ): Promise<void> {
-    checkOptions(options, ['signal'])
     checkSignal(options.signal)
     if (this.#closing.signal.aborted) throw closedError(this.#options.store.name)
     const { signal, stop } = firstAborted([this.#closing.signal, options.signal])

@@ -1,12 +1,12 @@
 /** Judges why the log has stored, refused or repeated an append. */
-import type { AppendConditions, Expectation, Receipt } from '@goethe/core'
+import type { AppendConditions, Expectation, IdempotencyOptions, Receipt } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import { promiseFor } from './answers.js'
 import type { Append, History } from './history.js'
 import { type Span, isBefore } from './span.js'
 import { type Content, type Selection, type StoredEvent, selects } from './stored-event.js'
 
-export interface Entry extends AppendConditions {
+export interface Entry extends AppendConditions, IdempotencyOptions {
   topic: string
   payloads: readonly Content[]
 }

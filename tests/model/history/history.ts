@@ -3,7 +3,7 @@
  * after each round tell which these are. Each difference between two such reads needs a call that
  * explains it.
  */
-import type { DeadLetterOrigin, LogEvent, Receipt } from '@goethe/core'
+import type { DeadLetterOrigin, IdempotencyOptions, LogEvent, Receipt } from '@goethe/core'
 import { check } from '../check.js'
 import { type ScheduledEvent, dueTopic } from './scheduled-event.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from './span.js'
@@ -12,7 +12,10 @@ import { type Content, StoredEvent, looksRedacted } from './stored-event.js'
 /** A call of `append` or `appendAll`. */
 export interface Append {
   readonly span: Span
-  readonly entries: readonly { readonly topic: string; readonly payloads: readonly Content[] }[]
+  readonly entries: readonly (IdempotencyOptions & {
+    readonly topic: string
+    readonly payloads: readonly Content[]
+  })[]
   outcome: readonly Receipt[] | 'refused' | 'unknown'
   /** After the round: the first event of each entry, or none if nothing was stored. */
   firstEvents: StoredEvent[]

@@ -2,6 +2,7 @@ import { type GoetheError, type GoetheErrorCode, type Receipt, isGoetheError } f
 import { check, checkEqual } from '../check.js'
 import { type Entry, judgeNotStored, judgeStored, judgeTurn } from '../history/decisions.js'
 import type { Append } from '../history/history.js'
+import { isAnsweredByKey, judgeKeyStored } from '../history/keys.js'
 import { secretLength } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 import { read } from './reads.js'
@@ -20,6 +21,15 @@ export async function appendSome(world: World): Promise<void> {
     const entries = (hasProducer ? [...new Set(topics)] : topics).map((topic) => {
       return entryFor(world, topic, hasProducer)
     })
+    if (
+      entries.length === 1 &&
+      !hasProducer &&
+      !world.without.includes('keys') &&
+      random.chance(0.4)
+    ) {
+      entries[0]!.idempotencyKey = random.pick(['k', 'k', 'l'])
+      entries[0]!.fingerprint = random.pick(['f', 'f', 'f', 'g'])
+    }
     return append(world, entries)
   })
   const isLazy = !world.without.includes('reports') && random.chance(0.2)
@@ -109,9 +119,11 @@ export async function append(
   history.appends.push(call)
   round.judges.push(() => {
     judgeStored(history, call)
+    judgeKeyStored(history, call)
     // If a refusal is lost, the client asks again, and then the log may accept.
     const isConditional = entries.some(
-      (one) => (one.expect ?? one.unless ?? one.producer ?? one.time) !== undefined,
+      (one) =>
+        (one.expect ?? one.unless ?? one.producer ?? one.idempotencyKey ?? one.time) !== undefined,
     )
     if (!isConditional || !round.hasFault) judgeTurn(call)
   })
@@ -122,7 +134,7 @@ export async function append(
     round.judges.push(() => {
       // The reason may be an append that was not stored after all.
       if (call.firstEvents.length > 0 || round.hasFault) return
-      judgeNotStored(history, call, answer)
+      if (!isAnsweredByKey(history, call, answer)) judgeNotStored(history, call, answer)
     })
     return answer
   } catch (error) {

@@ -41,9 +41,14 @@ export function read(
   take = (reader: EventReader): Promise<LogEvent[]> => collect(world, reader),
 ): Promise<LogEvent[]> {
   const { topics, ...options } = question
+  const { from, reverse } = options
+  // The same question in other words, for about half of the ids.
+  const goesBack =
+    reverse && typeof from === 'bigint' && from % 2n === 0n && !world.without.includes('before')
+  const asked = goesBack ? { ...options, from: { before: from + 1n }, reverse: undefined } : options
   return world.ask(
     ['read', question],
-    () => take(world.log.read(topics, options)),
+    () => take(world.log.read(topics, asked)),
     (events, span) => judgeRead('A query equals a filter', world.history, question, events, span),
   )
 }

@@ -1,10 +1,11 @@
-import type { Position, TopicSelector } from '@goethe/core'
+import type { Position, ReadOptions, TopicSelector } from '@goethe/core'
 import {
   idOrTimeOfText,
   nanoseconds,
   positionOfText,
   trimPositionOfText,
 } from '@goethe/core/contract'
+import { startOfText } from '@goethe/core/internal'
 import { valueOfText } from './parsed-text.js'
 
 /** Describes all forms of positions, for the help of every command that takes one. */
@@ -22,6 +23,11 @@ export const positionHelp = `Positions:
 /** Returns a parser for positions. Relative times count from `now`. */
 export function positionParser(now: () => Date = () => new Date()): (text: string) => Position {
   return (text) => valueOfText(positionOfText(text, nanoseconds(now())))
+}
+
+/** Parses where a read begins. */
+export function parseStart(text: string): ReadOptions['from'] {
+  return valueOfText(startOfText(text, nanoseconds(new Date())))
 }
 
 /** Like `positionParser`, for the position before which events are removed. */

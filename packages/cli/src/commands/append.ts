@@ -36,6 +36,7 @@ interface Options extends LogCommandOptions, EventOptions, AttributeOptions, Con
   lines?: string
   whole?: true
   expect?: Expectation
+  idempotencyKey?: string
   skip?: number
 }
 
@@ -59,6 +60,12 @@ export function appendCommand(shell: Shell): Command {
       )
         .argParser(parseExpectation)
         .helpGroup(conditionsHeading),
+    )
+    .addOption(
+      new Option(
+        '--idempotency-key <key>',
+        'append only once with this key; not for lines',
+      ).helpGroup(conditionsHeading),
     )
     .option('--topic-field <field>', 'JSON field that holds the topic')
     .option('--time-field <field>', 'JSON field that holds the time')
@@ -197,7 +204,8 @@ function appendTogether(
 ): Append {
   checkWhole(topic, options)
   const attributes = attributesOfOptions(options)
-  const conditions = { expect: options.expect, unless: conflictOf(options) }
+  const { expect, idempotencyKey } = options
+  const conditions = { expect, idempotencyKey, unless: conflictOf(options) }
   return async (log) => {
     const payloads = await payloadsOf(shell, log, texts, options)
     const events = payloads.map((payload) => eventToAppend(payload, attributes))
@@ -226,6 +234,11 @@ function appendInput(
   command: Command,
 ): Append {
   checkConditions(topic, options)
+  if (options.idempotencyKey !== undefined) {
+    throw new Failure('--idempotency-key works with payloads, --file or --whole, not with lines', {
+      exitCode: exitCode.wrongUsage,
+    })
+  }
   const { notes } = shell
   const parser = new EventParser(options, {
     topic,

@@ -21,14 +21,14 @@ import {
   idOrTimeParser,
   isSeveral,
   parseSelector,
+  parseStart,
   positionHelp,
-  positionParser,
 } from '../arguments/position.js'
 import { parseCount } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, ConsistencyOptions, MatchOptions {
-  from?: Position | undefined
+  from?: ReadOptions['from']
   to?: bigint | Date
   follow?: true
   reverse?: true
@@ -49,8 +49,8 @@ export function readCommand(shell: Shell): Command {
   )
     .option(
       '-f, --from <position>',
-      'start position (default: start; with --reverse: end)',
-      positionParser(),
+      'start position, or before:ID to read backwards (default: start; with --reverse: end)',
+      parseStart,
     )
     .option('-t, --to <position>', 'end position: a time or an id', idOrTimeParser())
     .option('-n, --limit <number>', 'print at most this many events', parseCount)

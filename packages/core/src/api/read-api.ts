@@ -86,14 +86,14 @@ export interface ConsistencyOptions {
 export interface ReadOptions extends ConsistencyOptions {
   /** Default: all events. */
   match?: EventQuery | undefined
-  /** Default: 'start', or 'end' when `reverse`. */
-  from?: Position | undefined
+  /** `{ before: id }` reads backwards from the event before that one. Default: 'start', or 'end' when `reverse`. */
+  from?: Position | { readonly before: bigint } | undefined
   /**
    * Exclusive end: read the events whose id or time is below it (in reverse: above it). Default: no
    * end.
    */
   to?: bigint | Date | undefined
-  /** Newest first. Default: false. */
+  /** Newest first. Default: false, or true with `from: { before: id }`. */
   reverse?: boolean | undefined
   /** Maximum number of events, of those that match. Default: no limit. */
   limit?: number | undefined

@@ -13,7 +13,7 @@ import { mistakeInDate, timeOfText } from '../text/date-text.js'
 import { aDuration, longDurationOfText, monthsOrMinutes } from '../text/duration-text.js'
 import type { ParsedText } from '../text/parsed-text.js'
 import { beyondAllIds } from './position.js'
-import type { Position } from '../api/read-api.js'
+import type { Position, ReadOptions } from '../api/read-api.js'
 
 /** A number with at least this many digits is an id (nanoseconds since 1970), not a sequence. */
 const idDigitsMin = 17
@@ -41,6 +41,13 @@ export function positionOfText(text: string, now: bigint): ParsedText<Position> 
     'start, end, a date such as 2026-01-31T12:00Z, a time ago such as -5m, a sequence such as ' +
     'seq:42, an id, after:ID or cursor:CONSUMER'
   return nearestPlace(placeOf(text, now, expected))
+}
+
+/** Parses where a read begins: a position, or `before:ID`. */
+export function startOfText(text: string, now: bigint): ParsedText<ReadOptions['from']> {
+  if (!text.startsWith('before:')) return positionOfText(text, now)
+  const id = eventIdOfText(text.slice('before:'.length))
+  return 'value' in id ? { value: { before: id.value } } : id
 }
 
 /**

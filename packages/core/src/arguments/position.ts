@@ -1,4 +1,4 @@
-import type { Position, ReadTopics, TopicSelector } from '../api/read-api.js'
+import type { Position, ReadOptions, ReadTopics, TopicSelector } from '../api/read-api.js'
 import { nanoseconds } from '../clock.js'
 import { calendarDatesOfDigits } from '../text/date-readings.js'
 import { ArgumentError } from '../errors.js'
@@ -56,6 +56,18 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
     "A position is 'start', 'end', an id (bigint), a sequence (number), a Date, { after: id } or " +
       `{ cursor: consumer }; got ${describeValue(position)}`,
   )
+}
+
+export function isBefore(from: ReadOptions['from']): from is { readonly before: bigint } {
+  return (
+    typeof (from as { before?: unknown } | undefined)?.before === 'bigint' &&
+    Object.keys(from!).length === 1
+  )
+}
+
+/** Where a read begins. `{ before: id }` becomes an id, which every server knows. No event has the id 0. */
+export function startOf(from: ReadOptions['from']): Position | undefined {
+  return isBefore(from) ? checkId(from.before) && from.before - 1n : from
 }
 
 /** Numbers from here on may be UNIX time in milliseconds: 2000-01-01. */

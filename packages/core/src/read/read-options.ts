@@ -16,6 +16,8 @@ import {
   checkIdOrTime,
   checkPosition,
   checkReadTopics,
+  isBefore,
+  startOf,
 } from '../arguments/position.js'
 import type { ReaderBounds } from './reader.js'
 
@@ -44,16 +46,21 @@ const readOptionNames = [
 export function checkRead(topics: ReadTopics, options: ReadOptions): CheckedRead {
   checkOptions(options, readOptionNames)
   const selector = checkReadTopics(topics)
-  const reverse = checkBoolean('reverse', options.reverse)
+  const goesBack = isBefore(options.from)
+  const start = startOf(options.from)
+  const reverse = checkBoolean('reverse', options.reverse) || goesBack
   const follow = checkBoolean('follow', options.follow)
   const consistency = checkConsistency(options.consistency)
   checkSignal(options.signal)
+  if (goesBack && (follow || options.reverse === false)) {
+    throw new ArgumentError("{ before: id } reads backwards: leave out 'follow' and 'reverse'")
+  }
   if (reverse && follow) throw new ArgumentError("'follow' cannot be combined with 'reverse'")
   const from = checkPosition(
-    options.from === undefined ? (reverse ? 'end' : 'start') : options.from,
+    start === undefined ? (reverse ? 'end' : 'start') : start,
     selector.type === 'topic',
   )
-  if (reverse && isAfter(options.from)) {
+  if (reverse && isAfter(start)) {
     throw new ArgumentError("The position { after: id } cannot be combined with 'reverse'")
   }
   const match = checkQuery(options.match)

@@ -362,7 +362,7 @@ class AuthorizedLog implements ServedLog {
   /**
    * A position may refer to a consumer's cursor, and reading that requires the right to consume.
    */
-  #checkPosition(topic: string, position: Position | undefined): void {
+  #checkPosition(topic: string, position: ReadOptions['from']): void {
     if (typeof position !== 'object' || position === null || !('cursor' in position)) return
     this.#check('consume', topic)
   }

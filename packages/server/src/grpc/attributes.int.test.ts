@@ -12,7 +12,7 @@ describe('types, tags and metadata over gRPC', () => {
   beforeAll(async () => {
     server = await startGrpcTestServer()
     caller = grpcCaller(Number(server.address.split(':')[1]))
-    await server.log.append('orders', ['plain', placed])
+    await server.log.append('orders', ['plain', placed], { idempotencyKey: 'k' })
   })
   afterAll(async () => {
     caller.close()
@@ -34,6 +34,13 @@ describe('types, tags and metadata over gRPC', () => {
     const [range] = await read({})
     expect(range!.block.attributes).toBeUndefined()
     expect(range!.events().map((event) => event.text())).toEqual(['plain', 'a'])
+  })
+
+  test('lack the tags of keys for a client that would show them', async () => {
+    for (const match of [[], [create(messages.QueryItemSchema, { tags: ['order:17'] })]]) {
+      const [range] = await read({ attributes: true, match })
+      expect(range!.block.attributes!.terms().tags).toEqual(['order:17'])
+    }
   })
 
   test('match a query, also for such a client', async () => {

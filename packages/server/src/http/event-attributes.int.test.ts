@@ -226,3 +226,13 @@ describe('appending unless there are certain events', () => {
     expect(json['message']).toContain("'unlessIn' and 'unlessPrefix' cannot be combined")
   })
 })
+
+test('pages and streams from before:ID go backwards', async () => {
+  const { lastId } = await server.server.log.append('orders', ['1', '2', '3', '4'])
+  const { json } = await server.get(`${path}?from=before:${lastId}&limit=1`)
+  expect(json['events']).toMatchObject([{ payload: '3' }])
+  expect(await read(`?from=${json['next']}`)).toMatchObject([{ payload: '2' }, { payload: '1' }])
+  const headers = { accept: 'text/event-stream', 'last-event-id': `${lastId - 2n}` }
+  const { text } = await server.get(`${path}?from=before:${lastId}`, headers)
+  expect(text.match(/"payload":"."/g)).toEqual(['"payload":"1"'])
+})

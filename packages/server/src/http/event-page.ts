@@ -1,6 +1,7 @@
 /** Sends events as one page, which most clients load as a whole. */
 import { Readable } from 'node:stream'
 import { type LogEvent, type ReadOptions, type ReadTopics, isGoetheError } from '@goethe/core'
+import { isBefore } from '@goethe/core/internal'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
 import { logOf } from './call.js'
@@ -80,7 +81,8 @@ async function* pageText(
 }
 
 /** Returns the position at which the next page begins. */
-function nextOf({ id }: LogEvent, { reverse }: ReadOptions): string {
+function nextOf({ id }: LogEvent, { from, reverse }: ReadOptions): string {
+  if (isBefore(from)) return `before:${id}`
   if (reverse !== true) return `after:${id}`
   // A number with few digits would be parsed as a sequence. Imported events of early 1970 have such
   // short ids.

@@ -1,7 +1,7 @@
 /**
  * Parses the positions, times, durations and sizes of requests with the parsers of `@goethe/core`.
  */
-import { GoetheError, type Position } from '@goethe/core'
+import { GoetheError, type Position, type ReadOptions } from '@goethe/core'
 import {
   type BucketWidth,
   type ParsedText,
@@ -14,6 +14,7 @@ import {
   sizeOfText,
   trimPositionOfText,
 } from '@goethe/core/contract'
+import { startOfText } from '@goethe/core/internal'
 
 export const positionHelp =
   'start, end, an id, after:<id>, seq:<sequence>, cursor:<consumer>, a date such as 2026-01-31T12:00Z, or a time ago such as -5m'
@@ -21,6 +22,11 @@ export const positionHelp =
 /** Parses a position. Relative times such as `-5m` refer to `now`. */
 export function parsePosition(name: string, text: string, now: bigint): Position {
   return valueOf(name, text, positionOfText(withPlus(text), now))
+}
+
+/** Parses where a read begins. */
+export function parseStart(text: string, now: bigint): ReadOptions['from'] {
+  return valueOf('from', text, startOfText(withPlus(text), now))
 }
 
 /** Parses the position before which events are removed. */

@@ -3,7 +3,6 @@ import { Readable } from 'node:stream'
 import {
   type Consistency,
   type LogEvent,
-  type Position,
   type ReadOptions,
   type ReadTopics,
   type TopicSelector,
@@ -22,7 +21,7 @@ import { type PayloadFormat, eventJson } from './event-json.js'
 import { sendPage } from './event-page.js'
 import { matchOf } from './match.js'
 import { cloudEventsPage, jsonPage } from './page-format.js'
-import { parseEventId, parsePosition, parseTime } from './position.js'
+import { parseEventId, parsePosition, parseStart, parseTime } from './position.js'
 import {
   answers,
   eventSchema,
@@ -214,7 +213,7 @@ async function read(
  * the client reconnects, 'end' would mean a later event, and a relative time a later time. Other
  * positions keep their meaning.
  */
-function idBefore(from: Position | undefined, log: ServedLog): bigint | undefined {
+function idBefore(from: ReadOptions['from'], log: ServedLog): bigint | undefined {
   if (from === 'end') return log.status().lastId
   if (from instanceof Date) return idBefore(nanoseconds(from), log)
   if (typeof from !== 'bigint') return undefined
@@ -252,23 +251,22 @@ function readOptions(
   const lastId =
     typeof seen === 'string' && seen !== '' ? parseEventId('last-event-id', seen) : undefined
   const from =
-    lastId !== undefined || query.from === undefined
-      ? undefined
-      : parsePosition('from', query.from, now)
+    lastId !== undefined || query.from === undefined ? undefined : parseStart(query.from, now)
+  const reverse = query.reverse ?? query.from?.startsWith('before:')
   return {
     match: matchOf(query),
     from,
     to: query.to === undefined ? undefined : parseTime('to', query.to, now),
     limit: query.limit,
-    reverse: query.reverse,
+    reverse,
     consistency: query.consistency,
-    follow: query.follow ?? (format === 'sse' && query.reverse !== true),
-    ...(lastId !== undefined && restAfter(lastId, query)),
+    follow: query.follow ?? (format === 'sse' && reverse !== true),
+    ...(lastId !== undefined && restAfter(lastId, reverse)),
   }
 }
 
 /** Continues a stream after the last event that its client has received. */
-function restAfter(id: bigint, { reverse }: ReadQuery): ReadOptions {
+function restAfter(id: bigint, reverse: boolean | undefined): ReadOptions {
   if (reverse !== true) return { from: { after: id } }
   return id > 0n ? { from: id - 1n } : { limit: 0 }
 }

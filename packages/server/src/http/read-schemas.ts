@@ -14,7 +14,7 @@ export const readProperties = {
   match: matchProperty,
   type: repeated('Reads only events with this type, or with one of several'),
   tag: repeated('Reads only events with this tag, or with all of several'),
-  from: position,
+  from: { ...position, description: `${position.description}. before:<id> reads backwards` },
   to: { ...time, description: `Reads only events before this. ${time.description}` },
   limit: { type: 'integer', minimum: 0, description: 'Largest number of events' },
   reverse: { type: 'boolean', description: 'Newest events first' },
