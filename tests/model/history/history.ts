@@ -5,7 +5,12 @@
  */
 import type { DeadLetterOrigin, IdempotencyOptions, LogEvent, Receipt } from '@goethe/core'
 import { check } from '../check.js'
-import { type ScheduledEvent, dueTopic } from './scheduled-event.js'
+import {
+  type ScheduledEvent,
+  dueTopic,
+  recurringContent,
+  recurringTopic,
+} from './scheduled-event.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from './span.js'
 import { type Content, StoredEvent, looksRedacted } from './stored-event.js'
 
@@ -81,6 +86,9 @@ export class History {
     for (const append of this.appends) {
       if (isBefore(this.#lastScan, append.span)) this.#addAppend(append, all, scan)
     }
+    for (const event of all)
+      if (event.topic === recurringTopic && !this.#byId.has(event.id))
+        this.#addOccurrence(event, scan)
     const others = all.filter(({ id }) => !this.#byId.has(id))
     for (const event of others) if (event.topic === dueTopic) this.#addScheduled(event, scan)
     for (const event of others) if (event.topic !== dueTopic) this.#addDeadLetter(event, scan)
@@ -142,6 +150,12 @@ export class History {
       ended: scan.begun - 0.5,
     })
     this.#add(scheduled.appended)
+  }
+
+  /** recurrences.ts judges its metadata. */
+  #addOccurrence(event: LogEvent, scan: Span): void {
+    const stored = { begun: this.#lastScan.begun, ended: scan.begun - 0.5 }
+    this.#add(new StoredEvent(event, { ...recurringContent, metadata: event.metadata! }, stored))
   }
 
   #addDeadLetter(letter: LogEvent, scan: Span): void {

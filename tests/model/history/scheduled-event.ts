@@ -5,6 +5,10 @@ import type { Content, StoredEvent } from './stored-event.js'
 /** Only scheduled events go to it. */
 export const dueTopic = 'due'
 
+/** Only recurring events go to it. No redaction matches them. */
+export const recurringTopic = 'recurring'
+export const recurringContent = { type: 'Recurring', tags: [], payload: 'again' }
+
 /** An event that a call has tried to schedule. */
 export interface ScheduledEvent {
   readonly topic: string

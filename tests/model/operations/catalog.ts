@@ -2,7 +2,7 @@
 import type { EventLogApi, TopicDescription } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import { deadLetterTopic } from '../choices.js'
-import { dueTopic } from '../history/scheduled-event.js'
+import { dueTopic, recurringTopic } from '../history/scheduled-event.js'
 import { compare, judgeCount } from '../history/answers.js'
 import type { History } from '../history/history.js'
 import { type Span, isBefore, mayBeBefore, never, overlap } from '../history/span.js'
@@ -17,7 +17,7 @@ export async function listTopics(world: World): Promise<void> {
     ['topics'],
     () => world.log.topics(),
     (names, span) => {
-      const all = [...choose.topicNames, deadLetterTopic, dueTopic].sort()
+      const all = [...choose.topicNames, deadLetterTopic, dueTopic, recurringTopic].sort()
       for (const topic of all) judgeExistence(history, topic, names.includes(topic), span)
       checkEqual(
         promise,

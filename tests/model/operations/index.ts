@@ -69,6 +69,7 @@ export function featuresOf(world: World) {
     },
     backUp: { weight: 2, run: () => world.alone(backups, () => backups.backUp()) },
     schedule: { weight: 8, effect: 'adds', run: () => schedules.change() },
+    recur: { weight: ifScheduling(3), effect: 'adds', run: () => schedules.recurrences.call() },
     scheduled: { weight: ifScheduling(2), run: () => schedules.list() },
     appendDue: { weight: ifScheduling(3), run: () => schedules.appendDue() },
     deleteWaiting: {

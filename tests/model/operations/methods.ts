@@ -32,7 +32,7 @@ export type Methods = [
       schedule: 'schedule'
       unschedule: 'schedule'
       scheduled: 'scheduled'
-      runScheduled: 'schedule'
+      runScheduled: 'recur'
       appendDue: 'appendDue'
       read: 'read'
       seek: 'seek'

@@ -5,11 +5,17 @@
 import type { WaitingEvent } from '@goethe/core'
 import { check, checkEqual } from '../check.js'
 import type { History } from '../history/history.js'
-import { type ScheduleCall, type ScheduledEvent, dueTopic } from '../history/scheduled-event.js'
+import {
+  type ScheduleCall,
+  type ScheduledEvent,
+  dueTopic,
+  recurringTopic,
+} from '../history/scheduled-event.js'
 import { type Span, isBefore, mayBeBefore } from '../history/span.js'
 import { type Selection, StoredEvent } from '../history/stored-event.js'
 import { type World, orCode } from '../world.js'
 import { append, entryFor } from './appends.js'
+import { Recurrences } from './recurrences.js'
 
 const promise = 'Scheduled events come once'
 const laterTopic = 'later'
@@ -18,8 +24,11 @@ const linearizable = { consistency: 'linearizable' } as const
 
 export class Schedules {
   readonly #calls: ScheduleCall[] = []
+  readonly recurrences: Recurrences
 
-  constructor(private readonly world: World) {}
+  constructor(private readonly world: World) {
+    this.recurrences = new Recurrences(world)
+  }
 
   /** Lets the log append due events while the callers of a round work. */
   async during(work: () => Promise<unknown>): Promise<void> {
@@ -27,11 +36,14 @@ export class Schedules {
     const round = { begun: world.now(), ended: Infinity }
     world.holdsScheduled = false
     await work().finally(() => (world.holdsScheduled = true))
-    if (world.history.scheduled.length === 0) return
+    if (world.history.scheduled.length === 0 && !this.recurrences.isUsed) return
     // This waits for a commit of due events that has begun.
     await world.attempt('unschedule', () => world.log.unschedule(dueTopic, 'none'))
     const { latestTime } = world
-    world.round.judges.push(() => this.#judgeRound(round, latestTime))
+    world.round.judges.push(
+      () => this.#judgeRound(round, latestTime),
+      () => this.recurrences.judge(),
+    )
   }
 
   /** Schedules or unschedules, alone or within an append that may be refused. */
@@ -173,7 +185,8 @@ export class Schedules {
   }
 
   /** The events of a list, which must be in order and as they were scheduled. */
-  #find(listed: readonly WaitingEvent[], candidates: readonly ScheduledEvent[]): ScheduledEvent[] {
+  #find(all: readonly WaitingEvent[], candidates: readonly ScheduledEvent[]): ScheduledEvent[] {
+    const listed = all.filter(({ topic }) => topic !== recurringTopic)
     return listed.map((one, index) => {
       const event = candidates.find(({ content }) => content.type === one.type)
       check(promise, event !== undefined, 'nobody scheduled', one)

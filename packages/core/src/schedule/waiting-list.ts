@@ -74,15 +74,40 @@ export async function listWaiting(
   const range = key === undefined ? waitingRange(store, nameStart) : { gte: only, lte: only }
   const isFew = key !== undefined || (nameStart !== '' && (await hasFew(store, range)))
   const dues = isFew ? sorted(store, range, after) : inOrder(store, nameStart, after)
-  const events: WaitingEvent[] = []
+  const events = new Map<string, WaitingEvent>()
   let bytes = 0
+  let hasMoved = false
+  let end: string | undefined
   for await (const due of dues) {
-    const event = await eventAt(store, due)
+    const event = await eventOf(store, due.name)
     if (event === undefined) continue
-    bytes += due.recordBytes
-    if (events.push(event) === limit || bytes >= waitingPageBytesMax) break
+    hasMoved ||= event.position !== due.position || events.has(due.name)
+    bytes += Math.max(due.recordBytes, event.payload.length)
+    if (events.set(due.name, event).size < limit && bytes < waitingPageBytesMax) continue
+    end = due.position
+    break
   }
+  if (!hasMoved) return [...events.values()]
+  // An event that has recurred or was replaced meanwhile still waits, maybe on a later page.
+  const page = between(store, [...events.values()], after, end)
+  if (page.length > 0 || end === undefined) return page
+  return listWaiting(store, topics, { key, after: end, limit })
+}
+
+/** The events after one position and up to another, in their order. */
+function between(
+  store: Store,
+  events: WaitingEvent[],
+  after: string,
+  end: string | undefined,
+): WaitingEvent[] {
+  const compare = (one: string, other: string): number =>
+    compareBytes(dueKey(store, one), dueKey(store, other))
   return events
+    .filter(
+      ({ position }) => compare(position, after) > 0 && compare(position, end ?? position) <= 0,
+    )
+    .sort((one, other) => compare(one.position, other.position))
 }
 
 async function hasFew(store: Store, range: KeyRange): Promise<boolean> {
@@ -115,14 +140,14 @@ async function* inOrder(store: Store, nameStart: string, after: string): AsyncGe
   }
 }
 
-/** Undefined if the event was appended, replaced or removed meanwhile. */
-async function eventAt(store: Store, { name, position }: Due): Promise<WaitingEvent | undefined> {
+/** Undefined if the event was appended or removed meanwhile. */
+async function eventOf(store: Store, name: string): Promise<WaitingEvent | undefined> {
   const key = waitingKey(store, name)
   const bytes = await store.get(key)
   if (bytes === undefined) return undefined
   const parts = partsOfName(name)
   // A copy, because a store in memory returns the bytes that it keeps.
   const record = reading('meta', key, parts.topic, () => decodeWaiting(new Uint8Array(bytes)))
-  if (positionOf(name, record) !== position) return undefined
+  const position = positionOf(name, record)
   return new WaitingEvent({ at: new Date(record.atMs), position, ...parts, ...record })
 }
