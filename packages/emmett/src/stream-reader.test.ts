@@ -63,3 +63,48 @@ test('a read ends although a trim overtakes each attempt', async () => {
   const found = await getGoetheEventStore(log).readStream('account', { maxCount: 1n })
   expect(found).toMatchObject({ currentStreamVersion: 3n, events: [{ type: 'Paid' }] })
 })
+
+test.each([
+  [1n, 0n],
+  [3n, 2n],
+  [3n, 1n],
+])('the empty range from %s to %s has the version of its end', async (from, to) => {
+  await using log = await memoryLog()
+  await log.append('account', new Array(5).fill({ type: 'Paid' }))
+  const read = await getGoetheEventStore(log).readStream('account', { from, to })
+  expect(read).toEqual({ events: [], currentStreamVersion: to, streamExists: true })
+})
+
+test.each([
+  [1, [3n, 4n, 5n, 6n, 7n, 8n]],
+  [3, [7n, 8n]],
+])('a stream has no gap after %i reads with a trim between two pages', async (trims, positions) => {
+  await using log = await memoryLog()
+  await log.append('account', new Array(8).fill({ type: 'Paid' }))
+  const read = log.read.bind(log)
+  vi.spyOn(log, 'read').mockImplementation((topic, options) => {
+    const reader = read(topic, options)
+    if (options?.from !== 'start' || trims-- <= 0) return reader
+    reader[Symbol.asyncIterator] = async function* () {
+      const [first] = await read(topic).toArray()
+      yield first!
+      await log.trim('account', { before: first!.sequence + 2 })
+      yield* read(topic)
+    }
+    return reader
+  })
+  const { events } = await getGoetheEventStore(log).readStream('account')
+  expect(events.map(({ metadata }) => metadata.streamPosition)).toEqual(positions)
+})
+
+test('a read of a trimmed range ends while a writer keeps only the last event', async () => {
+  await using log = await memoryLog()
+  const describe = log.describe.bind(log)
+  vi.spyOn(log, 'describe').mockImplementation(async (topic) => {
+    const { lastSequence } = await log.append(topic, new Array(2).fill({ type: 'Paid' }))
+    expect(lastSequence).toBeLessThan(40)
+    await log.trim(topic, { before: lastSequence })
+    return describe(topic)
+  })
+  expect((await getGoetheEventStore(log).readStream('account', { to: 1n })).events).toEqual([])
+})

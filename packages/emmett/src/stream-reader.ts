@@ -12,9 +12,9 @@ import { topicOf } from './stream-topic.js'
 
 /** A stream as a read has seen it. */
 interface StreamState {
-  /** The position of the last event that was read, or of the stream's last one if none was. */
+  /** The position of the last event that was read, or if none was, of the stream's last one up to `to`. */
   readonly version: bigint
-  /** The id of that event; undefined if the stream does not exist. */
+  /** The id of the last event that was read, or else of the stream's last one; undefined if the stream does not exist. */
   readonly lastId: bigint | undefined
 }
 
@@ -49,42 +49,54 @@ export class StreamReader {
     let before: StreamState | undefined
     for (let overtaken = 0; ;) {
       let state = initialState()
-      const last = await this.#readEvents(streamName, options, (event) => {
-        state = evolve(state, event)
+      let isTorn = false
+      const last = await this.#readEvents(streamName, options, {
+        add(event) {
+          state = evolve(state, event)
+        },
+        reset() {
+          state = initialState()
+          isTorn = true
+        },
       })
       let stream: StreamState
       if (last !== undefined) {
         before = undefined
-        if (!(await this.#stillHas(streamName, last.id))) {
-          // Steady trims overtake each read. Unlike a deletion, they leave the stream its version.
-          if (++overtaken < overtakenReadsMax) continue
-          if ((await this.current(streamName)).version < last.sequence) continue
+        if (isTorn || !(await this.#stillHas(streamName, last.id))) {
+          if (await this.#mustRepeat(streamName, stateAt(last), ++overtaken)) continue
         }
         stream = stateAt(last)
       } else if (before !== undefined) {
         stream = before
         before = undefined
-        if (await this.#isGone(streamName, stream)) continue
+        const isGone = await this.#isGone(streamName, stream)
+        if (isGone && (await this.#mustRepeat(streamName, stream, ++overtaken))) continue
       } else {
         // The version may be that of an event that came after the read. A second read finds that event.
         stream = before = await this.current(streamName)
         if (stream.version >= (options.from ?? 1n)) continue
       }
-      checkVersion(stream.version, options.expectedStreamVersion)
-      return { state, version: stream.version, lastId: stream.lastId }
+      const version = smallest(stream.version, atLeastZero(options.to ?? lastPosition))
+      checkVersion(version, options.expectedStreamVersion)
+      return { state, version, lastId: stream.lastId }
     }
+  }
+
+  /** Steady trims overtake each read. Unlike a deletion, they leave the stream its version. */
+  async #mustRepeat(streamName: string, seen: StreamState, overtaken: number): Promise<boolean> {
+    return overtaken < overtakenReadsMax || (await this.current(streamName)).version < seen.version
   }
 
   /** Returns the last event of the range; undefined if the range has none. */
   async #readEvents<EventType extends Event, StoredType extends Event>(
     streamName: string,
     options: ReadStreamOptions<bigint, EventType, StoredType>,
-    handle: (event: GoetheReadEvent<EventType>) => void,
+    fold: { add(event: GoetheReadEvent<EventType>): void; reset(): void },
   ): Promise<LogEvent | undefined> {
     const { from = 1n, to = lastPosition, maxCount = lastPosition } = options
     const reader = this.#log.read(topicOf(streamName), {
       from: from > 1n ? Number(from) : 'start',
-      limit: Number(smallest(maxCount, to - from + 1n)),
+      limit: Number(smallest(maxCount, atLeastZero(to - from + 1n))),
       consistency: this.#consistency,
     })
     let last: LogEvent | undefined
@@ -93,10 +105,17 @@ export class StreamReader {
       if (stored.sequence > to) break
       // The stream was deleted and has begun again.
       if (last !== undefined && stored.sequence <= last.sequence) break
+      // A trim has overtaken the read. The events before the gap and those behind it make no state together.
+      if (
+        last !== undefined &&
+        stored.sequence > last.sequence + 1 &&
+        !(await this.#stillHas(streamName, last.id))
+      )
+        fold.reset()
       last = stored
       if (this.#replaceRedacted === undefined && stored.redacted?.lost) throw lostError(stored)
       const event = readEventOf<StoredType>(stored, this.#replaceRedacted)
-      if (event) handle(upcastRecordedMessage(event, options.schema?.versioning))
+      if (event) fold.add(upcastRecordedMessage(event, options.schema?.versioning))
     }
     return last
   }
@@ -144,4 +163,8 @@ function lostError({ topic, sequence }: LogEvent): GoetheError {
 
 function smallest(first: bigint, second: bigint): bigint {
   return first < second ? first : second
+}
+
+function atLeastZero(count: bigint): bigint {
+  return count < 0n ? 0n : count
 }
