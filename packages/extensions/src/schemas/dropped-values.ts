@@ -7,8 +7,9 @@ interface Leaf {
   readonly value: unknown
 }
 
-/** Stands for an object or a list without members. The key of its field may be a secret too. */
-const empty = Symbol('empty')
+/** These stand for values without members. The key of such a field may be a secret too. */
+const emptyObject = Symbol('{}')
+const emptyList = Symbol('[]')
 
 /** The names of fields with a value that the output lacks. */
 export interface HiddenFields {
@@ -27,8 +28,9 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   const leaves = leavesOf(input, given)
   for (const { name, value } of leavesOf(output, present, given)) {
     kept.add(name)
-    // An object that has lost all its fields does not stand for one of them.
-    if (value === empty && given.has(name)) continue
+    // An object or a list that has lost all its members does not stand for one of them.
+    if (value === emptyObject && given.has(name)) continue
+    if (value === emptyList && given.has(`${name}[]`)) continue
     const counts = spare.get(value) ?? new Map<string, number>()
     spare.set(value, counts.set(name, (counts.get(name) ?? 0) + 1))
   }
@@ -43,7 +45,9 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   const hidden = leaves
     .filter(({ name, value }) => !take(value, name))
     // Defaults may have filled it.
-    .filter(({ name, value }) => value !== empty || !present.has(name))
+    .filter(
+      ({ name, value }) => (value !== emptyObject && value !== emptyList) || !present.has(name),
+    )
     .filter(({ value }) => !take(value, spare.get(value)?.keys().next().value))
   const names = [...new Set(hidden.map(({ name }) => name))]
   return {
@@ -68,7 +72,9 @@ function leavesOf(data: unknown, names: Set<string>, given?: ReadonlySet<string>
     if (!isObject(value)) return void leaves.push({ name, value })
     seen.add(value)
     const { length } = leaves
-    if (Array.isArray(value) || value instanceof Map || value instanceof Set) {
+    const isList = Array.isArray(value) || value instanceof Set
+    const empty = isList ? emptyList : emptyObject
+    if (isList || value instanceof Map) {
       for (const member of value) visit(member, `${name}[]`)
     } else for (const [key, member] of Object.entries(value)) visit(member, `${name}.${key}`)
     if (leaves.length === length && name !== 'data') leaves.push({ name, value: empty })

@@ -330,6 +330,12 @@ describe('the default warns about a stripped password', () => {
     ['within JSON text', parsed.pipe(user), JSON.stringify(ada), 'data'],
     ['in the key of an empty object', user, { name: 'Ada', keys: { k: {} } }, 'data.keys.k'],
     ['in the key of an empty list', z.object({}), { k: [] }, 'data.k'],
+    [
+      'in the only key of a renamed object',
+      z.object({ a: z.object({}) }).transform(({ a }) => ({ b: a })),
+      { a: { k: [] } },
+      'data.a.k',
+    ],
     ['in the only key of an object', z.object({ a: z.object({}) }), { a: { k: [] } }, 'data.a.k'],
     [
       'that equals a default',
@@ -435,5 +441,11 @@ test('an empty value that is kept, filled or renamed gives no warning', async ()
 test('a default that several rows share gives no warning', async () => {
   const options = z.object({ by: z.array(z.string()) }).default({ by: ['mail'] })
   await store(z.array(z.object({ options })), [{}, {}])
+  expect(warn).not.toHaveBeenCalled()
+})
+
+test('an empty list that takes the place of its parent gives no warning', async () => {
+  const page = z.object({ items: z.array(z.string()) }).transform(({ items }) => items)
+  await store(z.object({ page }), { page: { items: [] } })
   expect(warn).not.toHaveBeenCalled()
 })
