@@ -84,14 +84,14 @@ test.each([
   const read = log.read.bind(log)
   vi.spyOn(log, 'read').mockImplementation((topic, options) => {
     const reader = read(topic, options)
-    if (options?.from !== 'start' || trims-- <= 0) return reader
+    if (options?.from !== 'start' || trims-- <= 0) return reader as never
     reader[Symbol.asyncIterator] = async function* () {
       const [first] = await read(topic).toArray()
       yield first!
       await log.trim('account', { before: first!.sequence + 2 })
       yield* read(topic)
     }
-    return reader
+    return reader as never
   })
   const { events } = await getGoetheEventStore(log).readStream('account')
   expect(events.map(({ metadata }) => metadata.streamPosition)).toEqual(positions)
