@@ -168,11 +168,11 @@ describe.skipIf(!hasChromium)('the console', () => {
     expect(problems).toEqual([])
   })
 
-  test('lists waiting events by their times, and removes one', async () => {
+  test('lists waiting events by their times, runs one and removes it', async () => {
     const tags = ['order:17']
     const unless = { match: { types: ['OrderPaid'], tags } }
     const expired = { type: 'OrderExpired', tags, data: { order: 17, reason: 'not paid' } }
-    await log.schedule('orders', expired, { key: 'expire/17', delayMs: 86_400_000, unless })
+    await log.schedule('orders', expired, { key: 'expire/17', everyMs: 86_400_000, unless })
     await log.schedule('reminders', 'Pay your order', { key: 'remind-17', delayMs: 3_600_000 })
     await open('scheduled')
     await page.getByText('OrderPaid with order:17').waitFor()
@@ -180,6 +180,11 @@ describe.skipIf(!hasChromium)('the console', () => {
     expect(await rows.first().textContent()).toContain('remind-17')
     await page.getByRole('link', { name: 'orders', exact: true }).click()
     await page.getByText('remind-17').waitFor({ state: 'detached' })
+    await page.getByText('every 1d').waitFor()
+    await button('Run now').click()
+    await button('Run').click()
+    await page.getByText('expire/17 was appended.').waitFor()
+    expect((await log.describe('orders')).count).toBe(1)
     await button('Remove').click()
     await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
     await page.getByText('No event waits.').waitFor()
@@ -271,6 +276,22 @@ describe.skipIf(!hasChromium)('the console', () => {
     )
     expect(lines).toBe(1)
     await log.deleteTopic('ledger')
+  })
+
+  test('a young topic has a chart, rows that open, tags that filter, and marks of redactions', async () => {
+    await log.append(
+      'young',
+      ['Faust', 'Frau Marthe'].map((name) => ({ tags: [`by:${name}`], payload: 'hello' })),
+    )
+    await log.redact('young', { match: { tags: ['by:Faust'] }, reason: 'He asked' })
+    await open('topics/young')
+    await page.getByRole('img', { name: /^2 events/ }).waitFor()
+    await page.getByRole('cell', { name: 'Redacted He asked' }).click()
+    await page.getByText('"reason": "He asked"').waitFor()
+    await page.getByRole('link', { name: 'by:Frau Marthe' }).click()
+    const shown = () => page.locator('.events .preview').allTextContents()
+    await expect.poll(shown, { timeout: waitMs }).toEqual(['hello'])
+    expect(problems).toEqual([])
   })
 
   test('names and payloads stay text', async () => {

@@ -8,8 +8,10 @@ import { useAnswer } from '../parts/use-answer.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
+import { Labels } from '../topics/labels.js'
 import { previewOf } from '../topics/payload.js'
-import { type Waiting, conditionText } from './waiting.js'
+import { RunDialog } from './run-dialog.js'
+import { type Waiting, conditionText, recurrenceText } from './waiting.js'
 
 const pageSize = 50
 const refreshMs = 2000
@@ -24,6 +26,8 @@ export function WaitingList(): JSX.Element {
     { everyMs: refreshMs },
   )
   const events = result?.events ?? []
+  const [running, setRunning] = useState<Waiting>()
+  const [outcome, setOutcome] = useState<string>()
   const [removing, setRemoving] = useState<Waiting>()
   return (
     <main>
@@ -41,11 +45,14 @@ export function WaitingList(): JSX.Element {
         />
       </header>
       <Problem text={problem} />
+      <p role="status">{outcome}</p>
       {!isAllowed && <Empty>Enter the name of a topic that you may read.</Empty>}
       {result !== undefined && events.length === 0 && (
         <Empty>{after === undefined ? 'No event waits.' : 'No later event waits.'}</Empty>
       )}
-      {events.length > 0 && <WaitingTable events={events} onRemove={setRemoving} />}
+      {events.length > 0 && (
+        <WaitingTable events={events} onRun={setRunning} onRemove={setRemoving} />
+      )}
       <p class="actions">
         {after !== undefined && <a href={linkTo(['scheduled'], { topic })}>Next events</a>}
         {events.length > 0 && (events.length === pageSize || isLarge(events)) && (
@@ -54,6 +61,18 @@ export function WaitingList(): JSX.Element {
           </a>
         )}
       </p>
+      {running && (
+        <RunDialog
+          event={running}
+          onRun={(text) => {
+            setOutcome(text)
+            reload()
+          }}
+          onClose={() => {
+            setRunning(undefined)
+          }}
+        />
+      )}
       {removing && (
         <Dialog
           title="Remove the waiting event?"
@@ -69,6 +88,7 @@ export function WaitingList(): JSX.Element {
         >
           <p>
             The log will not append <b>{removing.key}</b> to <b>{removing.topic}</b>.
+            {removing.recurrence && ' This ends all its occurrences.'}
           </p>
         </Dialog>
       )}
@@ -83,10 +103,11 @@ function isLarge(events: readonly Waiting[]): boolean {
 
 interface TableProps {
   readonly events: readonly Waiting[]
+  readonly onRun: (event: Waiting) => void
   readonly onRemove: (event: Waiting) => void
 }
 
-function WaitingTable({ events, onRemove }: TableProps): JSX.Element {
+function WaitingTable({ events, onRun, onRemove }: TableProps): JSX.Element {
   return (
     <table class="waiting">
       <caption class="hidden">Waiting events</caption>
@@ -114,25 +135,35 @@ function WaitingTable({ events, onRemove }: TableProps): JSX.Element {
             <td class="name">
               <a href={linkTo(['scheduled'], { topic: event.topic })}>{event.topic}</a>
             </td>
-            <td class="name">{event.key}</td>
+            <td class="name">
+              {event.key}
+              <div class="quiet">{recurrenceText(event)}</div>
+            </td>
             <td class="labels">
-              {event.type !== undefined && <b>{event.type}</b>}
-              {event.tags?.map((tag) => (
-                <span key={tag}>{tag}</span>
-              ))}
+              <Labels event={event} topic={event.topic} />
             </td>
             <td class="name">{conditionText(event)}</td>
             <td class="preview">{previewOf(event)}</td>
-            <td>
+            <td class="buttons">
               {may('append', event.topic) && (
-                <button
-                  type="button"
-                  onClick={() => {
-                    onRemove(event)
-                  }}
-                >
-                  Remove
-                </button>
+                <>
+                  <button
+                    type="button"
+                    onClick={() => {
+                      onRun(event)
+                    }}
+                  >
+                    Run now
+                  </button>
+                  <button
+                    type="button"
+                    onClick={() => {
+                      onRemove(event)
+                    }}
+                  >
+                    Remove
+                  </button>
+                </>
               )}
             </td>
           </tr>

@@ -1,4 +1,5 @@
 /** A waiting event as the server lists it. */
+import { durationText } from '../parts/quantity.js'
 import type { StoredEvent } from '../server/answers.js'
 
 interface Condition {
@@ -15,6 +16,16 @@ export interface Waiting extends Pick<
   readonly at: string
   readonly position: string
   readonly unless?: Condition
+  readonly recurrence?:
+    | { readonly cron: string; readonly timeZone: string }
+    | { readonly everyMs: number }
+}
+
+export function recurrenceText({ recurrence }: Waiting): string {
+  if (recurrence === undefined) return ''
+  return 'cron' in recurrence
+    ? `${recurrence.cron} in ${recurrence.timeZone}`
+    : `every ${durationText(recurrence.everyMs)}`
 }
 
 /** Describes the events that prevent this one, such as 'OrderPaid with order:17 in payments'. */

@@ -5,30 +5,13 @@ import { countText, plural } from '../parts/quantity.js'
 import { changeQuery } from '../parts/route.js'
 import { TimeChart } from '../parts/time-chart.js'
 import { timeText, zone } from '../parts/time.js'
-import { useAnswer } from '../parts/use-answer.js'
-import type { Bucket } from '../server/answers.js'
-import { pathOf } from '../server/path.js'
-import { indexInterval } from '../server/index-interval.js'
-import { barWidth } from './bar-width.js'
-
-interface ActivityProps {
-  readonly topic: string
-  readonly from: string | undefined
-  readonly to: string | undefined
-  /** The range of all events, in UNIX milliseconds. */
-  readonly firstMs: number
-  readonly lastMs: number
-}
+import { type ChartRange, useBars } from './use-bars.js'
 
 /** Events over time. Drag over the chart to choose a range, or click to go to a time. */
-export function Activity({ topic, from, to, firstMs, lastMs }: ActivityProps): JSX.Element {
+export function Activity(range: ChartRange): JSX.Element {
   zone.use()
-  const [beginMs, endMs] = [dateMs(from) ?? firstMs, dateMs(to) ?? lastMs]
-  const interval = barWidth(endMs - beginMs, indexInterval.value)
-  const { result, problem } = useAnswer<{ buckets: Bucket[] }>(
-    pathOf(['v1', 'topics', topic, 'histogram'], { from, to, interval }),
-  )
-  const buckets = result?.buckets
+  const { from, to } = range
+  const { bars: buckets, problem } = useBars(range)
   const points = useMemo(
     () =>
       (buckets ?? []).map(({ start, count }) => ({ time: Date.parse(start) / 1000, value: count })),
@@ -37,7 +20,7 @@ export function Activity({ topic, from, to, firstMs, lastMs }: ActivityProps): J
   const total = points.reduce((sum, { value }) => sum + value, 0)
   const most = buckets?.reduce((one, other) => (other.count > one.count ? other : one), buckets[0]!)
   const label =
-    most === undefined
+    most === undefined || total === 0
       ? 'No events'
       : `${plural(total, 'event')}, with a peak of ${countText(most.count)} at ${timeText(most.start)}`
   return (
@@ -57,7 +40,7 @@ export function Activity({ topic, from, to, firstMs, lastMs }: ActivityProps): J
         />
       )}
       <figcaption>
-        {label}
+        {buckets && label}
         {(from !== undefined || to !== undefined) && (
           <button
             type="button"
@@ -71,11 +54,6 @@ export function Activity({ topic, from, to, firstMs, lastMs }: ActivityProps): J
       </figcaption>
     </figure>
   )
-}
-
-function dateMs(text: string | undefined): number | undefined {
-  const ms = text === undefined ? NaN : Date.parse(text)
-  return Number.isNaN(ms) ? undefined : ms
 }
 
 function dateText(seconds: number): string {

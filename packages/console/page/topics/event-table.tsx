@@ -3,7 +3,8 @@ import { useState } from 'preact/hooks'
 import { linkTo } from '../parts/route.js'
 import { timeText, zone } from '../parts/time.js'
 import type { StoredEvent } from '../server/answers.js'
-import { EventDetails, previewOf } from './payload.js'
+import { Labels } from './labels.js'
+import { EventDetails, Preview } from './payload.js'
 
 interface EventTableProps {
   readonly events: readonly StoredEvent[]
@@ -35,16 +36,14 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
       <tbody>
         {events.map((event) => (
           <Fragment key={event.id}>
-            <tr>
+            <tr
+              class="opens"
+              onClick={(click) => {
+                if (isForRow(click)) setOpen(open === event.id ? undefined : event.id)
+              }}
+            >
               <td class="time">
-                <button
-                  type="button"
-                  class="plain"
-                  aria-expanded={open === event.id}
-                  onClick={() => {
-                    setOpen(open === event.id ? undefined : event.id)
-                  }}
-                >
+                <button type="button" class="plain" aria-expanded={open === event.id}>
                   {timeText(event.time)}
                 </button>
               </td>
@@ -57,13 +56,12 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
               </td>
               {hasLabels && (
                 <td class="labels">
-                  {event.type !== undefined && <b>{event.type}</b>}
-                  {event.tags?.map((tag) => (
-                    <span key={tag}>{tag}</span>
-                  ))}
+                  <Labels event={event} topic={hasTopics ? undefined : event.topic} tagsMax={6} />
                 </td>
               )}
-              <td class="preview">{previewOf(event)}</td>
+              <td class="preview">
+                <Preview event={event} />
+              </td>
             </tr>
             {open === event.id && (
               <tr>
@@ -77,4 +75,10 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
       </tbody>
     </table>
   )
+}
+
+/** A click may also follow a link, or end the selection of a text. The row's button serves the keyboard. */
+function isForRow({ target }: MouseEvent): boolean {
+  const control = (target as Element).closest('a, button')
+  return control === null ? getSelection()?.type !== 'Range' : control.tagName === 'BUTTON'
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import type { StoredEvent } from '../server/answers.js'
 import { CopyButton } from '../parts/copy-button.js'
 import { indented } from './json-text.js'
+import { Labels } from './labels.js'
 
 const previewLength = 300
 
@@ -12,6 +13,20 @@ export function previewOf({
 }: Pick<StoredEvent, 'payload' | 'payloadBase64'>): string {
   if (payload === undefined) return hexOf(bytesOf(payloadBase64).subarray(0, 32))
   return payload.slice(0, previewLength)
+}
+
+/** The beginning of the payload, or why it is gone. */
+export function Preview({ event }: { event: StoredEvent }): JSX.Element {
+  const mark = event.metadata?.['redacted'] as Record<string, unknown> | null | undefined
+  const { at, reason, lost } = mark ?? {}
+  const text = previewOf(event)
+  if (text !== '' || typeof at !== 'string' || typeof reason !== 'string') return <>{text}</>
+  return (
+    <>
+      <span class={lost ? 'badge failed' : 'badge redacted'}>{lost ? 'Lost' : 'Redacted'}</span>{' '}
+      {reason}
+    </>
+  )
 }
 
 /** The whole event, with its payload as JSON, text or bytes. */
@@ -27,6 +42,14 @@ export function EventDetails({ event }: { event: StoredEvent }): JSX.Element {
         <dd>{id}</dd>
         <dt>Topic</dt>
         <dd>{topic}</dd>
+        {(event.type ?? event.tags) !== undefined && (
+          <>
+            <dt>Type and tags</dt>
+            <dd>
+              <Labels event={event} topic={topic} />
+            </dd>
+          </>
+        )}
         {metadata !== undefined && (
           <>
             <dt>Metadata</dt>

@@ -49,13 +49,7 @@ export function TopicPage({ topic }: { topic: string }): JSX.Element {
       )}
       {first && last && (
         <>
-          <Activity
-            topic={topic}
-            from={filter.from}
-            to={filter.to}
-            firstMs={Date.parse(first.time)}
-            lastMs={Date.parse(last.time)}
-          />
+          <Activity topic={topic} from={filter.from} to={filter.to} first={first} last={last} />
           <DeadLetters topic={topic} />
           <EventView filter={filter} />
         </>

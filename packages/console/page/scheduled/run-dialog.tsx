@@ -1,0 +1,40 @@
+import type { JSX } from 'preact'
+import { Dialog } from '../parts/dialog.js'
+import { timeText } from '../parts/time.js'
+import { pathOf } from '../server/path.js'
+import { call } from '../server/request.js'
+import { type Waiting, conditionText } from './waiting.js'
+
+interface RunDialogProps {
+  readonly event: Waiting
+  /** Gets a sentence about what happened. */
+  readonly onRun: (outcome: string) => void
+  readonly onClose: () => void
+}
+
+const outcomes = {
+  appended: 'was appended.',
+  skipped: 'was skipped, because its condition found an event.',
+  gone: 'was appended, replaced or removed meanwhile.',
+}
+
+export function RunDialog({ event, onRun, onClose }: RunDialogProps): JSX.Element {
+  const { topic, key, at, position, unless, recurrence } = event
+  const run = async (): Promise<void> => {
+    const path = pathOf(['v1', 'topics', topic, 'run-scheduled'])
+    const { outcome } = await call<{ outcome: keyof typeof outcomes }>(path, {
+      method: 'POST',
+      body: { position },
+    })
+    onRun(`${key} ${outcomes[outcome]}`)
+  }
+  return (
+    <Dialog title="Run the waiting event now?" action="Run" onAction={run} onClose={onClose}>
+      <p>
+        The log appends <b>{key}</b> to <b>{topic}</b> now instead of at {timeText(at)}
+        {unless && `, unless it has ${conditionText(event)}`}.
+        {recurrence && ' Later occurrences keep their times.'}
+      </p>
+    </Dialog>
+  )
+}
