@@ -11,6 +11,10 @@ const after = page.at(-1)?.id ?? 0n
 const [next] = await log.read('orders', { from: { after }, limit: 2 }).toArray()
 console.log(next?.text()) //=> Stella
 
+// Backwards, newest first.
+const [previous] = await log.read('orders', { from: { before: after }, limit: 2 }).toArray()
+console.log(previous?.text()) //=> Faust
+
 // A subscription: stored events, then new ones, without a gap or a duplicate.
 for await (const event of log.read('orders', { from: new Date('2020-01-01'), follow: true })) {
   console.log(event.text()) //=> Faust

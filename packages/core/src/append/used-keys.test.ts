@@ -2,6 +2,7 @@ import { Readable } from 'node:stream'
 import { MemoryLevel } from 'memory-level'
 import { afterAll, expect, it, vi } from 'vitest'
 import { FaultyLevel, until } from '../../tests-support/faulty-level.js'
+import { problemsOf } from '../../tests-support/problems.js'
 import { mergedBlockCount } from '../../tests-support/stored-blocks.js'
 import type { GoetheError } from '../errors.js'
 import { views } from '../store/database.js'
@@ -17,6 +18,7 @@ const limits = {
   mergedBlocksMin: 2,
   unmergedBlocks: 2,
   recentLabelBlocksMax: 5,
+  sectionsPerLevel: 3,
   scannedEventsMax: 2,
 }
 vi.resetModules()
@@ -79,7 +81,8 @@ it('a backup has the keys, and a held format refuses them', async () => {
   await expect(held.importFrom(Readable.from(chunks))).rejects.toThrow("'idempotency'")
 })
 
-it('merges keep the keys, and damage causes no duplicate', async () => {
+/** Writes a log whose keys are in merged blocks. */
+async function mergedLog() {
   const clock = manualClock()
   const database = new MemoryLevel<Uint8Array, Uint8Array>(views)
   await using log = await EventLog.open(database, { clock })
@@ -90,7 +93,26 @@ it('merges keep the keys, and damage causes no duplicate', async () => {
     await new Promise(setImmediate)
   }
   expect(await mergedBlockCount(database)).toBeGreaterThan(0)
-  const entries = await database.iterator().all()
+  return { clock, keys, entries: await database.iterator().all() }
+}
+
+it('rebuilt labels have the keys', async () => {
+  const { clock, keys, entries } = await mergedLog()
+  const copy = new MemoryLevel<Uint8Array, Uint8Array>(views)
+  const { labels } = keyspaces('')
+  for (const [name, value] of entries)
+    await copy.put(name, labels.owns(name) ? new Uint8Array(0) : value)
+  await using log = await EventLog.open(copy, { clock })
+  for (let count = 0; count < 45; count++) {
+    await log.append('a', { type: 'Other' })
+    await new Promise(setImmediate)
+  }
+  await expect.poll(() => problemsOf(log)).toEqual([])
+  for (const one of keys) expect(await log.append('a', 'x', one)).toMatchObject({ repeated: true })
+})
+
+it('merges keep the keys, and damage causes no duplicate', async () => {
+  const { clock, keys, entries } = await mergedLog()
   const { events, labels, commits } = keyspaces('')
   for (const [damaged] of entries) {
     const isBlock = events.owns(damaged)
