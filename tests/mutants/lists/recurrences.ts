@@ -29,7 +29,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a list of hours comes twice in the repeated hour',
     promise: 'Scheduled events come once',
-    file: 'packages/core/src/schedule/calendar.ts',
+    file: 'packages/core/src/schedule/zoned-cron.ts',
     before: ", fixedTimeRule: 'no-wildcard'",
     after: '',
     tests: ['packages/core/src/schedule/calendar.test.ts'],

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest'
+import { Cron } from 'croner'
+import { expect, test, vi } from 'vitest'
 import { Calendar } from './calendar.js'
 
 const berlin = 'Europe/Berlin'
@@ -15,6 +16,7 @@ test.for([
   ['@hourly', berlin, '10-31T00:00 10-31T01:00 10-31T02:00'],
   ['@daily', 'America/Santiago', '09-04T04:00 09-05T04:00 09-06T03:00'],
   ['45 1 * * *', 'Australia/Lord_Howe', '04-02T14:45 04-03T14:45 04-04T15:15'],
+  ['30 23 * * *', 'America/Nuuk', '03-27T01:30 03-28T01:00 03-29T00:30'],
   ['0 0 L * *', 'UTC', '01-31T00:00 02-28T00:00 03-31T00:00'],
 ] as const)('%s in %s comes at %s, whenever the log asks', ([cron, timeZone, text]) => {
   const times = text.split(' ').map((time) => Date.parse(`2027-${time}Z`))
@@ -48,4 +50,13 @@ test.for([
   expect(() => new Calendar().next({ cron, timeZone: 'UTC' }, 0)).toThrow(
     "'cron' must be a pattern",
   )
+})
+
+test('events with one pattern share the search for the end of a pause', () => {
+  const calendar = new Calendar()
+  const last = (untilMs: number) =>
+    calendar.last({ cron: '* * * * *', timeZone: berlin }, untilMs, 0)
+  for (let count = 0; count < 3; count++) last(630_000)
+  using nextRun = vi.spyOn(Cron.prototype, 'nextRun')
+  expect([last(630_001), nextRun.mock.calls.length, last(130_000)]).toEqual([600_000, 0, 120_000])
 })
