@@ -1,5 +1,6 @@
 import { embeddedSuite } from '../src/embedded-suite'
 import type { Suite } from '../src/suite'
+import { oldAccountScenarios } from './old-accounts'
 import { orderScenarios } from './order-scenarios'
 import { servedAppendScenario } from './served-append'
 import { serviceScenarios } from './service-scenarios'
@@ -12,6 +13,7 @@ export const everydaySuite: Suite = {
   scenarios: [
     ...orderScenarios,
     ...serviceScenarios,
+    ...oldAccountScenarios,
     taggedAppendScenario('os'),
     taggedAppendScenario('fsync'),
     servedAppendScenario,

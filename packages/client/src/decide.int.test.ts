@@ -113,6 +113,11 @@ it('a decision needs the rights to read its topics and to append to its own', as
       const decided = decide(client, topic, { ...seats, in: topics }, book)
       await expect(decided).rejects.toMatchObject({ code: 'GOETHE_FORBIDDEN' })
     }
+    const write = { events: ['x'], others: [{ topic: 'rooms', events: ['x'] }] }
+    const forbidden = { code: 'GOETHE_FORBIDDEN' }
+    await expect(decide(client, 'courses', seats, () => write)).rejects.toMatchObject(forbidden)
+    for (const of of ['mails', ['courses', 'mails'], '*'])
+      await expect(client.history({ of })).rejects.toMatchObject(forbidden)
     expect(await log.topics()).toEqual(['courses', 'mails'])
   } finally {
     await server.stop(0)

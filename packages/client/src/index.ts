@@ -9,4 +9,12 @@ export type { RemoteCursor } from './remote-cursor.js'
 export type { ServerStatus } from './server-status.js'
 export type { ClusterCoordinator, ClusterMember, ClusterStatus } from '@goethe/protocol'
 export * from './log-exports.js'
-export { type DecideOptions, type DecideResult, type Decision, decide } from '@goethe/core'
+export {
+  type DecideOptions,
+  type DecideResult,
+  type Decision,
+  type FoldOptions,
+  type Snapshot,
+  decide,
+  fold,
+} from '@goethe/core'

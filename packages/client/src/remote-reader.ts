@@ -1,5 +1,6 @@
 import type { LogEvent } from '@goethe/core'
 import { Reader, type ReaderBounds } from '@goethe/core/contract'
+import type { Drain } from '@goethe/core/internal'
 import type { ReadSource } from './read-source.js'
 
 /** A reader whose `toArray` asks the server for all events at once, as an application does before each decision. */
@@ -15,7 +16,7 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
     this.#bounds = bounds
   }
 
-  override async toArray(): Promise<Event[]> {
+  override async toArray(drain?: Drain): Promise<Event[]> {
     const source = this.#open()
     this.#loading.add(source)
     try {
@@ -23,7 +24,8 @@ export class RemoteReader<Event extends LogEvent> extends Reader<Event> {
         | Event[]
         | undefined
       return (
-        events ?? (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray())
+        events ??
+        (await new Reader<Event>(() => Promise.resolve(source), this.#bounds).toArray(drain))
       )
     } finally {
       this.mayBeTorn ||= source.mayBeTorn

@@ -3,6 +3,7 @@ import type { LogEvent } from '../src/api/log-event.js'
 import { decide } from '../src/decide/decide.js'
 import { manualClock } from '../src/testing.js'
 import { assert, assertEqual, assertRejects } from './assert.js'
+import { foldTests } from './fold.js'
 import type { Suite } from './suite.js'
 import { eventsOf, iterate, nextOf, range } from './support.js'
 
@@ -21,7 +22,9 @@ function overtakenBy(change: () => Promise<unknown>): () => Promise<NewEvent> {
   }
 }
 
-export function decideTests({ group, test }: Suite): void {
+export function decideTests(suite: Suite): void {
+  const { group, test } = suite
+  foldTests(suite)
   group('decide', () => {
     test('it folds the events that match, and appends what the callback returns', async ({
       log,

@@ -404,7 +404,10 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {
     this.#assertOpen()
-    return this.#parts.history.answer(checkHistory(options))
+    const { history, removals } = this.#parts
+    const checked = checkHistory(options)
+    if (checked.of === undefined) return history.answer(checked)
+    return { removals: await removals.versionOf(checked.of), ...(await history.answer(checked)) }
   }
 
   verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {
@@ -508,6 +511,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     await committer.close(closedError)
     recent.close(closedError())
     await space.close()
+    this.#parts.removals.close()
     feed.close()
     await store.close()
     this.emit('close')

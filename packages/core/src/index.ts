@@ -12,6 +12,7 @@ export type { WaitingEvent } from './api/waiting-event.js'
 export type { Occurrence, Recurrence, RunOutcome, ScheduledOptions } from './api/schedule-api.js'
 export type { ScheduleClock } from './schedule/schedule-clock.js'
 export { decide } from './decide/decide.js'
+export { fold } from './decide/fold.js'
 export { systemClock } from './clock.js'
 export { escapeTopic } from './arguments/topic-escape.js'
 export type { Clock } from './clock.js'
@@ -73,6 +74,9 @@ export type {
   DecidedWrite,
   Decision,
   DecisionLog,
+  FoldLog,
+  FoldOptions,
+  Snapshot,
 } from './api/decision-api.js'
 export type {
   AllowedTypes,

@@ -430,6 +430,36 @@ export const decisionAttemptsMaxDefault = 1000
 /** Time for the async callback of a decision. One that hangs would stop all decisions on its query. */
 export const decisionTimeoutMsDefault = 10_000
 
+/** Repetitions of a decision's append with a key and an unknown outcome. Each may take a client's whole deadline. */
+export const decisionResendsMax = 2
+
+/** A fold holds about this much of a read at once. A shorter read may need no check for removals. */
+export const heldEventsMax = 2048
+export const heldBytesMax = 4 * 1024 * 1024
+
+/** A fold gives the event loop a turn after this time. Ten folds at once then stop it for about 10 ms. */
+export const foldSliceMs = 1
+
+/** For so few events, a fold does not look at the time. */
+export const foldedAtOnceMax = 256
+
+/** Topics that a state remembers. With more, the check after a trim reads more events. */
+export const headTopicsMax = 100
+
+/** Reads for newer events while trims overtake each. Steady trims must not keep a fold from ending. */
+export const overtakenReadsMax = 4
+
+/** The kept states of one log, and their estimated size. Each removal looks at all of them. */
+export const keptStatesMax = 10_000
+export const keptBytesMax = 64 * 1024 * 1024
+
+/** A client does not hear of erasures, so it drops an unused state after one or two of these periods. */
+export const keptSweepMs = 5 * 60_000
+
+/** Topics, and lists or prefixes, whose version of removals is in memory. Losing one costs its states a check. */
+export const removalTopicsMax = 50_000
+export const removalSelectorsMax = 1000
+
 /** Projections that a log lists. One answer has all of them, and each redaction looks at each. */
 export const projectionsMax = 1000
 

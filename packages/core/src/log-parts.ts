@@ -24,6 +24,7 @@ import type { CheckedOptions } from './options.js'
 import { Packs } from './upkeep/merges/packs.js'
 import { ProducerStates } from './state/producer-states.js'
 import { Readers } from './read/readers.js'
+import { Removals } from './read/removals.js'
 import { Recent } from './state/recent.js'
 import type { RedactContext } from './upkeep/erasure/redact.js'
 import { RemovedEvents } from './store/removed-events.js'
@@ -50,6 +51,7 @@ export class LogParts {
   readonly store: Store
   readonly format: StoreFormat
   readonly history: StoredHistory
+  readonly removals: Removals
   readonly access: LogAccess
   readonly states: TopicStates
   readonly recent: Recent
@@ -94,6 +96,7 @@ export class LogParts {
     this.store = store
     this.format = new StoreFormat(store, meta.format, options.keepFormat)
     this.history = new StoredHistory(store, () => this.feed.lastId, meta.import)
+    this.removals = new Removals(store, meta.logId)
     this.#spans = new SpanWriter(
       store,
       this.history,
@@ -158,6 +161,7 @@ export class LogParts {
     this.erasures = this.#newErasures(options)
     this.feed.onObligation = (obligation) => {
       this.erasures.note(obligation)
+      this.removals.noteErasure(obligation)
     }
     this.reports = this.#newReports()
     this.letters = new LetterCounts(this.forCursors)
@@ -291,6 +295,7 @@ export class LogParts {
       store: this.store,
       states: this.states,
       recent: this.recent,
+      removals: this.removals,
       erased: this.#erased,
       cursors: this.cursors,
       labels: this.labels,

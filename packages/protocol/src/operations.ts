@@ -34,6 +34,7 @@ import {
   nearestToMessage,
   positionFromMessage,
   positionToMessage,
+  readTopicsFromMessage,
   replayFromMessage,
   retentionFromMessage,
   retentionToMessage,
@@ -175,17 +176,30 @@ const table = {
     request(options) {
       const { at } = checkHistory(options)
       const includes = options?.includes ?? ''
-      return create(messages.HistoryRequestSchema, { includes, ...(at !== undefined && { at }) })
+      return create(messages.HistoryRequestSchema, {
+        includes,
+        ...(at !== undefined && { at }),
+        ...(options?.of !== undefined && { of: selectorToMessage(options.of) }),
+      })
     },
     async serve(log, request) {
-      const options = { at: request.at, includes: request.includes || undefined }
-      const { point, includes } = await log.history(options)
+      const options = {
+        at: request.at,
+        includes: request.includes || undefined,
+        of: readTopicsFromMessage(request.of),
+      }
+      const { point, includes, removals = '' } = await log.history(options)
       return create(messages.HistoryResponseSchema, {
         point,
+        removals,
         ...(includes !== undefined && { includes }),
       })
     },
-    result: ({ point, includes }) => ({ point, includes }),
+    result: ({ point, includes, removals }) => ({
+      point,
+      includes,
+      ...(removals !== '' && { removals }),
+    }),
   }),
 
   scheduled: scheduledOperation,

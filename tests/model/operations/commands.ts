@@ -10,17 +10,28 @@ import type { Removals } from './removals.js'
 
 const promise = 'Decisions miss no event'
 
-/** Calls `decide` several times at once. The state of each is the list of its events. */
+/** What the commands of one world share, so that they find kept states, also after a crash. */
+interface Program {
+  readonly log: DecisionLog
+  /** A state has places in this list, because a kept one cannot have events. */
+  readonly events: LogEvent[]
+  last?: { topic: string; question: Question; snapshot?: core.Snapshot<number[]> }
+}
+
+const programs = new WeakMap<World, Program>()
+
+/** Calls `decide` and `fold` several times at once. The state of each is the list of its events. */
 export async function runCommands(world: World, removals: Removals): Promise<void> {
   const { random, choose } = world
-  const log = judgedLog(world)
-  const topic = choose.topic()
-  const question = {
-    topics: choose.maybe(0.4, () => choose.topics()) ?? topic,
-    match: choose.maybe(0.8, () => choose.query()),
+  const program: Program = programs.get(world) ?? { log: judgedLog(world), events: [] }
+  programs.set(world, program)
+  if (program.last === undefined || random.chance(0.3)) {
+    const topic = choose.topic()
+    const topics = choose.maybe(0.4, () => choose.topics()) ?? topic
+    program.last = { topic, question: { topics, match: choose.maybe(0.8, () => choose.query()) } }
   }
   const calls = Array.from({ length: random.int(1, 3) }, () =>
-    world.attempt('command', () => runCommand(world, removals, log, topic, question)),
+    world.attempt('command', () => runCommand(world, removals, program)),
   )
   await Promise.all(calls)
 }
@@ -28,10 +39,11 @@ export async function runCommands(world: World, removals: Removals): Promise<voi
 async function runCommand(
   world: World,
   removals: Removals,
-  log: DecisionLog,
-  topic: string,
-  question: Question,
+  { log, events: folded, last }: Program,
 ): Promise<void> {
+  const { topic, question, snapshot } = last!
+  const canFold = 'fold' in core
+  const eventsAt = (places: number[]) => places.map((at) => folded[at]!)
   const { random, choose, history, round } = world
   const appends = random.chance(0.6)
   // If a receipt is lost and its events are redacted, nobody can tell that they were stored.
@@ -42,25 +54,38 @@ async function runCommand(
   const options = {
     in: question.topics,
     match: question.match,
-    initial: (): LogEvent[] => [],
-    evolve: (events: LogEvent[], event: LogEvent) => [...events, event],
+    initial: (): number[] => [],
+    evolve: (places: number[], event: LogEvent) => [...places, folded.push(event) - 1],
+    ...(canFold && random.pick([{}, { cache: 'events' }, { snapshot }])),
     // No real time may decide what a seed does.
     timeoutMs: 2 ** 31,
   }
-  const { state, receipt } = await world.end(
+  // Neither the state nor the condition counts dead letters of events in the same topics.
+  const facts = { ...question, withoutCopies: true }
+  if (canFold && !appends && random.chance(0.5)) {
+    const { state } = (last!.snapshot = await world.end(span, core.fold(log, topic, options)))
+    round.judges.push(() => judgeRead(promise, history, facts, eventsAt(state), span))
+    return
+  }
+  const { state: decided, receipt } = await world.end(
     span,
-    core.decide(log, topic, options, async (events) => {
+    core.decide(log, topic, options, async (places) => {
+      const events = eventsAt(places)
       await world.pause()
       if (isDisturbed && events.length > 0) {
         isDisturbed = false
         await disturb(world, removals, random.pick([events.at(-1)!, random.pick(events)]))
       }
-      return appends ? [choose.content()] : []
+      if (!appends) return []
+      if (!canFold || random.chance(0.8)) return [choose.content()]
+      return {
+        events: [choose.content()],
+        others: [{ topic: choose.topic(), events: [choose.content()] }],
+      }
     }),
   )
   round.judges.push(() => {
-    // Neither the state nor the condition counts dead letters of events in the same topics.
-    const facts = { ...question, withoutCopies: true }
+    const state = eventsAt(decided)
     judgeRead(promise, history, facts, state, span)
     if (receipt === undefined) return
     const own = state.find((event) => event.topic === topic)
@@ -98,15 +123,22 @@ function firstOfTopic(event: StoredEvent | undefined): StoredEvent | undefined {
 
 /** The history learns of each attempt, and judges it as any other append. */
 function judgedLog(world: World): DecisionLog {
+  const appendAll = async (entries: readonly core.AppendEntry[]): Promise<core.Receipt[]> => {
+    const parts = entries.map(({ topic, payloads, expect, unless }) => {
+      return { topic, payloads: payloads as Content[], expect, unless }
+    })
+    const answer = await append(world, parts, (error) => {
+      throw error
+    })
+    if (typeof answer === 'string')
+      throw new core.GoetheError(answer, 'The append of a command failed')
+    return answer
+  }
   return {
     read: (topics, options) => world.log.read(topics, options),
-    async append(topic: string, payloads: readonly Content[], { expect, unless }: AppendOptions) {
-      const answer = await append(world, [{ topic, payloads, expect, unless }], (error) => {
-        throw error
-      })
-      if (typeof answer === 'string')
-        throw new core.GoetheError(answer, 'The append of a command failed')
-      return answer[0]!
-    },
+    history: (options) => world.log.history(options),
+    append: async (topic, payloads, options?: AppendOptions) =>
+      (await appendAll([{ topic, payloads, ...options }]))[0]!,
+    appendAll,
   }
 }

@@ -341,9 +341,12 @@ export class WebClient implements WebLogApi {
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {
     this.#assertOpen()
-    const query = { at: checkHistory(options).at, includes: options?.includes }
-    const { point, includes } = await this.#call<HistoryResult>({ path: '/history', query })
-    return { point, includes }
+    const { at, of } = checkHistory(options)
+    const query = { at, includes: options?.includes, ...(of && topicsQuery(of)) }
+    return {
+      includes: undefined,
+      ...(await this.#call<{ point: string }>({ path: '/history', query })),
+    }
   }
 
   /** Waits for the appends in flight, and ends readers and consumers with GOETHE_CLOSED. Idempotent. */

@@ -6,11 +6,23 @@ import type { LogEvent } from './log-event.js'
 import type { EventQuery, ReadTopics } from './read-api.js'
 import type { WithUnless } from './typed-log.js'
 
-/** What `decide` needs of a log. */
-export type DecisionLog = Pick<BasicLogApi, 'read' | 'append'>
+/** What `fold` needs of a log. Without `history`, each call folds all events. */
+export type FoldLog = Pick<BasicLogApi, 'read'> & Partial<Pick<BasicLogApi, 'history'>>
 
-/** The events on which a decision rests, and how they become its state. */
-export interface DecideOptions<State, Event = LogEvent, Match = EventQuery> {
+/** What `decide` needs of a log. */
+export type DecisionLog = FoldLog &
+  Pick<BasicLogApi, 'append'> &
+  Partial<Pick<BasicLogApi, 'appendAll'>>
+
+/** A state, and how far it has come. */
+export interface Snapshot<State> {
+  state: State
+  /** A short text. Keep it as it is. */
+  position: string
+}
+
+/** Some events, and how they become a state. */
+export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
   /** Default: all events. */
   match?: Match | undefined
   /** The topics to read, in place of the topic of the decision. Default: that topic. */
@@ -19,17 +31,37 @@ export interface DecideOptions<State, Event = LogEvent, Match = EventQuery> {
   initial(): State
   /** Returns the state after an event. It may change the state that it gets, and return that. */
   evolve(state: State, event: Event): State
-  /** The most calls of the callback. After them, `decide` rejects with GOETHE_CONFLICT. Default: 1,000. */
+  /**
+   * Names the kind of state. The process then keeps it for this log and query, and folds only newer events. The state
+   * must be data without classes, and depend only on the name, the query and the events. Default: none.
+   */
+  cache?: string | undefined
+  /** An earlier result to go on from. It is ignored if the log may have lost one of its events. Default: none. */
+  snapshot?: Readonly<Snapshot<State>> | undefined
+  /** The most calls of the callback, and the most reads of all events. After them, the call rejects with GOETHE_CONFLICT. Default: 1,000. */
   attemptsMax?: number | undefined
+  /** Ends the call with GOETHE_ABORTED, unless the write of its append has begun. */
+  signal?: AbortSignalLike | undefined
+  /** Measures `timeoutMs` and the age of kept states. Default: the clock of the machine. */
+  clock?: Clock | undefined
+}
+
+/** The events on which a decision rests, and how they become its state. */
+export interface DecideOptions<State, Event = LogEvent, Match = EventQuery> extends FoldOptions<
+  State,
+  Event,
+  Match
+> {
   /**
    * Milliseconds that an async callback may take, because other decisions wait for it. After them, `decide`
    * rejects with GOETHE_LIMIT and appends nothing. Default: 10,000.
    */
   timeoutMs?: number | undefined
-  /** Ends the call with GOETHE_ABORTED, unless the write of its append has begun. */
-  signal?: AbortSignalLike | undefined
-  /** Measures `timeoutMs`. Default: the clock of the machine. */
-  clock?: Clock | undefined
+  /**
+   * Names the command within its topic. A repetition calls no callback, and returns the first receipt with
+   * `repeated: true`. The log stores the key only with events. Default: none.
+   */
+  idempotencyKey?: string | undefined
 }
 
 /** What the callback of `decide` returns: the events to append. An empty array appends nothing. */
@@ -38,10 +70,14 @@ export type Decision<Event = Payload | NewEvent, Type extends string = string> =
   | readonly Event[]
   | DecidedWrite<Event, Type>
 
-/** A decision that also schedules or unschedules events, in the atomic write of its own events. */
+/** A decision that also appends to other topics, or schedules or unschedules events, in the atomic write of its own events. */
 export interface DecidedWrite<Event = Payload | NewEvent, Type extends string = string> {
-  /** May be empty. */
+  /** May be empty, unless `others` has events. */
   readonly events: readonly Event[]
+  /** Events for other topics. Default: none. */
+  readonly others?:
+    | readonly { readonly topic: string; readonly events: readonly Event[] }[]
+    | undefined
   /** As the option of `append`. Default: none. */
   readonly schedule?: readonly WithUnless<ScheduleEntry<Event>, Type>[] | undefined
   /** As the option of `append`. Default: none. */
@@ -57,4 +93,13 @@ export interface DecideResult<State, Event = Payload | NewEvent> {
   receipt: Receipt | undefined
   /** The number of calls of the callback. */
   attempts: number
+  /**
+   * With `idempotencyKey`: true if the command was stored before. `receipt` is then the first one, `events` is empty,
+   * and `state` is a recent one, which may include the command.
+   */
+  repeated?: boolean
+  /** The receipts for the entries of `others` that have events. */
+  otherReceipts?: Receipt[]
+  /** With `cache` or `snapshot`: the position of `state`. */
+  position?: string
 }

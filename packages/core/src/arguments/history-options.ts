@@ -3,18 +3,21 @@ import { ArgumentError } from '../errors.js'
 import { type Point, pointOfText } from './history-point.js'
 import { checkOptions } from './arguments.js'
 import { describeValue } from './names.js'
+import { type CheckedTopics, checkReadTopics } from './position.js'
 
 export interface CheckedHistory {
   readonly at: bigint | undefined
   readonly includes: Point | undefined
+  readonly of?: CheckedTopics | undefined
 }
 
 export function checkHistory(options: HistoryOptions = {}): CheckedHistory {
-  checkOptions(options, ['at', 'includes'])
+  checkOptions(options, ['at', 'includes', 'of'])
   const { at, includes } = options
   if (at !== undefined && (typeof at !== 'bigint' || at < 0n || at >= 2n ** 64n))
     throw new ArgumentError(`'at' is the id of an event; got ${describeValue(at)}`)
-  return { at, includes: includes === undefined ? undefined : checkPoint('includes', includes) }
+  const of = options.of === undefined ? undefined : checkReadTopics(options.of)
+  return { at, of, includes: includes === undefined ? undefined : checkPoint('includes', includes) }
 }
 
 export function checkPoint(option: string, text: unknown): Point {

@@ -1,201 +1,284 @@
-/** What a decision rests on: the state that its events give, and the condition that these are still all. */
+/**
+ * What a decision rests on: the state that its events give, and the condition that these are still all.
+ *
+ * A removal may overtake a read, or take events of a state that was folded earlier. So a state counts only if the
+ * log's version of removals is the same before and after its reads. If the version differs or the log has none, the
+ * head of the events decides (see `Place`).
+ */
 import type { AppendOptions } from '../api/append-api.js'
-import type { DecideOptions, DecidedWrite, DecisionLog } from '../api/decision-api.js'
+import type { DecidedWrite, FoldLog, FoldOptions } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
 import { checkQuery } from '../arguments/event-query.js'
+import { pointOfText } from '../arguments/history-point.js'
 import { type CheckedTopics, checkReadTopics, readsTopic } from '../arguments/position.js'
-import { ArgumentError, GoetheError } from '../errors.js'
-import { isCopyWithin, originsOf } from '../format/dead-letter-origin.js'
-import { Reader } from '../read/reader.js'
-import { ReadHead } from './read-head.js'
+import { GoetheError } from '../errors.js'
+import { overtakenReadsMax } from '../limits.js'
+import type { Reader, RemovalFeed } from '../read/reader.js'
+import { eachEvent } from './each-event.js'
+import { KeptStates } from './kept-states.js'
+import { placeOf, positionOf } from './place.js'
+import { copyState } from './state-copy.js'
+import { type Start, Tally } from './tally.js'
+import { keyOfQuery } from './turn-keys.js'
+import { type Version, changeBetween, versionOf } from './version.js'
 
 export class Basis<State> {
   readonly topics: ReadTopics
-  state!: State
-  /** True if the state has everything that was acknowledged before the decision began. */
+  /** See `keyOfQuery`. */
+  readonly key: string
+  /** True if the state has everything that was acknowledged before the call began. */
   isCurrent = false
-  /** The last event that was read. */
-  last: LogEvent | undefined
-  readonly #log: DecisionLog
+  readonly #log: FoldLog
   readonly #topic: string
-  readonly #options: DecideOptions<State>
+  readonly #options: FoldOptions<State>
   readonly #readsMax: number
-  #head!: ReadHead
-  #count = 0
-  #redactedCount = 0
-  /** The last event that was read from the topic that the decision appends to. */
-  #ownId: bigint | undefined
-  #selector: CheckedTopics | undefined
+  readonly #selector: CheckedTopics
+  readonly #firstReader: EventReader
+  /** An embedded log tells of removals without a call. */
+  readonly #feed: RemovalFeed | undefined
+  /** The feed's mark before the first read, or before the last version. */
+  #mark = 0
+  #tally!: Tally<State>
 
-  constructor(log: DecisionLog, topic: string, options: DecideOptions<State>, readsMax: number) {
+  /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. Reads nothing yet. */
+  constructor(log: FoldLog, topic: string, options: FoldOptions<State>, readsMax: number) {
     this.topics = options.in === undefined ? topic : options.in
     this.#log = log
     this.#topic = topic
     this.#options = options
     this.#readsMax = readsMax
+    this.#firstReader = this.#read()
+    this.#feed = feedOf(this.#firstReader)
+    this.#selector = this.topics === topic ? { type: 'topic', topic } : checkReadTopics(this.topics)
+    this.key = keyOfQuery(this.topics, options.match)
   }
 
-  /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. */
-  read(consistency?: Consistency, from?: bigint): EventReader {
-    const { match, signal } = this.#options
-    return this.#log.read(this.topics, { match, from, consistency, signal })
+  /** Throws the error of `evolve`. */
+  get state(): State {
+    return this.#tally.state
   }
 
-  /**
-   * A trim or a deletion may overtake a read, which then has only some of the removed events. Such a read would give a
-   * state that never existed, so it counts only if the log still has its events. A local or short read of the own
-   * topic without a gap needs no check, because the append or `confirm` notices a deletion.
-   */
-  load(reader: EventReader, from?: bigint): Promise<LogEvent[]> {
-    return this.#loadIntact(reader, from, this.topics === this.#topic)
+  /** The last event that was read. */
+  get last(): LogEvent | undefined {
+    return this.#tally.last
   }
 
-  /** Makes a new state from all events. */
-  begin(events: readonly LogEvent[]): void {
-    this.state = checkState('initial', this.#options.initial())
-    this.last = undefined
-    this.#head = new ReadHead()
-    this.#count = this.#redactedCount = 0
-    this.#ownId = undefined
-    this.#add(events, 0)
+  get position(): string {
+    return positionOf(this.#tally.place, this.#query)
+  }
+
+  /** Makes a state without a version, from the nearest member. That is the fastest way for few events. */
+  async load(): Promise<void> {
+    const reader = this.#firstReader
+    const isRemote = this.#feed === undefined
+    this.#mark = this.#feed?.mark() ?? 0
+    const isShort = await eachEvent(reader, this.#begin(), isRemote)
+    // Without a version, `confirm` would have to read a long history twice.
+    if (isRemote && !isShort) await this.#foldAll()
+    else if (!this.#isWhole(reader, isShort) && !(await this.#hasHead(reader)))
+      await this.#foldAll(2)
+  }
+
+  /** Makes a state with a version. It begins with the kept state or the snapshot, if the log still has their events. */
+  async resume(consistency: Consistency): Promise<void> {
+    const { cache, snapshot, clock } = this.#options
+    const place = snapshot && placeOf(snapshot.position, this.#query)
+    const states = cache === undefined ? undefined : KeptStates.of(this.#log, this.#feed, clock)
+    const key = states?.keyOf(this.#log, this.#options, this.#query) ?? ''
+    const start =
+      states?.get<State>(key) ?? (place && { state: copyState(snapshot.state).state, place })
+    if (start !== undefined) this.#begin(start)
+    if (start?.place.version === undefined || !(await this.#advance(consistency))) {
+      states?.delete(key)
+      await this.#foldAll()
+    }
+    // A decision then meets the events that come during its callback, whether a state was kept or not.
+    if (this.#tally.place.version !== undefined) this.isCurrent = false
+    // An erasure may have come after the last version.
+    const isLate = this.#feed?.hasSince(this.#mark, this.#selector) === true
+    states?.set(
+      key,
+      this.#selector,
+      this.#tally,
+      this.#tally.place.version !== undefined && !isLate,
+    )
   }
 
   /** Adds the events after the last one, as far as the nearest member has them. Resolves to false if none came. */
   async catchUp(): Promise<boolean> {
-    const lastId = this.last?.id
-    // Later events of other topics must not hide that the decision's own topic was deleted.
-    const from = this.#ownId ?? lastId
-    const reader = this.read('local', from)
-    const events = await this.load(reader, from)
-    // A known event stands only for its own topic.
-    if (
-      this.#head.topics.size > 1 &&
-      (await this.#endNow(this.#head, reader)) !== this.#head.lastId
-    ) {
-      return this.confirm()
-    }
-    // The read begins with a known event. Without it, the history was removed, redacted or restored.
-    if (from === undefined) return this.#add(events, 0)
-    const known = events.findIndex(({ id }) => id === lastId) + 1
-    return events[0]?.id === from && known > 0 ? this.#add(events, known) : this.confirm()
+    const { count, version } = this.#tally.place
+    const isRight = await (version === undefined ? this.#extend() : this.#advance('local'))
+    if (!isRight) await this.#foldAll()
+    return !isRight || this.#tally.place.count > count
   }
 
-  /**
-   * Compares the state with what the leader has, and corrects it. Resolves to false if it was right. It reads all
-   * events, because a follower may also lack a trim or a redaction.
-   */
+  /** Compares the state with what the leader has, and corrects it. Resolves to false if it was right. */
   async confirm(): Promise<boolean> {
-    const events = await this.#loadIntact(this.read('linearizable'), undefined, false)
-    this.isCurrent = true
-    const known = events.slice(0, this.#count)
-    const isSame =
-      known.length === this.#count &&
-      known.at(-1)?.id === this.last?.id &&
-      known.filter(({ redacted }) => redacted !== undefined).length === this.#redactedCount
-    if (isSame) return this.#add(events, this.#count)
-    // The removal may have overtaken this read, which then also lacks the events that replace the removed ones.
-    this.begin(await this.#loadIntact(this.read('linearizable'), undefined, false))
-    return true
+    const { place, redactedCount } = this.#tally
+    const { count, lastId, version } = place
+    if (await (version === undefined ? this.#confirmByFeed() : this.#advance('linearizable')))
+      return place.count > count
+    await this.#foldAll()
+    const now = this.#tally
+    const isSame = now.place.count === count && now.place.lastId === lastId
+    return version !== undefined || !isSame || now.redactedCount !== redactedCount
   }
 
   /** Options with which the log refuses a write if the state is out of date. */
   appendOptions({ schedule, unschedule }: DecidedWrite): AppendOptions {
     const { match, signal } = this.#options
-    const after = this.last?.id
+    const { count, lastId, ownId } = this.#tally.place
+    const after = count === 0 ? undefined : lastId
     if (match === undefined && this.topics === this.#topic && after !== undefined) {
       return { expect: after, schedule, unschedule, signal }
     }
     // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
-    const expect = this.#ownId === undefined ? undefined : 'exists'
+    const expect = ownId === 0n ? undefined : 'exists'
     return { expect, unless: { match, in: this.#options.in, after }, schedule, unschedule, signal }
   }
 
-  /** Reads again until a read has lost no event. */
-  async #loadIntact(
-    reader: EventReader,
-    from: bigint | undefined,
-    isGuarded: boolean,
-  ): Promise<LogEvent[]> {
-    for (let reads = 1; ; reads++) {
-      const events = await reader.toArray()
-      const isWhole = isLocal(reader) || reader.mayBeTorn === false
-      // Only for a query does the log always look for a gap itself.
-      if (isGuarded && isWhole && (!hasGap(events) || checkQuery(this.#options.match)))
-        return events
-      const head = new ReadHead()
-      for (const event of events) head.add(event)
-      const keptId = await this.#endNow(head, reader)
-      if (keptId === head.lastId) return events
-      // A topic with steady trims loses its first event before each check. The sequences prove that none was skipped.
-      if (reads > 1 && areConsecutive(events) && events.some(({ id }) => id === keptId))
-        return events
-      if (reads >= this.#readsMax) {
-        throw new GoetheError(
-          'GOETHE_CONFLICT',
-          `Events were removed during each read of a decision for topic '${this.#topic}' ` +
-            `(attemptsMax is ${reads}); it appended nothing`,
-          { details: { topic: this.#topic } },
+  /** Folds all events from a linearizable read, and begins again until it has lost none. */
+  async #foldAll(firstRead = 1): Promise<void> {
+    for (let reads = firstRead; reads <= this.#readsMax; reads++) {
+      this.#begin().place.version = await this.#version()
+      if (await this.#advance('linearizable', reads)) return
+    }
+    throw new GoetheError(
+      'GOETHE_CONFLICT',
+      `Events were removed during each read of a state for topic '${this.#topic}' ` +
+        `(attemptsMax is ${this.#readsMax}); nothing was appended`,
+      { details: { topic: this.#topic } },
+    )
+  }
+
+  /**
+   * Adds the newer events. Resolves to false if the state may have an event that is gone. `fullReads` counts the
+   * attempts of `foldAll`, and is 0 for an earlier state.
+   */
+  async #advance(consistency: Consistency, fullReads = 0): Promise<boolean> {
+    const tally = this.#tally
+    const { place } = tally
+    for (let reads = 1; ; reads++, consistency = 'linearizable') {
+      const before = place.version
+      await eachEvent(this.#readOn(consistency), tally)
+      if (consistency === 'linearizable') this.#noteCurrent()
+      const now = before && (await this.#version(before))
+      const change = changeBetween(before, now)
+      // A redaction during the call leaves a state that serves this call, but no later one.
+      place.version = change === 'any' ? undefined : now
+      if (change === 'none') return true
+      if (change === 'history' || (change === 'any' && fullReads === 0)) return false
+      const headId = await this.#headIdNow('linearizable')
+      if (headId !== place.headId) {
+        place.version = undefined
+        // A topic with steady trims loses its first event before each check. The sequences prove that none was skipped.
+        return (
+          fullReads > 1 &&
+          reads === 1 &&
+          tally.isConsecutive &&
+          headId > place.headId &&
+          headId <= place.lastId
         )
       }
-      // A follower may still have the removed events.
-      reader = this.read('linearizable', from)
+      // The read may lack both a trimmed event and the new one that replaces it, so another one follows.
+      if (reads < (now === undefined ? 2 : overtakenReadsMax)) continue
+      if (change === 'trim') place.version = { point: now!.point, removals: before!.removals }
+      return true
     }
   }
 
-  /** The id with which the head ends if it is read again. That is its `lastId` if the log still has its events. */
-  async #endNow({ firstId, length }: ReadHead, reader: EventReader): Promise<bigint | undefined> {
-    if (length === 0) return undefined
-    const { match, signal } = this.#options
+  /**
+   * A linearizable read has all events up to the version before it. A member that has a later event also has the
+   * removals of that version, so the next read may be local.
+   */
+  #noteCurrent(): void {
+    const { place } = this.#tally
+    const lastId = pointOfText(place.version?.point ?? '')?.lastId ?? 0n
+    if (lastId > place.throughId) place.throughId = lastId
+    this.isCurrent = true
+  }
+
+  /** As `advance`, for the state of `load` on an embedded log. */
+  async #confirmByFeed(): Promise<boolean> {
+    const feed = this.#feed
+    if (feed === undefined || this.isCurrent) return false
+    await eachEvent(this.#readOn('linearizable'), this.#tally)
+    if (!feed.isSettled) await feed.settle()
+    this.isCurrent = true
+    return !feed.hasSince(this.#mark, this.#selector)
+  }
+
+  /** As a local `advance`, for a state without a version. The read must begin with known events. */
+  async #extend(): Promise<boolean> {
+    const tally = this.#tally
+    const { lastId, ownId } = tally.place
+    // Later events of other topics must not hide that the decision's own topic was deleted.
+    const missing = new Set([ownId, lastId].filter((id) => id > 0n))
+    const reader = this.#read('local', ownId || lastId || undefined)
+    const isShort = await eachEvent(reader, {
+      add(event) {
+        if (missing.size === 0) tally.add(event)
+        else missing.delete(event.id)
+      },
+    })
+    return missing.size === 0 && (this.#isWhole(reader, isShort) || this.#hasHead(reader))
+  }
+
+  /** True if no removal has torn a read, as far as that is known without a call. */
+  #isWhole(reader: EventReader, isShort: boolean): boolean {
+    const feed = this.#feed
+    // The append or `confirm` notices a deletion of the own topic. For a query, the log looks for a gap itself.
+    if (isShort && this.topics === this.#topic && (feedOf(reader) || reader.mayBeTorn === false))
+      return this.#tally.isConsecutive || checkQuery(this.#options.match) !== undefined
+    return feed?.isSettled === true && !feed.hasSince(this.#mark, this.#selector)
+  }
+
+  async #hasHead(reader: EventReader): Promise<boolean> {
     // A client may ask another member next, which has not seen the removal.
-    const consistency: Consistency = isLocal(reader) ? 'local' : 'linearizable'
-    const options = { match, from: firstId, limit: length, consistency, signal }
-    return (await this.#log.read(this.topics, options).toArray())[length - 1]?.id
+    const consistency = feedOf(reader) === undefined ? 'linearizable' : 'local'
+    return (await this.#headIdNow(consistency)) === this.#tally.place.headId
   }
 
-  /** Returns false if there was no event to add. */
-  #add(events: readonly LogEvent[], first: number): boolean {
-    for (let at = first; at < events.length; at++) {
-      const event = events[at]!
-      if (!this.#isCopy(event)) {
-        this.state = checkState('evolve', this.#options.evolve(this.state, event))
-      }
-      this.#head.add(event)
-      this.#count++
-      if (event.redacted !== undefined) this.#redactedCount++
-      if (event.topic === this.#topic) this.#ownId = event.id
-      this.last = event
-    }
-    return events.length > first
+  /** The id with which the head ends if it is read again; 0n if the log has too few events. */
+  async #headIdNow(consistency: Consistency): Promise<bigint> {
+    const { match, signal } = this.#options
+    const limit = this.#tally.place.headCount
+    let [count, headId] = [0, 0n]
+    if (limit === 0) return headId
+    await eachEvent(this.#log.read(this.topics, { match, limit, consistency, signal }), {
+      add({ id }) {
+        if (++count === limit) headId = id
+      },
+    })
+    return headId
   }
 
-  /** A dead letter repeats a fact of these topics, also if it came through other dead-letter topics. */
-  #isCopy(event: LogEvent): boolean {
-    const selector = (this.#selector ??= checkReadTopics(this.topics))
-    if (isCopyWithin(selector, event)) return true
-    if (event.attributes?.metadataJson === undefined) return false
-    return originsOf(event).some(({ topic }) => readsTopic(selector, topic))
+  #version(before?: Version): Promise<Version | undefined> {
+    this.#mark = this.#feed?.mark() ?? 0
+    return versionOf(this.#log, this.topics, before, this.#options.signal)
+  }
+
+  #begin(start?: Start<State>): Tally<State> {
+    return (this.#tally = new Tally(this.#topic, this.#selector, this.#options, start))
+  }
+
+  #readOn(consistency: Consistency): EventReader {
+    const { throughId } = this.#tally.place
+    return this.#read(consistency, throughId === 0n ? undefined : throughId + 1n)
+  }
+
+  #read(consistency?: Consistency, from?: bigint): EventReader {
+    const { match, signal } = this.#options
+    return this.#log.read(this.topics, { match, from, consistency, signal })
+  }
+
+  /** A place also depends on the own topic, if that is among those of the query. */
+  get #query(): string {
+    return `${readsTopic(this.#selector, this.#topic) ? this.#topic : ''}\u0000${this.key}`
   }
 }
 
-function isLocal(reader: EventReader): boolean {
-  return reader.mayBeTorn === undefined && reader instanceof Reader
-}
-
-function hasGap(events: readonly LogEvent[]): boolean {
-  return events.length > 0 && events.at(-1)!.sequence - events[0]!.sequence >= events.length
-}
-
-function areConsecutive(events: readonly LogEvent[]): boolean {
-  const { topic, sequence } = events[0]!
-  return events.every((event, at) => event.topic === topic && event.sequence === sequence + at)
-}
-
-function checkState<State>(name: string, state: State): State {
-  if (!(state instanceof Promise)) return state
-  // Unhandled, its rejection would end the program.
-  state.catch(() => undefined)
-  throw new ArgumentError(
-    `'${name}' returns the state, not a promise; only the callback may be async`,
-  )
+function feedOf(reader: EventReader): RemovalFeed | undefined {
+  return (reader as Partial<Reader>).removals
 }

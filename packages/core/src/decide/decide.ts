@@ -1,4 +1,11 @@
-import type { DecideOptions, DecideResult, Decision, DecisionLog } from '../api/decision-api.js'
+import type { Receipt } from '../api/append-api.js'
+import type {
+  DecideOptions,
+  DecidedWrite,
+  DecideResult,
+  Decision,
+  DecisionLog,
+} from '../api/decision-api.js'
 import type {
   AnyQuery,
   EventTypeOf,
@@ -11,8 +18,9 @@ import { systemClock } from '../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
 import { Basis } from './basis.js'
 import { type Answer, answerInTime } from './callback-answer.js'
+import { appendDecided, appendOnce, firstReceipt, isKeyConflict } from './decided-append.js'
 import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.js'
-import { keyOfContendedItem, keyOfQuery } from './turn-keys.js'
+import { keyOfContendedItem } from './turn-keys.js'
 import { Turns } from './turns.js'
 
 type Callback<State, Decided = Decision> = (state: State) => Decided | PromiseLike<Decided>
@@ -27,14 +35,14 @@ type CallbackOn<Log, State> = Log extends unknown
  * callback returns for that state. If another matching event was stored meanwhile, it adds the new events
  * to the state and calls the callback again. So the callback must change nothing, not even the state.
  *
- * The callback may also return `{ events, schedule, unschedule }`, which become one atomic write.
+ * The callback may also return `{ events, others, schedule, unschedule }`, which become one atomic write.
  *
  * Decisions on the same query of one log wait for each other within a process. If the callback returns no
  * events or throws, a linearizable read first confirms that its state was up to date.
  *
  * Rejects with the error of the callback, with GOETHE_CONFLICT after `attemptsMax` attempts, with
  * GOETHE_LIMIT after `timeoutMs`, and as `read` and `append` do. It never repeats an append whose outcome
- * is unknown.
+ * is unknown, unless it has an `idempotencyKey`.
  */
 export function decide<Log extends DecisionLog, State, const Match extends AnyQuery = undefined>(
   log: Log,
@@ -69,7 +77,9 @@ class Command<State> {
   readonly #limits: DecisionLimits
   readonly #basis: Basis<State>
   readonly #turns: Turns
-  #key = ''
+  readonly #key: string
+  /** True if the state may come from an earlier call. */
+  readonly #resumes: boolean
   /** The second turn that it has after a conflict. Nobody who has such a turn waits for another. */
   #itemKey: string | undefined
   /** True once the callback has thrown the error with which the command ends. */
@@ -88,35 +98,39 @@ class Command<State> {
     this.#callback = callback
     this.#basis = new Basis(log, topic, options, this.#limits.attemptsMax)
     this.#turns = Turns.of(log)
+    this.#key = this.#basis.key
+    this.#resumes = options.cache !== undefined || options.snapshot !== undefined
   }
 
   async run(): Promise<DecideResult<State>> {
     const basis = this.#basis
-    // This checks the query, and reads nothing yet.
-    const reader = basis.read()
-    this.#key = keyOfQuery(basis.topics, this.#options.match)
+    const hasKey = this.#options.idempotencyKey !== undefined
     const turn = this.#turns.take(this.#key, this.#options.signal)
     if (turn !== undefined) await turn
     try {
-      basis.begin(await basis.load(reader))
+      await (this.#resumes ? basis.resume('local') : basis.load())
       for (let attempts = 1; ; attempts++) {
+        // This comes after each read, so the callback never gets a state that has the command's own events.
+        const first = hasKey ? await firstReceipt(this.#log, this.#topic, this.#options) : undefined
+        if (first !== undefined) return this.#result([], first, attempts - 1)
         const asked = this.#ask()
         const answer = asked instanceof Promise ? await asked : asked
         const write = 'value' in answer ? writeOf(answer.value) : undefined
         if (write !== undefined) {
           const { events } = write
           try {
+            if (hasKey || write.others !== undefined) return await this.#store(write, attempts)
             const receipt = await this.#log.append(this.#topic, events, basis.appendOptions(write))
-            return { state: basis.state, events, receipt, attempts }
+            return this.#result(events, receipt, attempts)
           } catch (error) {
             // Only this code proves that the append was not stored and that the state is out of date.
             if (!isGoetheError(error, 'GOETHE_CONFLICT')) throw error
+            if (isKeyConflict(error)) throw error
             this.#checkAttempts(attempts, error)
           }
           await this.#prepareRetry()
         } else if (basis.isCurrent || !(await basis.confirm())) {
-          if ('value' in answer)
-            return { state: basis.state, events: [], receipt: undefined, attempts }
+          if ('value' in answer) return this.#result([], undefined, attempts)
           this.#isRefused = true
           throw answer.error
         } else this.#checkAttempts(attempts, 'error' in answer ? answer.error : undefined)
@@ -130,12 +144,37 @@ class Command<State> {
     }
   }
 
+  async #store(write: DecidedWrite, attempts: number): Promise<DecideResult<State>> {
+    const options = this.#basis.appendOptions(write)
+    const { idempotencyKey } = this.#options
+    const [receipt, ...otherReceipts] = await (idempotencyKey === undefined
+      ? appendDecided(this.#log, this.#topic, write, options)
+      : appendOnce(this.#log, this.#topic, write, { idempotencyKey, ...options }))
+    const result = this.#result(write.events, receipt, attempts)
+    // The stored events may be those of another call.
+    if (result.repeated === true) result.events = []
+    else if (write.others !== undefined) result.otherReceipts = otherReceipts
+    return result
+  }
+
+  #result(
+    events: DecidedWrite['events'],
+    receipt: Receipt | undefined,
+    attempts: number,
+  ): DecideResult<State> {
+    const result: DecideResult<State> = { state: this.#basis.state, events, receipt, attempts }
+    if (this.#options.idempotencyKey !== undefined) result.repeated = receipt?.repeated === true
+    if (this.#resumes) result.position = this.#basis.position
+    return result
+  }
+
   #ask(): Answer<Decision> | Promise<Answer<Decision>> {
     const { signal, clock } = this.#options
     if (signal?.aborted) throw abortedError(signal)
+    const { state } = this.#basis
     let value: ReturnType<Callback<State>>
     try {
-      value = this.#turns.call(this.#key, this.#callback, this.#basis.state)
+      value = this.#turns.call(this.#key, this.#callback, state)
     } catch (error) {
       return { error }
     }

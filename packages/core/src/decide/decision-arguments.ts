@@ -1,6 +1,7 @@
 import type { NewEvent, Payload } from '../api/append-api.js'
 import type { DecideOptions, DecidedWrite, Decision } from '../api/decision-api.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
+import { checkLabel } from '../arguments/event-label.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { ArgumentError } from '../errors.js'
 import { decisionAttemptsMaxDefault, decisionTimeoutMsDefault } from '../limits.js'
@@ -10,12 +11,15 @@ const optionNames = [
   'in',
   'initial',
   'evolve',
+  'cache',
+  'snapshot',
   'attemptsMax',
   'timeoutMs',
+  'idempotencyKey',
   'signal',
   'clock',
 ]
-const writeFields = ['events', 'schedule', 'unschedule']
+const writeFields = ['events', 'others', 'schedule', 'unschedule']
 const attemptsBounds = { default: decisionAttemptsMaxDefault, min: 1 }
 const timeoutBounds = { default: decisionTimeoutMsDefault, min: 1 }
 
@@ -31,11 +35,24 @@ export function checkDecide<State>(
   options: DecideOptions<State>,
   callback: unknown,
 ): DecisionLimits {
+  const limits = checkFold(topic, options)
+  checkFunction('The last argument of decide()', callback)
+  if (options.idempotencyKey !== undefined) checkLabel("'idempotencyKey'", options.idempotencyKey)
+  return limits
+}
+
+/** The same for `fold`. It accepts the options of `decide`, so that one object serves both. */
+export function checkFold<State>(topic: string, options: DecideOptions<State>): DecisionLimits {
   nameBytes('topic', topic)
   checkOptions(options, optionNames)
   checkFunction("'initial'", options?.initial)
   checkFunction("'evolve'", options.evolve)
-  checkFunction('The last argument of decide()', callback)
+  if (options.cache !== undefined) checkLabel("'cache'", options.cache)
+  if (options.snapshot !== undefined && !('state' in Object(options.snapshot))) {
+    throw new ArgumentError(
+      `'snapshot' must be { state, position } or undefined; got ${describeValue(options.snapshot)}`,
+    )
+  }
   if (options.clock !== undefined) checkFunction("'clock.setTimer'", options.clock?.setTimer)
   return {
     attemptsMax: checkNumber('attemptsMax', options.attemptsMax, attemptsBounds),
@@ -58,7 +75,23 @@ export function writeOf(decision: Decision): DecidedWrite | undefined {
   const { events, schedule = [], unschedule = [] } = write
   const count =
     lengthOf('events', events) + lengthOf('schedule', schedule) + lengthOf('unschedule', unschedule)
-  return count === 0 ? undefined : write
+  const others = write.others === undefined ? undefined : othersOf(write)
+  return count === 0
+    ? undefined
+    : { events, others, schedule: write.schedule, unschedule: write.unschedule }
+}
+
+/** The entries that have events. */
+function othersOf({ events, others }: DecidedWrite): DecidedWrite['others'] {
+  lengthOf('others', others)
+  const filled = others!.filter((other) => {
+    checkOptions(other, ['topic', 'events'])
+    return lengthOf('others[].events', other?.events) > 0
+  })
+  if (filled.length === 0 || events.length > 0) return filled
+  throw new ArgumentError(
+    "A decision with 'others' must also have an event for its own topic, which carries its condition",
+  )
 }
 
 function lengthOf(name: string, list: unknown): number {

@@ -112,11 +112,14 @@ export class StoredHistory {
   }
 
   /** See `EventLogApi.history`. */
-  async answer({ at, includes: other }: CheckedHistory): Promise<HistoryResult> {
+  async answer({ at, of, includes: other }: CheckedHistory): Promise<HistoryResult> {
     if ((at ?? 0n) > this.#lastId()) await this.#catchUp()
     const isIncluded = other && (await this.#compare(other))
+    // A state that was folded after a trim does not fit a copy from before it, so its point counts edits.
     const point = await (at === undefined
-      ? this.#statePoint()
+      ? of === undefined
+        ? this.#statePoint()
+        : this.point
       : eventPoint(this.#lineageWith(this.#eventsLoss), at))
     return { point: textOfPoint(point), includes: isIncluded === 'behind' ? undefined : isIncluded }
   }

@@ -5,6 +5,7 @@ import { ownEvents } from '../format/own-events.js'
 import { BlockRange } from '../format/block-range.js'
 import type { LogEvent } from '../api/log-event.js'
 import { damagedRangeOf } from '../errors.js'
+import { heldBytesMax, heldEventsMax } from '../limits.js'
 
 /** The limits of one iteration, except its start. */
 export interface ReaderBounds {
@@ -37,12 +38,31 @@ export interface RangeSource {
 /** Opens the source for one iteration; rejects if the position cannot be found. */
 export type OpenSource = () => Promise<RangeSource>
 
+/** Takes the events of a long read in parts. Removals may overtake such a read, and it does not begin again. */
+export interface Drain {
+  /** Resolves to false to end the read. */
+  take(events: LogEvent[]): Promise<boolean>
+}
+
+/** The trims, redactions and deletions of an embedded log. */
+export interface RemovalFeed {
+  listener: { noteRemoval(topic: string, isErasure: boolean): void; clear(): void } | undefined
+  /** False if a read may have met a removal that the store has not reported yet. `settle` waits for that. */
+  readonly isSettled: boolean
+  settle(): Promise<void>
+  mark(): number
+  /** False only if these topics have lost nothing since the mark. */
+  hasSince(mark: number, topics: CheckedTopics): boolean
+}
+
 /** Small blocks are joined into arrays of up to this many events. */
 const batchEvents = 256
 
 export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
   /** True once `blocks` has ended after a trim has overtaken it. Its blocks may have a gap. */
   hasTornBlocks?: boolean
+  /** Only for `decide` and `fold`. */
+  removals?: RemovalFeed
   readonly #open: OpenSource
   readonly #bounds: ReaderBounds
   readonly #running = new Set<{ return?(): Promise<unknown> }>()
@@ -86,22 +106,35 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
     return undefined
   }
 
-  async toArray(): Promise<Event[]> {
+  /** `drain` is only for `decide` and `fold`. The result then has the events that it has not taken. */
+  toArray(drain: Drain | undefined): Promise<Event[]>
+  toArray(): Promise<Event[]>
+  async toArray(drain?: Drain): Promise<Event[]> {
     const ranges = this.#ranges()
     const running = { return: () => ranges.close() }
     this.#running.add(running)
     try {
       const all: LogEvent[] = []
+      let bytes = 0
+      let isDrained = false
       for (let next = await ranges.next(); next !== undefined; next = await ranges.next()) {
         const count = all.length
-        for (const range of next) addEvents(all, range, this.#bounds.reverse)
-        if (!ranges.isStale || all.length === count) continue
+        for (const range of next) {
+          addEvents(all, range, this.#bounds.reverse)
+          bytes += range.block.bytes.length
+          if (drain?.take !== undefined && (all.length > heldEventsMax || bytes > heldBytesMax)) {
+            isDrained = true
+            bytes = 0
+            if (!(await drain.take(all.splice(0)))) return await ranges.close().then(() => [])
+          }
+        }
+        if (isDrained || !ranges.isStale || all.length === count) continue
         // An erasure has overtaken this step.
         ranges.rewind(all[count]!.id, all.length - count)
         all.length = count
       }
       // No moment had the events on both sides of a gap.
-      return ranges.wasTorn ? await this.toArray() : (all as Event[])
+      return ranges.wasTorn && !isDrained ? await this.toArray(drain) : (all as Event[])
     } finally {
       this.#running.delete(running)
     }

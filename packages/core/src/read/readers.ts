@@ -14,7 +14,7 @@ import {
   checkNoTime,
 } from '../arguments/position.js'
 import { checkLimit, checkRead, checkSeek } from './read-options.js'
-import { type RangeSource, Reader } from './reader.js'
+import { type RangeSource, Reader, type RemovalFeed } from './reader.js'
 import type { Recent } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import { findSequence, idOf } from './time-index.js'
@@ -32,6 +32,7 @@ interface ReadersContext {
   states: TopicStates
   recent: Recent
   erased: ErasedTopics
+  removals: RemovalFeed
   cursors: CursorStore
   labels: LabelIndex
   intervalNs: bigint
@@ -83,7 +84,9 @@ export class Readers {
       if (doubt !== undefined) await doubt
       return this.#open(selector, from, { reverse, follow, signal, match, limit })
     }
-    return new Reader(open, bounds)
+    const reader = new Reader(open, bounds)
+    reader.removals = this.#context.removals
+    return reader
   }
 
   /** Has all readers close their scans, so that the store can drop what these still see. */

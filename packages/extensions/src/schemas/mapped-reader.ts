@@ -1,4 +1,6 @@
 import type { EventReader, LogEvent } from '@goethe/core'
+import type { Reader } from '@goethe/core/contract'
+import type { Drain } from '@goethe/core/internal'
 import { withMembers } from '../with-members.js'
 
 /** Returns a reader whose events are replaced by what a function returns for them. */
@@ -9,7 +11,12 @@ export function mappedReader(
   return withMembers(reader, {
     [Symbol.asyncIterator]: () => mappedIterator(reader[Symbol.asyncIterator](), replace),
     batches: () => mappedIterator(reader.batches(), (events) => events.map(replace)),
-    toArray: async () => (await reader.toArray()).map(replace),
+    async toArray(drain?: Drain) {
+      const mapped = drain?.take && {
+        take: (events: LogEvent[]) => drain.take(events.map(replace)),
+      }
+      return (await (reader as Reader).toArray(mapped)).map(replace)
+    },
   })
 }
 

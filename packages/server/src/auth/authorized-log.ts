@@ -275,6 +275,7 @@ class AuthorizedLog implements ServedLog {
 
   /** Allowed for every identified caller, because it names no topic. */
   async history(options?: HistoryOptions): Promise<HistoryResult> {
+    if (options?.of !== undefined) this.#checkSelector('read', checkReadTopics(options.of))
     return this.#log.history(options)
   }
 

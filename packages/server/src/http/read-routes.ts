@@ -130,7 +130,7 @@ export function readRoutes(app: FastifyInstance, context: ServerContext): void {
   )
 }
 
-function topicsOf({ topic = [], prefix }: ReadQuery): ReadTopics {
+export function topicsOf({ topic = [], prefix }: Pick<ReadQuery, 'topic' | 'prefix'>): ReadTopics {
   const first = selectorOf({ topic: topic[0], prefix })
   return topic.length > 1 ? topic : first
 }

@@ -11,7 +11,7 @@ import type { ServerContext } from '../server-context.js'
 import { logOf, sendJson } from './call.js'
 import { toJson } from './event-json.js'
 import { parseAge, parseBucketWidth, parseSize, parseTime, parseTrimPosition } from './position.js'
-import { oneTopic, selectorOf } from './read-routes.js'
+import { oneTopic, selectorOf, topicsOf } from './read-routes.js'
 import {
   answers,
   consistencyProperties,
@@ -215,7 +215,7 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
       return sendJson(reply, toJson(await logOf(request).redact(topics, options)))
     },
   )
-  app.get<{ Querystring: { at?: string; includes?: string } }>(
+  app.get<{ Querystring: { at?: string; includes?: string; topic?: string[]; prefix?: string } }>(
     '/history',
     {
       schema: {
@@ -224,13 +224,26 @@ function keepRoutes(app: FastifyInstance, context: ServerContext): void {
         querystring: object({
           at: { ...idSchema, description: 'Asks for the point of this event' },
           includes: { type: 'string', description: 'A point from an earlier answer' },
+          topic: {
+            type: 'array',
+            items: { type: 'string' },
+            description: 'Asks for the removals of these topics',
+          },
+          prefix: selectorProperties.prefix,
         }),
-        response: answers(object({ point: { type: 'string' }, includes: { type: 'boolean' } })),
+        response: answers(
+          object({
+            point: { type: 'string' },
+            includes: { type: 'boolean' },
+            removals: { type: 'string' },
+          }),
+        ),
       },
     },
     async (request, reply) => {
-      const { at, includes } = request.query
-      const options = { at: at === undefined ? undefined : BigInt(at), includes }
+      const { at, includes, topic, prefix } = request.query
+      const of = (topic ?? prefix) === undefined ? undefined : topicsOf(request.query)
+      const options = { at: at === undefined ? undefined : BigInt(at), includes, of }
       const answer = await logOf(request).history(options)
       return sendJson(reply.header('cache-control', 'no-store'), toJson(answer))
     },

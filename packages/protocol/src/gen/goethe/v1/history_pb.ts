@@ -4,13 +4,15 @@
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
+import type { Selector } from "./read_pb.js";
+import { file_goethe_v1_read } from "./read_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file goethe/v1/history.proto.
  */
 export const file_goethe_v1_history: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvaGlzdG9yeS5wcm90bxIJZ29ldGhlLnYxIjoKDkhpc3RvcnlSZXF1ZXN0Eg8KAmF0GAEgASgGSACIAQESEAoIaW5jbHVkZXMYAiABKAlCBQoDX2F0IkQKD0hpc3RvcnlSZXNwb25zZRINCgVwb2ludBgBIAEoCRIVCghpbmNsdWRlcxgCIAEoCEgAiAEBQgsKCV9pbmNsdWRlc2IGcHJvdG8z");
+  fileDesc("Chdnb2V0aGUvdjEvaGlzdG9yeS5wcm90bxIJZ29ldGhlLnYxIlsKDkhpc3RvcnlSZXF1ZXN0Eg8KAmF0GAEgASgGSACIAQESEAoIaW5jbHVkZXMYAiABKAkSHwoCb2YYAyABKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCBQoDX2F0IlYKD0hpc3RvcnlSZXNwb25zZRINCgVwb2ludBgBIAEoCRIVCghpbmNsdWRlcxgCIAEoCEgAiAEBEhAKCHJlbW92YWxzGAMgASgJQgsKCV9pbmNsdWRlc2IGcHJvdG8z", [file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.HistoryRequest
@@ -29,6 +31,13 @@ export type HistoryRequest = Message<"goethe.v1.HistoryRequest"> & {
    * @generated from field: string includes = 2;
    */
   includes: string;
+
+  /**
+   * Asks for `removals` of these topics. The call is then linearizable, and needs the right to read them.
+   *
+   * @generated from field: goethe.v1.Selector of = 3;
+   */
+  of?: Selector | undefined;
 };
 
 /**
@@ -55,6 +64,13 @@ export type HistoryResponse = Message<"goethe.v1.HistoryResponse"> & {
    * @generated from field: optional bool includes = 2;
    */
   includes?: boolean | undefined;
+
+  /**
+   * While this text stays the same, the topics of the request have lost no event. Empty if the log cannot tell.
+   *
+   * @generated from field: string removals = 3;
+   */
+  removals: string;
 };
 
 /**

@@ -1,0 +1,85 @@
+import type { LogEvent } from '../src/api/log-event.js'
+import { decide } from '../src/decide/decide.js'
+import { fold } from '../src/decide/fold.js'
+import { assertEqual } from './assert.js'
+import type { Suite } from './suite.js'
+
+const match = { tags: ['account:7'] }
+const entry = (payload: string) => ({ payload, tags: [...match.tags, `entry:${payload}`] })
+
+/** The state is the text of the events. `folded` returns what `evolve` has got since its last call. */
+function statement() {
+  const seen: string[] = []
+  const evolve = (text: string, event: LogEvent): string => {
+    seen.push(event.text())
+    return text + event.text()
+  }
+  return { options: { match, initial: () => '', evolve }, folded: () => seen.splice(0).join('') }
+}
+
+export function foldTests({ group, test }: Suite): void {
+  group('fold', () => {
+    for (const topics of ['ledger', ['ledger', 'fees'], '*']) {
+      test(`a kept state of ${String(topics)} lasts until one of its events goes`, async ({
+        log,
+      }) => {
+        const { options, folded } = statement()
+        const account = { in: topics, cache: 'account', ...options }
+        const state = async () => (await fold(log, 'ledger', account)).state
+        await log.append('ledger', ['other', entry('a'), entry('b')])
+        await decide(log, 'ledger', account, () => entry('c'))
+        await decide(log, 'ledger', account, () => [])
+        await log.trim('ledger', { before: 2 })
+        assertEqual([await state(), folded()], ['abc', 'abc'])
+        await log.redact('ledger', { match: { tags: ['entry:b'] }, reason: 'asked' })
+        assertEqual(await state(), 'ac')
+        await log.trim('ledger', { before: 3 })
+        assertEqual(await state(), 'c')
+        await log.deleteTopic('ledger')
+        await log.append('ledger', entry('x'))
+        assertEqual((await decide(log, 'ledger', account, () => entry('y'))).state, 'x')
+      })
+    }
+
+    test('it goes on from a snapshot, unless that has a redacted event', async ({ log }) => {
+      const { options, folded } = statement()
+      await log.append('ledger', [entry('a'), entry('b')])
+      const snapshot = await fold(log, 'ledger', options)
+      await decide(log, 'ledger', { snapshot, ...options }, () => entry('c'))
+      const state = async () => (await fold(log, 'ledger', { snapshot, ...options })).state
+      assertEqual([await state(), folded()], ['abc', 'abc'])
+      await log.redact('ledger', { match: { tags: ['entry:b'] }, reason: 'asked' })
+      assertEqual(await state(), 'ac')
+    })
+
+    test('a decision to append nothing folds a long history once', async ({ log }) => {
+      const { options, folded } = statement()
+      for (const count of [2100, 1000])
+        await log.append(
+          'ledger',
+          Array.from({ length: count }, () => entry('a')),
+        )
+      const { state } = await decide(log, 'ledger', options, () => [])
+      assertEqual([state.length, folded().length], [3100, 3100])
+    })
+
+    test('a repeated decision gets the first receipt, and calls no callback', async ({ log }) => {
+      const options = { idempotencyKey: 'request-1', ...statement().options }
+      const write = { events: [entry('a')], others: [{ topic: 'fees', events: ['fee'] }] }
+      const first = await decide(log, 'ledger', options, () => write)
+      const again = await decide(log, 'ledger', options, () => Promise.reject(new Error('Called')))
+      assertEqual([first.repeated, again.repeated, again.attempts], [false, true, 0])
+      assertEqual(again.receipt?.firstId, first.receipt!.firstId)
+    })
+
+    test('a decision appends to several topics, or to none', async ({ log }) => {
+      const options = { in: '*', ...statement().options }
+      const { otherReceipts, attempts } = await decide(log, 'ledger', options, async (state) => {
+        if (state === '') await log.append('ledger', entry('a'))
+        return { events: [entry('b')], others: [{ topic: 'fees', events: [entry('c')] }] }
+      })
+      assertEqual([attempts, otherReceipts?.map(({ topic }) => topic)], [2, ['fees']])
+      assertEqual((await fold(log, 'ledger', options)).state, 'abc')
+    })
+  })
+}

@@ -1,0 +1,34 @@
+import type { FoldLog, FoldOptions, Snapshot } from '../api/decision-api.js'
+import type {
+  AnyQuery,
+  EventTypeOf,
+  KnownQuery,
+  Matching,
+  StoredEventOf,
+} from '../api/typed-log.js'
+import { Basis } from './basis.js'
+import { checkFold } from './decision-arguments.js'
+
+/**
+ * Folds the events that match into a state, as `decide` does. The state is as new as a linearizable read.
+ *
+ * Rejects with the error of `evolve`, with GOETHE_CONFLICT if removals overtake `attemptsMax` reads, and as `read` does.
+ */
+export function fold<Log extends FoldLog, State, const Match extends AnyQuery = undefined>(
+  log: Log,
+  topic: string,
+  options: FoldOptions<
+    State,
+    Matching<StoredEventOf<Log>, Match>,
+    KnownQuery<Match, EventTypeOf<Log>>
+  >,
+): Promise<Snapshot<State>>
+export async function fold<State>(
+  log: FoldLog,
+  topic: string,
+  options: FoldOptions<State>,
+): Promise<Snapshot<State>> {
+  const basis = new Basis(log, topic, options, checkFold(topic, options).attemptsMax)
+  await basis.resume('linearizable')
+  return { state: basis.state, position: basis.position }
+}

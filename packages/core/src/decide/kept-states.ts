@@ -1,0 +1,118 @@
+/** The states that a process keeps for one log. Only copies go in and out. */
+import type { FoldOptions } from '../api/decision-api.js'
+import { type CheckedTopics, readsTopic } from '../arguments/position.js'
+import { type Clock, systemClock } from '../clock.js'
+import { keptBytesMax, keptStatesMax, keptSweepMs } from '../limits.js'
+import type { RemovalFeed } from '../read/reader.js'
+import { copyState } from './state-copy.js'
+import type { Start } from './tally.js'
+
+interface Kept extends Start<unknown> {
+  readonly topics: CheckedTopics
+  readonly bytes: number
+  /** The sweeps after which it goes. Infinity while an embedded log vouches for it. */
+  sweepsLeft: number
+}
+
+// A property reaches through the proxies of wrappers, so these share the bounds.
+const statesOfLog = Symbol.for('@goethe/core/kept-states')
+
+export class KeptStates {
+  /** In the order of their last use. */
+  readonly #states = new Map<string, Kept>()
+  readonly #views = new WeakMap<object, number>()
+  readonly #sources = new Map<string, number>()
+  readonly #isEmbedded: boolean
+  readonly #clock: Clock
+  #lastNumber = 0
+  #bytes = 0
+  #stopTimer: (() => void) | undefined
+
+  private constructor(isEmbedded: boolean, clock: Clock) {
+    this.#isEmbedded = isEmbedded
+    this.#clock = clock
+  }
+
+  static of(log: object, feed: RemovalFeed | undefined, clock?: Clock): KeptStates {
+    const known = ((feed ?? log) as { [statesOfLog]?: KeptStates })[statesOfLog]
+    if (known !== undefined) return known
+    const states = new KeptStates(feed !== undefined, clock ?? systemClock())
+    Reflect.defineProperty(feed ?? log, statesOfLog, { value: states })
+    if (feed !== undefined) feed.listener = states
+    return states
+  }
+
+  get size(): number {
+    return this.#states.size
+  }
+
+  /**
+   * Each wrapper of a log and each definition has its own states, because it may see events in its own way. Programs
+   * make their functions anew for each call, so only the source text can tell definitions apart.
+   */
+  keyOf<State>(log: object, { cache, initial, evolve }: FoldOptions<State>, query: string): string {
+    if (!this.#views.has(log)) this.#views.set(log, ++this.#lastNumber)
+    return `${this.#views.get(log)} ${this.#numberOf(String(initial))} ${this.#numberOf(String(evolve))} ${cache}\u0000${query}`
+  }
+
+  get<State>(key: string): Start<State> | undefined {
+    const kept = this.#states.get(key)
+    return kept && { state: copyState(kept.state as State).state, place: { ...kept.place } }
+  }
+
+  /** Throws ArgumentError for a state that cannot be copied, also if it does not keep it. */
+  set(key: string, topics: CheckedTopics, start: Start<unknown>, isRight: boolean): void {
+    this.delete(key)
+    const { state, bytes: stateBytes } = copyState(start.state)
+    const bytes = stateBytes + 2 * (key.length + (start.place.headTopics?.join().length ?? 0))
+    if (!isRight || bytes > keptBytesMax) return
+    const kept = { state, place: { ...start.place }, topics, bytes, sweepsLeft: Infinity }
+    this.#states.set(key, kept)
+    this.#bytes += bytes
+    if (!this.#isEmbedded) this.#expire(kept)
+    while (this.#bytes > keptBytesMax || this.#states.size > keptStatesMax)
+      this.delete(this.#states.keys().next().value!)
+  }
+
+  delete(key: string): void {
+    this.#bytes -= this.#states.get(key)?.bytes ?? 0
+    this.#states.delete(key)
+  }
+
+  noteRemoval(topic: string, isErasure: boolean): void {
+    this.#states.forEach((kept, key) => {
+      if (!readsTopic(kept.topics, topic)) return
+      if (isErasure) this.delete(key)
+      // Its next use tells whether the trim took one of its events.
+      else this.#expire(kept)
+    })
+  }
+
+  clear(): void {
+    this.#states.clear()
+    this.#bytes = 0
+    this.#stopTimer?.()
+    this.#stopTimer = undefined
+  }
+
+  #numberOf(source: string): number {
+    let number = this.#sources.get(source)
+    if (number !== undefined) return number
+    if (this.#sources.size >= keptStatesMax) this.#sources.clear()
+    this.#sources.set(source, (number = ++this.#lastNumber))
+    return number
+  }
+
+  #expire(kept: Kept): void {
+    kept.sweepsLeft = Math.min(kept.sweepsLeft, 2)
+    this.#stopTimer ??= this.#clock.setTimer(() => this.#sweep(), keptSweepMs, 'background')
+  }
+
+  #sweep(): void {
+    this.#stopTimer = undefined
+    for (const [key, kept] of this.#states) {
+      if (--kept.sweepsLeft === 0) this.delete(key)
+      else if (kept.sweepsLeft !== Infinity) this.#expire(kept)
+    }
+  }
+}
