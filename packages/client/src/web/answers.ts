@@ -85,8 +85,7 @@ function isPassingStatus(status: number): boolean {
 }
 
 /** How an earlier server refuses a path, a field or a value that it does not know. */
-const unknownToServer =
-  /^There is no \w+ \/v1\/|^The (body|query) at .*(unknown|expect is|be string)/
+const unknownToServer = /^There is no \w+ \/v1\/|^The (body|query) .*(unknown|expect is|be string)/
 
 /** Creates the error that a server describes. */
 export function errorOfProblem({ code, message, details = {} }: Problem): GoetheError {
