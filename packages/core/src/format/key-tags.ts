@@ -4,7 +4,7 @@
  */
 import { EventAttributes } from '../api/event-attributes.js'
 
-/** The first characters of the tags; docs/storage.md describes the rest. */
+/** The first characters of the tags; docs/reference/storage.md describes the rest. */
 export const keyTagMarks = { key: '\u0001', shape: '\u0002', digest: '\u0003' } as const
 
 /** A class of its own, so that other events pay nothing for keys. */
