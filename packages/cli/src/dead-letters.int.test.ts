@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EventLog } from '@goethe/core'
+import { openLog } from '@goethe/store'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { jsonLines, runGoethe } from '../tests-support/run-goethe.js'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
@@ -33,7 +34,25 @@ test('a command keeps its event through a short outage, whatever its timeout', a
   expect(consumer.mock.calls.map((call) => call[2]?.ackTimeoutMs)).toEqual([15_000, 3000])
 })
 
+test('cursors lists the delayed events of one consumer', async () => {
+  const log = await openLog(data)
+  await (await log.consumer('mails', 'slow').take(1))[0]!.nack({ delayMs: 3_600_000 })
+  await log.close()
+  const { stdout } = await goethe('cursors', 'mails', 'slow', '--text')
+  expect(stdout).toMatch(/^0 instances running\n.*\nmails #1 +1 /)
+})
+
 describe('dead-letters', () => {
+  test('retries or discards a single one', async () => {
+    expect(await list('--discard', '1', '--yes')).toMatchObject([{ settled: true }])
+    expect(await list('--retry', '1')).toMatchObject([{ settled: false }])
+    expect((await goethe('dead-letters', 'mails-failed', '--retry', '3')).stderr).toContain(
+      'no dead letter #3',
+    )
+    expect(await list('--retry', '2')).toMatchObject([{ settled: true }])
+    expect(await handled()).toEqual(['two'])
+  })
+
   test('lists where events come from, and why they failed', async () => {
     const origin = { topic: 'mails', sequence: 1, consumer: 'mailer', attempts: 1 }
     expect(await list('--type', 'Invoice')).toMatchObject([

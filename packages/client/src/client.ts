@@ -8,10 +8,13 @@ import type {
   AppendOptions,
   ByteSink,
   ConsistencyOptions,
+  ConsumerDescription,
   ConsumerOptions,
   CursorDescription,
   CursorOptions,
   CursorsOptions,
+  DeadLetterAction,
+  DescribeConsumerOptions,
   ErasureOptions,
   EventLogApi,
   EventOf,
@@ -280,6 +283,24 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     // A replay may take long, so `close` cancels it.
     return this.#operate('replayDeadLetters', [topic, options], (method, request) =>
       callUnary(this.#connection, method, request, options?.signal),
+    )
+  }
+
+  settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean> {
+    return this.#operate('settleDeadLetter', [topic, id, action]).catch((error: unknown) => {
+      throw isUnknownMethod(error) ? unknownToServer("'settleDeadLetter'") : error
+    })
+  }
+
+  describeConsumer(
+    topics: TopicSelector,
+    consumer: string,
+    options?: DescribeConsumerOptions,
+  ): Promise<ConsumerDescription> {
+    return this.#operate('describeConsumer', [topics, consumer, options]).catch(
+      (error: unknown) => {
+        throw isUnknownMethod(error) ? unknownToServer("'describeConsumer'") : error
+      },
     )
   }
 

@@ -1,6 +1,6 @@
 /** What the list of cursors says about events that wait for a retry, and about those that were given up. */
 import type { EventLogApi } from '../src/api/api.js'
-import { assertEqual } from './assert.js'
+import { assertArgumentError, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { iterate, nextOf, numbered } from './support.js'
 import type { TopicSelector } from '../src/api/read-api.js'
@@ -30,7 +30,63 @@ export function failedWorkTests({ group, test }: Suite): void {
       assertEqual(await workOf(log, 'mailer'), { lag: 0, retrying: 0, failed: 1 })
     })
 
+    test('a single dead letter is retried or discarded once, and no replay repeats it', async ({
+      log,
+    }) => {
+      await log.append('mails', numbered('m', 4))
+      await giveUp(log, 'mailer', 4)
+      const ids = (await log.read('dead').toArray()).map(({ id }) => id)
+      const twice = await Promise.all(
+        [1, 2].map(() => log.settleDeadLetter('dead', ids[2]!, 'retry')),
+      )
+      assertEqual(twice.filter(Boolean), [true])
+      assertEqual(await log.settleDeadLetter('dead', ids[1]!, 'discard'), true)
+      for (const id of [ids[1]!, 1n])
+        assertEqual(await log.settleDeadLetter('dead', id, 'retry'), false)
+      assertEqual(await log.settleDeadLetter('none', 1n, 'retry'), false)
+      await assertArgumentError(() => log.settleDeadLetter('dead', ids[0]!, 'drop' as never))
+      await assertArgumentError(() => log.settleDeadLetter('dead', 1 as never, 'retry'))
+      assertEqual(await workOf(log, 'mailer'), { lag: 1, retrying: 0, failed: 2 })
+      assertEqual((await log.replayDeadLetters('dead')).count, 2)
+      const again: number[] = []
+      for await (const { event, ack } of log.consumer('mails', 'mailer')) {
+        await ack()
+        if (again.push(event.sequence) === 3) break
+      }
+      assertEqual(again, [1, 3, 4])
+      assertEqual(await workOf(log, 'mailer'), { lag: 0, retrying: 0, failed: 0 })
+    })
+
     for (const topics of ['mails', '*']) {
+      test(`a consumer of '${topics}' lists its delayed events, with errors until a redaction`, async ({
+        log,
+      }) => {
+        assertEqual(await log.describeConsumer(topics, 'mailer'), { instances: 0, delayed: [] })
+        await log.append(
+          'mails',
+          [1, 2, 3].map((data) => ({ data, tags: [`to:${data}`] })),
+        )
+        const consumer = log.consumer(topics, 'mailer')
+        const deliveries = iterate(consumer)
+        const first = await nextOf(deliveries)
+        await first.nack({ ...later, error: 'one' })
+        await (await nextOf(deliveries)).ack()
+        await (await nextOf(deliveries)).nack({ ...later, error: 'three' })
+        const { instances, delayed } = await log.describeConsumer(topics, 'mailer', { limit: 1 })
+        assertEqual([instances, delayed.length, delayed[0]!.id], [1, 1, first.event.id])
+        const waitMs = delayed[0]!.nextAttemptAt.getTime() - first.event.time.getTime()
+        assertEqual(Math.round(waitMs / later.delayMs), 1)
+        await consumer.close()
+        assertEqual(await log.describeConsumer(topics, 'mailer', { limit: 0 }), {
+          instances: 0,
+          delayed: [],
+        })
+        assertEqual(await delayedOf(log, topics), ['mails 1 1 one', 'mails 3 1 three'])
+        await log.redact('mails', { match: { tags: ['to:1'] }, reason: 'asked' })
+        assertEqual(await delayedOf(log, topics), ['mails 1 1 -', 'mails 3 1 -'])
+        await assertArgumentError(() => log.describeConsumer(topics, 'mailer', { limit: 1001 }))
+      })
+
       test(`each event of '${topics}' that waits for a retry counts as delayed`, async ({
         log,
       }) => {
@@ -53,6 +109,7 @@ export function failedWorkTests({ group, test }: Suite): void {
       const consumer = log.consumer('mails', 'mailer')
       await (await nextOf(iterate(consumer))).nack(later)
       assertEqual(await workOf(log, 'mailer'), { lag: 2, retrying: 1, failed: 0 })
+      assertEqual(await delayedOf(log, 'mails'), ['mails 1 1 -'])
       await consumer.close()
     })
   })
@@ -79,4 +136,11 @@ async function workOf(log: EventLogApi, name: string): Promise<object> {
   const listed = (await log.cursors()).find(({ consumer }) => consumer === name)!
   const { lag, retrying = 0, failed = 0 } = listed
   return { lag, retrying, failed }
+}
+
+async function delayedOf(log: EventLogApi, topics: string): Promise<string[]> {
+  const { delayed } = await log.describeConsumer(topics, 'mailer')
+  return delayed.map(({ topic, sequence, attempts, error = '-' }) =>
+    [topic, sequence, attempts, error].join(' '),
+  )
 }

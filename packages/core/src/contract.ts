@@ -59,7 +59,11 @@ export {
   topicsOfCursor,
 } from './arguments/cursor-topics.js'
 export { checkConsistencyOptions } from './arguments/consistency.js'
-export { checkConsumerOptions, checkNack } from './consumer/consumer-options.js'
+export {
+  checkConsumerOptions,
+  checkDescribeConsumer,
+  checkNack,
+} from './consumer/consumer-options.js'
 export { isCopyWithin, originOf } from './format/dead-letter-origin.js'
 export { hasRecords, isOwnTopic, ownTopicPrefix, streamTags } from './format/own-records.js'
 export { checkCursors } from './cursor/cursor-list.js'
@@ -98,7 +102,7 @@ export {
 export { describeValue, nameBytes } from './arguments/names.js'
 export { busyKeysMax, eventBytesMaxDefault, labelBytesMax, runAckTimeoutMsMin } from './limits.js'
 export { nearest } from './api/nearest.js'
-export { checkReplay, replayConsumer } from './consumer/replay-dead-letters.js'
+export { checkReplay, checkSettle, replayConsumer } from './consumer/replay-dead-letters.js'
 export { ConsumerShell, consumerClosedError } from './consumer/consumer-shell.js'
 export { HandlerLoop } from './consumer/handler-loop.js'
 export { NumberMap } from './consumer/number-map.js'

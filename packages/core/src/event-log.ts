@@ -12,9 +12,13 @@ import type {
   Receipt,
   ScheduleOptions,
 } from './api/append-api.js'
-import type { ConsumerOptions } from './api/consumer-api.js'
+import type {
+  ConsumerDescription,
+  ConsumerOptions,
+  DescribeConsumerOptions,
+} from './api/consumer-api.js'
 import type { CursorDescription } from './api/cursor-api.js'
-import type { ReplayResult } from './api/dead-letter-api.js'
+import type { DeadLetterAction, ReplayResult } from './api/dead-letter-api.js'
 import type {
   ConsistencyOptions,
   EventOf,
@@ -70,7 +74,12 @@ import type { LogStatus } from './log-status.js'
 import { nameBytes } from './arguments/names.js'
 import { type OpenedLog, openLog } from './open-log.js'
 import { type CheckedOptions, type EventLogOptions, checkLogOptions } from './options.js'
-import { type OwnReplayOptions, replayDeadLetters } from './consumer/replay-dead-letters.js'
+import {
+  type OwnReplayOptions,
+  replayDeadLetters,
+  settleDeadLetter,
+} from './consumer/replay-dead-letters.js'
+import { describeConsumer } from './consumer/consumer-description.js'
 import { checkPosition } from './arguments/position.js'
 import type { OwnErasureOptions } from './upkeep/space/erasures.js'
 import { redactEvents, redactLettersOf } from './upkeep/erasure/redact.js'
@@ -360,6 +369,26 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     return this.#confirmed(await access.edit(() => replayDeadLetters(forCursors, topic, options)))
   }
 
+  async settleDeadLetter(
+    topic: string,
+    id: bigint,
+    action: DeadLetterAction,
+    within?: OwnReplayOptions['within'],
+  ): Promise<boolean> {
+    const { access, forCursors } = this.#parts
+    const settle = () => settleDeadLetter(forCursors, topic, id, action, within)
+    return (await this.#confirmed({ count: await access.edit(settle) })).count === 1
+  }
+
+  async describeConsumer(
+    topics: TopicSelector,
+    consumer: string,
+    options?: DescribeConsumerOptions,
+  ): Promise<ConsumerDescription> {
+    this.#assertOpen()
+    return describeConsumer(this.#parts.forCursors, this.#parts.groups, topics, consumer, options)
+  }
+
   async setRetention(topic: string, retention: Retention | null): Promise<void> {
     this.#assertWritable()
     const checked = checkRetention(retention)
@@ -396,6 +425,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
         throw error
       })
       retention.note(topic, null)
+      this.#parts.groups.errors.clear()
       this.emit('delete', topic)
       // A projection may have reported an error during the deletion.
       await reports.eraseMessages({ type: 'topic', topic })

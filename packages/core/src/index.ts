@@ -60,14 +60,22 @@ export type {
 } from './api/append-api.js'
 export type {
   ConsumerApi,
+  ConsumerDescription,
   ConsumerOptions,
+  DelayedEvent,
   Delivery,
+  DescribeConsumerOptions,
   EventHandler,
   IdleOptions,
   NackOptions,
   RunOptions,
 } from './api/consumer-api.js'
-export type { DeadLetterOrigin, ReplayOptions, ReplayResult } from './api/dead-letter-api.js'
+export type {
+  DeadLetterAction,
+  DeadLetterOrigin,
+  ReplayOptions,
+  ReplayResult,
+} from './api/dead-letter-api.js'
 export type {
   DecideOptions,
   DecideResult,

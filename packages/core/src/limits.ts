@@ -225,6 +225,9 @@ export const handlerTimeoutMsDefault = 30 * 60_000
 /** Characters of an error that a dead letter keeps. */
 export const errorTextMax = 1000
 
+/** Errors of delayed events that a log keeps in memory: about 20 MB at most. */
+export const attemptErrorsMax = 10_000
+
 /** Errors within an error that a dead letter names; more would not fit into its text. */
 export const errorCausesMax = 16
 

@@ -1,5 +1,11 @@
 /** An operation is a method of the log that takes one request and one response. */
-import type { AbortSignalLike, EventLogApi, OwnReplayOptions, ReplayResult } from '@goethe/core'
+import type {
+  AbortSignalLike,
+  DeadLetterAction,
+  EventLogApi,
+  OwnReplayOptions,
+  ReplayResult,
+} from '@goethe/core'
 import type { Method } from './service.js'
 
 /** These methods batch, stream, poll or keep state, so each has its own code. */
@@ -21,6 +27,12 @@ type OtherMethod =
 /** The operations of a log, with the options that only a server passes. */
 interface OperatedLog extends Omit<EventLogApi, OtherMethod> {
   replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
+  settleDeadLetter(
+    topic: string,
+    id: bigint,
+    action: DeadLetterAction,
+    within?: OwnReplayOptions['within'],
+  ): Promise<boolean>
 }
 
 export type OperationName = keyof OperatedLog
@@ -33,10 +45,11 @@ export interface Operation<Name extends OperationName, Request = unknown, Respon
   readonly method: Method<Request, Response>
   /**
    * - `read`: each member of a cluster answers it.
+   * - `leader-read`: needs what only the leader has in memory, so a follower forwards it.
    * - `write`: changes the topics in its first argument. A follower forwards it to the leader.
    * - `append`: a write that adds data, so a server refuses it while its disk is almost full.
    */
-  readonly kind: 'read' | 'write' | 'append'
+  readonly kind: 'read' | 'leader-read' | 'write' | 'append'
   /** At the caller: checks the arguments, and converts them. */
   request(...args: ArgumentsOf<Name>): Request
   /** At the server: calls the log. */

@@ -52,6 +52,7 @@ import { throwRedactError, unknownToServer } from './older-server.js'
 import { type Operation, type OperationName, operation } from './operation.js'
 import { runScheduledOperation, scheduledOperation } from './scheduled-operation.js'
 import { eventLogMethods as methods } from './service.js'
+import { consumerOperations } from './consumer-operations.js'
 import { projectionOperations } from './projection-operations.js'
 
 const table = {
@@ -206,6 +207,7 @@ const table = {
   runScheduled: runScheduledOperation,
 
   ...projectionOperations,
+  ...consumerOperations,
 
   trim: operation('trim', methods.trimTopic, {
     kind: 'write',

@@ -26,6 +26,8 @@ interface NotedDelivery {
 export class Work {
   readonly deliveries: NotedDelivery[] = []
   readonly replays: (ReplayOptions & { readonly span: Span })[] = []
+  /** The ids of dead letters that a call may have discarded. */
+  readonly discarded = new Set<bigint>()
 
   constructor(
     private readonly history: History,
@@ -95,6 +97,7 @@ export class Work {
   }
 
   #wentBack(letter: StoredEvent): boolean {
+    if (this.discarded.has(letter.id)) return false
     return this.replays.some(({ span, limit, match, consumer = this.consumer.name }) => {
       if (span.ended === Infinity || limit !== undefined) return false
       return (

@@ -6,6 +6,7 @@ import {
   type EventLogApi,
   isGoetheError,
 } from '@goethe/core'
+import { isBefore } from '../history/span.js'
 import { check, checkEqual } from '../check.js'
 import { deadLetterTopic, types } from '../choices.js'
 import { Work } from '../history/work.js'
@@ -66,7 +67,8 @@ export class Consumers {
   async look(): Promise<void> {
     const { world } = this
     if (world.without.includes('idle')) return
-    const { topics, name } = world.random.pick(this.#works).consumer
+    const work = world.random.pick(this.#works)
+    const { topics, name } = work.consumer
     const span = world.begin('look', name)
     const watcher = this.#log.consumer(topics, name, {
       match: world.choose.maybe(0.5, () => world.choose.query()),
@@ -77,12 +79,21 @@ export class Consumers {
     await world.pause(0.85)
     await watcher.close()
     await looking
+    const { delayed } = await world.end(
+      world.begin('describeConsumer', name),
+      this.#log.describeConsumer(topics, name),
+    )
+    for (const { id } of delayed) {
+      const done = work.deliveries.find(({ event, ack }) => event.id === id && isBefore(ack, span))
+      check('Handled work does not come again', !done, name, 'lists', id, 'as delayed')
+    }
   }
 
   async replay(isOfAll = this.world.random.chance(0.5)): Promise<number> {
     const { world } = this
     const { random, choose, history } = world
     const share = isOfAll ? 0 : 0.5
+    if (!isOfAll && random.chance(0.5)) await this.#settleOne()
     const options = {
       limit: choose.maybe(share, () => random.int(1, 3)),
       match: choose.maybe(share, () => choose.query()),
@@ -122,6 +133,23 @@ export class Consumers {
       await stop()
       world.round.judges.push(() => work.judgeDone())
     }
+  }
+
+  async #settleOne(): Promise<void> {
+    const { world } = this
+    const letters = world.history.of(deadLetterTopic)
+    if (letters.length === 0) return
+    const { id } = world.random.pick(letters)
+    const action = world.random.pick(['retry', 'discard'] as const)
+    const span = world.begin('settleDeadLetter', { id, action })
+    for (const work of this.#works) {
+      if (action === 'retry') work.replays.push({ span, limit: 1 })
+      else work.discarded.add(id)
+    }
+    if (await world.end(span, world.log.settleDeadLetter(deadLetterTopic, id, action)))
+      this.#replayed++
+    const again = await world.log.settleDeadLetter(deadLetterTopic, id, 'retry')
+    checkEqual('Handled work does not come again', 'a second settlement', again, false)
   }
 
   async #untilIdle({ consumer }: Work, lag: () => Promise<number>): Promise<void> {

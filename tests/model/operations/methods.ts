@@ -42,6 +42,8 @@ export type Methods = [
       projections: 'catchUp'
       reportProjection: 'catchUp'
       replayDeadLetters: 'replay'
+      settleDeadLetter: 'replay'
+      describeConsumer: 'look'
       topics: 'topics'
       describe: 'describe'
       histogram: 'histogram'

@@ -1,4 +1,9 @@
-import type { CursorDescription, EventLogApi } from '@goethe/core'
+import type {
+  ConsumerDescription,
+  CursorDescription,
+  DelayedEvent,
+  EventLogApi,
+} from '@goethe/core'
 import type { Command } from 'commander'
 import { cursorPages } from '../cursor-pages.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
@@ -15,25 +20,38 @@ import { originOf } from '@goethe/core/contract'
 export function cursorsCommand(shell: Shell): Command {
   const command = logCommand('cursors', 'List the consumers with their positions and lag.')
     .argument('[topic]', 'list only the consumers of this topic')
-    .action(async (topic: string | undefined, options: LogCommandOptions) => {
-      const { output, notes } = shell
-      await withLog(shell, options, { create: false }, async (log) => {
-        const cursors: CursorDescription[] = []
-        for await (const page of cursorPages(log, topic)) cursors.push(...page)
-        if (topic !== undefined && cursors.length === 0) await checkListedTopic(log, topic)
-        if (isJson(options, output)) {
-          for (const cursor of cursors) await output.json(cursor)
-        } else if (cursors.length > 0) {
-          await output.lines(tableLines(cursors, columns, output.colors))
-          for (const cursor of cursors) {
-            if (cursor.lastDeadLetter) await notes.line(await failureText(log, cursor))
+    .argument('[consumer]', 'show the instances and the delayed events of this consumer')
+    .action(
+      async (
+        topic: string | undefined,
+        consumer: string | undefined,
+        options: LogCommandOptions,
+      ) => {
+        const { output, notes } = shell
+        await withLog(shell, options, { create: false }, async (log) => {
+          if (consumer !== undefined)
+            return describe(
+              shell,
+              await log.describeConsumer(topic!, consumer, { limit: 1000 }),
+              options,
+            )
+          const cursors: CursorDescription[] = []
+          for await (const page of cursorPages(log, topic)) cursors.push(...page)
+          if (topic !== undefined && cursors.length === 0) await checkListedTopic(log, topic)
+          if (isJson(options, output)) {
+            for (const cursor of cursors) await output.json(cursor)
+          } else if (cursors.length > 0) {
+            await output.lines(tableLines(cursors, columns, output.colors))
+            for (const cursor of cursors) {
+              if (cursor.lastDeadLetter) await notes.line(await failureText(log, cursor))
+            }
+          } else {
+            const of = topic === undefined ? '' : ` of ${escapeControls(topic)}`
+            await notes.line(`no consumers${of} yet`)
           }
-        } else {
-          const of = topic === undefined ? '' : ` of ${escapeControls(topic)}`
-          await notes.line(`no consumers${of} yet`)
-        }
-      })
-    })
+        })
+      },
+    )
   return withManual(command, {
     details: [
       `POSITION is the last committed event, LAG the number of events after it that are not processed yet,
@@ -46,9 +64,21 @@ and come again only after goethe dead-letters --replay. goethe projections lists
     ],
     examples: [
       ['goethe cursors', 'list all consumers'],
+      ['goethe cursors mails mailer', 'list the first 1,000 delayed events'],
       ['goethe cursors orders --json | jq .lag', 'print the lag for monitoring'],
     ],
   })
+}
+
+async function describe(
+  { output }: Shell,
+  consumer: ConsumerDescription,
+  options: LogCommandOptions,
+): Promise<void> {
+  if (isJson(options, output)) return output.json(consumer)
+  const { instances, delayed } = consumer
+  await output.line(`${plural(instances, 'instance')} running`)
+  if (delayed.length > 0) await output.lines(tableLines(delayed, delayedColumns, output.colors))
 }
 
 /** Says why a consumer gave up its last event, and where the others are. */
@@ -83,4 +113,14 @@ const columns = [
   },
   { title: 'HOLDS', cell: ({ hold }: CursorDescription) => (hold ? 'yes' : 'no') },
   { title: 'COMMITTED', cell: ({ updatedAt }: CursorDescription) => formatTime(updatedAt) },
+]
+
+const delayedColumns = [
+  {
+    title: 'DELAYED',
+    cell: ({ topic, sequence }: DelayedEvent) => `${escapeControls(topic)} #${sequence}`,
+  },
+  { title: 'ATTEMPTS', cell: ({ attempts }: DelayedEvent) => formatCount(attempts), right: true },
+  { title: 'NEXT', cell: ({ nextAttemptAt }: DelayedEvent) => formatTime(nextAttemptAt) },
+  { title: 'ERROR', cell: ({ error = '' }: DelayedEvent) => escapeControls(error) },
 ]

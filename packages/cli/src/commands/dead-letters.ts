@@ -1,6 +1,6 @@
-import type { EventLogApi, ReplayOptions } from '@goethe/core'
-import { describeTopics } from '@goethe/core/contract'
-import type { Command } from 'commander'
+import { type EventLogApi, GoetheError, type ReplayOptions } from '@goethe/core'
+import { describeTopics, originOf } from '@goethe/core/contract'
+import { type Command, Option } from 'commander'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { checkListedTopic } from '../arguments/named-topic.js'
 import { parseCount } from '../arguments/quantity.js'
@@ -22,6 +22,8 @@ interface Options extends LogCommandOptions, MatchOptions {
   consumer?: string
   limit?: number
   replay?: true
+  retry?: number
+  discard?: number
   yes?: true
 }
 
@@ -35,11 +37,17 @@ export function deadLettersCommand(shell: Shell): Command {
     .option('-c, --consumer <name>', 'only events that this consumer gave up')
     .option('-n, --limit <number>', 'at most this many, the oldest first', parseCount)
     .option('--replay', 'give the events back to their consumers, which handle them again')
+    .addOption(single('--retry <sequence>', 'give this one dead letter back').conflicts('discard'))
+    .addOption(
+      single('--discard <sequence>', 'stop counting this one dead letter, and never give it back'),
+    )
     .option('-y, --yes', 'do not ask for confirmation')
     .action(async (topic: string, options: Options) => {
-      await withLog(shell, options, { create: false }, (log) =>
-        options.replay ? replay(shell, log, topic, options) : list(shell, log, topic, options),
-      )
+      await withLog(shell, options, { create: false }, (log) => {
+        if ((options.retry ?? options.discard) !== undefined)
+          return settle(shell, log, topic, options)
+        return (options.replay ? replay : list)(shell, log, topic, options)
+      })
     })
   return withManual(command, {
     details: [
@@ -115,6 +123,34 @@ async function replay(
   await notes.line(
     `${plural(result.unknown, 'event')} stayed: no consumer gave them up, or one that you may not change`,
   )
+}
+
+function single(flags: string, description: string): Option {
+  return new Option(flags, description)
+    .argParser(parseCount)
+    .conflicts(['replay', 'consumer', 'limit', 'type', 'tag', 'match'])
+}
+
+async function settle(
+  shell: Shell,
+  log: EventLogApi,
+  topic: string,
+  options: Options,
+): Promise<void> {
+  const sequence = (options.retry ?? options.discard)!
+  const action = options.retry === undefined ? 'discard' : 'retry'
+  const letter = await log.seek(topic, sequence)
+  if (letter?.sequence !== sequence || originOf(letter) === undefined) {
+    throw new GoetheError(
+      'GOETHE_EVENT_NOT_FOUND',
+      `Topic '${topic}' has no dead letter #${sequence}`,
+    )
+  }
+  if (action === 'discard') await confirm(shell, `Discard dead letter #${sequence}?`, options)
+  const settled = await log.settleDeadLetter(topic, letter.id, action)
+  if (isJson(options, shell.output)) return shell.output.json({ topic, sequence, settled })
+  const done = action === 'retry' ? 'went back' : 'is discarded'
+  await shell.output.line(`#${sequence} ${settled ? done : 'was retried or discarded before'}`)
 }
 
 function selectionOf(options: Options): ReplayOptions {

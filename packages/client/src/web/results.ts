@@ -1,6 +1,8 @@
 /** Results as the HTTP API sends them: ids are text, and times are dates in ISO 8601. */
 import type {
+  ConsumerDescription,
   CursorDescription,
+  DelayedEvent,
   EventPlace,
   HistogramBucket,
   ProjectionDescription,
@@ -32,6 +34,22 @@ export function topicOfJson({ createdAt, first, last, ...others }: TopicJson): T
 
 export function cursorOfJson({ id, updatedAt, ...others }: CursorJson): CursorDescription {
   return withJson({ ...others, id: BigInt(id), updatedAt: new Date(updatedAt) })
+}
+
+export interface ConsumerJson {
+  instances: number
+  delayed: InJson<DelayedEvent>[]
+}
+
+export function consumerOfJson({ instances, delayed }: ConsumerJson): ConsumerDescription {
+  return withJson({
+    instances,
+    delayed: delayed.map((one) => ({
+      ...one,
+      id: BigInt(one.id),
+      nextAttemptAt: new Date(one.nextAttemptAt),
+    })),
+  })
 }
 
 export function projectionOfJson(json: ProjectionJson): ProjectionDescription {

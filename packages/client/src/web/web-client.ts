@@ -5,10 +5,13 @@ import type {
   AppendOptions,
   BasicLogApi,
   ConsistencyOptions,
+  ConsumerDescription,
   ConsumerOptions,
   CursorDescription,
   CursorOptions,
   CursorsOptions,
+  DeadLetterAction,
+  DescribeConsumerOptions,
   ErasureOptions,
   EventOf,
   EventReader,
@@ -48,6 +51,7 @@ import {
   checkAppendAll,
   checkConsistencyOptions,
   checkCursors,
+  checkDescribeConsumer,
   checkErasureOptions,
   checkHistory,
   checkIdOrTime,
@@ -61,6 +65,7 @@ import {
   checkScheduled,
   checkSeek,
   checkSelector,
+  checkSettle,
   checkSignal,
   checkTopics,
   intervalMs,
@@ -84,10 +89,12 @@ import { LiveEvents } from './read/live-events.js'
 import { type Query, Requests, type WebRequest, pathPart } from './requests.js'
 import {
   type BucketJson,
+  type ConsumerJson,
   type CursorJson,
   type ProjectionJson,
   type TopicJson,
   bucketOfJson,
+  consumerOfJson,
   cursorOfJson,
   projectionOfJson,
   topicOfJson,
@@ -301,6 +308,24 @@ export class WebClient implements WebLogApi {
       limit: limit === Infinity ? undefined : limit,
     }
     return this.#post<ReplayResult>(`${pathOf(topic)}/replay`, body, signal)
+  }
+
+  async settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean> {
+    this.#assertOpen()
+    checkSettle(topic, id, action)
+    const body = { id: String(id), action }
+    return (await this.#post<{ settled: boolean }>(`${pathOf(topic)}/settle`, body)).settled
+  }
+
+  async describeConsumer(
+    topics: TopicSelector,
+    consumer: string,
+    options?: DescribeConsumerOptions,
+  ): Promise<ConsumerDescription> {
+    this.#assertOpen()
+    const { topics: checked, limit } = checkDescribeConsumer(topics, consumer, options)
+    const path = `/topics/${pathPart(checked.name)}/cursors/${pathPart(consumer)}/work`
+    return consumerOfJson(await this.#call<ConsumerJson>({ path, query: { limit } }))
   }
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {

@@ -7,9 +7,14 @@ import type {
   Receipt,
   ScheduleOptions,
 } from './append-api.js'
-import type { ConsumerApi, ConsumerOptions } from './consumer-api.js'
+import type {
+  ConsumerApi,
+  ConsumerDescription,
+  ConsumerOptions,
+  DescribeConsumerOptions,
+} from './consumer-api.js'
 import type { CursorApi, CursorDescription, CursorOptions, CursorsOptions } from './cursor-api.js'
-import type { ReplayOptions, ReplayResult } from './dead-letter-api.js'
+import type { DeadLetterAction, ReplayOptions, ReplayResult } from './dead-letter-api.js'
 import type { HistoryOptions, HistoryResult } from './history-api.js'
 import type { LogEvent } from './log-event.js'
 import type {
@@ -134,6 +139,18 @@ export interface EventLogApi {
    * GOETHE_LIMIT if a consumer has too many of them to handle, and as `trim` does.
    */
   replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult>
+  /**
+   * Retries or discards the dead letter with this id. It stays in its topic, but no longer counts as failed, and no replay
+   * gives it back. Resolves with false if it was settled before, or if there is no such dead letter. Rejects as
+   * `replayDeadLetters` does.
+   */
+  settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean>
+  /** Counts the instances of a consumer, and lists its events that wait for a retry. In a cluster, the leader answers. */
+  describeConsumer(
+    topics: TopicSelector,
+    consumer: string,
+    options?: DescribeConsumerOptions,
+  ): Promise<ConsumerDescription>
   /** Lists topic names in byte order, one page at a time. */
   topics(options?: TopicsOptions): Promise<string[]>
   /** Describes a topic. Rejects with GOETHE_TOPIC_NOT_FOUND if nothing was ever appended to it. */

@@ -153,3 +153,30 @@ export interface NackOptions {
   /** Why the attempt failed: an error or a text, which a dead letter keeps. Default: none. */
   error?: unknown
 }
+
+export interface DescribeConsumerOptions {
+  /** Maximum number of delayed events, 0 to 1,000. Default: 100. */
+  limit?: number | undefined
+}
+
+export interface ConsumerDescription {
+  /** Instances that take events now, in all processes. One that has lost its connection counts until the log gives it up. */
+  instances: number
+  /** The first events that wait for a retry, and then such dead letters that went back. One call reads at most 400 MB. */
+  delayed: DelayedEvent[]
+}
+
+export interface DelayedEvent {
+  topic: string
+  id: bigint
+  sequence: number
+  /** Deliveries so far. */
+  attempts: number
+  /** In the past if no instance has taken the event since then. */
+  nextAttemptAt: Date
+  /**
+   * Why the last attempt failed. It may quote events, so the log keeps only the newest 10,000 errors, in memory. It is
+   * missing after a restart, a redaction or a deletion, and for callers that may not read the topics.
+   */
+  error?: string
+}

@@ -38,3 +38,6 @@ export interface ReplayResult {
   /** Number of events that do not say which consumer gave them up, and stay as they are. */
   unknown: number
 }
+
+/** 'retry' gives a dead letter back to its consumer. 'discard' only stops it from counting and from going back. */
+export type DeadLetterAction = 'retry' | 'discard'

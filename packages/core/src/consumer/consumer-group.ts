@@ -20,9 +20,9 @@ import { fencedError } from '../cursor/cursor-session.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
 import { deadLetterPart, textOfError } from './dead-letter.js'
 import { Dispatcher } from './dispatcher.js'
-import { DeliverySource, type DeliverySourceContext } from './delivery-source.js'
+import { DeliverySource } from './delivery-source.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
-import { GroupCursor, type GroupCursorContext } from './group-cursor.js'
+import { GroupCursor } from './group-cursor.js'
 import {
   type GroupInstance,
   type Held,
@@ -38,29 +38,13 @@ import {
 } from './group-instance.js'
 import { Handover } from './handover.js'
 import { deliveriesPerTurn } from '../limits.js'
-import type { LogEvent } from '../api/log-event.js'
+import type { GroupContext } from './group-context.js'
 import type { CheckedPosition } from '../arguments/position.js'
 import { type NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import { WantedEvents } from './wanted-events.js'
 import type { Redactor } from '../format/redaction-mark.js'
 import { IdleWaits } from './idle-waits.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
-
-export interface GroupContext extends GroupCursorContext, DeliverySourceContext {
-  /** Like `EventLog.confirm`, and also waits for the scheduled events that are due. */
-  confirm(): Promise<void>
-  /** The group delivers no new events, because it holds too many or too many wait for a retry. */
-  onFull(held: number, retries: number): void
-  onNarrowed(after: bigint): void
-  onDeadLetter(
-    event: LogEvent,
-    deadLetter: string,
-    attempts: number,
-    error: string | undefined,
-  ): void
-  /** `stored` settles after the last write of the group. */
-  onEnd(group: ConsumerGroup, stored: Promise<void>): void
-}
 
 export class ConsumerGroup {
   readonly handover: Handover
@@ -145,6 +129,10 @@ export class ConsumerGroup {
   /** True if the group has ended without a fault, so that another one may go on. */
   get hasMadeWay(): boolean {
     return this.#hasMadeWay
+  }
+
+  get instanceCount(): number {
+    return this.#instances.size
   }
 
   join(options: InstanceOptions, program: InstanceProgram = {}): GroupInstance {
@@ -315,7 +303,7 @@ export class ConsumerGroup {
     if (this.#failure !== undefined) return
     this.#failure = reason
     const stored = this.#stop(reason)
-    this.#context.onEnd(this, stored)
+    this.#context.onEnd(stored)
     await stored
   }
 
@@ -412,11 +400,13 @@ export class ConsumerGroup {
     held.outcome = 'lost'
     this.#unsettled.release(held)
     const { maxAttempts, deadLetter } = instance.options
+    // The error may quote what the program has received.
+    const why = held.isRedacted ? undefined : error
     if (deadLetter !== undefined && attempt >= maxAttempts) {
-      // The error may quote what the program has received.
-      await this.#bury(held, deadLetter, attempt, held.isRedacted ? undefined : error)
+      await this.#bury(held, deadLetter, attempt, why)
       return
     }
+    if (delayMs > 0) this.#context.onDelayed(held.event.id, attempt, why)
     const dueMs = this.#context.elapsedMs() + delayMs
     if (delayMs > 0) this.#cursor.progressOf(task).postpone(task, dueMs)
     this.#unsettled.retry(task, attempt + 1, dueMs)

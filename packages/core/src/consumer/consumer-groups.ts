@@ -1,6 +1,8 @@
 import type { CursorTopics } from '../arguments/cursor-topics.js'
 import { elapsedMsOf } from '../clock.js'
-import { ConsumerGroup, type GroupContext } from './consumer-group.js'
+import { AttemptErrors } from './attempt-errors.js'
+import type { GroupContext } from './group-context.js'
+import { ConsumerGroup } from './consumer-group.js'
 import { consumerClosedError } from './consumer-shell.js'
 import { cursorPreview } from './cursor-preview.js'
 import type { GoetheError } from '../errors.js'
@@ -13,7 +15,7 @@ import type { Redactor } from '../format/redaction-mark.js'
 
 interface GroupsContext extends Omit<
   GroupContext,
-  'elapsedMs' | 'onFull' | 'onNarrowed' | 'onDeadLetter' | 'onEnd'
+  'elapsedMs' | 'onFull' | 'onNarrowed' | 'onDelayed' | 'onDeadLetter' | 'onEnd'
 > {
   onFull(full: { topic: string; consumer: string; held: number; retries: number }): void
   onNarrowed(narrowed: { topic: string; consumer: string; after: bigint }): void
@@ -29,6 +31,7 @@ interface GroupsContext extends Omit<
 /** The consumers of a log that have instances in this process. */
 export class ConsumerGroups {
   readonly handlers = new RunningHandlers()
+  readonly errors = new AttemptErrors()
   readonly #context: GroupsContext
   readonly #elapsedMs: () => number
   readonly #groups = new Map<string, ConsumerGroup>()
@@ -61,7 +64,8 @@ export class ConsumerGroups {
       onDeadLetter: (event, deadLetter, attempts, error) => {
         this.#context.onDeadLetter({ event, consumer, deadLetter, attempts, error })
       },
-      onEnd: (group, stored) => {
+      onDelayed: (id, attempt, error) => this.errors.note(name, id, attempt, error),
+      onEnd: (stored) => {
         if (this.#groups.get(name) === group) this.#groups.delete(name)
         const ending = Promise.allSettled([this.#endings.get(name), stored]).then(() => {
           if (this.#endings.get(name) === ending) this.#endings.delete(name)
@@ -95,7 +99,8 @@ export class ConsumerGroups {
       onFull: () => undefined,
       onNarrowed: () => undefined,
       onDeadLetter: () => undefined,
-      onEnd: (ended) => void this.#previews.delete(ended),
+      onDelayed: () => undefined,
+      onEnd: () => void this.#previews.delete(group),
     }
     const previewing = { ...context, ...cursorPreview(context, options.match === undefined) }
     const group = new ConsumerGroup(previewing, topics, consumer, from)
@@ -104,8 +109,14 @@ export class ConsumerGroups {
     return { group, release: () => group.makeWay(consumerClosedError()) }
   }
 
+  /** `name` is that of the consumer with its topics. */
+  instancesOf(name: string): number {
+    return this.#groups.get(name)?.instanceCount ?? 0
+  }
+
   /** Redacts the events that consumers have in memory: all consumers, or those that read one of these topics. */
   redact(redact: Redactor, topics?: readonly string[]): void {
+    this.errors.clear()
     for (const group of this.#groups.values()) {
       if (topics?.some((topic) => group.reads(topic)) ?? true) group.redact(redact)
     }

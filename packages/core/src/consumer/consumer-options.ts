@@ -1,4 +1,4 @@
-import type { ConsumerOptions, NackOptions } from '../api/consumer-api.js'
+import type { ConsumerOptions, DescribeConsumerOptions, NackOptions } from '../api/consumer-api.js'
 import { checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { type CursorTopics, checkCursorTopics } from '../arguments/cursor-topics.js'
 import { checkLabel } from '../arguments/event-label.js'
@@ -96,4 +96,16 @@ function checkOrder(name: string): void {
 export function checkNack(options: NackOptions): void {
   checkOptions(options, ['delayMs', 'error'])
   checkNumber('delayMs', options.delayMs, { default: 0, min: 0 })
+}
+
+/** Throws ArgumentError for invalid arguments of `describeConsumer`. */
+export function checkDescribeConsumer(
+  selector: TopicSelector,
+  consumer: string,
+  options: DescribeConsumerOptions = {},
+): { topics: CursorTopics; limit: number } {
+  nameBytes('consumer', consumer)
+  checkOptions(options, ['limit'])
+  const limit = checkNumber('limit', options.limit, { default: 100, min: 0, max: 1000 })
+  return { topics: checkCursorTopics(selector), limit }
 }

@@ -5,17 +5,22 @@
  * event for everybody else who reads the topic. A cursor in the dead-letter topic notes which dead
  * letters went back, in the same atomic write, so that none goes back twice.
  */
-import type { ReplayOptions, ReplayResult } from '../api/dead-letter-api.js'
+import type { DeadLetterAction, ReplayOptions, ReplayResult } from '../api/dead-letter-api.js'
 import type { EventReader, TopicSelector } from '../api/read-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import { checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
-import { nameBytes } from '../arguments/names.js'
+import { describeValue, nameBytes } from '../arguments/names.js'
 import { checkCursorTopics } from '../arguments/cursor-topics.js'
-import { type CheckedPosition, type CheckedSelector, selects } from '../arguments/position.js'
+import {
+  type CheckedPosition,
+  type CheckedSelector,
+  checkPosition,
+  selects,
+} from '../arguments/position.js'
 import type { Clock } from '../clock.js'
 import type { CursorStore, GivenLetter } from '../cursor/cursor-store.js'
-import { GoetheError } from '../errors.js'
+import { ArgumentError, GoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { SequenceRanges } from '../format/sequence-ranges.js'
 import { replaysMax } from '../limits.js'
@@ -30,6 +35,7 @@ interface ReplayContext {
   clock: Clock
   cursors: CursorStore
   states: TopicStates
+  readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
   readFrom(
     topics: CheckedSelector,
     begin: () => Promise<CheckedPosition>,
@@ -85,6 +91,36 @@ export async function replayDeadLetters(
   return result
 }
 
+/** Throws ArgumentError for invalid arguments of `settleDeadLetter`. */
+export function checkSettle(topic: string, id: bigint, action: DeadLetterAction): void {
+  nameBytes('topic', topic)
+  if (typeof id !== 'bigint')
+    throw new ArgumentError(`The id must be a bigint; got ${describeValue(id)}`)
+  checkPosition(id, true)
+  if (action === 'retry' || action === 'discard') return
+  throw new ArgumentError(`The action must be 'retry' or 'discard'; got ${describeValue(action)}`)
+}
+
+/** Resolves with 1 if this call has settled the dead letter, and otherwise with 0. */
+export async function settleDeadLetter(
+  context: ReplayContext,
+  topic: string,
+  id: bigint,
+  action: DeadLetterAction,
+  within: OwnReplayOptions['within'],
+): Promise<number> {
+  checkSettle(topic, id, action)
+  const event = await context.readOne(topic, id)
+  const letters = lettersOf(event?.id === id ? [event] : [], true)
+  if (letters.some(({ consumer }) => !isWithin(consumer, within))) {
+    throw new GoetheError(
+      'GOETHE_FORBIDDEN',
+      "This identity has no right to admin the topics of the dead letter's consumer",
+    )
+  }
+  return giveBack(context, topic, letters, 1, action)
+}
+
 /** A consumer by its cursor. */
 interface ConsumerName {
   readonly topic: string
@@ -119,10 +155,13 @@ async function giveBack(
   topic: string,
   letters: readonly DeadLetter[],
   limit: number,
+  action: DeadLetterAction = 'retry',
 ): Promise<number> {
   if (letters.length === 0) return 0
+  // A discarded one is noted like the others, but no consumer gets it.
+  const retried = action === 'retry' ? letters : []
   const consumers = [
-    ...new Map(letters.map(({ consumer }) => [nameOf(consumer), consumer])).values(),
+    ...new Map(retried.map(({ consumer }) => [nameOf(consumer), consumer])).values(),
   ]
   let fresh: readonly DeadLetter[] = []
   const tell = (isStored: boolean): void => {

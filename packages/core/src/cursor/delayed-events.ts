@@ -1,9 +1,9 @@
-/** Counts the events that wait for a retry, where a record has spans of them and not each one. */
+/** Finds the events that wait for a retry. A record has spans of them, and not each one. */
 import type { LogEvent } from '../api/log-event.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
-import type { CheckedSelector } from '../arguments/position.js'
+import { type CheckedPosition, type CheckedSelector, atMostBeyond } from '../arguments/position.js'
 import type { CursorRecord } from '../format/cursor-record.js'
-import { isCopyWithin, isOf } from '../format/dead-letter-origin.js'
+import { isCopyWithin, isOf, originalOf } from '../format/dead-letter-origin.js'
 import type { WorkAhead } from '../format/work-ahead.js'
 import { countedEventsMax } from '../limits.js'
 import type { CursorContext } from './cursor.js'
@@ -12,6 +12,7 @@ import { endsCount } from './read-budget.js'
 
 /** The events to which spans refer. */
 interface Spanned {
+  readonly ahead: WorkAhead
   readonly selector: CheckedSelector
   readonly firstId: bigint
   /** What the spans have of an event: its id or its sequence. */
@@ -19,40 +20,99 @@ interface Spanned {
   isOwn(event: LogEvent): boolean
 }
 
-/** Those of a consumer of several topics, and the dead letters that went back to any consumer. */
+interface Delayed {
+  readonly event: LogEvent
+  readonly attempts: number
+  /** UNIX nanoseconds. */
+  readonly dueAt: bigint
+}
+
+/** Counts those of a consumer of several topics, and the dead letters that went back to any consumer. */
 export async function countDelayed(
   context: CursorContext,
+  topics: CursorTopics,
+  consumer: string,
+  record: CursorRecord,
+): Promise<number> {
+  let count = 0
+  for (const spanned of spannedOf(topics, consumer, record))
+    count += await countIn(context, spanned)
+  return count
+}
+
+/** Yields those of the topics in their order, and then the dead letters that went back. */
+export async function* delayedEvents(
+  context: CursorContext,
+  topics: CursorTopics,
+  consumer: string,
+  record: CursorRecord,
+): AsyncGenerator<Delayed> {
+  const { storedAt = 0n, ranges = [] } = record.postponed ?? {}
+  for (const { from, to, delayMs } of ranges) {
+    const begin = () => Promise.resolve({ type: 'sequence', sequence: from } as const)
+    for await (const event of context.readFrom(topics.selector, begin, { limit: to - from + 1 })) {
+      if (event.sequence > to) break
+      const attempts = record.attempts.get(event.sequence) ?? 1
+      yield { event, attempts, dueAt: dueAtOf(storedAt, delayMs) }
+    }
+  }
+  for (const { ahead, selector, firstId, placeOf, isOwn } of spannedOf(topics, consumer, record)) {
+    const areLetters = ahead !== record.ahead
+    for (const [index, { to, attempts = 0, delayMs }] of ahead.spans.entries()) {
+      if (delayMs === 0) continue
+      const after = ahead.spans[index - 1]?.to
+      const begin = async (): Promise<CheckedPosition> => {
+        if (after === undefined) return { type: 'id', id: firstId }
+        return areLetters
+          ? { type: 'sequence', sequence: Number(after) + 1 }
+          : { type: 'id', id: after + 1n }
+      }
+      const dueAt = dueAtOf(ahead.storedAt, delayMs)
+      for await (const event of context.readFrom(selector, begin, {})) {
+        if (placeOf(event) <= to && isOwn(event))
+          yield { event: areLetters ? originalOf(event)! : event, attempts, dueAt }
+        if (placeOf(event) >= to) break
+      }
+    }
+  }
+}
+
+/** A delay may be longer than a Date can tell. */
+function dueAtOf(storedAt: bigint, delayMs: number): bigint {
+  return atMostBeyond(storedAt + BigInt(delayMs) * 1_000_000n)
+}
+
+function* spannedOf(
   { name, selector }: CursorTopics,
   consumer: string,
   { id, ahead, replays = [], queries }: CursorRecord,
-): Promise<number> {
-  let count = 0
+): Generator<Spanned> {
   if (ahead !== undefined) {
     const hashed = queries?.map(({ text }) => new HashedQuery(text))
-    count += await countIn(context, ahead, {
+    yield {
+      ahead,
       selector,
       firstId: id + 1n,
       placeOf: (event) => event.id,
       isOwn: (event) =>
         !isCopyWithin(selector, event) &&
         (hashed?.some((query) => query.matches(hashedLabels(event))) ?? true),
-    })
+    }
   }
   for (const { topic, firstId, ahead: letters } of replays) {
-    count += await countIn(context, letters, {
+    yield {
+      ahead: letters,
       selector: { type: 'topic', topic },
       firstId,
       placeOf: ({ sequence }) => BigInt(sequence),
       isOwn: (event) => isOf(event, name, consumer),
-    })
+    }
   }
-  return count
 }
 
 async function countIn(
   context: CursorContext,
-  { spans, open }: WorkAhead,
-  { selector, firstId, placeOf, isOwn }: Spanned,
+  { ahead: { spans, open }, selector, firstId, placeOf, isOwn }: Spanned,
 ): Promise<number> {
   const delayed = spans.filter(({ delayMs }) => delayMs > 0)
   const openSpans = spans.filter(({ attempts }) => attempts !== undefined).length

@@ -168,6 +168,9 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
       ],
     },
   ],
+  settleDeadLetter: (a) => [
+    { call: (log) => log.settleDeadLetter(a, 1n, 'retry'), needs: [['admin', a]] },
+  ],
   replayDeadLetters: (a) => [{ call: (log) => log.replayDeadLetters(a), needs: [['admin', a]] }],
   redact: (a) => [
     {
@@ -210,7 +213,7 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
 const listing = ['topics', 'cursors', 'projections']
 
 /** `consume` or `admin` is enough; see visible-work.int.test.ts. */
-const withEitherRight = ['reportProjection']
+const withEitherRight = ['reportProjection', 'describeConsumer']
 
 async function* nothing(): AsyncGenerator<Uint8Array> {}
 

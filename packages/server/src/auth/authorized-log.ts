@@ -5,8 +5,11 @@ import {
   type AppendOptions,
   type ByteSink,
   type ConsistencyOptions,
+  type ConsumerDescription,
   type ConsumerOptions,
   type CursorDescription,
+  type DeadLetterAction,
+  type DescribeConsumerOptions,
   type EventOf,
   type EventShape,
   type ExportOptions,
@@ -69,7 +72,13 @@ import type {
 } from '../store/served-log.js'
 import { allows, allowsAll, allowsSomewhere, patternsOf } from '../grants.js'
 import { cursorsWithin, topicsWithin } from './visible-lists.js'
-import { seesWork, visibleCursor, visibleProjections, visibleWaiting } from './visible-work.js'
+import {
+  seesWork,
+  visibleConsumer,
+  visibleCursor,
+  visibleProjections,
+  visibleWaiting,
+} from './visible-work.js'
 
 const allRights: readonly Right[] = ['read', 'append', 'consume', 'admin']
 
@@ -229,10 +238,30 @@ class AuthorizedLog implements ServedLog {
    */
   async replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult> {
     this.#check('admin', topic)
-    const within = patternsOf(this.#grants, ['admin']).map((pattern) => {
-      return 'topic' in pattern ? pattern.topic : pattern
-    })
-    return this.#log.replayDeadLetters(topic, { ...options, within })
+    return this.#log.replayDeadLetters(topic, { ...options, within: this.#administered() })
+  }
+
+  async settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean> {
+    this.#check('admin', topic)
+    return this.#log.settleDeadLetter(topic, id, action, this.#administered())
+  }
+
+  #administered(): TopicSelector[] {
+    return patternsOf(this.#grants, ['admin']).map((one) => ('topic' in one ? one.topic : one))
+  }
+
+  async describeConsumer(
+    topics: TopicSelector,
+    consumer: string,
+    options?: DescribeConsumerOptions,
+  ): Promise<ConsumerDescription> {
+    const { selector } = checkCursorTopics(topics)
+    this.#checkWork(selector)
+    return visibleConsumer(
+      this.#grants,
+      selector,
+      await this.#log.describeConsumer(topics, consumer, options),
+    )
   }
 
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {

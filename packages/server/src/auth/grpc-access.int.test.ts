@@ -102,6 +102,9 @@ const questions: Record<string, ReturnType<typeof needs>> = {
   reportProjection: needs('consume', (topic) => [
     create(m.ReportProjectionRequestSchema, { topics: selectorToMessage(topic), name: 'list' }),
   ]),
+  describeConsumer: needs('consume', (topic) => [
+    create(m.DescribeConsumerRequestSchema, { topic, consumer: 'reader' }),
+  ]),
   listCursors: needs('consume', (topic) => [create(m.ListCursorsRequestSchema, { topic })]),
   describeTopic: needs('read', (topic) => [create(m.DescribeTopicRequestSchema, { topic })]),
   histogram: needs('read', (topic) => [
@@ -120,6 +123,7 @@ const questions: Record<string, ReturnType<typeof needs>> = {
       reason: 'x',
     }),
   ]),
+  settleDeadLetter: needs('admin', (topic) => [create(m.SettleDeadLetterRequestSchema, { topic })]),
   replayDeadLetters: needs('admin', (topic) => [
     create(m.ReplayDeadLettersRequestSchema, { topic }),
   ]),
@@ -351,7 +355,7 @@ describe('the rights of methods', () => {
       const [message] = about(`orders-${name}`)
       // Administrators see cursors too, because these can keep events from being trimmed.
       expect(await isAllowed(name, message, tokenWithout(right))).toBe(
-        ['listCursors', 'reportProjection'].includes(name),
+        ['describeConsumer', 'listCursors', 'reportProjection'].includes(name),
       )
       expect(await isAllowed(name, message, tokenWithNothing)).toBe(false)
       expect(await isAllowed(name, message, tokenWithOnly(right))).toBe(true)
@@ -374,6 +378,6 @@ describe('the rights of methods', () => {
         if (await isAllowed(name, message, own.rootToken)) allowed.push(name)
       }
     }
-    expect(allowed).toEqual(['listCursors'])
+    expect(allowed).toEqual(['describeConsumer', 'listCursors'])
   })
 })

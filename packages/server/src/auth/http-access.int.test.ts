@@ -103,6 +103,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   'POST /v1/redact': needs('admin', (topic) => [
     ['POST', '/v1/redact', { topics: topic, match: { tags: ['person:1'] }, reason: 'x' }],
   ]),
+  'POST /v1/topics/{topic}/settle': needs('admin', (topic) => [
+    ['POST', `/v1/topics/${topic}/settle`, { id: '1', action: 'retry' }],
+  ]),
   'POST /v1/topics/{topic}/replay': needs('admin', (topic) => [
     ['POST', `/v1/topics/${topic}/replay`, {}],
   ]),
@@ -124,6 +127,9 @@ const routes: Record<string, ReturnType<typeof needs>> = {
   ]),
   'POST /v1/projections/report': needs('consume', (topic) => [
     ['POST', '/v1/projections/report', { topics: topic, name: 'list' }],
+  ]),
+  'GET /v1/topics/{topic}/cursors/{consumer}/work': needs('consume', (topic) => [
+    ['GET', `/v1/topics/${topic}/cursors/reader/work`],
   ]),
   'GET /v1/cursors': needs('consume', (topic) => [['GET', `/v1/cursors?topic=${topic}`]]),
   'GET /v1/topics/{topic}/cursors/{consumer}': needs('consume', (topic) => [
@@ -365,7 +371,10 @@ describe('the rights of routes', () => {
       await own.server.server.log.append(topic, 'x')
       const [question] = about(topic) as [Question]
       // Administrators see cursors too, because these can keep events from being trimmed.
-      const isForAdmins = route === 'GET /v1/cursors' || route === 'POST /v1/projections/report'
+      const isForAdmins =
+        route.endsWith('/work') ||
+        route === 'GET /v1/cursors' ||
+        route === 'POST /v1/projections/report'
       expect(await isAllowed(question, tokenWithout(right))).toBe(isForAdmins)
       expect(await isAllowed(question, tokenWithNothing)).toBe(false)
       expect(await isAllowed(question, tokenWithOnly(right))).toBe(true)
@@ -391,7 +400,11 @@ describe('the rights of routes', () => {
         if (await isAllowed(question, own.rootToken)) allowed.push(route)
       }
     }
-    expect(allowed).toEqual(['DELETE /v1/topics/{topic}/retention', 'GET /v1/cursors'])
+    expect(allowed).toEqual([
+      'DELETE /v1/topics/{topic}/retention',
+      'GET /v1/topics/{topic}/cursors/{consumer}/work',
+      'GET /v1/cursors',
+    ])
   })
 
   test.each(['orders-1', '.stream/imported'])(

@@ -52,7 +52,7 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
 
 /** Guards all operations that write, so that a new one needs no code here. */
 function guardedWrites(log: ServedLog): Partial<ServedLog> {
-  const writes = Object.values(operations).filter(({ kind }) => kind !== 'read')
+  const writes = Object.values(operations).filter(({ kind }) => !kind.endsWith('read'))
   return Object.fromEntries(
     writes.map(({ name }) => [
       name,

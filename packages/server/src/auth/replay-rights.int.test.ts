@@ -18,6 +18,25 @@ test('dead letters go back only to consumers that the caller may administer', as
   await log.append('mails-failed', letters, { keepRecords: true })
   const grants: Grant[] = [{ topics: 'mails*', rights: ['admin'] }]
   const restricted = authorized(log, { name: 'operator', grants })
+  const { id } = (await log.seek('mails-failed', 2))!
+  await expect(restricted.settleDeadLetter('mails-failed', id, 'discard')).rejects.toMatchObject({
+    code: 'GOETHE_FORBIDDEN',
+  })
   expect(await restricted.replayDeadLetters('mails-failed')).toEqual({ count: 2, unknown: 2 })
   expect(await log.replayDeadLetters('mails-failed')).toEqual({ count: 2, unknown: 0 })
+})
+
+test('the errors of delayed events are only for callers that may read the topics', async () => {
+  await using folder = await tempFolder()
+  await using log = await openStore(folder.path, { durability: 'os' })
+  await log.append('mails', 'one')
+  const [delivery] = await log.consumer('mails', 'mailer').take(1)
+  await delivery!.nack({ delayMs: 3_600_000, error: 'no address' })
+  const errorFor = async (...rights: Grant['rights']): Promise<string | undefined> => {
+    const restricted = authorized(log, { name: 'operator', grants: [{ topics: 'mails', rights }] })
+    return (await restricted.describeConsumer('mails', 'mailer')).delayed[0]!.error
+  }
+  expect(await errorFor('consume', 'read')).toBe('no address')
+  expect(await errorFor('admin')).toBeUndefined()
+  await expect(errorFor('read')).rejects.toMatchObject({ code: 'GOETHE_FORBIDDEN' })
 })

@@ -1,5 +1,5 @@
 /** What a caller sees of consumers, projections and waiting events. */
-import type { CursorDescription, ProjectionDescription } from '@goethe/core'
+import type { ConsumerDescription, CursorDescription, ProjectionDescription } from '@goethe/core'
 import { type CheckedTopics, WaitingEvent, checkReadTopics } from '@goethe/core/contract'
 import { allows, allowsSelector } from '../grants.js'
 import type { Grant } from '../identity.js'
@@ -32,6 +32,18 @@ export function visibleProjections(
     delete lastError.message
     return { ...projection, lastError }
   })
+}
+
+/** The same holds for the errors of a consumer. */
+export function visibleConsumer(
+  grants: readonly Grant[],
+  topics: CheckedTopics,
+  consumer: ConsumerDescription,
+): ConsumerDescription {
+  if (allowsSelector(grants, 'read', topics)) return consumer
+  const delayed = consumer.delayed.map((event) => ({ ...event }))
+  for (const event of delayed) delete event.error
+  return { ...consumer, delayed }
 }
 
 /** A condition names topics, types and tags, so it is only for those who may read its topics. */

@@ -173,6 +173,10 @@ describe('a write that reaches a follower', () => {
     }))
     await log.append('mails-failed', failed, { keepRecords: true })
     const within = [{ prefix: 'mails' }]
+    const { id } = (await log.seek('mails-failed', 2))!
+    await expect(log.settleDeadLetter('mails-failed', id, 'retry', within)).rejects.toThrow(
+      'no right',
+    )
     expect(await log.replayDeadLetters('mails-failed', { within })).toEqual({
       count: 1,
       unknown: 1,
@@ -182,6 +186,7 @@ describe('a write that reaches a follower', () => {
     expect(await log.replayDeadLetters('mails-failed')).toEqual({ count: 1, unknown: 0 })
     const deliveries = leading.consumer('payments', 'mailer')[Symbol.asyncIterator]()
     expect((await deliveries.next()).value!.event).toMatchObject({ id: 1n, topic: 'payments' })
+    expect(await log.describeConsumer('payments', 'mailer')).toEqual({ instances: 1, delayed: [] })
     await deliveries.return!()
   })
 

@@ -2,7 +2,13 @@
  * Cursors, which store the positions of consumers. A client that has taken over a cursor identifies
  * itself with the session that it got.
  */
-import { type Consistency, GoetheError, type Position, type ReplayOptions } from '@goethe/core'
+import {
+  type Consistency,
+  type DeadLetterAction,
+  GoetheError,
+  type Position,
+  type ReplayOptions,
+} from '@goethe/core'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServedCursor, ServedCursorOptions } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
@@ -25,6 +31,9 @@ import {
   cursorSeekBody,
   cursorsQuery,
   replayBody,
+  settleLetterBody,
+  workQuery,
+  workSchema,
 } from './cursor-schemas.js'
 
 interface ConsumerParams {
@@ -42,7 +51,7 @@ const path = '/topics/:topic/cursors/:consumer'
 export function cursorRoutes(app: FastifyInstance, context: ServerContext): void {
   lookRoutes(app)
   moveRoutes(app, context)
-  replayRoute(app)
+  failedWorkRoutes(app)
 }
 
 function lookRoutes(app: FastifyInstance): void {
@@ -127,7 +136,48 @@ async function lookedAt(
   return cursor
 }
 
-function replayRoute(app: FastifyInstance): void {
+function failedWorkRoutes(app: FastifyInstance): void {
+  app.get<{ Params: ConsumerParams; Querystring: { limit?: number } }>(
+    `${path}/work`,
+    {
+      schema: {
+        summary: 'Count the instances of a consumer, and list its delayed events',
+        tags,
+        params: consumerParams,
+        querystring: workQuery,
+        response: answers(workSchema),
+      },
+    },
+    async (request, reply) => {
+      const { topic, consumer } = request.params
+      const { limit } = request.query
+      return sendJson(
+        reply,
+        toJson(await logOf(request).describeConsumer(topic, consumer, { limit })),
+      )
+    },
+  )
+  app.post<{ Params: { topic: string }; Body: { id: string; action: DeadLetterAction } }>(
+    '/topics/:topic/settle',
+    {
+      schema: {
+        summary: 'Retry or discard one dead letter',
+        tags,
+        params: topicParams,
+        body: settleLetterBody,
+        response: answers(object({ settled: { type: 'boolean' } })),
+      },
+    },
+    async (request, reply) => {
+      const { id, action } = request.body
+      const settled = await logOf(request).settleDeadLetter(
+        request.params.topic,
+        BigInt(id),
+        action,
+      )
+      return sendJson(reply, toJson({ settled }))
+    },
+  )
   app.post<{ Params: { topic: string }; Body: ReplayOptions }>(
     '/topics/:topic/replay',
     {

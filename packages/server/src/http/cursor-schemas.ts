@@ -54,3 +54,25 @@ export const cursorSchema = object({
   lastDeadLetter: object({ topic: { type: 'string' }, sequence: count }),
   session: count,
 })
+
+export const settleLetterBody = object(
+  { id: idSchema, action: { type: 'string', enum: ['retry', 'discard'] } },
+  ['id', 'action'],
+)
+
+export const workQuery = object({ limit: { type: 'integer', minimum: 0, maximum: 1000 } })
+
+export const workSchema = object({
+  instances: count,
+  delayed: {
+    type: 'array',
+    items: object({
+      topic: { type: 'string' },
+      id: idSchema,
+      sequence: count,
+      attempts: count,
+      nextAttemptAt: { type: 'string', format: 'date-time' },
+      error: { type: 'string' },
+    }),
+  },
+})

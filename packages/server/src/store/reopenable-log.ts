@@ -183,7 +183,7 @@ export class ReopenableLog implements ServedLog {
   #refusal(name: OperationName): GoetheError | undefined {
     const { kind } = operations[name]
     if (kind === 'read') return undefined
-    return kind === 'write' ? this.#options.refusal() : this.#options.appendRefusal()
+    return kind === 'append' ? this.#options.appendRefusal() : this.#options.refusal()
   }
 }
 

@@ -5,6 +5,7 @@ import type {
   CursorApi,
   CursorDescription,
   CursorOptions,
+  DeadLetterAction,
   EventLogApi,
   EventOf,
   EventReader,
@@ -47,6 +48,12 @@ export interface ServedLog extends EventLogApi {
   deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void>
   waitForErasure(options?: OwnErasureOptions): Promise<void>
   replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult>
+  settleDeadLetter(
+    topic: string,
+    id: bigint,
+    action: DeadLetterAction,
+    within?: OwnReplayOptions['within'],
+  ): Promise<boolean>
 }
 
 /** A reader that can also return the stored blocks unchanged. */

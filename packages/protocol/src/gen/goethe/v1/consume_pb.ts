@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/consume.proto.
  */
 export const file_goethe_v1_consume: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxItoBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSKaAwoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IkkKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAlCCwoJX2RlbGF5X21zIp8BCg9Db25zdW1lUmVzcG9uc2USEAoIaW5zdGFuY2UYASABKAkSJwoKZGVsaXZlcmllcxgCIAMoCzITLmdvZXRoZS52MS5EZWxpdmVyeRIqCgtzZXR0bGVtZW50cxgDIAMoCzIVLmdvZXRoZS52MS5TZXR0bGVtZW50EhQKDGNvdW50c19iZWd1bhgEIAEoCBIPCgdzZWxlY3RzGAUgASgIIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0IjsKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBCJYChJXYWl0Rm9ySWRsZVJlcXVlc3QSKAoIY29uc3VtZXIYASABKAsyFi5nb2V0aGUudjEuQ29uc3VtZU9wZW4SGAoQd2FpdF9mb3JfcmV0cmllcxgCIAEoCCIjChNXYWl0Rm9ySWRsZVJlc3BvbnNlEgwKBGlkbGUYASABKAhiBnByb3RvMw", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxItoBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSKaAwoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IkkKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAlCCwoJX2RlbGF5X21zIp8BCg9Db25zdW1lUmVzcG9uc2USEAoIaW5zdGFuY2UYASABKAkSJwoKZGVsaXZlcmllcxgCIAMoCzITLmdvZXRoZS52MS5EZWxpdmVyeRIqCgtzZXR0bGVtZW50cxgDIAMoCzIVLmdvZXRoZS52MS5TZXR0bGVtZW50EhQKDGNvdW50c19iZWd1bhgEIAEoCBIPCgdzZWxlY3RzGAUgASgIIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0IjsKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBCJYChJXYWl0Rm9ySWRsZVJlcXVlc3QSKAoIY29uc3VtZXIYASABKAsyFi5nb2V0aGUudjEuQ29uc3VtZU9wZW4SGAoQd2FpdF9mb3JfcmV0cmllcxgCIAEoCCIjChNXYWl0Rm9ySWRsZVJlc3BvbnNlEgwKBGlkbGUYASABKAgiagoXU2V0dGxlRGVhZExldHRlclJlcXVlc3QSDQoFdG9waWMYASABKAkSCgoCaWQYAiABKAYSDwoHZGlzY2FyZBgDIAEoCBIjCgZ3aXRoaW4YBCADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3IiKwoYU2V0dGxlRGVhZExldHRlclJlc3BvbnNlEg8KB3NldHRsZWQYASABKAgiWAoXRGVzY3JpYmVDb25zdW1lclJlcXVlc3QSDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSEgoFbGltaXQYAyABKA1IAIgBAUIICgZfbGltaXQiVwoYRGVzY3JpYmVDb25zdW1lclJlc3BvbnNlEhEKCWluc3RhbmNlcxgBIAEoDRIoCgdkZWxheWVkGAIgAygLMhcuZ29ldGhlLnYxLkRlbGF5ZWRFdmVudCKHAQoMRGVsYXllZEV2ZW50Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEEhAKCGF0dGVtcHRzGAQgASgEEhoKEm5leHRfYXR0ZW1wdF9hdF9tcxgFIAEoBBISCgVlcnJvchgGIAEoCUgAiAEBQggKBl9lcnJvcmIGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * The first message has `open`; every message may grant credit and settle deliveries. The last
@@ -527,4 +527,166 @@ export type WaitForIdleResponse = Message<"goethe.v1.WaitForIdleResponse"> & {
  */
 export const WaitForIdleResponseSchema: GenMessage<WaitForIdleResponse> = /*@__PURE__*/
   messageDesc(file_goethe_v1_consume, 10);
+
+/**
+ * @generated from message goethe.v1.SettleDeadLetterRequest
+ */
+export type SettleDeadLetterRequest = Message<"goethe.v1.SettleDeadLetterRequest"> & {
+  /**
+   * The dead-letter topic, and the id that the dead letter has there.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: fixed64 id = 2;
+   */
+  id: bigint;
+
+  /**
+   * False: the consumer gets the event again.
+   *
+   * @generated from field: bool discard = 3;
+   */
+  discard: boolean;
+
+  /**
+   * See ReplayDeadLettersRequest.
+   *
+   * @generated from field: repeated goethe.v1.Selector within = 4;
+   */
+  within: Selector[];
+};
+
+/**
+ * Describes the message goethe.v1.SettleDeadLetterRequest.
+ * Use `create(SettleDeadLetterRequestSchema)` to create a new message.
+ */
+export const SettleDeadLetterRequestSchema: GenMessage<SettleDeadLetterRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 11);
+
+/**
+ * @generated from message goethe.v1.SettleDeadLetterResponse
+ */
+export type SettleDeadLetterResponse = Message<"goethe.v1.SettleDeadLetterResponse"> & {
+  /**
+   * False if it was settled before, or if there is no such dead letter.
+   *
+   * @generated from field: bool settled = 1;
+   */
+  settled: boolean;
+};
+
+/**
+ * Describes the message goethe.v1.SettleDeadLetterResponse.
+ * Use `create(SettleDeadLetterResponseSchema)` to create a new message.
+ */
+export const SettleDeadLetterResponseSchema: GenMessage<SettleDeadLetterResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 12);
+
+/**
+ * @generated from message goethe.v1.DescribeConsumerRequest
+ */
+export type DescribeConsumerRequest = Message<"goethe.v1.DescribeConsumerRequest"> & {
+  /**
+   * See CursorName.
+   *
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: string consumer = 2;
+   */
+  consumer: string;
+
+  /**
+   * Maximum number of delayed events, 0 to 1,000. Default: 100.
+   *
+   * @generated from field: optional uint32 limit = 3;
+   */
+  limit?: number | undefined;
+};
+
+/**
+ * Describes the message goethe.v1.DescribeConsumerRequest.
+ * Use `create(DescribeConsumerRequestSchema)` to create a new message.
+ */
+export const DescribeConsumerRequestSchema: GenMessage<DescribeConsumerRequest> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 13);
+
+/**
+ * @generated from message goethe.v1.DescribeConsumerResponse
+ */
+export type DescribeConsumerResponse = Message<"goethe.v1.DescribeConsumerResponse"> & {
+  /**
+   * Instances that take events now.
+   *
+   * @generated from field: uint32 instances = 1;
+   */
+  instances: number;
+
+  /**
+   * @generated from field: repeated goethe.v1.DelayedEvent delayed = 2;
+   */
+  delayed: DelayedEvent[];
+};
+
+/**
+ * Describes the message goethe.v1.DescribeConsumerResponse.
+ * Use `create(DescribeConsumerResponseSchema)` to create a new message.
+ */
+export const DescribeConsumerResponseSchema: GenMessage<DescribeConsumerResponse> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 14);
+
+/**
+ * An event that waits for a retry.
+ *
+ * @generated from message goethe.v1.DelayedEvent
+ */
+export type DelayedEvent = Message<"goethe.v1.DelayedEvent"> & {
+  /**
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * @generated from field: fixed64 id = 2;
+   */
+  id: bigint;
+
+  /**
+   * @generated from field: uint64 sequence = 3;
+   */
+  sequence: bigint;
+
+  /**
+   * Deliveries so far.
+   *
+   * @generated from field: uint64 attempts = 4;
+   */
+  attempts: bigint;
+
+  /**
+   * UNIX milliseconds.
+   *
+   * @generated from field: uint64 next_attempt_at_ms = 5;
+   */
+  nextAttemptAtMs: bigint;
+
+  /**
+   * Missing after a restart or a redaction, and for callers that may not read the topics.
+   *
+   * @generated from field: optional string error = 6;
+   */
+  error?: string | undefined;
+};
+
+/**
+ * Describes the message goethe.v1.DelayedEvent.
+ * Use `create(DelayedEventSchema)` to create a new message.
+ */
+export const DelayedEventSchema: GenMessage<DelayedEvent> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_consume, 15);
 

@@ -1,0 +1,43 @@
+/** Describes a consumer, as `EventLog.describeConsumer` does. */
+import type {
+  ConsumerDescription,
+  DelayedEvent,
+  DescribeConsumerOptions,
+} from '../api/consumer-api.js'
+import type { TopicSelector } from '../api/read-api.js'
+import { withJson } from '../api/result-json.js'
+import { dateOf } from '../clock.js'
+import type { CursorContext } from '../cursor/cursor.js'
+import { delayedEvents } from '../cursor/delayed-events.js'
+import { ReadBudget, endsCount } from '../cursor/read-budget.js'
+import { isGoetheError } from '../errors.js'
+import { isRedacted } from '../format/redaction-mark.js'
+import { listedLagStepsMax } from '../limits.js'
+import type { ConsumerGroups } from './consumer-groups.js'
+import { checkDescribeConsumer } from './consumer-options.js'
+
+export async function describeConsumer(
+  context: CursorContext,
+  groups: ConsumerGroups,
+  selector: TopicSelector,
+  consumer: string,
+  options?: DescribeConsumerOptions,
+): Promise<ConsumerDescription> {
+  const { topics, limit } = checkDescribeConsumer(selector, consumer, options)
+  const name = `${topics.name}:${consumer}`
+  const record = limit === 0 ? undefined : await context.cursors.read(topics.name, consumer)
+  const budget = new ReadBudget(context, listedLagStepsMax)
+  const found = record ? delayedEvents(budget.context, topics, consumer, record) : []
+  const delayed: DelayedEvent[] = []
+  try {
+    for await (const { event, attempts, dueAt } of found) {
+      const { topic, id, sequence } = event
+      const error = isRedacted(event.attributes) ? undefined : groups.errors.of(name, id, attempts)
+      const one = { topic, id, sequence, attempts, nextAttemptAt: dateOf(dueAt) }
+      if (delayed.push(error === undefined ? one : { ...one, error }) === limit) break
+    }
+  } catch (error) {
+    if (!endsCount(error) || isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+  }
+  return withJson({ instances: groups.instancesOf(name), delayed })
+}
