@@ -11,7 +11,7 @@ for await (const delivery of mailer) {
 
 //#region
 for await (const event of log.read('mails-failed')) {
-  const { topic, consumer, error } = /** @type {any} */ (event.metadata).deadLetter
+  const { topic, consumer, error } = event.metadata?.deadLetter ?? {}
   console.log(`${consumer} gave up an event of ${topic}: ${error}`)
   //=> mailer gave up an event of mails: no such address
 }

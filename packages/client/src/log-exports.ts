@@ -1,5 +1,5 @@
 /** Errors and types that programs use with a client, so that one import is enough. */
-export { ArgumentError, GoetheError, LogEvent, isGoetheError } from '@goethe/core'
+export { ArgumentError, GoetheError, LogEvent, PermanentError, isGoetheError } from '@goethe/core'
 export type {
   AbortSignalLike,
   AppendAllOptions,

@@ -1,5 +1,6 @@
 /** What the list of cursors says about events that wait for a retry, and about those that were given up. */
 import type { EventLogApi } from '../src/api/api.js'
+import { PermanentError } from '../src/consumer/permanent-error.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { iterate, nextOf, numbered } from './support.js'
@@ -55,6 +56,38 @@ export function failedWorkTests({ group, test }: Suite): void {
       }
       assertEqual(again, [1, 3, 4])
       assertEqual(await workOf(log, 'mailer'), { lag: 0, retrying: 0, failed: 0 })
+    })
+
+    test('a PermanentError of any copy of the package makes a dead letter at once', async ({
+      log,
+    }) => {
+      await log.append('mails', numbered('m', 3))
+      const ofCopy = Object.assign(new Error('b'), { [Symbol.for('goethe.PermanentError')]: true })
+      const errors = [new PermanentError('a'), ofCopy, new Error('c')]
+      const consumer = log.consumer('mails', 'mailer', { maxAttempts: 2, deadLetter: 'dead' })
+      const running = consumer.run(({ sequence }) => Promise.reject(errors[sequence - 1]!), {
+        onError: () => undefined,
+      })
+      await consumer.idle({ waitForRetries: true })
+      await consumer.close()
+      await running
+      const origins = (await log.read('dead').toArray()).map(
+        ({ metadata }) => metadata!.deadLetter!,
+      )
+      assertEqual(origins.map(({ attempts, error }) => `${attempts} ${error}`).sort(), [
+        '1 Error: b',
+        '1 PermanentError: a',
+        '2 Error: c',
+      ])
+    })
+
+    test('a PermanentError drops no event of a consumer without dead letters', async ({ log }) => {
+      await log.append('mails', 'one')
+      const consumer = log.consumer('mails', 'mailer')
+      const deliveries = iterate(consumer)
+      await (await nextOf(deliveries)).nack({ error: new PermanentError('a') })
+      assertEqual((await nextOf(deliveries)).attempt, 2)
+      await consumer.close()
     })
 
     for (const topics of ['mails', '*']) {

@@ -150,6 +150,7 @@ export { type Remains, type Remnant, isLogEntry } from './repair/remains.js'
 export type { LostEvents, RepairNote, RepairReport } from './repair/repair-report.js'
 export { writtenOncePrefixes } from './store/keyspace.js'
 export { checkReport, projectionStates } from './arguments/projection-report.js'
+export { isPermanent } from './consumer/permanent-error.js'
 export { textOfError } from './consumer/dead-letter.js'
 export { waitingPrefixes } from './store/waiting-entries.js'
 export {

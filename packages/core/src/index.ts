@@ -76,6 +76,7 @@ export type {
   ReplayOptions,
   ReplayResult,
 } from './api/dead-letter-api.js'
+export { PermanentError } from './consumer/permanent-error.js'
 export type {
   DecideOptions,
   DecideResult,

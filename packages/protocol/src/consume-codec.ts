@@ -31,13 +31,14 @@ const fields = {
     awaited: 0x40,
     busy: 0x4a,
   },
-  nack: { number: 0x08, delayMs: 0x10, error: 0x1a },
+  nack: { number: 0x08, delayMs: 0x10, error: 0x1a, permanent: 0x20 },
   response: {
     instance: 0x0a,
     deliveries: 0x12,
     settlements: 0x1a,
     countsBegun: 0x20,
     selects: 0x28,
+    knowsPermanent: 0x30,
   },
   delivery: {
     number: 0x08,
@@ -75,6 +76,7 @@ interface SentNack {
   delayMs: number | undefined
   /** Why the attempt failed. */
   error?: string | undefined
+  permanent?: boolean | undefined
 }
 
 /** A Delivery. */
@@ -105,6 +107,7 @@ export interface ConsumeReport {
   countsBegun?: boolean | undefined
   /** True if the server knows the query and the order that the program wants. */
   selects?: boolean | undefined
+  knowsPermanent?: boolean | undefined
 }
 
 const names = new NameCache()
@@ -116,11 +119,12 @@ export function encodeConsumeCommand(command: ConsumeCommand): Uint8Array {
   }
   if (command.credit > 0) writer.tag(2, WireType.Varint).uint32(command.credit)
   packed(writer, 3, command.acks)
-  for (const { number, delayMs, error } of command.nacks) {
+  for (const { number, delayMs, error, permanent } of command.nacks) {
     writer.tag(4, WireType.LengthDelimited).fork()
     writer.tag(1, WireType.Varint).uint64(number)
     if (delayMs !== undefined) writer.tag(2, WireType.Varint).uint64(delayMs)
     if (error !== undefined) writer.tag(3, WireType.LengthDelimited).string(error)
+    if (permanent === true) writer.tag(4, WireType.Varint).bool(true)
     writer.join()
   }
   packed(writer, 5, command.extends)
@@ -183,6 +187,7 @@ function readNack(reader: MessageReader): SentNack {
     if (tag === fields.nack.number) nack.number = reader.varint()
     else if (tag === fields.nack.delayMs) nack.delayMs = reader.varint()
     else if (tag === fields.nack.error) nack.error = reader.string()
+    else if (tag === fields.nack.permanent) nack.permanent = reader.varint() !== 0
     else reader.skip(tag)
   }
   reader.leave(outer)
@@ -198,6 +203,7 @@ export function encodeConsumeReport(report: ConsumeReport): Uint8Array {
   for (const { length } of settlements) size += bytesFieldSize(length)
   if (report.countsBegun === true) size += varintFieldSize(1)
   if (report.selects === true) size += varintFieldSize(1)
+  if (report.knowsPermanent === true) size += varintFieldSize(1)
   const writer = new MessageWriter(size)
   if (instance.length > 0) writer.bytesField(fields.response.instance, instance)
   for (const [index, delivery] of report.deliveries.entries()) {
@@ -207,6 +213,7 @@ export function encodeConsumeReport(report: ConsumeReport): Uint8Array {
   for (const bytes of settlements) writer.bytesField(fields.response.settlements, bytes)
   if (report.countsBegun === true) writer.varintField(fields.response.countsBegun, 1)
   if (report.selects === true) writer.varintField(fields.response.selects, 1)
+  if (report.knowsPermanent === true) writer.varintField(fields.response.knowsPermanent, 1)
   return writer.bytes
 }
 
@@ -253,6 +260,7 @@ export function decodeConsumeReport(bytes: Uint8Array): ConsumeReport {
     settlements: [],
     countsBegun: undefined,
     selects: undefined,
+    knowsPermanent: undefined,
   }
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.response.instance) report.instance = reader.string()
@@ -260,6 +268,7 @@ export function decodeConsumeReport(bytes: Uint8Array): ConsumeReport {
     else if (tag === fields.response.settlements) report.settlements.push(readSettlement(reader))
     else if (tag === fields.response.countsBegun) report.countsBegun = reader.varint() !== 0
     else if (tag === fields.response.selects) report.selects = reader.varint() !== 0
+    else if (tag === fields.response.knowsPermanent) report.knowsPermanent = reader.varint() !== 0
     else reader.skip(tag)
   }
   return report

@@ -1,5 +1,5 @@
 import { type Delivery, GoetheError, type LogEvent, type NackOptions } from '@goethe/core'
-import { checkNack, textOfError } from '@goethe/core/contract'
+import { checkNack, isPermanent, textOfError } from '@goethe/core/contract'
 import { isPassing } from '../connection/error-kinds.js'
 import type { BusyDeliveries } from './busy-deliveries.js'
 
@@ -10,6 +10,7 @@ export type SettlingAction =
       readonly action: 'nack'
       readonly delayMs: number | undefined
       readonly error: string | undefined
+      readonly permanent: true | undefined
     }
 
 /** The state of a delivery from a server, for both clients. A subclass sends its actions. */
@@ -25,7 +26,8 @@ export abstract class DeliveryShell implements Delivery {
   readonly nack = async (options: NackOptions = {}): Promise<void> => {
     checkNack(options)
     const { delayMs } = options
-    await this.#settle({ action: 'nack', delayMs, error: textOfError(options.error) })
+    const permanent = isPermanent(options) || undefined
+    await this.#settle({ action: 'nack', delayMs, error: textOfError(options.error), permanent })
   }
   readonly extend = (): void => {
     this.#busy?.renew(this)

@@ -81,6 +81,7 @@ export class RemoteConsumer extends ConsumerShell {
   #begun = 0
   /** False for an old server, whose timeouts start when it sends a delivery. */
   #countsBegun = true
+  #knowsPermanent = false
   /** Deliveries that the program gets once the server was told. */
   readonly #arriving = new Set<RemoteDelivery>()
   #failure: Error | undefined
@@ -125,6 +126,7 @@ export class RemoteConsumer extends ConsumerShell {
     this.#stream = this.#newStream()
     this.#deliveryContext = {
       message: () => this.#stream.message(),
+      knowsPermanent: () => this.#knowsPermanent,
       awaitAnswer: () => {
         this.#watchAnswers()
         return connection.options.nowMs()
@@ -282,13 +284,15 @@ export class RemoteConsumer extends ConsumerShell {
     return consumeOpen({ endsWithLog, ...place, ...known }, this.#options, this.serverTimeoutMs)
   }
 
-  #onReport({ instance, deliveries, settlements, countsBegun, selects }: ConsumeReport): void {
+  #onReport(report: ConsumeReport): void {
+    const { instance, deliveries, settlements, countsBegun, selects } = report
     if (instance !== '') {
       if (this.#selects && selects !== true) {
         this.#fail(unknownToServer("the options 'match' and 'orderBy' of consumers"))
         return
       }
       this.#countsBegun = countsBegun === true
+      this.#knowsPermanent = report.knowsPermanent === true
       if (instance !== this.#instance) this.#beginInstance(instance)
       this.#stream.attach()
     }

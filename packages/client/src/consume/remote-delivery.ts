@@ -1,5 +1,5 @@
 import { type GoetheError, LogEvent } from '@goethe/core'
-import type { ConsumeCommand, SentDelivery } from '@goethe/protocol'
+import { type ConsumeCommand, type SentDelivery, unknownToServer } from '@goethe/protocol'
 import { DeliveryShell, type SettlingAction } from './delivery-shell.js'
 
 /** How the deliveries of an instance send their commands. */
@@ -8,6 +8,7 @@ export interface DeliveryContext {
   message(): ConsumeCommand
   /** Records that an ack or nack now waits for its answer; returns the time in milliseconds. */
   awaitAnswer(): number
+  knowsPermanent(): boolean
 }
 
 /** A delivery over gRPC. */
@@ -63,7 +64,7 @@ export class RemoteDelivery extends DeliveryShell {
     if (last === undefined) return
     if (last === 'extend') extensions.push(number)
     else if (last.action === 'ack') acks.push(number)
-    else nacks.push({ number, delayMs: last.delayMs, error: last.error })
+    else nacks.push({ number, delayMs: last.delayMs, error: last.error, permanent: last.permanent })
   }
 
   /** Records the server's answer, or that none will arrive. */
@@ -78,12 +79,16 @@ export class RemoteDelivery extends DeliveryShell {
 
   protected sendSettlement(action: SettlingAction): Promise<void> {
     this.#lastAction = action
-    return new Promise((resolve, reject) => {
+    const stored = new Promise<void>((resolve, reject) => {
       this.#resolve = resolve
       this.#reject = reject
       this.#askedAt = this.#context.awaitAnswer()
       this.addTo(this.#context.message())
     })
+    if (action.action === 'ack' || !action.permanent || this.#context.knowsPermanent())
+      return stored
+    // The server has stored a usual nack.
+    return stored.then(() => Promise.reject(unknownToServer('PermanentError')))
   }
 
   protected sendExtension(): void {

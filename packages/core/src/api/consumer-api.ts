@@ -152,6 +152,8 @@ export interface NackOptions {
   delayMs?: number | undefined
   /** Why the attempt failed: an error or a text, which a dead letter keeps. Default: none. */
   error?: unknown
+  /** Makes the event a dead letter at once, if the consumer has `deadLetter`. Default: true for a `PermanentError`. */
+  permanent?: boolean | undefined
 }
 
 export interface DescribeConsumerOptions {

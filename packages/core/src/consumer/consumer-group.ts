@@ -233,11 +233,11 @@ export class ConsumerGroup {
   }
 
   /** The default delay depends on the number of attempts. */
-  async nack(held: Held, { delayMs, error }: NackOptions): Promise<void> {
+  async nack(held: Held, { delayMs, error, permanent }: NackOptions): Promise<void> {
     if (held.outcome === 'lost') throw this.#lost(held)
     if (held.outcome !== undefined) return held.outcome
     this.begin(held)
-    await this.#giveBack(held, delayMs ?? retryDelayOf(held), textOfError(error))
+    await this.#giveBack(held, delayMs ?? retryDelayOf(held), textOfError(error), permanent)
     this.#dispatcher.serve()
   }
 
@@ -395,14 +395,14 @@ export class ConsumerGroup {
    * Schedules a retry after a delay, or moves the event to the dead-letter topic if its attempts
    * are used up.
    */
-  async #giveBack(held: Held, delayMs: number, error: string | undefined): Promise<void> {
+  async #giveBack(held: Held, delayMs: number, error?: string, isLast = false): Promise<void> {
     const { task, attempt, instance } = held
     held.outcome = 'lost'
     this.#unsettled.release(held)
     const { maxAttempts, deadLetter } = instance.options
     // The error may quote what the program has received.
     const why = held.isRedacted ? undefined : error
-    if (deadLetter !== undefined && attempt >= maxAttempts) {
+    if (deadLetter !== undefined && (isLast || attempt >= maxAttempts)) {
       await this.#bury(held, deadLetter, attempt, why)
       return
     }

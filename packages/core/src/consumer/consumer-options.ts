@@ -1,5 +1,5 @@
 import type { ConsumerOptions, DescribeConsumerOptions, NackOptions } from '../api/consumer-api.js'
-import { checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
+import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { type CursorTopics, checkCursorTopics } from '../arguments/cursor-topics.js'
 import { checkLabel } from '../arguments/event-label.js'
 import { checkQuery } from '../arguments/event-query.js'
@@ -94,7 +94,8 @@ function checkOrder(name: string): void {
 
 /** Throws ArgumentError for invalid options of `nack`. */
 export function checkNack(options: NackOptions): void {
-  checkOptions(options, ['delayMs', 'error'])
+  checkOptions(options, ['delayMs', 'error', 'permanent'])
+  checkBoolean('permanent', options.permanent)
   checkNumber('delayMs', options.delayMs, { default: 0, min: 0 })
 }
 

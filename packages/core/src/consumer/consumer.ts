@@ -13,6 +13,7 @@ import {
 } from './group-instance.js'
 import type { Attendance } from './handover.js'
 import { IdleWatcher, type WatchedConsumer } from './idle-watcher.js'
+import { isPermanent } from './permanent-error.js'
 import type { RunningHandlers } from './running-handlers.js'
 import { ownEvents } from '../format/own-events.js'
 import type { LogEvent } from '../api/log-event.js'
@@ -206,7 +207,7 @@ class GroupDelivery implements OwnDelivery {
   readonly ack = (): Promise<void> => this.#group.ack(this.#held)
   readonly nack = async (options: NackOptions = {}): Promise<void> => {
     checkNack(options)
-    await this.#group.nack(this.#held, options)
+    await this.#group.nack(this.#held, { ...options, permanent: isPermanent(options) })
   }
   readonly extend = (): void => {
     this.#group.extend(this.#held)

@@ -103,6 +103,7 @@ export class StreamedConsumer {
     this.#tellsBegun = tellsBegun
     this.#report.countsBegun = tellsBegun
     this.#report.selects = selects
+    this.#report.knowsPermanent = true
     for (const number of this.#deliveries.after(Number(received))) {
       this.#report.deliveries.push(this.#message(number, this.#deliveries.get(number)!))
     }
@@ -168,8 +169,8 @@ export class StreamedConsumer {
     // Extensions go first, because a command may extend and settle the same delivery.
     for (const number of extensions) this.#extend(number)
     if (acks.length > 0) this.#settle(acks, (delivery) => delivery.ack())
-    for (const { number, delayMs, error } of nacks) {
-      this.#settle([number], (delivery) => delivery.nack({ delayMs, error }))
+    for (const { number, delayMs, error, permanent } of nacks) {
+      this.#settle([number], (delivery) => delivery.nack({ delayMs, error, permanent }))
     }
     this.#deliveries.release(releases)
     this.#credit += credit

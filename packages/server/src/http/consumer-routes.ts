@@ -54,9 +54,10 @@ interface TakeQuery {
 
 interface DeliveriesBody {
   tokens: string[]
-  /** Only for nack, like `error`. */
+  /** Only for nack, like the fields below. */
   delayMs?: number
   error?: string
+  permanent?: boolean
 }
 
 type TakeRequest = FastifyRequest<{ Params: { consumer: string }; Querystring: TakeQuery }>
@@ -246,9 +247,9 @@ function deliveryRoutes(
     'nack',
     'Reject events: they are delivered again, or become dead letters',
     nackBody,
-    ({ delayMs, error }) =>
+    ({ delayMs, error, permanent }) =>
       (consumer, numbers) =>
-        consumer.settle(numbers, (delivery) => delivery.nack({ delayMs, error })),
+        consumer.settle(numbers, (delivery) => delivery.nack({ delayMs, error, permanent })),
   )
   route('extend', 'Restart the timeout of deliveries', tokensBody, () => (consumer, numbers) => {
     return consumer.extend(numbers)

@@ -107,6 +107,10 @@ export const nackBody = object(
       description: 'Time until the events may be delivered again. Default: the delay of retries',
     },
     error: { type: 'string', description: 'Why the attempt failed, for the dead letter' },
+    permanent: {
+      type: 'boolean',
+      description: 'Makes dead letters at once, if the consumer has deadLetter',
+    },
   },
   ['tokens'],
 )
