@@ -113,7 +113,7 @@ export class LocalCluster implements AsyncDisposable {
     const { data, grpcPort, httpPort } = this.#place(name)
     await mkdir(data, { recursive: true })
     const args = await this.#arguments(name, options)
-    const { main, environment = {} } = this.#options
+    const { main, environment = {} } = { ...this.#options, ...options }
     const server = await startServerProcess({ main, data, grpcPort, httpPort, args, environment })
     this.#servers.set(name, server)
     return this.get(name)
@@ -210,7 +210,7 @@ export class LocalCluster implements AsyncDisposable {
       ['--cluster-peer-port', String(peerPort), '--cluster-peers', peers.join(',')],
       ['--cluster-secret-file', secretFile, '--disk-reserve-bytes', '0'],
       ['--cluster-journal-entries', '100'],
-      this.#options.flags ?? [],
+      options.flags ?? this.#options.flags ?? [],
       forward ? [] : ['--no-cluster-forward'],
       alone ? ['--cluster-etcd-key', 'another', '--cluster-min-in-sync', '1'] : [],
     ].flat()
@@ -226,7 +226,7 @@ interface ClusterOptions {
   readonly flags?: readonly string[]
 }
 
-export interface MemberOptions {
+export interface MemberOptions extends Pick<ClusterOptions, 'main' | 'flags'> {
   /** Default: the secret of all members. */
   readonly secret?: string
   /** Whether the member starts a cluster of its own. */
