@@ -10,6 +10,7 @@ import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { Random } from '../../core/tests-support/random.js'
 import { ForgetfulDisk, faults } from '../tests-support/forgetful-disk.js'
 import { segmentsIn } from '../tests-support/stored-files.js'
+import { BusyLoop } from './busy-loop.js'
 import { SegmentLevel, openLog } from './index.js'
 
 let stepMs = 0
@@ -62,12 +63,24 @@ it('appends of one turn of the event loop share a sync, also after many lone one
   expect(log.status().commits).toBe(commits + 1)
 })
 
+it.runIf(process.platform === 'linux')(
+  'a loop of appends waits for no turn that is not due',
+  async () => {
+    await using folder = await tempFolder()
+    await using log = await withLoneAppends(folder.path)
+    const turns = vi.spyOn(BusyLoop.prototype, 'nextTurn')
+    for (let count = 0; count < 20; count++) await log.append('orders', 'Egmont')
+    expect(turns).not.toHaveBeenCalled()
+  },
+)
+
 it("an append does not wait for a program's fake timers", async () => {
   await using folder = await tempFolder()
   await using log = await withLoneAppends(folder.path)
   vi.useFakeTimers({ toFake: ['setImmediate'] })
   syncBuiltinESMExports()
   try {
+    await new Promise((resolve) => process.nextTick(resolve))
     expect((await log.append('orders', 'Egmont')).count).toBe(1)
   } finally {
     vi.useRealTimers()

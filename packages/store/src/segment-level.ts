@@ -315,8 +315,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   /** @internal See `Database.nextTurn`. */
-  nextTurn(): Promise<void> {
-    return this.#loop.nextTurn()
+  nextTurn(wasLone: boolean): Promise<void> | undefined {
+    return wasLone && this.#loop.followsWrite ? this.#loop.dueTurn() : this.#loop.nextTurn()
   }
 
   /** Resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
@@ -427,6 +427,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     if (this.#divert !== undefined || this.#delays.current() !== undefined) return false
     const written = this.status === 'open' ? writeOperations(this, operations) : undefined
     if (written === undefined || !this.#opened().writer.writeInline(written, sync)) return false
+    if (sync) this.#loop.noteWrite()
     reportWrite(this, written)
     return true
   }

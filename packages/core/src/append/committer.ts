@@ -72,6 +72,8 @@ export class Committer {
   /** Resolves with whether the last started commit was written; never rejects. */
   #written: Promise<boolean> = Promise.resolve(true)
   #beginning = false
+  /** True if the last commit had one caller. */
+  #wasLone = false
   #idle: Idle | undefined
   #failure: GoetheError | undefined
   #closed: (() => GoetheError) | undefined
@@ -178,6 +180,7 @@ export class Committer {
       // Each commit costs work on all machines, so a second one starts only if it is large.
       if (this.#underWay.count > 0 && this.#queue.admittedBytes < commitAheadBytesMin) break
       const taken = this.#queue.take()
+      this.#wasLone = taken.length === 1
       this.#preparation.hold()
       // Work that changes more than the ends of topics needs the stored state, so no other commit
       // may be in flight.
@@ -204,7 +207,7 @@ export class Committer {
     const queue = this.#queue
     if (queue.isEmpty || queue.admittedBytes >= gatheredBytesMax || this.#underWay.count > 0)
       return undefined
-    return durability === 'fsync' ? root.nextTurn?.() : root.dueTurn?.()
+    return durability === 'fsync' ? root.nextTurn?.(this.#wasLone) : root.dueTurn?.()
   }
 
   /** Whether the log must read events to decide a condition or a key of the work. */

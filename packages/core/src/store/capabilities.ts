@@ -20,8 +20,11 @@ export interface ImmediateAccess<Operation> {
   partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
   /** Writes a batch at once. After false, the caller writes the same operations with `batch`. */
   writeNow?(operations: readonly Operation[], sync: boolean): boolean
-  /** Resolves after a turn of the event loop. */
-  nextTurn?(): Promise<void>
+  /**
+   * Resolves after a turn of the event loop. `wasLone` says that the last write had one caller. If that caller goes on
+   * at once, as a loop does, it needs only the turns that are due.
+   */
+  nextTurn?(wasLone: boolean): Promise<void> | undefined
   /** Like `nextTurn`. Undefined unless `getNow` and `writeNow` soon need one. */
   dueTurn?(): Promise<void> | undefined
 }
