@@ -511,8 +511,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   async *verifyFiles(): AsyncGenerator<FileProblem, void, undefined> {
     const parts = this.#opened()
     parts.directory.checkDirectory()
-    await parts.upkeep.checkIndex()
-    for await (const problem of verifyFiles(parts)) {
+    for await (const problem of verifyFiles(parts, () => parts.upkeep.checkIndex())) {
       // After a closing, the descriptor may belong to another file.
       parts.directory.pathToInspect()
       // The files of another directory are no damage.

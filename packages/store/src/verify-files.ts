@@ -15,6 +15,7 @@ import { walkReadable } from './walk.js'
 
 export async function* verifyFiles(
   parts: StoreParts,
+  checkIndex: () => Promise<FileProblem | undefined>,
 ): AsyncGenerator<FileProblem, void, undefined> {
   const { directory, segments, writer } = parts
   let isFatal = false
@@ -40,7 +41,7 @@ export async function* verifyFiles(
       yield { file: segment.path, message, isFatal: false }
     }
   }
-  const lost = isWhole ? await lostKeys(parts) : undefined
+  const lost = isWhole ? ((await lostKeys(parts)) ?? (await checkIndex())) : undefined
   if (lost !== undefined) yield lost
 }
 

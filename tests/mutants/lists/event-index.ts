@@ -119,4 +119,13 @@ export const mutants: Mutant[] = [
     tests: ['packages/store/src/event-index/event-index.int.test.ts'],
     title: 'the whole log',
   },
+  {
+    name: 'verify accepts an index with postings of removed events',
+    promise: 'Damage is reported',
+    file: 'packages/store/src/upkeep/compare-index.ts',
+    before: 'derived.count === indexed.count && derived.hash === indexed.hash',
+    after: 'derived.count <= indexed.count',
+    tests: ['packages/store/src/event-index/event-index.int.test.ts'],
+    title: 'compares the removals',
+  },
 ]

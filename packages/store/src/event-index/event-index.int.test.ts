@@ -12,6 +12,7 @@ import { logDatabase } from '../index.js'
 import { Pace } from '../pace.js'
 import { readState, writeState } from '../store-state.js'
 import { DerivedIndex } from './derived-index.js'
+import { RecentPostings } from './recent-postings.js'
 import { RunWriter } from './run-writer.js'
 
 afterEach(() => void vi.restoreAllMocks())
@@ -119,6 +120,27 @@ it('a redaction hides the postings of an earlier run at once', async () => {
   expect(await store.load(7)).toEqual([])
   await store.checkpoint()
   expect(await store.load(7)).toEqual([])
+})
+
+it('verify reports an index that lacks a block', async () => {
+  await using folder = await filled()
+  await using store = await open(folder.path)
+  vi.spyOn(DerivedIndex.prototype, 'note').mockReturnValue()
+  await store.step(3)
+  expect(JSON.stringify(await problemsOf(store.log))).toContain(
+    '156 entries, and the events need 208',
+  )
+})
+
+it.for([true, false])('verify compares the removals of the index; it has them: %s', async (has) => {
+  await using folder = await filled()
+  await using store = await open(folder.path)
+  using _ = holdErasures(store)
+  if (!has) vi.spyOn(RecentPostings.prototype, 'remove').mockReturnValueOnce()
+  await store.log.redact('users', { match: { tags: ['user:7'] }, reason: 'asked' })
+  expect(await problemsOf(store.log)).toHaveLength(has ? 0 : 1)
+  await store.checkpoint()
+  expect(await problemsOf(store.log)).toHaveLength(has ? 0 : 1)
 })
 
 it('a store without an index answers at once, and builds one after its first write', async () => {

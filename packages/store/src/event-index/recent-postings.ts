@@ -101,7 +101,7 @@ export class RecentPostings implements PostingSource {
     }
   }
 
-  /** The postings that no removal here hides, in their order. Nothing may be added any more. */
+  /** The postings that no removal here hides, in their order. */
   sorted(): { words: Uint32Array; offsets: Int32Array } {
     const offsets = new Int32Array(this.#end / postingWords)
     let count = 0

@@ -74,7 +74,7 @@ export function neededRemovals(
 export async function mergeRuns(
   inputs: readonly Run[],
   all: readonly Run[],
-  writer: RunWriter,
+  writer: Pick<RunWriter, 'add' | 'drain'>,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   let readers = inputs.map((run) => new RunReader(run, all.slice(all.indexOf(run) + 1)))
@@ -88,7 +88,7 @@ export async function mergeRuns(
 }
 
 /** Goes on until a reader is drained, or the writer is full. Returns true for the latter. */
-function copySome(readers: readonly RunReader[], writer: RunWriter): boolean {
+function copySome(readers: readonly RunReader[], writer: Pick<RunWriter, 'add'>): boolean {
   for (;;) {
     let next = readers[0]!
     for (let number = 1; number < readers.length; number++) {

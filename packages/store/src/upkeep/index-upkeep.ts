@@ -1,28 +1,27 @@
 /** Builds the index of events if the store has none, and merges its runs. */
 import { setTimeout as delay } from 'node:timers/promises'
+import { Serial } from '@goethe/core/contract'
+import type { FileProblem } from '../damage.js'
 import { postingWords } from '../event-index/posting.js'
 import { IndexDamage } from '../event-index/run-format.js'
 import { runsToMerge, runsToPurge } from '../event-index/run-merges.js'
 import type { Run } from '../event-index/run.js'
 import { freeBytesIn, hasCode } from '../files.js'
 import { IndexView } from '../index-view.js'
-import { successor } from '../keys.js'
 import type { StoreParts } from '../store-parts.js'
 import type { Checkpoints } from './checkpoints.js'
+import { compareIndex } from './compare-index.js'
+import { storedBlocks } from './stored-blocks.js'
 import type { TableChecks } from './table-checks.js'
-
-/** Appends wait while a step of the build reads so many blocks or bytes. */
-const stepBlocksMax = 500
-const stepBytesMax = 1024 * 1024
 
 const closingPostingsMax = 2 ** 18
 
 /** The build waits unless the disk has room for a few more runs. */
 const buildRoomBytes = 16 * 1024 * 1024
 
-const pagesPerCheck = 256
-
 export class IndexUpkeep {
+  readonly #readers = new Serial()
+
   constructor(
     private readonly parts: StoreParts,
     private readonly checkpoints: Checkpoints,
@@ -66,17 +65,9 @@ export class IndexUpkeep {
     }
   }
 
-  /** Reads all runs, and discards the index if one is damaged. */
-  async check(): Promise<void> {
-    const { events } = this.parts
-    for (const run of events.runs) {
-      for (let page = 0; page < run.pages && events.runs.includes(run); page += pagesPerCheck) {
-        this.signal.throwIfAborted()
-        await this.#unlessDamaged(() =>
-          run.readPages(page, Math.min(run.pages - page, pagesPerCheck)),
-        )
-      }
-    }
+  /** Compares the index with the blocks. Discards it if a run is damaged. */
+  check(): Promise<FileProblem | undefined> {
+    return this.#readRuns(() => compareIndex(this.parts, this.signal))
   }
 
   async #merge(
@@ -88,7 +79,7 @@ export class IndexUpkeep {
     await this.#expectRoom(
       runs.reduce((sum, { facts }) => sum + 4 * postingWords * facts.postings, 0),
     )
-    await this.#unlessDamaged(() => events.merge(runs, dropsRemovals, signal))
+    await this.#readRuns(() => events.merge(runs, dropsRemovals, signal))
     await this.checkpoints.store()
     await events.files.sweep()
   }
@@ -100,16 +91,20 @@ export class IndexUpkeep {
       throw new Error('The disk has no room for the index')
   }
 
-  async #unlessDamaged(read: () => Promise<unknown>): Promise<void> {
+  /** A merge closes its runs, so one task reads them at a time. */
+  #readRuns<Result>(read: () => Promise<Result>): Promise<Result | undefined> {
     const { events } = this.parts
-    const { generation } = events
-    try {
-      await read()
-    } catch (error) {
-      if (generation !== events.generation) return
-      if (!(error instanceof IndexDamage) && !hasCode(error, 'EIO')) throw error
-      events.discard()
-    }
+    return this.#readers.run(async () => {
+      const { generation } = events
+      try {
+        return await read()
+      } catch (error) {
+        if (generation !== events.generation) return undefined
+        if (!(error instanceof IndexDamage) && !hasCode(error, 'EIO')) throw error
+        events.discard()
+        return undefined
+      }
+    })
   }
 
   /** Pauses for as long as each step took. The index is then complete if it still has the generation `checked`. */
@@ -133,29 +128,13 @@ export class IndexUpkeep {
 
   /** Indexes the next blocks. Resolves with true if no more follow. */
   async #step(): Promise<boolean> {
-    const { events, values, writer, splitKeys } = this.parts
+    const { events, writer, splitKeys } = this.parts
     const { builtTo, generation } = events
     if (writer.failure !== undefined) throw writer.failure
     if (builtTo === undefined) return true
-    const range = { gt: builtTo, lt: successor(events.prefix), highWaterMarkBytes: stepBytesMax }
-    const reads = new IndexView(this.parts).reads(range)
-    let entries: [Uint8Array, Uint8Array][]
-    let isAtEnd: boolean
-    try {
-      const all = await reads.nextv(stepBlocksMax)
-      let bytes = 0
-      entries = all.filter(([, stored]) => {
-        const fits = bytes < stepBytesMax
-        bytes += values.placeOf(stored)?.length ?? 0
-        return fits
-      })
-      isAtEnd = entries.length === all.length && (await reads.nextv(1)).length === 0
-    } finally {
-      await reads.close()
-    }
-    const blocks = await values.resolve(entries.map(([, stored]) => stored))
+    const { blocks, isAtEnd } = await storedBlocks(this.parts, new IndexView(this.parts), builtTo)
     if ((await splitKeys.arePending()) || generation !== events.generation) return false
-    entries.forEach(([key, stored], at) => events.extend(key, blocks[at]!, values.placeOf(stored)))
+    for (const { key, value, place } of blocks) events.extend(key, value, place)
     return isAtEnd
   }
 }

@@ -1,6 +1,7 @@
 /** Decides when an open store makes checkpoints, frees space, and erases. */
 import { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
+import type { FileProblem } from '../damage.js'
 import type { KeyRange } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'
 import { type StoreState, provenLog } from '../store-state.js'
@@ -125,7 +126,7 @@ export class Upkeep {
     if (this.#parts.events.builtTo !== undefined) this.#buildJob.beginIn(rebuildDelayMs)
   }
 
-  checkIndex(): Promise<void> {
+  checkIndex(): Promise<FileProblem | undefined> {
     return this.#call(() => this.#index.check())
   }
 

@@ -1,0 +1,66 @@
+/** Derives the postings of all stored blocks again, and compares them with the index. Writes go on meanwhile. */
+import type { FileProblem } from '../damage.js'
+import { BlockPostings } from '../event-index/block-postings.js'
+import { PostingSum, sumOf } from '../event-index/posting-sum.js'
+import { IndexView } from '../index-view.js'
+import type { StoreParts } from '../store-parts.js'
+import { storedBlocks } from './stored-blocks.js'
+
+/**
+ * No merge of runs may run meanwhile. An index that differs stays, because it may be the last witness of a block that
+ * LevelDB has lost. Rejects with IndexDamage.
+ */
+export async function compareIndex(
+  parts: StoreParts,
+  signal: AbortSignal,
+): Promise<FileProblem | undefined> {
+  const { events, segments, splitKeys, writer } = parts
+  const { repairs } = splitKeys
+  const generation = segments.readers.enter()
+  let view: IndexView | undefined
+  try {
+    const { summing } = await writer.exclusively(async () => {
+      // After a failure, LevelDB may lack the last groups.
+      if (events.builtTo === undefined && writer.failure === undefined)
+        view = new IndexView(parts).frozen()
+      return { summing: sumOf(events.sources, signal) }
+    })
+    const indexed = await summing
+    if (view === undefined || indexed.hasUnknownTags) return undefined
+    const derived = await sumOfBlocks(parts, view, signal)
+    // The log reports a damaged block itself.
+    if (derived.hasUnknownTags) return undefined
+    if (derived.count === indexed.count && derived.hash === indexed.hash) return undefined
+    // The snapshot may have shown an old version of a key.
+    if ((await splitKeys.arePending()) || splitKeys.repairs !== repairs) return undefined
+    const message =
+      `The index of events in ${segments.directory} does not match the stored events: ` +
+      `it has ${indexed.count} entries, and the events need ${derived.count}`
+    return { file: segments.directory, message, isFatal: false }
+  } finally {
+    segments.readers.leave(generation)
+    await view?.close()
+  }
+}
+
+async function sumOfBlocks(
+  parts: StoreParts,
+  view: IndexView,
+  signal: AbortSignal,
+): Promise<PostingSum> {
+  const { events } = parts
+  const sum = new PostingSum()
+  const postings = new BlockPostings(events.hashes)
+  const add = (posting: Uint32Array): void => sum.add(posting, 0)
+  for (let after: Uint8Array = events.prefix; ;) {
+    signal.throwIfAborted()
+    const { blocks, isAtEnd } = await storedBlocks(parts, view, after)
+    for (const { key, value, place } of blocks) {
+      after = key
+      if (!events.isBlockKey(key)) continue
+      postings.nameOf(key, events.prefix.length)
+      postings.derive(value, place, add)
+    }
+    if (isAtEnd) return sum
+  }
+}
