@@ -71,12 +71,15 @@ export class Basis<State> {
   /** Makes a state without a version, from the nearest member. That is the fastest way for few events. */
   async load(): Promise<void> {
     const reader = this.#firstReader
-    const isRemote = this.#feed === undefined
+    const remote = this.#feed ? undefined : KeptStates.of(this.#log, undefined, this.#options.clock)
     this.#mark = this.#feed?.mark() ?? 0
-    const isShort = await eachEvent(reader, this.#begin(), isRemote)
+    const isShort =
+      !remote?.isLong(this.key) && (await eachEvent(reader, this.#begin(), remote !== undefined))
     // Without a version, `confirm` would have to read a long history twice.
-    if (isRemote && !isShort) await this.#foldAll()
-    else if (!this.#isWhole(reader, isShort) && !(await this.#hasHead(reader)))
+    if (remote !== undefined && !isShort) {
+      await this.#foldAll()
+      remote.noteCount(this.key, this.#tally.place.count)
+    } else if (!this.#isWhole(reader, isShort) && !(await this.#hasHead(reader)))
       await this.#foldAll(2)
   }
 

@@ -307,3 +307,12 @@ describe('a decision with a key', () => {
     })
   })
 })
+
+test('a client that knows a history to be long reads it once', async () => {
+  await log.append('long', new Array(2100).fill('x'))
+  const [remote, all] = [client(), { ...plain, match: undefined }]
+  await decide(remote, 'long', all, () => [])
+  const read = vi.spyOn(log, 'read')
+  await decide(remote, 'long', all, () => [])
+  expect(read).toHaveBeenCalledOnce()
+})

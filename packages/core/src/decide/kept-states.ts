@@ -2,7 +2,7 @@
 import type { FoldOptions } from '../api/decision-api.js'
 import { type CheckedTopics, readsTopic } from '../arguments/position.js'
 import { type Clock, systemClock } from '../clock.js'
-import { keptBytesMax, keptStatesMax, keptSweepMs } from '../limits.js'
+import { heldEventsMax, keptBytesMax, keptStatesMax, keptSweepMs } from '../limits.js'
 import type { RemovalFeed } from '../read/reader.js'
 import { copyState } from './state-copy.js'
 import type { Start } from './tally.js'
@@ -22,6 +22,7 @@ export class KeptStates {
   readonly #states = new Map<string, Kept>()
   readonly #views = new WeakMap<object, number>()
   readonly #sources = new Map<string, number>()
+  readonly #longQueries = new Set<string>()
   readonly #isEmbedded: boolean
   readonly #clock: Clock
   #lastNumber = 0
@@ -77,6 +78,17 @@ export class KeptStates {
   delete(key: string): void {
     this.#bytes -= this.#states.get(key)?.bytes ?? 0
     this.#states.delete(key)
+  }
+
+  /** Whether a query without a kept state had too many events for one short read, the last time. */
+  isLong(query: string): boolean {
+    return this.#longQueries.size > 0 && this.#longQueries.has(query)
+  }
+
+  noteCount(query: string, count: number): void {
+    if (this.#longQueries.size >= keptStatesMax) this.#longQueries.clear()
+    if (count > heldEventsMax) this.#longQueries.add(query)
+    else this.#longQueries.delete(query)
   }
 
   noteRemoval(topic: string, isErasure: boolean): void {
