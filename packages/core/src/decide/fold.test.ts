@@ -77,6 +77,12 @@ describe('a kept state', () => {
     expect(await textOf(log, { evolve })).toBe('abcd')
   })
 
+  test('serves several calls at once', async () => {
+    await textOf(log)
+    await log.append('ledger', entry('c'))
+    expect(await Promise.all([textOf(log), textOf(log)])).toEqual(['abc', 'abc'])
+  })
+
   test('belongs to one definition, query and wrapper', async () => {
     await textOf(log)
     expect(await textOf(log, { evolve: () => ['other'] })).toBe('other')

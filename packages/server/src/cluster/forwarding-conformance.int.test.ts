@@ -26,7 +26,7 @@ const needsOwnLog = /a time of its own|a position between events|before a time|G
 
 const cases = collected.tests.filter(
   ({ title }) =>
-    /^a follower > (append|expect|producer|unless|condition|decide|attrib|cursor|trim|delete|redact|projections|a list of topics)/.test(
+    /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|projections|a list of topics)/.test(
       title,
     ) && !needsOwnLog.test(title),
 )
