@@ -414,6 +414,9 @@ importers:
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
+      acorn:
+        specifier: 8.19.0
+        version: 8.19.0
       memory-level:
         specifier: 3.1.0
         version: 3.1.0
@@ -484,6 +487,9 @@ importers:
       '@goethe/directory-lock':
         specifier: workspace:^
         version: link:../directory-lock
+      '@noble/hashes':
+        specifier: ^2.5.1
+        version: 2.5.1
       abstract-level:
         specifier: ^3.1.1
         version: 3.1.1
@@ -825,6 +831,9 @@ importers:
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
+      acorn:
+        specifier: 8.19.0
+        version: 8.19.0
       esbuild:
         specifier: 0.27.7
         version: 0.27.7
@@ -1519,6 +1528,10 @@ packages:
 
   '@neon-rs/load@0.0.4':
     resolution: {integrity: sha512-kTPhdZyTQxB+2wpiRcFWrDcejc4JI6tkPuS7UZCG4l6Zvc5kU/gGQ/ozvHTh1XR5tS+UlfAfGuPajjzQjCiHCw==}
+
+  '@noble/hashes@2.5.1':
+    resolution: {integrity: sha512-mhnBGOEFngMqupzVZ3fN0kiDrb5SMM9mXnG3FE4FlUSR+wRlaUr1P5GGvTc7aaiZfW5ZtDwPMILuy7IyNpIE4g==}
+    engines: {node: '>= 20.19.0'}
 
   '@nodelib/fs.scandir@2.1.5':
     resolution: {integrity: sha512-vq24Bq3ym5HEQm2NKCr3yXDwjc7vTsEThRDnkp2DK9p1uqLR+DHurm/NOTo0KG7HYHU7eppKZj3MyqYuMBf62g==}
@@ -5339,6 +5352,8 @@ snapshots:
     optional: true
 
   '@neon-rs/load@0.0.4': {}
+
+  '@noble/hashes@2.5.1': {}
 
   '@nodelib/fs.scandir@2.1.5':
     dependencies:

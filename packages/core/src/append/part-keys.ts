@@ -1,7 +1,7 @@
 /** Turns the idempotency key of a call into the tags that its parts store. */
+import { sha256 } from '@noble/hashes/sha2.js'
 import { queryOf } from '../arguments/event-query.js'
 import { keyTagMarks, storedAttributes } from '../format/key-tags.js'
-import { sha256 } from '../format/sha256.js'
 import { base64 } from '../text/base64.js'
 import { bytesOfText } from '../text/utf8.js'
 import type { AppendPart, KeyContent } from './append-part.js'
