@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import type { Options } from 'tsup'
 import { packageConfig } from '../../scripts/package-config.mjs'
+import { privateNames } from '../../scripts/private-names.mjs'
 
 const web = { web: 'src/web/index.ts' }
 /** Programs get instances of these. The bundler makes them anonymous, so they have the names of their variables. */
@@ -10,12 +11,21 @@ const visibleClasses = [
   'CursorShell',
   'GoetheError',
   'LogEvent',
+  'PermanentError',
   'WaitingEvent',
   'WebClient',
   'WebConsumer',
   'WebDelivery',
   'WebReader',
 ]
+
+/** A page checks and sends queries, but matches no event against them. */
+const noQueryIndex: NonNullable<Options['esbuildPlugins']>[number] = {
+  name: 'no-query-index',
+  setup(build) {
+    build.onLoad({ filter: /query-index\.ts$/ }, () => ({ contents: 'export class QueryIndex {}' }))
+  },
+}
 
 // As a dependency typed-emitter would break the types of consumers with `nodenext`, and install rxjs.
 const index = packageConfig(
@@ -30,25 +40,35 @@ export default (options: Options): Options[] => [
   {
     ...browser(options),
     clean: false,
+    // It leaves out the declarations of fields that have no initial value.
+    tsconfig: 'tsconfig.web.json',
     noExternal: [/^@goethe\/core/],
     minify: 'terser',
-    // The names of functions and visible classes stay, for stack traces and consoles. Checks of arguments and
-    // conversions lose theirs, because their errors say what is wrong. So do predicates and makers of errors.
+    plugins: [privateNames],
+    esbuildPlugins: [noQueryIndex],
+    // Methods and visible classes keep their names, for stack traces and consoles. The source map has the others.
     terserOptions: {
       module: false,
-      compress: { toplevel: true, inline: false, reduce_funcs: false, hoist_funs: true, passes: 2 },
+      ecma: 2020,
+      compress: {
+        toplevel: true,
+        hoist_funs: true,
+        inline: false,
+        reduce_funcs: false,
+        lhs_constants: false,
+        pure_getters: true,
+        passes: 3,
+      },
       mangle: {
         toplevel: true,
-        reserved: visibleClasses,
-        // These belong to `Requests`, which no program sees, or are internal members of consumers.
+        reserved: [...visibleClasses, 'connect'],
+        // No program and no server sees these members.
         properties: {
           regex:
-            /^(assertGoingOn|everAnswered|mayRepeat|onAnswer|onLate|beginIn|lastAction|sendExtension|sendSettlement|comesAgain|serverTimeoutMs|usesRun|closeNow|nextDelivery|waitUntilIdle|handlersEnded|lateEnds)$/,
+            /^(assertGoingOn|everAnswered|mayRepeat|onAnswer|onLate|beginIn|lastAction|sendExtension|sendSettlement|comesAgain|serverTimeoutMs|usesRun|closeNow|nextDelivery|waitUntilIdle|handlersEnded|lateEnds|assertOpen|awaitsServer|bounds|exchange|gathers|giveWay|halves|insist|isOver|keepsOrder|moved|notify|onEnd|onOpen|parser|selector|sinceMs|turnOf|withoutCopiesIn)$/,
         },
       },
       keep_classnames: true,
-      keep_fnames:
-        /^(?!(check|describe|escape|parse|has|may|opens|reads|is(?!GoetheError))[A-Z]|\w+(Of([A-Z\d]|$)|(Error(?<!isGoetheError)|Answer(InTime)?|Argument|Bytes|Json|Ms\d?|Names?|Query|Renamed|Text)$)|(afterSilence|appendRequest|asThrown|atMostBeyond|joined|mapped|nanoseconds|optionsToSchedule|pathPart|plainCopy|remedyFor|selects)$)/,
     },
     esbuildOptions: (build) => {
       // The sources, so that this build needs no other one before it.
@@ -56,6 +76,7 @@ export default (options: Options): Options[] => [
       build.alias = { '@goethe/directory-lock': fileURLToPath(noDirectories) }
       build.minifyWhitespace = true
       build.minifySyntax = true
+      build.pure = ['Date.UTC', 'TextDecoder']
     },
   },
 ]

@@ -1,14 +1,9 @@
 import { ArgumentError } from '../errors.js'
 import { labelBytesMax } from '../limits.js'
 import { describeValue } from './names.js'
+import { bytesOfText } from '../text/utf8.js'
 
-declare class TextEncoder {
-  encode(text: string): Uint8Array
-}
-
-const encoder = new TextEncoder()
-
-const forbidden = /[\u0000-\u001f\u007f-\u009f]|\p{Surrogate}/u
+const forbidden = /[\p{Cc}\p{Surrogate}]/u
 
 /** Throws ArgumentError unless the value is a type or a tag: 1 to 255 bytes of printable text. */
 export function checkLabel(what: string, label: unknown): void {
@@ -41,5 +36,5 @@ function isPlainLabel(label: string): boolean {
 
 /** No character takes more than 3 bytes for each unit of its length. */
 function isLonger(label: string): boolean {
-  return label.length * 3 > labelBytesMax && encoder.encode(label).length > labelBytesMax
+  return label.length * 3 > labelBytesMax && bytesOfText(label).length > labelBytesMax
 }

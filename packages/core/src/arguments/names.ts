@@ -5,8 +5,7 @@ import { bytesOfText } from '../text/utf8.js'
 
 // Forbidden characters: control characters of ASCII and Latin-1, the separator ':', and lone
 // surrogates, which UTF-8 cannot encode.
-const forbidden =
-  /[\u0000-\u001f\u007f-\u009f:]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/
+const forbidden = /[:\p{Cc}\p{Surrogate}]/u
 
 /** The kind of a name, used only in messages. */
 type NameKind = 'topic' | 'consumer' | 'producer id'

@@ -64,7 +64,7 @@ export function textOfBytes(bytes: Uint8Array, from: number, to: number): string
   return String.fromCharCode(...codes)
 }
 
-const repeated = new Array<string>(256).fill('')
+const repeated = /* @__PURE__ */ new Array<string>(256).fill('')
 
 /** Like `textOfBytes`, for the few texts that come again and again, such as types. */
 export function repeatedText(bytes: Uint8Array, from: number, to: number): string {
