@@ -77,6 +77,11 @@ it('the seeds pass that find the faults of an earlier release', async () => {
     'scribble,waitForErasure,exists,keepTags,command,schedule,lists,idle,reports,reload,keys,before'
   await assertPasses(6, 'memory', {
     from: 2,
-    more: ['--only', '2,3,10,33,34,99', '--without', without],
+    more: [
+      '--only',
+      '2,3,10,33,34,99',
+      '--without',
+      `${without},consumerLists,describeConsumer,settleDeadLetter,permanent`,
+    ],
   })
 })

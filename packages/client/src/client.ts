@@ -229,12 +229,12 @@ export class Client extends TypedEventEmitter implements EventLogApi {
     return this.#operate('seek', [topic, position, options])
   }
 
-  cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): RemoteCursor {
+  cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
     if (this.#closing !== undefined) throw closedError()
     return remoteCursor(topics, consumer, options, (cursor) => grpcCursor(this.#connection, cursor))
   }
 
-  consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): RemoteConsumer {
+  consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): RemoteConsumer {
     if (this.#closing !== undefined) throw closedError()
     const remote = new RemoteConsumer(this.#connection, topics, consumer, options, () => {
       this.#consumers.delete(remote)
@@ -293,7 +293,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   describeConsumer(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: DescribeConsumerOptions,
   ): Promise<ConsumerDescription> {

@@ -1,4 +1,4 @@
-import type { CursorApi, CursorOptions, EventReference, TopicSelector } from '@goethe/core'
+import type { CursorApi, CursorOptions, EventReference, ReadTopics } from '@goethe/core'
 import {
   type CheckedCursor,
   CursorShell,
@@ -14,7 +14,7 @@ export interface RemoteCursor extends CursorApi {
 
 /** Creates the cursor of a client. */
 export function remoteCursor(
-  topics: TopicSelector,
+  topics: ReadTopics,
   consumer: string,
   options: CursorOptions | undefined,
   transportOf: (cursor: CheckedCursor) => CursorTransport,

@@ -4,7 +4,7 @@ import { PermanentError } from '../src/consumer/permanent-error.js'
 import { assertArgumentError, assertEqual } from './assert.js'
 import type { Suite } from './suite.js'
 import { iterate, nextOf, numbered } from './support.js'
-import type { TopicSelector } from '../src/api/read-api.js'
+import type { ReadTopics } from '../src/api/read-api.js'
 
 export function failedWorkTests({ group, test }: Suite): void {
   group('failed and delayed work', () => {
@@ -90,6 +90,28 @@ export function failedWorkTests({ group, test }: Suite): void {
       await consumer.close()
     })
 
+    test('a consumer of a list gets these topics, whatever their order in the list', async ({
+      log,
+    }) => {
+      const [a, b] = ['ä'.repeat(127), 'b/'.repeat(127)]
+      for (const topic of [b, 'other', a, b]) await log.append(topic, 'x')
+      await giveUp(log, 'mailer', 1, [a, b])
+      assertEqual(await workOf(log, 'mailer'), { lag: 2, retrying: 0, failed: 1 })
+      await log.replayDeadLetters('dead')
+      assertEqual(await log.cursor([b, a], 'mailer').lag(), 3)
+      const got: string[] = []
+      const consumer = log.consumer([b, a, b], 'mailer')
+      const running = consumer.run(({ topic }) => void got.push(topic))
+      await consumer.idle()
+      await consumer.close()
+      await running
+      assertEqual(got.sort(), [b, b, a])
+      assertEqual((await log.cursor([a, b], 'holder', { hold: true }).read().toArray()).length, 3)
+      assertEqual((await log.trim(a, { before: 2 })).count, 0)
+      assertEqual((await log.trim('other', { before: 2 })).count, 1)
+      await assertArgumentError(async () => log.consumer([a, b, 'c'.repeat(200)], 'mailer'))
+    })
+
     for (const topics of ['mails', '*']) {
       test(`a consumer of '${topics}' lists its delayed events, with errors until a redaction`, async ({
         log,
@@ -154,7 +176,7 @@ async function giveUp(
   log: EventLogApi,
   name: string,
   count: number,
-  topics: TopicSelector = 'mails',
+  topics: ReadTopics = 'mails',
 ): Promise<void> {
   for await (const { nack } of log.consumer(topics, name, {
     maxAttempts: 1,

@@ -55,6 +55,7 @@ export {
   checkCursorTopics,
   describeTopics,
   isOverSeveral,
+  listMark,
   nameOfPrefix,
   topicsOfCursor,
 } from './arguments/cursor-topics.js'

@@ -11,13 +11,13 @@ import type {
   ConsistencyOptions,
   EventReader,
   Position,
-  TopicSelector,
+  ReadTopics,
 } from './api/read-api.js'
 import { checkBoolean, checkOptions, checkSignal } from './arguments/arguments.js'
 import { checkConsistencyOptions } from './arguments/consistency.js'
 import { isOverSeveral } from './arguments/cursor-topics.js'
 import { type CheckedQuery, checkQuery } from './arguments/event-query.js'
-import { type CheckedSelector, checkPosition } from './arguments/position.js'
+import { type CheckedTopics, checkPosition } from './arguments/position.js'
 import { ArgumentError } from './errors.js'
 import { checkLimit } from './read/read-options.js'
 import {
@@ -31,7 +31,7 @@ import {
 export interface CheckedCursor {
   /** The name of its topics, as the log stores it. */
   readonly topic: string
-  readonly selector: CheckedSelector
+  readonly selector: CheckedTopics
   readonly consumer: string
   readonly match: CheckedQuery | undefined
   readonly hold: boolean | undefined
@@ -78,7 +78,7 @@ export class CursorShell implements CursorApi {
 
   /** The caller refuses unknown options, because only servers accept `session`. */
   constructor(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options: OwnCursorOptions | undefined,
     transportOf: (cursor: CheckedCursor) => CursorTransport,

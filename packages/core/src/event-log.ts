@@ -263,12 +263,12 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     return this.#parts.readers.seek(topic, position, options)
   }
 
-  cursor(topics: TopicSelector, consumer: string, options?: OwnCursorOptions): Cursor {
+  cursor(topics: ReadTopics, consumer: string, options?: OwnCursorOptions): Cursor {
     this.#assertOpen()
     return new Cursor(this.#parts.forCursors, topics, consumer, options)
   }
 
-  consumer(selector: TopicSelector, consumer: string, options?: ConsumerOptions): Consumer {
+  consumer(selector: ReadTopics, consumer: string, options?: ConsumerOptions): Consumer {
     this.#assertOpen()
     const { topics, from, ...settings } = checkConsumerOptions(selector, options)
     nameBytes('consumer', consumer)
@@ -381,7 +381,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async describeConsumer(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: DescribeConsumerOptions,
   ): Promise<ConsumerDescription> {

@@ -378,6 +378,9 @@ export const listedTopicsMax = 100
 /** Bytes of the names in a list of topics. Percent-encoded, they must fit into the URL of a request. */
 export const listedTopicBytesMax = 4000
 
+/** Bytes of the name of a cursor over a list of topics, which must fit into the path of a URL. */
+export const listNameBytesMax = 700
+
 /** A waiting event with its tags, metadata and condition. LevelDB rewrites it again and again while it waits. */
 export const waitingBytesMax = 256 * 1024
 

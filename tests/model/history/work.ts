@@ -1,5 +1,5 @@
 /** Judges what the instances of one consumer got. */
-import type { EventQuery, LogEvent, ReplayOptions, TopicSelector } from '@goethe/core'
+import type { EventQuery, LogEvent, ReplayOptions, ReadTopics } from '@goethe/core'
 import { check } from '../check.js'
 import { judgeContent, promiseFor } from './answers.js'
 import type { History } from './history.js'
@@ -8,7 +8,7 @@ import type { Selection, StoredEvent } from './stored-event.js'
 
 interface ConsumerSettings {
   readonly name: string
-  readonly topics: TopicSelector
+  readonly topics: ReadTopics
   /** What all instances want, and what some want. */
   readonly narrow: EventQuery | undefined
   readonly wide: EventQuery | undefined

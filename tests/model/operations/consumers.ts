@@ -4,6 +4,7 @@ import {
   type ConsumerOptions,
   type Delivery,
   type EventLogApi,
+  type ReadTopics,
   isGoetheError,
 } from '@goethe/core'
 import { isBefore } from '../history/span.js'
@@ -26,7 +27,9 @@ export class Consumers {
       const differ = random.chance(0.25)
       return new Work(history, {
         name: `worker-${index}`,
-        topics: choose.topics(),
+        topics: world.without.includes('consumerLists')
+          ? choose.topics()
+          : asNamed(choose.readTopics()),
         narrow: differ ? { types: types.slice(0, 1) } : query,
         wide: differ ? { types: types.slice(0, 2) } : query,
         orderBy: random.pick([undefined, undefined, 'topic', 'course']),
@@ -79,6 +82,7 @@ export class Consumers {
     await world.pause(0.85)
     await watcher.close()
     await looking
+    if (world.without.includes('describeConsumer')) return
     const { delayed } = await world.end(
       world.begin('describeConsumer', name),
       this.#log.describeConsumer(topics, name),
@@ -93,7 +97,8 @@ export class Consumers {
     const { world } = this
     const { random, choose, history } = world
     const share = isOfAll ? 0 : 0.5
-    if (!isOfAll && random.chance(0.5)) await this.#settleOne()
+    if (!isOfAll && !world.without.includes('settleDeadLetter') && random.chance(0.5))
+      await this.#settleOne()
     const options = {
       limit: choose.maybe(share, () => random.int(1, 3)),
       match: choose.maybe(share, () => choose.query()),
@@ -191,7 +196,14 @@ export class Consumers {
       if (decided === 'ack') noted.ack = span
       const answer = async (): Promise<void> => {
         // Errors often quote the data.
-        const call = decided === 'ack' ? delivery.ack() : delivery.nack({ error: event.text() })
+        const call =
+          decided === 'ack'
+            ? delivery.ack()
+            : delivery.nack({
+                error: event.text(),
+                ...(event.sequence % 5 === 0 &&
+                  !this.world.without.includes('permanent') && { permanent: true }),
+              })
         if ((await orCode(call, ...tooLate)) === undefined) span.ended = world.now()
       }
       answers.push(world.attempt('acknowledgement', answer))
@@ -218,4 +230,9 @@ export class Consumers {
       await Promise.all(answers)
     }
   }
+}
+
+/** The consumer of a list with one topic is the consumer of that topic. */
+function asNamed(topics: ReadTopics): ReadTopics {
+  return Array.isArray(topics) && new Set(topics).size === 1 ? (topics[0] as string) : topics
 }

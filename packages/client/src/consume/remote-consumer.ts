@@ -8,7 +8,7 @@ import {
   type AbortSignalLike,
   type ConsumerOptions,
   type Delivery,
-  type TopicSelector,
+  type ReadTopics,
   GoetheError,
 } from '@goethe/core'
 import {
@@ -99,7 +99,7 @@ export class RemoteConsumer extends ConsumerShell {
   /** @internal Use `Client.consumer`. */
   constructor(
     connection: Connection,
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options: ConsumerOptions = {},
     onEnd: () => void = () => undefined,

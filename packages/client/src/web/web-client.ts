@@ -213,12 +213,12 @@ export class WebClient implements WebLogApi {
     return event === null ? undefined : eventOfJson(event)
   }
 
-  cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): RemoteCursor {
+  cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): RemoteCursor {
     this.#assertOpen()
     return remoteCursor(topics, consumer, options, (cursor) => httpCursor(this.#requests, cursor))
   }
 
-  consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): WebConsumer {
+  consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): WebConsumer {
     this.#assertOpen()
     const own = new WebConsumer(this.#requests, topics, consumer, options, () => {
       this.#consumers.delete(own)
@@ -318,7 +318,7 @@ export class WebClient implements WebLogApi {
   }
 
   async describeConsumer(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: DescribeConsumerOptions,
   ): Promise<ConsumerDescription> {

@@ -188,6 +188,7 @@ function hasMoved({ updatedAt }: Cursor): boolean {
 /** `*` and `*:order-` are the names of several topics. */
 function topicsLink(topics: string): JSX.Element | string {
   if (topics === '*') return 'all topics'
+  if (topics.startsWith('*::')) return topics.slice(3).replaceAll(':', ', ')
   if (topics.startsWith('*:')) return `${topics.slice(2)}*`
   return <a href={linkTo(['topics', topics])}>{topics}</a>
 }

@@ -126,12 +126,12 @@ export interface EventLogApi {
    * A consumer's named position in a topic, or in all topics with a prefix, for one
    * reader that resumes where it stopped. Neither the topics nor the consumer need to exist.
    */
-  cursor(topics: TopicSelector, consumer: string, options?: CursorOptions): CursorApi
+  cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): CursorApi
   /**
    * An instance of a consumer of a topic, or of all topics with a prefix. All instances
    * with the same name and topics share the events.
    */
-  consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): ConsumerApi
+  consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi
   /**
    * Gives the events of a dead-letter topic back to the consumers that gave them up, which handle them
    * again, with all their attempts. Nobody else gets them. Each dead letter goes back once, however
@@ -147,7 +147,7 @@ export interface EventLogApi {
   settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean>
   /** Counts the instances of a consumer, and lists its events that wait for a retry. In a cluster, the leader answers. */
   describeConsumer(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: DescribeConsumerOptions,
   ): Promise<ConsumerDescription>

@@ -50,7 +50,7 @@ export interface CursorPosition {
  */
 export interface CursorApi {
   /**
-   * The name of its topics: the topic, '*' for all, or '*:' and the prefix. `log.cursor` accepts it
+   * The name of its topics: the topic, '*' for all, '*:' and the prefix, or '*::a:b' for a list. `log.cursor` accepts it
    * in place of the topics.
    */
   readonly topic: string

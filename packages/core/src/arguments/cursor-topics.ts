@@ -6,23 +6,36 @@
  *     'orders'               orders
  *     '*'                    *
  *     { prefix: 'order-' }   *:order-
+ *     ['b', 'a']             *::a:b
  */
-import type { TopicSelector } from '../api/read-api.js'
-import { type CheckedSelector, checkSelector } from './position.js'
+import type { ReadTopics } from '../api/read-api.js'
+import { ArgumentError } from '../errors.js'
+import { listNameBytesMax } from '../limits.js'
+import { bytesOfText } from '../text/utf8.js'
+import { type CheckedTopics, checkReadTopics, isTopicList } from './position.js'
 
 export interface CursorTopics {
   readonly name: string
-  readonly selector: CheckedSelector
+  readonly selector: CheckedTopics
 }
 
 /** The name of cursors over all topics, and what the other names of several topics start with. */
 export const allTopics = '*'
 const prefixMark = `${allTopics}:`
+export const listMark: string = `${prefixMark}:`
 
 /** Accepts topics as a read does, and the names above. Throws ArgumentError for anything else. */
-export function checkCursorTopics(topics: TopicSelector): CursorTopics {
-  const selector = checkSelector(typeof topics === 'string' ? topicsOfCursor(topics) : topics)
+export function checkCursorTopics(topics: ReadTopics): CursorTopics {
+  const selector = checkReadTopics(typeof topics === 'string' ? topicsOfCursor(topics) : topics)
   if (selector.type === 'topic') return { name: selector.topic, selector }
+  if (selector.type === 'list') {
+    if (selector.topics.length === 1) return checkCursorTopics(selector.topics[0]!)
+    const name = listMark + [...selector.topics].sort().join(':')
+    if (bytesOfText(name).length <= listNameBytesMax) return { name, selector }
+    throw new ArgumentError(
+      `A consumer's list of topics must fit in ${listNameBytesMax} bytes; use { prefix }`,
+    )
+  }
   const { prefix } = selector
   return { name: prefix === '' ? allTopics : nameOfPrefix(prefix), selector }
 }
@@ -38,8 +51,9 @@ export function isOverSeveral(name: string): boolean {
 }
 
 /** The topics of a stored cursor. */
-export function topicsOfCursor(name: string): TopicSelector {
+export function topicsOfCursor(name: string): ReadTopics {
   if (name === allTopics || !isOverSeveral(name)) return name
+  if (name.startsWith(listMark)) return name.slice(listMark.length).split(':')
   return { prefix: name.slice(prefixMark.length) }
 }
 
@@ -47,5 +61,6 @@ export function topicsOfCursor(name: string): TopicSelector {
 export function describeTopics(name: string): string {
   if (name === allTopics) return 'all topics'
   const topics = topicsOfCursor(name)
+  if (isTopicList(topics)) return `topics '${topics.join("', '")}'`
   return typeof topics === 'string' ? `topic '${topics}'` : `topics '${topics.prefix}*'`
 }

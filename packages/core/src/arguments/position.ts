@@ -169,7 +169,8 @@ export function topicsArgument(checked: CheckedTopics): ReadTopics {
 }
 
 /** Whether a valid selector selects the topic. */
-export function selects(topics: TopicSelector, topic: string): boolean {
+export function selects(topics: ReadTopics, topic: string): boolean {
+  if (isTopicList(topics)) return topics.includes(topic)
   if (typeof topics === 'string') return topics === '*' || topics === topic
   return topic.startsWith(topics.prefix)
 }
@@ -187,9 +188,7 @@ export function checkSelector(selector: TopicSelector): CheckedSelector {
     return { type: 'prefix', prefix, matches: (topic) => topic.startsWith(prefix) }
   }
   if (Array.isArray(selector)) {
-    throw new ArgumentError(
-      "Only reads, conditions and projections take a list of topics; use a name, { prefix } or '*'",
-    )
+    throw new ArgumentError("This call takes no list of topics; use a name, { prefix } or '*'")
   }
   throw new ArgumentError(`Topics are a name, { prefix } or '*'; got ${describeValue(selector)}`)
 }

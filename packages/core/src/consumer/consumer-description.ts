@@ -4,7 +4,7 @@ import type {
   DelayedEvent,
   DescribeConsumerOptions,
 } from '../api/consumer-api.js'
-import type { TopicSelector } from '../api/read-api.js'
+import type { ReadTopics } from '../api/read-api.js'
 import { withJson } from '../api/result-json.js'
 import { dateOf } from '../clock.js'
 import type { CursorContext } from '../cursor/cursor.js'
@@ -19,7 +19,7 @@ import { checkDescribeConsumer } from './consumer-options.js'
 export async function describeConsumer(
   context: CursorContext,
   groups: ConsumerGroups,
-  selector: TopicSelector,
+  selector: ReadTopics,
   consumer: string,
   options?: DescribeConsumerOptions,
 ): Promise<ConsumerDescription> {

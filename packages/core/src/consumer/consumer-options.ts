@@ -3,7 +3,7 @@ import { checkBoolean, checkNumber, checkOptions, checkSignal } from '../argumen
 import { type CursorTopics, checkCursorTopics } from '../arguments/cursor-topics.js'
 import { checkLabel } from '../arguments/event-label.js'
 import { checkQuery } from '../arguments/event-query.js'
-import type { TopicSelector } from '../api/read-api.js'
+import type { ReadTopics } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
@@ -24,7 +24,7 @@ export interface CheckedConsumer extends ConsumerSettings {
 
 /** Throws ArgumentError for invalid topics, an unknown option or an invalid value. */
 export function checkConsumerOptions(
-  selector: TopicSelector,
+  selector: ReadTopics,
   options: ConsumerOptions = {},
 ): CheckedConsumer {
   const topics = checkCursorTopics(selector)
@@ -101,7 +101,7 @@ export function checkNack(options: NackOptions): void {
 
 /** Throws ArgumentError for invalid arguments of `describeConsumer`. */
 export function checkDescribeConsumer(
-  selector: TopicSelector,
+  selector: ReadTopics,
   consumer: string,
   options: DescribeConsumerOptions = {},
 ): { topics: CursorTopics; limit: number } {

@@ -13,7 +13,7 @@ import type { GroupCursor } from './group-cursor.js'
 import { Lanes } from './lanes.js'
 import { heldMax, retriesMax } from '../limits.js'
 import type { LogEvent } from '../api/log-event.js'
-import type { CheckedPosition, CheckedSelector } from '../arguments/position.js'
+import type { CheckedPosition, CheckedTopics } from '../arguments/position.js'
 import { isCopyWithin, isOf, originalOf } from '../format/dead-letter-origin.js'
 import type { Task } from './progress.js'
 import { ReplayProgress } from './replay-progress.js'
@@ -27,7 +27,7 @@ export interface DeliverySourceContext {
    * new events, with the last event, whether it matches or not.
    */
   follow(
-    topics: CheckedSelector,
+    topics: CheckedTopics,
     from: CheckedPosition,
     match: CheckedQuery | undefined,
     onCaughtUp: (last: EventReference) => void,
@@ -35,7 +35,7 @@ export interface DeliverySourceContext {
   /** Reads a topic from an id to its present end. */
   readFrom(topic: string, id: bigint): EventReader
   /** Whether the topics have an event after this id that matches. */
-  hasAfter(topics: CheckedSelector, id: bigint, match: CheckedQuery | undefined): Promise<boolean>
+  hasAfter(topics: CheckedTopics, id: bigint, match: CheckedQuery | undefined): Promise<boolean>
   /** Reads the event with this id, if it still exists. */
   readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
 }

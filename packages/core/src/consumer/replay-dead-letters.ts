@@ -201,6 +201,8 @@ function nameOf({ topic, consumer }: ConsumerName): string {
 
 function isWithin(consumer: ConsumerName, within: readonly TopicSelector[] | undefined): boolean {
   const { selector } = checkCursorTopics(consumer.topic)
+  if (selector.type === 'list')
+    return selector.topics.every((topic) => isWithin({ ...consumer, topic }, within))
   return within === undefined || within.some((topics) => covers(topics, selector))
 }
 

@@ -1,6 +1,14 @@
 import type { CursorDescription, CursorsOptions } from '../api/cursor-api.js'
+import type { TopicSelector } from '../api/read-api.js'
+import { selects } from '../arguments/position.js'
 import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
-import { checkCursorTopics, isOverSeveral, nameOfPrefix } from '../arguments/cursor-topics.js'
+import {
+  type CursorTopics,
+  checkCursorTopics,
+  isOverSeveral,
+  listMark,
+  nameOfPrefix,
+} from '../arguments/cursor-topics.js'
 import { dateOf } from '../clock.js'
 import { decodeCursor } from '../format/cursor-entry.js'
 import { type KeyRange, compareBytes, within } from '../store/keyspace.js'
@@ -22,6 +30,8 @@ export interface OwnCursorsOptions extends CursorsOptions {
   prefix?: string | undefined
   /** Lists only cursors over all topics with a prefix, if the prefix starts with this. */
   over?: string | undefined
+  /** Lists only cursors over a list of topics, if each topic is among these. */
+  listsWithin?: readonly TopicSelector[] | undefined
 }
 
 /** What each consumer has given up, by the name of its topics and its own, with a colon between them. */
@@ -34,7 +44,7 @@ export type FailedWork = ReadonlyMap<
 export async function listCursors(
   context: CursorContext,
   failedWork: () => Promise<FailedWork>,
-  { prefix = '', over, ...options }: OwnCursorsOptions = {},
+  { prefix = '', over, listsWithin, ...options }: OwnCursorsOptions = {},
 ): Promise<CursorDescription[]> {
   const { topic, after, limit } = checkCursors(options)
   if (prefix !== '') nameBytes('topic', prefix)
@@ -42,7 +52,9 @@ export async function listCursors(
   const { cursors } = store.keyspaces
   const start = over === undefined ? prefix : nameOfPrefix(over)
   const range: KeyRange =
-    topic === undefined ? cursors.rangeOf(start) : within(cursors.topicPrefix(topic))
+    topic === undefined
+      ? cursors.rangeOf(listsWithin ? listMark : start)
+      : within(cursors.topicPrefix(topic))
   if (after !== undefined) {
     const gt = cursors.nameKey(after.topic, after.consumer)
     // An `after` that lies before the range excludes none of its cursors.
@@ -60,6 +72,7 @@ export async function listCursors(
     // Names of several topics start with '*', as those of single topics may.
     if (topic === undefined ? prefix !== '' && isOverSeveral(of) : of !== topic) continue
     const topics = checkCursorTopics(of)
+    if (listsWithin && !isListWithin(topics, listsWithin)) continue
     const track = trackOf(forLags, topics)
     const record = reading('cursors', key, of, () => decodeCursor(of, value))
     if (record.report !== undefined) continue
@@ -85,6 +98,13 @@ export async function listCursors(
   if (found.length === 0) return found
   const failed = await failedWork()
   return found.map((cursor) => ({ ...cursor, ...failed.get(`${cursor.topic}:${cursor.consumer}`) }))
+}
+
+function isListWithin({ selector }: CursorTopics, allowed: readonly TopicSelector[]): boolean {
+  return (
+    selector.type === 'list' &&
+    selector.topics.every((topic) => allowed.some((one) => selects(one, topic)))
+  )
 }
 
 /** Throws ArgumentError for invalid options of `cursors`. */

@@ -10,7 +10,7 @@ import {
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { selects } from '../arguments/position.js'
 import type { StoreOperation } from '../store/store.js'
-import type { TopicSelector } from '../api/read-api.js'
+import type { ReadTopics } from '../api/read-api.js'
 
 /** An operation of abstract-level's `batch`, on the log's database or on one of its sublevels. */
 export type BatchOperation =
@@ -35,7 +35,7 @@ export interface OwnCursorOptions extends CursorOptions {
 }
 
 /** Throws ArgumentError for invalid topics or an invalid consumer or `hold`. */
-export function checkCursor(topics: TopicSelector, consumer: string, hold: unknown): CursorTopics {
+export function checkCursor(topics: ReadTopics, consumer: string, hold: unknown): CursorTopics {
   const checked = checkCursorTopics(topics)
   nameBytes('consumer', consumer)
   if (hold === undefined || typeof hold === 'boolean') return checked

@@ -6,14 +6,14 @@ import type { EventReference } from '../api/cursor-api.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import type { CursorStore } from './cursor-store.js'
-import type { CheckedPosition, CheckedSelector } from '../arguments/position.js'
+import type { CheckedPosition, CheckedTopics } from '../arguments/position.js'
 import type { TopicStates } from '../state/topic-state.js'
 
 export interface PlacementContext {
   states: TopicStates
   cursors: CursorStore
   /** Finds the event right before a position: all events up to it count as handled. */
-  placeBefore(topics: CheckedSelector, position: CheckedPosition): Promise<EventReference>
+  placeBefore(topics: CheckedTopics, position: CheckedPosition): Promise<EventReference>
 }
 
 /** Returns the cursor's record at its new place. */

@@ -6,7 +6,7 @@
 import type { EventReference } from '../api/cursor-api.js'
 import type { AppendPart } from '../append/append-part.js'
 import type { Committer } from '../append/committer.js'
-import { decodeCursor, encodeCursor, needsLogCursors, newCursor } from '../format/cursor-entry.js'
+import { decodeCursor, encodeCursor, featuresOfCursor, newCursor } from '../format/cursor-entry.js'
 import { type CursorRecord, hasManyRanges } from '../format/cursor-record.js'
 import { cursorStatesMax, queueBytesPerPayload } from '../limits.js'
 import { type LogAccess, incompleteImportError } from '../log-access.js'
@@ -188,6 +188,7 @@ export class CursorStore {
       prepare: async () => {
         states = await Promise.all(names.map(({ topic, consumer }) => this.#load(topic, consumer)))
         const changed = change(states.map(({ record }) => record))
+        for (const [index, { topic }] of states.entries()) this.#checkFormat(topic, changed[index]!)
         for (const [index, state] of states.entries()) state.record = changed[index]!
       },
       operations: () => states.flatMap((state) => this.#put(state)),
@@ -281,16 +282,18 @@ export class CursorStore {
 
   /** Throws the reason why the log cannot store such a record now, if there is one. */
   #checkFormat(topic: string, record: CursorRecord): void {
-    const refusal = needsLogCursors(topic, record) ? this.#format.refusal('attributes') : undefined
-    if (refusal !== undefined) throw refusal
+    for (const feature of featuresOfCursor(topic, record)) {
+      const refusal = this.#format.refusal(feature)
+      if (refusal !== undefined) throw refusal
+    }
   }
 
   #put({ topic, consumer, record }: CursorState): StoreOperation[] {
     const key = this.#key(topic, consumer)
     const hasBits = hasManyRanges(record) && this.#format.refusal('attributes') === undefined
-    const isNew = hasBits || needsLogCursors(topic, record)
+    const features = hasBits ? (['attributes'] as const) : featuresOfCursor(topic, record)
     return [
-      ...(isNew ? this.#format.add('attributes') : []),
+      ...features.flatMap((feature) => this.#format.add(feature)),
       { type: 'put', key, value: encodeCursor(topic, record, hasBits) },
     ]
   }

@@ -4,7 +4,7 @@ import type {
   CursorReadOptions,
   EventReference,
 } from '../api/cursor-api.js'
-import type { ConsistencyOptions, EventReader, Position, TopicSelector } from '../api/read-api.js'
+import type { ConsistencyOptions, EventReader, Position, ReadTopics } from '../api/read-api.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { type Clock, dateOf } from '../clock.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
@@ -59,7 +59,7 @@ export class Cursor implements CursorApi {
   /** @internal */
   constructor(
     context: CursorContext,
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: OwnCursorOptions,
   ) {

@@ -1,7 +1,7 @@
 /** Finds the events that wait for a retry. A record has spans of them, and not each one. */
 import type { LogEvent } from '../api/log-event.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
-import { type CheckedPosition, type CheckedSelector, atMostBeyond } from '../arguments/position.js'
+import { type CheckedPosition, type CheckedTopics, atMostBeyond } from '../arguments/position.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { isCopyWithin, isOf, originalOf } from '../format/dead-letter-origin.js'
 import type { WorkAhead } from '../format/work-ahead.js'
@@ -13,7 +13,7 @@ import { endsCount } from './read-budget.js'
 /** The events to which spans refer. */
 interface Spanned {
   readonly ahead: WorkAhead
-  readonly selector: CheckedSelector
+  readonly selector: CheckedTopics
   readonly firstId: bigint
   /** What the spans have of an event: its id or its sequence. */
   placeOf(event: LogEvent): bigint

@@ -1,5 +1,5 @@
 import type { EventReference } from '../api/cursor-api.js'
-import type { CheckedSelector } from '../arguments/position.js'
+import type { CheckedTopics } from '../arguments/position.js'
 import { GoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { type StoredSpan, type WorkAhead, noWorkAhead } from '../format/work-ahead.js'
@@ -9,9 +9,9 @@ import type { Track, TrackContext } from './track.js'
 /** Cursors over several topics stand at an id. */
 export class LogTrack implements Track {
   readonly #context: TrackContext
-  readonly #selector: CheckedSelector & { type: 'prefix' }
+  readonly #selector: CheckedTopics
 
-  constructor(context: TrackContext, selector: CheckedSelector & { type: 'prefix' }) {
+  constructor(context: TrackContext, selector: CheckedTopics) {
     this.#context = context
     this.#selector = selector
   }

@@ -1,11 +1,12 @@
 /** The values of `cursors` entries: cursors of one topic and cursors over several have different records. */
-import { isOverSeveral } from '../arguments/cursor-topics.js'
+import { isOverSeveral, listMark } from '../arguments/cursor-topics.js'
 import {
   type CursorRecord,
   decodeCursorRecord,
   encodeCursorRecord,
   newCursorRecord,
 } from './cursor-record.js'
+import type { LogFeature } from './features.js'
 import {
   decodeLogCursorRecord,
   encodeLogCursorRecord,
@@ -29,10 +30,16 @@ export function decodeCursor(topics: string, bytes: Uint8Array): CursorRecord {
 }
 
 /** Whether earlier programs cannot read the record of a cursor. */
-export function needsLogCursors(topics: string, { replays, acknowledged }: CursorRecord): boolean {
+function needsLogCursors(topics: string, { replays, acknowledged }: CursorRecord): boolean {
   // Ranges that were read from bits have no ids.
   const hasBits = acknowledged[0]?.toId === 0n
   return isOverSeveral(topics) || replays !== undefined || hasBits
+}
+
+/** The features that a log needs to store a cursor. */
+export function featuresOfCursor(topics: string, record: CursorRecord): LogFeature[] {
+  if (topics.startsWith(listMark)) return ['attributes', 'lists']
+  return needsLogCursors(topics, record) ? ['attributes'] : []
 }
 
 export function newCursor(topics: string): CursorRecord {

@@ -68,6 +68,13 @@ const table = {
     isExported: true,
     isOptional: false,
   },
+  lists: {
+    bit: 128,
+    content: 'cursors over a list of topics',
+    isReplicated: true,
+    isExported: true,
+    isOptional: false,
+  },
 } as const
 
 /** The name of a feature of the stored format. */

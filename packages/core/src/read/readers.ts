@@ -184,9 +184,9 @@ export class Readers {
   }
 
   /** Finds the place right before the first event at or after a position. */
-  async placeBefore(selector: CheckedSelector, position: CheckedPosition): Promise<EventReference> {
+  async placeBefore(selector: CheckedTopics, position: CheckedPosition): Promise<EventReference> {
     if (position.type === 'id') await this.#checkUnit(position)
-    if (selector.type === 'prefix') return { id: this.#idBefore(position), sequence: 0 }
+    if (selector.type !== 'topic') return { id: this.#idBefore(position), sequence: 0 }
     const state = await this.#context.states.load(selector.topic)
     const { lastId, lastSequence, trimmed } = state
     if (position.type === 'start') return trimmed

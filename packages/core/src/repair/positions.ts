@@ -3,7 +3,7 @@ import type { EventReference } from '../api/cursor-api.js'
 import { isOverSeveral, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { selects } from '../arguments/position.js'
 import { Block } from '../format/block.js'
-import { decodeCursor, encodeCursor, needsLogCursors } from '../format/cursor-entry.js'
+import { decodeCursor, encodeCursor, featuresOfCursor } from '../format/cursor-entry.js'
 import { type CursorRecord, newCursorRecord } from '../format/cursor-record.js'
 import { ProducerResults } from '../format/producers.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
@@ -40,11 +40,11 @@ export async function copyCursors(rebuild: Rebuild, gaps: readonly Gap[]): Promi
       ? stored
       : await fitCursor(rebuild, gaps, { topic, name }, stored)
     if (cursor === undefined) continue
-    const isExtended = needsLogCursors(topic, cursor)
-    if (isExtended) features.add('attributes')
+    const needed = featuresOfCursor(topic, cursor)
+    for (const feature of needed) features.add(feature)
     await target.put(
       remnant.key,
-      cursor === stored ? await remnant.read() : encodeCursor(topic, cursor, isExtended),
+      cursor === stored ? await remnant.read() : encodeCursor(topic, cursor, needed.length > 0),
     )
   }
 }

@@ -241,7 +241,7 @@ export interface CheckedMethods<
   seek(topic: string, position: Position, options?: SeekOptions): Promise<Event | undefined>
   /** As `cursor` of the log, with checked events. */
   cursor<const Match extends AnyQuery = AnyQuery>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: WithMatch<
       Parameters<Log['cursor']>[2],
@@ -250,7 +250,7 @@ export interface CheckedMethods<
   ): CheckedCursor<ReturnType<Log['cursor']>, Matching<Event, Match, keyof Schemas>>
   /** As `consumer` of the log, with checked events. */
   consumer<const Match extends AnyQuery = AnyQuery>(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: WithMatch<
       Parameters<Log['consumer']>[2],

@@ -172,12 +172,12 @@ class AuthorizedLog implements ServedLog {
     return this.#log.seek(topic, position, options)
   }
 
-  cursor(topics: TopicSelector, consumer: string, options?: ServedCursorOptions): ServedCursor {
+  cursor(topics: ReadTopics, consumer: string, options?: ServedCursorOptions): ServedCursor {
     this.#checkSelector('consume', checkCursorTopics(topics).selector)
     return this.#log.cursor(topics, consumer, options)
   }
 
-  consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): ServedConsumer {
+  consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ServedConsumer {
     this.#checkSelector('consume', checkCursorTopics(topics).selector)
     const deadLetter = options?.deadLetter
     // The server appends events there in the name of the caller.
@@ -251,7 +251,7 @@ class AuthorizedLog implements ServedLog {
   }
 
   async describeConsumer(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: DescribeConsumerOptions,
   ): Promise<ConsumerDescription> {

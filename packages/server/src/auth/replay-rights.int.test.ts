@@ -40,3 +40,15 @@ test('the errors of delayed events are only for callers that may read the topics
   expect(await errorFor('admin')).toBeUndefined()
   await expect(errorFor('read')).rejects.toMatchObject({ code: 'GOETHE_FORBIDDEN' })
 })
+
+test('a consumer of a list needs the right in each topic', async () => {
+  await using folder = await tempFolder()
+  await using log = await openStore(folder.path, { durability: 'os' })
+  const grants: Grant[] = ['a', 'c*'].map((topics) => ({ topics, rights: ['consume'] }))
+  const restricted = authorized(log, { name: 'worker', grants })
+  await log.cursor(['a', 'b'], 'hidden').seek('end')
+  await restricted.cursor(['a', 'c1'], 'own').seek('end')
+  expect(log.status().features).toContain('lists')
+  expect(() => restricted.consumer('*::a:b', 'hidden')).toThrow("no right to consume 'b'")
+  expect(await restricted.cursors()).toMatchObject([{ topic: '*::a:c1' }])
+})

@@ -4,7 +4,7 @@
  * of the log's lists, until a page is full. Entries between the ranges are never read.
  */
 import type { CursorDescription, OwnCursorsOptions, TopicsOptions } from '@goethe/core'
-import { checkCursors, checkTopics, nameOfPrefix } from '@goethe/core/contract'
+import { checkCursors, checkTopics, listMark, nameOfPrefix } from '@goethe/core/contract'
 import type { ServedLog } from '../store/served-log.js'
 import type { TopicPattern } from '../grants.js'
 
@@ -59,6 +59,10 @@ export async function cursorsWithin(
       if (pattern.prefix === '' || prefix !== '') return [own]
       return [{ pattern: { over: pattern.prefix }, start: nameOfPrefix(pattern.prefix) }, own]
     })
+  if (prefix === '' && ranges.length > 0 && ranges.every(({ start }) => start !== '')) {
+    const listsWithin = patterns.map((one) => ('topic' in one ? one.topic : one))
+    ranges.push({ pattern: { listsWithin }, start: listMark })
+  }
   const key = after && `${after.topic}:${after.consumer}`
   const found: CursorDescription[] = []
   for (const { pattern } of remaining(ranges, key)) {

@@ -1,4 +1,4 @@
-import type { ReadOptions, TopicSelector } from '@goethe/core'
+import type { ReadOptions, ReadTopics } from '@goethe/core'
 import {
   type CheckedCursor,
   type CursorTransport,
@@ -16,7 +16,7 @@ interface ForwardingCursorContext {
   /** Returns the cursor as this member stores it. */
   own(session?: number): ServedCursor
   /** Reads topics from this member. */
-  read(topics: TopicSelector, options: ReadOptions): BlockReader
+  read(topics: ReadTopics, options: ReadOptions): BlockReader
 }
 
 /** Carries the changes of a cursor to the current leader. This member answers its reads. */

@@ -5,8 +5,8 @@ import {
   type AppendOptions,
   type NewEvent,
   type Payload,
+  type ReadTopics,
   type Receipt,
-  type TopicSelector,
   isGoetheError,
   type OwnDeleteOptions,
 } from '@goethe/core'
@@ -81,7 +81,7 @@ export class ForwardingLog extends ReopenableLog {
   }
 
   override cursor(
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options?: ServedCursorOptions,
   ): ServedCursor {

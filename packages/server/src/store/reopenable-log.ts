@@ -18,7 +18,6 @@ import type {
   ReadTopics,
   Receipt,
   ScheduleOptions,
-  TopicSelector,
   TransferResult,
   VerifyOptions,
   VerifyStep,
@@ -131,11 +130,11 @@ export class ReopenableLog implements ServedLog {
     return this.#options.current().read<Shape>(topics, options)
   }
 
-  cursor(topics: TopicSelector, consumer: string, options?: ServedCursorOptions): ServedCursor {
+  cursor(topics: ReadTopics, consumer: string, options?: ServedCursorOptions): ServedCursor {
     return this.#options.current().cursor(topics, consumer, options)
   }
 
-  consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): ServedConsumer {
+  consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ServedConsumer {
     return this.#options.current().consumer(topics, consumer, options)
   }
 

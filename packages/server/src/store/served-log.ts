@@ -23,7 +23,6 @@ import type {
   ReadOptions,
   ReadTopics,
   ReplayResult,
-  TopicSelector,
 } from '@goethe/core'
 import type { Attendance } from '@goethe/core/contract'
 
@@ -42,8 +41,8 @@ export interface ServedLog extends EventLogApi {
     topics: ReadTopics,
     options?: ReadOptions,
   ): BlockReader<EventOf<Shape>>
-  cursor(topics: TopicSelector, consumer: string, options?: ServedCursorOptions): ServedCursor
-  consumer(topics: TopicSelector, consumer: string, options?: ConsumerOptions): ServedConsumer
+  cursor(topics: ReadTopics, consumer: string, options?: ServedCursorOptions): ServedCursor
+  consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ServedConsumer
   cursors(options?: OwnCursorsOptions): Promise<CursorDescription[]>
   deleteTopic(topic: string, options?: OwnDeleteOptions): Promise<void>
   waitForErasure(options?: OwnErasureOptions): Promise<void>

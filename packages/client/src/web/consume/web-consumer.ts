@@ -6,7 +6,7 @@ import {
   type AbortSignalLike,
   type ConsumerOptions,
   type Delivery,
-  type TopicSelector,
+  type ReadTopics,
   GoetheError,
 } from '@goethe/core'
 import {
@@ -109,7 +109,7 @@ export class WebConsumer extends ConsumerShell {
   /** @internal Use `WebClient.consumer`. */
   constructor(
     requests: Requests,
-    topics: TopicSelector,
+    topics: ReadTopics,
     consumer: string,
     options: ConsumerOptions = {},
     onEnd: () => void,
@@ -128,7 +128,9 @@ export class WebConsumer extends ConsumerShell {
     this.#actions = new ActionSender(requests, this.#leaving.signal, this.#ackTimeoutMs)
     this.#path = `/consumers/${pathPart(consumer)}/`
     this.#wanted = {
-      ...topicsQuery(checked.topics.selector),
+      ...(checked.topics.selector.type === 'list'
+        ? { topic: this.topic }
+        : topicsQuery(checked.topics.selector)),
       match: matchText(checked.match),
       from: positionText(checked.from),
       orderBy,

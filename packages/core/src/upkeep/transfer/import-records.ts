@@ -3,7 +3,7 @@
  * An export has all records, so the import removes all others from the log. The log keeps its own copy of a damaged
  * record that the export leaves out.
  */
-import { decodeCursor, needsLogCursors } from '../../format/cursor-entry.js'
+import { decodeCursor, featuresOfCursor } from '../../format/cursor-entry.js'
 import {
   type MarkedRange,
   type RecordType,
@@ -89,7 +89,7 @@ export class RecordsImport {
   async cursor(topic: string, consumer: string, bytes: Uint8Array): Promise<void> {
     const key = this.#context.store.keyspaces.cursors.nameKey(topic, consumer)
     const record = reading('cursors', key, topic, () => decodeCursor(topic, bytes))
-    if (needsLogCursors(topic, record)) this.#batch.need('attributes')
+    for (const feature of featuresOfCursor(topic, record)) this.#batch.need(feature)
     await this.#put(this.#cursors, topic, key, bytes)
   }
 
