@@ -55,7 +55,6 @@ export {
   checkCursorTopics,
   describeTopics,
   isOverSeveral,
-  listMark,
   nameOfPrefix,
   topicsOfCursor,
 } from './arguments/cursor-topics.js'

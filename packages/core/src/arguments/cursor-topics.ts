@@ -8,11 +8,11 @@
  *     { prefix: 'order-' }   *:order-
  *     ['b', 'a']             *::a:b
  */
-import type { ReadTopics } from '../api/read-api.js'
+import type { ReadTopics, TopicSelector } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
 import { listNameBytesMax } from '../limits.js'
 import { bytesOfText } from '../text/utf8.js'
-import { type CheckedTopics, checkReadTopics, isTopicList } from './position.js'
+import { type CheckedTopics, checkReadTopics, isTopicList, selects } from './position.js'
 
 export interface CursorTopics {
   readonly name: string
@@ -63,4 +63,15 @@ export function describeTopics(name: string): string {
   const topics = topicsOfCursor(name)
   if (isTopicList(topics)) return `topics '${topics.join("', '")}'`
   return typeof topics === 'string' ? `topic '${topics}'` : `topics '${topics.prefix}*'`
+}
+
+/** Whether all topics of a cursor are among the allowed ones. */
+export function areAmong(selector: CheckedTopics, allowed: readonly TopicSelector[]): boolean {
+  if (selector.type === 'prefix') {
+    return allowed.some((one) =>
+      typeof one === 'string' ? one === '*' : selector.prefix.startsWith(one.prefix),
+    )
+  }
+  const topics = selector.type === 'list' ? selector.topics : [selector.topic]
+  return topics.every((topic) => allowed.some((one) => selects(one, topic)))
 }

@@ -11,13 +11,8 @@ import type { LogEvent } from '../api/log-event.js'
 import { checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
-import { checkCursorTopics } from '../arguments/cursor-topics.js'
-import {
-  type CheckedPosition,
-  type CheckedSelector,
-  checkPosition,
-  selects,
-} from '../arguments/position.js'
+import { areAmong, checkCursorTopics } from '../arguments/cursor-topics.js'
+import { type CheckedPosition, type CheckedSelector, checkPosition } from '../arguments/position.js'
 import type { Clock } from '../clock.js'
 import type { CursorStore, GivenLetter } from '../cursor/cursor-store.js'
 import { ArgumentError, GoetheError } from '../errors.js'
@@ -199,17 +194,8 @@ function nameOf({ topic, consumer }: ConsumerName): string {
   return `${topic}:${consumer}`
 }
 
-function isWithin(consumer: ConsumerName, within: readonly TopicSelector[] | undefined): boolean {
-  const { selector } = checkCursorTopics(consumer.topic)
-  if (selector.type === 'list')
-    return selector.topics.every((topic) => isWithin({ ...consumer, topic }, within))
-  return within === undefined || within.some((topics) => covers(topics, selector))
-}
-
-function covers(topics: TopicSelector, selector: CheckedSelector): boolean {
-  if (selector.type === 'topic') return selects(topics, selector.topic)
-  if (typeof topics === 'string') return topics === '*'
-  return selector.prefix.startsWith(topics.prefix)
+function isWithin({ topic }: ConsumerName, within: readonly TopicSelector[] | undefined): boolean {
+  return within === undefined || areAmong(checkCursorTopics(topic).selector, within)
 }
 
 /** Adds dead letters to those that a consumer has to handle. */

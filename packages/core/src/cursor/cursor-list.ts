@@ -1,12 +1,10 @@
 import type { CursorDescription, CursorsOptions } from '../api/cursor-api.js'
 import type { TopicSelector } from '../api/read-api.js'
-import { selects } from '../arguments/position.js'
 import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
 import {
-  type CursorTopics,
+  areAmong,
   checkCursorTopics,
   isOverSeveral,
-  listMark,
   nameOfPrefix,
 } from '../arguments/cursor-topics.js'
 import { dateOf } from '../clock.js'
@@ -28,10 +26,10 @@ export interface OwnCursorsOptions extends CursorsOptions {
    * see all topics.
    */
   prefix?: string | undefined
-  /** Lists only cursors over all topics with a prefix, if the prefix starts with this. */
+  /** Lists only cursors over all topics with a prefix, if the prefix starts with this. @deprecated Use `among`. */
   over?: string | undefined
-  /** Lists only cursors over a list of topics, if each topic is among these. */
-  listsWithin?: readonly TopicSelector[] | undefined
+  /** Lists only cursors over several topics, if each topic is among these. */
+  among?: readonly TopicSelector[] | undefined
 }
 
 /** What each consumer has given up, by the name of its topics and its own, with a colon between them. */
@@ -44,7 +42,7 @@ export type FailedWork = ReadonlyMap<
 export async function listCursors(
   context: CursorContext,
   failedWork: () => Promise<FailedWork>,
-  { prefix = '', over, listsWithin, ...options }: OwnCursorsOptions = {},
+  { prefix = '', over, among, ...options }: OwnCursorsOptions = {},
 ): Promise<CursorDescription[]> {
   const { topic, after, limit } = checkCursors(options)
   if (prefix !== '') nameBytes('topic', prefix)
@@ -53,7 +51,7 @@ export async function listCursors(
   const start = over === undefined ? prefix : nameOfPrefix(over)
   const range: KeyRange =
     topic === undefined
-      ? cursors.rangeOf(listsWithin ? listMark : start)
+      ? cursors.rangeOf(among ? nameOfPrefix('') : start)
       : within(cursors.topicPrefix(topic))
   if (after !== undefined) {
     const gt = cursors.nameKey(after.topic, after.consumer)
@@ -71,13 +69,13 @@ export async function listCursors(
     const { topic: of, name } = cursors.names(key)
     // Names of several topics start with '*', as those of single topics may.
     if (topic === undefined ? prefix !== '' && isOverSeveral(of) : of !== topic) continue
+    // Reads from memory would keep timers and sockets waiting.
+    await store.root.dueTurn?.()
     const topics = checkCursorTopics(of)
-    if (listsWithin && !isListWithin(topics, listsWithin)) continue
+    if (among && !areAmong(topics.selector, among)) continue
     const track = trackOf(forLags, topics)
     const record = reading('cursors', key, of, () => decodeCursor(of, value))
     if (record.report !== undefined) continue
-    // Reads from memory would keep timers and sockets waiting.
-    await store.root.dueTurn?.()
     const delivered = track.delivered(record)
     const retrying = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
     const inFlight = Math.max(delivered.inFlight, retrying)
@@ -98,13 +96,6 @@ export async function listCursors(
   if (found.length === 0) return found
   const failed = await failedWork()
   return found.map((cursor) => ({ ...cursor, ...failed.get(`${cursor.topic}:${cursor.consumer}`) }))
-}
-
-function isListWithin({ selector }: CursorTopics, allowed: readonly TopicSelector[]): boolean {
-  return (
-    selector.type === 'list' &&
-    selector.topics.every((topic) => allowed.some((one) => selects(one, topic)))
-  )
 }
 
 /** Throws ArgumentError for invalid options of `cursors`. */

@@ -2,9 +2,10 @@
  * Lists of topics and cursors, restricted to some patterns. Each pattern selects one range of the
  * log's own lists, and the ranges do not overlap. They are read one after the other, in the order
  * of the log's lists, until a page is full. Entries between the ranges are never read.
+ * The cursors over several topics are one more range, which the log filters.
  */
 import type { CursorDescription, OwnCursorsOptions, TopicsOptions } from '@goethe/core'
-import { checkCursors, checkTopics, listMark, nameOfPrefix } from '@goethe/core/contract'
+import { checkCursors, checkTopics, nameOfPrefix } from '@goethe/core/contract'
 import type { ServedLog } from '../store/served-log.js'
 import type { TopicPattern } from '../grants.js'
 
@@ -52,16 +53,13 @@ export async function cursorsWithin(
   const ranges = patterns
     .map((pattern) => common(pattern, prefix))
     .filter((pattern) => pattern !== undefined)
-    .flatMap((pattern): { pattern: OwnCursorsOptions; start: string }[] => {
-      if ('topic' in pattern) return [{ pattern, start: `${pattern.topic}:` }]
-      const own = { pattern, start: pattern.prefix }
-      // The prefix '' has all cursors, and a caller that asks for a prefix wants those of its topics.
-      if (pattern.prefix === '' || prefix !== '') return [own]
-      return [{ pattern: { over: pattern.prefix }, start: nameOfPrefix(pattern.prefix) }, own]
+    .map((pattern): { pattern: OwnCursorsOptions; start: string } => {
+      return { pattern, start: 'topic' in pattern ? `${pattern.topic}:` : pattern.prefix }
     })
+  // The prefix '' has all cursors, and a caller that asks for a prefix wants those of its topics.
   if (prefix === '' && ranges.length > 0 && ranges.every(({ start }) => start !== '')) {
-    const listsWithin = patterns.map((one) => ('topic' in one ? one.topic : one))
-    ranges.push({ pattern: { listsWithin }, start: listMark })
+    const among = patterns.map((one) => ('topic' in one ? one.topic : one))
+    ranges.push({ pattern: { among }, start: nameOfPrefix('') })
   }
   const key = after && `${after.topic}:${after.consumer}`
   const found: CursorDescription[] = []
