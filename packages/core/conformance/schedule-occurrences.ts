@@ -72,7 +72,9 @@ export function recurrenceTests({ test }: Suite): void {
     assertEqual(await log.scheduled('*', { consistency: 'linearizable' }), [])
   })
 
-  test('refuses a wrong recurrence with its append, and no other call', async ({ log }) => {
+  test('refuses a wrong recurrence with its append, and keeps the other calls in order', async ({
+    log,
+  }) => {
     const wrong = [
       { everyMs: 999 },
       { everyMs, delayMs: 0 },
@@ -88,10 +90,12 @@ export function recurrenceTests({ test }: Suite): void {
       cron: `${at % 60} ${at % 23} 29 2 *`,
     }))
     await Promise.all([
+      log.schedule('a', '', { key: 'undone', delayMs: everyMs }),
       ...wrong.map((rule) =>
         assertArgumentError(() => log.schedule('a', '', { key: 'k', ...rule })),
       ),
       ...many.map(({ key, cron }) => log.schedule('a', '', { key, cron })),
+      log.unschedule('a', 'undone'),
       assertArgumentError(() => log.append('a', 'refused', { schedule: many })),
       assertArgumentError(() => log.schedule('a', { metadata: { a: 'a'.repeat(65_000) } }, hourly)),
     ])

@@ -73,6 +73,15 @@ export const mutants: Mutant[] = [
     title: 'idempotency keys',
   },
   {
+    name: 'a client gathers recurring events',
+    promise: 'One order',
+    file: 'packages/client/src/append/append-lane.ts',
+    before: 'recurrence !== undefined',
+    after: 'recurrence === null',
+    tests: ['packages/client/src/conformance.int.test.ts'],
+    title: 'wrong recurrence',
+  },
+  {
     name: 'a page backwards repeats an event',
     promise: 'No gap, no duplicate',
     file: 'packages/core/src/arguments/position.ts',

@@ -82,7 +82,10 @@ export class AppendLane implements Lane {
     const plain =
       (expect ?? unless ?? producer ?? time ?? keepRecords ?? also ?? part.idempotency) ===
       undefined
-    const gathers = plain && bytes <= max && (changes === undefined || payloads.length === 0)
+    const gathers =
+      plain &&
+      bytes <= max &&
+      (changes === undefined || (payloads.length === 0 && !recurs(changes)))
     const last = this.#last
     if (
       gathers &&
@@ -132,6 +135,14 @@ export class AppendLane implements Lane {
       give(next)
     }
   }
+}
+
+/**
+ * Only the server can check a recurrence. If it refused a whole group for one, later calls would overtake the
+ * other calls of that group.
+ */
+function recurs({ added }: ScheduleChanges): boolean {
+  return added.some(({ recurrence }) => recurrence !== undefined)
 }
 
 /**
