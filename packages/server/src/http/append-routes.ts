@@ -76,9 +76,10 @@ export function appendRoutes(app: FastifyInstance, context: ServerContext): void
     },
     async (request, reply) => {
       const { params, query, headers, call } = request
+      const conditions = conditionsOfQuery(request, context.clock.now())
       const options = {
-        idempotencyKey: idempotencyKeyOf(headers),
-        ...conditionsOfQuery(request, context.clock.now()),
+        idempotencyKey: idempotencyKeyOf(headers, [conditions]),
+        ...conditions,
         signal: call.gone,
       }
       const append = (events: Events) => logOf(request).append(params.topic, events, options)
@@ -123,7 +124,7 @@ export function appendAllRoutes(app: FastifyInstance, context: ServerContext): v
         }),
       )
       const receipts = await logOf(request).appendAll(entries, {
-        idempotencyKey: idempotencyKeyOf(request.headers, request.body.idempotencyKey),
+        idempotencyKey: idempotencyKeyOf(request.headers, entries, request.body.idempotencyKey),
         fingerprint: request.body.fingerprint,
         signal: request.call.gone,
       })

@@ -26,3 +26,20 @@ test('the header Idempotency-Key repeats an append, and needs no right to read',
   ]
   expect(refused.map(({ status }) => status)).toEqual([409, 400, 400, 400, 403])
 })
+
+test('a producer takes the place of the header', async () => {
+  await using server = (await startLimitedServer()).server
+  const headers = { authorization: `Bearer ${tokenWithout('read')}`, 'idempotency-key': 'k' }
+  const entries = [{ topic: 'a', events: [{ payload: 'x' }], producerId: 'p', producerSequence: 0 }]
+  const path = '/v1/topics/a/events?producerId=p&producerSequence=0'
+  const first = await server.send('POST', path, 'x', headers)
+  const again = await server.send('POST', '/v1/append-all', { entries }, headers)
+  expect(again.json).toEqual({ receipts: [{ ...first.json, repeated: true }] })
+  const both = await server.send(
+    'POST',
+    '/v1/append-all',
+    { entries, idempotencyKey: 'k' },
+    headers,
+  )
+  expect(both.status).toBe(400)
+})
