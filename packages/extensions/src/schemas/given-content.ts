@@ -1,8 +1,6 @@
-import type { AppendEntry, IdempotencyOptions, NewEvent, Payload } from '@goethe/core'
+import type { AppendEntry, IdempotencyOptions } from '@goethe/core'
 import { appendOptionNames, checkAppendAll, plainCopy } from '@goethe/core/contract'
 import { fingerprintOf } from '@goethe/core/internal'
-import { plainEvent } from '../new-events.js'
-import { mapEntry } from '../scheduled-events.js'
 
 /**
  * Returns the options of an append with a key, with the fingerprint of the events as the program gave them. A
@@ -14,20 +12,6 @@ export function withGivenContent<Options extends IdempotencyOptions>(
 ): Options {
   const { idempotencyKey, fingerprint } = options
   if (fingerprint !== undefined) return options
-  const parts = checkAppendAll(
-    entries.map((entry) => mapEntry(entry, asText)),
-    { idempotencyKey },
-  )
+  const parts = checkAppendAll(entries, { idempotencyKey })
   return { ...plainCopy(options, appendOptionNames), fingerprint: fingerprintOf(parts) }
-}
-
-/** A schema may take values that JSON refuses or leaves empty. */
-function asText(event: Payload | NewEvent): Payload | NewEvent {
-  const { data } = event as NewEvent
-  if (data === undefined) return event
-  const payload = JSON.stringify(data, (_, value: unknown) => {
-    if (typeof value === 'bigint' || value instanceof RegExp) return String(value)
-    return value instanceof Map || value instanceof Set ? [...value] : value
-  })
-  return { ...plainEvent(event as NewEvent), data: undefined, payload }
 }
