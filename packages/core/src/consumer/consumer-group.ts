@@ -153,6 +153,7 @@ export class ConsumerGroup {
     this.handover.leave(instance)
     this.#idleWaits.fail(reason, instance)
     const all = this.#unsettled.held.filter((held) => held.instance === instance)
+    for (const held of all) this.#wanted.interrupted.note(held)
     for (const held of all) if (!failsAtEnd(held)) this.release(held)
     // If storing fails, the group has failed and its instances hold nothing any more.
     const failed = all.filter(failsAtEnd)
@@ -310,6 +311,7 @@ export class ConsumerGroup {
   async #stop(reason: unknown): Promise<void> {
     this.handover.stop(reason)
     const { held } = this.#unsettled
+    for (const one of held) this.#wanted.interrupted.note(one)
     for (const { task, attempt } of held.filter(isTakenBackAtEnd)) {
       this.#cursor.progressOf(task).takeBack(task, attempt)
     }
@@ -383,6 +385,7 @@ export class ConsumerGroup {
   }
 
   #settle(held: Held): Promise<void> {
+    this.#wanted.interrupted.settle(held.event)
     this.#unsettled.release(held)
     this.#source.settle(this.#cursor, held.task)
     held.instance.unstoredAcks++

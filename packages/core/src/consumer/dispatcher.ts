@@ -116,8 +116,9 @@ export class Dispatcher {
     const who = this.#group.wanted.whoWants(event)
     if (who === 'present') return false
     const isReplay = ReplayProgress.isReplay(task)
+    const isBegun = attempt > 1 || this.#group.wanted.interrupted.ids.has(event.id)
     // A redacted event may have lost the tags by which any instance could want it.
-    const isOwed = (attempt > 1 || isReplay) && !isRedacted(event.attributes)
+    const isOwed = (isBegun || isReplay) && !isRedacted(event.attributes)
     // An error while storing ends the group.
     if (who === 'nobody' && !isOwed) {
       this.#group.source.settle(this.#group.cursor(), task)
@@ -127,7 +128,7 @@ export class Dispatcher {
         .catch(() => undefined)
     } else if (who === 'nobody' && !isReplay && deadLetter !== undefined) {
       const why = 'No instance of the consumer has a query that matches it any more'
-      this.#group.bury(next, deadLetter, attempt - 1, why).catch(() => undefined)
+      this.#group.bury(next, deadLetter, Math.max(attempt - 1, 1), why).catch(() => undefined)
     } else this.#group.unsettled.park(next)
     return true
   }

@@ -158,10 +158,12 @@ export class GroupCursor {
           ...place,
           updatedAt: clock.now(),
           session: this.#nextSession(before),
+          queries: this.#wanted.atTakeover(before),
         }))
       : await cursors.change(name, this.#consumer, (before) => ({
           ...before,
           session: this.#nextSession(before),
+          queries: this.#wanted.atTakeover(before),
         }))
     this.#session = record.session
     this.#progress = this.#newProgress(record)
@@ -233,6 +235,7 @@ export class GroupCursor {
       if (this.#isOver) throw fencedError(name, this.#consumer, 'moved')
       checkSession(record, this.#session, name, this.#consumer)
       if (givenUp !== undefined) this.progressOf(givenUp.task).settle(givenUp.task)
+      if (givenUp !== undefined) this.#wanted.interrupted.settle(givenUp.task)
       const { clock, elapsedMs } = this.#context
       const [now, nowMs] = [clock.now(), elapsedMs()]
       const changed = this.#progress.record(record, now, nowMs)

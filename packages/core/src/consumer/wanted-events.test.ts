@@ -100,6 +100,8 @@ describe.each([
 
 test.each([
   [wide, narrow, 1],
+  [{}, narrow, 1],
+  [{}, {}, 0],
   [narrow, wide, 0],
   [wide, {}, 0],
   [wide, wide, 0],
@@ -137,6 +139,7 @@ test.each([
   ['orders', wide],
   ['*', wide],
   ['*', {}],
+  ['orders', {}],
 ])('a crash during the first delivery of %s keeps the query %j', async (topics, options) => {
   const database = new UnsteadyLevel(new Random(1))
   const crashed = await EventLog.open(database)
@@ -151,3 +154,25 @@ test.each([
   await nextOf(iterate(log.consumer(topics, 'billing', narrow)))
   expect(reports).toBe(1)
 })
+
+test.each([
+  ['orders', wide],
+  ['orders', {}],
+  ['*', wide],
+])(
+  'a narrower query keeps the only attempt of run that a close has interrupted: %s %j',
+  async (topics, options) => {
+    const database = new MemoryLevel()
+    const once = { maxAttempts: 1, deadLetter: 'failed' }
+    const closed = await EventLog.open(database)
+    await closed.append('orders', [refund('begun'), refund('new'), { type: 'Placed' }])
+    const running = closed
+      .consumer(topics, 'billing', { ...options, ...once })
+      .run(() => closed.close(), { onError: () => undefined })
+    await expect(running).rejects.toMatchObject({ code: 'GOETHE_CLOSED' })
+    await using log = await EventLog.open(database)
+    await (await nextOf(iterate(log.consumer(topics, 'billing', { ...narrow, ...once })))).ack()
+    expect((await log.read('failed').toArray()).map((event) => event.text())).toEqual(['begun'])
+    expect(await problemsOf(log)).toEqual([])
+  },
+)

@@ -17,6 +17,7 @@ import { HashedQuery, hashedLabels } from '../cursor/hashed-query.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { absentQueriesMax, absentQueryMs } from '../limits.js'
 import type { GroupInstance } from './group-instance.js'
+import { InterruptedEvents } from './interrupted-events.js'
 import { WakeTimer } from './wake-timer.js'
 
 /** No text of a query starts with this. */
@@ -42,6 +43,7 @@ interface WantedListener {
 }
 
 export class WantedEvents {
+  readonly interrupted = new InterruptedEvents()
   readonly #elapsedMs: () => number
   readonly #on: WantedListener
   readonly #timer: WakeTimer
@@ -109,7 +111,7 @@ export class WantedEvents {
   /** Adds the queries of the stored cursor. */
   restore(record: CursorRecord): void {
     this.#positionId = record.id
-    const stored = queriesOf(record)
+    const stored = this.interrupted.restore(queriesOf(record))
     // A program whose instances agreed has ended, and starts with another query: that is no restart.
     const isReplaced = stored.filter(({ waitMs }) => waitMs > 0).length === 1
     for (const { text, waitMs } of stored) {
@@ -128,6 +130,12 @@ export class WantedEvents {
     this.#changed()
   }
 
+  /** The queries to store with the takeover. A record without any may also be of a release that stored none. */
+  atTakeover(record: CursorRecord): CursorRecord['queries'] {
+    const wantsAll = this.#queries.has('') && isOfOneTopic(record)
+    return record.queries ?? (wantsAll ? [{ text: '', waitMs: absentQueryMs }] : undefined)
+  }
+
   /** Whether the record has each query. */
   isStoredIn(record: CursorRecord): boolean {
     return [...this.#queries.values()].every(({ hashed }) =>
@@ -141,11 +149,11 @@ export class WantedEvents {
       void Promise.resolve().then(() => this.#changed())
     }
     this.#positionId = record.id
-    if (!this.differ && this.#queries.has('') && isOfOneTopic(record)) return undefined
     const nowMs = this.#elapsedMs()
-    return Array.from(this.#queries.values(), ({ hashed: { text }, untilMs }) => {
+    const queries = Array.from(this.#queries.values(), ({ hashed: { text }, untilMs }) => {
       return { text, waitMs: Math.min(Math.max(Math.ceil(untilMs - nowMs), 0), absentQueryMs) }
     })
+    return this.interrupted.addTo(queries, record.id)
   }
 
   stop(): void {
@@ -156,7 +164,7 @@ export class WantedEvents {
   /** Returns true if it has forgotten a query. */
   #forgetRetired({ sequence, deliveredTo, attempts, ahead }: CursorRecord): boolean {
     this.#reportRetired()
-    if (deliveredTo > sequence || attempts.size > 0) return false
+    if (deliveredTo > sequence || attempts.size > 0 || this.interrupted.ids.size > 0) return false
     if (ahead?.spans.some((span) => (span.attempts ?? 0) > 0)) return false
     const { size } = this.#queries
     for (const [text, { untilMs }] of this.#queries) {

@@ -1,0 +1,39 @@
+/**
+ * Events whose only attempt was interrupted, and does not count. Their handlers have begun, so a narrower query must not
+ * pass over them as it does with new events.
+ */
+import type { StoredQuery } from '../format/cursor-queries.js'
+import { type Held, isLastAttempt } from './group-instance.js'
+
+/** The cursor stores their ids as a query for a type that no event has, which changes nothing for a released version. */
+const start = '\u0005'
+const end = '\u0001\u0003'
+
+export class InterruptedEvents {
+  readonly ids = new Set<bigint>()
+
+  /** Takes a delivery that ends without an answer of its program. */
+  note(held: Held): void {
+    if (held.stage === 'begun' && held.attempt === 1 && isLastAttempt(held))
+      this.ids.add(held.event.id)
+  }
+
+  settle({ id }: { id: bigint }): void {
+    if (this.ids.size > 0) this.ids.delete(id)
+  }
+
+  /** Returns the real queries. */
+  restore(stored: readonly StoredQuery[]): StoredQuery[] {
+    const own = stored.find(({ text }) => text.startsWith(start))
+    this.ids.clear()
+    for (const id of own?.text.match(/\d+/g) ?? []) this.ids.add(BigInt(id))
+    return stored.filter((query) => query !== own)
+  }
+
+  /** Adds those after the position to the queries. */
+  addTo(queries: StoredQuery[], positionId: bigint): StoredQuery[] {
+    for (const id of this.ids) if (id <= positionId) this.ids.delete(id)
+    if (this.ids.size > 0) queries.push({ text: start + [...this.ids].join() + end, waitMs: 0 })
+    return queries
+  }
+}

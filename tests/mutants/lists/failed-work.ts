@@ -1,0 +1,41 @@
+/** Bugs in what consumers do with events that have failed. */
+import type { Mutant } from '../mutant.js'
+
+export const mutants: Mutant[] = [
+  {
+    name: 'a discarded dead letter goes back',
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/consumer/replay-dead-letters.ts',
+    before: "action === 'retry' ? letters : []",
+    after: 'letters',
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'a single dead letter',
+  },
+  {
+    name: 'a redaction keeps the errors of delayed events',
+    promise: 'Erasure is finished',
+    file: 'packages/core/src/consumer/consumer-groups.ts',
+    before: 'this.errors.clear()',
+    after: '',
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'lists its delayed events',
+  },
+  {
+    name: 'each error is permanent',
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/consumer/permanent-error.ts',
+    before: 'mark in Object(error)',
+    after: 'error !== undefined',
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'a PermanentError of any',
+  },
+  {
+    name: 'an interrupted attempt counts as new',
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/consumer/interrupted-events.ts',
+    before: 'held.attempt === 1',
+    after: 'held.attempt === 0',
+    tests: ['packages/core/src/consumer/wanted-events.test.ts'],
+    title: 'a narrower query keeps',
+  },
+]
