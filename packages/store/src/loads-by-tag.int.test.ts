@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mergedBlockCount } from '../../core/tests-support/stored-blocks.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { SegmentLevel, logDatabase } from './index.js'
-import { Segment } from './segment.js'
+import { Segment } from './segments/segment.js'
 
 beforeEach(() => void vi.spyOn(performance, 'now').mockReturnValue(0))
 afterEach(() => void vi.restoreAllMocks())

@@ -7,7 +7,7 @@ import { iterate, nextOf, noise, range, takeFrom } from '../../core/conformance/
 import { type ManualClock, manualClock } from '../../core/src/testing.js'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { filesWith } from '../tests-support/files-with.js'
-import { logDatabase } from './log-database.js'
+import { logDatabase } from './database/log-database.js'
 
 const secret = 'Gretchen'
 const small = { tags: ['person:4'], payload: secret }

@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { checkMemberDirectory } from './data-directory.js'
+import { checkMemberDirectory } from './directory/data-directory.js'
 import { openLog } from './open-log.js'
 
 describe('openLog', () => {

@@ -7,26 +7,26 @@ import {
   isGoetheError,
 } from '@goethe/core'
 import { checkLogOptions, storedFeatures } from '@goethe/core/contract'
-import { absolutePath } from './absolute-path.js'
+import { absolutePath } from './directory/absolute-path.js'
 import {
   beginAddingSegments,
   closeForSegments,
   finishAddingSegments,
   isAddingSegments,
-} from './add-segments.js'
+} from './database/add-segments.js'
 import { damageError } from './damage.js'
 import {
   type DirectoryContent,
   checkLogDirectory,
   contentOf,
   hasSegments,
-} from './data-directory.js'
-import { logDatabase } from './log-database.js'
-import { replacedAtOpening } from './lost-files.js'
-import { watchUser } from './other-user.js'
-import { PinnedDirectory } from './pinned-directory.js'
-import { PlainLevel } from './plain-level.js'
-import { WorkingCopy, isUnwritable, needsCopy } from './working-copy.js'
+} from './directory/data-directory.js'
+import { logDatabase } from './database/log-database.js'
+import { replacedAtOpening } from './directory/lost-files.js'
+import { watchUser } from './directory/other-user.js'
+import { PinnedDirectory } from './directory/pinned-directory.js'
+import { PlainLevel } from './database/plain-level.js'
+import { WorkingCopy, isUnwritable, needsCopy } from './opening/working-copy.js'
 
 /** Options for opening a directory as a log. */
 export interface OpenLogOptions extends EventLogOptions {

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import { lockDirectory } from '@goethe/directory-lock'
 import { prepareDirectory } from './open-log.js'
-import { PinnedDirectory } from './pinned-directory.js'
+import { PinnedDirectory } from './directory/pinned-directory.js'
 
 const fileName = 'goethe.shared'
 

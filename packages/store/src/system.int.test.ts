@@ -6,7 +6,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { segmentsIn, synced, tiny } from '../tests-support/stored-files.js'
 import { SegmentLevel } from './index.js'
-import { Segment } from './segment.js'
+import { Segment } from './segments/segment.js'
 
 const failure = (code: string) => Object.assign(new Error(code), { code, syscall: 'open' })
 const large = 'x'.repeat(9000)

@@ -77,7 +77,7 @@ export const mutants: Mutant[] = [
   {
     name: 'recovery leaves groups out of the index',
     promise: 'Decisions miss no event',
-    file: 'packages/store/src/batch-groups.ts',
+    file: 'packages/store/src/write/batch-groups.ts',
     before: 'found.filter(({ key }) => events.covers(key))',
     after: 'found.filter(({ key, place }) => !place && events.covers(key))',
     tests: ['packages/store/src/event-index/event-index.int.test.ts'],

@@ -7,7 +7,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a read by key skips the check of its table',
     promise: 'Damage is reported',
-    file: 'packages/store/src/index-view.ts',
+    file: 'packages/store/src/leveldb/level-view.ts',
     before: 'if (!guard.confirms(key, isFound, intact)) await',
     after: 'if (isFound && !guard.confirms(key, isFound, intact)) await',
     tests,
@@ -16,8 +16,8 @@ export const mutants: Mutant[] = [
   {
     name: 'a read that ends at once skips the check of its table',
     promise: 'Damage is reported',
-    file: 'packages/store/src/segment-level.ts',
-    before: 'entry !== undefined || (value !== undefined && this.#provesItself(key))',
+    file: 'packages/store/src/database/immediate-reads.ts',
+    before: 'entry !== undefined || (value !== undefined && events.isBlockKey(key))',
     after: 'entry !== undefined || value !== undefined',
     tests,
     title: 'a changed value',

@@ -1,5 +1,6 @@
 /**
- * A CRC-32 for large inputs, more than twice as fast as that of zlib in Node.js.
+ * A CRC-32 for large inputs, more than twice as fast as that of zlib in Node.js. Without it, batches and scans of
+ * events of 1 KiB lose about a sixth of their rate.
  *
  * x^300 + x^155 + x^117 + x^89 + 1 is a multiple of the CRC's polynomial, also with x^128 in place of x. So a
  * word of 16 bytes can be cleared by adding it to four later words, and the CRC stays the same (the method

@@ -1,9 +1,16 @@
 /** Derives the postings of a block: one for its topic, one for the log, and one for each tag of each event. */
 import { Block, BlockError } from '@goethe/core/contract'
 import { EventWalk, checksumOfBlock, crc32OfBlock, uint64BigEndian } from '@goethe/core/internal'
-import type { Place } from '../pointer.js'
+import type { Place } from '../format/pointer.js'
 import { type LabelHashes, topicLabel } from './label-hashes.js'
-import { allBlocks, field, postingWords, putId, unknownTags, wholeBlock } from './posting.js'
+import {
+  allBlocks,
+  field,
+  postingWords,
+  putId,
+  unknownTags,
+  wholeBlock,
+} from '../format/posting.js'
 
 /** The key of a block has a prefix, the topic, ':', and these bytes of its last id. */
 export const idBytes = 8

@@ -4,14 +4,14 @@
  * store discards the index and builds it again.
  */
 import { Serial } from '@goethe/core/contract'
-import type { Place } from '../pointer.js'
-import { startsWith } from '../written-once.js'
+import type { Place } from '../format/pointer.js'
+import { startsWith } from '../format/written-once.js'
 import { BlockPostings, idBytes } from './block-postings.js'
 import { LabelHashes } from './label-hashes.js'
-import { type PostingSource, field, idAt } from './posting.js'
+import { type PostingSource, field, idAt } from '../format/posting.js'
 import { RecentPostings } from './recent-postings.js'
 import { RunFiles, type RunFolder } from './run-files.js'
-import type { IndexState } from './run-format.js'
+import type { IndexState } from '../format/run-format.js'
 import { mergeRuns, neededRemovals } from './run-merges.js'
 import type { Run } from './run.js'
 

@@ -7,14 +7,14 @@ import {
   EventWalk,
   type FoundEvents,
 } from '@goethe/core/internal'
-import type { BusyLoop } from '../busy-loop.js'
-import { hasCode } from '../files.js'
-import { type Segment, readNowMax } from '../segment.js'
+import type { BusyLoop } from '../system/busy-loop.js'
+import { hasCode } from '../system/files.js'
+import { type Segment, readNowMax } from '../segments/segment.js'
 import { excerptedBlockBytesMax } from './block-postings.js'
 import type { DerivedIndex } from './derived-index.js'
 import { type Page, type PlacedHit, PostingSearch } from './posting-search.js'
-import { type Fetches, wholeBlock } from './posting.js'
-import { IndexDamage } from './run-format.js'
+import { type Fetches, wholeBlock } from '../format/posting.js'
+import { IndexDamage } from '../format/run-format.js'
 
 interface DirectReadsParts {
   readonly events: DerivedIndex

@@ -9,7 +9,7 @@ import {
   idAt,
   putId,
   unknownTags,
-} from './posting.js'
+} from '../format/posting.js'
 
 /** A hit, and where its bytes are. */
 export interface PlacedHit extends Hit {

@@ -1,5 +1,11 @@
 /** A fingerprint of postings that does not depend on their order. */
-import { type PostingSource, field, postingWords, removalWords, unknownTags } from './posting.js'
+import {
+  type PostingSource,
+  field,
+  postingWords,
+  removalWords,
+  unknownTags,
+} from '../format/posting.js'
 import { RecentPostings } from './recent-postings.js'
 import { mergeRuns } from './run-merges.js'
 import { Run } from './run.js'

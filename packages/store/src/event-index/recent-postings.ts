@@ -10,7 +10,7 @@ import {
   postingWords,
   removalWords,
   unknownTags,
-} from './posting.js'
+} from '../format/posting.js'
 
 interface Removal {
   /** The words that name the block. */

@@ -1,9 +1,9 @@
 /** Creates, opens and deletes the files of runs. They lie beside the segments. */
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { closeFile, openFile } from '../files.js'
-import { Pace } from '../pace.js'
-import { type RunFacts, isRunName, runName } from './run-format.js'
+import { closeFile, openFile } from '../system/files.js'
+import { Pace } from '../system/pace.js'
+import { type RunFacts, isRunName, runName } from '../format/run-format.js'
 import { RunWriter } from './run-writer.js'
 import { Run } from './run.js'
 

@@ -7,8 +7,8 @@ import {
   idAt,
   postingWords,
   removalWords,
-} from './posting.js'
-import { pageWords } from './run-format.js'
+} from '../format/posting.js'
+import { pageWords } from '../format/run-format.js'
 import type { RunWriter } from './run-writer.js'
 import type { Run } from './run.js'
 

@@ -1,7 +1,7 @@
 /** Writes a run. */
 import { randomInt } from 'node:crypto'
-import { syncFile, writeParts } from '../files.js'
-import { allBlocks, compareIds, field, postingWords, removalWords } from './posting.js'
+import { syncFile, writeParts } from '../system/files.js'
+import { allBlocks, compareIds, field, postingWords, removalWords } from '../format/posting.js'
 import {
   type RunFacts,
   bytesOfWords,
@@ -12,7 +12,7 @@ import {
   pageChecksum,
   pagePostings,
   pageWords,
-} from './run-format.js'
+} from '../format/run-format.js'
 
 /** Pages of one write. The event loop gets a turn between two writes. */
 const bufferedPages = 128

@@ -1,7 +1,7 @@
 /** Reads a run. Each page is compared with its checksum whenever it is read. */
 import { readSync } from 'node:fs'
-import { closeFile, openFile, readBytes } from '../files.js'
-import type { Pace } from '../pace.js'
+import { closeFile, openFile, readBytes } from '../system/files.js'
+import type { Pace } from '../system/pace.js'
 import {
   type Fetches,
   type PostingSource,
@@ -14,7 +14,7 @@ import {
   postingWords,
   removalWords,
   unknownTags,
-} from './posting.js'
+} from '../format/posting.js'
 import {
   IndexDamage,
   type RunFacts,
@@ -26,7 +26,7 @@ import {
   pageChecksum,
   pagePostings,
   pageWords,
-} from './run-format.js'
+} from '../format/run-format.js'
 
 const pageBytes = 4 * pageWords
 

@@ -5,7 +5,7 @@
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { type FileProblem, damageError, damagedAt, missing } from '../damage.js'
-import { readIfThere } from '../files.js'
+import { readIfThere } from '../system/files.js'
 import { checkTable } from './check-table.js'
 import { compactedTables } from './compacted-tables.js'
 import { type NumberedFile, levelFileName, levelFilesIn } from './file-names.js'

@@ -5,7 +5,7 @@
 import { open, realpath } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { damagedAt, describeKey, missing } from '../damage.js'
-import { hasCode, readIfThere } from '../files.js'
+import { hasCode, readIfThere } from '../system/files.js'
 import type { ListedTable } from './manifest.js'
 import { Table } from './table.js'
 

@@ -5,7 +5,7 @@
 import type { AbstractIterator } from 'abstract-level'
 import type { ClassicLevel, IteratorOptions } from 'classic-level'
 
-type Index = ClassicLevel<Uint8Array, Uint8Array>
+type Level = ClassicLevel<Uint8Array, Uint8Array>
 type Entry = [key: Uint8Array, value: Uint8Array]
 type Options = IteratorOptions<Uint8Array, Uint8Array>
 
@@ -20,8 +20,8 @@ export interface Reads {
 const highWaterMarkBytesDefault = 16 * 1024
 
 /** `options` have the encoding 'view'. The caller keeps to their limit. */
-export function checkedReads(index: Index, options: Options): Reads {
-  return options.limit === 1 ? new SingleRead(index, options) : new SeekingReads(index, options)
+export function checkedReads(level: Level, options: Options): Reads {
+  return options.limit === 1 ? new SingleRead(level, options) : new SeekingReads(level, options)
 }
 
 /**
@@ -34,8 +34,8 @@ class SeekingReads implements Reads {
   /** The last key that was returned, while the iterator is at its end instead. */
   #lastKey: Uint8Array | undefined
 
-  constructor(index: Index, options: Options) {
-    this.#iterator = index.iterator({ ...options, keys: true, limit: -1 })
+  constructor(level: Level, options: Options) {
+    this.#iterator = level.iterator({ ...options, keys: true, limit: -1 })
     this.#options = options
   }
 
@@ -74,8 +74,8 @@ class SeekingReads implements Reads {
 class SingleRead implements Reads {
   readonly #iterator: AbstractIterator<unknown, Uint8Array, Uint8Array>
 
-  constructor(index: Index, options: Options) {
-    this.#iterator = index.iterator({ ...options, limit: 2 })
+  constructor(level: Level, options: Options) {
+    this.#iterator = level.iterator({ ...options, limit: 2 })
   }
 
   async nextv(): Promise<Entry[]> {

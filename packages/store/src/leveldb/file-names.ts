@@ -1,6 +1,6 @@
 /** LevelDB numbers its logs and tables with one counter. */
 import { readdir } from 'node:fs/promises'
-import { unlessMissing } from '../files.js'
+import { unlessMissing } from '../system/files.js'
 
 export interface NumberedFile {
   readonly name: string

@@ -1,6 +1,6 @@
 /** Has the guard check the keys that each step of a scan has passed. */
 import type { AbstractIteratorOptions } from 'abstract-level'
-import { hasCode } from '../files.js'
+import { hasCode } from '../system/files.js'
 import { compareKeys } from '../keys.js'
 import type { Reads } from './checked-reads.js'
 import type { ReadGuard } from './read-guard.js'

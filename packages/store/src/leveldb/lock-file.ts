@@ -4,8 +4,8 @@
  * file, which keeps out a `ClassicLevel` of this process too.
  */
 import { type DirectoryLock, lockDirectory } from '@goethe/directory-lock'
-import { lockedError } from '../level-lock.js'
-import type { PinnedDirectory } from '../pinned-directory.js'
+import { lockedError } from '../directory/level-lock.js'
+import type { PinnedDirectory } from '../directory/pinned-directory.js'
 
 /** Returns the path with which LevelDB opens. Throws LEVEL_LOCKED if another LevelDB is open there. */
 export function unlockedAddress(directory: PinnedDirectory): string {

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { damageError, damagedAt, missing } from '../damage.js'
-import { hasCode } from '../files.js'
+import { hasCode } from '../system/files.js'
 import { listLevelFiles } from './check-files.js'
 import { type LevelEntry, entriesOfBatch } from './entries.js'
 import { recordsOf } from './records.js'

@@ -14,22 +14,22 @@ const levels = 7
 const absent = Buffer.from('\0absent\0')
 
 export class OpenTables {
-  readonly #index: ClassicLevel<Uint8Array, Uint8Array>
+  readonly #level: ClassicLevel<Uint8Array, Uint8Array>
   #areAll = false
 
-  constructor(index: ClassicLevel<Uint8Array, Uint8Array>) {
-    this.#index = index
+  constructor(level: ClassicLevel<Uint8Array, Uint8Array>) {
+    this.#level = level
   }
 
   /** Call it only if all tables were checked: a damaged one can end the process. */
-  async openAll(directory = this.#index.location): Promise<void> {
+  async openAll(directory = this.#level.location): Promise<void> {
     const { tables } = (await listLevelFiles(directory)) as LevelFiles
     if (tables.length > tablesMax) return
     const keys = tables.map(({ smallest, largest }) => {
       const within = Buffer.concat([smallest, absent])
       return within.compare(largest) < 0 ? within : largest
     })
-    await this.#index.getMany(keys, { fillCache: false })
+    await this.#level.getMany(keys, { fillCache: false })
     this.#areAll = true
   }
 
@@ -37,7 +37,7 @@ export class OpenTables {
   areAll(): boolean {
     let count = 0
     for (let level = 0; this.#areAll && level < levels; level++)
-      count += Number(this.#index.getProperty(`leveldb.num-files-at-level${level}`))
+      count += Number(this.#level.getProperty(`leveldb.num-files-at-level${level}`))
     return (this.#areAll &&= count <= tablesMax)
   }
 }

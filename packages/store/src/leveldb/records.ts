@@ -2,7 +2,7 @@
  * The format of LevelDB's write-ahead logs and of its MANIFEST: records, cut into fragments that fit pages of
  * 32 KiB. A fragment begins with a checksum of 4 bytes, its length in 2, and its type.
  */
-import { isCutOff } from '../tail.js'
+import { isCutOff } from '../format/tail.js'
 import { levelChecksum } from './checksum.js'
 
 export const pageBytes = 32 * 1024

@@ -1,5 +1,5 @@
 /** Tells which bytes of a table LevelDB uses for a read. It has verified copies of the table's index and filter. */
-import { readBytes } from '../files.js'
+import { readBytes } from '../system/files.js'
 import { compareKeys } from '../keys.js'
 import { mayHave } from './bloom-filter.js'
 import { pairsOfBlock, suffixBytes } from './entries.js'

@@ -1,5 +1,5 @@
 import type { FileProblem } from '../damage.js'
-import type { PinnedDirectory } from '../pinned-directory.js'
+import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { type TableCheck, verifyLevelFiles } from './check-files.js'
 
 /** Like `verifyLevelFiles`, but a path that leads elsewhere for a moment does not look like damage. */

@@ -1,5 +1,5 @@
 import { GoetheError } from '@goethe/core'
-import type { PinnedDirectory } from '../pinned-directory.js'
+import type { PinnedDirectory } from '../directory/pinned-directory.js'
 
 /** Throws GOETHE_INVALID_STORE if a directory of the repair has become another one. */
 export function checkPlace(directory: PinnedDirectory): void {

@@ -2,8 +2,8 @@
 import { EventLog, GoetheError } from '@goethe/core'
 import { type Remains, rebuildLog } from '@goethe/core/contract'
 import { ClassicLevel } from 'classic-level'
-import type { Index } from '../index-writer.js'
-import { logDatabase } from '../log-database.js'
+import type { Level } from '../write/level-writer.js'
+import { logDatabase } from '../database/log-database.js'
 import { type ByteDatabase, copyApplicationKeys, findLogs } from './application-keys.js'
 import { findCoverage } from './coverage.js'
 import { readLevelFiles } from './level-files.js'
@@ -90,7 +90,7 @@ async function verify(database: ByteDatabase, onStep: OnStep): Promise<void> {
   })
 }
 
-function plainLevel(directory: string): Index {
+function plainLevel(directory: string): Level {
   return new ClassicLevel(directory, views)
 }
 

@@ -7,8 +7,8 @@ import {
   decodeOperations,
   groupBytes,
   groupHeaderBytes,
-} from '../group.js'
-import { isCutOff } from '../tail.js'
+} from '../format/group.js'
+import { isCutOff } from '../format/tail.js'
 import { correctBit } from './checksums.js'
 
 export interface IntactGroup {

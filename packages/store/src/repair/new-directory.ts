@@ -5,10 +5,10 @@
 import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { GoetheError } from '@goethe/core'
-import { checkNotUnfinished, isAnybodys, unfinishedRepair } from '../data-directory.js'
-import { syncDirectory } from '../files.js'
-import { absolutePath } from '../absolute-path.js'
-import { PinnedDirectory } from '../pinned-directory.js'
+import { checkNotUnfinished, isAnybodys, unfinishedRepair } from '../directory/data-directory.js'
+import { syncDirectory } from '../system/files.js'
+import { absolutePath } from '../directory/absolute-path.js'
+import { PinnedDirectory } from '../directory/pinned-directory.js'
 import { checkPlace } from './check-place.js'
 
 export class NewDirectory {

@@ -5,9 +5,9 @@ import { basename, dirname, join, relative, resolve } from 'node:path'
 import { GoetheError } from '@goethe/core'
 import type { RepairReport } from '@goethe/core/contract'
 import { type DirectoryLock, lockForReading } from '@goethe/directory-lock'
-import { checkNotUnfinished } from '../data-directory.js'
-import { closeFile, openFile, readBytes, unlessMissing } from '../files.js'
-import { PinnedDirectory, lockName } from '../pinned-directory.js'
+import { checkNotUnfinished } from '../directory/data-directory.js'
+import { closeFile, openFile, readBytes, unlessMissing } from '../system/files.js'
+import { PinnedDirectory, lockName } from '../directory/pinned-directory.js'
 import { checkPlace } from './check-place.js'
 
 const ofStore = /^(CURRENT|MANIFEST-\d+|segments|\d{6,}\.(log|ldb|sst))$/

@@ -3,7 +3,7 @@
  * lost, the header of any group still gives away the CRC-32 of the mark, which is enough for both.
  */
 import { crc32 } from 'node:zlib'
-import { type Place, Pointers, markBytes } from '../pointer.js'
+import { type Place, Pointers, markBytes } from '../format/pointer.js'
 import { startValueOf } from './checksums.js'
 
 const zeros = new Uint8Array(markBytes)

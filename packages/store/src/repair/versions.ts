@@ -1,8 +1,8 @@
 /** For each key, the last version in the files of LevelDB and the last in the segments, in a temporary database. */
 import { deserialize, serialize } from 'node:v8'
-import type { Index } from '../index-writer.js'
+import type { Level } from '../write/level-writer.js'
 import { textOfKey } from '../keys.js'
-import type { Place } from '../pointer.js'
+import type { Place } from '../format/pointer.js'
 
 /** A value, the place of a large one, or undefined for a deletion. */
 export type Content = Uint8Array | Place | undefined
@@ -37,12 +37,12 @@ const waitingMax = 2000
 const waitingBytesMax = 4 * 1024 * 1024
 
 export class Versions {
-  readonly #database: Index
+  readonly #database: Level
   readonly #onWrite: (entries: number) => void
   #waiting: { key: Uint8Array; change(versions: KeyVersions): void }[] = []
   #bytes = 0
 
-  constructor(database: Index, onWrite: (entries: number) => void) {
+  constructor(database: Level, onWrite: (entries: number) => void) {
     this.#database = database
     this.#onWrite = onWrite
   }

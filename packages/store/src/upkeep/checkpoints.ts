@@ -2,11 +2,11 @@
 import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Serial } from '@goethe/core/contract'
-import { hasCode, syncDirectory } from '../files.js'
+import { hasCode, syncDirectory } from '../system/files.js'
 import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
 import { type KeyRange, flushLevel } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'
-import { type StoreState, writeState } from '../store-state.js'
+import { type StoreState, writeState } from '../format/store-state.js'
 
 export class Checkpoints {
   readonly #parts: StoreParts
@@ -48,7 +48,7 @@ export class Checkpoints {
 
   /** Has LevelDB write its buffer to a table and compact a range, and stores the place that the tables reach. */
   async make(range?: KeyRange, changes: Partial<StoreState> = {}): Promise<void> {
-    const { writer, index, segments, watermark, splitKeys, events } = this.#parts
+    const { writer, level, segments, watermark, splitKeys, events } = this.#parts
     let turn = 0
     let writeRun: () => Promise<void>
     const { result: firstLog, ...reached } = await writer.flush(
@@ -57,7 +57,7 @@ export class Checkpoints {
         writeRun = events.freeze(writer.applied.group)
       },
       async () => {
-        const written = await flushLevel(index, range)
+        const written = await flushLevel(level, range)
         // After LevelDB, which needs the room on a nearly full disk more.
         await writeRun()
         return written

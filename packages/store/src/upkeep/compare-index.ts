@@ -2,7 +2,7 @@
 import type { FileProblem } from '../damage.js'
 import { BlockPostings } from '../event-index/block-postings.js'
 import { PostingSum, sumOf } from '../event-index/posting-sum.js'
-import { IndexView } from '../index-view.js'
+import { LevelView } from '../leveldb/level-view.js'
 import type { StoreParts } from '../store-parts.js'
 import { storedBlocks } from './stored-blocks.js'
 
@@ -17,12 +17,12 @@ export async function compareIndex(
   const { events, segments, splitKeys, writer } = parts
   const { repairs } = splitKeys
   const generation = segments.readers.enter()
-  let view: IndexView | undefined
+  let view: LevelView | undefined
   try {
     const { summing } = await writer.exclusively(async () => {
       // After a failure, LevelDB may lack the last groups.
       if (events.builtTo === undefined && writer.failure === undefined)
-        view = new IndexView(parts).frozen()
+        view = new LevelView(parts).frozen()
       return { summing: sumOf(events.sources, signal) }
     })
     const indexed = await summing
@@ -45,7 +45,7 @@ export async function compareIndex(
 
 async function sumOfBlocks(
   parts: StoreParts,
-  view: IndexView,
+  view: LevelView,
   signal: AbortSignal,
 ): Promise<PostingSum> {
   const { events } = parts

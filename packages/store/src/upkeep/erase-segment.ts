@@ -3,12 +3,12 @@
  * copies of small values, which LevelDB has too.
  */
 import type { AbstractSnapshot } from 'abstract-level'
-import { sealGroup } from '../group.js'
-import { usedAmong, usedIn, valuesIn } from '../large-values.js'
-import type { Segment } from '../segment.js'
+import { sealGroup } from '../format/group.js'
+import { usedAmong, usedIn, valuesIn } from './large-values.js'
+import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
-import type { Position } from '../store-state.js'
-import { type Span, type WalkedGroup, walk } from '../walk.js'
+import type { Position } from '../format/store-state.js'
+import { type Span, type WalkedGroup, walk } from '../segments/walk.js'
 
 /** The store when an erasure was asked for. Readers may still see what was in use then, or written later. */
 export interface Moment {

@@ -1,8 +1,8 @@
 /** Erases from the segments what was deleted or replaced before some moment. */
-import { syncDirectory } from '../files.js'
-import type { Segment } from '../segment.js'
+import { syncDirectory } from '../system/files.js'
+import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
-import { isUnreadable } from '../walk.js'
+import { isUnreadable } from '../segments/walk.js'
 import type { Checkpoints } from './checkpoints.js'
 import { type Moment, eraseSegment } from './erase-segment.js'
 
@@ -25,10 +25,10 @@ export async function erase(
   parts: StoreParts,
   { checkpoints, signal, before = Infinity, release, reclaim }: ErasureOptions,
 ): Promise<number | undefined> {
-  const { index, segments, writer, held } = parts
+  const { level, segments, writer, held } = parts
   const readersLeft = segments.readers.left()
   const { due, ...moment } = await writer.afterWrites(() => ({
-    snapshot: index.snapshot(),
+    snapshot: level.snapshot(),
     position: writer.applied,
     repairs: parts.splitKeys.repairs,
     due: [...segments.detached, ...segments.all]

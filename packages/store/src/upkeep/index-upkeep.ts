@@ -2,12 +2,12 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { Serial } from '@goethe/core/contract'
 import type { FileProblem } from '../damage.js'
-import { postingWords } from '../event-index/posting.js'
-import { IndexDamage } from '../event-index/run-format.js'
+import { postingWords } from '../format/posting.js'
+import { IndexDamage } from '../format/run-format.js'
 import { runsToMerge, runsToPurge } from '../event-index/run-merges.js'
 import type { Run } from '../event-index/run.js'
-import { freeBytesIn, hasCode } from '../files.js'
-import { IndexView } from '../index-view.js'
+import { freeBytesIn, hasCode } from '../system/files.js'
+import { LevelView } from '../leveldb/level-view.js'
 import type { StoreParts } from '../store-parts.js'
 import type { Checkpoints } from './checkpoints.js'
 import { compareIndex } from './compare-index.js'
@@ -132,7 +132,7 @@ export class IndexUpkeep {
     const { builtTo, generation } = events
     if (writer.failure !== undefined) throw writer.failure
     if (builtTo === undefined) return true
-    const { blocks, isAtEnd } = await storedBlocks(this.parts, new IndexView(this.parts), builtTo)
+    const { blocks, isAtEnd } = await storedBlocks(this.parts, new LevelView(this.parts), builtTo)
     if ((await splitKeys.arePending()) || generation !== events.generation) return false
     for (const { key, value, place } of blocks) events.extend(key, value, place)
     return isAtEnd

@@ -3,10 +3,10 @@ import { open, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
-import { groupHeaderBytes } from '../group.js'
+import { groupHeaderBytes } from '../format/group.js'
 import { SegmentLevel, logDatabase } from '../index.js'
-import { readState, writeState } from '../store-state.js'
-import { watermarkName } from '../watermark.js'
+import { readState, writeState } from '../format/store-state.js'
+import { watermarkName } from '../segments/watermark.js'
 import { flip, segmentsIn, tiny } from '../../tests-support/stored-files.js'
 
 it('a segment with a damaged group is freed, and its values stay readable', async () => {

@@ -4,13 +4,13 @@
  * only while too much space is unused; see `unusedMax`. The emptiest go first, a few at a time, so that
  * freeing space needs little of it.
  */
-import { freeBytesIn } from '../files.js'
-import { copyMark } from '../held-groups.js'
-import { type PlacedValue, usedAmong, usedIn, valuesIn } from '../large-values.js'
-import type { Segment } from '../segment.js'
+import { freeBytesIn } from '../system/files.js'
+import { copyMark } from '../segments/held-groups.js'
+import { type PlacedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
+import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
-import { damageOf } from '../value-reader.js'
-import { walkReadable } from '../walk.js'
+import { damageOf } from '../segments/value-reader.js'
+import { walkReadable } from '../segments/walk.js'
 import type { Checkpoints } from './checkpoints.js'
 
 /** Whether the store is being written, has time to spare, or is short of disk space. */
@@ -151,7 +151,7 @@ export class Reclaim {
           ? []
           : ({ type: 'put', key, value, checksum, replaces: true } as const)
       })
-      if (puts.length > 0) await writer.writeNow(held.next ? [copyMark, ...puts] : puts)
+      if (puts.length > 0) await writer.writeExclusive(held.next ? [copyMark, ...puts] : puts)
       return puts.length === used.length
     })
     return isMoved ?? splitKeys.mend().then(() => this.#move(candidates))

@@ -1,11 +1,11 @@
-import { allUsed } from '../large-values.js'
+import { allUsed } from './large-values.js'
 import type { StoreParts } from '../store-parts.js'
 
 /** Counts the bytes in use of each segment anew, while writes go on. */
 export async function recount(parts: StoreParts, signal: AbortSignal): Promise<void> {
-  const { index, segments, writer } = parts
+  const { level, segments, writer } = parts
   const { snapshot, surplus } = await writer.exclusively(async () => ({
-    snapshot: index.snapshot(),
+    snapshot: level.snapshot(),
     surplus: new Map(segments.all.map(({ number, live }) => [number, live])),
   }))
   try {

@@ -1,7 +1,7 @@
 /** Reads the blocks of events in the order of their keys, a step at a time. */
-import type { IndexView } from '../index-view.js'
+import type { LevelView } from '../leveldb/level-view.js'
 import { successor } from '../keys.js'
-import type { Place } from '../pointer.js'
+import type { Place } from '../format/pointer.js'
 import type { StoreParts } from '../store-parts.js'
 
 /** During a build of the index, appends wait for a step. */
@@ -17,7 +17,7 @@ interface StoredBlock {
 
 export async function storedBlocks(
   { events, values }: StoreParts,
-  view: IndexView,
+  view: LevelView,
   after: Uint8Array,
 ): Promise<{ blocks: StoredBlock[]; isAtEnd: boolean }> {
   const reads = view.reads({

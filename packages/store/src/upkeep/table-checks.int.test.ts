@@ -6,7 +6,7 @@ import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { SegmentLevel } from '../index.js'
 import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
 import { compactedTables } from '../leveldb/compacted-tables.js'
-import { PlainLevel } from '../plain-level.js'
+import { PlainLevel } from '../database/plain-level.js'
 import { BackgroundJob } from './background-job.js'
 
 type Store = SegmentLevel<Uint8Array, Uint8Array> | PlainLevel

@@ -35,14 +35,14 @@ export class TableChecks {
    */
   async expectIntact(compacted?: KeyRange): Promise<void> {
     const damage = this.#damage ?? (await this.#check(compacted ? { compacted } : {}))
-    if (damage !== undefined) throw this.parts.writer.distrustIndex(damage)
+    if (damage !== undefined) throw this.parts.writer.distrust(damage)
   }
 
   /** Damage stops reads and writes, and each later opening. */
   async stop(finding: string): Promise<GoetheError> {
     const { directory, writer } = this.parts
     directory.check()
-    const damage = writer.distrustIndex(damagedTableError(finding))
+    const damage = writer.distrust(damagedTableError(finding))
     this.onDamage(damage)
     await this.noteDamage(damage)
     return damage

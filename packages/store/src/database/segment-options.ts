@@ -1,0 +1,33 @@
+export interface SegmentLevelOptions {
+  keyEncoding?: string | undefined
+  valueEncoding?: string | undefined
+  createIfMissing?: boolean | undefined
+  errorIfExists?: boolean | undefined
+  /** Values of this size and larger ones are written only once. Default: 1 KiB. */
+  largeBytes?: number | undefined
+  /** When a file of large values has this size, the next one begins. Default: 64 MiB. */
+  segmentBytes?: number | undefined
+  /**
+   * What the keys of values that are written once begin with. Only these values go to segments, and a put
+   * in place of one needs the option `replaces`. By default any large value goes to a segment, and the
+   * database looks up each key that is written, to know which space is free.
+   */
+  writtenOnce?: readonly string[] | undefined
+  /** Free disk space that the program needs. Near it, the database frees all that it can. Default: 0. */
+  reserveBytes?: number | undefined
+  /** The opening checks so many bytes of LevelDB's tables, and the rest in the background. Default: 256 MiB. */
+  checkedTableBytes?: number | undefined
+  /** What the keys of a journal begin with, whose entries share their bytes with later values. */
+  journalPrefix?: string | undefined
+  /** What the keys of the log's blocks begin with. The database indexes them. Default: those of a log at the root. */
+  eventsPrefix?: string | undefined
+  /** True if the caller keeps the directory to this process, so that the database need not. */
+  isLocked?: boolean | undefined
+  /** True if the caller copies the store to a bucket, and so moves its hold. Only `@goethe/bucket` sets this. */
+  ownsHold?: boolean | undefined
+  /**
+   * Throws if the path no longer leads to the directory for which the caller has chosen this database. An opening
+   * calls it before each step that goes by the path, and after it has pinned the directory.
+   */
+  checkPath?: (() => void) | undefined
+}

@@ -1,0 +1,201 @@
+/** Puts the parts of a store together. */
+import { GoetheError } from '@goethe/core'
+import type { DirectoryLock } from '@goethe/directory-lock'
+import { ClassicLevel } from 'classic-level'
+import { damageError } from '../damage.js'
+import { DerivedIndex } from '../event-index/derived-index.js'
+import { DirectReads } from '../event-index/direct-reads.js'
+import { HeldGroups } from '../segments/held-groups.js'
+import { LevelView, views } from '../leveldb/level-view.js'
+import type { Level } from '../write/level-writer.js'
+import { JournalEntries } from '../write/journal-entries.js'
+import { successor } from '../keys.js'
+import { LiveManifest } from '../leveldb/live-manifest.js'
+import { replaceLock, unlockedAddress } from '../leveldb/lock-file.js'
+import { OpenTables } from '../leveldb/open-tables.js'
+import { ReadGuard } from '../leveldb/read-guard.js'
+import { lostKeys } from '../upkeep/lost-keys.js'
+import type { PinnedDirectory } from '../directory/pinned-directory.js'
+import { Pointers } from '../format/pointer.js'
+import { recover } from './recovery.js'
+import { replay } from './replay.js'
+import { SpareDescriptors } from '../system/spare-descriptors.js'
+import { SplitKeys } from '../write/split-keys.js'
+import type { StoreParts } from '../store-parts.js'
+import { provenLog } from '../format/store-state.js'
+import { Upkeep } from '../upkeep/upkeep.js'
+import { ValueReader } from '../segments/value-reader.js'
+import { Watermark } from '../segments/watermark.js'
+import { Writer, type WriterOptions } from '../write/writer.js'
+
+export interface OpenStore extends StoreParts {
+  readonly upkeep: Upkeep
+  readonly directReads: DirectReads
+  readonly indexLock: DirectoryLock | undefined
+}
+
+export interface StoreSettings extends Pick<
+  WriterOptions,
+  'largeBytes' | 'segmentBytes' | 'writtenOnce' | 'loop' | 'onDistrust'
+> {
+  readonly journalPrefix: string
+  readonly eventsPrefix: string
+  readonly reserveBytes: number
+  readonly checkedTableBytes: number
+  /** True if the caller takes care of the hold. */
+  readonly ownsHold: boolean
+  onDamage(error: GoetheError): void
+}
+
+export interface OpenFlags {
+  readonly createIfMissing: boolean
+  readonly errorIfExists: boolean
+}
+
+/** The buffer of LevelDB. Its default of 4 MiB makes writes of many keys slow. */
+const writeBufferSize = 64 * 1024 * 1024
+
+/** The store has LevelDB write a table when its buffer has this size. */
+const flushBytes = writeBufferSize / 2
+
+/** A table that LevelDB failed to write had entries of at most so many segments. */
+const comparedSegments = 3
+
+/** The caller has locked the directory. */
+export async function openStore(
+  directory: PinnedDirectory,
+  {
+    journalPrefix,
+    eventsPrefix,
+    checkedTableBytes,
+    ownsHold,
+    onDamage,
+    ...settings
+  }: StoreSettings,
+  { createIfMissing, errorIfExists }: OpenFlags,
+): Promise<OpenStore> {
+  const address = unlockedAddress(directory)
+  const { state, segments, end, hasUnchecked, splits } = await recover(directory, checkedTableBytes)
+  if (state.hold?.isIncomplete && !ownsHold) {
+    await segments.close()
+    throw new GoetheError(
+      'GOETHE_INVALID_STORE',
+      `The directory ${directory.path} contains an unfinished restore from a bucket: run the restore ` +
+        'again, or open the log with its bucket',
+    )
+  }
+  // LevelDB opens by itself in the next turn, so it must not exist before.
+  const level: Level = new ClassicLevel(address, { ...views, writeBufferSize })
+  const pointers = new Pointers(state.mark)
+  const journal = new JournalEntries(journalPrefix)
+  const reached = {
+    mark: Buffer.from(state.mark),
+    durable: end.group,
+    checkpoint: state.flushed.group,
+  }
+  const events = new DerivedIndex({
+    prefix: eventsPrefix,
+    mark: state.mark,
+    folder: segments,
+    onFull: () => upkeep.noteIndexFull(),
+    onChange: () => upkeep.noteIndexChange(),
+  })
+  const tables = new OpenTables(level)
+  const guard = new ReadGuard({
+    directory,
+    loop: settings.loop,
+    onDamage: (finding) => upkeep.stopForTable(finding),
+  })
+  const manifest: LiveManifest = new LiveManifest({
+    onWritten: () => upkeep.noteCompaction(),
+    onRead(listed, fresh) {
+      guard.follow(listed)
+      parts.splitKeys.add(fresh)
+    },
+  })
+  const shared = {
+    directory,
+    level,
+    tables,
+    manifest,
+    guard,
+    events,
+    segments,
+    pointers,
+    journal,
+    held: new HeldGroups(state.hold, end, ownsHold),
+    watermark: new Watermark(directory, reached),
+    spares: new SpareDescriptors(),
+    ...settings,
+  }
+  const writer = new Writer({
+    ...shared,
+    flushBytes,
+    position: end,
+    onFirstWrite: () => upkeep.beforeFirstWrite(),
+    onFull: () => upkeep.begin(),
+    onUnused: (bytes) => upkeep.noteUnused(bytes),
+    onTrimmed: () => upkeep.noteTrimmed(),
+  })
+  const parts = {
+    ...shared,
+    values: new ValueReader(segments, pointers, onDamage),
+    writer,
+    splitKeys: new SplitKeys(level, writer, manifest),
+  }
+  const upkeep: Upkeep = new Upkeep(parts, state, onDamage)
+  let indexLock: DirectoryLock | undefined
+  try {
+    await level.open({ createIfMissing, errorIfExists })
+    indexLock = replaceLock(directory)
+    // LevelDB writes this file anew at each opening, and never in between.
+    directory.pin('CURRENT')
+    segments.pinCurrent()
+    if (!hasUnchecked) await tables.openAll()
+    await events.open(state.events, state.flushed.group)
+    await replay(segments, state.flushed, (segment, groups) =>
+      writer.repeat(segment, groups, parts.values),
+    )
+    parts.splitKeys.add(splits)
+    await manifest.start(address)
+    await parts.splitKeys.mend()
+    if (provenLog(state) === undefined) {
+      const problem = await lostKeys(parts, comparedSegments)
+      if (problem !== undefined) throw damageError(problem.message)
+    }
+    if (events.builtTo !== undefined && !hasUnchecked && !(await hasBlocks(parts)))
+      events.beginEmpty()
+  } catch (error) {
+    await closeFiles({ ...parts, indexLock }).catch(() => undefined)
+    throw error
+  }
+  parts.spares.refill()
+  upkeep.start()
+  if (hasUnchecked) upkeep.checkRest(() => tables.openAll())
+  return { ...parts, upkeep, directReads: new DirectReads(parts), indexLock }
+}
+
+async function hasBlocks(parts: StoreParts): Promise<boolean> {
+  const { prefix } = parts.events
+  return (await new LevelView(parts).first({ gt: prefix, lt: successor(prefix) })) !== undefined
+}
+
+export async function closeFiles({
+  level,
+  events,
+  segments,
+  watermark,
+  manifest,
+  guard,
+  spares,
+  indexLock,
+}: StoreParts & Pick<OpenStore, 'indexLock'>): Promise<void> {
+  manifest.close()
+  spares.close()
+  await events.close()
+  await level.close()
+  guard.close()
+  indexLock?.release()
+  await segments.close()
+  watermark.close()
+}
