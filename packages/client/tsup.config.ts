@@ -19,6 +19,15 @@ const visibleClasses = [
   'WebReader',
 ]
 
+/** No program, server or runtime sees members with these names, so they can get shorter ones. */
+const innerMembers =
+  `also assertGoingOn assertOpen awaitsServer beginIn bounds callbacks calls changes checked
+  closeNow comesAgain enter everAnswered exchange forget gate gathers giveWay halves handlers
+  handlersEnded idempotency insist isOver keepsOrder lastAction lateEnds matches mayRepeat moved
+  nextDelivery notify nowMs onAbort onAnswer onEnd onLate onOpen parser part parts pause renew
+  selector sendExtension sendSettlement serverTimeoutMs sinceMs turn turnOf turns until usesRun
+  waitUntilIdle watch withoutCopiesIn`.split(/\s+/)
+
 /** A page checks and sends queries, but matches no event against them. */
 const noQueryIndex: NonNullable<Options['esbuildPlugins']>[number] = {
   name: 'no-query-index',
@@ -62,11 +71,7 @@ export default (options: Options): Options[] => [
       mangle: {
         toplevel: true,
         reserved: [...visibleClasses, 'connect'],
-        // No program and no server sees these members.
-        properties: {
-          regex:
-            /^(assertGoingOn|everAnswered|mayRepeat|onAnswer|onLate|beginIn|lastAction|sendExtension|sendSettlement|comesAgain|serverTimeoutMs|usesRun|closeNow|nextDelivery|waitUntilIdle|handlersEnded|lateEnds|assertOpen|awaitsServer|bounds|exchange|gathers|giveWay|halves|insist|isOver|keepsOrder|moved|notify|onEnd|onOpen|parser|selector|sinceMs|turnOf|withoutCopiesIn)$/,
-        },
+        properties: { builtins: true, regex: new RegExp(`^(${innerMembers.join('|')})$`) },
       },
       keep_classnames: true,
     },
