@@ -275,6 +275,27 @@ describe('ends at once, and is not tried again:', () => {
     await log.close()
   })
 
+  it.for(['append', 'appendAll'])(
+    'a refused event lets no later %s overtake its neighbours',
+    async (way) => {
+      await using log = await memoryLog({ eventBytesMax: 1024 })
+      const server = await TestServer.start(log)
+      const client = connect(server.address)
+      const entries = ['t', 'u'].map((topic) => ({ topic, payloads: 'second' }))
+      await Promise.all([
+        client.append('t', 'first'),
+        expect(client.append('t', Buffer.alloc(2000))).rejects.toThrow('eventBytesMax'),
+        way === 'append' ? client.append('t', 'second', { expect: 1 }) : client.appendAll(entries),
+      ])
+      expect((await log.read('t').toArray()).map((event) => event.text())).toEqual([
+        'first',
+        'second',
+      ])
+      await client.close()
+      await server.stop()
+    },
+  )
+
   it('an answer that is larger than what the client takes', async () => {
     const log = await memoryLog()
     await log.append('t', Buffer.alloc(300_000))

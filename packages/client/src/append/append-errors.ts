@@ -15,10 +15,7 @@ export const harmless: ReadonlySet<GoetheErrorCode> = new Set([
   'GOETHE_TIME_IN_FUTURE',
 ])
 
-/**
- * True if only one event of a group is wrong. The other events are then sent again, after the
- * appends to the same topic that are already in flight.
- */
+/** True if only one event of a group is wrong. The other events are then sent again. */
 export function isOfOneEvent({ code }: GoetheError): boolean {
   return code === 'GOETHE_EVENT_TOO_LARGE' || code === 'GOETHE_INVALID_ARGUMENT'
 }

@@ -73,6 +73,7 @@ export function bytesOf({
 export interface Lane {
   listed: boolean
   readonly ready: boolean
+  readonly barrier: Group | undefined
   take(): Group
   settle(group: Group, outcome: GroupOutcome): void
   split(group: Group): void
@@ -124,6 +125,10 @@ export class Group {
 
   get waiting(): number {
     return this.#waiting
+  }
+
+  get largestPayloadBytes(): number {
+    return this.part.payloads.reduce((bytes, { length }) => Math.max(bytes, length), 0)
   }
 
   get size(): number {
@@ -226,6 +231,7 @@ export class Group {
       group.add(member, part, bytesOf(part))
       alone.push(group)
     }
+    if (alone.length > 0) alone.at(-1)!.followers = this.followers?.splice(0)
     return alone
   }
 

@@ -45,6 +45,13 @@ export class AppendLane implements Lane {
   readonly #producers: ProducerPool | undefined
   readonly #counter: CallerCount
   #underWay = 0
+  /** The largest payload that the server has accepted. */
+  #acceptedBytes = 0
+  /**
+   * A group in flight that the server may refuse for one of its callers. Nothing follows it until then, because that
+   * would overtake the other callers.
+   */
+  barrier: Group | undefined
   /** True while the queue lists this lane as ready to send; set by the queue. */
   listed = false
 
@@ -68,13 +75,14 @@ export class AppendLane implements Lane {
   /** True if the next group may be sent. */
   get ready(): boolean {
     const { next } = this
+    if (this.barrier !== undefined) return false
     return next?.waitsFor === 0 && this.#underWay < (next.gathers ? gatheredMax : conditionalMax)
   }
 
-  /** Lets no further append join the waiting groups, and returns the last of them. */
+  /** Lets no further append join the waiting groups, and returns the last group that a later append must wait for. */
   seal(): Group | undefined {
     this.#last = undefined
-    return this.#queue.length === 0 ? undefined : this.#queue.at(this.#queue.length - 1)
+    return this.#queue.length === 0 ? this.barrier : this.#queue.at(this.#queue.length - 1)
   }
 
   add(part: StreamedAppend, member: Member, bytes: number, deadline: number, max: number): void {
@@ -82,10 +90,7 @@ export class AppendLane implements Lane {
     const plain =
       (expect ?? unless ?? producer ?? time ?? keepRecords ?? also ?? part.idempotency) ===
       undefined
-    const gathers =
-      plain &&
-      bytes <= max &&
-      (changes === undefined || (payloads.length === 0 && !recurs(changes)))
+    const gathers = plain && bytes <= max && (changes === undefined || payloads.length === 0)
     const last = this.#last
     if (
       gathers &&
@@ -109,6 +114,8 @@ export class AppendLane implements Lane {
     const group = this.#queue.shift()!
     if (group === this.#last) this.#last = undefined
     this.#underWay++
+    if (group.size > 1 && (group.part.changes || group.largestPayloadBytes > this.#acceptedBytes))
+      this.barrier = group
     group.done = this.#producers?.assign(group)
     return group
   }
@@ -116,6 +123,9 @@ export class AppendLane implements Lane {
   /** Records that a group was answered, or never will be. */
   settle(group: Group, outcome: GroupOutcome): void {
     this.#underWay--
+    if (group === this.barrier) this.barrier = undefined
+    if (outcome === 'appended' && group.gathers)
+      this.#acceptedBytes = Math.max(this.#acceptedBytes, group.largestPayloadBytes)
     // If a group was sent twice, the other copy may still arrive through another connection, so a
     // refusal is not certain.
     const isCertain = outcome !== 'refused' || group.sends < 2
@@ -135,14 +145,6 @@ export class AppendLane implements Lane {
       give(next)
     }
   }
-}
-
-/**
- * Only the server can check a recurrence. If it refused a whole group for one, later calls would overtake the
- * other calls of that group.
- */
-function recurs({ added }: ScheduleChanges): boolean {
-  return added.some(({ recurrence }) => recurrence !== undefined)
 }
 
 /**

@@ -55,7 +55,7 @@ export class AppendQueue implements CallerCount {
       lane.listed = false
       if (!lane.ready) continue
       const group = lane.take()
-      this.#leave(group)
+      if (group !== lane.barrier) this.#leave(group)
       this.#list(lane)
       if (group.waiting > 0) return group
       this.settle(group, 'refused')
@@ -65,14 +65,15 @@ export class AppendQueue implements CallerCount {
 
   /** Records that a taken group was answered, or never will be. */
   settle(group: Group, outcome: GroupOutcome): void {
+    if (group === group.lane.barrier) this.#leave(group)
     group.lane.settle(group, outcome)
     this.#list(group.lane)
   }
 
-  /** Gives each caller of a finished group its own append. */
-  split(group: Group): void {
+  /** Settles a group, and gives each of its callers an append of its own. */
+  split(group: Group, outcome: GroupOutcome): void {
     group.lane.split(group)
-    this.#list(group.lane)
+    this.settle(group, outcome)
   }
 
   /** Rejects the groups whose deadline has passed. */

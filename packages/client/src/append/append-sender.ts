@@ -201,9 +201,8 @@ export class AppendSender {
       if (group === undefined) return undefined
       const refusal = whyTooLarge(group, bytesMax)
       if (refusal !== undefined) {
-        this.#queue.settle(group, 'refused')
-        if (group.size > 1) this.#queue.split(group)
-        else group.reject(refusal)
+        if (group.size === 1) group.reject(refusal)
+        this.#queue.split(group, 'refused')
         continue
       }
       this.#underWay.add(group)
@@ -293,13 +292,12 @@ export class AppendSender {
         group.resolve(outcome as StreamedReceipt)
       } else if (isProducerForgotten(group, error)) {
         // The outcome 'unknown' retires this producer, so the next appends use others.
-        this.#queue.settle(group, 'unknown')
-        this.#queue.split(group)
+        this.#queue.split(group, 'unknown')
+      } else if (group.size > 1 && (isOfOneEvent(error) || isOfOneChange(group, error))) {
+        this.#queue.split(group, harmless.has(error.code) ? 'refused' : 'unknown')
       } else {
         this.#queue.settle(group, harmless.has(error.code) ? 'refused' : 'unknown')
-        if (group.size > 1 && (isOfOneEvent(error) || isOfOneChange(group, error)))
-          this.#queue.split(group)
-        else if (group.sends > 1) group.reject(refusedAfterLostAnswer(error))
+        if (group.sends > 1) group.reject(refusedAfterLostAnswer(error))
         else group.reject(explainRefusal(error, [group.part, ...(group.part.also ?? [])]))
       }
     }
