@@ -67,6 +67,7 @@ describe.skipIf(!hasChromium)('the console', () => {
   }
 
   const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const confirm = (name: string) => page.getByRole('dialog').getByRole('button', { name }).click()
 
   test('lists topics, finds one, and shows its events', async () => {
     await open('')
@@ -145,15 +146,50 @@ describe.skipIf(!hasChromium)('the console', () => {
     const shown = () => counts.allTextContents()
     await expect.poll(shown, { timeout: waitMs }).toEqual(['0', '0', '0', '1'])
     await page.getByRole('link', { name: 'mails-failed' }).click()
-    await button('Give all back').click()
+    await button('Retry all').click()
     await page.getByText('handle them again').waitFor()
-    await button('Give back').click()
+    await confirm('Retry')
     await page.getByText('Given up by consumers').waitFor({ state: 'detached' })
     for await (const { event, ack } of log.consumer('mails', 'mailer', options)) {
       expect(event.text()).toBe('one')
       await ack()
       break
     }
+  })
+
+  test('shows instances and delayed events, and settles single dead letters', async () => {
+    await log.append('hooks', ['kept', 'discarded', 'retried'])
+    const options = { maxAttempts: 1, deadLetter: 'hooks-failed' }
+    for await (const { event, nack } of log.consumer('hooks', 'sender', options)) {
+      await nack({ error: event.text() })
+      if (event.sequence === 3) break
+    }
+    const row = (name: RegExp) => page.getByRole('row', { name }).last()
+    for await (const { nack } of log.consumer('hooks', 'patient')) {
+      await nack({ error: 'The shop is down', delayMs: 36_000_000 })
+      await open('consumers')
+      await row(/^patient hooks 1 /)
+        .getByRole('link', { name: '1 delayed' })
+        .click()
+      await row(/^hooks #1 1 .* in 10 hours The shop is down/).waitFor()
+      await row(/^sender hooks none /).waitFor()
+      break
+    }
+    await open('topics/hooks-failed')
+    for (const [name, text] of [
+      ['Discard', /sender 1 discarded/],
+      ['Retry', /sender 1 retried/],
+    ] as const) {
+      await row(text).getByRole('button', { name }).click()
+      await confirm(name)
+      await row(text).waitFor({ state: 'detached' })
+    }
+    await row(/sender 1 kept/).waitFor()
+    for await (const { event } of log.consumer('hooks', 'sender', options)) {
+      expect(event.text()).toBe('retried')
+      break
+    }
+    expect(problems).toEqual([])
   })
 
   test('shows a projection with its lag and its last error', async () => {

@@ -9,7 +9,9 @@ import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
 import { may } from '../server/rights.js'
+import { Delayed } from './delayed.js'
 import { GivenUp } from './given-up.js'
+import { Instances } from './instances.js'
 import { MoveDialog } from './move-dialog.js'
 
 const listedMax = 1000
@@ -43,6 +45,7 @@ export function ConsumerList(): JSX.Element {
             <tr>
               <th scope="col">Consumer</th>
               <th scope="col">Topics</th>
+              <th scope="col">Running</th>
               <th scope="col">Behind</th>
               <th scope="col">In flight</th>
               <th scope="col">Delayed</th>
@@ -69,13 +72,14 @@ export function ConsumerList(): JSX.Element {
                     </a>
                   </th>
                   <td class="name">{topicsLink(cursor.topic)}</td>
+                  <Instances cursor={cursor} />
                   <td class="number">{countText(cursor.lag)}</td>
                   <td class="number">{countText(inFlight - retrying)}</td>
                   <td class="number">
-                    <Count count={retrying} look="delayed" />
+                    <Count count={retrying} look="delayed" of={key} />
                   </td>
                   <td class="number">
-                    <Count count={failed} look="failed" />
+                    <Count count={failed} look="failed" of={key} />
                   </td>
                   <td>{hasMoved(cursor) && agoText(cursor.updatedAt)}</td>
                   <td>
@@ -93,7 +97,7 @@ export function ConsumerList(): JSX.Element {
                 </tr>,
                 isOpen && (
                   <tr key={`${key} details`}>
-                    <td colSpan={8}>
+                    <td colSpan={9}>
                       <ConsumerDetails cursor={cursor} lags={lags.get(key) ?? []} />
                     </td>
                   </tr>
@@ -105,8 +109,9 @@ export function ConsumerList(): JSX.Element {
       )}
       {cursors.length > 0 && (
         <p class="quiet">
-          Delayed events wait for a retry. Failed events were given up: they stay in a dead-letter
-          topic until you give them back.
+          Delayed events wait for a retry. Failed events were given up: they wait in a dead-letter
+          topic until you retry or discard them. Programs that read through a plain cursor do not
+          count as running.
         </p>
       )}
       {moving && (
@@ -122,8 +127,24 @@ export function ConsumerList(): JSX.Element {
   )
 }
 
-function Count({ count, look }: { count: number; look: 'delayed' | 'failed' }): JSX.Element {
-  return <span class={count > 0 ? `badge ${look}` : ''}>{countText(count)}</span>
+interface CountProps {
+  readonly count: number
+  readonly look: 'delayed' | 'failed'
+  /** The key of the consumer. */
+  readonly of: string
+}
+
+function Count({ count, look, of }: CountProps): JSX.Element {
+  if (count === 0) return <span>0</span>
+  return (
+    <a
+      class={`badge ${look}`}
+      href={linkTo(['consumers'], { consumer: of })}
+      aria-label={`${count} ${look}`}
+    >
+      {countText(count)}
+    </a>
+  )
 }
 
 interface Lag {
@@ -136,6 +157,8 @@ function ConsumerDetails({ cursor, lags }: { cursor: Cursor; lags: readonly Lag[
   const points = useMemo(() => [...lags], [lags.length])
   return (
     <div class="details">
+      {Boolean(cursor.retrying) && <Delayed cursor={cursor} />}
+      <GivenUp cursor={cursor} />
       <dl>
         <dt>Position</dt>
         <dd>
@@ -155,7 +178,6 @@ function ConsumerDetails({ cursor, lags }: { cursor: Cursor; lags: readonly Lag[
           <figcaption>Events behind, since this page is open</figcaption>
         </figure>
       )}
-      <GivenUp cursor={cursor} />
     </div>
   )
 }

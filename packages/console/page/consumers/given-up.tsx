@@ -5,6 +5,8 @@ import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor, EventPage } from '../server/answers.js'
 import { originOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
+import { useSettledLetters } from '../server/settled-letters.js'
+import { LetterActions } from '../topics/letter-actions.js'
 
 /** Other consumers may use the same dead-letter topic. */
 const searchedMax = 100
@@ -21,12 +23,13 @@ export function GivenUp({ cursor }: { cursor: Cursor }): JSX.Element | null {
         limit: searchedMax,
       }),
   )
+  const settled = useSettledLetters(last?.topic)
   const letters = (result?.events ?? []).flatMap((event) => {
     const origin = originOf(event)
     const isOwn = origin?.consumer === consumer && (origin.consumerTopics ?? origin.topic) === topic
-    return isOwn ? { event, origin } : []
+    return isOwn && settled.firstOpen(event.sequence) === event.sequence ? { event, origin } : []
   })
-  if (letters.length === 0) return null
+  if (!settled.isKnown || letters.length === 0) return null
   return (
     <table class="letters">
       <caption>Given up lately</caption>
@@ -35,6 +38,9 @@ export function GivenUp({ cursor }: { cursor: Cursor }): JSX.Element | null {
           <th scope="col">Time</th>
           <th scope="col">Now in</th>
           <th scope="col">Reason</th>
+          <th scope="col">
+            <span class="hidden">Actions</span>
+          </th>
         </tr>
       </thead>
       <tbody>
@@ -42,9 +48,12 @@ export function GivenUp({ cursor }: { cursor: Cursor }): JSX.Element | null {
           <tr key={event.id}>
             <td class="time">{timeText(event.time)}</td>
             <td class="name">
-              <a href={linkTo(['topics', event.topic])}>{event.topic}</a>
+              <a href={linkTo(['topics', event.topic], { from: event.id, order: 'oldest' })}>
+                {event.topic} #{event.sequence}
+              </a>
             </td>
             <td class="name">{origin.error ?? `${origin.attempts} attempts`}</td>
+            <LetterActions event={event} origin={origin} onSettled={settled.reload} />
           </tr>
         ))}
       </tbody>

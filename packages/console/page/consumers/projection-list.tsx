@@ -5,12 +5,14 @@ import { linkTo } from '../parts/route.js'
 import { agoText, timeText, zone } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Projection } from '../server/answers.js'
+import { stateOf } from './projection-state.js'
 
 const refreshMs = 2000
 
 const states = {
   ok: { text: 'OK', look: '' },
   retrying: { text: 'Retrying', look: 'badge delayed' },
+  stalled: { text: 'Stalled', look: 'badge failed' },
   failed: { text: 'Failed', look: 'badge failed' },
 }
 
@@ -48,12 +50,19 @@ export function ProjectionList(): JSX.Element {
           ))}
         </table>
       )}
+      {projections.some((one) => stateOf(one) === 'stalled') && (
+        <p class="quiet">
+          Stalled: events have waited for over a minute without a report. No instance runs, or it
+          hangs.
+        </p>
+      )}
     </main>
   )
 }
 
 function Rows(projection: Projection): JSX.Element {
-  const { name, topics, version, state, lag, isLagPartial, lagMs, updatedAt } = projection
+  const { name, topics, version, lag, isLagPartial, lagMs, updatedAt } = projection
+  const state = stateOf(projection)
   return (
     <tbody>
       <tr class={projection.lastError && 'continued'}>

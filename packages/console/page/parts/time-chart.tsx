@@ -60,6 +60,10 @@ const stepsSeconds = [
   ...[1, 2, 5, 10].map((count) => count * year),
 ].toSorted((one, other) => one - other)
 
+const stepsOfCounts = Array.from({ length: 12 }, (_, power) =>
+  [1, 2, 5].map((step) => step * 10 ** power),
+).flat()
+
 /** For each distance: the label, and what the first label of a year, a month or a day says below. */
 const timeLabels: UPlot.Axis.Values = [
   [year, '{YYYY}', null, null, null, null, null, null, 1],
@@ -91,7 +95,12 @@ function optionsOf(
     cursor: { y: false, drag: { setScale: false, x: newest.current.onRange !== undefined } },
     axes: [
       { ...axis, incrs: stepsSeconds, values: timeLabels },
-      { ...axis, size: 60, values: (_chart, values) => values.map(countText) },
+      {
+        ...axis,
+        size: 60,
+        incrs: stepsOfCounts,
+        values: (_chart, values) => values.map(countText),
+      },
     ],
     series: [
       {},

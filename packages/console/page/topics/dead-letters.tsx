@@ -5,15 +5,16 @@ import { plural } from '../parts/quantity.js'
 import { linkTo } from '../parts/route.js'
 import { timeText } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
-import type { Cursor, EventPage } from '../server/answers.js'
+import type { EventPage } from '../server/answers.js'
 import { originOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
+import { useSettledLetters } from '../server/settled-letters.js'
+import { LetterActions } from './letter-actions.js'
 
-/** The cursor that notes which dead letters went back; see docs/reference/storage.md. */
-const replayCursor = 'dead-letter-replay'
-const shownMax = 100
+const readMax = 100
+const pageSize = 10
 const refreshMs = 5000
 
 /** What consumers have given up, if this topic has such events: why, and how they go back. */
@@ -22,25 +23,28 @@ export function DeadLetters({ topic }: { topic: string }): JSX.Element | null {
   const path = pathOf(['v1', 'topics', topic, 'events'], { reverse: true, limit: 1 })
   const newest = useAnswer<EventPage>(path).result?.events[0]
   const isDeadLetterTopic = newest !== undefined && originOf(newest) !== undefined
-  const isNoted = isDeadLetterTopic && may('consume', topic)
-  const noted = useAnswer<Pick<Cursor, 'id'>>(
-    isNoted ? pathOf(['v1', 'topics', topic, 'cursors', replayCursor]) : undefined,
-  )
-  const from = noted.result && `after:${noted.result.id}`
+  const settled = useSettledLetters(isDeadLetterTopic ? topic : undefined)
+  const [begin, setBegin] = useState(1)
+  const from = `seq:${settled.firstOpen(begin)}`
   const letters = useAnswer<EventPage>(
-    isDeadLetterTopic && (!isNoted || from !== undefined)
-      ? pathOf(['v1', 'topics', topic, 'events'], { limit: shownMax, from })
+    isDeadLetterTopic && settled.isKnown
+      ? pathOf(['v1', 'topics', topic, 'events'], { limit: readMax, from })
       : undefined,
     { everyMs: refreshMs },
   )
   const waiting = (letters.result?.events ?? []).flatMap((event) => {
     const origin = originOf(event)
-    return origin === undefined ? [] : { event, origin }
+    return origin === undefined || settled.firstOpen(event.sequence) > event.sequence
+      ? []
+      : { event, origin }
   })
-  if (waiting.length === 0) return null
-  const replay = async (limit?: number): Promise<void> => {
-    await call(pathOf(['v1', 'topics', topic, 'replay']), { method: 'POST', body: { limit } })
-    noted.reload()
+  const unread = letters.result?.next && letters.result.events.at(-1)
+  const later = waiting[pageSize]?.event.sequence ?? (unread ? unread.sequence + 1 : undefined)
+  if (waiting.length === 0 && begin === 1) return null
+  const replay = async (): Promise<void> => {
+    await call(pathOf(['v1', 'topics', topic, 'replay']), { method: 'POST', body: {} })
+    setBegin(1)
+    settled.reload()
   }
   return (
     <section aria-labelledby="dead-letters">
@@ -51,18 +55,10 @@ export function DeadLetters({ topic }: { topic: string }): JSX.Element | null {
             <button
               type="button"
               onClick={() => {
-                void replay(1)
-              }}
-            >
-              Give the first back
-            </button>
-            <button
-              type="button"
-              onClick={() => {
                 setIsAsking(true)
               }}
             >
-              Give all back
+              Retry all
             </button>
           </div>
         )}
@@ -78,44 +74,65 @@ export function DeadLetters({ topic }: { topic: string }): JSX.Element | null {
               Attempts
             </th>
             <th scope="col">Reason</th>
+            <th scope="col">
+              <span class="hidden">Actions</span>
+            </th>
           </tr>
         </thead>
         <tbody>
-          {waiting.slice(0, 10).map(({ event, origin }) => (
+          {waiting.slice(0, pageSize).map(({ event, origin }) => (
             <tr key={event.id}>
               <td class="time">{timeText(event.time)}</td>
               <td class="name">
                 <a href={linkTo(['topics', origin.topic], { from: origin.id, order: 'oldest' })}>
-                  {origin.topic}
+                  {origin.topic} #{origin.sequence}
                 </a>
               </td>
               <td class="name">{origin.consumer}</td>
               <td class="number">{origin.attempts}</td>
               <td class="name">{origin.error}</td>
+              <LetterActions event={event} origin={origin} onSettled={settled.reload} />
             </tr>
           ))}
         </tbody>
       </table>
-      {waiting.length > 10 && <p>The events below have the others, with their metadata.</p>}
+      {(begin > 1 || later !== undefined) && (
+        <nav class="pager" aria-label="Pages of dead letters">
+          <button
+            type="button"
+            disabled={begin === 1}
+            onClick={() => {
+              setBegin(1)
+            }}
+          >
+            First
+          </button>
+          <button
+            type="button"
+            disabled={later === undefined}
+            onClick={() => {
+              setBegin(later!)
+            }}
+          >
+            Next
+          </button>
+        </nav>
+      )}
       {isAsking && (
         <Dialog
-          title="Give all back?"
-          action="Give back"
-          onAction={() => replay()}
+          title="Retry all?"
+          action="Retry"
+          onAction={replay}
           onClose={() => {
             setIsAsking(false)
           }}
         >
           <p>
-            The consumers that have given up {amountText(waiting.length)} handle them again, with
-            all their attempts.
+            The consumers that have given up {plural(waiting.length, 'event')}
+            {(begin > 1 || unread) && ' or more'} handle them again, with all their attempts.
           </p>
         </Dialog>
       )}
     </section>
   )
-}
-
-function amountText(count: number): string {
-  return count === shownMax ? `${shownMax} events or more` : plural(count, 'event')
 }

@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest'
+import { stateOf } from './projection-state.js'
+
+it.for([
+  [0, 1e6, 'ok'],
+  [1e6, 1000, 'ok'],
+  [1e6, 1e6, 'stalled'],
+] as const)(
+  'a projection that lags %i ms and is silent for %i ms is %s',
+  ([lagMs, nowMs, state]) => {
+    expect(stateOf({ state: 'ok', lagMs, updatedAt: new Date(0).toJSON() }, nowMs)).toBe(state)
+  },
+)

@@ -1,0 +1,31 @@
+import { useAnswer } from '../parts/use-answer.js'
+import { type ConsumerWork, workPath } from './consumer-work.js'
+import { may } from './rights.js'
+
+/** The cursor that notes which dead letters were retried or discarded. */
+const consumer = 'dead-letter-replay'
+const rangesMax = 1000
+const refreshMs = 5000
+
+interface SettledLetters {
+  /** False until the server has answered. */
+  readonly isKnown: boolean
+  /** The first sequence from this one on that is neither retried nor discarded, as far as the user may know. */
+  readonly firstOpen: (sequence: number) => number
+  readonly reload: () => void
+}
+
+export function useSettledLetters(topic: string | undefined): SettledLetters {
+  const mayAsk = topic !== undefined && (may('consume', topic) || may('admin', topic))
+  const path = mayAsk ? workPath({ topic, consumer }, rangesMax) : undefined
+  const { result, problem, reload } = useAnswer<ConsumerWork>(path, { everyMs: refreshMs })
+  return {
+    isKnown: !mayAsk || (result ?? problem) !== undefined,
+    firstOpen: (sequence) =>
+      (result?.handled ?? []).reduce(
+        (at, { from, to }) => (from <= at && at <= to ? to + 1 : at),
+        sequence,
+      ),
+    reload,
+  }
+}

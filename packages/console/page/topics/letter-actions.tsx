@@ -1,0 +1,61 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { Dialog } from '../parts/dialog.js'
+import type { DeadLetterOrigin, StoredEvent } from '../server/answers.js'
+import { pathOf } from '../server/path.js'
+import { call } from '../server/request.js'
+import { may } from '../server/rights.js'
+
+interface LetterActionsProps {
+  readonly event: StoredEvent
+  readonly origin: DeadLetterOrigin
+  readonly onSettled: () => void
+}
+
+const actions = ['Retry', 'Discard'] as const
+
+/** The cell that retries or discards one dead letter. */
+export function LetterActions({ event, origin, onSettled }: LetterActionsProps): JSX.Element {
+  const [asked, setAsked] = useState<(typeof actions)[number]>()
+  const settle = async (): Promise<void> => {
+    const body = { id: event.id, action: asked!.toLowerCase() }
+    const path = pathOf(['v1', 'topics', event.topic, 'settle'])
+    const { settled } = await call<{ settled: boolean }>(path, { method: 'POST', body })
+    if (!settled) throw new Error('This dead letter was already retried, discarded or removed.')
+    onSettled()
+  }
+  return (
+    <td class="buttons">
+      {may('admin', event.topic) &&
+        actions.map((action) => (
+          <button
+            key={action}
+            type="button"
+            onClick={() => {
+              setAsked(action)
+            }}
+          >
+            {action}
+          </button>
+        ))}
+      {asked && (
+        <Dialog
+          title={`${asked} ${origin.topic} #${origin.sequence}?`}
+          action={asked}
+          isDangerous={asked === 'Discard'}
+          onAction={settle}
+          onClose={() => {
+            setAsked(undefined)
+          }}
+        >
+          <p>
+            <b>{origin.consumer}</b>{' '}
+            {asked === 'Retry'
+              ? 'handles this event again, with all its attempts.'
+              : `never gets this event back. Its copy stays in ${event.topic}.`}
+          </p>
+        </Dialog>
+      )}
+    </td>
+  )
+}
