@@ -155,6 +155,21 @@ export function failedWorkTests({ group, test }: Suite): void {
       })
     }
 
+    test('the cursor of dead letters tells which of them are settled', async ({ log }) => {
+      await log.append('mails', numbered('m', 4))
+      await giveUp(log, 'mailer', 4)
+      for (const { id, sequence } of await log
+        .read('dead', { consistency: 'linearizable' })
+        .toArray()) {
+        if (sequence !== 2) await log.settleDeadLetter('dead', id, 'discard')
+      }
+      const { handled } = await log.describeConsumer('dead', 'dead-letter-replay')
+      assertEqual(handled, [
+        { from: 1, to: 1 },
+        { from: 3, to: 4 },
+      ])
+    })
+
     test('a dead letter that went back and waits for a retry counts as delayed', async ({
       log,
     }) => {

@@ -394,7 +394,7 @@ export const scheduleDelayMsMax = 100 * 365 * 24 * 60 * 60_000
 /** The shortest interval of a recurring event, as that of a cron pattern. Each occurrence costs a write. */
 export const scheduleEveryMsMin = 1000
 
-/** Different cron patterns of one append, and those that a log keeps parsed. Each takes 0.2 ms and 80 kB. */
+/** Different cron patterns of one append, and those that a log keeps parsed. Each costs time and memory. */
 export const cronPatternsMax = 100
 
 /** The metadata of a recurring event. The rest of `metadataBytesMax` is for `occurrence`. */

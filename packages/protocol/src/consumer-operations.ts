@@ -14,9 +14,14 @@ export const consumerOperations = {
       return create(messages.DescribeConsumerRequestSchema, { topic: topics.name, consumer, limit })
     },
     async serve(log, { topic, consumer, limit }) {
-      const { instances, delayed } = await log.describeConsumer(topic, consumer, { limit })
+      const {
+        instances,
+        delayed,
+        handled = [],
+      } = await log.describeConsumer(topic, consumer, { limit })
       return create(messages.DescribeConsumerResponseSchema, {
         instances,
+        handled: handled.map(({ from, to }) => ({ from: BigInt(from), to: BigInt(to) })),
         delayed: delayed.map(({ sequence, attempts, nextAttemptAt, ...others }) => ({
           sequence: BigInt(sequence),
           attempts: BigInt(attempts),
@@ -25,9 +30,12 @@ export const consumerOperations = {
         })),
       })
     },
-    result: ({ instances, delayed }) =>
+    result: ({ instances, delayed, handled }) =>
       withJson({
         instances,
+        ...(handled.length > 0 && {
+          handled: handled.map(({ from, to }) => ({ from: Number(from), to: Number(to) })),
+        }),
         delayed: delayed.map(({ topic, id, sequence, attempts, nextAttemptAtMs, error }) => ({
           topic,
           id,

@@ -36,14 +36,13 @@ export function cursorOfJson({ id, updatedAt, ...others }: CursorJson): CursorDe
   return withJson({ ...others, id: BigInt(id), updatedAt: new Date(updatedAt) })
 }
 
-export interface ConsumerJson {
-  instances: number
+export interface ConsumerJson extends Omit<ConsumerDescription, 'delayed'> {
   delayed: InJson<DelayedEvent>[]
 }
 
-export function consumerOfJson({ instances, delayed }: ConsumerJson): ConsumerDescription {
+export function consumerOfJson({ delayed, ...others }: ConsumerJson): ConsumerDescription {
   return withJson({
-    instances,
+    ...others,
     delayed: delayed.map((one) => ({
       ...one,
       id: BigInt(one.id),

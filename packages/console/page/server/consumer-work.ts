@@ -12,7 +12,7 @@ export interface ConsumerWork {
     readonly nextAttemptAt: string
     readonly error?: string
   }[]
-  readonly handled: readonly { readonly from: number; readonly to: number }[]
+  readonly handled?: readonly { readonly from: number; readonly to: number }[]
 }
 
 export function workPath(

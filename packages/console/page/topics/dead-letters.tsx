@@ -18,14 +18,20 @@ const pageSize = 10
 const refreshMs = 5000
 
 /** What consumers have given up, if this topic has such events: why, and how they go back. */
-export function DeadLetters({ topic }: { topic: string }): JSX.Element | null {
+export function DeadLetters({
+  topic,
+  firstSequence,
+}: {
+  topic: string
+  firstSequence: number
+}): JSX.Element | null {
   const [isAsking, setIsAsking] = useState(false)
   const path = pathOf(['v1', 'topics', topic, 'events'], { reverse: true, limit: 1 })
   const newest = useAnswer<EventPage>(path).result?.events[0]
   const isDeadLetterTopic = newest !== undefined && originOf(newest) !== undefined
   const settled = useSettledLetters(isDeadLetterTopic ? topic : undefined)
   const [begin, setBegin] = useState(1)
-  const from = `seq:${settled.firstOpen(begin)}`
+  const from = `seq:${settled.firstOpen(Math.max(begin, firstSequence))}`
   const letters = useAnswer<EventPage>(
     isDeadLetterTopic && settled.isKnown
       ? pathOf(['v1', 'topics', topic, 'events'], { limit: readMax, from })

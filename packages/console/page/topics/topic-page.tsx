@@ -50,7 +50,7 @@ export function TopicPage({ topic }: { topic: string }): JSX.Element {
       {first && last && (
         <>
           <Activity topic={topic} from={filter.from} to={filter.to} first={first} last={last} />
-          <DeadLetters topic={topic} />
+          <DeadLetters topic={topic} firstSequence={first.sequence} />
           <EventView filter={filter} />
         </>
       )}

@@ -166,6 +166,11 @@ export interface ConsumerDescription {
   instances: number
   /** The first events that wait for a retry, and then such dead letters that went back. One call reads at most 400 MB. */
   delayed: DelayedEvent[]
+  /**
+   * The first ranges of sequences that a consumer of one topic is done with, up to `limit`; missing if there are none.
+   * Those of 'dead-letter-replay' are the dead letters that were retried or discarded.
+   */
+  handled?: { from: number; to: number }[]
 }
 
 export interface DelayedEvent {

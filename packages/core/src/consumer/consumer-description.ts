@@ -11,6 +11,7 @@ import type { CursorContext } from '../cursor/cursor.js'
 import { delayedEvents } from '../cursor/delayed-events.js'
 import { ReadBudget, endsCount } from '../cursor/read-budget.js'
 import { isGoetheError } from '../errors.js'
+import type { CursorRecord } from '../format/cursor-record.js'
 import { isRedacted } from '../format/redaction-mark.js'
 import { listedLagStepsMax } from '../limits.js'
 import type { ConsumerGroups } from './consumer-groups.js'
@@ -39,5 +40,16 @@ export async function describeConsumer(
   } catch (error) {
     if (!endsCount(error) || isGoetheError(error, 'GOETHE_CORRUPT')) throw error
   }
-  return withJson({ instances: groups.instancesOf(name), delayed })
+  const handled =
+    record && topics.selector.type === 'topic' ? handledOf(record).slice(0, limit) : []
+  return withJson({
+    instances: groups.instancesOf(name),
+    delayed,
+    ...(handled.length > 0 && { handled }),
+  })
+}
+
+function handledOf({ sequence, acknowledged }: CursorRecord): { from: number; to: number }[] {
+  const ahead = acknowledged.map(({ from, to }) => ({ from, to }))
+  return sequence > 0 ? [{ from: 1, to: sequence }, ...ahead] : ahead
 }

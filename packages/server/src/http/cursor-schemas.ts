@@ -64,6 +64,11 @@ export const workQuery = object({ limit: { type: 'integer', minimum: 0, maximum:
 
 export const workSchema = object({
   instances: count,
+  handled: {
+    type: 'array',
+    items: object({ from: count, to: count }),
+    description: 'The first ranges of sequences that a consumer of one topic is done with',
+  },
   delayed: {
     type: 'array',
     items: object({
