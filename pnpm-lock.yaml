@@ -163,20 +163,24 @@ importers:
         specifier: workspace:*
         version: link:../..
 
-  examples/consumer-service:
+  examples/ledger:
     dependencies:
+      esbuild:
+        specifier: 0.27.7
+        version: 0.27.7
+      fastify:
+        specifier: 5.12.8
+        version: 5.12.8
       goethe:
         specifier: workspace:*
         version: link:../..
-
-  examples/embedded:
-    dependencies:
-      classic-level:
-        specifier: 3.0.0
-        version: 3.0.0
-      goethe:
-        specifier: workspace:*
-        version: link:../..
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+    devDependencies:
+      memory-level:
+        specifier: 3.1.0
+        version: 3.1.0
 
   examples/recipes:
     dependencies:
