@@ -67,6 +67,6 @@ function durationMs(name: string, value: number | string): number {
   const ms = typeof value === 'string' ? durationMsOfText(value) : value
   if (typeof ms === 'number' && ms >= 1 && Number.isFinite(ms)) return ms
   throw new ArgumentError(
-    `'${name}' is a number of milliseconds, or a duration such as '5s'; got ${describeValue(value)}`,
+    `'${name}' must be a number of milliseconds, or a duration such as '5s'; got ${describeValue(value)}`,
   )
 }

@@ -42,7 +42,7 @@ export async function restoreLog(
   { at, independent, onProgress, ...call }: RestoreOptions = {},
 ): Promise<RestoreResult> {
   if (at !== undefined && !(at instanceof Date && at.getTime() >= 0))
-    throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'at' is a valid Date")
+    throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'at' must be a valid Date")
   return withBucket(place, call, async (bucket) => {
     if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
     const level = await openDirectory(directory, {})

@@ -129,7 +129,7 @@ describe('a server with TLS and tokens', () => {
   })
 
   test.each([
-    [['--tls-ca', import.meta.filename], "'tls.ca' is a text in PEM"],
+    [['--tls-ca', import.meta.filename], "'tls.ca' must be PEM text"],
     [['--token', 'two words'], "'token' contains invalid characters"],
     [['--tls-cert', 'BESIDE'], "'tls.cert' and 'tls.key' must be set together"],
   ])('%j is wrong usage', async (args, message) => {

@@ -175,7 +175,7 @@ describe('without a server', () => {
   test('an invalid address is wrong usage', async () => {
     const { code, stderr } = await runGoethe(['topics', '--server', 'http://localhost'])
     expect(code).toBe(2)
-    expect(stderr).toContain('An address starts with goethe://')
+    expect(stderr).toContain('An address must start with goethe://')
   })
 })
 

@@ -123,14 +123,14 @@ export function checkCommonOptions(options: ConnectOptions): CommonOptions {
   const { token, idempotent = true, clock, random = Math.random } = options
   if (token !== undefined && typeof token !== 'string' && typeof token !== 'function') {
     throw new ArgumentError(
-      `'token' is a string or a function that returns one; got ${typeof token}`,
+      `'token' must be a string or a function that returns one; got ${typeof token}`,
     )
   }
   if (typeof token === 'string' && !/^[\x21-\x7e]+$/.test(token)) {
     throw new ArgumentError("'token' contains invalid characters, such as a space or a line break")
   }
   if (typeof idempotent !== 'boolean') {
-    throw new ArgumentError(`'idempotent' is true or false; got ${describeValue(idempotent)}`)
+    throw new ArgumentError(`'idempotent' must be true or false; got ${describeValue(idempotent)}`)
   }
   return {
     token,
@@ -168,5 +168,5 @@ function checkPem(name: string, pem: string | Uint8Array | undefined): void {
   if (pem === undefined) return
   const text = typeof pem === 'string' ? pem : new TextDecoder().decode(pem)
   if (/^-----BEGIN [A-Z0-9 ]+-----/m.test(text)) return
-  throw new ArgumentError(`'${name}' is a text in PEM, with a line '-----BEGIN …-----'`)
+  throw new ArgumentError(`'${name}' must be PEM text, with a line '-----BEGIN …-----'`)
 }

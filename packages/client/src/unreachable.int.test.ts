@@ -225,7 +225,7 @@ describe.runIf(spawnSync('openssl', ['version']).status === 0)('with TLS', () =>
 
   it('what is no PEM is refused before anything is sent', () => {
     expect(() => connect(server.address, { tls: { ca: 'ca.pem' } })).toThrow(
-      "'tls.ca' is a text in PEM, with a line '-----BEGIN …-----'",
+      "'tls.ca' must be PEM text, with a line '-----BEGIN …-----'",
     )
   })
 })

@@ -126,14 +126,16 @@ export function checkLogOptions(options: EventLogOptions = {}): CheckedOptions {
   checkOptions(options.index, ['interval'])
   const { durability = 'fsync', clock = systemClock() } = options
   if (durability !== 'fsync' && durability !== 'os') {
-    throw new ArgumentError(`'durability' is 'fsync' or 'os'; got ${describeValue(durability)}`)
+    throw new ArgumentError(
+      `'durability' must be 'fsync' or 'os'; got ${describeValue(durability)}`,
+    )
   }
   if (typeof clock?.now !== 'function' || typeof clock.setTimer !== 'function') {
-    throw new ArgumentError(`'clock' has now() and setTimer(); got ${describeValue(clock)}`)
+    throw new ArgumentError(`'clock' must have now() and setTimer(); got ${describeValue(clock)}`)
   }
   const { retentionNow, holdScheduled: hold } = options
   if (retentionNow !== undefined && typeof retentionNow !== 'function') {
-    throw new ArgumentError(`'retentionNow' is a function; got ${describeValue(retentionNow)}`)
+    throw new ArgumentError(`'retentionNow' must be a function; got ${describeValue(retentionNow)}`)
   }
   const interval = options.index?.interval
   const bytes = (
@@ -176,7 +178,7 @@ function checkScheduleClock(given: ScheduleClock | undefined, clock: Clock): Sch
   if (given === undefined) return { earliest: () => clock.now(), latest: () => clock.now() }
   if (typeof given?.earliest === 'function' && typeof given.latest === 'function') return given
   throw new ArgumentError(
-    `'scheduleClock' has earliest() and latest(); got ${describeValue(given)}`,
+    `'scheduleClock' must have earliest() and latest(); got ${describeValue(given)}`,
   )
 }
 

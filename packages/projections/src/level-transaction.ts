@@ -49,7 +49,7 @@ export class LevelTransaction {
 
   #key(key: string): string {
     if (typeof key === 'string') return this.#prefix + key
-    throw new ArgumentError(`A key is text; got ${describeValue(key)}`)
+    throw new ArgumentError(`A key must be text; got ${describeValue(key)}`)
   }
 
   #change(key: string, value: string | undefined): void {

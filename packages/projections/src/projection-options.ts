@@ -113,7 +113,7 @@ export function checkProjection<Transaction>(
   } = options ?? {}
   if (typeof store?.update !== 'function') {
     throw new ArgumentError(
-      `'store' is where the read model is stored, such as postgresStore(pool, 'totals'); got ` +
+      `'store' must be where the read model is stored, such as postgresStore(pool, 'totals'); got ` +
         describeValue(store),
     )
   }
@@ -144,7 +144,7 @@ export function checkProjection<Transaction>(
 
 function checkFunction(name: string, value: unknown, store?: { isSynchronous?: boolean }): void {
   if (typeof value !== 'function') {
-    throw new ArgumentError(`'${name}' is a function; got ${describeValue(value)}`)
+    throw new ArgumentError(`'${name}' must be a function; got ${describeValue(value)}`)
   }
   if (store?.isSynchronous === true && value.constructor.name === 'AsyncFunction') {
     throw new ArgumentError(

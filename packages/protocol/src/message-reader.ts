@@ -165,6 +165,6 @@ function decode(bytes: Uint8Array): string {
   try {
     return decoder.decode(bytes)
   } catch (cause) {
-    throw new MessageError('A text in a message is no UTF-8', { cause })
+    throw new MessageError('A text in a message is not valid UTF-8', { cause })
   }
 }

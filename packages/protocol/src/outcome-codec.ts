@@ -183,7 +183,7 @@ function readReceipt(reader: MessageReader, depth = 0): StreamedReceipt {
         repeated = reader.bool()
         break
       case fields.receipt.also: {
-        if (depth > 0) throw new MessageError('A receipt that goes along has others along with it')
+        if (depth > 0) throw new MessageError('A nested receipt must not contain further receipts')
         const outer = reader.enter()
         also.push(readReceipt(reader, depth + 1))
         reader.leave(outer)

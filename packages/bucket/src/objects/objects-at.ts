@@ -51,7 +51,7 @@ export function objectsAt(address: BucketAddress): ObjectStore {
   const [, name, path = ''] = /^s3:\/\/(\w[\w.-]*)((?:\/[\w.=+-]+)*)\/?$/.exec(String(url)) ?? []
   if (name === undefined || /\/\.\.?(\/|$)/.test(path)) {
     throw new ArgumentError(
-      "A bucket is 's3://BUCKET/PREFIX' or 'file:///DIRECTORY'. A prefix has letters, digits and " +
+      "A bucket must be 's3://BUCKET/PREFIX' or 'file:///DIRECTORY'. A prefix may have letters, digits and " +
         'the signs / . _ - = +, and no credentials',
     )
   }

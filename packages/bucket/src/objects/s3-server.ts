@@ -19,7 +19,8 @@ export function serverOf(
   bucket: string,
   { endpoint, region = 'us-east-1', virtualHost }: ServerChoice,
 ): S3Server {
-  if (!/^[\w-]+$/.test(region)) throw new ArgumentError("'region' is a name such as 'eu-central-1'")
+  if (!/^[\w-]+$/.test(region))
+    throw new ArgumentError("'region' must be a name such as 'eu-central-1'")
   const amazon = `https://s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}`
   const base = checkedEndpoint(endpoint ?? amazon)
   // Amazon's certificate covers no name with a dot.
@@ -43,7 +44,7 @@ function checkedEndpoint(endpoint: string): URL {
   const base = URL.canParse(endpoint) ? new URL(endpoint) : undefined
   if (!base || !/^https?:$/.test(base.protocol) || base.username || base.password || base.search) {
     throw new ArgumentError(
-      "'endpoint' is an address such as 'https://host:9000', without credentials",
+      "'endpoint' must be an address such as 'https://host:9000', without credentials",
     )
   }
   return base

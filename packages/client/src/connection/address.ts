@@ -17,7 +17,7 @@ export function parseAddresses(addresses: string | readonly string[]): Address[]
   const list = typeof addresses === 'string' ? addresses.split(',') : addresses
   if (!Array.isArray(list) || list.length === 0) {
     throw new ArgumentError(
-      `An address is ${example}, or an array of them; got ${describe(addresses)}`,
+      `An address must be ${example}, or an array of them; got ${describe(addresses)}`,
     )
   }
   return list.map(parseAddress)
@@ -32,29 +32,32 @@ const example = "'goethe://host:port'"
 
 function parseAddress(text: unknown): Address {
   if (typeof text !== 'string') {
-    throw new ArgumentError(`An address is ${example}; got ${describe(text)}`)
+    throw new ArgumentError(`An address must be ${example}; got ${describe(text)}`)
   }
   const withScheme = text.includes('://') ? text.trim() : `goethe://${text.trim()}`
   let url: URL
   try {
     url = new URL(withScheme)
   } catch (cause) {
-    throw new ArgumentError(`An address is ${example}, with a port up to 65535; got '${text}'`, {
-      cause,
-    })
+    throw new ArgumentError(
+      `An address must be ${example}, with a port up to 65535; got '${text}'`,
+      {
+        cause,
+      },
+    )
   }
   if (url.protocol !== 'goethe:') {
     throw new ArgumentError(
-      `An address starts with goethe:// and has the gRPC port, not the HTTP port; got '${text}'`,
+      `An address must start with goethe:// and has the gRPC port, not the HTTP port; got '${text}'`,
     )
   }
   if (url.username !== '' || url.password !== '') {
     throw new ArgumentError("An address cannot contain a user; pass { token: '…' } to connect()")
   }
   if (!['', '/'].includes(url.pathname) || url.search !== '' || url.hash !== '') {
-    throw new ArgumentError(`An address ends with its port; got '${text}'`)
+    throw new ArgumentError(`An address must end with its port; got '${text}'`)
   }
-  if (url.hostname === '') throw new ArgumentError(`An address is ${example}; got '${text}'`)
+  if (url.hostname === '') throw new ArgumentError(`An address must be ${example}; got '${text}'`)
   return {
     host: url.hostname.replace(/^\[(.*)\]$/, '$1'),
     port: url.port === '' ? portDefault : Number(url.port),

@@ -42,7 +42,7 @@ export function checkWebOptions(options: WebConnectOptions = {}): CheckedWebOpti
   ])
   const { fetch: own, liveRequestsMax } = options
   if (own !== undefined && typeof own !== 'function') {
-    throw new ArgumentError(`'fetch' is a function; got ${describeValue(own)}`)
+    throw new ArgumentError(`'fetch' must be a function; got ${describeValue(own)}`)
   }
   // Browsers refuse a `fetch` that is called as a method of another object.
   const send: typeof fetch = async (...request) => (own ?? globalThis.fetch)(...request)

@@ -31,7 +31,7 @@ function parseUrl(text: unknown): string {
     throw new ArgumentError("A URL cannot contain a user; pass { token: '…' } to connect()")
   }
   if (url.search !== '' || url.hash !== '') {
-    throw new ArgumentError(`A URL ends with its port or a path; got ${describeValue(text)}`)
+    throw new ArgumentError(`A URL must end with its port or a path; got ${describeValue(text)}`)
   }
   return url.href.replace(/\/+$/, '')
 }

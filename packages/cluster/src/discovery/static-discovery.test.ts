@@ -20,11 +20,11 @@ discoveryConformance({
 
 describe('a static list', () => {
   it.each([
-    [[], /Peers are a list such as 'goethe-0=10\.0\.0\.1:1338'/],
-    [['goethe-0'], /A peer is written like .*; got "goethe-0"/],
-    [['a=b=c:1'], /A peer is written like/],
-    [['a=host:70000'], /A peer is written like/],
-    [['a=host:1', 'a=host:2'], /Each peer is named once; got a=host:1, a=host:2/],
+    [[], /Peers must be a list such as 'goethe-0=10\.0\.0\.1:1338'/],
+    [['goethe-0'], /A peer must be written like .*; got "goethe-0"/],
+    [['a=b=c:1'], /A peer must be written like/],
+    [['a=host:70000'], /A peer must be written like/],
+    [['a=host:1', 'a=host:2'], /Each peer must be named once; got a=host:1, a=host:2/],
   ])('cannot be %j', (peers, message) => {
     expect(() => new StaticDiscovery(peers)).toThrow(message)
   })

@@ -12,12 +12,14 @@ export class StaticDiscovery implements Discovery {
   /** Each peer is `member=host:port`, or `host:port` to learn the name from the member. */
   constructor(peers: readonly string[]) {
     if (!Array.isArray(peers) || peers.length === 0) {
-      throw new ArgumentError(`Peers are a list such as ${example}; got ${describeValue(peers)}`)
+      throw new ArgumentError(
+        `Peers must be a list such as ${example}; got ${describeValue(peers)}`,
+      )
     }
     const parsed = peers.map((text: string) => parsePeer(text))
     this.#peers = peerList(parsed)
     if (this.#peers.length === parsed.length) return
-    throw new ArgumentError(`Each peer is named once; got ${peers.join(', ')}`)
+    throw new ArgumentError(`Each peer must be named once; got ${peers.join(', ')}`)
   }
 
   async peers(signal?: AbortSignalLike): Promise<readonly Peer[]> {
@@ -46,7 +48,7 @@ const example = "'goethe-0=10.0.0.1:1338'"
 function parsePeer(text: string): Peer {
   const match = /^(?:([^=\s]+)=)?([^=\s]+:(\d{1,5}))$/.exec(String(text))
   if (match === null || Number(match[3]) > 65_535) {
-    throw new ArgumentError(`A peer is written like ${example}; got ${describeValue(text)}`)
+    throw new ArgumentError(`A peer must be written like ${example}; got ${describeValue(text)}`)
   }
   return { member: match[1], address: match[2]!, isTerminating: false }
 }

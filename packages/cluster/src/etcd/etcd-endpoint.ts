@@ -35,7 +35,7 @@ export class EtcdEndpoint {
     const [, scheme, address] = /^(?:(https?):\/\/)?([^/\s]+:\d{1,5})\/?$/.exec(text) ?? []
     if (address === undefined) {
       throw new ArgumentError(
-        `An endpoint of etcd is 'http://host:port' or 'https://host:port'; got ${describeValue(text)}`,
+        `An endpoint of etcd must be 'http://host:port' or 'https://host:port'; got ${describeValue(text)}`,
       )
     }
     if (scheme === 'http' && tls !== undefined) {

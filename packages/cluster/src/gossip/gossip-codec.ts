@@ -13,7 +13,7 @@ export function decodeGossip(bytes: Uint8Array): GossipMessage {
   try {
     value = JSON.parse(new TextDecoder().decode(bytes))
   } catch (cause) {
-    throw new GoetheError('GOETHE_CORRUPT', 'Gossip is JSON, but these bytes are not', { cause })
+    throw new GoetheError('GOETHE_CORRUPT', 'Gossip must be JSON', { cause })
   }
   const { from, clusterId, body } = fieldsOf(value)
   if (!isText(from) || !isOptionalText(clusterId)) throw malformed('its sender')

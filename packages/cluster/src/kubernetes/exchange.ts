@@ -35,7 +35,7 @@ export function exchange(
       // Called when there is a connection, right before the request is written.
       onRequestStart(started) {
         controller = started
-        if (isOver) started.abort(new Error('Broken off before it was sent'))
+        if (isOver) started.abort(new Error('The request was aborted before it was sent'))
         else wasSent = true
       },
       onResponseStart(_controller, status) {

@@ -90,7 +90,7 @@ export function refusalError(
     case 'OUTCOME_UNKNOWN':
       return new GoetheError(
         'GOETHE_OUTCOME_UNKNOWN',
-        'This member lost the lead while this was under way: whether it was done is unknown',
+        'This member lost the lead during this call, so its outcome is unknown',
       )
   }
 }

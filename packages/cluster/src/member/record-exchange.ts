@@ -34,7 +34,7 @@ export function decodeRecordRequest(bytes: Uint8Array): RecordRequest | undefine
   if (isGrant && typeof member === 'string' && typeof storeId === 'string') {
     return { about: 'grant', epoch: epoch as number, candidate: { member, storeId } }
   }
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is no request about the record')
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is not a request about the record')
 }
 
 export function encodeFound(found: VersionedRecord | undefined): Uint8Array {
@@ -62,7 +62,7 @@ export function decodeGrantAnswer(bytes: Uint8Array): GrantAnswer {
   if (outcome === 'not-granted' && Number.isSafeInteger(epoch) && typeof reason === 'string') {
     return { outcome, epoch: epoch as number, reason }
   }
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is no answer about an epoch')
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is not an answer about an epoch')
 }
 
 function bytesOf(value: object | undefined): Uint8Array {
@@ -76,5 +76,5 @@ function objectOf(bytes: Uint8Array): Record<string, unknown> {
   } catch {
     // The error is thrown below.
   }
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is no request that members make')
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is not a request that members make')
 }

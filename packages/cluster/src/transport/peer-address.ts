@@ -21,7 +21,7 @@ export function parsePeerAddress(address: string): PeerAddress {
   const match = /^(?:\[([0-9a-fA-F:.%\w]+)\]|([^:[\]\s/]+)):(\d{1,5})$/.exec(address)
   const port = Number(match?.[3])
   if (match === null || port > 65_535) {
-    throw new ArgumentError(`The address of a member is 'host:port'; got '${address}'`)
+    throw new ArgumentError(`The address of a member must be 'host:port'; got '${address}'`)
   }
   return { host: (match[1] ?? match[2])!, port }
 }

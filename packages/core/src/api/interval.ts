@@ -19,7 +19,7 @@ export function intervalMs(interval: Interval): number {
   const ms = match ? Number(match[1]) * unitMs[match[2] as keyof typeof unitMs] : 0
   if (ms === 0 || ms > intervalMsMax) {
     throw new ArgumentError(
-      `An interval is a whole number with m, h, d or w, such as '15m', '1h' or '1d', and at most ` +
+      `An interval must be a whole number with m, h, d or w, such as '15m', '1h' or '1d', and at most ` +
         `a year; got ${JSON.stringify(interval)}`,
     )
   }

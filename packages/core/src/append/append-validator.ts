@@ -186,7 +186,7 @@ export function checkAppendAll(
   })
   const producers = parts.filter(({ producer }) => producer !== undefined)
   if (producers.length > 0 && producers.length < parts.length) {
-    throw new ArgumentError('Either all parts of an appendAll have a producer, or none')
+    throw new ArgumentError('Either all parts of an appendAll must have a producer, or none')
   }
   if (isKeyed) checkKey(parts, options!)
   return parts
@@ -214,7 +214,7 @@ function checkExpectation(expect: Expectation | undefined): Expectation | undefi
   if (typeof expect === 'bigint' && expect >= 0n) return atMostBeyond(expect)
   if (typeof expect === 'number' && Number.isSafeInteger(expect) && expect >= 0) return expect
   throw new ArgumentError(
-    `'expect' is 'empty', 'exists', the last event's id (bigint) or its sequence (number); got ` +
+    `'expect' must be 'empty', 'exists', the last event's id (bigint) or its sequence (number); got ` +
       describeValue(expect),
   )
 }
@@ -226,7 +226,7 @@ function checkProducer(producer: ProducerSequence | undefined): ProducerSequence
   nameBytes('producer id', id)
   if (!Number.isSafeInteger(sequence) || sequence < 0) {
     throw new ArgumentError(
-      `A producer's sequence is a whole number from 0; got ${describeValue(sequence)}`,
+      `A producer's sequence must be a whole number from 0; got ${describeValue(sequence)}`,
     )
   }
   const forgetEarlier = checkBoolean('forgetEarlier', producer.forgetEarlier)
@@ -238,7 +238,7 @@ function checkTime(time: Date | bigint | undefined): bigint | undefined {
   if (typeof time === 'bigint' && time >= 0n) return atMostBeyond(time)
   if (time instanceof Date && time.getTime() >= 0) return atMostBeyond(nanoseconds(time))
   throw new ArgumentError(
-    `'time' is a Date or UNIX nanoseconds (bigint), from 1970 on; got ` +
+    `'time' must be a Date or UNIX nanoseconds (bigint), from 1970 on; got ` +
       (time instanceof Date ? describeDate(time) : describeValue(time)),
   )
 }

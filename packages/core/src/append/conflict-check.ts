@@ -11,7 +11,9 @@ export function checkConflict(topic: string, conflict: ConflictingEvents): Check
   checkOptions(conflict, ['match', 'in', 'after'])
   const { match, in: topics = topic, after = 0n } = conflict
   if (typeof after !== 'bigint' || after < 0n) {
-    throw new ArgumentError(`'after' is the id of an event (bigint); got ${describeValue(after)}`)
+    throw new ArgumentError(
+      `'after' must be the id of an event (bigint); got ${describeValue(after)}`,
+    )
   }
   return { selector: checkReadTopics(topics), query: checkQuery(match), after: atMostBeyond(after) }
 }

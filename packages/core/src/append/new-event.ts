@@ -95,7 +95,7 @@ function checkFields(event: unknown): asserts event is NewEvent {
   const names = typeof event === 'object' && event !== null ? Object.keys(event) : []
   if (names.length === 0 || Array.isArray(event)) {
     throw new ArgumentError(
-      `An event is a Uint8Array, a string, or an object such as { type, data, tags }; got ` +
+      `An event must be a Uint8Array, a string, or an object such as { type, data, tags }; got ` +
         (Array.isArray(event) ? 'an array' : describeValue(event)),
     )
   }
@@ -110,7 +110,7 @@ function checkFields(event: unknown): asserts event is NewEvent {
 
 function checkContent(data: unknown, payload: Payload | undefined): Payload {
   if (data !== undefined && payload !== undefined) {
-    throw new ArgumentError("An event has either 'data' or 'payload', not both")
+    throw new ArgumentError("An event must have either 'data' or 'payload', not both")
   }
   return data === undefined ? checkPayload(payload) : jsonOf('data', data)
 }
@@ -119,7 +119,9 @@ function checkPayload(payload: Payload | undefined): Payload {
   if (payload === undefined) return new Uint8Array(0)
   if (payload instanceof Uint8Array) return payload
   if (typeof payload === 'string') return checkText(payload)
-  throw new ArgumentError(`'payload' is a Uint8Array or a string; got ${describeValue(payload)}`)
+  throw new ArgumentError(
+    `'payload' must be a Uint8Array or a string; got ${describeValue(payload)}`,
+  )
 }
 
 function checkAttributes(
@@ -139,7 +141,7 @@ function checkAttributes(
 function checkTags(tags: unknown): readonly string[] {
   if (tags === undefined) return []
   if (!Array.isArray(tags)) {
-    throw new ArgumentError(`'tags' is an array of strings; got ${describeValue(tags)}`)
+    throw new ArgumentError(`'tags' must be an array of strings; got ${describeValue(tags)}`)
   }
   const given = (tags as string[]).slice()
   for (let at = 0; at < given.length; at++) checkLabel('A tag', given[at])
@@ -159,7 +161,7 @@ function hasRepeats(texts: readonly string[]): boolean {
 function checkMetadata(metadata: unknown, tags: readonly string[], keepRecords: boolean): string {
   if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata)) {
     throw new ArgumentError(
-      `'metadata' is an object; got ${Array.isArray(metadata) ? 'an array' : describeValue(metadata)}`,
+      `'metadata' must be an object; got ${Array.isArray(metadata) ? 'an array' : describeValue(metadata)}`,
     )
   }
   let json = jsonOf('metadata', metadata)

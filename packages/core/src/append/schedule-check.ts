@@ -84,7 +84,7 @@ function bytesOfName({ topic, key }: WaitingName): number {
 
 function countOf(name: string, entries: readonly unknown[]): number {
   if (Array.isArray(entries)) return entries.length
-  throw new ArgumentError(`'${name}' is an array; got ${describeValue(entries)}`)
+  throw new ArgumentError(`'${name}' must be an array; got ${describeValue(entries)}`)
 }
 
 function checkName(ofAppend: string, entry: UnscheduleEntry, known: string[]): WaitingName {
@@ -121,7 +121,7 @@ function checkAt(at: Date): number {
   const atMs = at instanceof Date ? at.getTime() : Number.NaN
   if (atMs >= 0 && atMs <= scheduleTimeMsMax) return atMs
   const got = at instanceof Date ? (at.toJSON() ?? 'Invalid Date') : describeValue(at)
-  throw new ArgumentError(`'at' is a Date from 1970 to 2500; got ${got}`)
+  throw new ArgumentError(`'at' must be a Date from 1970 to 2500; got ${got}`)
 }
 
 /** Only the log parses a pattern, so that clients need no library for that. */
@@ -141,7 +141,7 @@ function checkDelay(name: string, delayMs: number, min: number): number {
   const isValid = typeof delayMs === 'number' && delayMs >= min && delayMs <= scheduleDelayMsMax
   if (isValid) return Math.ceil(delayMs)
   throw new ArgumentError(
-    `'${name}' is a number from ${min} to ${scheduleDelayMsMax}; got ${describeValue(delayMs)}`,
+    `'${name}' must be a number from ${min} to ${scheduleDelayMsMax}; got ${describeValue(delayMs)}`,
   )
 }
 

@@ -23,21 +23,21 @@ export function checkNumber(
   const { min, max = Number.MAX_SAFE_INTEGER } = bounds
   if (Number.isSafeInteger(value) && value >= min && value <= max) return value
   const upTo = bounds.max === undefined ? ` of at least ${min}` : ` from ${min} to ${max}`
-  throw new ArgumentError(`'${name}' is a whole number${upTo}; got ${describeValue(value)}`)
+  throw new ArgumentError(`'${name}' must be a whole number${upTo}; got ${describeValue(value)}`)
 }
 
 /** Throws ArgumentError unless the value is undefined, true or false. */
 export function checkBoolean(name: string, value: unknown): boolean {
   if (value === undefined) return false
   if (typeof value === 'boolean') return value
-  throw new ArgumentError(`'${name}' is true or false; got ${describeValue(value)}`)
+  throw new ArgumentError(`'${name}' must be true or false; got ${describeValue(value)}`)
 }
 
 /** Throws ArgumentError unless the value is undefined or an AbortSignal. */
 export function checkSignal(signal: unknown): void {
   if (signal === undefined) return
   if (typeof signal === 'object' && signal !== null && 'addEventListener' in signal) return
-  throw new ArgumentError(`'signal' is an AbortSignal; got ${describeValue(signal)}`)
+  throw new ArgumentError(`'signal' must be an AbortSignal; got ${describeValue(signal)}`)
 }
 
 /**

@@ -72,7 +72,7 @@ describe.each(Object.entries(reads))('consistency, %s', (_, read) => {
     const { log } = await openCopy()
     const wrong = async () => read(log, { consistency: 'strong' as never })
     await expect(wrong()).rejects.toThrow(
-      "'consistency' is 'local' or 'linearizable'; got \"strong\"",
+      "'consistency' must be 'local' or 'linearizable'; got \"strong\"",
     )
     await log.close()
   })

@@ -8,7 +8,7 @@ export function checkConsistency(consistency: unknown): Consistency {
   if (consistency === undefined) return 'local'
   if (consistency === 'local' || consistency === 'linearizable') return consistency
   throw new ArgumentError(
-    `'consistency' is 'local' or 'linearizable'; got ${describeValue(consistency)}`,
+    `'consistency' must be 'local' or 'linearizable'; got ${describeValue(consistency)}`,
   )
 }
 

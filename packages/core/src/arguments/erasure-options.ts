@@ -26,7 +26,7 @@ export function checkRedact(topics: TopicSelector, options: RedactOptions): Chec
   }
   if (typeof reason !== 'string' || reason === '' || reason.length > redactReasonMax) {
     throw new ArgumentError(
-      `'reason' is a text of 1 to ${redactReasonMax} characters; got ${describeValue(reason)}`,
+      `'reason' must be a text of 1 to ${redactReasonMax} characters; got ${describeValue(reason)}`,
     )
   }
   return { query, reason, keepTags: checkNames(keepTags), dryRun: checkBoolean('dryRun', dryRun) }
@@ -35,7 +35,7 @@ export function checkRedact(topics: TopicSelector, options: RedactOptions): Chec
 function checkNames(names: readonly string[]): string[] {
   if (!Array.isArray(names) || names.length > tagsMax) {
     throw new ArgumentError(
-      `'keepTags' is an array of at most ${tagsMax} names, such as ['course']; got ${describeValue(names)}`,
+      `'keepTags' must be an array of at most ${tagsMax} names, such as ['course']; got ${describeValue(names)}`,
     )
   }
   return Array.from(names as string[], (name) => {
@@ -43,7 +43,7 @@ function checkNames(names: readonly string[]): string[] {
     // Such a name would keep nothing, and a redaction cannot be undone.
     if (!/[:*]$/.test(name)) return name
     throw new ArgumentError(
-      `'keepTags' has names of tags, such as 'course' for 'course:1'; got ${describeValue(name)}`,
+      `'keepTags' must list tag names, such as 'course' for 'course:1'; got ${describeValue(name)}`,
     )
   })
 }

@@ -8,7 +8,7 @@ const forbidden = /[\p{Cc}\p{Surrogate}]/u
 /** Throws ArgumentError unless the value is a type or a tag: 1 to 255 bytes of printable text. */
 export function checkLabel(what: string, label: unknown): void {
   if (typeof label !== 'string') {
-    throw new ArgumentError(`${what} is a string; got ${describeValue(label)}`)
+    throw new ArgumentError(`${what} must be a string; got ${describeValue(label)}`)
   }
   if (isPlainLabel(label)) return
   if (label === '') throw new ArgumentError(`${what} must have at least one character; got ''`)

@@ -34,7 +34,7 @@ export function checkQuery(match: EventQuery | undefined): CheckedQuery | undefi
   if (match === undefined) return undefined
   const list = Array.isArray(match) ? (match as EventQueryItem[]) : [match as EventQueryItem]
   if (list.length === 0) {
-    throw new ArgumentError("'match' has at least one item; {} matches all events")
+    throw new ArgumentError("'match' must have at least one item; {} matches all events")
   }
   checkSize(list)
   const items = mapped(list, checkItem)
@@ -84,7 +84,7 @@ function checkSize(items: readonly EventQueryItem[]): void {
 function checkItem(item: EventQueryItem): QueryTerms {
   if (typeof item !== 'object' || item === null) {
     throw new ArgumentError(
-      `'match' is { types, tags } or an array of such items; got ${describeValue(item)}`,
+      `'match' must be { types, tags } or an array of such items; got ${describeValue(item)}`,
     )
   }
   checkOptions(item, ['types', 'tags'])
@@ -98,7 +98,7 @@ function checkItem(item: EventQueryItem): QueryTerms {
 function checkTerms(name: string, what: string, texts: readonly string[]): Term[] {
   if (!Array.isArray(texts) || texts.length === 0) {
     throw new ArgumentError(
-      `'${name}' of a query is an array of at least one string; leave it out to match any`,
+      `'${name}' of a query must be an array of at least one string; leave it out to match any`,
     )
   }
   return mapped(

@@ -15,7 +15,7 @@ export function checkHistory(options: HistoryOptions = {}): CheckedHistory {
   checkOptions(options, ['at', 'includes', 'of'])
   const { at, includes } = options
   if (at !== undefined && (typeof at !== 'bigint' || at < 0n || at >= 2n ** 64n))
-    throw new ArgumentError(`'at' is the id of an event; got ${describeValue(at)}`)
+    throw new ArgumentError(`'at' must be the id of an event; got ${describeValue(at)}`)
   const of = options.of === undefined ? undefined : checkReadTopics(options.of)
   return { at, of, includes: includes === undefined ? undefined : checkPoint('includes', includes) }
 }
@@ -24,6 +24,6 @@ export function checkPoint(option: string, text: unknown): Point {
   const point = typeof text === 'string' ? pointOfText(text) : undefined
   if (point !== undefined) return point
   throw new ArgumentError(
-    `'${option}' is the 'point' that history() or an export has returned; got ${describeValue(text)}`,
+    `'${option}' must be the 'point' that history() or an export has returned; got ${describeValue(text)}`,
   )
 }

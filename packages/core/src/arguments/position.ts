@@ -35,7 +35,7 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
       throw new ArgumentError('A sequence is a position in one topic, not in several')
     if (!Number.isSafeInteger(position) || position < 0) {
       throw new ArgumentError(
-        `A sequence is a whole number (ids are bigint, times are Date); got ${position}`,
+        `A sequence must be a whole number (ids are bigint, times are Date); got ${position}`,
       )
     }
     return { type: 'sequence', sequence: position }
@@ -53,7 +53,7 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
     }
   }
   throw new ArgumentError(
-    "A position is 'start', 'end', an id (bigint), a sequence (number), a Date, { after: id } or " +
+    "A position must be 'start', 'end', an id (bigint), a sequence (number), a Date, { after: id } or " +
       `{ cursor: consumer }; got ${describeValue(position)}`,
   )
 }
@@ -107,19 +107,21 @@ function mayBeTime(number: number): boolean {
 export function checkIdOrTime(name: string, value: unknown): bigint {
   if (typeof value === 'bigint') return checkId(value)
   if (value instanceof Date) return checkTime(value)
-  throw new ArgumentError(`'${name}' is an id (bigint) or a Date; got ${describeValue(value)}`)
+  throw new ArgumentError(`'${name}' must be an id (bigint) or a Date; got ${describeValue(value)}`)
 }
 
 function checkId(id: bigint): bigint {
   if (id < 0n || id >= beyondAllIds) {
-    throw new ArgumentError(`An id is a whole number from 0 to ${beyondAllIds - 1n}; got ${id}`)
+    throw new ArgumentError(
+      `An id must be a whole number from 0 to ${beyondAllIds - 1n}; got ${id}`,
+    )
   }
   return id
 }
 
 function checkTime(time: Date): bigint {
   if (Number.isNaN(time.getTime()))
-    throw new ArgumentError('A time is a valid Date; got Invalid Date')
+    throw new ArgumentError('The time must be a valid Date; got Invalid Date')
   // No event is before 1970, so the nearest one is the first.
   const id = nanoseconds(time)
   // A Date can also be later than the highest possible id.
@@ -141,13 +143,13 @@ export function checkReadTopics(topics: ReadTopics): CheckedTopics {
   if (!isTopicList(topics)) return checkSelector(topics)
   const names = new Set(topics)
   if (names.size === 0 || names.size > listedTopicsMax) {
-    throw new ArgumentError(`A list has 1 to ${listedTopicsMax} topics; got ${names.size}`)
+    throw new ArgumentError(`A list must have 1 to ${listedTopicsMax} topics; got ${names.size}`)
   }
   let bytes = 0
   for (const name of names) bytes += nameBytes('topic', name).length
   if (bytes > listedTopicBytesMax) {
     throw new ArgumentError(
-      `The names in a list of topics have at most ${listedTopicBytesMax} bytes together; got ${bytes}`,
+      `The names in a list of topics must have at most ${listedTopicBytesMax} bytes together; got ${bytes}`,
     )
   }
   return { type: 'list', topics: [...names], matches: (topic) => names.has(topic) }
@@ -190,5 +192,7 @@ export function checkSelector(selector: TopicSelector): CheckedSelector {
   if (Array.isArray(selector)) {
     throw new ArgumentError("This call takes no list of topics; use a name, { prefix } or '*'")
   }
-  throw new ArgumentError(`Topics are a name, { prefix } or '*'; got ${describeValue(selector)}`)
+  throw new ArgumentError(
+    `Topics must be a name, { prefix } or '*'; got ${describeValue(selector)}`,
+  )
 }

@@ -23,7 +23,7 @@ export function checkReport(
   const selector = checkReadTopics(topics)
   if (typeof name !== 'string' || name === '' || name.length > projectionNameMax) {
     throw new ArgumentError(
-      `The name of a projection has 1 to ${projectionNameMax} characters; got ${describeValue(name)}`,
+      `The name of a projection must have 1 to ${projectionNameMax} characters; got ${describeValue(name)}`,
     )
   }
   checkOptions(options, ['signal'])
@@ -32,7 +32,7 @@ export function checkReport(
   checkOptions(report, ['version', 'lastId', 'state', 'match', 'error'])
   if (!projectionStates.includes(report?.state)) {
     const got = describeValue(report?.state)
-    throw new ArgumentError(`'state' is 'ok', 'retrying' or 'failed'; got ${got}`)
+    throw new ArgumentError(`'state' must be 'ok', 'retrying' or 'failed'; got ${got}`)
   }
   const checked = {
     version: checkNumber('version', report.version, { default: 1, min: 1 }),
@@ -49,7 +49,7 @@ type ReportedError = NonNullable<ProjectionReport['error']>
 function checkError(selector: CheckedTopics, error: ReportedError): ReportedError {
   checkOptions(error, ['message', 'attempts', 'event'])
   if (typeof error?.message !== 'string') {
-    throw new ArgumentError(`'message' is a text; got ${describeValue(error?.message)}`)
+    throw new ArgumentError(`'message' must be a text; got ${describeValue(error?.message)}`)
   }
   return {
     message: error.message.slice(0, errorTextMax),
@@ -73,5 +73,5 @@ function checkEvent(selector: CheckedTopics, event: FailedEvent): FailedEvent {
 
 function checkId(name: string, id: unknown): bigint {
   if (typeof id === 'bigint' && id >= 0n && id < beyondAllIds) return id
-  throw new ArgumentError(`'${name}' is the id of an event (bigint); got ${describeValue(id)}`)
+  throw new ArgumentError(`'${name}' must be the id of an event (bigint); got ${describeValue(id)}`)
 }

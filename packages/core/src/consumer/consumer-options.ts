@@ -87,7 +87,7 @@ function checkOrder(name: string): void {
   checkLabel("'orderBy'", name)
   if (!/[:*]$/.test(name.trimEnd())) return
   throw new ArgumentError(
-    `'orderBy' is 'topic' or the name of a tag, such as 'account' for 'account:7'; got ${describeValue(name)}, ` +
+    `'orderBy' must be 'topic' or the name of a tag, such as 'account' for 'account:7'; got ${describeValue(name)}, ` +
       'which names no tag and would keep no order',
   )
 }

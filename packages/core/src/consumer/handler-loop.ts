@@ -52,7 +52,7 @@ export class HandlerLoop {
     checkOptions(options, ['concurrency', 'handlerTimeoutMs', 'onError'])
     const { concurrency, onError = printError } = options
     if (typeof onError !== 'function') {
-      throw new ArgumentError(`'onError' is a function; got ${describeValue(onError)}`)
+      throw new ArgumentError(`'onError' must be a function; got ${describeValue(onError)}`)
     }
     this.#consumer = consumer
     this.#handler = handler

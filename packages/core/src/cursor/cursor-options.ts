@@ -39,7 +39,7 @@ export function checkCursor(topics: ReadTopics, consumer: string, hold: unknown)
   const checked = checkCursorTopics(topics)
   nameBytes('consumer', consumer)
   if (hold === undefined || typeof hold === 'boolean') return checked
-  throw new ArgumentError(`'hold' is true or false; got ${describeValue(hold)}`)
+  throw new ArgumentError(`'hold' must be true or false; got ${describeValue(hold)}`)
 }
 
 /**
@@ -73,7 +73,7 @@ export function storeOperation(operation: BatchOperation): StoreOperation {
     return { type, key, options }
   }
   throw new ArgumentError(
-    `An operation is { type: 'put' | 'del', sublevel, key, value }; got ` +
+    `An operation must be { type: 'put' | 'del', sublevel, key, value }; got ` +
       describeValue(operation),
   )
 }

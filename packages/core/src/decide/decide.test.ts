@@ -395,17 +395,17 @@ describe('errors', () => {
   })
 
   test.each([
-    [{ initial: 0 }, "'initial' is a function"],
-    [{ evolve: undefined }, "'evolve' is a function"],
-    [{ evolve: async () => 1 }, "'evolve' returns the state, not a promise"],
-    [{ initial: async () => 1 }, "'initial' returns the state, not a promise"],
-    [{ match: [] }, "'match' has at least one item"],
+    [{ initial: 0 }, "'initial' must be a function"],
+    [{ evolve: undefined }, "'evolve' must be a function"],
+    [{ evolve: async () => 1 }, "'evolve' must return the state, not a promise"],
+    [{ initial: async () => 1 }, "'initial' must return the state, not a promise"],
+    [{ match: [] }, "'match' must have at least one item"],
     [{ match: { tags: 'a' } }, "'tags' of a query"],
-    [{ in: null }, 'Topics are'],
-    [{ attemptsMax: 0 }, "'attemptsMax' is a whole number"],
-    [{ timeoutMs: '1s' }, "'timeoutMs' is a whole number"],
-    [{ signal: true }, "'signal' is an AbortSignal"],
-    [{ clock: {} }, "'clock.setTimer' is a function"],
+    [{ in: null }, 'Topics must be'],
+    [{ attemptsMax: 0 }, "'attemptsMax' must be a whole number"],
+    [{ timeoutMs: '1s' }, "'timeoutMs' must be a whole number"],
+    [{ signal: true }, "'signal' must be an AbortSignal"],
+    [{ clock: {} }, "'clock.setTimer' must be a function"],
     [{ tags: ['a'] }, "Unknown option 'tags'"],
   ])('the option %o is refused', async (wrong, message) => {
     await log.append('courses', booked)

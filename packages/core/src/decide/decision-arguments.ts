@@ -64,7 +64,7 @@ export function checkFold<State>(topic: string, options: DecideOptions<State>): 
 export function writeOf(decision: Decision): DecidedWrite | undefined {
   if (decision === undefined || decision === null) {
     throw new ArgumentError(
-      `The callback of decide() returns events, or [] to append nothing; got ${describeValue(decision)}`,
+      `The callback of decide() must return events, or [] to append nothing; got ${describeValue(decision)}`,
     )
   }
   if (Array.isArray(decision)) return decision.length === 0 ? undefined : { events: decision }
@@ -96,10 +96,10 @@ function othersOf({ events, others }: DecidedWrite): DecidedWrite['others'] {
 
 function lengthOf(name: string, list: unknown): number {
   if (Array.isArray(list)) return list.length
-  throw new ArgumentError(`'${name}' of a decision is an array; got ${describeValue(list)}`)
+  throw new ArgumentError(`'${name}' of a decision must be an array; got ${describeValue(list)}`)
 }
 
 function checkFunction(name: string, value: unknown): void {
   if (typeof value === 'function') return
-  throw new ArgumentError(`${name} is a function; got ${describeValue(value)}`)
+  throw new ArgumentError(`${name} must be a function; got ${describeValue(value)}`)
 }

@@ -216,7 +216,7 @@ test.each([
     },
     "the getter or setter 'sum'",
   ],
-  [{ cache: true }, "'cache' is a string"],
+  [{ cache: true }, "'cache' must be a string"],
   [{ snapshot: null }, "'snapshot' must be"],
   [{ snapshot: { state: [], position: 5n } }, "'snapshot.position' must"],
 ])('%o is refused', async (wrong, message) => {

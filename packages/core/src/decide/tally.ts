@@ -90,6 +90,6 @@ function checkState<State>(name: string, state: State): State {
   // Unhandled, its rejection would end the program.
   state.catch(() => undefined)
   throw new ArgumentError(
-    `'${name}' returns the state, not a promise; only the callback may be async`,
+    `'${name}' must return the state, not a promise; only the callback may be async`,
   )
 }

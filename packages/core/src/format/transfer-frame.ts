@@ -56,7 +56,7 @@ export async function* decodeFrames(source: AsyncIterable<Uint8Array>): AsyncGen
   let at = 0
   for await (const chunk of source) {
     if (!(chunk instanceof Uint8Array)) {
-      throw new ArgumentError('An export is read from an async iterable of Uint8Array')
+      throw new ArgumentError('An export must be read from an async iterable of Uint8Array')
     }
     buffer.push(chunk)
     for (let frame = nextFrame(buffer, at); frame !== undefined; frame = nextFrame(buffer, at)) {

@@ -78,7 +78,7 @@ function bucketStartOf(
   const width = interval === undefined ? indexIntervalMs : intervalMs(interval)
   if (width % indexIntervalMs !== 0) {
     throw new ArgumentError(
-      `'interval' is a multiple of the index interval (${textOfDuration(indexIntervalMs)}); got ` +
+      `'interval' must be a multiple of the index interval (${textOfDuration(indexIntervalMs)}); got ` +
         `'${interval}'`,
     )
   }

@@ -94,7 +94,7 @@ export function checkSeek(
   const { nearest = 'next' } = options
   if (nearest !== 'next' && nearest !== 'previous' && nearest !== 'closest') {
     throw new ArgumentError(
-      `'nearest' is 'next', 'previous' or 'closest'; got ${describeValue(nearest)}`,
+      `'nearest' must be 'next', 'previous' or 'closest'; got ${describeValue(nearest)}`,
     )
   }
   const consistency = checkConsistency(options.consistency)

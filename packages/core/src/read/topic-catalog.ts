@@ -134,7 +134,7 @@ export function checkTopics(options: TopicsOptions): {
   if (after !== undefined) nameBytes('topic', after)
   for (const [name, id] of Object.entries({ trimmedAfter, deletedAfter })) {
     if (id === undefined || (typeof id === 'bigint' && BigInt.asUintN(64, id) === id)) continue
-    throw new ArgumentError(`'${name}' is the id of an event; got ${describeValue(id)}`)
+    throw new ArgumentError(`'${name}' must be the id of an event; got ${describeValue(id)}`)
   }
   if (trimmedAfter !== undefined && deletedAfter !== undefined) {
     throw new ArgumentError("Set either 'trimmedAfter' or 'deletedAfter'")

@@ -37,11 +37,11 @@ export function checkScheduled(
   const { key, after, limit } = options
   if (key !== undefined) checkScheduleKey(key)
   if (key !== undefined && type !== 'topic') {
-    throw new ArgumentError("'key' names an event of one topic, not of several")
+    throw new ArgumentError("'key' needs a single topic")
   }
   if (after !== undefined && !isPosition(after)) {
     throw new ArgumentError(
-      `'after' is the position of a waiting event; got ${describeValue(after)}`,
+      `'after' must be the position of a waiting event; got ${describeValue(after)}`,
     )
   }
   const consistency = checkConsistency(options.consistency)

@@ -15,7 +15,7 @@ export type KeepFormat = {
 export function holdFormat(allowed: readonly LogFeature[] = []): KeepFormat {
   if (!Array.isArray(allowed) || !allowed.every((name) => logFeatures.includes(name))) {
     throw new ArgumentError(
-      `The allowed features are an array with some of ${logFeatures.join(', ')}; got ${describeValue(allowed)}`,
+      `The allowed features must be an array with some of ${logFeatures.join(', ')}; got ${describeValue(allowed)}`,
     )
   }
   return (feature) =>

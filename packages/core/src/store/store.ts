@@ -85,7 +85,7 @@ export class Store {
   static async open(database: Database, durability: 'os' | 'fsync'): Promise<Store> {
     if (typeof database !== 'object' || database === null || !('supports' in database)) {
       throw new ArgumentError(
-        `A store is an abstract-level database, such as new ClassicLevel('./data'); ` +
+        `A store must be an abstract-level database, such as new ClassicLevel('./data'); ` +
           `got ${describeValue(database)}`,
       )
     }

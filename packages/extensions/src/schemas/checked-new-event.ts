@@ -26,7 +26,7 @@ export function checkedNewEvent(
   if (schema === undefined) {
     const known = [...schemas.keys()].join(', ')
     throw new ArgumentError(
-      `An event has one of the types with a schema, ${known}; got ${describeValue(type)}`,
+      `An event must have one of the types with a schema, ${known}; got ${describeValue(type)}`,
     )
   }
   const subject = `The data of an event '${type}'`

@@ -50,13 +50,13 @@ export class EventSchema {
     const { schema, tags, upcasts = tags && [] } = given
     if (!isSchema(schema) || !Array.isArray(upcasts)) {
       throw new ArgumentError(
-        `The schema of '${type}' is a Standard Schema, such as one of zod, valibot or arktype, or ` +
+        `The schema of '${type}' must be a Standard Schema, such as one of zod, valibot or arktype, or ` +
           `{ schema } with tags or upcasts; got ${describeValue(definition)}`,
       )
     }
     if (tags !== undefined && typeof tags !== 'function') {
       throw new ArgumentError(
-        `'tags' of '${type}' is a function from data to tags; got ${describeValue(tags)}`,
+        `'tags' of '${type}' must be a function from data to tags; got ${describeValue(tags)}`,
       )
     }
     this.#tags = tags
@@ -91,7 +91,7 @@ export class EventSchema {
     const tags: unknown = this.#tags(data as never)
     if (Array.isArray(tags)) return tags as readonly string[]
     throw new ArgumentError(
-      `'tags' of '${this.#type}' returns an array of strings; got ${describeValue(tags)}`,
+      `'tags' of '${this.#type}' must return an array of strings; got ${describeValue(tags)}`,
     )
   }
 

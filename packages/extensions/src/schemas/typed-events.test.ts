@@ -88,7 +88,7 @@ describe('declared tags', () => {
   test('that are wrong store nothing', async () => {
     const schema = z.number()
     expect(() => withSchemas(stored, { A: { schema, tags: ['a'] as never } })).toThrow(
-      "'tags' of 'A' is a function",
+      "'tags' of 'A' must be a function",
     )
     const own = withSchemas(stored, { A: { schema, tags: () => 'a' as never } })
     await expect(own.append('a', { type: 'A', data: 1 })).rejects.toThrow('returns an array')

@@ -49,7 +49,7 @@ export function withSchemas<
     ]),
   )
   if (exact !== undefined && typeof exact !== 'boolean') {
-    throw new ArgumentError(`'exact' is true or false; got ${describeValue(exact)}`)
+    throw new ArgumentError(`'exact' must be true or false; got ${describeValue(exact)}`)
   }
   const input = new StoredInput(exact === undefined)
   const formOf = (data: CheckedData): StoredForm =>

@@ -134,7 +134,7 @@ function idOf(text: string | undefined): bigint | undefined {
   if (text === undefined || text === '') return undefined
   const id = /^\d{1,20}$/.test(text) ? BigInt(text) : idsEnd
   if (id < idsEnd) return id
-  throw invalid(`current_event.id is UNIX nanoseconds in decimal; got ${JSON.stringify(text)}`)
+  throw invalid(`current_event.id must be UNIX nanoseconds in decimal; got ${JSON.stringify(text)}`)
 }
 
 /** Greater than every id. */

@@ -329,7 +329,7 @@ async function take(
 function busyKeysOf(body: unknown): string[] {
   const busy = (body as { busy?: unknown } | null | undefined)?.busy ?? []
   if (Array.isArray(busy) && busy.every((key) => typeof key === 'string')) return busy
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'busy' is a list of topics or tags")
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'busy' must be a list of topics or tags")
 }
 
 /** Returns the instance for the request. Also checks its options, and the rights of the caller. */

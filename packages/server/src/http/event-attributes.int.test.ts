@@ -87,10 +87,10 @@ describe('events with type, tags and metadata', () => {
   })
 
   test.each([
-    ['{"type":5}', "The event [0] is invalid: An event's type is a string; got 5"],
+    ['{"type":5}', "The event [0] is invalid: An event's type must be a string; got 5"],
     ['{"type":""}', "The event [0] is invalid: An event's type must have at least one character"],
-    ['{"tags":"order:17"}', "The event [0] is invalid: 'tags' is an array of strings"],
-    ['{"metadata":[]}', "The event [0] is invalid: 'metadata' is an object; got an array"],
+    ['{"tags":"order:17"}', "The event [0] is invalid: 'tags' must be an array of strings"],
+    ['{"metadata":[]}', "The event [0] is invalid: 'metadata' must be an object; got an array"],
     [
       '{"metadata":{"id":1769860800000000001}}',
       "The event [0]'s metadata contains the number 1769860800000000001, which would lose digits",
@@ -210,7 +210,7 @@ describe('appending unless there are certain events', () => {
   test.each([
     [{ match: { types: 'SeatBooked' } }, 'entries.0.unless.match.types must be array'],
     [{ match: [{ type: ['SeatBooked'] }] }, "unless.match.0 has an unknown field 'type'"],
-    [{ match: [] }, "'match' has at least one item"],
+    [{ match: [] }, "'match' must have at least one item"],
     [{ in: { topic: 'a' } }, "must have required property 'prefix'"],
     [{ after: 'start' }, 'unless.after is invalid: An id; only later events conflict'],
   ])('%j is refused with the reason', async (unless, message) => {

@@ -455,7 +455,7 @@ describe('the directories', () => {
       'is within',
     )
     await expect(repairLog(aside, { to })).rejects.toThrow('There is no log')
-    await expect(repairLog(directory, undefined as never)).rejects.toThrow("'to' is the path")
+    await expect(repairLog(directory, undefined as never)).rejects.toThrow("'to' must be the path")
     expect(readdirSync(aside)).toEqual(['notes'])
   })
 

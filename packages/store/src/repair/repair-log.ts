@@ -101,5 +101,5 @@ async function repair(
 
 function checkPath(name: string, path: unknown): void {
   if (typeof path === 'string' && path !== '') return
-  throw new ArgumentError(`${name} is the path of a directory; got ${describeValue(path)}`)
+  throw new ArgumentError(`${name} must be the path of a directory; got ${describeValue(path)}`)
 }

@@ -99,7 +99,7 @@ export function checkExport(options: ExportOptions): bigint {
   const { after = 0n } = options
   if (typeof after === 'bigint' && after >= 0n) return after
   throw new ArgumentError(
-    `'after' is the last id of an earlier export; got ${describeValue(after)}`,
+    `'after' must be the last id of an earlier export; got ${describeValue(after)}`,
   )
 }
 
@@ -147,7 +147,7 @@ export function outputOf(sink: ByteSink): Output {
     }
   }
   throw new ArgumentError(
-    `An export is written to a WritableStream or by a function; got ${describeValue(sink)}`,
+    `An export must be written to a WritableStream or by a function; got ${describeValue(sink)}`,
   )
 }
 

@@ -13,7 +13,7 @@ export function checkRetention(retention: Retention | null): Retention | null {
   if (retention === null) return null
   if (typeof retention !== 'object') {
     throw new ArgumentError(
-      `Retention is { ageMs, bytes, count } or null; got ${describeValue(retention)}`,
+      `Retention must be { ageMs, bytes, count } or null; got ${describeValue(retention)}`,
     )
   }
   checkOptions(retention, ['ageMs', 'bytes', 'count'])
