@@ -71,6 +71,6 @@ describe('encoded gossip', () => {
         }
       }),
     )
-    expect(() => decodeGossip(new Uint8Array([255, 0]))).toThrow('Gossip is JSON')
+    expect(() => decodeGossip(new Uint8Array([255, 0]))).toThrow('Gossip must be JSON')
   })
 })

@@ -86,7 +86,7 @@ export interface EventLogApi {
    */
   appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]>
   /**
-   * Has the log append an event later: exactly once, never early, and after the events with an earlier time.
+   * Schedules an event. The log appends it exactly once, never early, and after the events with an earlier time.
    * Resolves once the waiting event is stored. It can have 256 KiB, with its tags, metadata and condition.
    * Rejects as `append` does.
    */
@@ -167,7 +167,7 @@ export interface EventLogApi {
   /** Lists the projections that have reported, in the order of their names, with their lag. */
   projections(): Promise<ProjectionDescription[]>
   /**
-   * Notes how a projection stands; null removes it from the list. `Projection` calls this by itself.
+   * Stores the state of a projection; null removes it from the list. `Projection` calls this by itself.
    * A projection is known by its topics and its name. For a minute after a report, the log ignores
    * those of lower versions. A power failure may undo the last report. In a full list of 1,000, a new
    * projection takes a place from the topics with the most; it rejects with GOETHE_LIMIT if those are its
@@ -218,7 +218,7 @@ export interface EventLogApi {
    */
   deleteTopic(topic: string): Promise<void>
   /**
-   * Names the point at which the log stands, and tells whether the log has gone through an earlier point. It has
+   * Returns the current point of the log's history, and tells whether the log has gone through an earlier point. It has
    * not if it was restored to a time before that point, or if it is a copy that was made before. A restart and a
    * change of the leader keep all points. Writes nothing.
    */
@@ -255,5 +255,5 @@ export interface EventLogApi {
   [Symbol.asyncDispose](): Promise<void>
 }
 
-/** What every log has, including the web client: all but whole copies and checks of the log. */
+/** The methods of every log, including the web client: all except export, import and verification. */
 export type BasicLogApi = Omit<EventLogApi, 'verify' | 'exportTo' | 'importFrom'>

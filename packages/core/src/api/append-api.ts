@@ -41,7 +41,7 @@ export interface ProducerSequence {
 /** The content of an event: bytes, or text, which the log stores as UTF-8. */
 export type Payload = Uint8Array | string
 
-/** An event to append with what it says about itself. Readers find events by type and tags. */
+/** An event to append, with its type, tags and metadata. Readers find events by type and tags. */
 export interface NewEvent {
   /** What happened, such as 'OrderPlaced'; at most 255 bytes. */
   readonly type?: string | undefined

@@ -11,7 +11,7 @@ export interface ConsumerOptions {
    */
   match?: EventQuery | undefined
   /**
-   * Delivers events one after the other that have the same topic ('topic'), or the same tag of this
+   * Keeps the order of events with the same topic ('topic'), or the same tag of this
    * name: with 'customer', and not 'customer:', those with the tag `customer:4`. A later event waits until the earlier one
    * is acknowledged or set aside, also while that waits for a retry, and whichever instances there
    * are. All other events are delivered at the same time. Default: no order.
@@ -66,7 +66,7 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
   readonly consumer: string
   [Symbol.asyncIterator](): AsyncIterableIterator<Delivery>
   /**
-   * Has a function handle the events, until the consumer is closed. An event is acknowledged when the
+   * Calls a function for each event, until the consumer is closed. An event is acknowledged when the
    * function returns, and delivered again if it throws. The consumer goes on by itself when an ack
    * cannot be stored, for example because the leader of a cluster changes; the event then comes
    * again. Resolves after `close()`, when the running functions have ended. Rejects as the loop over

@@ -91,7 +91,7 @@ describe('declared tags', () => {
       "'tags' of 'A' must be a function",
     )
     const own = withSchemas(stored, { A: { schema, tags: () => 'a' as never } })
-    await expect(own.append('a', { type: 'A', data: 1 })).rejects.toThrow('returns an array')
+    await expect(own.append('a', { type: 'A', data: 1 })).rejects.toThrow('must return an array')
     await expect(log.append('a', { ...booked, tags: 'a' as never })).rejects.toThrow(ArgumentError)
     expect(await stored.topics()).toEqual([])
   })
