@@ -72,6 +72,13 @@ export function foldTests({ group, test }: Suite): void {
       assertEqual(again.receipt?.firstId, first.receipt!.firstId)
     })
 
+    test('the key of a decision belongs only to its own topic', async ({ log }) => {
+      const options = { idempotencyKey: 'request-1', ...statement().options }
+      const write = { events: ['x'], others: [{ topic: 'fees', events: ['fee'] }] }
+      for (const topic of ['ledger', 'savings', 'fees'])
+        assertEqual((await decide(log, topic, options, () => write)).repeated, false)
+    })
+
     test('a decision appends to several topics, or to none', async ({ log }) => {
       const options = { in: '*', ...statement().options }
       const { otherReceipts, attempts } = await decide(log, 'ledger', options, async (state) => {

@@ -3,6 +3,8 @@ import * as core from '@goethe/core'
 import type { AppendOptions, DecisionLog, LogEvent } from '@goethe/core'
 import { check } from '../check.js'
 import { type Question, judgeRead } from '../history/answers.js'
+import type { History } from '../history/history.js'
+import type { Span } from '../history/span.js'
 import type { Content, StoredEvent } from '../history/stored-event.js'
 import type { World } from '../world.js'
 import { append } from './appends.js'
@@ -67,9 +69,16 @@ async function runCommand(
     round.judges.push(() => judgeRead(promise, history, facts, eventsAt(state), span))
     return
   }
-  const { state: decided, receipt } = await world.end(
+  // Plain appends use the first key too.
+  const hasKey = canFold && !world.without.includes('keys') && random.chance(0.3)
+  const key = hasKey && { idempotencyKey: random.pick(['k', 'm', `n${history.lastId}`]) }
+  const {
+    state: decided,
+    receipt,
+    repeated,
+  } = await world.end(
     span,
-    core.decide(log, topic, options, async (places) => {
+    core.decide(log, topic, { ...key, ...options }, async (places) => {
       const events = eventsAt(places)
       await world.pause()
       if (isDisturbed && events.length > 0) {
@@ -77,7 +86,8 @@ async function runCommand(
         await disturb(world, removals, random.pick([events.at(-1)!, random.pick(events)]))
       }
       if (!appends) return []
-      if (!canFold || random.chance(0.8)) return [choose.content()]
+      // The history judges only the keys of appends to one topic.
+      if (!canFold || hasKey || random.chance(0.8)) return [choose.content()]
       return {
         events: [choose.content()],
         others: [{ topic: choose.topic(), events: [choose.content()] }],
@@ -85,6 +95,10 @@ async function runCommand(
     }),
   )
   round.judges.push(() => {
+    if (key && !round.hasFault)
+      judgeKey(history, { topic, ...key }, repeated ? receipt : undefined, span)
+    // The state of a repetition may be older or newer than its receipt.
+    if (repeated) return
     const state = eventsAt(decided)
     judgeRead(promise, history, facts, state, span)
     if (receipt === undefined) return
@@ -99,6 +113,24 @@ async function runCommand(
     })
     check(promise, missed === undefined, receipt, 'was decided without', missed)
   })
+}
+
+/** Checks that a repetition has the receipt of its key, and that no other command had a used key. */
+function judgeKey(
+  history: History,
+  { topic, idempotencyKey }: { topic: string; idempotencyKey: string },
+  repeated: core.Receipt | undefined,
+  span: Span,
+): void {
+  const uses = history.appends.flatMap(({ entries: [entry], firstEvents: [first], span: call }) =>
+    first?.topic === topic && entry!.idempotencyKey === idempotencyKey
+      ? { first, last: history.events.findLast(({ stored }) => stored === call)! }
+      : [],
+  )
+  const isRight = repeated
+    ? uses.some(({ first, last }) => first.id === repeated.firstId && last.id === repeated.lastId)
+    : !uses.some(({ last }) => last.mustBeIn({ topics: topic }, span))
+  check('Retries are safe', isRight, span, idempotencyKey, 'got', repeated)
 }
 
 /** Redacts an event that a decision has read, and appends others like it. */
@@ -123,10 +155,15 @@ function firstOfTopic(event: StoredEvent | undefined): StoredEvent | undefined {
 
 /** The history learns of each attempt, and judges it as any other append. */
 function judgedLog(world: World): DecisionLog {
-  const appendAll = async (entries: readonly core.AppendEntry[]): Promise<core.Receipt[]> => {
-    const parts = entries.map(({ topic, payloads, expect, unless }) => {
-      return { topic, payloads: payloads as Content[], expect, unless }
-    })
+  const appendAll = async (
+    entries: readonly (core.AppendEntry & core.IdempotencyOptions)[],
+  ): Promise<core.Receipt[]> => {
+    const parts = entries.map(
+      ({ topic, payloads, expect, unless, idempotencyKey, fingerprint }) => {
+        const key = idempotencyKey !== undefined && { idempotencyKey, fingerprint }
+        return { topic, payloads: payloads as Content[], expect, unless, ...key }
+      },
+    )
     const answer = await append(world, parts, (error) => {
       throw error
     })
@@ -138,7 +175,9 @@ function judgedLog(world: World): DecisionLog {
     read: (topics, options) => world.log.read(topics, options),
     history: (options) => world.log.history(options),
     append: async (topic, payloads, options?: AppendOptions) =>
-      (await appendAll([{ topic, payloads, ...options }]))[0]!,
+      (payloads as Content[]).length === 0
+        ? world.log.append(topic, [], options)
+        : (await appendAll([{ topic, payloads, ...options }]))[0]!,
     appendAll,
   }
 }

@@ -70,6 +70,15 @@ export const mutants: Mutant[] = [
     tests,
   },
   {
+    name: 'a decision gives its key to its other topics',
+    promise,
+    file: 'packages/core/src/append/part-keys.ts',
+    before: 'fingerprint === decisionFingerprint && part !== parts[0]',
+    after: 'false',
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'belongs only to its own topic',
+  },
+  {
     name: 'decide reports an unknown outcome as a refusal',
     promise,
     file: 'packages/core/src/decide/decided-append.ts',

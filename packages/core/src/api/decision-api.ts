@@ -98,8 +98,8 @@ export interface DecideResult<State, Event = Payload | NewEvent> {
    * and `state` is a recent one, which may include the command.
    */
   repeated?: boolean
-  /** The receipts for the entries of `others` that have events. */
+  /** The receipts for the entries of `others` that have events. Absent if `repeated` is true. */
   otherReceipts?: Receipt[]
-  /** With `cache` or `snapshot`: the position of `state`. */
+  /** With `cache` or `snapshot`, also `snapshot: undefined`: the position of `state`. */
   position?: string
 }

@@ -1,7 +1,7 @@
 /** Turns the idempotency key of a call into the tags that its parts store. */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { queryOf } from '../arguments/event-query.js'
-import { keyTagMarks, storedAttributes } from '../format/key-tags.js'
+import { decisionFingerprint, keyTagMarks, storedAttributes } from '../format/key-tags.js'
 import { base64 } from '../text/base64.js'
 import { bytesOfText } from '../text/utf8.js'
 import type { AppendPart, KeyContent } from './append-part.js'
@@ -27,7 +27,10 @@ export function addKeys(parts: readonly AppendPart[]): void {
     const { topic, payloads } = part
     const number = counts.get(topic) ?? 0
     counts.set(topic, number + 1)
-    const tag = keyTagMarks.key + hashOf(`${topic}\n${number}\n${idempotencyKey}`, keyBytes)
+    // The key of a decision must not count as that of a command for one of its other topics.
+    const isOther = fingerprint === decisionFingerprint && part !== parts[0]
+    const key = isOther ? `${idempotencyKey}\n${parts[0]!.topic}` : idempotencyKey
+    const tag = keyTagMarks.key + hashOf(`${topic}\n${number}\n${key}`, keyBytes)
     const shape = `${keyTagMarks.shape}${payloads.length}/${filled.length}`
     const query = queryOf([{ types: undefined, tags: [{ text: tag, bytes: bytesOfText(tag) }] }])
     part.key = { tag, shape, digest, query }

@@ -17,6 +17,7 @@ import { overtakenReadsMax } from '../limits.js'
 import type { Reader, RemovalFeed } from '../read/reader.js'
 import { eachEvent } from './each-event.js'
 import { KeptStates } from './kept-states.js'
+import { type OwnOptions, ownOptions } from './own-options.js'
 import { placeOf, positionOf } from './place.js'
 import { copyState } from './state-copy.js'
 import { type Start, Tally } from './tally.js'
@@ -24,6 +25,7 @@ import { keyOfQuery } from './turn-keys.js'
 import { type Version, changeBetween, versionOf } from './version.js'
 
 export class Basis<State> {
+  readonly options: OwnOptions<State>
   readonly topics: ReadTopics
   /** See `keyOfQuery`. */
   readonly key: string
@@ -31,7 +33,7 @@ export class Basis<State> {
   isCurrent = false
   readonly #log: FoldLog
   readonly #topic: string
-  readonly #options: FoldOptions<State>
+  readonly #definition: Pick<FoldOptions<State>, 'initial' | 'evolve'>
   readonly #readsMax: number
   readonly #selector: CheckedTopics
   readonly #firstReader: EventReader
@@ -43,12 +45,14 @@ export class Basis<State> {
 
   /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. Reads nothing yet. */
   constructor(log: FoldLog, topic: string, options: FoldOptions<State>, readsMax: number) {
-    this.topics = options.in === undefined ? topic : options.in
+    const { match, signal, in: topics = topic } = options
+    this.#firstReader = log.read(topics, { match, signal })
+    this.options = ownOptions(options)
+    this.topics = this.options.in ?? topic
     this.#log = log
     this.#topic = topic
-    this.#options = options
+    this.#definition = options
     this.#readsMax = readsMax
-    this.#firstReader = this.#read()
     this.#feed = feedOf(this.#firstReader)
     this.#selector = this.topics === topic ? { type: 'topic', topic } : checkReadTopics(this.topics)
     this.key = keyOfQuery(this.topics, options.match)
@@ -71,7 +75,7 @@ export class Basis<State> {
   /** Makes a state without a version, from the nearest member. That is the fastest way for few events. */
   async load(): Promise<void> {
     const reader = this.#firstReader
-    const remote = this.#feed ? undefined : KeptStates.of(this.#log, undefined, this.#options.clock)
+    const remote = this.#feed ? undefined : KeptStates.of(this.#log, undefined, this.options.clock)
     this.#mark = this.#feed?.mark() ?? 0
     const isShort =
       !remote?.isLong(this.key) && (await eachEvent(reader, this.#begin(), remote !== undefined))
@@ -85,10 +89,10 @@ export class Basis<State> {
 
   /** Makes a state with a version. It begins with the kept state or the snapshot, if the log still has their events. */
   async resume(consistency: Consistency): Promise<void> {
-    const { cache, snapshot, clock } = this.#options
+    const { cache, snapshot, clock } = this.options
     const place = snapshot && placeOf(snapshot.position, this.#query)
     const states = cache === undefined ? undefined : KeptStates.of(this.#log, this.#feed, clock)
-    const key = states?.keyOf(this.#log, this.#options, this.#query) ?? ''
+    const key = states?.keyOf(this.#log, this.#definition, `${cache}\u0000${this.#query}`) ?? ''
     const start =
       states?.get<State>(key) ?? (place && { state: copyState(snapshot.state).state, place })
     if (start !== undefined) this.#begin(start)
@@ -130,7 +134,7 @@ export class Basis<State> {
 
   /** Options with which the log refuses a write if the state is out of date. */
   appendOptions({ schedule, unschedule }: DecidedWrite): AppendOptions {
-    const { match, signal } = this.#options
+    const { match, signal } = this.options
     const { count, lastId, ownId } = this.#tally.place
     const after = count === 0 ? undefined : lastId
     if (match === undefined && this.topics === this.#topic && after !== undefined) {
@@ -138,7 +142,7 @@ export class Basis<State> {
     }
     // `unless` sees only events that exist. It would let a deleted topic begin again with its old state.
     const expect = ownId === 0n ? undefined : 'exists'
-    return { expect, unless: { match, in: this.#options.in, after }, schedule, unschedule, signal }
+    return { expect, unless: { match, in: this.options.in, after }, schedule, unschedule, signal }
   }
 
   /** Folds all events from a linearizable read, and begins again until it has lost none. */
@@ -233,7 +237,7 @@ export class Basis<State> {
     const feed = this.#feed
     // The append or `confirm` notices a deletion of the own topic. For a query, the log looks for a gap itself.
     if (isShort && this.topics === this.#topic && (feedOf(reader) || reader.mayBeTorn === false))
-      return this.#tally.isConsecutive || checkQuery(this.#options.match) !== undefined
+      return this.#tally.isConsecutive || checkQuery(this.options.match) !== undefined
     return feed?.isSettled === true && !feed.hasSince(this.#mark, this.#selector)
   }
 
@@ -245,7 +249,7 @@ export class Basis<State> {
 
   /** The id with which the head ends if it is read again; 0n if the log has too few events. */
   async #headIdNow(consistency: Consistency): Promise<bigint> {
-    const { match, signal } = this.#options
+    const { match, signal } = this.options
     const limit = this.#tally.place.headCount
     let [count, headId] = [0, 0n]
     if (limit === 0) return headId
@@ -259,11 +263,11 @@ export class Basis<State> {
 
   #version(before?: Version): Promise<Version | undefined> {
     this.#mark = this.#feed?.mark() ?? 0
-    return versionOf(this.#log, this.topics, before, this.#options.signal)
+    return versionOf(this.#log, this.topics, before, this.options.signal)
   }
 
   #begin(start?: Start<State>): Tally<State> {
-    return (this.#tally = new Tally(this.#topic, this.#selector, this.#options, start))
+    return (this.#tally = new Tally(this.#topic, this.#selector, this.#definition, start))
   }
 
   #readOn(consistency: Consistency): EventReader {
@@ -271,8 +275,8 @@ export class Basis<State> {
     return this.#read(consistency, throughId === 0n ? undefined : throughId + 1n)
   }
 
-  #read(consistency?: Consistency, from?: bigint): EventReader {
-    const { match, signal } = this.#options
+  #read(consistency: Consistency, from: bigint | undefined): EventReader {
+    const { match, signal } = this.options
     return this.#log.read(this.topics, { match, from, consistency, signal })
   }
 

@@ -20,6 +20,7 @@ import { Basis } from './basis.js'
 import { type Answer, answerInTime } from './callback-answer.js'
 import { appendDecided, appendOnce, firstReceipt, isKeyConflict } from './decided-append.js'
 import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.js'
+import type { OwnOptions } from './own-options.js'
 import { keyOfContendedItem } from './turn-keys.js'
 import { Turns } from './turns.js'
 
@@ -72,13 +73,13 @@ export function decide<State>(
 class Command<State> {
   readonly #log: DecisionLog
   readonly #topic: string
-  readonly #options: DecideOptions<State>
+  readonly #options: OwnOptions<State>
   readonly #callback: Callback<State>
   readonly #limits: DecisionLimits
   readonly #basis: Basis<State>
   readonly #turns: Turns
   readonly #key: string
-  /** True if the state may come from an earlier call. */
+  /** True if the state may come from an earlier call, or serve a later one. */
   readonly #resumes: boolean
   /** The second turn that it has after a conflict. Nobody who has such a turn waits for another. */
   #itemKey: string | undefined
@@ -94,12 +95,12 @@ class Command<State> {
     this.#limits = checkDecide(topic, options, callback)
     this.#log = log
     this.#topic = topic
-    this.#options = options
     this.#callback = callback
     this.#basis = new Basis(log, topic, options, this.#limits.attemptsMax)
+    this.#options = this.#basis.options
     this.#turns = Turns.of(log)
     this.#key = this.#basis.key
-    this.#resumes = options.cache !== undefined || options.snapshot !== undefined
+    this.#resumes = options.cache !== undefined || 'snapshot' in options
   }
 
   async run(): Promise<DecideResult<State>> {

@@ -1,7 +1,8 @@
 /** Stores a decision that has an idempotency key, or events for several topics. */
 import type { AppendOptions, Receipt } from '../api/append-api.js'
 import type { DecidedWrite, DecisionLog } from '../api/decision-api.js'
-import { ArgumentError, GoetheError, isGoetheError } from '../errors.js'
+import { ArgumentError, type GoetheError, isGoetheError } from '../errors.js'
+import { decisionFingerprint } from '../format/key-tags.js'
 import { decisionResendsMax } from '../limits.js'
 
 const unknownOutcomes = new Set([
@@ -39,10 +40,10 @@ export async function appendOnce(
   let unknown: GoetheError | undefined
   for (let resends = 0; ; resends++) {
     try {
-      // The same command in another process may have decided on other events.
-      const receipts = await appendDecided(log, topic, write, { fingerprint: 'decide', ...options })
-      if (receipts[0]!.count > 0) return receipts
-      throw usedElsewhere(topic, options.idempotencyKey!)
+      return await appendDecided(log, topic, write, {
+        fingerprint: decisionFingerprint,
+        ...options,
+      })
     } catch (error) {
       const first = isKeyConflict(error) ? await firstReceipt(log, topic, options) : undefined
       if (first !== undefined) return [first]
@@ -72,12 +73,4 @@ export async function firstReceipt(
 /** A new state does not help against such a conflict. */
 export function isKeyConflict(error: unknown): boolean {
   return isGoetheError(error, 'GOETHE_CONFLICT') && error.details?.idempotencyKey !== undefined
-}
-
-function usedElsewhere(topic: string, idempotencyKey: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_CONFLICT',
-    `A topic in 'others' already has the idempotency key of this decision for '${topic}', so it appended nothing; use another key`,
-    { details: { topic, idempotencyKey } },
-  )
 }

@@ -305,13 +305,33 @@ describe('a decision with a key', () => {
     },
   )
 
-  test('fails if only another of its topics has the key', async () => {
-    await decide(log, 'fees', keyed, () => 'fee')
+  test('is a repetition while one of its other topics has its events', async () => {
     const write = { events: ['x'], others: [{ topic: 'fees', events: ['fee'] }] }
-    await expect(decide(log, 'ledger', keyed, () => write)).rejects.toMatchObject({
-      details: { idempotencyKey: 'request-1' },
-    })
+    await decide(log, 'ledger', keyed, () => write)
+    await log.trim('ledger', { before: 4 })
+    const { repeated, receipt } = await decide(log, 'ledger', keyed, () => write)
+    expect([repeated, receipt?.count]).toEqual([true, 0])
+    expect(await log.read('*').toArray()).toHaveLength(1)
   })
+})
+
+test('a decision gives a program its first snapshot', async () => {
+  const first = { snapshot: undefined, ...plain }
+  const { state, position } = await decide(log, 'ledger', first, () => entry('c'))
+  expect([await textOf(log, { snapshot: { state, position } }), folded]).toEqual(['abc', 3])
+})
+
+test('a caller may change the key and the query for its next call at once', async () => {
+  const options = { ...account, in: ['ledger'], match: { tags: [''] }, idempotencyKey: '' }
+  const calls = ['a', 'b'].map((name) => {
+    options.match.tags[0] = options.idempotencyKey = name
+    return decide(log, 'fees', options, () => name)
+  })
+  options.in[0] = 'other'
+  expect(await Promise.all(calls)).toMatchObject([
+    { state: ['a'], repeated: false },
+    { state: ['b'], repeated: false },
+  ])
 })
 
 test('a client that knows a history to be long reads it once', async () => {

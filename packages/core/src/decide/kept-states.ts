@@ -51,9 +51,9 @@ export class KeptStates {
    * Each wrapper of a log and each definition has its own states, because it may see events in its own way. Programs
    * make their functions anew for each call, so only the source text can tell definitions apart.
    */
-  keyOf<State>(log: object, { cache, initial, evolve }: FoldOptions<State>, query: string): string {
+  keyOf<State>(log: object, { initial, evolve }: FoldOptions<State>, name: string): string {
     if (!this.#views.has(log)) this.#views.set(log, ++this.#lastNumber)
-    return `${this.#views.get(log)} ${this.#numberOf(String(initial))} ${this.#numberOf(String(evolve))} ${cache}\u0000${query}`
+    return `${this.#views.get(log)} ${this.#numberOf(String(initial))} ${this.#numberOf(String(evolve))} ${name}`
   }
 
   get<State>(key: string): Start<State> | undefined {

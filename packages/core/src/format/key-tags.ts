@@ -7,6 +7,9 @@ import { EventAttributes } from '../api/event-attributes.js'
 /** The first characters of the tags; docs/reference/storage.md describes the rest. */
 export const keyTagMarks = { key: '\u0001', shape: '\u0002', digest: '\u0003' } as const
 
+/** The fingerprint of each decision, because the same command may decide on other events in another process. */
+export const decisionFingerprint = 'goethe:decide'
+
 /** A class of its own, so that other events pay nothing for keys. */
 class KeyedAttributes extends EventAttributes {
   readonly #storedTags: readonly string[]
