@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { EventLog } from '@goethe/core'
+import { EventLog, GoetheError } from '@goethe/core'
 import { openLog } from '@goethe/store'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { jsonLines, runGoethe } from '../tests-support/run-goethe.js'
@@ -42,7 +42,26 @@ test('cursors lists the delayed events of one consumer', async () => {
   expect(stdout).toMatch(/^0 instances running\n.*\nmails #1 +1 /)
 })
 
+test.each(['*::mails:news', '*:mail', '*'])('commands take a consumer of %s', async (topics) => {
+  const consume = () => goethe('consume', topics, '-c', 'all', '-n', '1', '--text')
+  expect(await goethe('cursors', topics)).toMatchObject({ code: 0 })
+  expect((await consume()).stdout).toMatch(/mails.*one/)
+  const moved = await goethe('seek', topics, 'start', '-c', 'all', '--json')
+  expect(jsonLines(moved.stdout)).toEqual([{ consumer: 'all', id: '0' }])
+  expect((await consume()).stdout).toMatch(/mails.*one/)
+  expect((await goethe('delete', topics, '-c', 'all', '--yes')).stderr).toMatch(/up to id \d{19}/)
+})
+
 describe('dead-letters', () => {
+  test('leaves out one that was settled before an earlier one, or says that it cannot', async () => {
+    await list('--discard', '2', '--yes')
+    const { stdout, stderr } = await goethe('dead-letters', 'mails-failed', '--json')
+    expect([jsonLines(stdout), stderr]).toMatchObject([[{ payload: 'one' }], ''])
+    using asked = vi.spyOn(EventLog.prototype, 'describeConsumer')
+    asked.mockRejectedValue(new GoetheError('GOETHE_INVALID_ARGUMENT', 'An earlier version'))
+    expect((await goethe('dead-letters', 'mails-failed')).stderr).toContain('may include 1 ')
+  })
+
   test('retries or discards a single one', async () => {
     expect(await list('--discard', '1', '--yes')).toMatchObject([{ settled: true }])
     expect(await list('--retry', '1')).toMatchObject([{ settled: false }])

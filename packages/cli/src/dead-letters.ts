@@ -1,10 +1,12 @@
 /** Finds the events of a dead-letter topic that can go back to their consumers. */
-import type {
-  CursorDescription,
-  DeadLetterOrigin,
-  EventLogApi,
-  LogEvent,
-  ReplayOptions,
+import {
+  type ConsumerDescription,
+  type CursorDescription,
+  type DeadLetterOrigin,
+  type EventLogApi,
+  type LogEvent,
+  type ReplayOptions,
+  isGoetheError,
 } from '@goethe/core'
 import { originOf, replayConsumer } from '@goethe/core/contract'
 import { cursorPages } from './cursor-pages.js'
@@ -16,10 +18,7 @@ export interface DeadLetter {
 
 interface WaitingLetters {
   readonly letters: readonly DeadLetter[]
-  /**
-   * How many of the topic's events went back although earlier ones did not. `letters` may include
-   * them.
-   */
+  /** The number of settled events that the log did not name. `letters` may include them. */
   readonly returned: number
 }
 
@@ -32,13 +31,33 @@ export async function waitingLetters(
   const letters: DeadLetter[] = []
   const noted = await notedReplays(log, topic)
   const from = noted === undefined ? undefined : { after: noted.id }
+  const { sequence = 0, acknowledgedAhead = 0 } = noted ?? {}
+  const settled = acknowledgedAhead > 0 ? await settledRanges(log, topic) : []
+  let at = 0
   for await (const event of log.read(topic, { from, match, signal })) {
+    while (at < settled.length && settled[at]!.to < event.sequence) at++
+    if (at < settled.length && settled[at]!.from <= event.sequence) continue
     const origin = originOf(event)
     if (origin === undefined || origin.consumer !== (consumer ?? origin.consumer)) continue
     letters.push({ event, origin })
     if (letters.length === limit) break
   }
-  return { letters, returned: noted?.acknowledgedAhead ?? 0 }
+  const named = settled.reduce((sum, range) => sum + range.to - range.from + 1, 0)
+  return { letters, returned: Math.max(acknowledgedAhead - Math.max(named - sequence, 0), 0) }
+}
+
+/** The first ranges of dead letters that were retried or discarded. */
+async function settledRanges(
+  log: EventLogApi,
+  topic: string,
+): Promise<NonNullable<ConsumerDescription['handled']>> {
+  try {
+    return (await log.describeConsumer(topic, replayConsumer, { limit: 1000 })).handled ?? []
+  } catch (error) {
+    // An earlier server cannot tell, nor can a cluster without a leader.
+    if (isGoetheError(error)) return []
+    throw error
+  }
 }
 
 /** The cursor that notes which dead letters of the topic went back. */

@@ -5,7 +5,7 @@ import {
   type TopicSelector,
   isGoetheError,
 } from '@goethe/core'
-import { runAckTimeoutMsMin } from '@goethe/core/contract'
+import { isOverSeveral, runAckTimeoutMsMin } from '@goethe/core/contract'
 import { type Command, Option } from 'commander'
 import { runDeliveries } from '../delivery-loop.js'
 import { DeliveryTurns } from '../delivery-turns.js'
@@ -19,7 +19,7 @@ import { withManual } from '../output/manual.js'
 import { withLog } from '../open-log.js'
 import { jsonLine } from '../output/json-line.js'
 import { type PayloadForm, escapeControls, parsePayloadForm } from '../output/payload.js'
-import { isSeveral, parseSelector, positionHelp, positionParser } from '../arguments/position.js'
+import { parseSelector, positionHelp, positionParser } from '../arguments/position.js'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseCount } from '../arguments/quantity.js'
 import type { Shell } from '../shell.js'
@@ -179,7 +179,7 @@ function printer(
   const json = isJson(options, output)
   const { payload: form } = options
   const { colors } = output
-  const withTopic = isSeveral(topics)
+  const withTopic = typeof topics !== 'string' || isOverSeveral(topics)
   return async (delivery) => {
     const { event, attempt } = delivery
     const text = json

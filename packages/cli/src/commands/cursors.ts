@@ -15,7 +15,7 @@ import { formatCount, plural } from '../output/quantity-text.js'
 import type { Shell } from '../shell.js'
 import { tableLines } from '../output/table.js'
 import { formatTime } from '../arguments/time.js'
-import { originOf } from '@goethe/core/contract'
+import { isOverSeveral, originOf } from '@goethe/core/contract'
 
 export function cursorsCommand(shell: Shell): Command {
   const command = logCommand('cursors', 'List the consumers with their positions and lag.')
@@ -37,7 +37,8 @@ export function cursorsCommand(shell: Shell): Command {
             )
           const cursors: CursorDescription[] = []
           for await (const page of cursorPages(log, topic)) cursors.push(...page)
-          if (topic !== undefined && cursors.length === 0) await checkListedTopic(log, topic)
+          if (topic !== undefined && !isOverSeveral(topic) && cursors.length === 0)
+            await checkListedTopic(log, topic)
           if (isJson(options, output)) {
             for (const cursor of cursors) await output.json(cursor)
           } else if (cursors.length > 0) {

@@ -52,10 +52,9 @@ export function deadLettersCommand(shell: Shell): Command {
   return withManual(command, {
     details: [
       `A consumer with --max-attempts and --dead-letter moves the events that it gives up to another topic.
-The list has those that did not go back yet: where each comes from, which consumer gave it up, after
-how many attempts, and why the last one failed. An event that went back before an earlier one stays in
-the list until that one went back too; the command then says so. --json prints whole events, as goethe
-read does; their origin is in metadata.deadLetter.
+The list has those not yet retried or discarded: where each comes from, which consumer gave it up, after
+how many attempts, and why the last one failed. --json prints whole events, as goethe read does;
+their origin is in metadata.deadLetter.
 
 With --replay, the consumers get the events again, with all their attempts. Other consumers do not
 get them, and each event goes back once. The command first prints how many events go back to which
@@ -91,7 +90,7 @@ async function list(
     await notes.line(`no dead letters in ${escapeControls(topic)}`)
   }
   if (letters.length > 0 && returned > 0) {
-    await notes.line(`The list may include ${plural(returned, 'event')} that went back already`)
+    await notes.line(`The list may include ${plural(returned, 'retried or discarded event')}`)
   }
 }
 

@@ -1,4 +1,5 @@
 import { type CursorApi, type EventLogApi, isGoetheError } from '@goethe/core'
+import { isOverSeveral } from '@goethe/core/contract'
 import type { Command } from 'commander'
 import { confirm } from '../confirm.js'
 import { exitCode } from '../output/exit-code.js'
@@ -99,7 +100,7 @@ async function deleteConsumer(shell: Shell, cursor: CursorApi, options: Options)
     })
   }
   const name = `${escapeControls(cursor.consumer)} of ${escapeControls(topic)}`
-  const place = `#${position.sequence}`
+  const place = isOverSeveral(topic) ? `id ${position.id}` : `#${position.sequence}`
   await shell.notes.line(
     `This deletes the consumer ${name}, which has processed the events up to ${place}. If the name is ` +
       'used again, it starts at the first event. Events that it holds may be removed.',

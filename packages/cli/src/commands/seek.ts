@@ -1,4 +1,5 @@
 import type { EventLogApi, LogEvent, Position, SeekOptions } from '@goethe/core'
+import { isOverSeveral } from '@goethe/core/contract'
 import { type Command, InvalidArgumentError } from 'commander'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { exitCode } from '../output/exit-code.js'
@@ -107,17 +108,21 @@ async function moveConsumer(
 ): Promise<void> {
   const { output, notes } = shell
   const cursor = log.cursor(topic, consumer, { hold: options.hold })
+  // Sequences do not tell a position in several topics.
+  const isSeveral = isOverSeveral(topic)
   // A caller who may consume a topic does not always have the right to read it.
-  const target = await ifAllowed(targetOf(log, topic, position))
+  const target = isSeveral ? undefined : await ifAllowed(targetOf(log, topic, position))
   const from = await cursor.position()
   if (target !== undefined && from !== undefined) {
     await notes.line(moveText(consumer, from.sequence, target.sequence))
   }
   await cursor.seek(position as Exclude<Position, { cursor: string }>)
   if (target !== undefined) return print(shell, target.next, options)
-  const { sequence = 0 } = (await cursor.position()) ?? {}
-  if (isJson(options, output)) return output.json({ consumer, sequence })
-  await output.line(`${escapeControls(consumer)} continues after #${sequence}`)
+  const { id = 0n, sequence = 0 } = (await cursor.position()) ?? {}
+  if (isJson(options, output))
+    return output.json({ consumer, ...(isSeveral ? { id } : { sequence }) })
+  const place = isSeveral ? `id ${id}` : `#${sequence}`
+  await output.line(`${escapeControls(consumer)} continues after ${place}`)
 }
 
 /**
