@@ -179,7 +179,7 @@ export interface DelayedEvent {
   sequence: number
   /** Deliveries so far. */
   attempts: number
-  /** In the past if no instance has taken the event since then. */
+  /** Once it has passed, the event leaves the list with the consumer's next stored change. */
   nextAttemptAt: Date
   /**
    * Why the last attempt failed. It may quote events, so the log keeps only the newest 10,000 errors, in memory. It is

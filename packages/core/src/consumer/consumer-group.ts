@@ -202,6 +202,8 @@ export class ConsumerGroup {
     if (held.stage !== 'reserved' || held.outcome !== undefined) return
     held.stage = 'sent'
     if (isCounted(held)) this.#cursor.progressOf(held.task).delivered(held.task, held.attempt)
+    // The stored cursor may still call the event delayed.
+    if (held.attempt > 1) this.#cursor.storeLater()
     this.#unsettled.setDeadline(held, this.#deadlineMs(held))
   }
 

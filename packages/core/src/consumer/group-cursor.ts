@@ -178,10 +178,13 @@ export class GroupCursor {
 
   /**
    * Records that all events up to this one were read and those after the last one do not match.
-   * Stores that later, unless something else is stored before.
    */
   pass(last: EventReference): void {
-    if (this.#isOver || !this.#progress.pass(last)) return
+    if (!this.#isOver && this.#progress.pass(last)) this.storeLater()
+  }
+
+  /** Stores the progress soon, unless something else is stored before. */
+  storeLater(): void {
     const store = (): void => {
       // An error has already ended the group.
       this.storeAttempts().catch(() => undefined)
@@ -194,7 +197,7 @@ export class GroupCursor {
     return this.#wanted.isSurplus(event)
   }
 
-  /** True if something is not stored that `pass` has recorded. */
+  /** True while `storeLater` waits. */
   get hasPassed(): boolean {
     return this.#stopTimer !== undefined
   }

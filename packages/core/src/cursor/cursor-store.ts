@@ -186,10 +186,14 @@ export class CursorStore {
       parts: [],
       bytes: queueBytesPerPayload,
       prepare: async () => {
-        states = await Promise.all(names.map(({ topic, consumer }) => this.#load(topic, consumer)))
-        const changed = change(states.map(({ record }) => record))
-        for (const [index, { topic }] of states.entries()) this.#checkFormat(topic, changed[index]!)
-        for (const [index, state] of states.entries()) state.record = changed[index]!
+        const all = await Promise.all(
+          names.map(({ topic, consumer }) => this.#load(topic, consumer)),
+        )
+        const changed = change(all.map(({ record }) => record))
+        for (const [index, { topic }] of all.entries()) this.#checkFormat(topic, changed[index]!)
+        // Writing the others would create cursors that do not exist.
+        states = all.filter(({ record }, index) => record !== changed[index])
+        for (const [index, state] of all.entries()) state.record = changed[index]!
       },
       operations: () => states.flatMap((state) => this.#put(state)),
       effect: () => 'change',
