@@ -30,7 +30,9 @@ test('cursors tells delayed events from failed ones, and says why the last one f
 
 test('projections lists the lag and the last error, and forgets a projection', async () => {
   const { stdout } = await goethe('projections', '--text')
-  expect(stdout).toMatch(/^sales +mails +2 +3 +retrying .* mails #1, 3 attempts: no\S+price$/m)
+  expect(stdout).toMatch(
+    /^sales +mails +2 +3 +retrying +unknown .* mails #1, 3 attempts: no\S+price$/m,
+  )
   expect(jsonLines((await goethe('projections')).stdout)).toMatchObject([{ name: 'sales', lag: 3 }])
   expect((await goethe('projections', '--forget', 'other')).stderr).toContain('no projection')
   expect((await goethe('projections', '--forget', 'sales')).code).toBe(0)

@@ -82,6 +82,36 @@ export function projectionReportTests({ group, test }: Suite): void {
       },
     )
 
+    test('run until their last instance stops', async ({ log }) => {
+      assertEqual(await runsAfter(log, { id: 'a', isRunning: true }), true)
+      assertEqual(await runsAfter(log, heartbeat('b', true)), true)
+      assertEqual(await runsAfter(log, { id: 'a', isRunning: false }), true)
+      assertEqual(await runsAfter(log, heartbeat('b', false)), false)
+    })
+
+    test('do not count as stopped after a report without an instance', async ({ log }) => {
+      assertEqual(await runsAfter(log, undefined), undefined)
+      assertEqual(await runsAfter(log, { id: 'a', isRunning: true }), true)
+      assertEqual(await runsAfter(log, heartbeat('a', false)), undefined)
+      await log.reportProjection('people', 'list', null)
+      assertEqual(await runsAfter(log, { id: 'a', isRunning: false }), false)
+    })
+
+    test(
+      'stop 35 seconds after their last heartbeat',
+      { needs: ['clock'] },
+      async ({ log, clock }) => {
+        await runsAfter(log, { id: 'a', isRunning: true })
+        const before = await log.projections()
+        clock.advance(10_000)
+        await runsAfter(log, heartbeat('a', true))
+        clock.advance(34_000)
+        assertEqual(await log.projections(), before)
+        clock.advance(1001)
+        assertEqual((await log.projections())[0]!.isRunning, false)
+      },
+    )
+
     test('are in a backup', { needs: ['transfer'] }, async (subject) => {
       await failAt(subject.log, 'people')
       const chunks: Uint8Array[] = []
@@ -106,6 +136,17 @@ export function projectionReportTests({ group, test }: Suite): void {
       await assertRejectsWithArgumentError(() => log.reportProjection('a', '', ok))
     })
   })
+}
+
+type Instance = ProjectionReport['instance']
+
+function heartbeat(id: string, isRunning: boolean): Instance {
+  return { id, isRunning, isHeartbeat: true }
+}
+
+async function runsAfter(log: EventLogApi, instance: Instance): Promise<boolean | undefined> {
+  await log.reportProjection('people', 'list', { ...ok, instance })
+  return (await log.projections())[0]!.isRunning
 }
 
 /** Appends an event, and reports an error that quotes it. */

@@ -323,8 +323,12 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
 
   async projections(): Promise<ProjectionDescription[]> {
     this.#assertOpen()
-    const { forCursors, reports } = this.#parts
-    return (await describeProjections(forCursors, await reports.all())).map(withJson)
+    const { access, forCursors, reports } = this.#parts
+    // A log that refuses writes hears no heartbeats.
+    const listed = await describeProjections(forCursors, await reports.all(), (entry) =>
+      access.refusal() === undefined ? reports.isRunning(entry) : undefined,
+    )
+    return listed.map(withJson)
   }
 
   async reportProjection(

@@ -472,6 +472,15 @@ export const projectionsMax = 1000
 /** Characters of the name of a projection, which each of its reports stores. */
 export const projectionNameMax = 255
 
+/** An instance of a projection counts as stopped after so much silence: three of its heartbeats, and time for the last. */
+export const projectionSilenceMs = 35_000
+
+/** Instances of one projection that the log keeps in memory. One is enough to show that it runs. */
+export const projectionInstancesMax = 16
+
+/** Characters of the id of such an instance: enough for a UUID. */
+export const projectionInstanceIdMax = 64
+
 /** Characters of a query that a report stores: some 800 tags. Each list of projections reads all reports. */
 export const reportedQueryMax = 8 * 1024
 

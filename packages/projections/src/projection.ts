@@ -127,7 +127,7 @@ export class Projection<
   async run(options: ProjectionRunOptions = {}): Promise<void> {
     checkOptions(options, ['signal'])
     await this.#call(options, async (signal) => {
-      this.#runs++
+      if (this.#runs++ === 0) this.#reporter.started()
       try {
         await this.#follow(signal)
       } finally {

@@ -95,3 +95,39 @@ test('a projection without the right to report works, and asks only once', async
   expect(await projection.lag()).toBe(0)
   expect(report).toHaveBeenCalledTimes(1)
 })
+
+test('an idle projection runs without writes until its signal fires', async () => {
+  const stop = new AbortController()
+  const running = projection.run({ signal: stop.signal }).catch(() => undefined)
+  await untilListed({ isRunning: true })
+  const before = await listed()
+  clock.advance(60_000)
+  await untilListed(before!)
+  stop.abort()
+  await running
+  await expect
+    .poll(listed, { interval: 1 })
+    .toMatchObject({ isRunning: false, updatedAt: before!.updatedAt })
+})
+
+test('a projection does not run after catchUp', async () => {
+  await projection.catchUp()
+  await expect.poll(listed, { interval: 1 }).toMatchObject({ isRunning: false })
+})
+
+test('a server that knows no instances gets reports without them, until its upgrade', async () => {
+  const store = log.reportProjection.bind(log)
+  const earlier = vi
+    .spyOn(log, 'reportProjection')
+    .mockImplementation(async (topics, name, report) => {
+      if (report?.instance) throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'unknown')
+      await store(topics, name, report)
+    })
+  const running = projection.run()
+  await untilListed({ state: 'ok' })
+  expect(await listed()).not.toHaveProperty('isRunning')
+  earlier.mockRestore()
+  await untilListed({ isRunning: true })
+  await projection.close()
+  await running
+})

@@ -9,6 +9,7 @@ import {
   type ProjectionReport,
   type ProjectionState,
   type ReadTopics,
+  ArgumentError,
   isGoetheError,
 } from '@goethe/core'
 import { textOfError } from '@goethe/core/contract'
@@ -16,6 +17,9 @@ import type { CheckedProjection } from './projection-options.js'
 
 /** Progress is reported at most this often, because each report is a write. */
 const pauseMs = 1000
+
+/** The log takes 35 seconds of silence for a stop. */
+const heartbeatMs = 10_000
 
 /** `close` waits for the last report, also if the server is gone. */
 const timeoutMs = 5000
@@ -41,6 +45,12 @@ export class Reporter {
   #state: ProjectionState = 'ok'
   /** The error that the log does not know yet. */
   #error: ProjectionReport['error']
+  readonly #id = crypto.getRandomValues(new Uint32Array(3)).join('-')
+  /** Defined while the projection runs. */
+  #endHeartbeats: (() => void) | undefined
+  #isHeartbeatDue = false
+  /** True while the server is of a release that knows no instances. */
+  #isServerEarlier = false
   #hasNews = false
   #isUrgent = false
   #hasFailed = false
@@ -52,6 +62,16 @@ export class Reporter {
     this.#log = log
     this.#topics = topics
     this.#projection = projection
+  }
+
+  /** The projection runs until `stopped`. */
+  started(): void {
+    const beat = (): void => {
+      this.#endHeartbeats = this.#projection.clock.setTimer(beat, heartbeatMs, 'background')
+      this.#isHeartbeatDue = true
+      this.#sendSoon()
+    }
+    beat()
   }
 
   /** The projection has read its position, which says nothing about its state. */
@@ -85,6 +105,9 @@ export class Reporter {
 
   /** No further attempt follows by itself. */
   stopped(): void {
+    if (this.#endHeartbeats !== undefined) this.#isHeartbeatDue = true
+    this.#endHeartbeats?.()
+    this.#endHeartbeats = undefined
     if (this.#state === 'retrying') this.#become('failed')
     this.flush()
   }
@@ -110,8 +133,22 @@ export class Reporter {
   }
 
   #sendSoon(): void {
-    if (!this.#hasNews || this.#isOver || this.#sending !== undefined) return
-    if (this.#endPause !== undefined && (!this.#isUrgent || this.#hasFailed)) return
+    if (this.#isOver || this.#sending !== undefined) return
+    const mustWait = this.#endPause !== undefined && (!this.#isUrgent || this.#hasFailed)
+    if (this.#hasNews && !mustWait) this.#sendNews()
+    else if (this.#isHeartbeatDue) this.#sendHeartbeat()
+  }
+
+  #sendHeartbeat(): void {
+    const report = { version: this.#projection.version, state: this.#state }
+    const goOn = (): void => {
+      this.#sending = undefined
+      this.#sendSoon()
+    }
+    this.#sending = this.#deliver(report, true).then(goOn, goOn)
+  }
+
+  #sendNews(): void {
     this.#endPause?.()
     this.#sending = this.#send().then((goesOn) => {
       this.#sending = undefined
@@ -126,23 +163,50 @@ export class Reporter {
 
   /** Resolves with false if it makes no sense to repeat the report. */
   async #send(): Promise<boolean> {
-    const { name, version, match } = this.#projection
+    const { version, match } = this.#projection
     const error = this.#error
     const report = { version, match, lastId: this.#lastId, state: this.#state, error }
     this.#hasNews = false
     this.#isUrgent = false
     try {
-      const signal = AbortSignal.timeout(timeoutMs)
-      await this.#log.reportProjection(this.#topics, name, report, { signal })
+      await this.#deliver(report, false)
       if (this.#error === error) this.#error = undefined
       this.#hasFailed = false
       return true
     } catch (failure) {
       this.#hasNews = true
       this.#hasFailed = true
+      return passing.some((code) => isGoetheError(failure, code))
+    }
+  }
+
+  async #deliver(report: ProjectionReport, isHeartbeat: boolean): Promise<void> {
+    const instance = { id: this.#id, isRunning: this.#endHeartbeats !== undefined, isHeartbeat }
+    const signal = AbortSignal.timeout(timeoutMs)
+    this.#isHeartbeatDue = false
+    try {
+      await this.#call({ instance, ...report }, signal)
+      this.#isServerEarlier = false
+    } catch (failure) {
+      const isRefused =
+        failure instanceof ArgumentError || isGoetheError(failure, 'GOETHE_INVALID_ARGUMENT')
+      if (!isRefused) throw failure
+      if (!isHeartbeat) await this.#call(report, signal)
+      // One report without an instance tells the leader behind that server to expect no heartbeats.
+      else if (!this.#isServerEarlier && this.#lastId !== undefined) this.#hasNews = true
+      this.#isServerEarlier = true
+    }
+  }
+
+  async #call(report: ProjectionReport, signal: AbortSignal): Promise<void> {
+    try {
+      await this.#log.reportProjection(this.#topics, this.#projection.name, report, { signal })
+    } catch (failure) {
       // A program may have the right to read, and no other.
       if (isGoetheError(failure, 'GOETHE_FORBIDDEN')) this.#isOver = true
-      return passing.some((code) => isGoetheError(failure, code))
+      // `close` must not wait once more for a server that is gone.
+      if (signal.aborted && this.#endHeartbeats === undefined) this.#isHeartbeatDue = false
+      throw failure
     }
   }
 }

@@ -1,13 +1,21 @@
 /** The operations about projections, for the table in `operations.ts`. */
 import { create } from '@bufbuild/protobuf'
-import type {
-  FailedEvent,
-  ProjectionDescription,
-  ProjectionError,
-  ProjectionReport,
+import {
+  type FailedEvent,
+  type ProjectionDescription,
+  type ProjectionError,
+  type ProjectionReport,
+  isGoetheError,
 } from '@goethe/core'
-import { checkReport, projectionStates, topicsArgument, withJson } from '@goethe/core/contract'
+import {
+  checkInstance,
+  checkReport,
+  projectionStates,
+  topicsArgument,
+  withJson,
+} from '@goethe/core/contract'
 import { readTopicsFromMessage, selectorToMessage } from './convert.js'
+import { unknownToServer } from './older-server.js'
 import { queryFromMessage, queryToMessage } from './event-query.js'
 import * as messages from './gen/goethe/v1/projections_pb.js'
 import { notEmpty } from './not-empty.js'
@@ -36,7 +44,7 @@ export const projectionOperations = {
           report: {
             version: BigInt(checked.version),
             ...(checked.lastId !== undefined && { lastId: checked.lastId }),
-            state: projectionStates.indexOf(checked.state) + 1,
+            ...stateToMessage(checked),
             match: queryToMessage(checked.match),
             ...(checked.error && { error: errorToMessage(checked.error) }),
           },
@@ -49,12 +57,34 @@ export const projectionOperations = {
       return create(messages.ReportProjectionResponseSchema)
     },
     result: () => undefined,
+    explain(error, who) {
+      if (isGoetheError(error) && error.message.includes('The state of the projection is missing'))
+        throw unknownToServer("'instance'", who, error)
+    },
   }),
 }
 
-function reportFromMessage(report: messages.ProjectionReport): ProjectionReport {
-  const { version, lastId, state, match, error } = report
+function stateToMessage(
+  report: Pick<ProjectionReport, 'state' | 'instance'>,
+): Pick<messages.ProjectionReport, 'state'> | { instance: messages.ProjectionInstance } {
+  const state = projectionStates.indexOf(report.state) + 1
+  const instance = checkInstance(report.instance)
+  if (instance === undefined) return { state }
+  const { id, isRunning, isHeartbeat = false } = instance
   return {
+    instance: create(messages.ProjectionInstanceSchema, { id, isRunning, isHeartbeat, state }),
+  }
+}
+
+function reportFromMessage(report: messages.ProjectionReport): ProjectionReport {
+  const { version, lastId, match, error, instance } = report
+  const { state } = instance ?? report
+  return {
+    instance: instance && {
+      id: instance.id,
+      isRunning: instance.isRunning,
+      isHeartbeat: instance.isHeartbeat,
+    },
     version: Number(version),
     lastId,
     state: notEmpty(projectionStates[state - 1], 'The state of the projection'),
@@ -74,6 +104,7 @@ function descriptionToMessage(projection: ProjectionDescription): messages.Proje
     topics: selectorToMessage(topics),
     version: BigInt(version),
     state: projectionStates.indexOf(state) + 1,
+    ...(projection.isRunning !== undefined && { isRunning: projection.isRunning }),
     lag: BigInt(lag),
     lagMs: BigInt(lagMs),
     updatedAtMs: BigInt(projection.updatedAt.getTime()),
@@ -89,6 +120,7 @@ function descriptionFromMessage(message: messages.ProjectionDescription): Projec
     version: Number(version),
     lastId,
     state: projectionStates[state - 1] ?? 'failed',
+    ...(message.isRunning !== undefined && { isRunning: message.isRunning }),
     lag: Number(lag),
     isLagPartial,
     lagMs: Number(lagMs),

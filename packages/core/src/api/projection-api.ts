@@ -34,6 +34,17 @@ export interface ProjectionReport {
         readonly event?: FailedEvent | undefined
       }
     | undefined
+  /** Who reports. Without it, the log cannot tell whether the projection runs. Release 0.3 refuses it. */
+  readonly instance?:
+    | {
+        /** Unique among the instances of the projection; 1 to 64 characters. */
+        readonly id: string
+        /** True counts for 35 seconds. */
+        readonly isRunning: boolean
+        /** If true, the log stores nothing, and notes only whether the instance runs. Default: false. */
+        readonly isHeartbeat?: boolean | undefined
+      }
+    | undefined
 }
 
 export interface ReportOptions {
@@ -49,13 +60,15 @@ export interface ProjectionDescription {
   /** The id of the last applied event; 0n before the first. */
   lastId: bigint
   state: ProjectionState
+  /** Whether any instance of this version is in `run`. Missing if the log cannot tell, as just after a restart. */
+  isRunning?: boolean
   /** Number of events that are not applied yet. */
   lag: number
   /** True if there may be more: the log limits the work of a list, and keeps only a part of a large query. */
   isLagPartial: boolean
   /** Age of the oldest of them in milliseconds; 0 if there is none. */
   lagMs: number
-  /** The time of the last report. */
+  /** The time of the last report, apart from heartbeats. */
   updatedAt: Date
   /** Stays after the projection has recovered. */
   lastError?: ProjectionError

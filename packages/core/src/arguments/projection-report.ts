@@ -1,7 +1,7 @@
 import type { FailedEvent, ProjectionReport, ReportOptions } from '../api/projection-api.js'
 import type { ReadTopics } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
-import { errorTextMax, projectionNameMax } from '../limits.js'
+import { errorTextMax, projectionInstanceIdMax, projectionNameMax } from '../limits.js'
 import { checkNumber, checkOptions, checkSignal } from './arguments.js'
 import { type CheckedQuery, checkQuery } from './event-query.js'
 import { describeValue, nameBytes } from './names.js'
@@ -29,12 +29,13 @@ export function checkReport(
   checkOptions(options, ['signal'])
   checkSignal(options?.signal)
   if (report === null) return { selector, checked: null }
-  checkOptions(report, ['version', 'lastId', 'state', 'match', 'error'])
+  checkOptions(report, ['version', 'lastId', 'state', 'match', 'error', 'instance'])
   if (!projectionStates.includes(report?.state)) {
     const got = describeValue(report?.state)
     throw new ArgumentError(`'state' must be 'ok', 'retrying' or 'failed'; got ${got}`)
   }
   const checked = {
+    instance: report.instance,
     version: checkNumber('version', report.version, { default: 1, min: 1 }),
     lastId: report.lastId === undefined ? undefined : checkId('lastId', report.lastId),
     state: report.state,
@@ -42,6 +43,24 @@ export function checkReport(
     error: report.error === undefined ? undefined : checkError(selector, report.error),
   }
   return { selector, checked }
+}
+
+/** Is apart from `checkReport`, because the web client has no room for it and leaves it to the server. */
+export function checkInstance(
+  instance: ProjectionReport['instance'],
+): ProjectionReport['instance'] {
+  if (instance === undefined) return undefined
+  checkOptions(instance, ['id', 'isRunning', 'isHeartbeat'])
+  const { id, isRunning, isHeartbeat = false } = instance
+  if (typeof id !== 'string' || id === '' || id.length > projectionInstanceIdMax) {
+    throw new ArgumentError(
+      `The id of an instance must have 1 to ${projectionInstanceIdMax} characters; got ${describeValue(id)}`,
+    )
+  }
+  if (typeof isRunning !== 'boolean' || typeof isHeartbeat !== 'boolean') {
+    throw new ArgumentError("'isRunning' and 'isHeartbeat' must be true or false")
+  }
+  return { id, isRunning, isHeartbeat }
 }
 
 type ReportedError = NonNullable<ProjectionReport['error']>

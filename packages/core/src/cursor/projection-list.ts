@@ -18,6 +18,7 @@ type Lag = Pick<ProjectionDescription, 'lag' | 'isLagPartial' | 'lagMs'>
 export async function describeProjections(
   context: CursorContext,
   entries: readonly ReportEntry[],
+  runs: (entry: ReportEntry) => boolean | undefined,
 ): Promise<ProjectionDescription[]> {
   const described = new Map<ReportEntry, ProjectionDescription>()
   let stepsLeft = listedLagStepsMax
@@ -31,8 +32,10 @@ export async function describeProjections(
     const budget = new ReadBudget(context, share)
     const lag = await lagOf(budget, checkReadTopics(topics), report, share)
     stepsLeft = Math.max(stepsLeft - budget.spent, 0)
+    const isRunning = runs(entry)
     described.set(entry, {
       ...{ name, topics, version, lastId, state },
+      ...(isRunning !== undefined && { isRunning }),
       ...lag,
       updatedAt: dateOf(updatedAt),
       ...(error && { lastError: errorOf(error) }),

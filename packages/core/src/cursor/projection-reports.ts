@@ -13,7 +13,7 @@ import {
   readsTopic,
   topicsArgument,
 } from '../arguments/position.js'
-import { type CheckedReport, checkReport } from '../arguments/projection-report.js'
+import { type CheckedReport, checkInstance, checkReport } from '../arguments/projection-report.js'
 import type { Clock } from '../clock.js'
 import { GoetheError, isGoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
@@ -31,6 +31,7 @@ import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { decoded } from '../store/stored-entry.js'
 import { HashedQuery } from './hashed-query.js'
+import { ProjectionInstances } from './projection-instances.js'
 import { crowdedPlaces } from './report-places.js'
 import { ReportTurns } from './report-turns.js'
 import { reportedQuery } from './reported-query.js'
@@ -53,6 +54,13 @@ export interface ReportEntry {
   readonly report: StoredReport
 }
 
+interface Found {
+  readonly key: Uint8Array
+  /** Also true for a damaged report. */
+  readonly hasPlace: boolean
+  readonly before: ReportEntry | undefined
+}
+
 /** A place in the list, by its key as text. */
 interface Place {
   readonly name: string
@@ -73,6 +81,7 @@ export class ProjectionReports {
   readonly #context: ReportsContext
   /** The first reports of projections that are being written. They count for the limit. */
   readonly #arriving = new Map<CheckedReport | null, Arrival>()
+  readonly #instances: ProjectionInstances
   readonly #turns = new ReportTurns()
   /** The reports that the log has accepted, but not yet stored. */
   readonly #accepted = new Set<Promise<void>>()
@@ -81,6 +90,14 @@ export class ProjectionReports {
 
   constructor(context: ReportsContext) {
     this.#context = context
+    this.#instances = new ProjectionInstances(context.clock)
+  }
+
+  /** Undefined if the log cannot tell. */
+  isRunning({ key, report }: ReportEntry): boolean | undefined {
+    return this.#context.onlyReads()
+      ? undefined
+      : this.#instances.isRunning(this.#textOf(key), report)
   }
 
   /** Leaves out damaged reports: the next report of their projection replaces them. */
@@ -101,13 +118,17 @@ export class ProjectionReports {
     report: ProjectionReport | null,
     options?: ReportOptions,
   ): Promise<void> {
-    const { selector, checked } = checkReport(topics, name, report, options)
+    const { selector, checked: given } = checkReport(topics, name, report, options)
+    const checked = given && { ...given, instance: checkInstance(given.instance) }
     const { format } = this.#context
     const refusal = checked === null ? undefined : format.refusal('attributes')
     if (refusal !== undefined) throw refusal
     if (checked !== null && this.#context.onlyReads()) return
     const listed = sorted(selector)
-    const commit = (): Promise<void> => this.#commit(listed, name, checked, options)
+    const commit = (): Promise<void> =>
+      checked?.instance?.isHeartbeat
+        ? this.#noteHeartbeat(listed, name, checked)
+        : this.#commit(listed, name, checked, options)
     // The reports of a projection keep their order. An error has its own commit, which reads its event, so
     // appends must not find many of them in the queue.
     const stored = this.#turns.run(JSON.stringify([listed, name]), options?.signal, () =>
@@ -125,14 +146,34 @@ export class ProjectionReports {
     await Promise.allSettled(this.#accepted)
   }
 
+  /** Only listed projections count, which bounds the memory. */
+  async #noteHeartbeat(topics: ReadTopics, name: string, checked: CheckedReport): Promise<void> {
+    const { key, before } = await this.#find(topics, name)
+    if (before !== undefined) this.#instances.note(this.#textOf(key), checked, before.report)
+  }
+
+  async #find(topics: ReadTopics, name: string): Promise<Found> {
+    const { store } = this.#context
+    const key = reportKey(store, JSON.stringify(topics), name)
+    const value = await store.get(key)
+    const before = value && entryOf(key, value)
+    if (before !== undefined) checkSame(before.report, topics, name)
+    return { key, hasPlace: value !== undefined, before }
+  }
+
+  #textOf(key: Uint8Array): string {
+    return this.#context.store.keyspaces.cursors.text(key)
+  }
+
   async #commit(
     topics: ReadTopics,
     name: string,
     checked: CheckedReport | null,
     options: ReportOptions | undefined,
   ): Promise<void> {
-    const { format, committer } = this.#context
+    const { store, format, committer } = this.#context
     const query = reportedQuery(HashedQuery.of(checked?.match).text)
+    let found: Found
     let operations: StoreOperation[] = []
     const stored = committer.commit({
       parts: [],
@@ -141,15 +182,23 @@ export class ProjectionReports {
       // Another report of the same commit would not know of the message.
       alone: checked === null || checked.error !== undefined,
       prepare: async () => {
-        operations = await this.#plan(topics, name, checked, query)
+        found = await this.#find(topics, name)
+        operations = await this.#plan(found, topics, name, checked, query)
       },
       operations: () => {
         this.#updatePlaces(operations)
+        if (checked !== null)
+          this.#instances.note(this.#textOf(found.key), checked, found.before?.report)
         return checked === null ? operations : [...format.add('attributes'), ...operations]
       },
       isLazy: () => checked !== null,
     })
     await stored.finally(() => this.#arriving.delete(checked))
+    for (const operation of operations) {
+      const key = operation.key as Uint8Array
+      if (operation.type === 'del' && isReportKey(store, key))
+        this.#instances.forget(this.#textOf(key))
+    }
   }
 
   /** Erases the messages of the projections that read these topics, and those about events that are gone. */
@@ -189,24 +238,25 @@ export class ProjectionReports {
   }
 
   async #plan(
+    { key, hasPlace, before }: Found,
     topics: ReadTopics,
     name: string,
     checked: CheckedReport | null,
     query: string,
   ): Promise<StoreOperation[]> {
-    const { store, clock } = this.#context
-    const key = reportKey(store, JSON.stringify(topics), name)
-    const value = await store.get(key)
-    const before = value && entryOf(key, value)
-    if (before !== undefined) checkSame(before.report, topics, name)
+    const { clock } = this.#context
     if (checked === null) return this.#removal(key, before)
-    const removals = value === undefined ? await this.#admit(checked, key, topics) : []
+    const removals = hasPlace ? [] : await this.#admit(checked, key, topics)
     const { version, lastId = before?.report.lastId ?? 0n, state } = checked
     const now = clock.now()
     const isLower = before !== undefined && version < before.report.version
     if (isLower && now - before.updatedAt < BigInt(lowerVersionMs) * 1_000_000n) return []
     const error = checked.error ? await this.#storedError(checked.error, now) : before?.report.error
-    return [...removals, put(key, now, { name, topics, version, lastId, state, query, error })]
+    const hasInstance = checked.instance !== undefined
+    return [
+      ...removals,
+      put(key, now, { name, topics, version, lastId, state, query, error, hasInstance }),
+    ]
   }
 
   /** Finds a place for the first report of a projection. Returns the operations that free it. */
@@ -224,7 +274,7 @@ export class ProjectionReports {
       for (const { name } of arrival.displaced) places.delete(name)
       places.set(arrival.name, arrival)
     }
-    const name = this.#context.store.keyspaces.cursors.text(key)
+    const name = this.#textOf(key)
     places.delete(name)
     const displaced: StoredPlace[] = []
     while (places.size >= projectionsMax) {
@@ -246,7 +296,7 @@ export class ProjectionReports {
   async #storedPlaces(): Promise<Places> {
     const places: Places = new Map()
     for (const entry of await this.all()) {
-      const name = this.#context.store.keyspaces.cursors.text(entry.key)
+      const name = this.#textOf(entry.key)
       places.set(name, { name, topics: entry.report.topics, entry })
     }
     return places

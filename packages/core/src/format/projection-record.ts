@@ -14,6 +14,8 @@ export interface StoredReport {
   /** The text of a `HashedQuery`. */
   readonly query: string
   readonly error: StoredError | undefined
+  /** True if the report came from a program that sends heartbeats while it runs. Release 0.3 skips it. */
+  readonly hasInstance: boolean
 }
 
 export interface StoredError {
@@ -30,8 +32,11 @@ export function writeReport(writer: RecordWriter, report: StoredReport): void {
   writeTopics(writer.text(name), topics)
   writer.number(version).id(lastId).number(projectionStates.indexOf(state)).text(query)
   writer.number(Number(error !== undefined))
-  if (error === undefined) return
-  const { at, attempts, message, event } = error
+  if (error !== undefined) writeError(writer, error)
+  if (report.hasInstance) writer.number(1)
+}
+
+function writeError(writer: RecordWriter, { at, attempts, message, event }: StoredError): void {
   writer
     .id(at)
     .number(attempts)
@@ -57,6 +62,7 @@ export function readReport(reader: RecordReader): StoredReport {
       message: optional(() => reader.text()),
       event: optional(() => ({ topic: reader.text(), id: reader.id(), sequence: reader.number() })),
     })),
+    hasInstance: !reader.ended && reader.number() === 1,
   }
 }
 

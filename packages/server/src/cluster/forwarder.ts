@@ -50,6 +50,9 @@ const visibleMsMax = 2000
 /** Longer than members need to replace a leader that has failed, even on a busy machine. */
 const leaderWaitMsMax = 10_000
 
+/** A leader that hangs must not hold up for long a call that this member can answer too. */
+const triedMsMax = 2000
+
 export class Forwarder {
   /** How many requests were forwarded, by error code or 'OK'. */
   readonly results = new Map<string, number>()
@@ -112,6 +115,22 @@ export class Forwarder {
   /** Returns a function that carries calls to this target. */
   to(target: ForwardTarget): Send {
     return (method, request, signal) => this.carry(target, method, request, signal)
+  }
+
+  /** Asks the leader once. Resolves with undefined if no other member leads, or if it gives no result in time. */
+  async tryLeader<Result>(ask: (send: Send) => Promise<Result>): Promise<Result | undefined> {
+    const target = this.#options.target()
+    if (target === undefined) return undefined
+    const late = new AbortController()
+    const cancel = this.#options.clock.setTimer(() => late.abort(), triedMsMax)
+    try {
+      return await ask((method, request) => this.#carry(target, method, request, late.signal))
+    } catch (error) {
+      if (!isGoetheError(error)) throw error
+      return undefined
+    } finally {
+      cancel()
+    }
   }
 
   /** True if nothing was executed, and there will probably be a leader a moment later. */

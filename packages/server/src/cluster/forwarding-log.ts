@@ -99,6 +99,8 @@ export class ForwardingLog extends ReopenableLog {
     args: ArgumentsOf<Name>,
   ): Promise<ResultOf<Name>> {
     const operation = operations[name]
+    // Only the leader knows which projections run, but each member knows the rest.
+    if (name === 'projections') return this.#preferLeader(name, args)
     if (operation.kind === 'read' || isConditionalDelete(name, args))
       return super.operate(name, args)
     const request = operation.request(...args)
@@ -106,6 +108,18 @@ export class ForwardingLog extends ReopenableLog {
       if (target === undefined) return super.operate(name, args)
       return sendOperation(operation, request, this.#forwarder.to(target), leaderOf(target))
     })
+  }
+
+  /** Answers by itself if the leader does not. */
+  async #preferLeader<Name extends OperationName>(
+    name: Name,
+    args: ArgumentsOf<Name>,
+  ): Promise<ResultOf<Name>> {
+    const operation = operations[name]
+    const answer = await this.#forwarder.tryLeader((send) =>
+      sendOperation(operation, operation.request(...args), send),
+    )
+    return answer ?? super.operate(name, args)
   }
 
   /** Forwards appends, and explains the refusal of a leader that runs an earlier version. */

@@ -11,6 +11,7 @@ interface ReportJson {
   lastId?: string
   state: ProjectionState
   match?: EventQuery
+  instance?: ProjectionReport['instance']
   error?: {
     message: string
     attempts: number
@@ -47,6 +48,10 @@ const failure = {
 const projectionSchema = object({
   ...identity,
   ...standing,
+  isRunning: {
+    type: 'boolean',
+    description: 'Whether any instance runs. Missing if the log cannot tell',
+  },
   lag: count,
   isLagPartial: { type: 'boolean', description: 'True if the lag may be larger' },
   lagMs: count,
@@ -60,6 +65,14 @@ const reportSchema = {
       ...standing,
       match: { type: 'array', items: queryItem },
       error: object(failure, ['message', 'attempts']),
+      instance: object(
+        {
+          id: text,
+          isRunning: { type: 'boolean', description: 'True counts for 35 seconds' },
+          isHeartbeat: { type: 'boolean', description: 'If true, the log stores nothing' },
+        },
+        ['id', 'isRunning'],
+      ),
     },
     ['version', 'state'],
   ),

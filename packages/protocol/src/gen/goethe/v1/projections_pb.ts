@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/projections.proto.
  */
 export const file_goethe_v1_projections: GenFile = /*@__PURE__*/
-  fileDesc("Chtnb2V0aGUvdjEvcHJvamVjdGlvbnMucHJvdG8SCWdvZXRoZS52MSJ7Cg9Qcm9qZWN0aW9uRXJyb3ISFAoHbWVzc2FnZRgBIAEoCUgAiAEBEhAKCGF0dGVtcHRzGAIgASgEEiUKBWV2ZW50GAMgASgLMhYuZ29ldGhlLnYxLkZhaWxlZEV2ZW50Eg0KBWF0X21zGAQgASgEQgoKCF9tZXNzYWdlIjoKC0ZhaWxlZEV2ZW50Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEIsABChBQcm9qZWN0aW9uUmVwb3J0Eg8KB3ZlcnNpb24YASABKAQSFAoHbGFzdF9pZBgCIAEoBkgAiAEBEikKBXN0YXRlGAMgASgOMhouZ29ldGhlLnYxLlByb2plY3Rpb25TdGF0ZRIjCgVtYXRjaBgEIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SKQoFZXJyb3IYBSABKAsyGi5nb2V0aGUudjEuUHJvamVjdGlvbkVycm9yQgoKCF9sYXN0X2lkInkKF1JlcG9ydFByb2plY3Rpb25SZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIMCgRuYW1lGAIgASgJEisKBnJlcG9ydBgDIAEoCzIbLmdvZXRoZS52MS5Qcm9qZWN0aW9uUmVwb3J0IhoKGFJlcG9ydFByb2plY3Rpb25SZXNwb25zZSIYChZMaXN0UHJvamVjdGlvbnNSZXF1ZXN0IlAKF0xpc3RQcm9qZWN0aW9uc1Jlc3BvbnNlEjUKC3Byb2plY3Rpb25zGAEgAygLMiAuZ29ldGhlLnYxLlByb2plY3Rpb25EZXNjcmlwdGlvbiKTAgoVUHJvamVjdGlvbkRlc2NyaXB0aW9uEiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIMCgRuYW1lGAIgASgJEg8KB3ZlcnNpb24YAyABKAQSDwoHbGFzdF9pZBgEIAEoBhIpCgVzdGF0ZRgFIAEoDjIaLmdvZXRoZS52MS5Qcm9qZWN0aW9uU3RhdGUSCwoDbGFnGAYgASgEEhYKDmlzX2xhZ19wYXJ0aWFsGAcgASgIEg4KBmxhZ19tcxgIIAEoBBIVCg11cGRhdGVkX2F0X21zGAkgASgEEi4KCmxhc3RfZXJyb3IYCiABKAsyGi5nb2V0aGUudjEuUHJvamVjdGlvbkVycm9yKogBCg9Qcm9qZWN0aW9uU3RhdGUSIAocUFJPSkVDVElPTl9TVEFURV9VTlNQRUNJRklFRBAAEhcKE1BST0pFQ1RJT05fU1RBVEVfT0sQARIdChlQUk9KRUNUSU9OX1NUQVRFX1JFVFJZSU5HEAISGwoXUFJPSkVDVElPTl9TVEFURV9GQUlMRUQQA2IGcHJvdG8z", [file_goethe_v1_read]);
+  fileDesc("Chtnb2V0aGUvdjEvcHJvamVjdGlvbnMucHJvdG8SCWdvZXRoZS52MSJ7Cg9Qcm9qZWN0aW9uRXJyb3ISFAoHbWVzc2FnZRgBIAEoCUgAiAEBEhAKCGF0dGVtcHRzGAIgASgEEiUKBWV2ZW50GAMgASgLMhYuZ29ldGhlLnYxLkZhaWxlZEV2ZW50Eg0KBWF0X21zGAQgASgEQgoKCF9tZXNzYWdlIjoKC0ZhaWxlZEV2ZW50Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEIvEBChBQcm9qZWN0aW9uUmVwb3J0Eg8KB3ZlcnNpb24YASABKAQSFAoHbGFzdF9pZBgCIAEoBkgAiAEBEikKBXN0YXRlGAMgASgOMhouZ29ldGhlLnYxLlByb2plY3Rpb25TdGF0ZRIjCgVtYXRjaBgEIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SKQoFZXJyb3IYBSABKAsyGi5nb2V0aGUudjEuUHJvamVjdGlvbkVycm9yEi8KCGluc3RhbmNlGAYgASgLMh0uZ29ldGhlLnYxLlByb2plY3Rpb25JbnN0YW5jZUIKCghfbGFzdF9pZCJ1ChJQcm9qZWN0aW9uSW5zdGFuY2USCgoCaWQYASABKAkSEgoKaXNfcnVubmluZxgCIAEoCBIUCgxpc19oZWFydGJlYXQYAyABKAgSKQoFc3RhdGUYBCABKA4yGi5nb2V0aGUudjEuUHJvamVjdGlvblN0YXRlInkKF1JlcG9ydFByb2plY3Rpb25SZXF1ZXN0EiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIMCgRuYW1lGAIgASgJEisKBnJlcG9ydBgDIAEoCzIbLmdvZXRoZS52MS5Qcm9qZWN0aW9uUmVwb3J0IhoKGFJlcG9ydFByb2plY3Rpb25SZXNwb25zZSIYChZMaXN0UHJvamVjdGlvbnNSZXF1ZXN0IlAKF0xpc3RQcm9qZWN0aW9uc1Jlc3BvbnNlEjUKC3Byb2plY3Rpb25zGAEgAygLMiAuZ29ldGhlLnYxLlByb2plY3Rpb25EZXNjcmlwdGlvbiK7AgoVUHJvamVjdGlvbkRlc2NyaXB0aW9uEiMKBnRvcGljcxgBIAEoCzITLmdvZXRoZS52MS5TZWxlY3RvchIMCgRuYW1lGAIgASgJEg8KB3ZlcnNpb24YAyABKAQSDwoHbGFzdF9pZBgEIAEoBhIpCgVzdGF0ZRgFIAEoDjIaLmdvZXRoZS52MS5Qcm9qZWN0aW9uU3RhdGUSCwoDbGFnGAYgASgEEhYKDmlzX2xhZ19wYXJ0aWFsGAcgASgIEg4KBmxhZ19tcxgIIAEoBBIVCg11cGRhdGVkX2F0X21zGAkgASgEEi4KCmxhc3RfZXJyb3IYCiABKAsyGi5nb2V0aGUudjEuUHJvamVjdGlvbkVycm9yEhcKCmlzX3J1bm5pbmcYCyABKAhIAIgBAUINCgtfaXNfcnVubmluZyqIAQoPUHJvamVjdGlvblN0YXRlEiAKHFBST0pFQ1RJT05fU1RBVEVfVU5TUEVDSUZJRUQQABIXChNQUk9KRUNUSU9OX1NUQVRFX09LEAESHQoZUFJPSkVDVElPTl9TVEFURV9SRVRSWUlORxACEhsKF1BST0pFQ1RJT05fU1RBVEVfRkFJTEVEEANiBnByb3RvMw", [file_goethe_v1_read]);
 
 /**
  * @generated from message goethe.v1.ProjectionError
@@ -100,6 +100,8 @@ export type ProjectionReport = Message<"goethe.v1.ProjectionReport"> & {
   lastId?: bigint | undefined;
 
   /**
+   * Leave it out with `instance`.
+   *
    * @generated from field: goethe.v1.ProjectionState state = 3;
    */
   state: ProjectionState;
@@ -117,6 +119,13 @@ export type ProjectionReport = Message<"goethe.v1.ProjectionReport"> & {
    * @generated from field: goethe.v1.ProjectionError error = 5;
    */
   error?: ProjectionError | undefined;
+
+  /**
+   * Absent: the log cannot tell whether the projection runs.
+   *
+   * @generated from field: goethe.v1.ProjectionInstance instance = 6;
+   */
+  instance?: ProjectionInstance | undefined;
 };
 
 /**
@@ -125,6 +134,46 @@ export type ProjectionReport = Message<"goethe.v1.ProjectionReport"> & {
  */
 export const ProjectionReportSchema: GenMessage<ProjectionReport> = /*@__PURE__*/
   messageDesc(file_goethe_v1_projections, 2);
+
+/**
+ * @generated from message goethe.v1.ProjectionInstance
+ */
+export type ProjectionInstance = Message<"goethe.v1.ProjectionInstance"> & {
+  /**
+   * Unique among the instances of the projection; 1 to 64 characters.
+   *
+   * @generated from field: string id = 1;
+   */
+  id: string;
+
+  /**
+   * True counts for 35 seconds.
+   *
+   * @generated from field: bool is_running = 2;
+   */
+  isRunning: boolean;
+
+  /**
+   * The log stores nothing, and notes only whether the instance runs.
+   *
+   * @generated from field: bool is_heartbeat = 3;
+   */
+  isHeartbeat: boolean;
+
+  /**
+   * Replaces the state of the report. So a server that would store each heartbeat refuses it.
+   *
+   * @generated from field: goethe.v1.ProjectionState state = 4;
+   */
+  state: ProjectionState;
+};
+
+/**
+ * Describes the message goethe.v1.ProjectionInstance.
+ * Use `create(ProjectionInstanceSchema)` to create a new message.
+ */
+export const ProjectionInstanceSchema: GenMessage<ProjectionInstance> = /*@__PURE__*/
+  messageDesc(file_goethe_v1_projections, 3);
 
 /**
  * @generated from message goethe.v1.ReportProjectionRequest
@@ -155,7 +204,7 @@ export type ReportProjectionRequest = Message<"goethe.v1.ReportProjectionRequest
  * Use `create(ReportProjectionRequestSchema)` to create a new message.
  */
 export const ReportProjectionRequestSchema: GenMessage<ReportProjectionRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_projections, 3);
+  messageDesc(file_goethe_v1_projections, 4);
 
 /**
  * @generated from message goethe.v1.ReportProjectionResponse
@@ -168,7 +217,7 @@ export type ReportProjectionResponse = Message<"goethe.v1.ReportProjectionRespon
  * Use `create(ReportProjectionResponseSchema)` to create a new message.
  */
 export const ReportProjectionResponseSchema: GenMessage<ReportProjectionResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_projections, 4);
+  messageDesc(file_goethe_v1_projections, 5);
 
 /**
  * @generated from message goethe.v1.ListProjectionsRequest
@@ -181,7 +230,7 @@ export type ListProjectionsRequest = Message<"goethe.v1.ListProjectionsRequest">
  * Use `create(ListProjectionsRequestSchema)` to create a new message.
  */
 export const ListProjectionsRequestSchema: GenMessage<ListProjectionsRequest> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_projections, 5);
+  messageDesc(file_goethe_v1_projections, 6);
 
 /**
  * @generated from message goethe.v1.ListProjectionsResponse
@@ -198,7 +247,7 @@ export type ListProjectionsResponse = Message<"goethe.v1.ListProjectionsResponse
  * Use `create(ListProjectionsResponseSchema)` to create a new message.
  */
 export const ListProjectionsResponseSchema: GenMessage<ListProjectionsResponse> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_projections, 6);
+  messageDesc(file_goethe_v1_projections, 7);
 
 /**
  * @generated from message goethe.v1.ProjectionDescription
@@ -263,6 +312,13 @@ export type ProjectionDescription = Message<"goethe.v1.ProjectionDescription"> &
    * @generated from field: goethe.v1.ProjectionError last_error = 10;
    */
   lastError?: ProjectionError | undefined;
+
+  /**
+   * Whether any instance runs. Absent if the log cannot tell.
+   *
+   * @generated from field: optional bool is_running = 11;
+   */
+  isRunning?: boolean | undefined;
 };
 
 /**
@@ -270,7 +326,7 @@ export type ProjectionDescription = Message<"goethe.v1.ProjectionDescription"> &
  * Use `create(ProjectionDescriptionSchema)` to create a new message.
  */
 export const ProjectionDescriptionSchema: GenMessage<ProjectionDescription> = /*@__PURE__*/
-  messageDesc(file_goethe_v1_projections, 7);
+  messageDesc(file_goethe_v1_projections, 8);
 
 /**
  * @generated from enum goethe.v1.ProjectionState

@@ -1,0 +1,60 @@
+/** Knows which instances of the listed projections run. This is only in memory, so a heartbeat writes nothing. */
+import type { CheckedReport } from '../arguments/projection-report.js'
+import { type Clock, elapsedMsOf } from '../clock.js'
+import type { StoredReport } from '../format/projection-record.js'
+import { projectionInstancesMax, projectionSilenceMs } from '../limits.js'
+
+interface Instances {
+  /** By their ids, in the order of their last reports. */
+  readonly running: Map<string, { version: number; untilMs: number }>
+  /** Until then, an instance may run that `running` lacks. */
+  unsureUntilMs: number
+}
+
+export class ProjectionInstances {
+  readonly #projections = new Map<string, Instances>()
+  readonly #elapsedMs: () => number
+  /** Instances need time to find a log that has just opened. */
+  readonly #foundAtMs: number
+
+  constructor(clock: Clock) {
+    this.#elapsedMs = elapsedMsOf(clock)
+    this.#foundAtMs = this.#elapsedMs() + projectionSilenceMs
+  }
+
+  /** `before` is undefined for the first report of a projection. */
+  note(key: string, { instance, version }: CheckedReport, before: StoredReport | undefined): void {
+    const known: Instances = this.#projections.get(key) ?? {
+      running: new Map(),
+      unsureUntilMs: before === undefined ? -Infinity : this.#foundAtMs,
+    }
+    this.#projections.set(key, known)
+    // A program without heartbeats may run for any time in silence.
+    if (instance === undefined || before?.hasInstance === false) known.unsureUntilMs = Infinity
+    if (instance === undefined) return
+    const { running } = known
+    running.delete(instance.id)
+    if (!instance.isRunning) return
+    running.set(instance.id, { version, untilMs: this.#elapsedMs() + projectionSilenceMs })
+    for (const [id, { untilMs }] of running) {
+      if (running.size <= projectionInstancesMax) break
+      running.delete(id)
+      known.unsureUntilMs = Math.max(known.unsureUntilMs, untilMs)
+    }
+  }
+
+  forget(key: string): void {
+    this.#projections.delete(key)
+  }
+
+  /** Undefined if the log cannot tell. */
+  isRunning(key: string, report: StoredReport): boolean | undefined {
+    const nowMs = this.#elapsedMs()
+    const known = this.#projections.get(key)
+    for (const { version, untilMs } of known?.running.values() ?? []) {
+      if (nowMs < untilMs && version >= report.version) return true
+    }
+    const isSure = report.hasInstance && nowMs >= (known?.unsureUntilMs ?? this.#foundAtMs)
+    return isSure ? false : undefined
+  }
+}
