@@ -35,6 +35,16 @@ test.for(cases.map(({ title, run }) => [title, run] as const))('%s', async ([, r
   await expect(run()).resolves.toBeUndefined()
 })
 
+test('without its leader, a follower lists projections but not whether they run', async () => {
+  const log = followerLog()
+  const instance = { id: '1', isRunning: true }
+  await log.reportProjection('orders', 'sales', { version: 1, state: 'ok', instance })
+  await cluster.stores.get('goethe-1')!.log.confirm()
+  // This ends the cluster's use for other tests.
+  await cluster.close('goethe-0')
+  expect((await log.projections()).map(({ isRunning }) => isRunning)).toEqual([undefined])
+})
+
 /** A cluster for each case would take minutes, so `close` only empties the log. */
 function followerLog(): EventLogApi {
   const log = cluster.stores.get('goethe-1')!.forwardingLog!
