@@ -1,11 +1,10 @@
 /** The operations about projections, for the table in `operations.ts`. */
 import { create } from '@bufbuild/protobuf'
-import {
-  type FailedEvent,
-  type ProjectionDescription,
-  type ProjectionError,
-  type ProjectionReport,
-  isGoetheError,
+import type {
+  FailedEvent,
+  ProjectionDescription,
+  ProjectionError,
+  ProjectionReport,
 } from '@goethe/core'
 import {
   checkInstance,
@@ -58,8 +57,11 @@ export const projectionOperations = {
     },
     result: () => undefined,
     explain(error, who) {
-      if (isGoetheError(error) && error.message.includes('The state of the projection is missing'))
-        throw unknownToServer("'instance'", who, error)
+      if (
+        error instanceof Error &&
+        error.message.includes('The state of the projection is missing')
+      )
+        throw unknownToServer("'instance'", who)
     },
   }),
 }
