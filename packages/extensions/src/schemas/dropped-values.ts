@@ -4,6 +4,8 @@ import { isObject } from './same-output.js'
 /** A value without members, and the name of its field, such as `data.items[].price`. */
 interface Leaf {
   readonly name: string
+  /** The name of the field that holds this one. */
+  readonly parent: string
   readonly value: unknown
 }
 
@@ -26,7 +28,8 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   const present = new Set<string>()
   const given = new Set<string>()
   const leaves = leavesOf(input, given)
-  for (const { name, value } of leavesOf(output, present, given)) {
+  const shown = leavesOf(output, present, given)
+  for (const { name, value } of shown) {
     kept.add(name)
     // An object or a list that has lost all its members does not stand for one of them.
     if (value === emptyObject && given.has(name)) continue
@@ -41,6 +44,10 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
     else counts.set(name, counts.get(name)! - 1)
     return true
   }
+  const keys = new Set(shown.map(keyOf))
+  // An empty object under another key may be the renamed parent, which has lost this field.
+  const mayHaveMoved = (leaf: Leaf): boolean =>
+    leaf.value !== emptyObject || present.has(leaf.parent) || keys.has(keyOf(leaf))
   // Values that have kept their fields come first, so that the result names the right one of two equal values.
   const hidden = leaves
     .filter(({ name, value }) => !take(value, name))
@@ -48,12 +55,19 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
     .filter(
       ({ name, value }) => (value !== emptyObject && value !== emptyList) || !present.has(name),
     )
-    .filter(({ value }) => !take(value, spare.get(value)?.keys().next().value))
+    .filter(
+      (leaf) =>
+        !mayHaveMoved(leaf) || !take(leaf.value, spare.get(leaf.value)?.keys().next().value),
+    )
   const names = [...new Set(hidden.map(({ name }) => name))]
   return {
     dropped: names.filter((name) => !kept.has(name)),
     changed: names.filter((name) => kept.has(name)),
   }
+}
+
+function keyOf({ name, parent }: Leaf): string {
+  return name.slice(parent.length)
 }
 
 /**
@@ -64,21 +78,21 @@ function leavesOf(data: unknown, names: Set<string>, given?: ReadonlySet<string>
   const leaves: Leaf[] = []
   // A transform may return a circle.
   const seen = new Set<unknown>()
-  const visit = (value: unknown, name: string): void => {
+  const visit = (value: unknown, name: string, parent: string): void => {
     if (value === undefined) return
     names.add(name)
     if (seen.has(value) && given?.has(name) !== true) return
-    if (value instanceof Date) return visit(value.toJSON(), name)
-    if (!isObject(value)) return void leaves.push({ name, value })
+    if (value instanceof Date) return visit(value.toJSON(), name, parent)
+    if (!isObject(value)) return void leaves.push({ name, parent, value })
     seen.add(value)
     const { length } = leaves
     const isList = Array.isArray(value) || value instanceof Set
     const empty = isList ? emptyList : emptyObject
     if (isList || value instanceof Map) {
-      for (const member of value) visit(member, `${name}[]`)
-    } else for (const [key, member] of Object.entries(value)) visit(member, `${name}.${key}`)
-    if (leaves.length === length && name !== 'data') leaves.push({ name, value: empty })
+      for (const member of value) visit(member, `${name}[]`, name)
+    } else for (const [key, member] of Object.entries(value)) visit(member, `${name}.${key}`, name)
+    if (leaves.length === length && name !== 'data') leaves.push({ name, parent, value: empty })
   }
-  visit(data, 'data')
+  visit(data, 'data', '')
   return leaves
 }

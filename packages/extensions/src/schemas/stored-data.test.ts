@@ -336,6 +336,12 @@ describe('the default warns about a stripped password', () => {
       { a: { k: [] } },
       'data.a.k',
     ],
+    [
+      'in the key of an empty object within a renamed one',
+      z.object({ a: z.object({}) }).transform(({ a }) => ({ b: a })),
+      { a: { k: {} } },
+      'data.a.k',
+    ],
     ['in the only key of an object', z.object({ a: z.object({}) }), { a: { k: [] } }, 'data.a.k'],
     [
       'that equals a default',
@@ -447,5 +453,12 @@ test('a default that several rows share gives no warning', async () => {
 test('an empty list that takes the place of its parent gives no warning', async () => {
   const page = z.object({ items: z.array(z.string()) }).transform(({ items }) => items)
   await store(z.object({ page }), { page: { items: [] } })
+  expect(warn).not.toHaveBeenCalled()
+})
+
+test('an empty object that keeps its key or its parent gives no warning', async () => {
+  const renamed = z.object({ a: z.any() }).transform(({ a }) => ({ b: a as unknown }))
+  await store(renamed, { a: { k: {} } })
+  await store(renamed, { a: {} })
   expect(warn).not.toHaveBeenCalled()
 })
