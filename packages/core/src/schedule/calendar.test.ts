@@ -60,3 +60,15 @@ test('events with one pattern share the search for the end of a pause', () => {
   using nextRun = vi.spyOn(Cron.prototype, 'nextRun')
   expect([last(630_001), nextRun.mock.calls.length, last(130_000)]).toEqual([600_000, 0, 120_000])
 })
+
+test.for([
+  ['* * 2 * 3 0L', undefined],
+  ['0 0 31W 2,4 *', undefined],
+  ['* * 2 28 3 *', Date.parse('2028-03-28T00:00Z')],
+  ['* * 2 * 3 0#4', Date.parse('2030-03-24T01:00Z')],
+  ['0 0 * 2 1#5', Date.parse('2044-02-28T23:00Z')],
+] as const)("the search for '%s' takes few steps", ([cron, nextMs]) => {
+  using dates = vi.spyOn(Date, 'UTC')
+  expect(new Calendar().next({ cron, timeZone: berlin }, Date.UTC(2027, 0))).toBe(nextMs)
+  expect(dates.mock.calls.length).toBeLessThan(10_000)
+})

@@ -16,13 +16,16 @@ export interface DueOccurrence {
   readonly nextMs: number | undefined
 }
 
+/** The next match of each cron pattern, by `ruleOf`. A commit may have more patterns than the calendar keeps. */
+export type FirstTimes = ReadonlyMap<string, number> | undefined
+
 /** Throws ArgumentError for a recurring event that the log could never append. */
 export function checkRecurring(
   calendar: Calendar,
   parts: readonly AppendPart[],
   now: () => bigint,
-): void {
-  let rules: Set<string> | undefined
+): FirstTimes {
+  let times: Map<string, number> | undefined
   for (const { changes } of parts) {
     for (const { recurrence, attributes } of changes?.added ?? []) {
       if (recurrence === undefined) continue
@@ -33,18 +36,23 @@ export function checkRecurring(
         )
       }
       if (recurrence.cron === undefined) continue
-      if ((rules ??= new Set()).add(ruleOf(recurrence)).size > cronPatternsMax) {
+      const rule = ruleOf(recurrence)
+      if ((times ??= new Map()).has(rule)) continue
+      if (times.size === cronPatternsMax) {
         throw new ArgumentError(
           `An append can schedule at most ${cronPatternsMax} different pairs of 'cron' and 'timeZone'; use several appends`,
         )
       }
-      if (calendar.next(recurrence, Number(now() / 1_000_000n)) === undefined) {
+      const firstMs = calendar.next(recurrence, Number(now() / 1_000_000n))
+      if (firstMs === undefined) {
         throw new ArgumentError(
           `'cron' must match some date, but ${describeValue(recurrence.cron)} never does`,
         )
       }
+      times.set(rule, firstMs)
     }
   }
+  return times
 }
 
 /**

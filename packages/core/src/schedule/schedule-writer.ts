@@ -26,7 +26,7 @@ import {
 } from '../store/waiting-entries.js'
 import { ruleOf } from './calendar.js'
 import type { DueTimer } from './due-timer.js'
-import { checkRecurring } from './occurrence.js'
+import { type FirstTimes, checkRecurring } from './occurrence.js'
 import type { ScheduleClock } from './schedule-clock.js'
 
 interface WriterContext {
@@ -63,7 +63,7 @@ export class ScheduleWriter {
     signal: AbortSignalLike | undefined,
   ): WorkOptions {
     const { timer, time } = this.#context
-    checkRecurring(timer.calendar, parts, () => time.latest())
+    const firstTimes = checkRecurring(timer.calendar, parts, () => time.latest())
     const stored: Places = new Map()
     return {
       parts,
@@ -75,7 +75,7 @@ export class ScheduleWriter {
         return this.#load(parts, stored)
       },
       // The event of a repeated append may have been appended or unscheduled since.
-      operations: ([receipt]) => (receipt!.repeated ? [] : this.#plan(parts, stored)),
+      operations: ([receipt]) => (receipt!.repeated ? [] : this.#plan(parts, stored, firstTimes)),
       effect: () => 'change',
     }
   }
@@ -100,7 +100,7 @@ export class ScheduleWriter {
     }
   }
 
-  #plan(parts: readonly AppendPart[], stored: Places): StoreOperation[] {
+  #plan(parts: readonly AppendPart[], stored: Places, firstTimes: FirstTimes): StoreOperation[] {
     const { format, time } = this.#context
     const operations: StoreOperation[] = []
     let needed: Set<LogFeature> | undefined
@@ -117,7 +117,7 @@ export class ScheduleWriter {
       for (const added of changes.added) {
         const name = waitingName(added.topic, added.key)
         const former = this.#remove(name, stored, operations)
-        this.#add(name, added, this.#timeOf(added, former, nowMs), operations)
+        this.#add(name, added, this.#timeOf(added, former, nowMs, firstTimes), operations)
         for (const feature of featuresToWait(added))
           if (!format.has(feature)) (needed ??= new Set()).add(feature)
       }
@@ -131,11 +131,15 @@ export class ScheduleWriter {
     { atMs, delayMs, recurrence }: CheckedSchedule,
     former: Place | undefined,
     nowMs: number,
+    firstTimes: FirstTimes,
   ): WaitingTime {
     if (recurrence === undefined)
       return { atMs: atMs ?? nowMs + delayMs!, order: ++this.#lastOrder }
-    if (former?.rule === ruleOf(recurrence)) return former
-    const firstMs = this.#context.timer.calendar.next(recurrence, nowMs) ?? scheduleTimeMsMax
+    const rule = ruleOf(recurrence)
+    if (former?.rule === rule) return former
+    let firstMs = firstTimes?.get(rule) ?? nowMs
+    if (firstMs <= nowMs)
+      firstMs = this.#context.timer.calendar.next(recurrence, nowMs) ?? scheduleTimeMsMax
     return { atMs: firstMs, order: ++this.#lastOrder }
   }
 

@@ -1,56 +1,104 @@
 /** A cron pattern in a time zone. Times are UNIX milliseconds; a wall time is what the zone's clocks show, read as UTC. */
-import { Cron, type CronOptions } from 'croner'
+import { Cron } from 'croner'
 import { describeValue } from '../arguments/names.js'
 import { ArgumentError } from '../errors.js'
+import { cronPatternsMax } from '../limits.js'
+
+/** No zone changes its offset twice within this time, or by more. */
+const nearMs = 2 * 24 * 60 * 60_000
+
+/** Summer time may skip the matches of 11 years in a row. If it skips more, it skips them all. */
+const skippedMatchesMax = 16
+
+/** The library's search ends in the year 9999, and the 28 years before have every possible month. */
+const lastYearsMs = Date.UTC(9971, 0)
+
+/** A format is slow to make, and its memory lies outside of the heap. */
+const zones = new Map<string, Intl.DateTimeFormat>()
 
 export class ZonedCron {
   readonly #zone: Intl.DateTimeFormat
-  readonly #cron: Cron
-  /** The pattern in wall time, if it names fixed times of day. */
-  readonly #onWall: Cron | undefined
+  /**
+   * The pattern in wall time; undefined if no date matches. With a zone, the library would try each second of each
+   * skipped hour for 400 years.
+   */
+  readonly #cron: Cron | undefined
+  /** A fixed time of day comes once, also if the clocks skip or repeat it. */
+  readonly #isFixed: boolean
 
   /** Throws ArgumentError for a wrong pattern or an unknown time zone. */
   constructor(cron: string, timeZone: string) {
     this.#zone = zoneOf(timeZone)
-    this.#cron = parse(cron, { timezone: this.#zone.resolvedOptions().timeZone })
+    const parsed = parse(cron)
+    this.#cron = parsed.nextRun(new Date(lastYearsMs)) ? parsed : undefined
     const timeOfDay = cron.trim().split(/\s+/).slice(0, -3).join(',')
-    this.#onWall = /^[\d,-]+$/.test(timeOfDay) ? parse(cron, { utcOffset: 0 }) : undefined
+    this.#isFixed = !/[*/?]/.test(timeOfDay) && !/@hourly/i.test(cron)
   }
 
   /** The first match after a time, or Infinity. */
   next(afterMs: number): number {
-    const nextMs = this.#cron.nextRun(new Date(afterMs))?.getTime()
-    return nextMs === undefined ? Infinity : (this.#skipped(afterMs, nextMs) ?? nextMs)
+    let offsetMs = this.#offsetAt(afterMs)
+    let wallMs = this.#matchAfter(afterMs + offsetMs)
+    for (let fromMs = afterMs, skipped = 0; wallMs < Infinity && skipped < skippedMatchesMax;) {
+      const matchMs = wallMs - offsetMs
+      const untilMs = Math.min(matchMs, fromMs + nearMs)
+      if (this.#offsetAt(untilMs) !== offsetMs) {
+        fromMs = this.#changeIn(fromMs, untilMs)
+        offsetMs = this.#offsetAt(fromMs)
+        if (wallMs < fromMs + offsetMs) {
+          if (this.#isFixed) return fromMs
+          skipped++
+        }
+        if (!this.#isFixed) wallMs = this.#matchAfter(fromMs + offsetMs - 1)
+      } else if (untilMs < matchMs) {
+        // A change that is far from both ends neither skips nor repeats a match.
+        fromMs = Math.max(untilMs, matchMs - nearMs)
+        offsetMs = this.#offsetAt(fromMs)
+      } else {
+        const shownMs = this.#isFixed ? this.#latestWallBefore(matchMs) : -Infinity
+        if (wallMs > shownMs) return matchMs
+        wallMs = this.#matchAfter(shownMs)
+      }
+    }
+    return Infinity
   }
 
-  /** When the clocks skip a fixed time in this range. The library loses one whose hour ends the day, as in Greenland. */
-  #skipped(afterMs: number, untilMs: number): number | undefined {
-    const wallMs = this.#onWall?.nextRun(new Date(this.#wallMs(afterMs)))?.getTime()
-    if (wallMs === undefined || wallMs >= this.#wallMs(untilMs)) return undefined
-    let [lowMs, highMs] = [afterMs, untilMs]
+  #matchAfter(wallMs: number): number {
+    return this.#cron?.nextRun(new Date(wallMs))?.getTime() ?? Infinity
+  }
+
+  /** What the clocks have shown before they went back; -Infinity if they have not done so of late. */
+  #latestWallBefore(timeMs: number): number {
+    const formerMs = this.#offsetAt(timeMs - nearMs)
+    if (formerMs <= this.#offsetAt(timeMs)) return -Infinity
+    return this.#changeIn(timeMs - nearMs, timeMs) - 1 + formerMs
+  }
+
+  /** The first time in a range that has the offset of its end. */
+  #changeIn(fromMs: number, untilMs: number): number {
+    const offsetMs = this.#offsetAt(untilMs)
+    let [lowMs, highMs] = [fromMs, untilMs]
     while (highMs - lowMs > 1) {
       const middleMs = Math.floor((lowMs + highMs) / 2)
-      if (this.#wallMs(middleMs) < wallMs) lowMs = middleMs
-      else highMs = middleMs
+      if (this.#offsetAt(middleMs) === offsetMs) highMs = middleMs
+      else lowMs = middleMs
     }
-    // If the clocks do show it, they show it for the second time.
-    return this.#wallMs(highMs) > wallMs ? highMs : undefined
+    return highMs
   }
 
-  #wallMs(timeMs: number): number {
+  #offsetAt(timeMs: number): number {
     const [, sign, hours = 0, minutes = 0] =
       /GMT([+-])(\d+):(\d+)/.exec(this.#zone.format(timeMs)) ?? []
-    return timeMs + (sign === '-' ? -60_000 : 60_000) * (60 * Number(hours) + Number(minutes))
+    return (sign === '-' ? -60_000 : 60_000) * (60 * Number(hours) + Number(minutes))
   }
 }
 
-function parse(cron: string, zone: CronOptions): Cron {
+function parse(cron: string): Cron {
   const wrong = `'cron' must be a pattern of 5 or 6 fields, such as '30 2 * * *'; got ${describeValue(cron)}`
   // The library takes a text with a colon for a date. With a plus, its search for a match can take very long.
   if (/[:+]/.test(cron)) throw new ArgumentError(wrong)
   try {
-    // Without this rule, '30 2,14 * * *' would come twice in a repeated hour, and not at all in a skipped one.
-    return new Cron(cron, { ...zone, mode: '5-or-6-parts', fixedTimeRule: 'no-wildcard' })
+    return new Cron(cron, { utcOffset: 0, mode: '5-or-6-parts' })
   } catch (cause) {
     throw new ArgumentError(`${wrong} (${(cause as Error).message})`, { cause })
   }
@@ -58,7 +106,11 @@ function parse(cron: string, zone: CronOptions): Cron {
 
 function zoneOf(timeZone: string): Intl.DateTimeFormat {
   try {
-    return new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
+    const zone =
+      zones.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
+    if (zones.size === cronPatternsMax) zones.clear()
+    zones.set(timeZone, zone)
+    return zone
   } catch (cause) {
     throw new ArgumentError(
       `'timeZone' must be a known time zone, such as 'Europe/Berlin'; got ${describeValue(timeZone)}`,
