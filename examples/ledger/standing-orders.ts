@@ -1,8 +1,5 @@
-import { z } from 'zod'
 import { payOrder } from './commands.js'
 import type { Ledger } from './events.js'
-
-const Occurrence = z.object({ at: z.coerce.date(), lastAt: z.coerce.date() })
 
 /** Pays the standing orders that are due. An event can come twice, but each month has a key. */
 export function startStandingOrders(log: Ledger) {
@@ -12,8 +9,9 @@ export function startStandingOrders(log: Ledger) {
   })
   const running = consumer.run(async ({ data, metadata }) => {
     // After a pause, one event stands for all months from `at` to `lastAt`.
-    const { at, lastAt } = Occurrence.parse(metadata?.occurrence)
-    for (const day = at; monthOf(day) <= monthOf(lastAt); day.setUTCMonth(day.getUTCMonth() + 1)) {
+    const { at, lastAt } = metadata!.occurrence!
+    const last = monthOf(new Date(lastAt))
+    for (const day = new Date(at); monthOf(day) <= last; day.setUTCMonth(day.getUTCMonth() + 1)) {
       await payOrder(log, data, monthOf(day))
     }
   })

@@ -1,4 +1,4 @@
-import type { DeadLetterOrigin } from './origin-api.js'
+import type { DeadLetterOrigin, Occurrence } from './origin-api.js'
 import { dateOf } from '../clock.js'
 import type { EventAttributes } from './event-attributes.js'
 import { base64 } from '../text/base64.js'
@@ -85,7 +85,9 @@ export class LogEvent {
   }
 
   /** The JSON object that was appended with the event; undefined if there was none. */
-  get metadata(): Readonly<{ [name: string]: unknown; deadLetter?: DeadLetterOrigin }> | undefined {
+  get metadata():
+    | Readonly<{ [name: string]: unknown; deadLetter?: DeadLetterOrigin; occurrence?: Occurrence }>
+    | undefined {
     return this.attributes?.metadata
   }
 

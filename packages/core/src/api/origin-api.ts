@@ -17,3 +17,13 @@ export interface DeadLetterOrigin {
   /** What the event's own metadata had as `deadLetter`, if anything. */
   readonly before?: unknown
 }
+
+/** `metadata.occurrence` of an event that a recurring schedule has appended. The times are ISO 8601, in UTC. */
+export interface Occurrence {
+  /** The key of the schedule. */
+  readonly key: string
+  /** The time that the event stands for. */
+  readonly at: string
+  /** After a pause, the event stands for all occurrences from `at` to this one. Otherwise it equals `at`. */
+  readonly lastAt: string
+}

@@ -1,7 +1,6 @@
 import { MemoryLevel } from 'memory-level'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { FaultyLevel } from '../../tests-support/faulty-level.js'
-import type { Occurrence } from '../api/schedule-api.js'
 import type { GoetheError } from '../errors.js'
 import { EventLog } from '../event-log.js'
 import { BytePool } from '../format/byte-pool.js'
@@ -9,6 +8,7 @@ import { decodeWaiting, encodeWaiting } from '../format/waiting-record.js'
 import type { EventLogOptions } from '../options.js'
 import { holdFormat } from '../store/keep-format.js'
 import { manualClock } from '../testing.js'
+import { ZonedCron } from './zoned-cron.js'
 
 const minuteMs = 60_000
 const minutely = { key: 'k', cron: '* * * * *' }
@@ -24,7 +24,7 @@ function setUp() {
 async function minutesOf(log: EventLog): Promise<string[]> {
   await log.appendDue()
   return (await log.read('a').toArray()).map(({ metadata }) => {
-    const { at, lastAt } = metadata!['occurrence'] as Occurrence
+    const { at, lastAt } = metadata!.occurrence!
     return [at, lastAt].map((time) => new Date(time).getUTCMinutes()).join('-')
   })
 }
@@ -122,4 +122,21 @@ test('an event with a time zone that this process lacks goes on waiting, and sto
   expect(await minutesOf(log)).toEqual(['1-1'])
   expect(errors).toMatchObject([{ code: 'GOETHE_FORMAT', details: { topic: 'b' } }])
   expect(await log.scheduled('b')).toHaveLength(1)
+})
+
+test('a commit with more patterns than the calendar keeps searches for none again', async () => {
+  await using log = await setUp().open()
+  using next = vi.spyOn(ZonedCron.prototype, 'next')
+  const patterns = Array.from({ length: 120 }, (_, at) => `${at >> 1} ${at % 2} * * *`)
+  await Promise.all(patterns.map((cron) => log.schedule('a', '', { key: cron, cron })))
+  expect(next).toHaveBeenCalledTimes(120)
+})
+
+test('a match that passes before the commit does not count', async () => {
+  const { clock, open } = setUp()
+  await using log = await open()
+  const scheduled = log.schedule('a', '', minutely)
+  clock.advance(minuteMs)
+  await scheduled
+  expect(await minutesOf(log)).toEqual([])
 })
