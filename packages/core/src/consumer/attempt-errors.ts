@@ -9,7 +9,9 @@ export class AttemptErrors {
   note(name: string, id: bigint, attempt: number, error: string | undefined): void {
     const key = `${name}:${id}`
     this.#errors.delete(key)
-    if (error !== undefined) this.#errors.set(key, { attempt, error })
+    // A copy, because a shortened text keeps its whole original in memory.
+    if (error !== undefined)
+      this.#errors.set(key, { attempt, error: JSON.parse(JSON.stringify(error)) as string })
     if (this.#errors.size > attemptErrorsMax) this.#errors.delete(this.#errors.keys().next().value!)
   }
 
