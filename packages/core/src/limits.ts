@@ -87,6 +87,9 @@ export const blocksPerEntryMax = 100
 /** Topics whose state a commit loads at a time: each load takes about 10 KiB until it ends. */
 export const topicLoadsMax = 1000
 
+/** Conditions and idempotency keys for which a commit reads at a time. Each read may hold a large block. */
+export const conflictReadsMax = 16
+
 /** Topics whose state stays in memory between commits. */
 export const topicStatesMax = 65_536
 

@@ -28,6 +28,7 @@ import { WorkPreparation } from './work-preparation.js'
 import { WorkQueue } from './work-queue.js'
 import { Work, type WorkOptions } from './work.js'
 import { copyOf, outOfOrder, refusalBehind, writeFailure } from './write-failure.js'
+import { limitedReads } from './limited-reads.js'
 import { UsedKeys } from './used-keys.js'
 
 /** The result of a commit, for events and metrics. */
@@ -83,7 +84,8 @@ export class Committer {
     this.#options = options
     this.#elapsedMs = elapsedMsOf(options.clock)
     this.#queue = new WorkQueue(options.queueBytesMax)
-    const { states, producers, ages, findConflict } = options
+    const { states, producers, ages } = options
+    const findConflict = limitedReads(options.findConflict)
     this.#conflicts = new Conflicts({
       ages,
       index: options.store.eventIndex,

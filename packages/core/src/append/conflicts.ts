@@ -30,7 +30,7 @@ interface ConflictsContext {
 export class Conflicts {
   readonly #context: ConflictsContext
   /** What the log has read for the next commit; undefined if it has found no event. */
-  readonly #found = new Map<CheckedConflict, LogEvent | undefined>()
+  readonly #found = new Map<CheckedConflict, Pick<LogEvent, 'topic' | 'type' | 'id'> | undefined>()
   /** The conditions of the next commit that rest on a topic which was deleted since. */
   readonly #outlived = new Set<CheckedConflict>()
   /** The results of `#freeUpTo` for the next commit. */
@@ -82,7 +82,11 @@ export class Conflicts {
     if (unless === undefined || this.isFree(part)) return
     if (this.#mayOutliveTopic(part) && (await this.#context.wasDeletedSince(topic, unless.after))) {
       this.#outlived.add(unless)
-    } else this.#found.set(unless, await this.#context.find(unless))
+    } else {
+      const event = await this.#context.find(unless)
+      // The event itself would keep its block in memory.
+      this.#found.set(unless, event && { topic: event.topic, type: event.type, id: event.id })
+    }
   }
 
   /** The reason to refuse a part because of a stored event, if there is one. */
