@@ -196,11 +196,14 @@ describe.skipIf(!hasChromium)('the console', () => {
     const { firstId: id } = await log.append('sold', ['one', 'two'])
     const error = { message: 'No price', attempts: 3, event: { topic: 'sold', id, sequence: 1 } }
     await log.reportProjection('sold', 'sales', { version: 1, state: 'retrying', error })
+    const instance = { id: '1', isRunning: false }
+    await log.reportProjection('sold', 'once', { version: 1, state: 'ok', instance })
     await open('projections')
     await page.getByRole('row', { name: /^sales sold 1 Retrying 2/ }).waitFor()
     await page.getByText('No price').waitFor()
     const link = page.getByRole('link', { name: 'sold #1' })
     expect(await link.getAttribute('href')).toContain(`from=${id}`)
+    await page.getByRole('row', { name: /^once sold 1 Not running 2/ }).waitFor()
     expect(problems).toEqual([])
   })
 

@@ -11,6 +11,8 @@ const refreshMs = 2000
 
 const states = {
   ok: { text: 'OK', look: '' },
+  running: { text: 'Running', look: '' },
+  stopped: { text: 'Not running', look: 'badge delayed' },
   retrying: { text: 'Retrying', look: 'badge delayed' },
   stalled: { text: 'Stalled', look: 'badge failed' },
   failed: { text: 'Failed', look: 'badge failed' },

@@ -11,3 +11,15 @@ it.for([
     expect(stateOf({ state: 'ok', lagMs, updatedAt: new Date(0).toJSON() }, nowMs)).toBe(state)
   },
 )
+
+it.for([
+  ['ok', true, 0, 'running'],
+  ['ok', true, 1e6, 'stalled'],
+  ['ok', false, 1e6, 'stopped'],
+  ['retrying', false, 0, 'failed'],
+] as const)(
+  'the state %s with isRunning %s and a lag of %i ms shows as %s',
+  ([state, isRunning, lagMs, shown]) => {
+    expect(stateOf({ state, isRunning, lagMs, updatedAt: new Date(0).toJSON() }, 1e6)).toBe(shown)
+  },
+)

@@ -1,14 +1,20 @@
 import type { Projection } from '../server/answers.js'
 
-/** A running projection reports its progress each second. Without new events it is silent, so nobody can tell. */
+/** A running projection reports its progress each second. Heartbeats do not count: one that hangs sends them too. */
 const silenceMsMax = 60_000
 
 /** 'stalled' if events wait, and no instance has reported for as long. */
 export function stateOf(
-  { state, lagMs, updatedAt }: Pick<Projection, 'state' | 'lagMs' | 'updatedAt'>,
+  {
+    state,
+    lagMs,
+    updatedAt,
+    isRunning,
+  }: Pick<Projection, 'state' | 'lagMs' | 'updatedAt' | 'isRunning'>,
   nowMs = Date.now(),
-): Projection['state'] | 'stalled' {
-  return state === 'ok' && Math.min(lagMs, nowMs - Date.parse(updatedAt)) > silenceMsMax
-    ? 'stalled'
-    : state
+): Projection['state'] | 'stalled' | 'running' | 'stopped' {
+  if (isRunning === false) return state === 'ok' ? 'stopped' : 'failed'
+  if (state !== 'ok') return state
+  if (Math.min(lagMs, nowMs - Date.parse(updatedAt)) > silenceMsMax) return 'stalled'
+  return isRunning ? 'running' : 'ok'
 }

@@ -64,6 +64,7 @@ export interface Projection {
   readonly topics: string | readonly string[] | { readonly prefix: string }
   readonly version: number
   readonly state: 'ok' | 'retrying' | 'failed'
+  readonly isRunning?: boolean
   readonly lag: number
   readonly isLagPartial: boolean
   readonly lagMs: number
