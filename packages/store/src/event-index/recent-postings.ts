@@ -11,6 +11,7 @@ import {
   removalWords,
   unknownTags,
 } from '../format/posting.js'
+import { sortPostings } from './sort-postings.js'
 
 interface Removal {
   /** The words that name the block. */
@@ -21,6 +22,7 @@ interface Removal {
 
 export class RecentPostings implements PostingSource {
   removalCount = 0
+  hasUnknownTags = false
   #words = new Uint32Array(0)
   #end = 0
   /** The offsets of the postings with the lowest and the highest id. */
@@ -28,6 +30,8 @@ export class RecentPostings implements PostingSource {
   #last = 0
   /** The offsets of each label's postings. Most labels have only one. */
   readonly #lists = new Map<number, number | number[]>()
+  /** The lists have the postings before this offset. Searches add the rest, so mere writers pay nothing for them. */
+  #listedEnd = 0
   readonly #unsorted = new Set<number>()
   /** By the lower word of the block's id. */
   readonly #removals = new Map<number, Removal[]>()
@@ -45,10 +49,6 @@ export class RecentPostings implements PostingSource {
     return this.#end === 0 ? 0n : idAt(this.#words, this.#last + field.id)
   }
 
-  get hasUnknownTags(): boolean {
-    return this.#lists.has(unknownTags)
-  }
-
   /** Copies a posting. */
   readonly add = (posting: Uint32Array): void => {
     const at = this.#end
@@ -58,13 +58,7 @@ export class RecentPostings implements PostingSource {
     this.#end += postingWords
     if (this.#compare(at, this.#last) > 0) this.#last = at
     else if (this.#compare(at, this.#first) < 0) this.#first = at
-    const label = posting[field.label]! | 0
-    const list = this.#lists.get(label)
-    if (list === undefined) return void this.#lists.set(label, at)
-    const isOne = typeof list === 'number'
-    if (this.#compare(at, isOne ? list : list[list.length - 1]!) < 0) this.#unsorted.add(label)
-    if (isOne) this.#lists.set(label, [list, at])
-    else list.push(at)
+    if (posting[field.label] === unknownTags) this.hasUnknownTags = true
   }
 
   /** Hides all postings so far of the block that a posting names. */
@@ -105,10 +99,9 @@ export class RecentPostings implements PostingSource {
   sorted(): { words: Uint32Array; offsets: Int32Array } {
     const offsets = new Int32Array(this.#end / postingWords)
     let count = 0
-    for (const label of Int32Array.from(this.#lists.keys()).sort()) {
-      for (const at of this.#listOf(label)!) if (!this.#isHidden(at)) offsets[count++] = at
-    }
-    return { words: this.#words, offsets: offsets.subarray(0, count) }
+    for (let at = 0; at < this.#end; at += postingWords)
+      if (!this.#isHidden(at)) offsets[count++] = at
+    return { words: this.#words, offsets: sortPostings(this.#words, offsets.subarray(0, count)) }
   }
 
   /** The words of all removals, in no order. */
@@ -121,7 +114,18 @@ export class RecentPostings implements PostingSource {
     return words
   }
 
+  #list(at: number): void {
+    const label = this.#words[at + field.label]! | 0
+    const list = this.#lists.get(label)
+    if (list === undefined) return void this.#lists.set(label, at)
+    const isOne = typeof list === 'number'
+    if (this.#compare(at, isOne ? list : list[list.length - 1]!) < 0) this.#unsorted.add(label)
+    if (isOne) this.#lists.set(label, [list, at])
+    else list.push(at)
+  }
+
   #listOf(label: number): readonly number[] | undefined {
+    for (; this.#listedEnd < this.#end; this.#listedEnd += postingWords) this.#list(this.#listedEnd)
     const list = this.#lists.get(label)
     if (typeof list === 'number') return [list]
     if (this.#unsorted.size > 0 && this.#unsorted.delete(label))
