@@ -5,7 +5,7 @@ import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor, EventPage } from '../server/answers.js'
 import { originOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
-import { useSettledLetters } from '../server/settled-letters.js'
+import { useSettledLetters } from '../parts/use-settled-letters.js'
 import { LetterActions } from '../topics/letter-actions.js'
 
 /** Other consumers may use the same dead-letter topic. */

@@ -10,7 +10,7 @@ import { originOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
 import { may } from '../server/rights.js'
-import { useSettledLetters } from '../server/settled-letters.js'
+import { useSettledLetters } from '../parts/use-settled-letters.js'
 import { LetterActions } from './letter-actions.js'
 
 const readMax = 100

@@ -1,6 +1,6 @@
-import { useAnswer } from '../parts/use-answer.js'
-import { type ConsumerWork, workPath } from './consumer-work.js'
-import { may } from './rights.js'
+import { useAnswer } from './use-answer.js'
+import { type ConsumerWork, workPath } from '../server/consumer-work.js'
+import { may } from '../server/rights.js'
 
 /** The cursor that notes which dead letters were retried or discarded. */
 const consumer = 'dead-letter-replay'
