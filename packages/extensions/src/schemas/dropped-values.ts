@@ -66,8 +66,9 @@ export function hiddenFields(input: unknown, output: unknown): HiddenFields {
   }
 }
 
+/** The same for `custom_fields` and `customFields`. */
 function keyOf({ name, parent }: Leaf): string {
-  return name.slice(parent.length)
+  return name.slice(parent.length).replaceAll(/[_-]/g, '').toLowerCase()
 }
 
 /**

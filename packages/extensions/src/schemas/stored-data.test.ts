@@ -462,3 +462,11 @@ test('an empty object that keeps its key or its parent gives no warning', async 
   await store(renamed, { a: {} })
   expect(warn).not.toHaveBeenCalled()
 })
+
+test('an empty object whose key and parent change to camel case gives no warning', async () => {
+  const schema = z
+    .object({ user_info: z.object({ custom_fields: z.object({}) }) })
+    .transform((data) => ({ userInfo: { customFields: data.user_info.custom_fields } }))
+  await store(schema, { user_info: { custom_fields: {} } })
+  expect(warn).not.toHaveBeenCalled()
+})
