@@ -176,7 +176,9 @@ test('the log keeps its other methods and properties', async () => {
 
 test('what is not a schema is refused at once', () => {
   for (const schema of [undefined, {}, { schema: {} }, { schema: orders.OrderPaid }, 'string']) {
-    expect(() => withSchemas(stored, { Odd: schema as never })).toThrow("The schema of 'Odd' is")
+    expect(() => withSchemas(stored, { Odd: schema as never })).toThrow(
+      "The schema of 'Odd' must be",
+    )
   }
 })
 
