@@ -581,6 +581,18 @@ describe('a leader that hands over', () => {
     expect(member.has('change-record')).toBe(false)
   })
 
+  it('continues to lead if the record is gone, although a member is ready', () => {
+    const member = leader()
+    member.step({ type: 'record-may-have-changed' })
+    member.read(undefined)
+    member.step({ type: 'hand-over' })
+    for (let second = 0; second < 3; second++) {
+      acknowledge(member, 1)
+      member.pass(1_000)
+    }
+    expect(member.status).toMatchObject({ role: 'leader', handsOver: false })
+  })
+
   describe('to a chosen member', () => {
     it('waits for that member, and tells it to take over', () => {
       const member = leader()

@@ -335,7 +335,12 @@ export class Membership {
   #makeRoom(): void {
     const { nowMs, self, shortOfRoom } = this.context
     if (!shortOfRoom.has(self.storeId) || !this.leader.leading || this.handingOver) return
-    if (this.successor() !== undefined) this.#handingOverSinceMs = nowMs
+    if (this.#canHandOver) this.#handingOverSinceMs = nowMs
+  }
+
+  /** No member takes over while the record is unfit. */
+  get #canHandOver(): boolean {
+    return this.#problem === undefined && this.successor() !== undefined
   }
 
   /**
@@ -346,7 +351,7 @@ export class Membership {
     if (this.#handingOverSinceMs === undefined || this.#stopping) return
     const isLate = nowMs - this.#handingOverSinceMs >= options.times.replicaTimeoutMs
     // The record may already say that the lead was given up. Then there is no way back.
-    if (!isLate || this.leader.set.uncertain || this.successor() !== undefined) return
+    if (!isLate || this.leader.set.uncertain || this.#canHandOver) return
     this.#handingOverSinceMs = undefined
     this.#chosen = undefined
     this.leader.refuseHeld('no other member was able to take over the lead')
