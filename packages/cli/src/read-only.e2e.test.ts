@@ -81,6 +81,14 @@ describe.runIf(process.platform === 'linux')('a read-only directory', () => {
     expect(goethe('delete', 'orders', '--yes').stderr).toContain('can only read the directory')
   })
 
+  it('is read and verified if only its contents are protected', async () => {
+    await (await written(data)).close()
+    protect()
+    chmodSync(data, 0o755)
+    expectWhole()
+    expect(goethe('append', 'orders', 'Faust').status).toBeGreaterThan(0)
+  })
+
   it.for([0o444, 0o666])('has all events of a log that was not closed (mode %i)', async (mode) => {
     await using _open = await written(join(folder, 'open'))
     cpSync(join(folder, 'open'), data, { recursive: true })

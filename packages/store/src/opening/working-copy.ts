@@ -36,9 +36,9 @@ export function isUnwritable(path: string): boolean {
   }
 }
 
-/** True if a reader cannot create files in the directory, or if these would lock its user out. */
+/** True if a reader cannot write the directory or its files, or if new files would lock its user out. */
 export function needsCopy(directory: string): boolean {
-  if (isUnwritable(directory)) return true
+  if (isUnwritable(directory) || isUnwritable(join(directory, 'LOCK'))) return true
   return otherUserError(directory, { evenIfEmpty: false }) !== undefined && !isUnwritable(tmpdir())
 }
 
