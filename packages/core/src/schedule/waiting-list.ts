@@ -48,10 +48,14 @@ export function checkScheduled(
   return { key, after, limit: checkPageLimit(limit), consistency }
 }
 
-/** Throws ArgumentError for wrong arguments. A server checks rights by the topic, so the position must belong to it. */
-export function checkRunScheduled(topic: string, position: string): void {
+/**
+ * Returns the event's key. Throws ArgumentError for wrong arguments. A server checks rights by the topic, so the
+ * position must belong to it.
+ */
+export function checkRunScheduled(topic: string, position: string): string {
   nameBytes('topic', topic)
-  if (isPosition(position) && dueAt(position, 0).name.startsWith(`${topic}:`)) return
+  const name = isPosition(position) ? dueAt(position, 0).name : ''
+  if (name.startsWith(`${topic}:`)) return partsOfName(name).key
   throw new ArgumentError(
     `The position must be that of a waiting event of topic '${topic}', as 'scheduled' lists it; got ${describeValue(position)}`,
   )

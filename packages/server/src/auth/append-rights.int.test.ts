@@ -26,3 +26,20 @@ test('while the format is held, only an admin can write messages that expire', a
   expect(await server.server.log.describe('chat')).toMatchObject({ count: 1 })
   expect(server.server.log.status().features).not.toContain('attributes')
 })
+
+test('running a waiting event needs the right to read the topics of its condition', async () => {
+  const limited = await startLimitedServer()
+  await using server = limited.server
+  const { log } = server.server
+  const run = async (topic: string) => {
+    await log.schedule('orders-1', 'due', { key: 'a:b', delayMs: 3_600_000, unless: { in: topic } })
+    const position = (await log.scheduled('orders-1'))[0]!.position
+    const headers = { authorization: `Bearer ${limited.token}` }
+    return server.send('POST', '/v1/topics/orders-1/run-scheduled', { position }, headers)
+  }
+  const refused = await run('secret')
+  expect(refused.status).toBe(403)
+  expect(refused.text).not.toContain('secret')
+  expect(await log.scheduled('orders-1')).toHaveLength(1)
+  expect((await run('orders-2')).text).toContain('skipped')
+})

@@ -14,6 +14,8 @@ type Need = readonly [Right, string]
 interface Case {
   call(log: ServedLog): unknown
   needs: readonly Need[]
+  /** How many calls reach the log, if that is not one. */
+  calls?: number
 }
 
 const due = { key: 'k', delayMs: 1 }
@@ -114,7 +116,11 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
     },
   ],
   runScheduled: (a) => [
-    { call: (log) => log.runScheduled(a, `${'0'.repeat(30)}:${a}:k`), needs: [['append', a]] },
+    {
+      call: (log) => log.runScheduled(a, `${'0'.repeat(30)}:${a}:k`),
+      needs: [['append', a]],
+      calls: 2,
+    },
   ],
   scheduled: (a) => [
     { call: (log) => log.scheduled(a), needs: [['read', a]] },
@@ -292,11 +298,12 @@ describe('a log restricted to the rights of an identity', () => {
         for (const [method, make] of Object.entries(cases)) {
           for (const one of make(a, b)) {
             const { log, calls } = recordingLog()
-            const error = await outcomeOf(authorized(log, { name: 'me', grants }), one)
+            const mine = authorized(log, { name: 'me', grants })
+            const error = await outcomeOf(mine, one)
             const missing = one.needs.find((need) => !isGranted(grants, need))
             if (missing === undefined) {
               expect(error, `${method} ${a} ${b}`).toBeUndefined()
-              expect(calls).toHaveLength(1)
+              expect(calls).toHaveLength(mine === log ? 1 : (one.calls ?? 1))
               continue
             }
             const [right, asked] = missing

@@ -57,6 +57,7 @@ import {
   checkAppendAll,
   checkCursorTopics,
   checkReadTopics,
+  checkRunScheduled,
   checkScheduleChanges,
   checkSelector,
   nameBytes,
@@ -148,8 +149,17 @@ class AuthorizedLog implements ServedLog {
     return events.map((event) => visibleWaiting(this.#grants, event))
   }
 
+  /** The outcome tells whether `unless` finds an event. The refusal must not name the topics that the list hides. */
   async runScheduled(topic: string, position: string): Promise<RunOutcome> {
     this.#check('append', topic)
+    const key = checkRunScheduled(topic, position)
+    const [event] = await this.#log.scheduled(topic, { key, consistency: 'linearizable' })
+    if (event?.position === position && this.#appendRefusal(topic, { unless: event.unless })) {
+      throw new GoetheError(
+        'GOETHE_FORBIDDEN',
+        "This identity has no right to read the topics of the waiting event's 'unless'",
+      )
+    }
     return this.#log.runScheduled(topic, position)
   }
 
