@@ -2,7 +2,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, test, vi } from 'vitest'
 import { ArgumentError } from '../errors.js'
 import { EventLog } from '../event-log.js'
-import { projectionInstancesMax, projectionSilenceMs } from '../limits.js'
+import { projectionInstancesMax, projectionSilenceMs, projectionsMax } from '../limits.js'
 import { manualClock } from '../testing.js'
 
 const ok = { version: 1, state: 'ok' } as const
@@ -55,6 +55,17 @@ test('an instance of a lower version does not count', async () => {
   await log.reportProjection('a', 'p', from('1'))
   await log.reportProjection('a', 'p', { ...from('2', false), version: 2 })
   expect(await runs(log)).toEqual([false])
+})
+
+test('an instance counts when another one lists its projection, within a limit', async () => {
+  await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+  await log.reportProjection('a', 'forgotten', from('1'))
+  await log.reportProjection('a', 'forgotten', null)
+  await log.reportProjection('a', 'forgotten', from('2', false))
+  for (let number = 0; number <= projectionsMax; number++)
+    await log.reportProjection('a', `p${number}`, from('1', true, true))
+  for (const name of ['p0', 'p1']) await log.reportProjection('a', name, from('2', false))
+  expect(await runs(log)).toEqual([true, false, true])
 })
 
 test('a wrong instance is refused', async () => {

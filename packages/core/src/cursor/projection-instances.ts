@@ -1,8 +1,8 @@
-/** Knows which instances of the listed projections run. This is only in memory, so a heartbeat writes nothing. */
+/** Knows which instances of projections run. This is only in memory, so a heartbeat writes nothing. */
 import type { CheckedReport } from '../arguments/projection-report.js'
 import { type Clock, elapsedMsOf } from '../clock.js'
 import type { StoredReport } from '../format/projection-record.js'
-import { projectionInstancesMax, projectionSilenceMs } from '../limits.js'
+import { projectionInstancesMax, projectionSilenceMs, projectionsMax } from '../limits.js'
 
 interface Instances {
   /** By their ids, in the order of their last reports. */
@@ -13,6 +13,8 @@ interface Instances {
 
 export class ProjectionInstances {
   readonly #projections = new Map<string, Instances>()
+  /** The keys of those that the log does not list, in the order of their last news. */
+  readonly #unlisted = new Set<string>()
   readonly #elapsedMs: () => number
   /** Instances need time to find a log that has just opened. */
   readonly #foundAtMs: number
@@ -29,6 +31,7 @@ export class ProjectionInstances {
       unsureUntilMs: before === undefined ? -Infinity : this.#foundAtMs,
     }
     this.#projections.set(key, known)
+    this.#unlisted.delete(key)
     // A program without heartbeats may run for any time in silence.
     if (instance === undefined || before?.hasInstance === false) known.unsureUntilMs = Infinity
     if (instance === undefined) return
@@ -43,8 +46,17 @@ export class ProjectionInstances {
     }
   }
 
-  forget(key: string): void {
-    this.#projections.delete(key)
+  /** Keeps the running instances, because another one may list their projection before their next heartbeat. */
+  noteUnlisted(key: string): void {
+    const known = this.#projections.get(key)
+    if (known === undefined) return
+    known.unsureUntilMs = -Infinity
+    this.#unlisted.add(key)
+    for (const oldest of this.#unlisted) {
+      if (this.#unlisted.size <= projectionsMax) break
+      this.#unlisted.delete(oldest)
+      this.#projections.delete(oldest)
+    }
   }
 
   /** Undefined if the log cannot tell. */

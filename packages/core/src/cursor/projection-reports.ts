@@ -146,10 +146,10 @@ export class ProjectionReports {
     await Promise.allSettled(this.#accepted)
   }
 
-  /** Only listed projections count, which bounds the memory. */
   async #noteHeartbeat(topics: ReadTopics, name: string, checked: CheckedReport): Promise<void> {
     const { key, before } = await this.#find(topics, name)
-    if (before !== undefined) this.#instances.note(this.#textOf(key), checked, before.report)
+    this.#instances.note(this.#textOf(key), checked, before?.report)
+    if (before === undefined) this.#instances.noteUnlisted(this.#textOf(key))
   }
 
   async #find(topics: ReadTopics, name: string): Promise<Found> {
@@ -197,7 +197,7 @@ export class ProjectionReports {
     for (const operation of operations) {
       const key = operation.key as Uint8Array
       if (operation.type === 'del' && isReportKey(store, key))
-        this.#instances.forget(this.#textOf(key))
+        this.#instances.noteUnlisted(this.#textOf(key))
     }
   }
 
