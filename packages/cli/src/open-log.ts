@@ -86,7 +86,8 @@ export async function openDirectory(
   const refuseWrite = (): GoetheError =>
     new GoetheError('GOETHE_READ_ONLY', `This process can only read the directory ${directory}`)
   const isNew = create && !existsSync(join(directory, 'CURRENT'))
-  const readOnly = !isNew && isUnwritable(directory) ? refuseWrite : undefined
+  const readOnly =
+    !isNew && [directory, join(directory, 'LOCK')].some(isUnwritable) ? refuseWrite : undefined
   try {
     // A command must not append due events to a copy that further backups will follow.
     const log = await openStore(directory, {
