@@ -16,7 +16,7 @@ const digestBytes = 4
 /** One event in one part, which needs no tag. */
 const usualShape = `${keyTagMarks.shape}1/1`
 
-/** Gives each part with events its key. If none has any, the call is a look-up, and each part gets one. */
+/** Adds the key to each part with events. A call without events is a look-up, and all its parts get the key. */
 export function addKeys(parts: readonly AppendPart[]): void {
   const { idempotencyKey, fingerprint = fingerprintOf(parts) } = parts[0]!.idempotency!
   // The log does not store the key, so only who knows it can test a guess against the digest.

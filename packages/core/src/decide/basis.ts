@@ -1,5 +1,5 @@
 /**
- * What a decision rests on: the state that its events give, and the condition that these are still all.
+ * Folds the state of a decision, and builds the condition that no newer event matches.
  *
  * A removal may overtake a read, or take events of a state that was folded earlier. So a state counts only if the
  * log's version of removals is the same before and after its reads. If the version differs or the log has none, the
