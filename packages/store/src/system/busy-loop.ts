@@ -24,7 +24,7 @@ export class BusyLoop {
     return isDue ? this.nextTurn() : undefined
   }
 
-  /** Each synced append waits for this. The fake timers of a program's tests replace `setImmediate`, but not `yield`. */
+  /** Synced appends wait for this. The fake timers of a program's tests replace `setImmediate`, but not `yield`. */
   nextTurn(): Promise<void> {
     return (this.#turn ??= (timers.scheduler?.yield?.() ?? timers.setImmediate()).then(() => {
       this.#turn = undefined

@@ -97,11 +97,19 @@ it.runIf(process.platform === 'linux')(
     }
     stepMs = 0.05
     await append()
-    const spies = [vi.spyOn(timers, 'setImmediate'), vi.spyOn(fs, 'writev')]
+    const writev = vi.spyOn(fs, 'writev')
     syncBuiltinESMExports()
-    await append()
-    expect(spies[0]!.mock.calls.length).toBeGreaterThan(10)
-    expect(spies[1]).not.toHaveBeenCalled()
+    const turnsMs = [performance.now()]
+    const loop = { hasEnded: false }
+    const appending = append().finally(() => (loop.hasEnded = true))
+    while (!loop.hasEnded) {
+      await nextTurn()
+      turnsMs.push(performance.now())
+    }
+    await appending
+    expect(turnsMs.at(-1)! - turnsMs[0]!).toBeGreaterThan(40)
+    expect(Math.max(...turnsMs.slice(1).map((ms, at) => ms - turnsMs[at]!))).toBeLessThanOrEqual(10)
+    expect(writev).not.toHaveBeenCalled()
   },
 )
 
