@@ -4,11 +4,12 @@ import { GoetheError, damageError, isGoetheError } from '../errors.js'
 
 /** Throws the error for a failed read. */
 export function throwReadError(error: unknown): never {
-  const { code, message } = error as { code?: string; message?: string }
+  const { code, message } = error as { code?: unknown; message?: string }
   if (code === 'LEVEL_CORRUPTION' || code === 'GOETHE_CORRUPT') {
     throw damageError(`The store is corrupt: ${message}`, { cause: error })
   }
-  if (code?.endsWith('_NOT_OPEN')) {
+  // The code of a DOMException is a number.
+  if (typeof code === 'string' && code.endsWith('_NOT_OPEN')) {
     throw new GoetheError('GOETHE_CLOSED', 'The store was closed', { cause: error })
   }
   throw new GoetheError('GOETHE_READ_FAILED', `The store could not be read: ${message}`, {

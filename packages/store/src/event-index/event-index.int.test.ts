@@ -13,6 +13,7 @@ import { Pace } from '../system/pace.js'
 import { readState, writeState } from '../format/store-state.js'
 import { DerivedIndex } from './derived-index.js'
 import { RecentPostings } from './recent-postings.js'
+import { Run } from './run.js'
 import { RunWriter } from './run-writer.js'
 
 afterEach(() => void vi.restoreAllMocks())
@@ -141,6 +142,18 @@ it.for([true, false])('verify compares the removals of the index; it has them: %
   expect(await problemsOf(store.log)).toHaveLength(has ? 0 : 1)
   await store.checkpoint()
   expect(await problemsOf(store.log)).toHaveLength(has ? 0 : 1)
+})
+
+it('a closing ends the comparison of the index with GOETHE_CLOSED', async () => {
+  await using folder = await filled()
+  await using store = await open(folder.path)
+  const abort = vi.spyOn(AbortController.prototype, 'abort')
+  vi.spyOn(Run.prototype, 'readPages').mockImplementationOnce(async function (this: Run, ...pages) {
+    void store.level.close()
+    await expect.poll(() => abort).toHaveBeenCalled()
+    return this.readPages(...pages)
+  })
+  await expect(problemsOf(store.log)).rejects.toMatchObject({ code: 'GOETHE_CLOSED' })
 })
 
 it('a store without an index answers at once, and builds one after its first write', async () => {

@@ -190,7 +190,9 @@ export class Upkeep {
     // A command that trims a directory closes it at once.
     if (this.#unusedBytes >= segmentBytes / 16) await this.#free('busy').catch(nothing)
     if (this.#seenGroup !== undefined) await this.#free('quiet', closingStepsMax).catch(nothing)
-    this.#closing.abort()
+    this.#closing.abort(
+      new GoetheError('GOETHE_CLOSED', `The store in ${directory.path} is closed`),
+    )
     await Promise.all(this.#jobs.map((job) => job.ended()))
     await Promise.allSettled(this.#calls)
     const { state } = this.checkpoints
@@ -212,10 +214,8 @@ export class Upkeep {
 
   /** Work that began late in a closing could change files after it, when another store may have them. */
   #call<Result>(begin: () => Promise<Result>): Promise<Result> {
-    if (this.#closing.signal.aborted) {
-      const message = `The store in ${this.#parts.directory.path} is closed`
-      return Promise.reject(new GoetheError('GOETHE_CLOSED', message))
-    }
+    const { signal } = this.#closing
+    if (signal.aborted) return Promise.reject(signal.reason as GoetheError)
     const work = begin().catch((error: unknown) => {
       throw this.#parts.directory.explain(error)
     })
