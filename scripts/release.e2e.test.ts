@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import manifest from '../package.json' with { type: 'json' }
+import { deadLinks } from './release/dead-links.mjs'
 import { obstacles } from './release/obstacles.mjs'
 import { publish } from './release/publish.mjs'
 import { run } from './run.mjs'
@@ -40,6 +41,12 @@ test('a repeated release publishes a package once', async () => {
   expect(await publish(tarball, options)).toBe('is published')
   expect(await publish(tarball, options)).toBe('was published before')
   expect(registry.uploads).toMatchObject([{ name: 'sample', access: 'public' }])
+})
+
+test('a link to a page that is not packed is dead', () => {
+  const link = 'README.md links to docs/tutorial.md'
+  expect(deadLinks(['README.md'])).toContain(link)
+  expect(deadLinks(['README.md', 'docs/tutorial.md'])).not.toContain(link)
 })
 
 const ready = {

@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { run } from '../run.mjs'
 import { packages, pnpm } from '../set-up.mjs'
+import { deadLinks } from './dead-links.mjs'
 
 /** @typedef {{ name: string, version: string, filename: string, files: { path: string }[] }} Tarball */
 
@@ -18,7 +19,10 @@ export async function packAll(folder) {
     .map(({ manifest }) => `--filter=${manifest.name}`)
   // Only pnpm replaces `workspace:` in the dependencies with versions.
   const parts = JSON.parse(await run('npx', ['--yes', pnpm, '--recursive', ...chosen, ...pack]))
+  /** @type {[Tarball]} */
   const [whole] = JSON.parse(await run('npm', pack))
+  const dead = deadLinks(whole.files.map(({ path }) => path))
+  if (dead.length > 0) throw new Error(`"files" in package.json lacks files: ${dead.join(', ')}`)
   return [...parts, { ...whole, filename: join(folder, whole.filename) }]
 }
 

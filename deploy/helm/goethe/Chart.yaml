@@ -2,6 +2,6 @@ apiVersion: v2
 name: goethe
 description: A cluster of the event log Goethe, whose members agree by a Lease
 type: application
-version: 0.1.0
-appVersion: 0.1.0
+version: 0.4.0
+appVersion: 0.4.0
 kubeVersion: '>=1.27.0-0'

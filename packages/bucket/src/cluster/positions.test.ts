@@ -49,11 +49,11 @@ test.for([
   ['its own entry', at(15, 4, 'four'), 15],
   ['its own entry before the journal', at(6, 3, 'three'), 6],
   ['its own entry before the epoch had a name', at(7, 4, 'three'), 7],
-  ['its own entry from release 98bba52', at(2, 2), 2],
+  ['its own entry from release 0.3', at(2, 2), 2],
   ['an entry of a copy', at(15, 4, 'other'), 'GOETHE_DIVERGED'],
   ['an entry of a copy before the journal', at(8, 4, 'other'), 'GOETHE_DIVERGED'],
   ['an entry of a copy that gave no name', at(15, 4, 'three'), 'GOETHE_DIVERGED'],
-  ['an entry of a copy that ran release 98bba52', at(15, 4), 'GOETHE_DIVERGED'],
+  ['an entry of a copy that ran release 0.3', at(15, 4), 'GOETHE_DIVERGED'],
   ['an entry that the original wrote after the copy', at(7, 3, 'three'), 'GOETHE_DIVERGED'],
   ['an entry of a copy that wrote nothing', { ...at(8, 4, 'other'), sameAs: at(6, 3, 'three') }, 6],
 ] as const)('a leader with named epochs finds %s', ([, position, expected]) => {

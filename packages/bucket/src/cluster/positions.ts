@@ -12,7 +12,7 @@ import type { Link } from '../format/link.js'
 /** Each link of a cluster has one, so a new leader needs only the last link. */
 export interface ClusterPosition extends JournalPlace {
   readonly cluster: string
-  /** The last name of an epoch that the writer knew. Release 98bba52 has none. */
+  /** The last name of an epoch that the writer knew. Release 0.3 has none. */
   readonly name?: string | undefined
   /** A lower position with the same content: the entries in between have nothing to ship. */
   readonly sameAs?: ClusterPosition | undefined

@@ -21,7 +21,7 @@ export async function askWriter(
   const before = reader.reached!.link
   const to = before.writer
   const asked = new Set<string | undefined>()
-  // A writer of release 98bba52 answers only after its backoff and its upload, and leaves each request in place.
+  // A writer of release 0.3 answers only after its backoff and its upload, and leaves each request in place.
   const isEarlier = before.since === undefined
   let patienceMs = isEarlier ? 3 * silenceMs : 0
   const look = async (): Promise<Knock | undefined> => {

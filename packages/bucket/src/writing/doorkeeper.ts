@@ -24,7 +24,7 @@ export interface DoorkeeperHost {
 
 /** After a stall, so many looks must fail before that counts as an outage. */
 const stallLooksMax = 5
-/** Release 98bba52 may claim without a knock, so one in so many looks checks the chain too. */
+/** Release 0.3 may claim without a knock, so one in so many looks checks the chain too. */
 const looksPerCheck = 5
 
 export class Doorkeeper {

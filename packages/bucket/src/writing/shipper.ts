@@ -313,7 +313,7 @@ export class Shipper<Position> implements LogBucket {
     return 'staying'
   }
 
-  /** A newcomer of release 98bba52 sees only this link. It also stops a claim that is on its way. */
+  /** A newcomer of release 0.3 sees only this link. It also stops a claim that is on its way. */
   async #stay({ id }: Knock): Promise<void> {
     this.#isStaying = true
     const append = () => this.#chain.append({ kind: 'staying', answers: id })

@@ -15,7 +15,7 @@ export function encodeIndexEntry(entry: IndexEntry, memory?: RecordMemory): Uint
   return sharedWriter.clear().id(lastId).number(lastSequence).number(bytes).sealedCopy(memory)
 }
 
-/** Throws RecordError if the bytes are damaged. Ignores the hint that 98bba52 writes behind these fields. */
+/** Throws RecordError if the bytes are damaged. Ignores the hint that release 0.3 writes behind these fields. */
 export function decodeIndexEntry(bytes: Uint8Array): IndexEntry {
   const reader = new RecordReader(bytes)
   return { lastId: reader.id(), lastSequence: reader.number(), bytes: reader.number() }

@@ -1,0 +1,20 @@
+// Checks that the manual is complete in the package `goethe`.
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { root } from '../run.mjs'
+
+/**
+ * Returns the links to pages and pictures that are not packed. In the README, every link counts.
+ *
+ * @param {string[]} packed the paths of the packed files
+ */
+export function deadLinks(packed) {
+  const pages = packed.filter((path) => path.endsWith('.md'))
+  return pages.flatMap((page) =>
+    [...readFileSync(join(root, page), 'utf8').matchAll(/\]\(([^)#:]+)[)#]/g)]
+      .map(([, target = '']) => posix.join(posix.dirname(page), target))
+      .filter((target) => page === 'README.md' || /\.(md|png|svg)$/.test(target))
+      .filter((target) => !packed.some((path) => `${path}/`.startsWith(`${target}/`)))
+      .map((target) => `${page} links to ${target}`),
+  )
+}
