@@ -6,7 +6,8 @@ import { type OpenLogOptions, openLog as openAlone } from '@goethe/store'
 
 /**
  * Opens the log in a directory, and copies its writes to a bucket. It first downloads what the directory lacks.
- * With `readOnly`, the log is a replica that follows the bucket. Rejects as without the option, and with:
+ * With `readOnly`, the log is a replica that follows the bucket. Rejects with the errors of a plain `openLog`,
+ * and with:
  *
  * - GOETHE_LOCKED if another log writes to the bucket. See the option `takeOver`.
  * - GOETHE_DIVERGED if the directory and the bucket each have writes that the other lacks.
@@ -17,9 +18,10 @@ export function openLog(
   options: BucketLogOptions & { shared?: false | undefined },
 ): Promise<BucketLog>
 /**
- * Opens the log in a directory together with other processes that pass `shared: true`. One of them owns
- * the directory, and the others reach it through a local socket. When the owner ends, another takes over.
- * Rejects as without the option; with GOETHE_LOCKED only if the owner does not share or does not answer.
+ * Opens the log in a directory together with other processes that pass `shared: true`. One of them owns the
+ * directory, and the others reach it through a local socket. When the owner ends, another takes over. Rejects
+ * with the errors of a plain `openLog`. GOETHE_LOCKED means that the owner does not share the log, or does not
+ * answer.
  */
 export function openLog(
   directory: string,

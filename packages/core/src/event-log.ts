@@ -237,8 +237,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   /**
-   * Resolves when the log has appended the waiting events that are due, unless it holds them. The log does that by
-   * itself; a test calls this after it has moved the clock.
+   * Resolves when the log has appended the waiting events that are due, unless `holdScheduled` is on. The log
+   * does that by itself; a test calls this after it has moved the clock.
    */
   async appendDue(): Promise<void> {
     this.#assertWritable()

@@ -38,13 +38,13 @@ export type LogEventMap = {
     error: string | undefined
   }) => void
   /**
-   * A consumer gets no new events for now, because its instances hold too many unacknowledged
-   * events (`held`, 10,000 at most), or too many events wait for a retry or for an earlier event with
-   * the same value (`retries`, 100,000 at most).
+   * A consumer gets no new events for now, because its instances hold too many unacknowledged events (`held`,
+   * 10,000 at most), or too many events wait for a retry or for an earlier event with the same `orderBy` value
+   * (`retries`, 100,000 at most).
    */
   consumerFull: (full: { topic: string; consumer: string; held: number; retries: number }) => void
   /**
-   * A consumer begins to pass over events that only its former instances have wanted. If that is not
+   * A consumer begins to skip events that match only the queries of its former instances. If that is not
    * intended, start such an instance, and move the cursor to `{ after }`.
    */
   consumerNarrowed: (narrowed: { topic: string; consumer: string; after: bigint }) => void

@@ -29,8 +29,8 @@ export interface LogStatus {
   /** Disk space of the segments; undefined if the store has none. */
   segments?: SegmentSpace | undefined
   /**
-   * Defined while the store has yet to build its index of events: the blocks that this process has read for it. The
-   * build begins with the first write, and loads are slower until it ends.
+   * Number of blocks that this process has read to build the index of events; undefined once the index is
+   * complete. The build begins with the first write, and loads are slower until it ends.
    */
   indexBuildBlocks?: number | undefined
   /**
@@ -39,11 +39,11 @@ export interface LogStatus {
    */
   clockBehindMs: number
   /**
-   * How many milliseconds the clock is ahead of the time by which retention measures age, while
-   * retention keeps events because of that; 0 otherwise. See `EventLogOptions.trustClock`.
+   * The size of a forward jump of the clock that retention ignores, in milliseconds; 0 unless retention keeps
+   * events because of it. See `EventLogOptions.trustClock`.
    */
   retentionHeldMs: number
-  /** Steps of redactions and deletions whose old bytes may still be in the files of this store. */
+  /** Number of redaction and deletion batches whose old bytes may still be in the files of this store. */
   pendingErasures: number
   /** How many milliseconds the next scheduled event is overdue; 0 on a follower. */
   scheduledOverdueMs?: number

@@ -56,16 +56,16 @@ export interface EventLogOptions {
    */
   readOnly?: boolean | (() => GoetheError) | undefined
   /**
-   * Returns why the log must not get a feature of the stored format for now; see `holdFormat`. The log
-   * then rejects the calls that need the feature with this error, and does without optional ones.
-   * Default: the first write that needs a feature adds it.
+   * Returns an error for each feature of the stored format that the log must not use yet; see `holdFormat`. The
+   * log then rejects the calls that need the feature with this error, and does without optional ones. Default:
+   * the first write that needs a feature adds it.
    */
   keepFormat?: KeepFormat | undefined
   /** Default: the clock of the machine. */
   clock?: Clock | undefined
   /**
-   * The time by which retention measures the age of events, in UNIX nanoseconds. For several
-   * machines that agree on a time that no single one of them can set. Default: the time of `clock`.
+   * The time by which retention measures the age of events, in UNIX nanoseconds. A cluster passes its agreed
+   * time here, so that one wrong clock cannot remove events. Default: the time of `clock`.
    */
   retentionNow?: (() => bigint) | undefined
   /**
@@ -76,8 +76,8 @@ export interface EventLogOptions {
    */
   trustClock?: boolean | undefined
   /**
-   * Leaves scheduled events waiting although they are due: always, or while the function returns true. For a copy
-   * of a log that further exports will follow. Default: false.
+   * Leaves scheduled events waiting although they are due: always, or while the function returns true. Use it
+   * for a standby that will import further exports. Default: false.
    */
   holdScheduled?: boolean | (() => boolean) | undefined
   /** The time of scheduled events, for several machines that agree on it. Default: the time of `clock`. */

@@ -33,11 +33,14 @@ export interface OpenLogOptions extends EventLogOptions {
   /** Creates the directory and a new log if they do not exist. Default: true. */
   create?: boolean | undefined
   /**
-   * Gives segments to a log that a `ClassicLevel` wrote, which can then no longer open it. Default: false,
-   * so such a log stays in LevelDB alone.
+   * Converts a log that `ClassicLevel` wrote to the store with segments. `ClassicLevel` then can no longer open
+   * it. Default: false, so such a log stays in LevelDB alone.
    */
   upgrade?: boolean | undefined
-  /** Free disk space that the program needs. Near it, the store frees all that it can. Default: 0. */
+  /**
+   * Free disk space that the program needs. When the free space nears this size, the store frees as much as it
+   * can. Default: 0.
+   */
   reserveBytes?: number | undefined
 }
 

@@ -87,8 +87,8 @@ export interface EventLogApi {
   appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]>
   /**
    * Schedules an event. The log appends it exactly once, never early, and after the events with an earlier time.
-   * Resolves once the waiting event is stored. It can have 256 KiB, with its tags, metadata and condition.
-   * Rejects as `append` does.
+   * Resolves once the waiting event is stored. It can have at most 256 KiB, including its tags, metadata and
+   * condition. Rejects as `append` does.
    */
   schedule(topic: string, event: Payload | NewEvent, options: ScheduleOptions): Promise<void>
   /**
@@ -133,16 +133,16 @@ export interface EventLogApi {
    */
   consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi
   /**
-   * Gives the events of a dead-letter topic back to the consumers that gave them up, which handle them
-   * again, with all their attempts. Nobody else gets them. Each dead letter goes back once, however
-   * often this is called; a consumer that gives an event up again writes a new one. Rejects with
-   * GOETHE_LIMIT if a consumer has too many of them to handle, and as `trim` does.
+   * Redelivers the events of a dead-letter topic, each only to the consumer that failed on it. Their attempts
+   * start again from 1. Each dead letter is replayed once, however often you call this. If the event fails
+   * again, it becomes a new dead letter. Rejects with GOETHE_LIMIT if a consumer has too many of them to handle,
+   * and as `trim` does.
    */
   replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult>
   /**
-   * Retries or discards the dead letter with this id. It stays in its topic, but no longer counts as failed, and no replay
-   * gives it back. Resolves with false if it was settled before, or if there is no such dead letter. Rejects as
-   * `replayDeadLetters` does.
+   * Retries or discards the dead letter with this id. It stays in its topic, but no longer counts as failed, and
+   * replays skip it. Resolves with false if it was settled before, or if there is no such dead letter. Rejects
+   * as `replayDeadLetters` does.
    */
   settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean>
   /** Counts the instances of a consumer, and lists its events that wait for a retry. In a cluster, the leader answers. */
@@ -167,11 +167,11 @@ export interface EventLogApi {
   /** Lists the projections that have reported, in the order of their names, with their lag. */
   projections(): Promise<ProjectionDescription[]>
   /**
-   * Stores the state of a projection; null removes it from the list. `Projection` calls this by itself.
-   * A projection is known by its topics and its name. For a minute after a report, the log ignores
-   * those of lower versions. A power failure may undo the last report. In a full list of 1,000, a new
-   * projection takes a place from the topics with the most; it rejects with GOETHE_LIMIT if those are its
-   * own, and as `append` does if the log takes no writes.
+   * Stores the state of a projection; null removes it from the list. `Projection` calls this by itself. A
+   * projection is known by its topics and its name. For a minute after a report, the log ignores those of lower
+   * versions. A power failure may undo the last report. The list has at most 1,000 projections. When it is full,
+   * a new one replaces a projection of the topics that have the most. Rejects with GOETHE_LIMIT if those are the
+   * new one's own topics, and as `append` does if the log takes no writes.
    */
   reportProjection(
     topics: ReadTopics,
@@ -180,10 +180,9 @@ export interface EventLogApi {
     options?: ReportOptions,
   ): Promise<void>
   /**
-   * Removes a topic's events before an id, a sequence or a time, except events that a cursor with
-   * `hold` has not passed, and dead letters that went back and are not handled yet. A trim that ends
-   * among damaged events stops before them, as `throughSequence` shows.
-   * Readers continue with the remaining events. Rejects with
+   * Removes a topic's events before an id, a sequence or a time, except events that a cursor with `hold` has not
+   * passed, and replayed dead letters that are not handled yet. A trim that ends among damaged events stops
+   * before them, as `throughSequence` shows. Readers continue with the remaining events. Rejects with
    * GOETHE_TOPIC_NOT_FOUND, and as `append` does if the log takes no writes.
    */
   trim(topic: string, options: TrimOptions): Promise<TrimResult>
@@ -198,10 +197,9 @@ export interface EventLogApi {
    */
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult>
   /**
-   * Resolves when no file of the log has bytes of what `redact` and `deleteTopic` removed before this
-   * call; in a cluster, on all members. It has no deadline: an open export delays it, and so does a member
-   * that is down. Rejects with GOETHE_ABORTED, GOETHE_CORRUPT and GOETHE_WRITE_FAILED; the log then
-   * keeps trying.
+   * Resolves when the data that earlier `redact` and `deleteTopic` calls removed is gone from the log's files.
+   * In a cluster, it waits for all members. It has no deadline: an open export delays it, and so does a member
+   * that is down. Rejects with GOETHE_ABORTED, GOETHE_CORRUPT and GOETHE_WRITE_FAILED; the log then keeps trying.
    */
   waitForErasure(options?: ErasureOptions): Promise<void>
   /**
@@ -212,14 +210,14 @@ export interface EventLogApi {
   /**
    * Deletes a topic with its events, waiting events, cursors, producers and settings. Cursors over several
    * topics stay. The next append creates a new topic that starts with sequence 1. Rejects as `trim` does, and
-   * with GOETHE_CONFLICT while the topic has dead letters that went back and are not handled yet.
+   * with GOETHE_CONFLICT while the topic has replayed dead letters that are not handled yet.
    *
    * The log redacts the dead letters of the events, and erases the old bytes as after `redact`.
    */
   deleteTopic(topic: string): Promise<void>
   /**
-   * Returns the current point of the log's history, and tells whether the log has gone through an earlier point. It has
-   * not if it was restored to a time before that point, or if it is a copy that was made before. A restart and a
+   * Returns the current point of the log's history, and tells whether that history includes an earlier point. It
+   * does not if the log was restored to a time before that point, or was copied before it. A restart and a
    * change of the leader keep all points. Writes nothing.
    */
   history(options?: HistoryOptions): Promise<HistoryResult>
@@ -236,14 +234,13 @@ export interface EventLogApi {
    */
   exportTo(sink: ByteSink, options?: ExportOptions): Promise<TransferResult>
   /**
-   * Restores an export into an empty log and keeps its ids. After an interruption, call it with the
-   * same export again; until the import is complete, all other writes reject with
-   * GOETHE_IMPORT_INCOMPLETE. Later exports of the same log can follow: after each one this log
-   * equals the exported log, so the import also removes topics and consumers that were deleted
-   * there. `lackingTopics` tells where it cannot bring events back. An export that the log has passed
-   * changes nothing. Rejects with GOETHE_NOT_EMPTY if the log
-   * has its own events, waiting events or commits of cursors, if the export is from another history, or if
-   * it has events that the log has lost; also with GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_ABORTED.
+   * Restores an export into an empty log and keeps its ids. After an interruption, call it with the same export
+   * again; until the import is complete, all other writes reject with GOETHE_IMPORT_INCOMPLETE. Later exports of
+   * the same log can follow: after each one this log equals the exported log, so the import also removes topics
+   * and consumers that were deleted there. `lackingTopics` lists the topics whose events it cannot bring back.
+   * An export that is older than the log changes nothing. Rejects with GOETHE_NOT_EMPTY if the log has its own
+   * events, waiting events or commits of cursors, if the export is from another history, or if it has events
+   * that the log has lost; also with GOETHE_CORRUPT, GOETHE_FORMAT, GOETHE_ABORTED.
    */
   importFrom(source: AsyncIterable<Uint8Array>, options?: ImportOptions): Promise<TransferResult>
   /**

@@ -75,7 +75,7 @@ export interface ConflictingEvents {
   readonly after?: bigint | undefined
 }
 
-/** When the log appends a scheduled event. It has one of `at`, `delayMs`, `cron` and `everyMs`. */
+/** When the log appends a scheduled event. Set exactly one of `at`, `delayMs`, `cron` and `everyMs`. */
 export interface ScheduleOptions {
   /**
    * Names the event within its topic while it waits, in 1 to 255 bytes. It replaces a waiting event with the
@@ -86,15 +86,15 @@ export interface ScheduleOptions {
   readonly at?: Date | undefined
   /** Milliseconds from the moment at which the log stores it, by the log's clock. */
   readonly delayMs?: number | undefined
-  /** Repeats the event by a pattern, such as '30 2 * * *'. `metadata.occurrence` tells each one's time. */
+  /** Repeats the event by a pattern, such as '30 2 * * *'. `metadata.occurrence` has the time of each occurrence. */
   readonly cron?: string | undefined
   /** The time zone of `cron`, such as 'Europe/Berlin'. Default: 'UTC'. */
   readonly timeZone?: string | undefined
   /** Repeats the event at this interval of at least 1,000 milliseconds, first after one interval. */
   readonly everyMs?: number | undefined
   /**
-   * The log drops the event if there is such an event when it is due. The default of `in` is the topic of the
-   * scheduled event. A recurring event skips that occurrence, and waits for the next. Default: none.
+   * The log drops the scheduled event if a matching event exists when it is due. The default of `in` is the
+   * topic of the scheduled event. A recurring event skips that occurrence, and waits for the next. Default: none.
    */
   readonly unless?: ConflictingEvents | undefined
 }
@@ -122,8 +122,8 @@ export interface AppendConditions {
    */
   expect?: Expectation | undefined
   /**
-   * Rejects with GOETHE_CONFLICT if there is such an event when the append gets its turn. Several
-   * appends that decide on the same events can thus not contradict each other. Default: none.
+   * Rejects with GOETHE_CONFLICT if a matching event exists when the append gets its turn. So appends that are
+   * based on the same events cannot contradict each other. Default: none.
    */
   unless?: ConflictingEvents | undefined
   /** Default: none; each call appends again. */
@@ -153,14 +153,14 @@ export interface AppendConditions {
 /** Makes a call safe to repeat, from any process and for as long as its events are in the log. */
 export interface IdempotencyOptions {
   /**
-   * Names the append within its topic, in 1 to 255 bytes. A repetition stores nothing and gets the first receipt,
-   * whatever `expect` and `unless` say. Other content rejects with GOETHE_CONFLICT. Without events, the call only
-   * looks the key up. It replaces `producer`. Default: none.
+   * Names the append within its topic, in 1 to 255 bytes. A repetition stores nothing and gets the first
+   * receipt, whatever `expect` and `unless` say. The same key with other content rejects with GOETHE_CONFLICT.
+   * Without events, the call only looks the key up. It cannot be combined with `producer`. Default: none.
    */
   idempotencyKey?: string | undefined
   /**
-   * Stands for the content when the log compares a repetition, in 1 to 255 bytes. Default: a hash of the topics,
-   * payloads, types and tags, also of scheduled events. Metadata and times do not count.
+   * Identifies the content, in 1 to 255 bytes. A repetition of the key must have the same fingerprint. Default:
+   * a hash of the topics, payloads, types and tags, also of scheduled events. Metadata and times do not count.
    */
   fingerprint?: string | undefined
 }
@@ -204,6 +204,6 @@ export interface Receipt {
    * option.
    */
   durability: Durability
-  /** True if a producer or an idempotency key repeated an earlier append: this is the receipt of the first time. */
+  /** True if a producer or an idempotency key repeated an earlier append: this is the original receipt. */
   repeated: boolean
 }

@@ -1,6 +1,6 @@
 import type { GoetheErrorCode } from '../errors.js'
 
-/** How a log and its bucket differ. */
+/** The state of a log's uploads, or of a replica's downloads. */
 export interface BucketStatus {
   url: string
   /** 'stopped' if the log has closed, or will take no more writes; `error` says why. */
@@ -8,8 +8,8 @@ export interface BucketStatus {
   /** True if the log acknowledges a write only when the bucket has it. */
   acknowledges: boolean
   /**
-   * No write that the bucket lacks is older than this; 0 if it has all. For a replica, the time since it last
-   * had all that the bucket had.
+   * Maximum age of the writes that are not uploaded yet; 0 if there are none. For a replica, the time since it
+   * was last up to date with the bucket.
    */
   behindMs: number
   /** Bytes of the writes that the bucket lacks, before compression. */
@@ -23,8 +23,8 @@ export interface BucketStatus {
 /** The bucket that keeps a copy of a log. */
 export interface LogBucket {
   /**
-   * Resolves when the bucket has all earlier writes. On a replica, resolves when the replica has all that the
-   * bucket had.
+   * Resolves when the bucket has all earlier writes. On a replica, resolves when it has caught up with the
+   * bucket.
    */
   flush(): Promise<void>
   /** Erases removed events from the bucket now. The log can then no longer be restored to an earlier time. */

@@ -97,8 +97,8 @@ export interface CursorDescription extends CursorPosition {
   topic: string
   consumer: string
   /**
-   * Number of events that are not handled yet. For a consumer with a query, those that do not match
-   * count until it has passed them.
+   * Number of events that are not handled yet. For a consumer with a query, this includes events that do not
+   * match, until it has skipped them.
    */
   lag: number
   /** Whether the cursor keeps trim and retention from removing events that it has not passed. */
@@ -107,12 +107,12 @@ export interface CursorDescription extends CursorPosition {
   acknowledgedAhead: number
   /** Events that were delivered and are not handled yet, as far as the log has noted; missing if none. */
   inFlight?: number
-  /** Those of them that wait for their next delivery; missing if none. */
+  /** How many of the `inFlight` events wait for a retry; missing if none. */
   retrying?: number
   /**
-   * Events that the consumer gave up: its dead letters that did not go back. They do not count as lag.
-   * The log may leave out those before the newest 100,000 events of their topic. One call reads at most
-   * 400 MB of them, and the next one goes on. Missing if none.
+   * Number of the consumer's dead letters that were not replayed or discarded. They do not count as lag. The
+   * count may cover only the newest 100,000 events of the dead-letter topic. One call reads at most 400 MB of
+   * them, and the next call continues the count. Missing if none.
    */
   failed?: number
   /** The place of the newest dead letter. Missing for callers that may not read that topic. */

@@ -15,11 +15,14 @@ export interface ReplayOptions {
 }
 
 export interface ReplayResult {
-  /** Number of dead letters that went back to their consumers in this call. */
+  /** Number of dead letters that this call has replayed. */
   count: number
-  /** Number of events that do not say which consumer gave them up, and stay as they are. */
+  /** Number of events that were not replayed, because they name no consumer. */
   unknown: number
 }
 
-/** 'retry' gives a dead letter back to its consumer. 'discard' only stops it from counting and from going back. */
+/**
+ * 'retry' redelivers a dead letter to its consumer. After 'discard', it no longer counts as failed, and replays
+ * skip it.
+ */
 export type DeadLetterAction = 'retry' | 'discard'

@@ -14,14 +14,14 @@ export type DecisionLog = FoldLog &
   Pick<BasicLogApi, 'append'> &
   Partial<Pick<BasicLogApi, 'appendAll'>>
 
-/** A state, and how far it has come. */
+/** A state, and the position up to which it includes the events. */
 export interface Snapshot<State> {
   state: State
-  /** A short text. Keep it as it is. */
+  /** A short, opaque string. Store it unchanged. */
   position: string
 }
 
-/** Some events, and how they become a state. */
+/** Selects events, and says how to fold them into a state. */
 export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
   /** Default: all events. */
   match?: Match | undefined
@@ -32,17 +32,23 @@ export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
   /** Returns the state after an event. It may change the state that it gets, and return that. */
   evolve(state: State, event: Event): State
   /**
-   * Names the kind of state. The process then keeps it for this log and query, and folds only newer events. The state
-   * must be data without classes, and depend only on the name, the query and the events. Default: none.
+   * A name under which the process caches the state for this log and query. Later calls fold only newer events.
+   * The state must be data without classes, and depend only on the name, the query and the events. Default: none.
    */
   cache?: string | undefined
-  /** An earlier result to go on from. It is ignored if the log may have lost one of its events. Default: none. */
+  /**
+   * An earlier result from which the fold continues. It is ignored if the log may have lost one of its events.
+   * Default: none.
+   */
   snapshot?: Readonly<Snapshot<State>> | undefined
-  /** The most calls of the callback, and the most reads of all events. After them, the call rejects with GOETHE_CONFLICT. Default: 1,000. */
+  /**
+   * Maximum number of calls of the callback, and of full reads. Beyond it, the call rejects with
+   * GOETHE_CONFLICT. Default: 1,000.
+   */
   attemptsMax?: number | undefined
   /** Ends the call with GOETHE_ABORTED, unless the write of its append has begun. */
   signal?: AbortSignalLike | undefined
-  /** Measures `timeoutMs` and the age of kept states. Default: the clock of the machine. */
+  /** Measures `timeoutMs` and the age of cached states. Default: the clock of the machine. */
   clock?: Clock | undefined
 }
 
@@ -59,7 +65,7 @@ export interface DecideOptions<State, Event = LogEvent, Match = EventQuery> exte
   timeoutMs?: number | undefined
   /**
    * Names the command within its topic. A repetition calls no callback, and returns the first receipt with
-   * `repeated: true`. The log stores the key only with events. Default: none.
+   * `repeated: true`. The log stores the key only if the decision appends events. Default: none.
    */
   idempotencyKey?: string | undefined
 }
@@ -78,9 +84,9 @@ export interface DecidedWrite<Event = Payload | NewEvent, Type extends string = 
   readonly others?:
     | readonly { readonly topic: string; readonly events: readonly Event[] }[]
     | undefined
-  /** As the option of `append`. Default: none. */
+  /** See the same option of `append`. Default: none. */
   readonly schedule?: readonly WithUnless<ScheduleEntry<Event>, Type>[] | undefined
-  /** As the option of `append`. Default: none. */
+  /** See the same option of `append`. Default: none. */
   readonly unschedule?: readonly UnscheduleEntry[] | undefined
 }
 
@@ -100,6 +106,6 @@ export interface DecideResult<State, Event = Payload | NewEvent> {
   repeated?: boolean
   /** The receipts for the entries of `others` that have events. Absent if `repeated` is true. */
   otherReceipts?: Receipt[]
-  /** With `cache` or `snapshot`, also `snapshot: undefined`: the position of `state`. */
+  /** The position of `state`. Present if you pass `cache` or `snapshot`, even `snapshot: undefined`. */
   position?: string
 }

@@ -12,7 +12,7 @@ export class EventAttributes {
     this.metadataJson = metadataJson
   }
 
-  /** For the log itself: `tags`, and behind them those that stand for an idempotency key. */
+  /** For internal use: `tags`, followed by the hidden tags of an idempotency key. */
   get storedTags(): readonly string[] {
     return this.tags
   }

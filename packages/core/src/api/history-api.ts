@@ -2,27 +2,31 @@ import type { ReadTopics } from './read-api.js'
 
 export interface HistoryOptions {
   /**
-   * Asks for the point of this event. It stands for the events up to this id, but not for cursors and waiting
-   * events. Default: the point at which the log stands.
+   * Returns the point of the event with this id. That point covers the events up to the id, but no cursors or
+   * waiting events. Default: the log's current point.
    */
   at?: bigint | undefined
-  /** A point of this log or of a copy, about which `includes` then answers. */
+  /** A point of this log or of a copy. The result tells whether the log's history includes it. */
   includes?: string | undefined
   /** Asks for `removals` of these topics. The call is then linearizable, and needs the right to read them. */
   of?: ReadTopics | undefined
 }
 
 export interface HistoryResult {
-  /** A short text that names the log's events, cursors and waiting events. Keep it as it is: only the log can compare points. */
+  /**
+   * A short, opaque string that identifies the state of the log's events, cursors and waiting events. Store it
+   * unchanged: only the log can compare points.
+   */
   point: string
   /**
-   * True if the log has gone through the point of the option `includes`. False if it lacks a change that led
-   * there. Undefined without that option, and if the log cannot tell.
+   * True if the log has all changes up to the point in the option `includes`, and false if it lacks one.
+   * Undefined without that option, and if the log cannot tell.
    */
   includes: boolean | undefined
   /**
-   * With the option `of`: while this text stays the same, no event of the topics was trimmed, redacted or deleted.
-   * It may also change without that. Absent if the log cannot tell, as a server of an earlier release.
+   * With the option `of`: a string that changes whenever an event of these topics is trimmed, redacted or
+   * deleted. It may also change for other reasons. Absent if the log cannot tell, for example on a server of an
+   * earlier release.
    */
   removals?: string | undefined
 }

@@ -1,10 +1,10 @@
 /** Where a dead letter comes from. The log stores it in the metadata of the event, as `deadLetter`. */
 export interface DeadLetterOrigin {
-  /** The topic, the id in decimal digits, and the sequence of the event that was given up. */
+  /** The topic, the id in decimal digits, and the sequence of the event that failed. */
   readonly topic: string
   readonly id: string
   readonly sequence: number
-  /** The consumer that gave it up, after this many attempts. */
+  /** The consumer that failed on the event. */
   readonly consumer: string
   readonly attempts: number
   /**
@@ -22,7 +22,7 @@ export interface DeadLetterOrigin {
 export interface Occurrence {
   /** The key of the schedule. */
   readonly key: string
-  /** The time that the event stands for. */
+  /** The time for which this occurrence was scheduled. */
   readonly at: string
   /** After a pause, the event stands for all occurrences from `at` to this one. Otherwise it equals `at`. */
   readonly lastAt: string

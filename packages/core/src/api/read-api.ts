@@ -95,7 +95,7 @@ export interface ReadOptions extends ConsistencyOptions {
   to?: bigint | Date | undefined
   /** Newest first. Default: false, or true with `from: { before: id }`. */
   reverse?: boolean | undefined
-  /** Maximum number of events, of those that match. Default: no limit. */
+  /** Maximum number of matching events. Default: no limit. */
   limit?: number | undefined
   /** At the end, wait for new events. Not with `reverse`. Default: false. */
   follow?: boolean | undefined
@@ -115,8 +115,9 @@ export interface EventReader<Event = LogEvent> extends AsyncIterable<Event> {
   /** All events in one array; not for `follow`. */
   toArray(): Promise<Event[]>
   /**
-   * On the reader of a client: false if one short answer had all events of `toArray`. Otherwise a trim or a deletion may
-   * have overtaken the read. `decide` checks that, also for a reader of your own that does not say false here.
+   * False if a client got all events of `toArray` in one short response. Otherwise, a concurrent trim or
+   * deletion may have left a gap in them. `decide` checks for such gaps unless this is false, also on your own
+   * readers.
    */
   readonly mayBeTorn?: boolean
   /** Ends the running iterations without an error, also while they wait for new events. */

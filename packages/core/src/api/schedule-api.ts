@@ -9,7 +9,7 @@ export interface ScheduledOptions extends ConsistencyOptions {
   limit?: number | undefined
 }
 
-/** When a waiting event comes again: by `cron` in `timeZone`, or by `everyMs`. */
+/** How a scheduled event repeats: by `cron` in `timeZone`, or by `everyMs`. */
 export interface Recurrence {
   readonly cron?: string | undefined
   readonly timeZone?: string | undefined

@@ -4,8 +4,8 @@ export interface TopicsOptions {
   /** Only names that start with this. Default: all. */
   prefix?: string | undefined
   /**
-   * Only topics from which trim or retention has removed an event after this id. A reader that has come
-   * so far has missed it. Default: all.
+   * Only topics from which trim or retention has removed an event after this id. A reader at this id has missed
+   * that event. Default: all.
    */
   trimmedAfter?: bigint | undefined
   /**
@@ -89,6 +89,9 @@ export interface TrimResult {
   count: number
   /** The last sequence that was removed from the topic; 0 if none was. */
   throughSequence: number
-  /** The consumer that kept events from being removed, by `hold` or as dead letters that went back. */
+  /**
+   * The consumer that kept events from being removed, because it has `hold` or has yet to handle replayed dead
+   * letters.
+   */
   heldBy: string | undefined
 }

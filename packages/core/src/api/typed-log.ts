@@ -39,7 +39,7 @@ export type StoredEventOf<Log, Type extends EventTypeOf<Log> = EventTypeOf<Log>>
   Type
 >
 
-/** Those of the events that a query may find. A query with a type that is not `Known` narrows nothing. */
+/** The events that can match a query. A query with a type that is not `Known` narrows nothing. */
 export type Matching<Event, Match, Known = string> = OfType<
   Event,
   IfKnown<MatchedTypes<ItemOf<Match>>, Known>

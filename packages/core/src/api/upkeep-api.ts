@@ -38,7 +38,7 @@ export type VerifyStep =
 export interface RedactOptions {
   /** The events to redact, by types and tags. */
   match: EventQuery
-  /** Why, for readers of the events: at most 1,000 characters. */
+  /** The reason, which readers of the events see: at most 1,000 characters. */
   reason: string
   /**
    * Names of the tags that stay: 'course' keeps 'course' and 'course:1'. Default: none, so that queries
@@ -86,13 +86,13 @@ export interface ExportOptions {
    */
   after?: bigint | undefined
   /**
-   * The `point` of the export before, in place of `after`. The export then rejects with GOETHE_DIVERGED if the
-   * log has not gone through that point, because it was restored, repaired or copied. Default: none.
+   * The `point` of the previous export, in place of `after`. The export then rejects with GOETHE_DIVERGED if the
+   * log's history lacks that point, because it was restored, repaired or copied. Default: none.
    */
   since?: string | undefined
   /**
-   * Makes the export go on after damage, and gets a GOETHE_CORRUPT for each part that it leaves out. Marks
-   * of lost events replace damaged ones. Default: the export rejects with the first such error.
+   * Called with a GOETHE_CORRUPT for each damaged part, which the export then skips. Marks of lost events
+   * replace damaged ones. Default: the export rejects with the first such error.
    */
   onDamage?: ((error: GoetheError) => void) | undefined
   /** Called after each commit. Default: none. */

@@ -27,7 +27,7 @@ export class WaitingEvent {
   readonly payload: Uint8Array
   /** A server leaves it out for a caller that may not read its topics. */
   readonly unless: ConflictingEvents | undefined
-  /** Undefined if the event comes once. */
+  /** Undefined if the event does not repeat. */
   readonly recurrence: Recurrence | undefined
   readonly #event: LogEvent
 

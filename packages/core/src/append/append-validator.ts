@@ -176,7 +176,7 @@ export function checkAppendAll(
   checkOptions(options, callOptionNames)
   const isKeyed = hasKey(options)
   if (!Array.isArray(entries) || entries.length === 0) {
-    throw new ArgumentError(`appendAll() takes an array with at least one { topic, payloads }`)
+    throw new ArgumentError('appendAll() needs an array with at least one { topic, payloads }')
   }
   const parts = (entries as AppendEntry[]).map((entry) => {
     checkOptions(entry, appendEntryFields)

@@ -102,8 +102,8 @@ function checkFields(event: unknown): asserts event is NewEvent {
   const unknown = names.find((name) => !newEventFields.includes(name))
   if (unknown !== undefined) {
     throw new ArgumentError(
-      `An event has the fields ${newEventFields.join(', ')}, not '${unknown.slice(0, 60)}'; to append an ` +
-        'object as JSON, write { data: object }',
+      `An event can have only the fields ${newEventFields.join(', ')}, not '${unknown.slice(0, 60)}'; to ` +
+        'append an object as JSON, write { data: object }',
     )
   }
 }
@@ -165,7 +165,7 @@ function checkMetadata(metadata: unknown, tags: readonly string[], keepRecords: 
     )
   }
   let json = jsonOf('metadata', metadata)
-  if (!json.startsWith('{')) throw new ArgumentError("'metadata' does not become a JSON object")
+  if (!json.startsWith('{')) throw new ArgumentError("'metadata' must serialize to a JSON object")
   if (json.length > 2 * metadataDepthMax && depthOf(json) > metadataDepthMax) {
     throw new ArgumentError(
       `The metadata of an event can be nested at most ${metadataDepthMax} levels deep`,
@@ -199,11 +199,13 @@ function jsonOf(name: string, value: unknown): string {
   try {
     json = JSON.stringify(value)
   } catch (cause) {
-    throw new ArgumentError(`'${name}' cannot become JSON: ${(cause as Error).message}`, { cause })
+    throw new ArgumentError(`'${name}' cannot be serialized as JSON: ${(cause as Error).message}`, {
+      cause,
+    })
   }
   // JSON.stringify writes lone surrogates as escapes, so the text is well-formed.
   if (json !== undefined) return json
-  throw new ArgumentError(`'${name}' cannot become JSON; got ${describeValue(value)}`)
+  throw new ArgumentError(`'${name}' cannot be serialized as JSON; got ${describeValue(value)}`)
 }
 
 /** Throws ArgumentError if UTF-8 cannot encode the text. */

@@ -22,11 +22,13 @@ export function checkRedact(topics: TopicSelector, options: RedactOptions): Chec
   const { match, reason, keepTags = [], dryRun } = options ?? {}
   const query = checkQuery(match)
   if (query === undefined) {
-    throw new ArgumentError("'match' selects the events to redact; it cannot select all events")
+    throw new ArgumentError(
+      "'match' must name the types or tags to redact; it cannot select all events",
+    )
   }
   if (typeof reason !== 'string' || reason === '' || reason.length > redactReasonMax) {
     throw new ArgumentError(
-      `'reason' must be a text of 1 to ${redactReasonMax} characters; got ${describeValue(reason)}`,
+      `'reason' must be a string of 1 to ${redactReasonMax} characters; got ${describeValue(reason)}`,
     )
   }
   return { query, reason, keepTags: checkNames(keepTags), dryRun: checkBoolean('dryRun', dryRun) }

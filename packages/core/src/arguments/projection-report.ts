@@ -68,7 +68,7 @@ type ReportedError = NonNullable<ProjectionReport['error']>
 function checkError(selector: CheckedTopics, error: ReportedError): ReportedError {
   checkOptions(error, ['message', 'attempts', 'event'])
   if (typeof error?.message !== 'string') {
-    throw new ArgumentError(`'message' must be a text; got ${describeValue(error?.message)}`)
+    throw new ArgumentError(`'message' must be a string; got ${describeValue(error?.message)}`)
   }
   return {
     message: error.message.slice(0, errorTextMax),

@@ -32,6 +32,6 @@ async function checkEarlyLog(store: Store, id: bigint, unit: string): Promise<vo
     if (record instanceof Error || record.createdId < plainIdMin) return
   }
   throw new ArgumentError(
-    `A bigint is an id in UNIX nanoseconds, but ${id} looks like ${unit}; a time is a Date`,
+    `A bigint must be an id in UNIX nanoseconds, but ${id} looks like ${unit}; pass a time as a Date`,
   )
 }

@@ -137,7 +137,7 @@ export function checkTopics(options: TopicsOptions): {
     throw new ArgumentError(`'${name}' must be the id of an event; got ${describeValue(id)}`)
   }
   if (trimmedAfter !== undefined && deletedAfter !== undefined) {
-    throw new ArgumentError("Set either 'trimmedAfter' or 'deletedAfter'")
+    throw new ArgumentError("Set either 'trimmedAfter' or 'deletedAfter', not both")
   }
   return { prefix, after, trimmedAfter, deletedAfter, limit: checkPageLimit(options.limit) }
 }

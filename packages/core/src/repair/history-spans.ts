@@ -52,8 +52,9 @@ export async function copySpans(
   if (recoveredId === undefined) return
   report.changes.push({
     message:
-      `The log has events again that it had lost without notice, from id ${recoveredId} on. So it has a new ` +
-      'history: make a full backup in a new directory, and build standbys and projections anew',
+      `The repair has recovered events that the log had lost unnoticed, from id ${recoveredId} on. So the ` +
+      'log has a new history: make a full backup in a new directory, and build standbys and projections ' +
+      'anew',
   })
 }
 

@@ -56,7 +56,9 @@ export async function writeMeta(rebuild: Rebuild, format: number | undefined): P
   await target.put(meta.key('log'), new RecordWriter().text(logId ?? randomLogId()).seal())
   const intervalMs = (await entry(rebuild, 'index'))?.number()
   if (intervalMs === undefined) {
-    report.changes.push({ message: 'The interval of the time index is lost, so it is an hour' })
+    report.changes.push({
+      message: 'The interval of the time index is lost, so it is reset to one hour',
+    })
   }
   return { intervalMs: intervalMs ?? 3_600_000, complete: true }
 }

@@ -4,9 +4,9 @@ export interface RepairReport {
   events: number
   /** The events that are known to be lost. */
   lost: LostEvents[]
-  /** Damage whose content cannot be known. It may have cost more than `lost` says. */
+  /** Damaged data whose content is unknown. More may be lost than `lost` lists. */
   unknown: RepairNote[]
-  /** The damaged and missing files, whether they have cost anything or not. */
+  /** The damaged and missing files, whether or not data was lost with them. */
   damage: RepairNote[]
   /** What else is different in the new log. */
   changes: RepairNote[]

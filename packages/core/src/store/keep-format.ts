@@ -2,7 +2,7 @@ import { describeValue } from '../arguments/names.js'
 import { ArgumentError, GoetheError } from '../errors.js'
 import { type LogFeature, featureFacts, logFeatures } from '../format/features.js'
 
-/** Returns why the log must not get this feature yet, if it must not. */
+/** Returns an error if the log must not get this feature yet. */
 export type KeepFormat = {
   // As a method, the type also accepts functions that were written for fewer features.
   ask(feature: LogFeature): GoetheError | undefined

@@ -67,7 +67,7 @@ export async function blocksOfPack(
 export async function contentOfPack(store: Store, value: Uint8Array): Promise<Uint8Array | Error> {
   const compressed = decoded(() => new RecordReader(value).raw(value.length - checksumBytes))
   if (compressed instanceof Error) return compressed
-  return (await store.root.uncompress?.(compressed)) ?? new RecordError('it does not uncompress')
+  return (await store.root.uncompress?.(compressed)) ?? new RecordError('it cannot be decompressed')
 }
 
 /** A damaged entry only makes the log look at its blocks again. */

@@ -8,20 +8,23 @@ export interface SegmentLevelOptions {
   /** When a file of large values has this size, the next one begins. Default: 64 MiB. */
   segmentBytes?: number | undefined
   /**
-   * What the keys of values that are written once begin with. Only these values go to segments, and a put
-   * in place of one needs the option `replaces`. By default any large value goes to a segment, and the
-   * database looks up each key that is written, to know which space is free.
+   * Key prefixes of the values that are written once. Only these values go to segments, and a put in place of
+   * one needs the option `replaces`. By default any large value goes to a segment, and the database looks up
+   * each key that is written, to know which space is free.
    */
   writtenOnce?: readonly string[] | undefined
-  /** Free disk space that the program needs. Near it, the database frees all that it can. Default: 0. */
+  /**
+   * Free disk space that the program needs. When the free space nears this size, the database frees as much as
+   * it can. Default: 0.
+   */
   reserveBytes?: number | undefined
-  /** The opening checks so many bytes of LevelDB's tables, and the rest in the background. Default: 256 MiB. */
+  /** The opening checks this many bytes of LevelDB's tables, and the rest in the background. Default: 256 MiB. */
   checkedTableBytes?: number | undefined
-  /** What the keys of a journal begin with, whose entries share their bytes with later values. */
+  /** Key prefix of a journal whose entries share their bytes with later values. */
   journalPrefix?: string | undefined
-  /** What the keys of the log's blocks begin with. The database indexes them. Default: those of a log at the root. */
+  /** Key prefix of the log's blocks. The database indexes them. Default: those of a log at the root. */
   eventsPrefix?: string | undefined
-  /** True if the caller keeps the directory to this process, so that the database need not. */
+  /** True if the caller has locked the directory, so that the database need not. */
   isLocked?: boolean | undefined
   /** True if the caller copies the store to a bucket, and so moves its hold. Only `@goethe/bucket` sets this. */
   ownsHold?: boolean | undefined

@@ -13,7 +13,7 @@ export function absolutePath(directory: string): string {
   // The system follows a link before it goes up with `..`, but `join` and `resolve` remove `..` first.
   if (!directory.includes('..') || path === bySystem(normalize(directory))) return path
   throw invalid(
-    `The path ${directory} has \`..\` behind a link, so it can mean two directories: write ${path} instead`,
+    `The path ${directory} has \`..\` after a symbolic link, so it can mean two directories: write ${path} instead`,
   )
 }
 
@@ -39,8 +39,8 @@ function bySystem(directory: string): string {
   if (identityOf(directory) !== identity) return bySystem(directory)
   throw invalid(
     refusal === undefined
-      ? `The path ${directory} can mean two directories, because a mount covers the working directory or that was ` +
-          'removed: use an absolute path'
+      ? `The path ${directory} can mean two directories, because a mount covers the working directory or ` +
+          'that directory was removed: use an absolute path'
       : `This user may not enter a folder above ${directory}: ${refusal.message}`,
   )
 }

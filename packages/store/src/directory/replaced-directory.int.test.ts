@@ -349,11 +349,11 @@ it.runIf(process.platform !== 'win32')('a path with `..` behind a link is refuse
   fs.mkdirSync(join(data, 'release'), { recursive: true })
   fs.mkdirSync(join(data, 'other'))
   fs.symlinkSync(join(data, 'release'), link)
-  await expect(openLog(`${link}/../other`)).rejects.toThrow('behind a link')
+  await expect(openLog(`${link}/../other`)).rejects.toThrow('after a symbolic link')
   await expect(repairLog(`${link}/../other`, { to: `${data}-new` })).rejects.toThrow(
-    'behind a link',
+    'after a symbolic link',
   )
-  expect(() => new PinnedDirectory(`${link}/../other`)).toThrow('behind a link')
+  expect(() => new PinnedDirectory(`${link}/../other`)).toThrow('after a symbolic link')
   expect(await textsIn(`${data}/../other`)).toEqual(['Werther'])
 })
 

@@ -94,7 +94,7 @@ export function checkExport(options: ExportOptions): bigint {
   checkSignal(options.signal)
   if (options.since !== undefined) {
     if (options.after === undefined) return checkPoint('since', options.since).lastId
-    throw new ArgumentError("Pass either 'after' or 'since'")
+    throw new ArgumentError("Pass either 'after' or 'since', not both")
   }
   const { after = 0n } = options
   if (typeof after === 'bigint' && after >= 0n) return after
@@ -116,8 +116,8 @@ async function checkContinues(
   if (isOwnDamage && (await history.includes(withoutLoss(point))) !== false) return
   throw new GoetheError(
     'GOETHE_DIVERGED',
-    `The log lacks changes that the export before has (point ${since}): it was restored to an earlier state, ` +
-      'repaired with losses, or is an independent copy. Make a full export',
+    `The log lacks changes that the previous export has (point ${since}): it was restored to an earlier ` +
+      'state, repaired with losses, or is an independent copy. Make a full export',
   )
 }
 
@@ -147,7 +147,7 @@ export function outputOf(sink: ByteSink): Output {
     }
   }
   throw new ArgumentError(
-    `An export must be written to a WritableStream or by a function; got ${describeValue(sink)}`,
+    `The sink of an export must be a WritableStream or a function; got ${describeValue(sink)}`,
   )
 }
 

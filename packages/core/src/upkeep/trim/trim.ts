@@ -139,8 +139,8 @@ async function trimUnlessReplayed(
     if (consumer !== undefined) {
       throw new GoetheError(
         'GOETHE_CONFLICT',
-        `Topic '${topic}' is not deleted, because consumer '${consumer}' has yet to handle dead letters ` +
-          'that went back to it; run the consumer, or delete its cursor',
+        `Topic '${topic}' is not deleted, because consumer '${consumer}' has yet to handle its replayed dead ` +
+          'letters; run the consumer, or delete its cursor',
         { details: { topic, consumer } },
       )
     }
