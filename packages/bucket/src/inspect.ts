@@ -76,7 +76,7 @@ export function describeBucket(
 }
 
 export interface CheckOptions extends Pick<RestoreOptions, 'onProgress' | 'signal' | 'clock'> {
-  /** Where the check creates its temporary directory. Default: the system's place for those. */
+  /** Where the check creates its temporary directory. Default: the system's temporary directory. */
   within?: string | undefined
 }
 

@@ -94,8 +94,8 @@ export async function openBucketLog(
 async function withAdvice(cause: GoetheError, directory: string): Promise<GoetheError> {
   if (!(await takesWritesOffline(directory).catch(() => false))) return cause
   const advice =
-    'If no other writer has used the bucket, you can open the directory without the option `bucket`; ' +
-    'its writes follow at the next opening with it'
+    'If no other writer has used the bucket, you can open the directory without the option `bucket`; the ' +
+    'log uploads its writes when you next open it with the bucket'
   return new GoetheError(cause.code, `${cause.message}. ${advice}`, { cause })
 }
 
@@ -116,7 +116,7 @@ async function caughtUp(
   const logId = isIncomplete ? undefined : await held.logId()
   if (first === undefined) {
     if (note?.url === bucket.url && (note.reached || isIncomplete))
-      throw bucket.damage(names.link(1), 'is missing, and so is all that the log has shipped')
+      throw bucket.damage(names.link(1), 'is missing, and so is all that the log has uploaded')
     if (isIncomplete || (mustExist && logId === undefined))
       throw unusable(bucket.url, 'it has no log')
     // A mistyped address must not cost the directory its place in the right bucket.

@@ -6,7 +6,7 @@ import { type BucketAddress, addressOptions, objectsAt } from './objects/objects
 
 /** Where the bucket of a log is, and how the log uses it. */
 export interface BucketOptions extends BucketAddress {
-  /** Time between two uploads, or two looks of a replica; in milliseconds or as text. Default: '1s'. */
+  /** Time between two uploads, or two polls of a replica; in milliseconds or as text. Default: '1s'. */
   interval?: number | string | undefined
   /** How far back restores reach. Default: '7d'. */
   history?: number | string | undefined

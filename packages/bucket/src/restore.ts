@@ -12,8 +12,8 @@ export interface RestoreOptions extends BucketCallOptions {
   /** Restores the log as it was at this time; see `mayLackFrom`. Default: the latest state. */
   at?: Date | undefined
   /**
-   * Whether the directory forgets the bucket, so that it needs a new prefix. Otherwise `openLog` can continue
-   * the bucket from it. Default: false, but always true with `at`.
+   * Detaches the directory from the bucket, so that it needs a new prefix. Otherwise `openLog` can continue the
+   * bucket from it. Default: false, but always true with `at`.
    */
   independent?: boolean | undefined
   onProgress?: ((progress: RestoreProgress) => void) | undefined
@@ -21,7 +21,7 @@ export interface RestoreOptions extends BucketCallOptions {
 
 export interface RestoreResult {
   logId: string
-  /** The time of the last link that was restored. */
+  /** The time of the last upload that was restored. */
   time: Date
   /** True if the log had later writes, which the bucket lacks because their checkpoint is unfinished. */
   endsAtGap: boolean

@@ -171,7 +171,7 @@ export class AppliedStore {
     } finally {
       await writing.catch(() => {})
     }
-    throw new GoetheError('GOETHE_CORRUPT', 'A snapshot has ended before it was whole')
+    throw new GoetheError('GOETHE_CORRUPT', 'A snapshot has ended before it was complete')
   }
 
   /** Writes the notes last, so that they never precede the data that they describe. */

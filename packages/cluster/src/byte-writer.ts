@@ -28,14 +28,17 @@ export class ByteWriter {
 
   /** Writes a whole number up to 2^53 - 1 in 8 bytes. */
   number(value: number): void {
-    assert(Number.isSafeInteger(value) && value >= 0, `${value} is a whole number`)
+    assert(Number.isSafeInteger(value) && value >= 0, `${value} must be a whole number`)
     const at = this.#take(8)
     putNumber(this.#view, at, value)
   }
 
   text(value: string): void {
     const length = Buffer.byteLength(value)
-    assert(length <= textBytesMax, `'${value.slice(0, 50)}' has at most ${textBytesMax} bytes`)
+    assert(
+      length <= textBytesMax,
+      `'${value.slice(0, 50)}' must have at most ${textBytesMax} bytes`,
+    )
     const at = this.#take(2 + length)
     this.#view.setUint16(at, length, true)
     this.#bytes.write(value, at + 2)

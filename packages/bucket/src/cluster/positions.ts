@@ -66,7 +66,7 @@ export function continuedPosition(
   throw diverged(
     url,
     "it may have writes that the cluster lacks. They may come from a copy of the cluster's disks, or the " +
-      'cluster has lost them by older disks or in goethe cluster recover',
+      'cluster has lost them through outdated disks or goethe cluster recover',
   )
 }
 
@@ -94,7 +94,8 @@ function fitsJournal(
 function diverged(url: string, why: string): GoetheError {
   return new GoetheError(
     'GOETHE_DIVERGED',
-    `The cluster does not continue the bucket ${url}: ${why}. The cluster ships nothing, and the bucket is ` +
-      "unchanged. To keep the cluster's log, use a new prefix. To keep the bucket's, start all members with empty disks",
+    `The cluster does not continue the bucket ${url}: ${why}. The cluster uploads nothing, and the ` +
+      "bucket is unchanged. To keep the cluster's log, use a new prefix. To keep the bucket's, start all " +
+      'members with empty disks',
   )
 }

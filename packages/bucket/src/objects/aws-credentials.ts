@@ -70,14 +70,14 @@ function sourceOf(profile: AwsProfile, search: AwsSearch): Source {
     if (profile.needsInstanceRole) checkInstanceRole(search, `the profile '${profile.name}' needs`)
     return {
       name: `the profile '${profile.name}'`,
-      advice: '`aws sts get-caller-identity` tells more',
+      advice: 'run `aws sts get-caller-identity` for details',
       ask: () => askProfile(profile.name, region, clients),
     }
   }
   if (env['AWS_WEB_IDENTITY_TOKEN_FILE']) {
     return {
       name: 'the web identity',
-      advice: 'check AWS_WEB_IDENTITY_TOKEN_FILE, AWS_ROLE_ARN and whom the role trusts',
+      advice: "check AWS_WEB_IDENTITY_TOKEN_FILE, AWS_ROLE_ARN and the role's trust policy",
       ask: () => fromTokenFile(clients)(),
     }
   }
@@ -98,7 +98,8 @@ function sourceOf(profile: AwsProfile, search: AwsSearch): Source {
   checkInstanceRole(search, 'it needs')
   return {
     name: 'the metadata service',
-    advice: 'check that the instance has a role, and that its hop limit lets containers ask',
+    advice:
+      'check that the instance has a role, and that its hop limit allows requests from containers',
     mayPass: true,
     ask: () => fromInstanceMetadata({ maxRetries: 0 })(),
   }

@@ -195,7 +195,8 @@ export class Bucket {
   async #createOnce(name: string, bytes: Uint8Array): Promise<boolean> {
     if (await this.#objects.create(name, bytes)) return true
     const found = await this.#objects.get(name)
-    if (found === undefined) throw unavailable(this.url, `${name} came and went`)
+    if (found === undefined)
+      throw unavailable(this.url, `${name} existed, but was gone when it was read`)
     return found.equals(bytes)
   }
 

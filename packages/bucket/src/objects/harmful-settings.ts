@@ -31,7 +31,7 @@ export const harmfulSettings: readonly HarmfulSetting[] = [
   {
     query: 'lifecycle',
     name: 'an archive rule',
-    harm: 'which makes objects unreadable that a restore needs',
+    harm: 'which keeps a restore from reading its objects',
     isHarmful: (xml, prefix) => rulesFor(xml, prefix).some(archives),
   },
 ]

@@ -8,7 +8,7 @@ import { type BucketCredentials, NoCredentials } from './s3-credentials.js'
 import { S3Objects, type S3Place } from './s3-objects.js'
 import { type S3Server, type ServerChoice, serverOf } from './s3-server.js'
 
-/** Where a bucket is, and how to get in. */
+/** The address and the credentials of a bucket. */
 export interface BucketAddress {
   /** `s3://BUCKET/PREFIX` or `file:///DIRECTORY`. Each log needs a prefix of its own. */
   url: string
@@ -52,7 +52,7 @@ export function objectsAt(address: BucketAddress): ObjectStore {
   if (name === undefined || /\/\.\.?(\/|$)/.test(path)) {
     throw new ArgumentError(
       "A bucket must be 's3://BUCKET/PREFIX' or 'file:///DIRECTORY'. A prefix may have letters, digits and " +
-        'the signs / . _ - = +, and no credentials',
+        'the characters / . _ - = +, and no credentials',
     )
   }
   const choice = {

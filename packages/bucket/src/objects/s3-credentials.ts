@@ -7,7 +7,7 @@ export interface BucketCredentials {
   readonly accessKeyId: string
   readonly secretAccessKey: string
   readonly sessionToken?: string | undefined
-  /** When they stop working. The log asks for new ones a minute earlier, and at least every five minutes. */
+  /** When the credentials expire. The log asks for new ones a minute earlier, and at least every five minutes. */
   readonly expiration?: Date | undefined
 }
 

@@ -48,7 +48,7 @@ const rules: readonly Rule[] = [
   {
     kind: 'passing',
     codes: ['XAmzContentSHA256Mismatch', 'BadDigest', 'IncompleteBody'],
-    advice: 'something on the way damages uploads',
+    advice: 'uploads are damaged in transit; check the network and proxies',
   },
   {
     // Amazon redirects to a new bucket until the DNS knows it.

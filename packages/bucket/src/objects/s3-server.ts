@@ -27,8 +27,8 @@ export function serverOf(
   if (virtualHost || (endpoint === undefined && /^[a-z\d-]+$/.test(bucket))) {
     if (!/^[a-z\d-]+(\.[a-z\d-]+)*$/.test(bucket) || isIP(base.hostname.replaceAll(/[[\]]/g, ''))) {
       throw new ArgumentError(
-        "With 'virtualHost', the bucket becomes part of a host name. So its name has only small " +
-          'letters, digits, - and ., and the endpoint is no IP address',
+        "With 'virtualHost', the bucket becomes part of a host name. So its name must have only lowercase " +
+          'letters, digits, hyphens and dots, and the endpoint must not be an IP address',
       )
     }
     return {

@@ -40,7 +40,7 @@ export interface Target {
   replace(parts: AsyncIterable<readonly Operation[]>, reached: Reached | undefined): Promise<void>
 }
 
-/** Bytes as the bucket stores them. `totalBytes` grows while the restore finds more links. */
+/** Bytes as the bucket stores them. `totalBytes` grows while the restore finds more objects. */
 export interface RestoreProgress {
   readonly bytes: number
   readonly totalBytes: number

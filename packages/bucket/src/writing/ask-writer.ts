@@ -61,7 +61,7 @@ export async function askWriter(
     if (isSilent) return number === before.number
     if (!isOpen) standing = await knock(found)
   }
-  throw locked(bucket, 'it has not shipped its last writes yet; try again')
+  throw locked(bucket, 'it has not uploaded its last writes yet; try again')
 }
 
 /**

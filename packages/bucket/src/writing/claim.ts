@@ -67,7 +67,7 @@ export async function claim(
     }
     await reader.catchUp()
   }
-  throw locked(bucket, 'it does not give way')
+  throw locked(bucket, 'it does not release the bucket')
 }
 
 /** The note keeps the claim from collection. */

@@ -362,7 +362,7 @@ export class Shipper<Position> implements LogBucket {
   #lateError(cause?: unknown): GoetheError {
     const advice = this.#chain.acknowledges
       ? ''
-      : '. They are in the directory, and follow when the log opens again'
+      : '. They are in the directory, and are uploaded when the log opens again'
     const message = `The bucket ${this.#settings.bucket.url} did not get the last writes in time${advice}`
     return new GoetheError('GOETHE_UNAVAILABLE', message, { cause })
   }

@@ -200,7 +200,7 @@ describe.skipIf(!hasEtcd)('an etcd with users', () => {
     const nobody = new EtcdCoordinator({ endpoints })
     await expect(nobody.read()).rejects.toMatchObject({
       code: 'GOETHE_UNAUTHENTICATED',
-      message: expect.stringContaining('it wants a user and a password') as string,
+      message: expect.stringContaining('it requires a user and a password') as string,
     })
 
     // The server keeps simple tokens only in memory, so a restart makes them invalid.

@@ -197,7 +197,9 @@ describe('the Lease', () => {
     const said = await readOf((lease) => {
       lease.spec.leaseTransitions = 2 ** 31 - 1
     })
-    expect(said).toMatch(/^GOETHE_CORRUPT: .* it says that there were 2147483647 leaders/)
+    expect(said).toMatch(
+      /^GOETHE_CORRUPT: .* it has reached the maximum of 2147483647 leader changes/,
+    )
   })
 
   it('says which permission is missing', async () => {

@@ -153,7 +153,7 @@ function storesOf(lines: string): MemberStore[] {
 function endProblem(lease: Lease, record: ClusterRecord): string | undefined {
   const transitions = lease.spec?.leaseTransitions ?? 0
   if (isOurs(lease, record) || transitions < epochMax) return undefined
-  return `says that there were ${transitions} leaders, the most there can be`
+  return `has reached the maximum of ${transitions} leader changes`
 }
 
 /** Returns true if the fields of the Lease match its annotations, so that a member wrote both. */

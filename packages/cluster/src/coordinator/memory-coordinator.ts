@@ -8,7 +8,7 @@ import type { ClusterRecord } from '../record.js'
 import type { ChangeOutcome, Coordinator, VersionedRecord } from './coordinator.js'
 import { checkRecord } from './record-bounds.js'
 
-/** The fault that calls meet. */
+/** The fault to simulate in calls. */
 type MemoryFault =
   | 'none'
   /** No call arrives, and the callers know it. */

@@ -53,7 +53,7 @@ export class PeerCoordinator implements Coordinator {
     checkRecord(record)
     const cause = new GoetheError(
       'GOETHE_NOT_LEADER',
-      `Only the configured leader, ${this.#options.member}, changes the record of the cluster`,
+      `Only the configured leader, ${this.#options.member}, may change the record of the cluster`,
     )
     return Promise.resolve({ outcome: 'failed', cause })
   }

@@ -79,7 +79,7 @@ function advice(code: number, details: string): string {
   if (code === grpcStatus.PERMISSION_DENIED) {
     return '; grant the user a role with the permission readwrite on the key'
   }
-  if (/user name is empty/.test(details)) return '; it wants a user and a password'
+  if (/user name is empty/.test(details)) return '; it requires a user and a password'
   if (/authentication failed/.test(details)) return '; correct the user or the password'
   if (noSpace.test(details)) return '; compact, defragment and disarm the alarm'
   return ''

@@ -63,7 +63,8 @@ export class MembershipView {
   /** Returns a sentence for people about each member with a problem. */
   concerns(): string[] {
     return this.members.flatMap(({ member, suspected, silentMs, report: { health, reason } }) => {
-      if (suspected) return [`${member} was not heard of for ${Math.round(silentMs / 100) / 10} s`]
+      if (suspected)
+        return [`${member} was not heard from for ${Math.round(silentMs / 100) / 10} s`]
       if (health === 'serving') return []
       return [`${member} is ${health}${reason === undefined ? '' : `: ${reason}`}`]
     })

@@ -48,7 +48,7 @@ export class MemberBucket {
     // The details name the bucket, so only the server's log has them.
     if (error !== undefined)
       return `The cluster cannot restore its log from the bucket (${error.code})`
-    return `The cluster restores its log from the bucket${this.#progress === undefined ? '' : `: ${this.#progress}`}`
+    return `The cluster is restoring its log from the bucket${this.#progress === undefined ? '' : `: ${this.#progress}`}`
   }
 
   /** Calls `onReady` when the log may open. */
@@ -66,7 +66,7 @@ export class MemberBucket {
         if (isTold) return
         isTold = true
         this.#clock.setTimer(() => (isTold = false), progressMs, 'background')
-        this.#logger.info(progress, 'The cluster restores its log from the bucket')
+        this.#logger.info(progress, 'The cluster is restoring its log from the bucket')
       },
       onError: (error) =>
         this.#logger.warn(
@@ -95,7 +95,7 @@ export class MemberBucket {
       const warn = (error: unknown): void =>
         this.#logger.warn(
           { error },
-          'The bucket lacks the last writes; the next leader will ship them',
+          'The bucket lacks the last writes; the next leader will upload them',
         )
       void turn.shipOwn().catch(warn).then(cancel).then(resolve)
     })

@@ -44,7 +44,7 @@ export interface MemberLogOptions {
   }
   readonly logger: MemberLogger
   readonly clock: Clock
-  /** How often a failed log looks whether the cluster accepts writes again. */
+  /** How often a failed log checks whether the cluster accepts writes again. */
   readonly retryDelayMs: number
   /** False if a follower refuses linearizable reads. Default: it asks the leader to confirm them. */
   readonly followersConfirm?: boolean
@@ -192,7 +192,7 @@ export class MemberLog {
     await this.#reopenMember(handOverMsMax)
   }
 
-  /** Gives the bucket a moment for the writes so far, if this member leads. It never rejects. */
+  /** Waits briefly for the upload of all earlier writes, if this member leads. It never rejects. */
   async flushBucket(): Promise<void> {
     await this.#bucket?.flush()
   }

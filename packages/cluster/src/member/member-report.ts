@@ -66,7 +66,7 @@ function healthOf(
   const reason = reasons.filter((one) => one !== undefined).join('; ')
   if (reason !== '') return { health: 'unhealthy', reason }
   if (inSync.some((store) => store.storeId === storeId)) {
-    if (!caughtUp) return { health: 'catching-up', reason: 'it applies what it has' }
+    if (!caughtUp) return { health: 'catching-up', reason: 'it is applying its journal' }
     return { health: 'serving', ...(notWritable !== undefined && { reason: notWritable }) }
   }
   const why = role === 'candidate' ? 'it knows no leader' : 'it is not in sync yet'

@@ -76,5 +76,5 @@ function objectOf(bytes: Uint8Array): Record<string, unknown> {
   } catch {
     // The error is thrown below.
   }
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is not a request that members make')
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'Another member has sent an unknown request')
 }

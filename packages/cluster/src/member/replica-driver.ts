@@ -327,7 +327,12 @@ export class ReplicaDriver implements Replication {
 
   #halt(reason: string, reopen: boolean): void {
     this.#work.add(
-      this.end(new GoetheError('GOETHE_UNAVAILABLE', `This member takes no part: ${reason}`)),
+      this.end(
+        new GoetheError(
+          'GOETHE_UNAVAILABLE',
+          `This member takes no part in the cluster: ${reason}`,
+        ),
+      ),
     )
     this.#options.listener.onHalt(reason, reopen)
   }

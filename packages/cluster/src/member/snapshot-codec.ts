@@ -110,5 +110,5 @@ function sealed(bytes: Uint8Array): Uint8Array {
 }
 
 function damaged(): GoetheError {
-  return new GoetheError('GOETHE_CORRUPT', 'A part of a snapshot was damaged on its way')
+  return new GoetheError('GOETHE_CORRUPT', 'A part of a snapshot was damaged in transit')
 }

@@ -38,7 +38,7 @@ describe('a store and the journal beside it', () => {
 
   it('do not belong together if entries between them are missing', () => {
     expect(check(9, 1)).toThrow(expect.objectContaining({ code: 'GOETHE_CORRUPT' }))
-    expect(check(0, 0)).toThrow('the store ends with entry 0, and the journal begins behind 10')
+    expect(check(0, 0)).toThrow('the store ends with entry 0, and the journal begins after 10')
   })
 
   it('do not belong together if an entry is not the same in both', () => {

@@ -16,7 +16,7 @@ export function checkStoreAndJournal(
   const { base, last } = epochs
   if (applied.lsn < base.lsn) {
     throw unfit(
-      `the store ends with entry ${applied.lsn}, and the journal begins behind ${base.lsn}`,
+      `the store ends with entry ${applied.lsn}, and the journal begins after ${base.lsn}`,
     )
   }
   if (applied.lsn > last.lsn) {

@@ -362,7 +362,7 @@ describe('a store that comes back with less than it acknowledged', () => {
   it('leaves the set, and joins it again once it has everything', () => {
     const member = committed()
     returns(member, 'c', 1)
-    expect(member.status.problem).toMatch(/^c came back without entry 2, which it has to have/)
+    expect(member.status.problem).toMatch(/^c came back without entry 2, which it must have/)
     expect(member.status.mayRecover).toBe(false)
     const { ticket, record } = member.take('change-record')
     expect(record.inSync).toEqual(['a', 'b'].map(storeOf))

@@ -15,7 +15,7 @@ export function lossesOf(
     const [from, to] = [lost.fromLsn, lost.toLsn].map((lsn) => lsn.toLocaleString('en-US'))
     const entries = from === to ? `entry ${from}` : `entries ${from} to ${to}`
     return [
-      `${sender.member} came back without ${entries}, which it has to have: its disk lost something, or an ` +
+      `${sender.member} came back without ${entries}, which it must have: its disk lost something, or an ` +
         'older copy of it was put back; the leader sends what is missing, but check that disk',
     ]
   })

@@ -131,7 +131,8 @@ class ForwardLink {
       throw new FrameError(`A frame of kind ${kind} came where answers are expected`)
     }
     const { number, rest } = decodeNumbered(body)
-    if (number > this.#last) throw new FrameError(`Request ${number} is answered, and was not sent`)
+    if (number > this.#last)
+      throw new FrameError(`An answer came for request ${number}, which was never sent`)
     // Undefined if the caller has aborted the request.
     const asked = this.#take(number)
     if (kind === 'answer') asked?.resolve(rest)
@@ -152,9 +153,7 @@ class ForwardLink {
   #fail(number: number, unsent: GoetheError, sent: string): void {
     const asked = this.#take(number)
     if (asked?.request !== undefined) return asked.reject(unsent)
-    asked?.reject(
-      new GoetheError('GOETHE_OUTCOME_UNKNOWN', `${sent}: whether it was done is unknown`),
-    )
+    asked?.reject(new GoetheError('GOETHE_OUTCOME_UNKNOWN', `${sent}: the outcome is unknown`))
   }
 
   #take(number: number): Asked | undefined {

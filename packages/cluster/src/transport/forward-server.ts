@@ -96,6 +96,6 @@ export class ForwardServer {
     bytes: Uint8Array,
   ): void {
     if (connection.send(kind, [encodeNumber(number), bytes])) return
-    connection.end(new Error('the other end does not take its answers'))
+    connection.end(new Error('the other end does not read its answers'))
   }
 }

@@ -145,7 +145,7 @@ function checkWays(context: HandshakeContext, member: string, secret: boolean): 
     throw new PeerRefusal(
       'unauthenticated',
       `Member ${member} ${secret ? 'uses a' : 'has no'} shared secret, and this one ` +
-        `${secret ? 'has none' : 'uses one'}: give all members the same`,
+        `${secret ? 'has none' : 'uses one'}: give all members the same secret`,
     )
   }
   const problem = context.certificateProblem(member)
@@ -162,7 +162,7 @@ function checkProof(
   if (secret !== undefined) return secret
   throw new PeerRefusal(
     'unauthenticated',
-    'The other end has a different shared secret: give all members the same',
+    'The other end has a different shared secret: give all members the same secret',
   )
 }
 

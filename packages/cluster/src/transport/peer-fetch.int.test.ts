@@ -180,7 +180,7 @@ describe('bulk data', () => {
 
   test('from an unknown member is refused at once', async () => {
     await using a = await TestPeer.start('a')
-    expect(() => a.transport.fetch('x', request)).toThrow('No address is known of member x')
+    expect(() => a.transport.fetch('x', request)).toThrow('The address of member x is unknown')
   })
 
   test('arrives complete if the reader continues long after all was sent', async () => {

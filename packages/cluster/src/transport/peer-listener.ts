@@ -85,7 +85,7 @@ export class PeerListener {
 
   /** Uses these files for new connections. Throws if they are not a valid certificate and key. */
   setTls(files: PeerTlsFiles): void {
-    assert(this.#server instanceof TlsServer, 'TLS is not switched on while members run')
+    assert(this.#server instanceof TlsServer, 'TLS cannot be switched on while members run')
     this.#server.setSecureContext(files)
   }
 

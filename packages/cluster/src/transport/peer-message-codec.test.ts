@@ -197,14 +197,14 @@ describe('the entries of an append', () => {
 
   test('must have consecutive lsns', () => {
     expect(() => encodeAppend(example, header, [{ lsn: 6, epoch: 2, operations }])).toThrow(
-      /entry 6 of an append follows/,
+      /entry 6 of an append must follow/,
     )
   })
 
   test('that came from a proposal must have operations', () => {
     const entries = [{ lsn: 5, epoch: 1, payload: new Uint8Array(), bytes: 0 }]
     expect(() => encodePeerMessage({ ...example, body: { ...header, entries } })).toThrow(
-      /the mark of an epoch/,
+      /an empty entry marks an epoch/,
     )
   })
 })

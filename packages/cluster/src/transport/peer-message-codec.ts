@@ -85,7 +85,7 @@ export function encodeAppend(
   const parts: Uint8Array[] = []
   let lsn = header.previousLsn
   for (const { lsn: own, epoch, operations } of entries) {
-    assert(own === ++lsn, `entry ${own} of an append follows the one before it`)
+    assert(own === ++lsn, `entry ${own} of an append must follow the one before it`)
     writer.number(epoch)
     writer.uint32(operations.length)
     if (operations.length > 0) parts.push(operations)
@@ -271,7 +271,7 @@ function readAnswer(reader: ByteReader): Reconciled['answer'] {
 
 function readTruth(reader: ByteReader): boolean {
   const value = reader.byte()
-  if (value > 1) throw reader.corrupt(`a boolean is 0 or 1, not ${value}`)
+  if (value > 1) throw reader.corrupt(`a boolean must be 0 or 1, not ${value}`)
   return value === 1
 }
 
@@ -280,7 +280,7 @@ function storedEntry({ lsn, epoch, payload }: JournalEntry): StoredEntry {
   if (payload === undefined) return { lsn, epoch, operations: noOperations }
   assert(
     payload instanceof Uint8Array && payload.length > 0,
-    `the payload of entry ${lsn} is bytes, as an entry without any is the mark of an epoch`,
+    `the payload of entry ${lsn} must have bytes, because an empty entry marks an epoch`,
   )
   return { lsn, epoch, operations: payload }
 }

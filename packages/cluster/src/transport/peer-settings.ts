@@ -112,7 +112,9 @@ export class PeerSettings {
   constructor(options: PeerTransportOptions) {
     const { identity, secrets = [], tls, nameInCertificate = (member: string) => member } = options
     if (secrets.length === 0 && tls === undefined) {
-      throw new ArgumentError('Members need a shared secret or certificates to know each other')
+      throw new ArgumentError(
+        'Members need a shared secret or certificates to authenticate each other',
+      )
     }
     if (secrets.some((secret) => Buffer.byteLength(secret) < secretBytesMin)) {
       throw new ArgumentError(

@@ -24,8 +24,8 @@ export function checkSpeaker(peer: PeerIdentity, said: Partial<Sender>): void {
     if (claimed === undefined || claimed === proven) continue
     throw new GoetheError(
       'GOETHE_UNAUTHENTICATED',
-      `Member ${peer.member} sent something in the name of ${name} ${JSON.stringify(claimed)}; when ` +
-        `it connected it was ${name} ${JSON.stringify(proven)}: members speak only for themselves`,
+      `Member ${peer.member} sent something in the name of ${name} ${JSON.stringify(claimed)}; when it ` +
+        `connected it was ${name} ${JSON.stringify(proven)}: a member must use its own identity`,
     )
   }
 }

@@ -214,7 +214,7 @@ export class TcpPeerTransport implements PeerTransport {
   #addressOf(member: string): string {
     const links = this.#links.get(member)
     if (links !== undefined) return links.replica.address
-    throw new GoetheError('GOETHE_UNAVAILABLE', `No address is known of member ${member}`)
+    throw new GoetheError('GOETHE_UNAVAILABLE', `The address of member ${member} is unknown`)
   }
 
   #checkSize(what: string, to: string, bytes: number, bytesMax: number): void {
