@@ -270,7 +270,7 @@ describe('--format events', () => {
     ['{"topic":"a"}', 'has no payload'],
     ['{"data":1,"payload":"1"}', 'has both data and payload'],
     ['{"type":5,"data":1}', "field 'type': it is 5, but should be text"],
-    ['{"tags":"order:17","data":1}', 'but should be a list of texts'],
+    ['{"tags":"order:17","data":1}', 'but should be a list of strings'],
     ['{"tags":[""],"data":1}', 'A tag must have at least one character'],
     ['{"metadata":"anna","data":1}', 'should be an object'],
     ['{"metadata":{"id":1234567890123456789}}', 'would lose digits'],

@@ -17,7 +17,9 @@ test('a command asks for the role of the instance only if a flag or a variable s
 
 test('a command passes --bucket-virtual-host on', async () => {
   await awsMocks()
-  expect((await runGoethe([...status, '--bucket-virtual-host'])).stderr).toContain('no IP address')
+  expect((await runGoethe([...status, '--bucket-virtual-host'])).stderr).toContain(
+    'must not be an IP address',
+  )
 })
 
 test('a server passes its settings for the way into a bucket on', async () => {
@@ -37,5 +39,5 @@ test('a server passes its settings for the way into a bucket on', async () => {
   await expect(start({})).rejects.toThrow('--bucket-instance-role')
   expect(aws.metadata.requests).toHaveLength(0)
   await expect(start({ 'bucket.instanceRole': true })).rejects.toThrow('has no log')
-  await expect(start({ 'bucket.virtualHost': true })).rejects.toThrow('no IP address')
+  await expect(start({ 'bucket.virtualHost': true })).rejects.toThrow('must not be an IP address')
 })

@@ -228,7 +228,7 @@ describe('goethe cluster', () => {
       { ...late, behind: 12_310 },
       { ...late, suspected: true, silentMs: 9_000 },
       { ...late, behind: 12_310 },
-      { health: 'catching-up', reason: 'it applies what it has' },
+      { health: 'catching-up', reason: 'it is applying its journal' },
       {},
     ]
     const { stdout, stderr, code } = await goethe('add', 'goethe-1', '--text')
@@ -237,7 +237,7 @@ describe('goethe cluster', () => {
       'goethe-1 is catching up, 12,310 entries behind: it is not in sync yet.',
       'No message from goethe-1 for 9s: check that it is running.',
       'goethe-1 is catching up, 12,310 entries behind: it is not in sync yet.',
-      'goethe-1 is in sync but has not caught up yet: it applies what it has.',
+      'goethe-1 is in sync but has not caught up yet: it is applying its journal.',
       '',
     ])
     expect(stdout).toBe('goethe-1 is in sync: 1 of 2, 2 needed.\n')

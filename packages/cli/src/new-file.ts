@@ -96,7 +96,7 @@ async function hashOf(path: string): Promise<string> {
 /** Where the file has to go that a user has named. A `NewFile` must not take the place of a link, a pipe or a device. */
 export async function fileAt(path: string): Promise<string> {
   const found = await stat(path).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ELOOP') throw new Failure(`${path} is a link that leads in a circle`)
+    if (error.code === 'ELOOP') throw new Failure(`${path} is a loop of symbolic links`)
   })
   if (found?.isFile() === false) {
     throw new Failure(`${path} is not a regular file`, {

@@ -113,7 +113,7 @@ export async function explainOpening(
   if (cause instanceof Failure) throw cause
   if (isGoetheError(cause, 'GOETHE_FORBIDDEN')) throw otherUserFailure(cause)
   if (await isFile(directory)) {
-    throw new Failure(`${directory} is a file, but a log is a directory`, {
+    throw new Failure(`${directory} is a file, but a log must be a directory`, {
       exitCode: exitCode.notFound,
       cause,
     })

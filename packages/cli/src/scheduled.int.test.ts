@@ -44,6 +44,6 @@ test('runs one event now, and no other', async () => {
     goethe('scheduled', 'orders', '--key', 'expire', '--run', ...more)
   expect(await run('--remove')).toMatchObject({ code: 2 })
   expect(jsonLines((await run('--json')).stdout)).toMatchObject([{ outcome: 'appended' }])
-  expect((await run()).stderr).toContain('No event waits as expire')
+  expect((await run()).stderr).toContain('No waiting event has the key expire')
   expect(await keys()).toEqual(['overdue'])
 })

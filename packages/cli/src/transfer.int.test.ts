@@ -233,7 +233,7 @@ describe('backup and restore', () => {
       await goethe(['append', 'orders', 'Faust'])
       for (const command of ['backup', 'restore'])
         expect((await goethe([command, `${folder}/current/../backups/`])).stderr).toContain(
-          'behind a link',
+          'after a symbolic link',
         )
     },
   )
@@ -354,7 +354,7 @@ describe('backup and restore', () => {
   test('a file is refused as a log directory', async () => {
     const { code, stderr } = await runGoethe(['topics', '--data', file])
     expect(code).toBe(3)
-    expect(stderr).toBe(`goethe: ${file} is a file, but a log is a directory\n`)
+    expect(stderr).toBe(`goethe: ${file} is a file, but a log must be a directory\n`)
   })
 
   test('a failed backup leaves no file behind', async () => {

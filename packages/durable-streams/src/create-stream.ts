@@ -156,7 +156,7 @@ function differenceOf(record: StreamRecord, request: CreateRequest): string | un
   // A fork without its own expiry has that of its source.
   const isInherited = fork !== undefined && !hasExpiry(expiry)
   if (!isInherited && !isSameExpiry(expiry, record)) return 'it expires at another time'
-  return isSameFork(fork, record) ? undefined : 'it is not this fork'
+  return isSameFork(fork, record) ? undefined : 'it is not the requested fork'
 }
 
 function isSameFork(asked: ForkRequest | undefined, { fork }: StreamRecord): boolean {

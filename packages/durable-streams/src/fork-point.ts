@@ -88,7 +88,9 @@ function pointAt(source: Stream, place: Place): ForkPoint {
 }
 
 function tooFar(missing: string): StreamRefusal {
-  return invalid(`Stream-Fork-Sub-Offset is too large: there are not ${missing} after the offset`)
+  return invalid(
+    `Stream-Fork-Sub-Offset is too large: there are fewer than ${missing} after the offset`,
+  )
 }
 
 function invalid(message: string): StreamRefusal {

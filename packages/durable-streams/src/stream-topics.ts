@@ -19,7 +19,11 @@ const reserved = /^__ds(\/|$)/
  */
 export function topicOfPath(path: string): string {
   if (reserved.test(path)) {
-    throw new StreamRefusal(404, 'GOETHE_INVALID_ARGUMENT', 'This server has no subscriptions')
+    throw new StreamRefusal(
+      404,
+      'GOETHE_INVALID_ARGUMENT',
+      'This server does not support subscriptions',
+    )
   }
   const topic = escapeTopic(path)
   const { length } = nameBytes('topic', topic)

@@ -211,7 +211,7 @@ function lifetimeOf(ttlSeconds: number): bigint {
 function busyError(cause: unknown): GoetheError {
   return new GoetheError(
     'GOETHE_UNAVAILABLE',
-    'The stream changes so often at the moment that this request got no turn; retry',
+    'Other requests changed the stream during each attempt of this one; retry',
     { cause, details: { retryDelayMs: 1000 } },
   )
 }

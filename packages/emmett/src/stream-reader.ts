@@ -155,8 +155,8 @@ function stateAt({ id, sequence }: { id: bigint; sequence: number }): StreamStat
 function lostError({ topic, sequence }: LogEvent): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_NOT_FOUND',
-    `Damage destroyed event ${sequence} of topic '${topic}', so the state of its stream is unknown; ` +
-      "the option 'replaceRedacted' says what takes its place",
+    `Damage destroyed event ${sequence} of topic '${topic}', so the state of its stream is unknown; set ` +
+      "the option 'replaceRedacted' to replace or skip the event",
     { details: { topic } },
   )
 }

@@ -81,7 +81,7 @@ export class EventParser {
     }
     for (const column of this.#fields?.takenAsText ?? []) {
       await this.#onNote(
-        `The column '${column}' has lists or objects, which became text. With --data-field, they are values`,
+        `The column '${column}' has lists or objects, which became text. To keep them as JSON, pass --data-field`,
       )
     }
   }

@@ -6,7 +6,7 @@ export class InputError extends Error {
   /** What a person can do about it. */
   readonly advice: string | undefined
   readonly fault: InputFault
-  /** True if the advice removes lines that may be stored, so that their number is no place to go on. */
+  /** True if the advice removes lines that may be stored, so that the user cannot resume by skipping lines. */
   readonly removesEarlierLines: boolean
 
   constructor(

@@ -278,7 +278,7 @@ describe('a line that is no data is named', () => {
     ['{\n  # id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
     [`${table}\`\`\``, csv, 'Line 4 of standard input is a Markdown fence'],
     [`${table}# the end`, csv, 'Line 4 of standard input is a comment'],
-    ['a,b,c\n1,2,3\nTotal,3\n', csv, 'Line 3 of standard input is a row of totals'],
+    ['a,b,c\n1,2,3\nTotal,3\n', csv, 'Line 3 of standard input looks like a row of totals'],
     ['```json\n[\n  {"a":1}\n]\n```\n', {}, 'Line 1 of standard input is a Markdown fence'],
     ['```json\r\n[{"a":1},{"a":2}]\r\n```', {}, 'Line 1 of standard input is a Markdown fence'],
     ['\n//note\n// more\n{\n"a":1\n}', {}, 'Line 2 of standard input is a comment'],
@@ -292,7 +292,7 @@ describe('a line that is no data is named', () => {
       {},
       'Line 3 of standard input is a Markdown fence',
     ],
-    [`${table}Total,1,200`, csv, 'Line 4 of standard input is a row of totals'],
+    [`${table}Total,1,200`, csv, 'Line 4 of standard input looks like a row of totals'],
     [
       'name;city\nMeier, Anna;Bonn\nKurz, Bo;Ulm\nWeimar, May',
       csv,

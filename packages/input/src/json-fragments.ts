@@ -19,7 +19,7 @@ export async function* withoutFragments(
       if (remark === 'a comment') comment ??= place
       if (fence !== undefined && missingBracketsOf(String(payload)) !== '') {
         refuse(
-          `${fence} is a Markdown fence around JSON that has several lines, it seems. ${place} leaves a bracket open`,
+          `${fence} is a Markdown fence, probably around JSON that has several lines. ${place} leaves a bracket open`,
         )
       }
       if (remark !== undefined || hasData) continue

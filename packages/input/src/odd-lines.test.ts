@@ -214,7 +214,7 @@ test.each([
   [`#a,b,c\n${'#1,x,y\n'.repeat(500)}End,May\nPage,one\n`, 'comments with more values'],
   [
     '# by,"anna\na,b,c\n"x",y,z\nd,e,f\ng,h,i\n',
-    'Line 1 of t.csv is a comment whose quotation mark',
+    'Line 1 of t.csv is a comment with an open quotation mark',
   ],
   [`${'# a long comment\n'.repeat(70_000)}a;b\nx;y\n`, 'too many comments'],
 ])('comments that may hide the table are refused (%#)', async (text, message) => {
@@ -279,8 +279,11 @@ describe.each(['\n', '\r\n', '\r', '\r\r\n'])('rows that end with %j', (end) => 
 })
 
 test.each([
-  ['# say, "hi\nid, name, c\n1, a, x\n2, "b", y\n', 'is a comment whose quotation mark'],
-  ['# say, "hi\nid, name, c\n1, a, x\n2, "b", y\n3, c, z\n', 'is a comment whose quotation mark'],
+  ['# say, "hi\nid, name, c\n1, a, x\n2, "b", y\n', 'is a comment with an open quotation mark'],
+  [
+    '# say, "hi\nid, name, c\n1, a, x\n2, "b", y\n3, c, z\n',
+    'is a comment with an open quotation mark',
+  ],
   ['id,"name\n1,a\n2,b"\n', 'begins a header of several lines'],
   ['id,"name\r1,a\r2,b"\r', 'begins a header of several lines'],
 ])('a header that may have taken in the rows is refused (%#)', async (text, message) => {

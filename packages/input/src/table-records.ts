@@ -179,9 +179,12 @@ class Table {
     const remark =
       skipped ?? (isNumbered || hasLineBreak(record[0]!) ? undefined : remarkOf(record[0]!))
     if (remark === 'a comment' && this.#lines > line) {
-      throw new InputError(`${place} is a comment whose quotation mark takes in the next lines`, {
-        advice: 'Remove the comment',
-      })
+      throw new InputError(
+        `${place} is a comment with an open quotation mark, so it includes the next lines`,
+        {
+          advice: 'Remove the comment',
+        },
+      )
     }
     this.#checkQuotes(row, line)
     // Such comments may be the rows of a wider table, and the header its footer.
@@ -204,7 +207,8 @@ class Table {
       const { delimiter, rival } = this.#shape
       if (rival !== undefined) {
         this.notes.push(
-          `${place}, the header, is split at ${JSON.stringify(delimiter)}, but ${JSON.stringify(rival)} may be meant. --delimiter says which one it is`,
+          `${place}, the header, is split at ${JSON.stringify(delimiter)}, but ${JSON.stringify(rival)} may be ` +
+            'meant. Choose one with --delimiter',
         )
       }
     }
@@ -294,7 +298,7 @@ class Table {
     const first = leadingCellOf(record, this.#shape.delimiter)
     if (record.length === 1 || remarkOf(first)) refuseRemark(first, place, 'a row of the table')
     if (this.#totals.isTotals(record)) {
-      throw new InputError(`${place} is a row of totals, it seems, and ${fault}`, {
+      throw new InputError(`${place} looks like a row of totals, and ${fault}`, {
         advice: `Remove the row. If it is data: ${advice}`,
       })
     }
@@ -304,7 +308,7 @@ class Table {
       advice:
         totals === undefined
           ? advice
-          : `${totals} looks like a row of totals. Remove it and the lines behind it`,
+          : `${totals} looks like a row of totals. Remove it and the lines after it`,
     })
   }
 }

@@ -71,7 +71,7 @@ export function writtenEventParser(format: WrittenFormat): RecordParser {
         `${place} has the field '${unknown.slice(0, 60)}', which events do not have`,
         {
           advice:
-            'An event has type, tags, metadata, and data or payload. To store whole lines as payloads, ' +
+            'An event can have only type, tags, metadata, and data or payload. To store whole lines as payloads, ' +
             'leave out --format events',
         },
       )
@@ -139,7 +139,7 @@ function attributesOf(json: JsonObject, place: string): Attributes {
   const tags = json.value['tags'] ?? undefined
   const metadata = json.value['metadata'] ?? undefined
   if (type !== undefined && typeof type !== 'string') wrong(place, 'type', type, 'text')
-  if (tags !== undefined && !isTexts(tags)) wrong(place, 'tags', tags, 'a list of texts')
+  if (tags !== undefined && !isTexts(tags)) wrong(place, 'tags', tags, 'a list of strings')
   if (metadata === undefined) return { type, tags }
   if (typeof metadata !== 'object' || Array.isArray(metadata)) {
     return wrong(place, 'metadata', metadata, 'an object')

@@ -31,8 +31,8 @@ export function stepsFor<Transaction>(
 function lostError({ topic, sequence }: LogEvent): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_NOT_FOUND',
-    `Damage destroyed event ${sequence} of topic '${topic}', so the read model lacks it; ` +
-      "'applyRedacted' gets such events",
+    `Damage destroyed event ${sequence} of topic '${topic}', so the read model lacks it; set ` +
+      "'applyRedacted' to handle such events",
     { details: { topic } },
   )
 }

@@ -59,7 +59,7 @@ test('queries read ranges of keys, also backward', async () => {
 
 test('a value that JSON cannot hold is refused, and so is a late change', async () => {
   await expect(change((transaction) => transaction.put('a', undefined))).rejects.toThrow(
-    "JSON cannot hold the value of 'a': undefined",
+    "The value of 'a' must be serializable as JSON; got undefined",
   )
   let ended!: LevelTransaction
   await change((transaction) => (ended = transaction))

@@ -30,7 +30,9 @@ export class LevelTransaction {
   put(key: string, value: unknown): void {
     const text = JSON.stringify(value) as string | undefined
     if (text === undefined) {
-      throw new ArgumentError(`JSON cannot hold the value of '${key}': ${describeValue(value)}`)
+      throw new ArgumentError(
+        `The value of '${key}' must be serializable as JSON; got ${describeValue(value)}`,
+      )
     }
     this.#change(this.#key(key), text)
   }
@@ -49,7 +51,7 @@ export class LevelTransaction {
 
   #key(key: string): string {
     if (typeof key === 'string') return this.#prefix + key
-    throw new ArgumentError(`A key must be text; got ${describeValue(key)}`)
+    throw new ArgumentError(`A key must be a string; got ${describeValue(key)}`)
   }
 
   #change(key: string, value: string | undefined): void {

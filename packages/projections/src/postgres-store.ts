@@ -20,9 +20,9 @@ export interface PostgresClient {
 
 export interface PostgresStoreOptions {
   /**
-   * PostgreSQL ends the transaction of an instance that is frozen or cut off for so many milliseconds,
-   * so that it does not stop the others. A living instance may wait 60 times as long in `apply`.
-   * 0: never. Default: 30,000.
+   * PostgreSQL ends the transaction of an instance that is frozen or cut off for this many milliseconds, so that
+   * it does not block the others. A responsive instance may wait 60 times as long in `apply`. 0: never. Default:
+   * 30,000.
    */
   idleTimeoutMs?: number | undefined
 }

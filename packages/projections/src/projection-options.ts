@@ -21,8 +21,8 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
    */
   apply(events: readonly Event[], transaction: Transaction): unknown
   /**
-   * Gets the redacted and the lost events in place of `apply`, in the same order and transaction.
-   * Default: `apply` gets redacted events, which have no `data`, and `onError` hears of lost ones.
+   * Gets the redacted and the lost events in place of `apply`, in the same order and transaction. Default:
+   * `apply` gets redacted events, which have no `data`, and `onError` is called for lost ones.
    */
   applyRedacted?:
     | ((events: readonly RedactedEvent[], transaction: Transaction) => unknown)
@@ -39,9 +39,9 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
   /** Creates the empty read model, such as its tables. Called once for each version. */
   create?: ((transaction: Transaction) => unknown) | undefined
   /**
-   * Lets queries read this version, for example by replacing a view. With it, a new version is built
-   * beside the former one, and this is called once it has all events. Without it, the new version
-   * takes the place of the former one at once.
+   * Switches queries to this version, for example by replacing a view. With it, a new version is built beside
+   * the former one, and this is called once it has all events. Without it, the new version takes the place of
+   * the former one at once.
    */
   publish?: ((transaction: Transaction) => unknown) | undefined
   /**
@@ -113,7 +113,7 @@ export function checkProjection<Transaction>(
   } = options ?? {}
   if (typeof store?.update !== 'function') {
     throw new ArgumentError(
-      `'store' must be where the read model is stored, such as postgresStore(pool, 'totals'); got ` +
+      "'store' must be a projection store, such as postgresStore(pool, 'totals'); got " +
         describeValue(store),
     )
   }

@@ -33,8 +33,8 @@ export interface ProjectionChange<Transaction> {
   /** The new state of the projection, which replaces the former one. */
   readonly state: string
   /**
-   * The state that says that the steps did not finish. A store that cannot keep a step from committing
-   * the transaction writes it before the steps.
+   * A state that marks the steps as unfinished. If a step could commit the transaction early, the store must
+   * write this state before the steps.
    */
   readonly unfinishedState?: string
 }

@@ -229,9 +229,7 @@ describe('a projection', () => {
     expect(wrong({ versoin: 2 })).toThrow("Unknown option 'versoin'")
     expect(wrong({ version: 0 })).toThrow("'version' must be a whole number of at least 1; got 0")
     expect(wrong({ apply: undefined })).toThrow("'apply' must be a function; got undefined")
-    expect(wrong({ store: new MemoryLevel() })).toThrow(
-      "'store' must be where the read model is stored",
-    )
+    expect(wrong({ store: new MemoryLevel() })).toThrow("'store' must be a projection store")
     expect(wrong({ match: { types: 'Paid' } })).toThrow(ArgumentError)
     expect(() => project('a:b')).toThrow(ArgumentError)
   })

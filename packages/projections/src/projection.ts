@@ -137,8 +137,8 @@ export class Projection<
   }
 
   /**
-   * Applies every event that was acknowledged before the call, and resolves. So queries after it show
-   * what the program appended before. Does not retry: rejects with the first error.
+   * Applies every event that was acknowledged before the call, and resolves. Later queries thus see the
+   * program's own appends. Does not retry: rejects with the first error.
    */
   async catchUp(options: CatchUpOptions = {}): Promise<void> {
     checkOptions(options, ['upTo', 'signal'])

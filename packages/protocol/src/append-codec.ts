@@ -226,7 +226,7 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
         part.keepRecords = reader.bool() || undefined
         break
       case fields.request.also: {
-        if (!mayHaveAlso) throw new MessageError('This append goes to one topic only')
+        if (!mayHaveAlso) throw new MessageError('This append must have only one topic')
         const outer = reader.enter()
         also.push(readRequest(reader, false))
         reader.leave(outer)
@@ -267,10 +267,10 @@ function readRequest(reader: MessageReader, mayHaveAlso: boolean): StreamedAppen
 }
 
 const notWithSchedule =
-  "An append with 'schedule' or 'unschedule' has all its events in 'events_with_schedule'"
+  "An append with 'schedule' or 'unschedule' must have all its events in 'events_with_schedule'"
 
 const notInEvents =
-  "An append with 'events' or 'unless' has no 'payloads': all its events are in 'events'"
+  "An append with 'events' or 'unless' cannot have 'payloads': put all its events in 'events'"
 
 /**
  * In protobuf, a message field that occurs twice is merged: later values replace or add to earlier

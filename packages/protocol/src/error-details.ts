@@ -24,7 +24,7 @@ export function goetheError(error: unknown): GoetheError {
   if (error instanceof ArgumentError) {
     return new GoetheError('GOETHE_INVALID_ARGUMENT', error.message, { cause: error })
   }
-  return new GoetheError('GOETHE_INTERNAL', 'The server has a defect; its log says more', {
+  return new GoetheError('GOETHE_INTERNAL', 'The server has a defect; see its log for details', {
     cause: error,
   })
 }

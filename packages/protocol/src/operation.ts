@@ -39,7 +39,7 @@ export type OperationName = keyof OperatedLog
 export type ArgumentsOf<Name extends OperationName> = Parameters<OperatedLog[Name]>
 export type ResultOf<Name extends OperationName> = Awaited<ReturnType<OperatedLog[Name]>>
 
-/** How an operation goes over gRPC. Clients retry it, so it must be safe to repeat. */
+/** How an operation is sent over gRPC. Clients retry it, so it must be safe to repeat. */
 export interface Operation<Name extends OperationName, Request = unknown, Response = unknown> {
   readonly name: Name
   readonly method: Method<Request, Response>

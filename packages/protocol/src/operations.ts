@@ -141,7 +141,7 @@ const table = {
     },
     async serve(log, { topics, from, to, interval }) {
       const buckets = await log.histogram(
-        notEmpty(selectorFromMessage(topics), 'Which topics to count'),
+        notEmpty(selectorFromMessage(topics), "The field 'topics'"),
         {
           from,
           to,
@@ -221,7 +221,7 @@ const table = {
       })
     },
     async serve(log, { topic, before }) {
-      const at = notEmpty(positionFromMessage(before), 'Before what to trim')
+      const at = notEmpty(positionFromMessage(before), "The field 'before'")
       return trimToMessage(await log.trim(topic, { before: at as TrimOptions['before'] }))
     },
     result: trimFromMessage,
@@ -268,9 +268,9 @@ const table = {
     },
     async serve(log, { topics, match, reason, settings }) {
       const { count } = await log.redact(
-        notEmpty(selectorFromMessage(topics), 'The topics of the events to redact'),
+        notEmpty(selectorFromMessage(topics), "The field 'topics'"),
         {
-          match: notEmpty(queryFromMessage(match), 'The events to redact'),
+          match: notEmpty(queryFromMessage(match), "The field 'match'"),
           reason: settings?.reason || reason,
           keepTags: settings?.keepTags,
           dryRun: settings?.dryRun,

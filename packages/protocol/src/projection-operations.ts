@@ -51,7 +51,7 @@ export const projectionOperations = {
       })
     },
     async serve(log, { topics, name, report }) {
-      const read = notEmpty(readTopicsFromMessage(topics), 'The topics of the projection')
+      const read = notEmpty(readTopicsFromMessage(topics), "The field 'topics'")
       await log.reportProjection(read, name, report ? reportFromMessage(report) : null)
       return create(messages.ReportProjectionResponseSchema)
     },

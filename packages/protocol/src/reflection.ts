@@ -53,7 +53,7 @@ export class Reflection {
       case 'allExtensionNumbersOfType':
         return notFound('There are no extensions')
       case undefined:
-        return errorOf(grpcStatus.invalidArgument, 'The request asks nothing')
+        return errorOf(grpcStatus.invalidArgument, 'The request is empty')
     }
   }
 

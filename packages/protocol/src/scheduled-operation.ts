@@ -30,7 +30,7 @@ export const scheduledOperation = operation('scheduled', eventLogMethods.listSch
   },
   async serve(log, { topics, key, after, limit, consistency }) {
     const events = await log.scheduled(
-      notEmpty(selectorFromMessage(topics), 'Which topics to list'),
+      notEmpty(selectorFromMessage(topics), "The field 'topics'"),
       {
         key: key || undefined,
         after: after || undefined,

@@ -49,7 +49,10 @@ test("a TypeError in the server is an internal error over gRPC, and only the ser
   const request = create(m.DescribeTopicRequestSchema, { topic: 'a' })
   const { code, details } = await caller.ask(describeTopic, request)
   caller.close()
-  expect([code, details]).toEqual([status.INTERNAL, 'The server has a defect; its log says more'])
+  expect([code, details]).toEqual([
+    status.INTERNAL,
+    'The server has a defect; see its log for details',
+  ])
   expect(stacks().slice(before)).toEqual([expect.stringMatching(/secret[^]*defect\.int\.test/)])
 })
 

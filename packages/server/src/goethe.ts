@@ -72,8 +72,9 @@ export interface Server extends AsyncDisposable {
   readonly log: ServedLog
   readonly storeState: StoreState
   /**
-   * Resolves when the server has stopped. It does that by itself if another writer takes its bucket. The value is the
-   * error for such an end, or for a bucket that lacks the last writes; a handover under `bucket.takeOver` is none.
+   * Resolves when the server has stopped. It stops by itself if another writer takes its bucket. Resolves with
+   * an error in that case, unless it was a handover under `bucket.takeOver`. Also resolves with an error if the
+   * bucket lacks the last writes.
    */
   readonly stopped: Promise<Error | undefined>
   /**

@@ -13,7 +13,7 @@ export interface SocketServerOptions {
   readonly directory: string
   readonly eventBytesMax: number
   readonly clock: Clock
-  /** Decides whether the caller with this bearer token may do all that the program itself may. */
+  /** Decides whether the caller with this bearer token gets full access to the log. */
   admits(token: string): boolean
 }
 

@@ -108,7 +108,7 @@ export class Owner {
       await once(this.#listener, 'listening')
       publishSocket(address, this.socketName)
     } catch (cause) {
-      const message = `The log in ${directory} cannot be shared, because it gets no socket: ${(cause as Error).message}`
+      const message = `The log in ${directory} cannot be shared, because its socket cannot be created: ${(cause as Error).message}`
       throw new GoetheError('GOETHE_INVALID_STORE', message, { cause })
     }
     // A connection that the system cannot accept is tried again by its client.

@@ -120,7 +120,7 @@ async function replay(
   await output.line(`${plural(result.count, 'event')} went back`)
   if (result.unknown === 0) return
   await notes.line(
-    `${plural(result.unknown, 'event')} stayed: no consumer gave them up, or one that you may not change`,
+    `${plural(result.unknown, 'event')} stayed: they are not dead letters, or you may not change their consumer`,
   )
 }
 

@@ -84,7 +84,7 @@ export function readCommand(shell: Shell): Command {
         // Scripts often look for events that do not exist, but people wonder about silence.
         if (matchOf(options) !== undefined && shell.notes.isTerminal) {
           await shell.notes.line(
-            'No event matches. Types and tags must be equal, also in their case',
+            'No event matches. Types and tags must match exactly, including case',
           )
         }
       })

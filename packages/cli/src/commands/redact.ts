@@ -95,7 +95,7 @@ function wantedOf(options: Options): EventQueryItem {
 }
 
 function parseReason(text: string): string {
-  if (text.trim() === '') throw new InvalidArgumentError('The reason is empty')
+  if (text.trim() === '') throw new InvalidArgumentError('--reason must not be empty')
   return text
 }
 

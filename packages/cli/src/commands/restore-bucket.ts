@@ -26,7 +26,7 @@ export async function restoreBucket(
   const { environment, output, notes, signal } = shell
   const place = placeOf(options, environment)
   if (sources.length > 1 || place.type !== 'directory') {
-    throw new Failure('A bucket is restored alone, and into a directory', {
+    throw new Failure('A restore from a bucket needs --data, and cannot have other sources', {
       advice: 'Run goethe restore BUCKET --data NEW-DIRECTORY',
       exitCode: exitCode.wrongUsage,
     })

@@ -82,7 +82,7 @@ async function runNow(
   const name = escapeControls(key!)
   const [event] = await log.scheduled(topic, { key, consistency: 'linearizable' })
   if (event === undefined)
-    throw new Failure(`No event waits as ${name}; 'goethe scheduled' lists the keys`)
+    throw new Failure(`No waiting event has the key ${name}; 'goethe scheduled' lists the keys`)
   const outcome = await log.runScheduled(topic, event.position)
   if (isJson(options, output)) return output.json({ topic, key, outcome })
   const lines = {

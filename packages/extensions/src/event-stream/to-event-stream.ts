@@ -3,8 +3,8 @@ import { type LogEvent, isGoetheError } from '@goethe/core'
 
 export interface EventStreamOptions {
   /**
-   * Without events for this long, the stream has a comment, so that proxies keep the connection open. Default:
-   * 15 seconds.
+   * After this many milliseconds without events, the stream sends a comment, so that proxies keep the connection
+   * open. Default: 15 seconds.
    */
   heartbeatMs?: number | undefined
 }

@@ -17,8 +17,8 @@ export interface VersionedSchema<Schema extends StandardSchemaV1 = StandardSchem
   /** The present version. */
   readonly schema: Schema
   /**
-   * The ways from version 1 to 2, from 2 to 3, and so on up to the present one. Appended events
-   * store their version as `schemaVersion` in the metadata; without it, an event has version 1.
+   * Functions that convert data from version 1 to 2, from 2 to 3, and so on up to the present one. Appended
+   * events store their version as `schemaVersion` in the metadata; without it, an event has version 1.
    */
   readonly upcasts: readonly Upcast[]
 }
@@ -77,8 +77,8 @@ export class EventSchema {
       // zod also answers with a promise if a transform throws. Unhandled, it would end the program.
       result.catch(() => undefined)
       throw new ArgumentError(
-        `The schema of '${this.#type}' is asynchronous, or one of its functions threw for this data; ` +
-          'use one that answers at once and reports faults as issues',
+        `The schema of '${this.#type}' is asynchronous, or one of its functions threw for this data; use a ` +
+          'synchronous schema that returns its issues',
       )
     }
     if (result.issues) throw new SchemaError(subject, result.issues)
@@ -147,7 +147,9 @@ function outputOf(event: LogEvent, { kinds }: OutputMark, subject: string): unkn
     const json = event.payload.length === 0 ? undefined : event.json()
     return kinds === '' ? json : decodeOutput(json, JSON.parse(kinds) as Kinds)
   } catch {
-    throw new SchemaError(subject, [{ message: 'its mark does not fit its payload', path: [] }])
+    throw new SchemaError(subject, [
+      { message: 'its payload does not match the schema mark in its metadata', path: [] },
+    ])
   }
 }
 

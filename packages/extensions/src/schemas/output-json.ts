@@ -141,5 +141,5 @@ function textOf(json: unknown): string {
 }
 
 function misfit(): never {
-  throw new TypeError('The kinds do not fit the JSON')
+  throw new TypeError('The stored value types do not match the JSON')
 }

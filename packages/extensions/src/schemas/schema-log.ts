@@ -102,10 +102,10 @@ export interface SchemaOptions<Strict extends boolean = boolean> {
    */
   readonly strict?: Strict | undefined
   /**
-   * True: an append stores the output of the schema, and readers get it without running the schema. The append rejects
-   * with ArgumentError if the output has a function or an instance of a class other than Date, Map, Set and Uint8Array.
-   * False: an append stores the given data with its defaults, and each read runs the schema. Default: as false, with
-   * one warning for each stored field of a type that its output lacks.
+   * True: an append stores the output of the schema, and readers get it without running the schema. The append
+   * rejects with ArgumentError if the output has a function or an instance of a class other than Date, Map, Set
+   * and Uint8Array. False: an append stores the given data with its defaults, and each read runs the schema.
+   * Default: like false, but warns once for each field that is stored although the schema's output lacks it.
    */
   readonly exact?: boolean | undefined
 }

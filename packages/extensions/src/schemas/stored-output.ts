@@ -38,15 +38,15 @@ function encoded({ type, output }: CheckedData): { json: string; kinds: string }
     kinds = parts.kinds === null ? '' : JSON.stringify(parts.kinds)
   } catch (cause) {
     throw new ArgumentError(
-      `${problem}: ${(cause as Error).message}. With 'exact', a schema returns JSON, undefined, bigint, ` +
-        'Date, Map, Set or Uint8Array',
+      `${problem}: ${(cause as Error).message}. With 'exact', a schema must return JSON, undefined, ` +
+        'bigint, Date, Map, Set or Uint8Array',
       { cause },
     )
   }
   if (kinds !== '' && new TextEncoder().encode(JSON.stringify(kinds)).length > kindsBytesMax) {
     throw new ArgumentError(
-      `${problem}: the places of the values that are not JSON take more than ${kindsBytesMax} bytes. ` +
-        'Give all members of a long list the same form, or return JSON',
+      `${problem}: the paths of its non-JSON values take more than ${kindsBytesMax} bytes. Give all ` +
+        'members of a long list the same form, or return JSON',
     )
   }
   return { json, kinds }

@@ -284,7 +284,7 @@ describe('an operator', () => {
 
   it('learns at once if a member cannot become the leader', async () => {
     const { member, operations } = operated()
-    const lost = 'goethe-1 came back without entry 7, which it has to have'
+    const lost = 'goethe-1 came back without entry 7, which it must have'
     Object.assign(member.replica, { problem: lost, mayRecover: false })
     await expect(operations.recover()).rejects.toMatchObject({
       code: 'GOETHE_INVALID_ARGUMENT',

@@ -142,7 +142,7 @@ describe('the status of a cluster', () => {
 
   it.each([
     ['unhealthy', 'the record of the cluster is gone'],
-    ['catching-up', 'it applies what it has'],
+    ['catching-up', 'it is applying its journal'],
     ['draining', 'it stops'],
   ] as const)(
     'is writable on a follower whose leader accepts writes and is %s',
@@ -366,7 +366,7 @@ describe('the status of a cluster', () => {
   })
 
   it('names a disk that lost data, for as long as the leader knows', () => {
-    const losses = 'goethe-1 came back without entry 7, which it has to have'
+    const losses = 'goethe-1 came back without entry 7, which it must have'
     expect(clusterStatus(seen({ losses })).summary.at(-1)).toBe(`${losses}.`)
   })
 

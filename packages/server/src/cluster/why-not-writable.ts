@@ -81,6 +81,6 @@ export function whoTakesOver(candidates: Candidates): string {
   }
   if (isTakenOver(candidates)) return 'a member in sync takes over by itself within seconds'
   const names = replica.inSync.map(({ member }) => member)
-  if (names.length === 0) return 'nothing is known here yet of who may lead'
+  if (names.length === 0) return 'this member does not know yet who may lead'
   return `only a member that was in sync can lead, as it has everything: start ${names.join(' or ')} again`
 }

@@ -25,7 +25,7 @@ export async function consume(
   const commands = incoming<ConsumeCommand>(stream, call.signal, admitWhileOpen(call, stream))
   const first = await commands.next()
   if (first.done === true) return
-  const open = notEmpty(first.value.open, 'What to consume (the first message has to open)')
+  const open = notEmpty(first.value.open, "The field 'open' of the first message")
   const consumer =
     consumers.find(open.instance, open, call.identity) ??
     consumers.add(

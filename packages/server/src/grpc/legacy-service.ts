@@ -83,7 +83,7 @@ async function consume({ log, signal }: StreamCall, stream: CursorStream): Promi
         consumption = new LegacyConsumption(log, names, id, signal)
       } else {
         if (topic !== names.topic || consumer !== names.consumer) {
-          throw invalid('A stream serves one consumer of one topic; open another stream')
+          throw invalid('A stream can serve only one consumer of one topic; open another stream')
         }
         if (id === undefined) throw missing('current_event.id')
         await consumption.commit(id)

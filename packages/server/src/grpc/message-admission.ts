@@ -251,7 +251,7 @@ function unreadable(details: string): string | undefined {
     return "The message cannot be decompressed with its 'grpc-encoding'"
   }
   if (/^Received (no request|a second request) message/.test(details)) {
-    return 'The method takes one message'
+    return 'The request must have exactly one message'
   }
   return details.startsWith('Invalid grpc-timeout') ? details : undefined
 }

@@ -151,6 +151,6 @@ function eventsOf(
   }
   throw new GoetheError(
     'GOETHE_INVALID_ARGUMENT',
-    "'type' and 'tag' describe a body that is one event; other events have their own in the body",
+    "'type' and 'tag' need a body that is one plain event; otherwise, set them for each event in the body",
   )
 }

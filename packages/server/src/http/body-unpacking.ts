@@ -73,7 +73,7 @@ function unknownCoding(coding: string): Error {
 function damaged(coding: string, cause: Error): GoetheError {
   return new GoetheError(
     'GOETHE_INVALID_ARGUMENT',
-    `The body is not valid ${coding}, as its content-encoding says: ${cause.message}`,
+    `The body is not valid ${coding}, although its content-encoding says so: ${cause.message}`,
     { cause },
   )
 }

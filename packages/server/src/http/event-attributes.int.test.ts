@@ -108,7 +108,7 @@ describe('events with type, tags and metadata', () => {
   test('the query cannot describe several events', async () => {
     const { status, json } = await server.send('POST', `${path}?type=T`, [{ payload: 'a' }])
     expect(status).toBe(400)
-    expect(json['message']).toContain('other events have their own in the body')
+    expect(json['message']).toContain('set them for each event in the body')
   })
 })
 

@@ -92,7 +92,7 @@ export function checkedEvent(event: NewEvent, place: string): NewEvent {
 function wrong(place: string, what: string): GoetheError {
   return new GoetheError(
     'GOETHE_INVALID_ARGUMENT',
-    `${place} ${what}; an event is { "payload": "text" }, { "payloadJson": … } or ` +
-      '{ "payloadBase64": "…" }, and may also have "type", "tags" and "metadata"',
+    `${place} ${what}; an event must be { "payload": "text" }, { "payloadJson": … } or { ` +
+      '"payloadBase64": "…" }, and may also have "type", "tags" and "metadata"',
   )
 }

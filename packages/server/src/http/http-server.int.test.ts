@@ -127,7 +127,9 @@ describe('appending', () => {
     const headers = { 'content-encoding': 'gzip' }
     const { status, json } = await server.send('POST', '/v1/topics/a/events', 'Faust', headers)
     expect(status).toBe(400)
-    expect(json['message']).toContain('The body is not valid gzip, as its content-encoding says')
+    expect(json['message']).toContain(
+      'The body is not valid gzip, although its content-encoding says so',
+    )
   })
 
   test('a small body that decompresses to a large one is refused', async () => {
