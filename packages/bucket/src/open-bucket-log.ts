@@ -3,7 +3,7 @@ import { checkLogOptions } from '@goethe/core/contract'
 import { type OpenLogOptions, type Position, takesWritesOffline } from '@goethe/store'
 import type { BucketLevel } from './directory/bucket-level.js'
 import { restBeforeExit } from './before-exit.js'
-import { HeldDirectory, anotherLog, diverged } from './directory/held-directory.js'
+import { LogDirectory, anotherLog, diverged } from './directory/log-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { type Link, getLink } from './format/link.js'
 import { names } from './format/names.js'
@@ -58,13 +58,13 @@ export async function openBucketLog(
     const first = await firstLink(bucket)
     if (first === undefined && readOnly) throw unusable(bucket.url, 'it has no log')
     level = await openDirectory(directory, { upgrade, reserveBytes, segmentBytes })
-    const held = new HeldDirectory(level, bucket.url)
+    const local = new LogDirectory(level, bucket.url)
     const mustExist = !create || readOnly !== undefined
-    const reader = await caughtUp(bucket, held, { directory, first, mustExist, onRestore })
+    const reader = await caughtUp(bucket, local, { directory, first, mustExist, onRestore })
     const running = readOnly
-      ? await beginReplica(settings, level, held, reader)
-      : await beginWriter(settings, level, held, reader, durability === 'bucket')
-    const isNew = (await held.logId()) === undefined
+      ? await beginReplica(settings, level, local, reader)
+      : await beginWriter(settings, level, local, reader, durability === 'bucket')
+    const isNew = (await local.logId()) === undefined
     const log = await EventLog.open(level, options)
     running.onError = (error) => {
       if (log.listenerCount('error') > 0) log.emit('error', error)
@@ -108,12 +108,12 @@ interface Opening {
 
 async function caughtUp(
   bucket: Bucket,
-  held: HeldDirectory,
+  local: LogDirectory,
   { directory, first, mustExist, onRestore }: Opening,
 ): Promise<ChainReader> {
-  const { note } = held
-  const isIncomplete = held.hold.state?.isIncomplete === true
-  const logId = isIncomplete ? undefined : await held.logId()
+  const { note } = local
+  const isIncomplete = local.hold.state?.isIncomplete === true
+  const logId = isIncomplete ? undefined : await local.logId()
   if (first === undefined) {
     if (note?.url === bucket.url && (note.reached || isIncomplete))
       throw bucket.damage(names.link(1), 'is missing, and so is all that the log has uploaded')
@@ -121,25 +121,25 @@ async function caughtUp(
       throw unusable(bucket.url, 'it has no log')
     // A mistyped address must not cost the directory its place in the right bucket.
     if (note !== undefined && note.url !== bucket.url) await probe(bucket, 1)
-    if (note?.url !== bucket.url) await held.join(false)
-  } else if (note === undefined && logId === undefined) await held.join(true)
+    if (note?.url !== bucket.url) await local.join(false)
+  } else if (note === undefined && logId === undefined) await local.join(true)
   else if (note === undefined || (note.reached?.link.chain ?? first.chain) !== first.chain) {
     const isSame = logId !== undefined && logId === (await logIdIn(bucket, first))
     throw isSame ? diverged(directory, bucket.url) : anotherLog(bucket.url)
   }
-  const reached = await held.load()
+  const reached = await local.load()
   // A directory that has a log may have written the first links, and needs no checkpoint to begin with.
   const isAuthor =
-    reached === undefined && first?.number === 1 && held.hasWritten(first) && !isIncomplete
-  if (first !== undefined) held.adopts(first)
-  const reader = new ChainReader(bucket, held, {
+    reached === undefined && first?.number === 1 && local.hasWritten(first) && !isIncomplete
+  if (first !== undefined) local.adopts(first)
+  const reader = new ChainReader(bucket, local, {
     reached: isAuthor ? { link: first, gap: 0 } : reached,
     onProgress: onRestore,
   })
   if (first === undefined) return reader
   await reader.checkReached()
   await reader.catchUp()
-  if ((await held.logId()) === undefined && (mustExist || first.log !== undefined))
+  if ((await local.logId()) === undefined && (mustExist || first.log !== undefined))
     throw unusable(bucket.url, 'it has no complete copy of a log yet')
   return reader
 }
@@ -152,48 +152,48 @@ async function logIdIn(bucket: Bucket, first: Link): Promise<string | undefined>
 async function beginReplica(
   settings: BucketSettings,
   level: BucketLevel,
-  held: HeldDirectory,
+  local: LogDirectory,
   reader: ChainReader,
 ): Promise<Replica> {
-  const remember = (): Promise<void> => held.remember(reader.reached)
-  await held.follow()
+  const remember = (): Promise<void> => local.remember(reader.reached)
+  await local.follow()
   await remember()
-  held.isLive = true
+  local.isLive = true
   const replica = new Replica(settings, reader, remember)
   level.becomeReplica(replica)
   // Erasure deletes keys of this copy alone.
-  level.divert((operations) => held.hold.write(operations))
-  held.hold.onWaiting(() => held.hold.moveToEnd().catch(() => undefined))
+  level.divert((operations) => local.hold.write(operations))
+  local.hold.onWaiting(() => local.hold.moveToEnd().catch(() => undefined))
   return replica
 }
 
 async function beginWriter(
   settings: BucketSettings,
   level: BucketLevel,
-  held: HeldDirectory,
+  local: LogDirectory,
   reader: ChainReader,
   acknowledges: boolean,
 ): Promise<Shipper<Position>> {
   const chain = await claim(settings, reader, {
-    token: await held.beginTurn(reader.reached),
-    logId: await held.logId(),
-    needsCheckpoint: () => held.needsCheckpoint,
-    isComplete: (last) => held.isComplete(last),
+    token: await local.beginTurn(reader.reached),
+    logId: await local.logId(),
+    needsCheckpoint: () => local.needsCheckpoint,
+    isComplete: (last) => local.isComplete(last),
   })
-  await held.remember(chain.reached)
+  await local.remember(chain.reached)
   // The claim has taken the number of any link in doubt.
-  if (held.hold.state!.mayLag) await held.hold.change({ mayLag: undefined })
-  const shipper = new Shipper(settings, chain, held.source(), held)
+  if (local.hold.state!.mayLag) await local.hold.change({ mayLag: undefined })
+  const shipper = new Shipper(settings, chain, local.source(), local)
   shipper.onStop = ({ code, message }) =>
     level.divert(() => Promise.reject(new GoetheError(code, message)))
   level.becomeWriter(shipper)
   // The erasure tries again later, so an outage does not keep a finished program running.
-  held.hold.onWaiting(() => shipper.shipSoon())
+  local.hold.onWaiting(() => shipper.shipSoon())
   if (!acknowledges) return shipper
   await shipper.flush()
   level.divert(
     shipper.writeAhead((operations, reached) =>
-      held.hold.write(operations, JSON.stringify(reached), true),
+      local.hold.write(operations, JSON.stringify(reached), true),
     ),
   )
   return shipper

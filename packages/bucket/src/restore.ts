@@ -1,5 +1,5 @@
 import { GoetheError } from '@goethe/core'
-import { HeldDirectory } from './directory/held-directory.js'
+import { LogDirectory } from './directory/log-directory.js'
 import { openDirectory } from './directory/open-directory.js'
 import { unusable } from './objects/object-store.js'
 import type { BucketOptions } from './options.js'
@@ -47,18 +47,18 @@ export async function restoreLog(
     if ((await firstLink(bucket)) === undefined) throw unusable(bucket.url, 'it has no log')
     const level = await openDirectory(directory, {})
     try {
-      const held = new HeldDirectory(level, bucket.url)
-      if (!held.hold.state?.isIncomplete && (await level.keys({ limit: 1 }).all()).length > 0)
+      const local = new LogDirectory(level, bucket.url)
+      if (!local.hold.state?.isIncomplete && (await level.keys({ limit: 1 }).all()).length > 0)
         throw new GoetheError('GOETHE_NOT_EMPTY', `The directory ${directory} has a log already`)
-      await held.join(true)
-      await held.load()
+      await local.join(true)
+      await local.load()
       const point = at && new RestorePoint(bucket, at.getTime())
-      const reader = new ChainReader(bucket, held, { point, onProgress })
+      const reader = new ChainReader(bucket, local, { point, onProgress })
       await reader.catchUp()
-      const logId = await held.logId()
+      const logId = await local.logId()
       if (logId === undefined)
         throw unusable(bucket.url, 'it has no complete copy of a log at that time')
-      await (at !== undefined || independent ? held.hold.drop() : held.remember(reader.reached))
+      await (at !== undefined || independent ? local.hold.drop() : local.remember(reader.reached))
       const { link, gap } = reader.reached!
       const result = { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
       const lacksFrom = await point?.mayLackFrom(link)

@@ -159,9 +159,9 @@ export class LogParts {
     this.readers = this.#newReaders()
     this.groups = this.#newGroups()
     this.erasures = this.#newErasures(options)
-    this.feed.onObligation = (obligation) => {
-      this.erasures.note(obligation)
-      this.removals.noteErasure(obligation)
+    this.feed.onObligation = (erasure) => {
+      this.erasures.note(erasure)
+      this.removals.noteErasure(erasure)
     }
     this.reports = this.#newReports()
     this.letters = new LetterCounts(this.forCursors)

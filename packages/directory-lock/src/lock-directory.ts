@@ -56,10 +56,10 @@ function lockFile(directory: string, file: number, isExclusive: boolean): Direct
     return { refusal: refusalOf(directory, held.has(identity)) }
   }
   held.add(identity)
-  return { lock: new HeldDirectory(directory, file, identity, system) }
+  return { lock: new LockedDirectory(directory, file, identity, system) }
 }
 
-class HeldDirectory implements DirectoryLock {
+class LockedDirectory implements DirectoryLock {
   readonly #directory: string
   readonly #file: number
   readonly #identity: string

@@ -10,7 +10,7 @@ import {
   writtenOncePrefixes,
 } from '@goethe/core/contract'
 import { differences } from '../directory/differences.js'
-import { isErasureEnd, fullErasure } from '../directory/held-directory.js'
+import { isErasureEnd, fullErasure } from '../directory/log-directory.js'
 import { type Operation, textOfKey } from '../format/changes.js'
 import type { Reached, Target } from '../reading/chain-reader.js'
 import { isOfLog, snapshotOfLog } from './log-entries.js'

@@ -11,7 +11,7 @@ import type { ClusterRecord } from '../record.js'
 import { type Context, envelope } from './context.js'
 import type { Refusal } from './effect.js'
 import { FollowerProgress } from './follower-progress.js'
-import { HeldProposals } from './held-proposals.js'
+import { DeferredProposals } from './deferred-proposals.js'
 import { InSyncSet } from './in-sync-set.js'
 import type { Input } from './input.js'
 import type { Acknowledge, FromFollower, FromLeader, Reconcile, Sender } from './messages.js'
@@ -29,7 +29,7 @@ export class Leader {
   /** A checkpoint for the bucket needs the entries after this one. */
   keptAfterLsn: number | undefined
   readonly #proposals: Proposals
-  readonly #held: HeldProposals
+  readonly #deferred: DeferredProposals
   readonly #confirmations: Confirmations
   #leading = false
   #heartbeatMs = -Infinity
@@ -54,7 +54,7 @@ export class Leader {
     }
     this.membership = new Membership(context, this)
     this.#proposals = new Proposals(context)
-    this.#held = new HeldProposals(context)
+    this.#deferred = new DeferredProposals(context)
     this.#confirmations = new Confirmations(context, (to, body) => this.send(to, body))
     this.markLsn = this.#append(undefined, 0)
     this.#heartbeats()
@@ -74,7 +74,7 @@ export class Leader {
     this.membership.tick()
     const reason = this.membership.whyNotWritable()
     if (reason !== undefined && this.membership.handsOverLong) {
-      this.#held.refuse({ code: 'UNAVAILABLE', reason })
+      this.#deferred.refuse({ code: 'UNAVAILABLE', reason })
     }
     // The set may have shrunk since the last answer, so that no answer is missing any more.
     this.#answerConfirmations()
@@ -86,7 +86,7 @@ export class Leader {
     if (reason !== undefined) {
       const { handingOver, handsOverLong } = this.membership
       const soon = handingOver && !handsOverLong && this.#leading
-      if (soon && this.#held.add(proposal, bytes)) return
+      if (soon && this.#deferred.add(proposal, bytes)) return
       const refusal: Refusal = { code: 'UNAVAILABLE', reason }
       return this.context.emit({ type: 'reject', proposal, refusal })
     }
@@ -170,13 +170,13 @@ export class Leader {
    * Refuses the proposals that waited for the next leader, because this member continues to lead.
    */
   refuseHeld(reason: string): void {
-    this.#held.refuse({ code: 'UNAVAILABLE', reason })
+    this.#deferred.refuse({ code: 'UNAVAILABLE', reason })
   }
 
   /** The lead is lost: everything that is pending fails before anything else happens (rule 11). */
   end(): void {
     this.#proposals.end()
-    this.#held.refuse({ code: 'NOT_LEADER' })
+    this.#deferred.refuse({ code: 'NOT_LEADER' })
     this.#confirmations.end()
     this.context.emit({ type: 'follow' })
   }

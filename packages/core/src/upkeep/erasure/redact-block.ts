@@ -1,4 +1,4 @@
-/** Replaces a stored block by one with less content. The same batch stores the obligation to erase the old one. */
+/** Replaces a stored block by one with less content. The same batch stores a pending erasure of the old one. */
 import type { LogEvent } from '../../api/log-event.js'
 import type { Block } from '../../format/block.js'
 import { encodeEvents } from '../../format/block-parts.js'

@@ -1,7 +1,7 @@
 /**
- * Carries out the obligations to erase. The batch that redacts or deletes events also stores an obligation.
+ * Carries out the pending erasures. The batch that redacts or deletes events also stores a pending erasure.
  * The log deletes it only after the old bytes have left the files, so the work survives a crash. Each member
- * of a cluster erases its own files, and deletes the obligation from its own copy.
+ * of a cluster erases its own files, and deletes the record from its own copy.
  */
 import { onAbort } from '../../api/abort-signal.js'
 import type { ErasureOptions } from '../../api/upkeep-api.js'
@@ -84,7 +84,7 @@ export class Erasures {
     this.#insists = true
   }
 
-  /** Finds the stored obligations. */
+  /** Finds the stored pending erasures. */
   async load(): Promise<void> {
     if (this.#compaction === undefined) return
     const { store } = this.#context
@@ -93,16 +93,16 @@ export class Erasures {
     }
   }
 
-  /** Returns the operations that store an obligation. Without files it ends at once, and only tells readers. */
+  /** Returns the operations that store a pending erasure. Without files it ends at once, and only tells readers. */
   oblige(spans: readonly EventSpan[]): StoreOperation[] {
     const [key, value] = obligationEntry(this.#context.store, this.#context.lastId(), spans)
     const put = { type: 'put', key, value } as const
     return this.#compaction === undefined ? [put, { type: 'del', key }] : [put]
   }
 
-  note(obligation: Obligation): void {
+  note(erasure: Obligation): void {
     if (this.#compaction === undefined) return
-    this.#pending.set(hexadecimalKey(obligation.key), obligation)
+    this.#pending.set(hexadecimalKey(erasure.key), erasure)
     if (this.#refusal === undefined) this.#job.beginIn(compactionDelayMs)
   }
 
@@ -182,7 +182,7 @@ export class Erasures {
     return isErased
   }
 
-  /** Carries out the obligations that are known now. Returns false if the store is not ready for that. */
+  /** Carries out the pending erasures that are known now. Returns false if the store is not ready for that. */
   async #eraseAll(): Promise<boolean> {
     const { store, releaseReaders } = this.#context
     const taken = [...this.#pending]
@@ -198,7 +198,7 @@ export class Erasures {
         remove: (keys) => this.#remove(keys),
         step: (work) => this.#pauses.run(work),
       },
-      taken.flatMap(([, obligation]) => rangesOf(store, obligation)),
+      taken.flatMap(([, erasure]) => rangesOf(store, erasure)),
     )
     if (!isErased) return false
     // LevelDB reports a failed compaction only by failing this write.

@@ -5,7 +5,7 @@
 import type { Context } from './context.js'
 import type { Refusal } from './effect.js'
 
-export class HeldProposals {
+export class DeferredProposals {
   #proposals: number[] = []
   #bytes = 0
 

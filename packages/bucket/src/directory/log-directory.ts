@@ -23,7 +23,7 @@ const turnsMax = 8
 /** An open replica takes a checkpoint in one batch, of at most this size. */
 const liveBytesMax = 256 * 1024 * 1024
 
-export class HeldDirectory implements Target {
+export class LogDirectory implements Target {
   readonly hold: Hold
   /** True once a log reads from the database. */
   isLive = false
@@ -234,7 +234,7 @@ export class HeldDirectory implements Target {
   }
 }
 
-/** Each directory erases its own files, and only then deletes the obligation to do so. */
+/** Each directory erases its own files, and only then deletes its pending erasure. */
 export function isErasureEnd({ type, key }: Operation): boolean {
   return type === 'del' && textOfKey(key).startsWith('!meta!erasure:')
 }
