@@ -55,6 +55,14 @@ export function recurrenceTests({ test }: Suite): void {
     assertEqual((await waiting(log)).at.toJSON().slice(5, 16), '02-29T02:30')
   })
 
+  test('an unless on other topics keeps the next time, but not the position', async ({ log }) => {
+    await log.schedule('a', 'due', { ...hourly, unless: { in: 'b' } })
+    const { at, position } = await waiting(log)
+    await log.schedule('a', 'due', { ...hourly, unless: { in: 'c' } })
+    assertEqual(await log.runScheduled('a', position), 'gone')
+    assertEqual((await waiting(log)).at.getTime(), at.getTime())
+  })
+
   test('unless skips occurrences, and the schedule stays', async ({ log }) => {
     const { lastId } = await log.append('b', 'paused')
     await log.schedule('a', 'due', { ...hourly, unless: { in: 'b' } })

@@ -11,6 +11,15 @@ export const mutants: Mutant[] = [
     tests: ['packages/core/src/schedule/occurrence.test.ts'],
   },
   {
+    name: 'a condition on other topics keeps the position',
+    promise: 'Scheduled events come once',
+    file: 'packages/core/src/schedule/schedule-writer.ts',
+    before: 'JSON.stringify(former.unless?.in)',
+    after: 'JSON.stringify(unless?.in)',
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'but not the position',
+  },
+  {
     name: 'missed occurrences come again after the event that stands for them',
     promise: 'Scheduled events come once',
     file: 'packages/core/src/schedule/occurrence.ts',

@@ -39,6 +39,7 @@ interface WriterContext {
 /** When an event is due, and by which rule it comes again. */
 interface Place extends WaitingTime {
   readonly rule: string | undefined
+  readonly unless: WaitingContent['unless']
 }
 
 /** The places of waiting events by their names; undefined for a damaged record. */
@@ -128,7 +129,7 @@ export class ScheduleWriter {
 
   /** Only the recurrence decides whether an event keeps its time. Its content may differ at each start of a program. */
   #timeOf(
-    { atMs, delayMs, recurrence }: CheckedSchedule,
+    { atMs, delayMs, recurrence, unless }: CheckedSchedule,
     former: Place | undefined,
     nowMs: number,
     firstTimes: FirstTimes,
@@ -136,7 +137,12 @@ export class ScheduleWriter {
     if (recurrence === undefined)
       return { atMs: atMs ?? nowMs + delayMs!, order: ++this.#lastOrder }
     const rule = ruleOf(recurrence)
-    if (former?.rule === rule) return former
+    if (former?.rule === rule) {
+      if (JSON.stringify(former.unless?.in) === JSON.stringify(unless?.in)) return former
+      // A server checks the right to read these topics before it runs a position, so other topics need another position.
+      this.#lastOrder = Math.max(this.#lastOrder, former.order)
+      return { atMs: former.atMs, order: ++this.#lastOrder }
+    }
     let firstMs = firstTimes?.get(rule) ?? nowMs
     if (firstMs <= nowMs)
       firstMs = this.#context.timer.calendar.next(recurrence, nowMs) ?? scheduleTimeMsMax
@@ -165,8 +171,8 @@ export class ScheduleWriter {
   }
 }
 
-function placeOf({ atMs, order }: WaitingTime, { recurrence }: WaitingContent): Place {
-  return { atMs, order, rule: recurrence && ruleOf(recurrence) }
+function placeOf({ atMs, order }: WaitingTime, { recurrence, unless }: WaitingContent): Place {
+  return { atMs, order, unless, rule: recurrence && ruleOf(recurrence) }
 }
 
 function storedPlace(bytes: Uint8Array): Place | undefined {

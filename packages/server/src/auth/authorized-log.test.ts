@@ -14,8 +14,6 @@ type Need = readonly [Right, string]
 interface Case {
   call(log: ServedLog): unknown
   needs: readonly Need[]
-  /** How many calls reach the log, if that is not one. */
-  calls?: number
 }
 
 const due = { key: 'k', delayMs: 1 }
@@ -119,7 +117,6 @@ const cases: Record<string, (a: string, b: string) => Case[]> = {
     {
       call: (log) => log.runScheduled(a, `${'0'.repeat(30)}:${a}:k`),
       needs: [['append', a]],
-      calls: 2,
     },
   ],
   scheduled: (a) => [
@@ -303,7 +300,7 @@ describe('a log restricted to the rights of an identity', () => {
             const missing = one.needs.find((need) => !isGranted(grants, need))
             if (missing === undefined) {
               expect(error, `${method} ${a} ${b}`).toBeUndefined()
-              expect(calls).toHaveLength(mine === log ? 1 : (one.calls ?? 1))
+              expect(calls).toHaveLength(1)
               continue
             }
             const [right, asked] = missing
@@ -322,6 +319,13 @@ describe('a log restricted to the rights of an identity', () => {
   test('a caller with all rights gets the log itself', () => {
     const { log } = recordingLog()
     expect(authorized(log, everybody)).toBe(log)
+  })
+
+  test('does not run a position whose condition it has not seen', async () => {
+    const { log, calls } = recordingLog()
+    const mine = authorized(log, { name: 'me', grants: [{ topics: 'a', rights: ['append'] }] })
+    expect(await mine.runScheduled('a', `${'0'.repeat(30)}:a:k`)).toBe('gone')
+    expect(calls).toEqual(['scheduled'])
   })
 
   test('a star is special only at the end of a pattern', async () => {

@@ -154,7 +154,9 @@ class AuthorizedLog implements ServedLog {
     this.#check('append', topic)
     const key = checkRunScheduled(topic, position)
     const [event] = await this.#log.scheduled(topic, { key, consistency: 'linearizable' })
-    if (event?.position === position && this.#appendRefusal(topic, { unless: event.unless })) {
+    // The topics of `unless` never change at a position. But an event could reach this position after the check.
+    if (event?.position !== position) return 'gone'
+    if (this.#appendRefusal(topic, { unless: event.unless })) {
       throw new GoetheError(
         'GOETHE_FORBIDDEN',
         "This identity has no right to read the topics of the waiting event's 'unless'",
