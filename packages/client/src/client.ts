@@ -63,6 +63,7 @@ import {
   checkOptions,
   checkRead,
   checkSignal,
+  erasing,
   nameBytes,
   optionsToSchedule,
   withJson,
@@ -305,7 +306,8 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
-    return this.#operate('redact', [topics, options])
+    const call = this.#operate('redact', [topics, options])
+    return options?.dryRun ? call : erasing(this, topics, call)
   }
 
   async waitForErasure(options?: ErasureOptions): Promise<void> {
@@ -326,7 +328,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   deleteTopic(topic: string): Promise<void> {
-    return this.#operate('deleteTopic', [topic])
+    return erasing(this, topic, this.#operate('deleteTopic', [topic]))
   }
 
   history(options?: HistoryOptions): Promise<HistoryResult> {
@@ -380,7 +382,7 @@ export class Client extends TypedEventEmitter implements EventLogApi {
    * disconnects. Idempotent.
    */
   close(): Promise<void> {
-    this.#closing ??= this.#close()
+    this.#closing ??= erasing(this, '*', this.#close())
     return this.#closing
   }
 

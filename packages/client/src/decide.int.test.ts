@@ -1,5 +1,6 @@
 import { manualClock } from '@goethe/core/testing'
 import { expect, it, vi } from 'vitest'
+import { keptAfterErasures } from '../../core/tests-support/own-erasures.js'
 import { authorized } from '../../server/src/auth/authorized-log.js'
 import type { Grant } from '../../server/src/identity.js'
 import { Served } from '../tests-support/served.js'
@@ -144,4 +145,9 @@ it('a decision has no gap if a trim overtakes its only page', async () => {
   })
   const client = served.connect({ deadlineMs: 600_000 })
   expect((await decide(client, 'courses', seats, book)).state).toBe(1)
+})
+
+it('a client drops the states that it erases', async () => {
+  await using served = await Served.start()
+  expect(await keptAfterErasures(served.connect({ deadlineMs: 600_000 }))).toEqual([3, 2, 1, 0])
 })

@@ -63,6 +63,15 @@ export function foldTests({ group, test }: Suite): void {
       assertEqual([state.length, folded().length], [3100, 3100])
     })
 
+    test('a decision to append nothing folds a short history once', async ({ log }) => {
+      const { options, folded } = statement()
+      await log.append('ledger', ['a', 'b', 'c'].map(entry))
+      for (const topics of ['ledger', '*']) {
+        await decide(log, 'ledger', { in: topics, ...options }, () => [])
+        assertEqual(folded(), 'abc')
+      }
+    })
+
     test('a repeated decision gets the first receipt, and calls no callback', async ({ log }) => {
       const options = { idempotencyKey: 'request-1', ...statement().options }
       const write = { events: [entry('a')], others: [{ topic: 'fees', events: ['fee'] }] }

@@ -17,6 +17,7 @@ export {
   optionsToSchedule,
   scheduleEntryFields,
 } from './append/schedule-check.js'
+export { erasing } from './decide/own-erasure.js'
 export { checkRunScheduled, checkScheduled } from './schedule/waiting-list.js'
 export { WaitingEvent } from './api/waiting-event.js'
 export { AppendReceipt } from './append/append-receipt.js'

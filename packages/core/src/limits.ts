@@ -462,7 +462,10 @@ export const overtakenReadsMax = 4
 export const keptStatesMax = 10_000
 export const keptBytesMax = 64 * 1024 * 1024
 
-/** A client does not hear of erasures, so it drops an unused state after one or two of these periods. */
+/** A second read of more events costs a client more than the two versions that save it. */
+export const rereadEventsMax = 256
+
+/** An idle client does not hear of others' erasures, so it drops an unused state after one or two of these periods. */
 export const keptSweepMs = 5 * 60_000
 
 /** Topics, and lists or prefixes, whose version of removals is in memory. Losing one costs its states a check. */

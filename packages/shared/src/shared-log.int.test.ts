@@ -8,6 +8,7 @@ import { ArgumentError, type EventLogApi } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { SegmentLevel, lockSharing, openLog } from '@goethe/store'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { keptAfterErasures } from '../../core/tests-support/own-erasures.js'
 import { filesWith } from '../../store/tests-support/files-with.js'
 import { SharedDirectory } from '../tests-support/shared-directory.js'
 import { Participant } from './participant.js'
@@ -39,6 +40,12 @@ it('gives a new directory one owner if several open it at once', async () => {
   expect(new Set(logs.map(({ id }) => id)).size).toBe(1)
   await Promise.all(logs.map((log) => log.append('orders', 'Faust')))
   for (const log of logs) expect(await textsOf(log)).toHaveLength(4)
+})
+
+it('drops the states that it erases, also if it is not the owner', async () => {
+  await using directory = await SharedDirectory.create()
+  await directory.open()
+  expect(await keptAfterErasures(await directory.open())).toEqual([3, 2, 1, 0])
 })
 
 describe('when the owner closes its log', () => {

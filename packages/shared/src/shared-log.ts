@@ -1,5 +1,13 @@
 import type { LocalClient } from '@goethe/client/local'
-import { ArgumentError, EventLog, type EventLogApi, type Receipt } from '@goethe/core'
+import {
+  ArgumentError,
+  EventLog,
+  type EventLogApi,
+  type Receipt,
+  type RedactOptions,
+  type TopicSelector,
+} from '@goethe/core'
+import { erasing } from '@goethe/core/contract'
 import { KeepAlive } from './keep-alive.js'
 import { type SharedLogOptions, inheritedOptions, unmetOptions } from './options.js'
 import type { Participant } from './participant.js'
@@ -44,8 +52,11 @@ export class ForwardingLog implements SharedLog {
     for (const name of Object.getOwnPropertyNames(EventLog.prototype)) {
       const { value: method } = Object.getOwnPropertyDescriptor(EventLog.prototype, name)!
       if (notForwarded.has(name) || typeof method !== 'function') continue
+      const erases = name === 'redact' || name === 'deleteTopic'
       const value = function (this: ForwardingLog, ...args: unknown[]): unknown {
-        return this.#forward(name, args)
+        const result = this.#forward(name, args)
+        if (!erases || (args[1] as RedactOptions | undefined)?.dryRun) return result
+        return erasing(this, args[0] as TopicSelector, result as Promise<unknown>)
       }
       Object.defineProperty(this.prototype, name, { value, writable: true, configurable: true })
     }
@@ -89,7 +100,7 @@ export class ForwardingLog implements SharedLog {
   async #close(): Promise<void> {
     try {
       // The client goes first, because its last appends may need this process as their owner.
-      if (this.#client !== undefined) await this.#client.close()
+      if (this.#client !== undefined) await erasing(this, '*', this.#client.close())
     } finally {
       await this.#participant.close()
     }

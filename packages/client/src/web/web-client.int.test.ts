@@ -3,6 +3,7 @@ import { EventLog } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { keptAfterErasures } from '../../../core/tests-support/own-erasures.js'
 import { freePort } from '../../../cluster/tests-support/free-ports.js'
 import { steadyClock } from '../../../core/tests-support/steady-clock.js'
 import { skippingClock } from '../../tests-support/hasty-clock.js'
@@ -94,6 +95,24 @@ describe('appends', () => {
     expect(await textsOf('t')).toEqual(['1'])
   })
 
+  test.each([{}, { idempotencyKey: 'k' }])(
+    'tell a conflict from a repetition after a lost answer (%j)',
+    async (key) => {
+      const send = vi.fn<typeof fetch>(fetch)
+      const own = client({ fetch: send, random: () => 0 })
+      const append = (topic: string) => {
+        send.mockImplementationOnce(async (...request) => {
+          await (await fetch(...request)).text()
+          throw new TypeError('The answer is lost')
+        })
+        return own.append(topic, '1', { expect: 'empty', ...key })
+      }
+      await own.append('used', '0')
+      await expect(append('used')).rejects.toMatchObject({ code: 'GOETHE_CONFLICT' })
+      expect(await append('new')).toMatchObject({ lastSequence: 1 })
+    },
+  )
+
   test('say that their outcome is unknown if they may not be repeated', async () => {
     const own = client({ idempotent: false })
     await own.append('t', '0')
@@ -112,6 +131,10 @@ describe('appends', () => {
     proxy.freeze('down')
     await expect(own.append('t', '1')).rejects.toMatchObject({ code: 'GOETHE_DEADLINE' })
   })
+})
+
+test('a client drops the states that it erases', async () => {
+  expect(await keptAfterErasures(client())).toEqual([3, 2, 1, 0])
 })
 
 test('calls that follow each other share a connection', async () => {

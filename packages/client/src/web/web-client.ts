@@ -68,6 +68,7 @@ import {
   checkSettle,
   checkSignal,
   checkTopics,
+  erasing,
   intervalMs,
   nameBytes,
   optionsToSchedule,
@@ -331,13 +332,14 @@ export class WebClient implements WebLogApi {
   async redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult> {
     this.#assertOpen()
     const { query, reason, keepTags, dryRun } = checkRedact(topics, options)
-    return this.#post<RedactResult>('/redact', {
+    const call = this.#post<RedactResult>('/redact', {
       topics,
       match: itemsOf(query),
       reason,
       ...(keepTags.length > 0 && { keepTags }),
       ...(dryRun && { dryRun }),
     })
+    return dryRun ? call : erasing(this, topics, call)
   }
 
   async waitForErasure(options?: ErasureOptions): Promise<void> {
@@ -361,7 +363,7 @@ export class WebClient implements WebLogApi {
 
   async deleteTopic(topic: string): Promise<void> {
     this.#assertOpen()
-    await this.#call({ method: 'DELETE', path: pathOf(topic) })
+    await erasing(this, topic, this.#call({ method: 'DELETE', path: pathOf(topic) }))
   }
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {
@@ -376,7 +378,7 @@ export class WebClient implements WebLogApi {
 
   /** Waits for the appends in flight, and ends readers and consumers with GOETHE_CLOSED. Idempotent. */
   close(): Promise<void> {
-    this.#closing ??= this.#close()
+    this.#closing ??= erasing(this, '*', this.#close())
     return this.#closing
   }
 

@@ -16,13 +16,13 @@ import { GoetheError } from '../errors.js'
 import { overtakenReadsMax } from '../limits.js'
 import type { Reader, RemovalFeed } from '../read/reader.js'
 import { eachEvent } from './each-event.js'
-import { KeptStates } from './kept-states.js'
+import { KeptStates, isErasedAfter } from './kept-states.js'
 import { type OwnOptions, ownOptions } from './own-options.js'
 import { placeOf, positionOf } from './place.js'
 import { copyState } from './state-copy.js'
 import { type Start, Tally } from './tally.js'
 import { keyOfQuery } from './turn-keys.js'
-import { type Version, changeBetween, versionOf } from './version.js'
+import { type Version, changeBetween, hasRedactions, versionOf } from './version.js'
 
 export class Basis<State> {
   readonly options: OwnOptions<State>
@@ -93,6 +93,7 @@ export class Basis<State> {
     const place = snapshot && placeOf(snapshot.position, this.#query)
     const states = cache === undefined ? undefined : KeptStates.of(this.#log, this.#feed, clock)
     const key = states?.keyOf(this.#log, this.#definition, `${cache}\u0000${this.#query}`) ?? ''
+    const erasure = states?.lastErasure
     const start =
       states?.get<State>(key) ?? (place && { state: copyState(snapshot.state).state, place })
     if (start !== undefined) this.#begin(start)
@@ -103,7 +104,8 @@ export class Basis<State> {
     // A decision then meets the events that come during its callback, whether a state was kept or not.
     if (this.#tally.place.version !== undefined) this.isCurrent = false
     // An erasure may have come after the last version.
-    const isLate = this.#feed?.hasSince(this.#mark, this.#selector) === true
+    const isLate =
+      this.#feed?.hasSince(this.#mark, this.#selector) ?? isErasedAfter(erasure, this.#selector)
     states?.set(
       key,
       this.#selector,
@@ -115,7 +117,7 @@ export class Basis<State> {
   /** Adds the events after the last one, as far as the nearest member has them. Resolves to false if none came. */
   async catchUp(): Promise<boolean> {
     const { count, version } = this.#tally.place
-    const isRight = await (version === undefined ? this.#extend() : this.#advance('local'))
+    const isRight = await (version === undefined ? this.#extend('local') : this.#advance('local'))
     if (!isRight) await this.#foldAll()
     return !isRight || this.#tally.place.count > count
   }
@@ -124,10 +126,15 @@ export class Basis<State> {
   async confirm(): Promise<boolean> {
     const { place, redactedCount } = this.#tally
     const { count, lastId, version } = place
-    if (await (version === undefined ? this.#confirmByFeed() : this.#advance('linearizable')))
-      return place.count > count
-    await this.#foldAll()
+    const asked = version || this.#feed ? undefined : await this.#version()
+    const isRight = version
+      ? await this.#advance('linearizable')
+      : await (asked ? this.#confirmByEnds(asked) : this.#confirmByFeed())
+    if (isRight) return place.count > count
+    await this.#foldAll(1, asked)
     const now = this.#tally
+    if (asked && hasRedactions(asked))
+      KeptStates.of(this.#log, undefined, this.options.clock).noteCount(this.key, now.place.count)
     const isSame = now.place.count === count && now.place.lastId === lastId
     return version !== undefined || !isSame || now.redactedCount !== redactedCount
   }
@@ -146,9 +153,9 @@ export class Basis<State> {
   }
 
   /** Folds all events from a linearizable read, and begins again until it has lost none. */
-  async #foldAll(firstRead = 1): Promise<void> {
-    for (let reads = firstRead; reads <= this.#readsMax; reads++) {
-      this.#begin().place.version = await this.#version()
+  async #foldAll(firstRead = 1, asked?: Version): Promise<void> {
+    for (let reads = firstRead; reads <= this.#readsMax; reads++, asked = undefined) {
+      this.#begin().place.version = asked ?? (await this.#version())
       if (await this.#advance('linearizable', reads)) return
     }
     throw new GoetheError(
@@ -216,20 +223,35 @@ export class Basis<State> {
     return !feed.hasSince(this.#mark, this.#selector)
   }
 
-  /** As a local `advance`, for a state without a version. The read must begin with known events. */
-  async #extend(): Promise<boolean> {
+  /**
+   * As `advance`, for the state of `load` on a client. Only a redaction changes events between the head and the last
+   * one. Nothing tells whether the member that was read had that redaction.
+   */
+  async #confirmByEnds(before: Version): Promise<boolean> {
+    const { count, headCount } = this.#tally.place
+    if (count <= headCount + 1 || hasRedactions(before)) return false
+    if (!(await this.#extend('linearizable'))) return false
+    // The head does not show a trim of a topic of which the state has no event.
+    return (this.isCurrent =
+      this.#selector.type === 'topic' ||
+      changeBetween(before, await this.#version(before)) === 'none')
+  }
+
+  /** As `advance`, for a state without a version. The read must begin with known events. */
+  async #extend(consistency: Consistency): Promise<boolean> {
     const tally = this.#tally
     const { lastId, ownId } = tally.place
     // Later events of other topics must not hide that the decision's own topic was deleted.
     const missing = new Set([ownId, lastId].filter((id) => id > 0n))
-    const reader = this.#read('local', ownId || lastId || undefined)
+    const reader = this.#read(consistency, ownId || lastId || undefined)
     const isShort = await eachEvent(reader, {
       add(event) {
         if (missing.size === 0) tally.add(event)
         else missing.delete(event.id)
       },
     })
-    return missing.size === 0 && (this.#isWhole(reader, isShort) || this.#hasHead(reader))
+    if (missing.size > 0) return false
+    return (consistency === 'local' && this.#isWhole(reader, isShort)) || this.#hasHead(reader)
   }
 
   /** True if no removal has torn a read, as far as that is known without a call. */

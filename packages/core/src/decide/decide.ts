@@ -31,6 +31,18 @@ type CallbackOn<Log, State> = Log extends unknown
   ? Callback<State, Decision<NewEventOf<Log>, EventTypeOf<Log>>>
   : never
 
+/** Runs a command with `cache` or `snapshot`, as the next signature describes. Its result has a `position`. */
+export function decide<Log extends DecisionLog, State, const Match extends AnyQuery = undefined>(
+  log: Log,
+  topic: string,
+  options: DecideOptions<
+    State,
+    Matching<StoredEventOf<Log>, Match>,
+    KnownQuery<Match, EventTypeOf<Log>>
+  > &
+    ({ cache: string } | { snapshot: unknown }),
+  callback: CallbackOn<Log, State>,
+): Promise<DecideResult<State, NewEventOf<Log>> & { position: string }>
 /**
  * Runs a command: reads the events that match, folds them into a state, and appends to `topic` what the
  * callback returns for that state. If another matching event was stored meanwhile, it adds the new events

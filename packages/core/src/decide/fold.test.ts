@@ -1,5 +1,5 @@
 import { MemoryLevel } from 'memory-level'
-import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
 import type { DecisionLog } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { ReadOptions } from '../api/read-api.js'
@@ -10,6 +10,7 @@ import { manualClock } from '../testing.js'
 import { decide } from './decide.js'
 import { fold } from './fold.js'
 import { KeptStates } from './kept-states.js'
+import { erasing } from './own-erasure.js'
 import { firstPlace } from './place.js'
 import { copyState } from './state-copy.js'
 
@@ -178,6 +179,27 @@ describe('a kept state', () => {
     }
   })
 
+  test('leaves the memory of a client when another state meets a redaction', async () => {
+    const remote = client()
+    for (const more of [{}, { cache: 'second' }, { in: 'fees' }]) await textOf(remote, more)
+    await redact('b')
+    await textOf(remote, { cache: 'third' })
+    expect(KeptStates.of(remote, undefined).size).toBe(2)
+  })
+
+  test.each([
+    ['ledger', 'ledger', 0],
+    ['fees', 'ledger', 1],
+    [{ prefix: 'l' }, ['fees', 'ledger'], 0],
+    [{ prefix: 'l' }, '*', 0],
+    [{ prefix: 'f' }, { prefix: 'l' }, 1],
+  ])('is not kept if its client erases it meanwhile (%j, %j)', async (erased, topics, size) => {
+    const remote = client()
+    remote.history = (options) => erasing(remote, erased, log.history(options))
+    await textOf(remote, { in: topics })
+    expect(KeptStates.of(remote, undefined).size).toBe(size)
+  })
+
   test('makes room for newer ones', () => {
     const states = KeptStates.of({}, undefined, manualClock())
     const keep = (key: string, state: string) =>
@@ -318,6 +340,7 @@ describe('a decision with a key', () => {
 test('a decision gives a program its first snapshot', async () => {
   const first = { snapshot: undefined, ...plain }
   const { state, position } = await decide(log, 'ledger', first, () => entry('c'))
+  expectTypeOf(position).toEqualTypeOf<string>()
   expect([await textOf(log, { snapshot: { state, position } }), folded]).toEqual(['abc', 3])
 })
 
@@ -341,4 +364,30 @@ test('a client that knows a history to be long reads it once', async () => {
   const read = vi.spyOn(log, 'read')
   await decide(remote, 'long', all, () => [])
   expect(read).toHaveBeenCalledOnce()
+})
+
+test.each<[string, () => Promise<unknown>, string]>([
+  ['an append', () => log.append('ledger', entry('e')), 'abcde'],
+  ['a trim', () => log.trim('ledger', { before: 2 }), 'bcd'],
+  ['a redaction', () => redact('b'), 'acd'],
+  ['a deletion', () => log.deleteTopic('ledger'), ''],
+])('a decision to append nothing sees %s that its follower lacks', async (_, change, text) => {
+  await log.append('ledger', [entry('c'), entry('d')])
+  await using follower = await copyOfLog()
+  await change()
+  const read = (topics: string, options: ReadOptions) => ({
+    mayBeTorn: false,
+    toArray: () =>
+      (options.consistency === 'linearizable' ? log : follower).read(topics, options).toArray(),
+  })
+  const { state } = await decide({ ...client(), read: read as never }, 'ledger', plain, () => [])
+  expect(state.join('')).toBe(text)
+})
+
+test('a client reads many events of a topic with redactions twice only the first time', async () => {
+  await log.append('ledger', new Array(299).fill(entry('c')))
+  await redact('b')
+  const remote = client()
+  for (const _ of [1, 2, 3]) await decide(remote, 'ledger', plain, () => [])
+  expect(folded).toBe(4 * 300)
 })

@@ -1,11 +1,20 @@
 /** The states that a process keeps for one log. Only copies go in and out. */
 import type { FoldOptions } from '../api/decision-api.js'
-import { type CheckedTopics, readsTopic } from '../arguments/position.js'
+import type { TopicSelector } from '../api/read-api.js'
+import {
+  type CheckedTopics,
+  checkSelector,
+  readsTopic,
+  topicsArgument,
+} from '../arguments/position.js'
 import { type Clock, systemClock } from '../clock.js'
-import { heldEventsMax, keptBytesMax, keptStatesMax, keptSweepMs } from '../limits.js'
+import { keptBytesMax, keptStatesMax, keptSweepMs, rereadEventsMax } from '../limits.js'
 import type { RemovalFeed } from '../read/reader.js'
+import { statesOfLog } from './own-erasure.js'
 import { copyState } from './state-copy.js'
 import type { Start } from './tally.js'
+import { keyOfQuery } from './turn-keys.js'
+import { redactionsOf } from './version.js'
 
 interface Kept extends Start<unknown> {
   readonly topics: CheckedTopics
@@ -14,15 +23,21 @@ interface Kept extends Start<unknown> {
   sweepsLeft: number
 }
 
-// A property reaches through the proxies of wrappers, so these share the bounds.
-const statesOfLog = Symbol.for('@goethe/core/kept-states')
+/** A client's own erasures form a chain. Only the folds in flight hold its earlier links. */
+interface Erasure {
+  readonly topics: CheckedTopics
+  next?: Erasure
+}
 
 export class KeptStates {
+  lastErasure: Erasure = { topics: checkSelector('*') }
   /** In the order of their last use. */
   readonly #states = new Map<string, Kept>()
   readonly #views = new WeakMap<object, number>()
   readonly #sources = new Map<string, number>()
   readonly #longQueries = new Set<string>()
+  /** What the last version of some topics said of their redactions. */
+  readonly #redactions = new Map<string, string>()
   readonly #isEmbedded: boolean
   readonly #clock: Clock
   #lastNumber = 0
@@ -64,6 +79,8 @@ export class KeptStates {
   /** Throws ArgumentError for a state that cannot be copied, also if it does not keep it. */
   set(key: string, topics: CheckedTopics, start: Start<unknown>, isRight: boolean): void {
     this.delete(key)
+    const { version } = start.place
+    if (!this.#isEmbedded && version) this.#noteRedactions(topics, redactionsOf(version))
     const { state, bytes: stateBytes } = copyState(start.state)
     const bytes = stateBytes + 2 * (key.length + (start.place.headTopics?.join().length ?? 0))
     if (!isRight || bytes > keptBytesMax) return
@@ -80,14 +97,14 @@ export class KeptStates {
     this.#states.delete(key)
   }
 
-  /** Whether a query without a kept state had too many events for one short read, the last time. */
+  /** Whether a query without a kept state needed a second read, and still has too many events for that. */
   isLong(query: string): boolean {
     return this.#longQueries.size > 0 && this.#longQueries.has(query)
   }
 
   noteCount(query: string, count: number): void {
     if (this.#longQueries.size >= keptStatesMax) this.#longQueries.clear()
-    if (count > heldEventsMax) this.#longQueries.add(query)
+    if (count > rereadEventsMax) this.#longQueries.add(query)
     else this.#longQueries.delete(query)
   }
 
@@ -100,11 +117,30 @@ export class KeptStates {
     })
   }
 
+  /** See `erasing`. */
+  noteErasure(selector: TopicSelector): void {
+    const topics = checkSelector(selector)
+    this.lastErasure = this.lastErasure.next = { topics }
+    for (const [key, kept] of this.#states) if (overlap(topics, kept.topics)) this.delete(key)
+    if (this.#states.size === 0) this.clear()
+  }
+
   clear(): void {
     this.#states.clear()
     this.#bytes = 0
     this.#stopTimer?.()
     this.#stopTimer = undefined
+  }
+
+  /** One state that meets the redaction of another process takes all states of the same topics with it. */
+  #noteRedactions(topics: CheckedTopics, redactions: string): void {
+    const name = nameOf(topics)
+    const before = this.#redactions.get(name)
+    if (before === redactions) return
+    if (this.#redactions.size >= keptStatesMax) this.#redactions.clear()
+    this.#redactions.set(name, redactions)
+    if (before === undefined) return
+    for (const [key, kept] of this.#states) if (nameOf(kept.topics) === name) this.delete(key)
   }
 
   #numberOf(source: string): number {
@@ -127,4 +163,21 @@ export class KeptStates {
       else if (kept.sweepsLeft !== Infinity) this.#expire(kept)
     }
   }
+}
+
+export function isErasedAfter(erasure: Erasure | undefined, topics: CheckedTopics): boolean {
+  for (let later = erasure?.next; later !== undefined; later = later.next)
+    if (overlap(later.topics, topics)) return true
+  return false
+}
+
+function overlap(one: CheckedTopics, other: CheckedTopics): boolean {
+  if (one.type === 'topic') return readsTopic(other, one.topic)
+  if (one.type === 'list') return one.topics.some((topic) => readsTopic(other, topic))
+  if (other.type !== 'prefix') return overlap(other, one)
+  return one.prefix.startsWith(other.prefix) || other.prefix.startsWith(one.prefix)
+}
+
+function nameOf(topics: CheckedTopics): string {
+  return topics.type === 'topic' ? topics.topic : keyOfQuery(topicsArgument(topics))
 }

@@ -47,7 +47,11 @@ export function changeBetween(
   return now.includes === true && redactionsOf(now) === redactionsOf(before) ? 'trim' : 'any'
 }
 
-function redactionsOf({ removals }: Version): string {
+export function hasRedactions({ removals }: Version): boolean {
+  return !removals.startsWith('0-')
+}
+
+export function redactionsOf({ removals }: Version): string {
   return removals.split('.')[0]!
 }
 

@@ -227,7 +227,8 @@ export class AppendSender {
 
 /** Returns what the callers get when there is no further attempt. */
 function lastError(error: GoetheError, mayBeStored: boolean): Error {
-  if (!mayBeStored) return asThrown(error)
+  // The server looks for an earlier attempt before it checks a condition.
+  if (!mayBeStored || error.code === 'GOETHE_CONFLICT') return asThrown(error)
   if (error.code === 'GOETHE_DEADLINE') return noAnswerInTime(error)
   return new GoetheError(
     'GOETHE_OUTCOME_UNKNOWN',
