@@ -97,6 +97,11 @@ export class BlockSource {
       this.#options.assertOpen()
       if (this.isStale) this.release()
       this.#erasures = this.#options.erased.count
+      if (this.#scan?.isFinished === true && !this.#mayTear) {
+        this.#leaveStore()
+        this.release()
+        continue
+      }
       const wasLive = this.#live
       const ranges = wasLive ? this.#nextRecent() : await this.#nextStored()
       if (ranges.length > 0) {
@@ -163,7 +168,7 @@ export class BlockSource {
     this.#cancel?.()
     const scan = this.#scan
     this.#scan = undefined
-    await scan?.close()
+    if (scan !== undefined) await scan.close()
   }
 
   async #nextStored(): Promise<BlockRange[]> {
@@ -227,7 +232,8 @@ export class BlockSource {
       this.#options.scanning.add(this)
       this.#mayTear = this.#secondId !== undefined
       this.#ordinal = this.#options.recent.nextOrdinal
-      const scan = await this.#options.scan(this.#nextId, this.#last)
+      const opening = this.#options.scan(this.#nextId, this.#last)
+      const scan = opening instanceof Promise ? await opening : opening
       if (this.#ended) {
         await scan.close()
         return []
@@ -246,10 +252,14 @@ export class BlockSource {
       if (this.#ended) await scan.close()
     }
     await this.#scan?.close()
+    this.#leaveStore()
+    return []
+  }
+
+  #leaveStore(): void {
     this.#scan = undefined
     if (this.#options.follow) this.#live = true
     else this.#ended = true
-    return []
   }
 
   /** Returns the available recent commits, up to about the amount that a scan reads at a time. */

@@ -112,6 +112,10 @@ export class DirectScan implements BlockScan {
     return this.#other === undefined ? this.#from !== undefined : this.#other.mayTear === true
   }
 
+  get isFinished(): boolean {
+    return this.#from === undefined && this.#other === undefined && this.#damage === undefined
+  }
+
   async close(): Promise<void> {
     await this.#other?.close()
   }

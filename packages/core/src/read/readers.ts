@@ -75,14 +75,19 @@ export class Readers {
   read(topics: ReadTopics, options: ReadOptions): Reader {
     const { selector, from, reverse, follow, consistency, bounds } = checkRead(topics, options)
     const { signal } = options
-    const open = async (): Promise<BlockSource> => {
-      this.#context.assertOpen()
-      if (consistency === 'linearizable') await this.#context.store.confirm()
-      const { match, limit, to } = bounds
+    const { store, assertOpen } = this.#context
+    const { match, limit, to } = bounds
+    const openLocal = (): Promise<BlockSource> => {
+      const source = { reverse, follow, signal, match, limit }
       // A read from the end must find that end without waiting.
-      const doubt = this.#checkUnit(from) ?? checkIdUnit(this.#context.store, to)
-      if (doubt !== undefined) await doubt
-      return this.#open(selector, from, { reverse, follow, signal, match, limit })
+      const doubt = this.#checkUnit(from) ?? checkIdUnit(store, to)
+      return (
+        doubt?.then(() => this.#open(selector, from, source)) ?? this.#open(selector, from, source)
+      )
+    }
+    const open = (): Promise<BlockSource> => {
+      assertOpen()
+      return consistency === 'linearizable' ? store.confirm().then(openLocal) : openLocal()
     }
     const reader = new Reader(open, bounds)
     reader.removals = this.#context.removals
@@ -236,11 +241,12 @@ export class Readers {
     // Events that arrive while the state loads are behind the end.
     const endId = reverse ? beyondAllIds : lastId() + 1n
     const state = states.loadNow(topic) ?? (await states.load(topic))
+    const knownId = from.type === 'start' ? 0n : from.type === 'end' ? endId : undefined
     const start =
       from.type === 'sequence' && !reverse
         ? await this.#startAt(state, from.sequence)
         : {
-            firstId: from.type === 'end' ? endId : await this.#firstId(state, from, reverse),
+            firstId: knownId ?? (await this.#firstId(state, from, reverse)),
             firstSequence: undefined,
           }
     return new BlockSource({

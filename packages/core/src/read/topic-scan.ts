@@ -20,6 +20,8 @@ export interface BlockScan {
   close(): Promise<void>
   /** After the first step: true if the scan of a topic goes on without a snapshot. */
   readonly mayTear?: boolean
+  /** True if the scan knows that it has nothing more to return, to report or to close. */
+  readonly isFinished?: boolean
 }
 
 /** An event of a topic. */

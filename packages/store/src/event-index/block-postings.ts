@@ -5,6 +5,7 @@ import type { Place } from '../format/pointer.js'
 import { type LabelHashes, topicLabel } from './label-hashes.js'
 import {
   allBlocks,
+  copyId,
   field,
   postingWords,
   putId,
@@ -65,8 +66,7 @@ export class BlockPostings {
   #describeBlock(label: number, value: Uint8Array): void {
     const posting = this.#posting
     posting[field.label] = label
-    posting[field.id] = posting[field.blockId]!
-    posting[field.id + 1] = posting[field.blockId + 1]!
+    copyId(posting, field.blockId, posting, field.id)
     posting[field.length] = value.length
     posting[field.event] = wholeBlock << 16
     posting[field.checksum] = 0

@@ -1,7 +1,14 @@
 /** Writes a run. */
 import { randomInt } from 'node:crypto'
 import { syncFile, writeParts } from '../system/files.js'
-import { allBlocks, compareIds, field, postingWords, removalWords } from '../format/posting.js'
+import {
+  allBlocks,
+  compareIds,
+  copyId,
+  field,
+  postingWords,
+  removalWords,
+} from '../format/posting.js'
 import {
   type RunFacts,
   bytesOfWords,
@@ -46,9 +53,9 @@ export class RunWriter {
       this.#fences.set(words.subarray(at, at + fenceWords), this.#pages * fenceWords)
     const id = at + field.id
     if (compareIds(words, id, head, footerField.firstId) < 0)
-      head.set(words.subarray(id, id + 2), footerField.firstId)
+      copyId(words, id, head, footerField.firstId)
     if (compareIds(words, id, head, footerField.lastId) > 0)
-      head.set(words.subarray(id, id + 2), footerField.lastId)
+      copyId(words, id, head, footerField.lastId)
     if (words[at + field.label] === allBlocks) this.#blocks++
     this.#at += postingWords
     if (++this.#postings % pagePostings > 0) return false

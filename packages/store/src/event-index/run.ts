@@ -1,5 +1,4 @@
 /** Reads a run. Each page is compared with its checksum whenever it is read. */
-import { readSync } from 'node:fs'
 import { closeFile, openFile, readBytes } from '../system/files.js'
 import type { Pace } from '../system/pace.js'
 import {
@@ -171,7 +170,7 @@ export class Run implements PostingSource {
     const fetched = fetches.pages?.get(this.#nameOf(page))
     if (fetched !== undefined) return fetched
     this.#pageNumber = -1
-    if (this.#pace.try(() => this.#fillNow(page)) !== true) {
+    if (!this.#pace.tryRead(this.#file, this.#pageBytes, pageBytes, page * pageBytes)) {
       fetches.missing ??= { name: this.#nameOf(page), read: () => this.readPages(page, 1) }
       return undefined
     }
@@ -179,15 +178,6 @@ export class Run implements PostingSource {
       throw new IndexDamage()
     this.#pageNumber = page
     return this.#page
-  }
-
-  #fillNow(page: number): boolean {
-    try {
-      return readSync(this.#file, this.#pageBytes, 0, pageBytes, page * pageBytes) === pageBytes
-    } catch {
-      // `readPages` tries again, and reports the error.
-      return false
-    }
   }
 
   #nameOf(page: number): string {

@@ -49,6 +49,16 @@ export function putId(words: Uint32Array, at: number, id: bigint): void {
   words[at + 1] = scratch.getUint32(4, true)
 }
 
+export function copyId(
+  words: Uint32Array,
+  at: number,
+  target: Uint32Array,
+  targetAt: number,
+): void {
+  target[targetAt] = words[at]!
+  target[targetAt + 1] = words[at + 1]!
+}
+
 export function compareIds(
   one: Uint32Array,
   at: number,

@@ -7,7 +7,6 @@ import { damageError, damagedAt, missing } from '../damage.js'
 import {
   behind,
   closeFile,
-  fillBytesNow,
   hasCode,
   openFile,
   readBytes,
@@ -202,24 +201,20 @@ export class Segment {
 
   /** Like `read`, but returns undefined if that might keep the event loop waiting. */
   readNow(offset: number, length: number): Buffer | undefined {
-    if (length > readNowMax) return undefined
-    return this.#tryRead((file) => readBytesNow(file, offset, length))
-  }
-
-  /** Like `readNow`, into memory of the caller. Returns whether it has filled all of it. */
-  fillNow(offset: number, bytes: Uint8Array): boolean {
-    return this.#tryRead((file) => fillBytesNow(file, offset, bytes)) === bytes.length
-  }
-
-  #tryRead<Result>(read: (file: number) => Result): Result | undefined {
     const file = this.#descriptor ?? this.#durableDescriptor
-    if (file === undefined) return undefined
+    if (file === undefined || length > readNowMax) return undefined
     try {
-      return this.#context.reads.try(() => read(file))
+      return this.#context.reads.try(() => readBytesNow(file, offset, length))
     } catch {
       // `read` tries again, and reports the error.
       return undefined
     }
+  }
+
+  /** Like `readNow`, into memory of the caller. Returns whether it has filled all of it. */
+  fillNow(offset: number, bytes: Uint8Array): boolean {
+    const file = this.#descriptor ?? this.#durableDescriptor
+    return file !== undefined && this.#context.reads.tryRead(file, bytes, bytes.length, offset)
   }
 
   /** Replaces bytes that are no longer in use. */

@@ -44,7 +44,7 @@ export async function readWatermark(directory: string): Promise<Reached | undefi
 
 export class Watermark {
   readonly #directory: PinnedDirectory
-  readonly #bytes = Buffer.alloc(fileBytes)
+  readonly #bytes = new Uint8Array(fileBytes)
   readonly #view = viewOf(this.#bytes)
   #file: number | undefined
 

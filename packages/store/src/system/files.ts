@@ -35,20 +35,13 @@ export async function readBytes(file: number, offset: number, length: number): P
 /** Like `readBytes`, for bytes that the system has in memory. */
 export function readBytesNow(file: number, offset: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafeSlow(length)
-  const done = fillBytesNow(file, offset, bytes)
-  return done === length ? bytes : bytes.subarray(0, done)
-}
-
-/** Like `readBytesNow`, into memory of the caller. Returns the number of bytes. */
-export function fillBytesNow(file: number, offset: number, bytes: Uint8Array): number {
-  const { length } = bytes
   let done = 0
   while (done < length) {
     const count = readSync(file, bytes, done, length - done, offset + done)
     if (count === 0) break
     done += count
   }
-  return done
+  return done === length ? bytes : bytes.subarray(0, done)
 }
 
 function readOnce(

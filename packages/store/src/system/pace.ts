@@ -1,3 +1,5 @@
+import { readSync } from 'node:fs'
+
 /**
  * Decides whether to read and write files at once or in the thread pool. What the memory of the system has
  * takes microseconds, and the way through the thread pool several times as long. But the event loop must
@@ -18,12 +20,33 @@ export class Pace {
 
   /** Runs an operation at once, or returns undefined if it should use the thread pool. */
   try<Result>(run: () => Result): Result | undefined {
-    if (this.#left > 0) {
-      this.#left--
-      return undefined
-    }
+    if (!this.#allows()) return undefined
     const start = performance.now()
     const result = run()
+    this.#noteSince(start)
+    return result
+  }
+
+  /** Reads into the beginning of `bytes` at once. After false, a read in the thread pool reports any error. */
+  tryRead(file: number, bytes: Uint8Array, length: number, offset: number): boolean {
+    if (!this.#allows()) return false
+    const start = performance.now()
+    try {
+      return readSync(file, bytes, 0, length, offset) === length
+    } catch {
+      return false
+    } finally {
+      this.#noteSince(start)
+    }
+  }
+
+  #allows(): boolean {
+    if (this.#left === 0) return true
+    this.#left--
+    return false
+  }
+
+  #noteSince(start: number): void {
     const tookMs = Math.min(performance.now() - start, countedTimesMax * this.#slowMs)
     this.#averageMs += (tookMs - this.#averageMs) / averaged
     if (this.#averageMs <= this.#slowMs) this.#pause = pauseMin
@@ -31,7 +54,6 @@ export class Pace {
       this.#left = this.#pause
       this.#pause = Math.min(4 * this.#pause, pauseMax)
     }
-    return result
   }
 }
 
