@@ -4,6 +4,7 @@ const entry = {
   index: 'src/index.ts',
   contract: 'src/contract.ts',
   internal: 'src/internal.ts',
+  repair: 'src/repair.ts',
   testing: 'src/testing.ts',
   conformance: 'conformance/index.ts',
 }

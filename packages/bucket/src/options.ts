@@ -1,5 +1,5 @@
 import { ArgumentError, type Clock } from '@goethe/core'
-import { checkBoolean, checkOptions, describeValue, durationMsOfText } from '@goethe/core/contract'
+import { checkBoolean, checkOptions, describeValue, durationOfText } from '@goethe/core/contract'
 import { Bucket } from './objects/bucket.js'
 import type { ObjectStore } from './objects/object-store.js'
 import { type BucketAddress, addressOptions, objectsAt } from './objects/objects-at.js'
@@ -64,7 +64,8 @@ export function bucketSettings(given: string | BucketOptions, clock: Clock): Buc
 }
 
 function durationMs(name: string, value: number | string): number {
-  const ms = typeof value === 'string' ? durationMsOfText(value) : value
+  const parsed = typeof value === 'string' ? durationOfText(value) : { value }
+  const ms = 'value' in parsed ? parsed.value : undefined
   if (typeof ms === 'number' && ms >= 1 && Number.isFinite(ms)) return ms
   throw new ArgumentError(
     `'${name}' must be a number of milliseconds, or a duration such as '5s'; got ${describeValue(value)}`,

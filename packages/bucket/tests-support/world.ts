@@ -3,9 +3,10 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type Clock, type EventLog, GoetheError } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
+import { isPackKey } from '@goethe/core/internal'
 import { logDatabase } from '@goethe/store'
 import { tempFolder } from '../../core/tests-support/temp-folder.js'
-import { decodeChanges, isDerived, textOfKey } from '../src/format/changes.js'
+import { decodeChanges, textOfKey } from '../src/format/changes.js'
 import { type BucketLog, type BucketLogOptions, openBucketLog } from '../src/open-bucket-log.js'
 import type { BucketOptions } from '../src/options.js'
 import { type RestoreOptions, restoreLog } from '../src/restore.js'
@@ -109,7 +110,7 @@ export async function entriesIn(directory: string): Promise<string[]> {
   await using level = logDatabase(directory)
   return (await level.iterator().all()).flatMap(([key, value]) => {
     const name = textOfKey(key)
-    const isLocal = isDerived(name) || /^!(hold!|meta!erasure:)/.test(name)
+    const isLocal = isPackKey(name) || /^!(hold!|meta!erasure:)/.test(name)
     return isLocal ? [] : `${JSON.stringify(name)} ${Buffer.from(value).toString('base64')}`
   })
 }

@@ -76,14 +76,8 @@ export {
   type CursorWrites,
 } from './cursor-shell.js'
 export { calendarDatesOfDigits } from './text/date-readings.js'
-export { dateOfText, timeOfText } from './text/date-text.js'
-export {
-  ageOfText,
-  durationMsOfText,
-  durationOfText,
-  durationUnitsMs,
-  textOfDuration,
-} from './text/duration-text.js'
+export { timeOfText } from './text/date-text.js'
+export { ageOfText, durationOfText, durationUnitsMs, textOfDuration } from './text/duration-text.js'
 export { abortedError, assert, unreachable } from './errors.js'
 export { checkHistory } from './arguments/history-options.js'
 export { pointOfId } from './arguments/history-point.js'
@@ -145,10 +139,8 @@ export { Serial } from './serial.js'
 export { sizeOfText, textOfSize } from './text/size-text.js'
 export { checkTopics } from './read/topic-catalog.js'
 export { keyspaceNames } from './store/keyspace.js'
-export { isCommitKey, isFirstKey, logPrefixOf } from './repair/log-keys.js'
-export { rebuildLog } from './repair/rebuild-log.js'
-export { type Remains, type Remnant, isLogEntry } from './repair/remains.js'
-export type { LostEvents, RepairNote, RepairReport } from './repair/repair-report.js'
+// These names were released here.
+export * from './repair.js'
 export { writtenOncePrefixes } from './store/keyspace.js'
 export { checkInstance, checkReport, projectionStates } from './arguments/projection-report.js'
 export { isPermanent } from './consumer/permanent-error.js'
@@ -165,12 +157,8 @@ export {
 } from './store/cluster-copy.js'
 export { type EpochName, EpochNames, epochNamesKey } from './store/epoch-names.js'
 export { epochNamesMax } from './limits.js'
-export {
-  logIdOfEntry,
-  obligationForAll,
-  obligationForBlocks,
-  replicatedFormatEntry,
-} from './store/copied-entries.js'
+export { logIdOfEntry, obligationForAll, replicatedFormatEntry } from './store/copied-entries.js'
 export { orderKeysOf } from './consumer/lanes.js'
 export type { Attendance } from './consumer/handover.js'
 export { RunningHandlers } from './consumer/running-handlers.js'
+export { dateOfText, durationMsOfText, obligationForBlocks } from './legacy/deprecated.js'

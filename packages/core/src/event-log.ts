@@ -66,7 +66,7 @@ import type { Database } from './store/database.js'
 import { exportLog } from './upkeep/transfer/export-log.js'
 import { histogramOf } from './read/histogram.js'
 import { importLog } from './upkeep/transfer/import-log.js'
-import { closedError } from './log-access.js'
+import { LogLifecycle } from './log-lifecycle.js'
 import type { LogEvent } from './api/log-event.js'
 import type { LogEventMap } from './log-events.js'
 import { LogParts } from './log-parts.js'
@@ -114,14 +114,14 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   readonly id: string
   readonly #parts: LogParts
   readonly #indexIntervalMs: number
-  #hasUpkeep = false
-  #closing: Promise<void> | undefined
+  readonly #lifecycle: LogLifecycle
 
   private constructor(opened: OpenedLog, options: CheckedOptions) {
     super()
     this.id = opened.meta.logId
     this.#indexIntervalMs = opened.meta.index.intervalMs
     this.#parts = new LogParts(opened, options, this)
+    this.#lifecycle = new LogLifecycle(this.#parts, () => this.emit('close'))
   }
 
   /**
@@ -135,43 +135,9 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const checked = checkLogOptions(options)
     return openLog(database, checked, async (opened) => {
       const log = new EventLog(opened, checked)
-      await log.#begin(checked)
+      await log.#lifecycle.begin(checked)
       return log
     })
-  }
-
-  async #begin({ readOnly }: CheckedOptions): Promise<void> {
-    const { feed, time, committer, space, labels, format, store } = this.#parts
-    try {
-      await feed.findEnd()
-      await this.#parts.history.load()
-      await labels.load(format.has('attributes'))
-      await this.#parts.erasures.load()
-    } catch (error) {
-      feed.close()
-      this.#parts.erasures.stop()
-      throw error
-    }
-    space.start()
-    if (readOnly !== undefined) return void committer.close(readOnly)
-    time.begin(feed.lastId)
-    if (!store.root.isOffline) return this.#startUpkeep()
-    this.#parts.access.onlyReads = true
-    store.root.on('write', this.#startUpkeep)
-  }
-
-  /** Starts the work that writes by itself. */
-  readonly #startUpkeep = (): void => {
-    const { store, retention, labelMerges, blockMerges } = this.#parts
-    if (this.#hasUpkeep || this.#closing !== undefined) return
-    this.#hasUpkeep = true
-    this.#parts.access.onlyReads = false
-    store.root.off('write', this.#startUpkeep)
-    this.#parts.erasures.insist()
-    retention.start()
-    labelMerges.start()
-    blockMerges.start()
-    this.#findWaiting()
   }
 
   append(
@@ -242,7 +208,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
    */
   async appendDue(): Promise<void> {
     this.#assertWritable()
-    this.#startUpkeep()
+    this.#lifecycle.startUpkeep()
     await this.#parts.dueTimer.appendDue()
   }
 
@@ -467,7 +433,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     try {
       return withJson(await access.whileImporting(() => retention.around(run)))
     } finally {
-      this.#findWaiting()
+      this.#lifecycle.findWaiting()
     }
   }
 
@@ -520,45 +486,17 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
    * on a sublevel, the application's database stays open. Idempotent.
    */
   close(): Promise<void> {
-    this.#closing ??= this.#close()
-    return this.#closing
+    return this.#lifecycle.close()
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close()
   }
 
-  async #close(): Promise<void> {
-    const { retention, groups, committer, recent, feed, space, store, labelMerges, blockMerges } =
-      this.#parts
-    this.#parts.access.close()
-    store.root.beginClose?.()
-    this.#parts.throttle.end()
-    await this.#parts.dueTimer.close()
-    await retention.close()
-    await labelMerges.close()
-    await blockMerges.close()
-    await this.#parts.packs.close()
-    await groups.close(closedError())
-    await this.#parts.reports.settled()
-    await this.#parts.erasures.close()
-    await committer.close(closedError)
-    recent.close(closedError())
-    await space.close()
-    this.#parts.removals.close()
-    feed.close()
-    await store.close()
-    this.emit('close')
-  }
-
   /** Only a write shows a former leader that it is behind, so it may not say that there was nothing to do. */
   async #confirmed<Result extends { count: number }>(result: Result): Promise<Result> {
     if (result.count === 0) await this.#parts.store.confirm()
     return result
-  }
-
-  #findWaiting(): void {
-    if (this.#hasUpkeep && this.#parts.format.has('schedules')) this.#parts.dueTimer.start()
   }
 
   #assertOpen(): void {

@@ -10,3 +10,12 @@ export { withoutKeys } from './format/block-parts.js'
 export { isBefore, startOf } from './arguments/position.js'
 export { startOfText } from './arguments/position-text.js'
 export type { Drain } from './read/reader.js'
+export {
+  eventKeysPrefix,
+  formatKey,
+  isObligationKey,
+  isPackKey,
+  isReadLater,
+  logIdKey,
+  packPrefixes,
+} from './store/log-keys.js'

@@ -24,6 +24,7 @@ export async function program(name: string, packageFolder = corePackage): Promis
     alias: {
       '@goethe/core/contract': sourceOf('contract'),
       '@goethe/core/internal': sourceOf('internal'),
+      '@goethe/core/repair': sourceOf('repair'),
       '@goethe/core': sourceOf('index'),
     },
     external: ['@goethe/directory-lock', 'classic-level', 'abstract-level', 'events'],

@@ -2,9 +2,10 @@
 import { rm } from 'node:fs/promises'
 import { clusterBucket } from '@goethe/bucket'
 import type { EventLog, LogBucket } from '@goethe/core'
+import { isPackKey } from '@goethe/core/internal'
 import { expect, vi } from 'vitest'
 import { isOfLog } from '../../bucket/src/cluster/log-entries.js'
-import { isDerived, textOfKey } from '../../bucket/src/format/changes.js'
+import { textOfKey } from '../../bucket/src/format/changes.js'
 import type { Limits } from '../../bucket/src/options.js'
 import type { Connection } from '../../bucket/tests-support/memory-objects.js'
 import { type World, entriesIn } from '../../bucket/tests-support/world.js'
@@ -96,7 +97,7 @@ export class BucketCluster implements AsyncDisposable {
     const entries = await this.stores.members.get(name)!.store.level.iterator().all()
     return entries.flatMap(([key, value]) => {
       const text = textOfKey(key)
-      const isLocal = isDerived(text) || !isOfLog(key) || text.startsWith('!meta!erasure:')
+      const isLocal = isPackKey(text) || !isOfLog(key) || text.startsWith('!meta!erasure:')
       return isLocal ? [] : `${JSON.stringify(text)} ${Buffer.from(value).toString('base64')}`
     })
   }

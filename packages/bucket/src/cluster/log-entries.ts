@@ -5,6 +5,7 @@ import {
   logIdOfEntry,
   restoreMarkKey,
 } from '@goethe/core/contract'
+import { logIdKey } from '@goethe/core/internal'
 import { textOfKey } from '../format/changes.js'
 
 const clusterKeys = [restoreMarkKey, epochNamesKey]
@@ -15,7 +16,7 @@ export function isOfLog(key: Uint8Array): boolean {
 
 /** Undefined while the store has no log. */
 export async function logIdIn(journal: LeaderJournal): Promise<string | undefined> {
-  const value = await journal.get(Buffer.from('!meta!log'))
+  const value = await journal.get(Buffer.from(logIdKey))
   return value && logIdOfEntry(value)
 }
 

@@ -9,6 +9,7 @@ import {
   restoreMarkKey,
   writtenOncePrefixes,
 } from '@goethe/core/contract'
+import { formatKey } from '@goethe/core/internal'
 import { differences } from '../directory/differences.js'
 import { isErasureEnd, fullErasure } from '../directory/log-directory.js'
 import { type Operation, textOfKey } from '../format/changes.js'
@@ -94,7 +95,7 @@ export class RestoringCluster implements Target {
         2 * operation.key.length + (operation.type === 'put' ? operation.value.length : 0)
       if (this.#bytes > 0 && this.#bytes + bytes > this.#gatherBytes) await this.#write()
       const name = textOfKey(operation.key)
-      const isFormat = name === '!meta!format' && operation.type === 'put'
+      const isFormat = name === formatKey && operation.type === 'put'
       this.#gathered.set(
         name,
         isFormat ? { ...operation, value: replicatedFormatEntry(operation.value) } : operation,

@@ -2,8 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
 import { logIdOfEntry, obligationForAll } from '@goethe/core/contract'
+import { isPackKey, isObligationKey, logIdKey, packPrefixes } from '@goethe/core/internal'
 import type { Hold, Position, Turn, WriteOperation } from '@goethe/store'
-import { type Operation, isDerived, textOfKey } from '../format/changes.js'
+import { type Operation, textOfKey } from '../format/changes.js'
 import type { Link } from '../format/link.js'
 import { unusable } from '../objects/object-store.js'
 import type { Reached, Target } from '../reading/chain-reader.js'
@@ -48,7 +49,7 @@ export class LogDirectory implements Target {
   }
 
   async logId(): Promise<string | undefined> {
-    const value = this.#logId ? undefined : await this.#level.get(Buffer.from('!meta!log'))
+    const value = this.#logId ? undefined : await this.#level.get(Buffer.from(logIdKey))
     return (this.#logId ??= value && logIdOfEntry(value))
   }
 
@@ -200,7 +201,7 @@ export class LogDirectory implements Target {
 
   async #hasWritesAfter(position: Position): Promise<boolean> {
     if (this.needsCheckpoint) return true
-    const isShipped = ({ key }: Operation): boolean => !isDerived(textOfKey(key))
+    const isShipped = ({ key }: Operation): boolean => !isPackKey(textOfKey(key))
     return (await this.hold.endOfCopies(position, (batch) => batch.some(isShipped))) === undefined
   }
 
@@ -224,10 +225,10 @@ export class LogDirectory implements Target {
   async #packDeletions(): Promise<WriteOperation[]> {
     if (!this.#mayHavePacks) return []
     const deletions: WriteOperation[] = []
-    for (const start of ['!meta!pack', '!meta!repack']) {
+    for (const start of packPrefixes) {
       const range = { gte: Buffer.from(start), lt: Buffer.from(`${start}~`) }
       for (const key of await this.#level.keys(range).all())
-        if (isDerived(textOfKey(key))) deletions.push({ type: 'del', key, replaces: true })
+        if (isPackKey(textOfKey(key))) deletions.push({ type: 'del', key, replaces: true })
     }
     this.#mayHavePacks = false
     return deletions
@@ -236,7 +237,7 @@ export class LogDirectory implements Target {
 
 /** Each directory erases its own files, and only then deletes its pending erasure. */
 export function isErasureEnd({ type, key }: Operation): boolean {
-  return type === 'del' && textOfKey(key).startsWith('!meta!erasure:')
+  return type === 'del' && isObligationKey(textOfKey(key))
 }
 
 /** The erasures between two checkpoints are unknown, and may concern keys that had gone before. So the log erases all. */

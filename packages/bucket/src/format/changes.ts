@@ -3,6 +3,7 @@
  * encoding; see docs/reference/storage.md.
  */
 import { crc32Of, putVarint, varintEnd, varintOf } from '@goethe/core/contract'
+import { isPackKey } from '@goethe/core/internal'
 import { compress, decompress } from './compression.js'
 
 export type Operation =
@@ -17,14 +18,6 @@ const numberBytesMax = 15
 export function textOfKey(key: Uint8Array): string {
   const bytes = Buffer.isBuffer(key) ? key : Buffer.from(key.buffer, key.byteOffset, key.length)
   return bytes.toString('latin1')
-}
-
-/** The log's compressed copies of small blocks belong to one store, which makes them again by itself. */
-export function isDerived(name: string): boolean {
-  return (
-    name.startsWith('!meta!') &&
-    (name === '!meta!packed' || name.startsWith('!meta!pack:') || name.startsWith('!meta!repack:'))
-  )
 }
 
 export class Changes {
@@ -47,7 +40,7 @@ export class Changes {
   /** Like `add`, for one key. */
   set(key: Uint8Array, value: Uint8Array | undefined): void {
     const name = textOfKey(key)
-    if (isDerived(name)) return
+    if (isPackKey(name)) return
     this.#last.set(name, value)
     this.#keyBytes += name.length + numberBytesMax
     this.#valueBytes += value?.length ?? 0

@@ -17,16 +17,12 @@ export function ownEvents(events: readonly LogEvent[]): LogEvent[] {
   return copies
 }
 
-export function payloadBytesOf(events: readonly LogEvent[]): number {
+function payloadBytesOf(events: readonly LogEvent[]): number {
   let bytes = 0
   for (let index = 0; index < events.length; index++) bytes += events[index]!.payload.length
   return bytes
 }
 
-export function ownAttributes({
-  type,
-  storedTags: tags,
-  metadataJson,
-}: EventAttributes): EventAttributes {
+function ownAttributes({ type, storedTags: tags, metadataJson }: EventAttributes): EventAttributes {
   return storedAttributes(type, tags.length === 0 ? [] : tags.slice(), metadataJson)
 }

@@ -1,7 +1,7 @@
 /** A rebuild writes blocks topic by topic. A temporary store sorts their names into the order of the log. */
 import { RecordReader, RecordWriter } from '../format/record.js'
 import { trailingId } from '../store/keyspace.js'
-import type { BatchWriter } from './batch-writer.js'
+import type { BatchWriter } from '../store/batch-writer.js'
 
 /** Consecutive ids. */
 export interface IdRun {

@@ -5,7 +5,7 @@
 import type { Database } from '../store/database.js'
 import { Store } from '../store/store.js'
 import { reindex } from '../upkeep/reindex.js'
-import { BatchWriter } from './batch-writer.js'
+import { BatchWriter } from '../store/batch-writer.js'
 import type { Gap } from './block-chain.js'
 import { BlockOrder } from './block-order.js'
 import { writeCommitsAndLabels } from './commits-and-labels.js'

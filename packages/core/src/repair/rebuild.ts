@@ -1,7 +1,7 @@
 /** What the steps of a rebuild share. */
 import type { LogFeature } from '../format/features.js'
 import type { Keyspaces } from '../store/keyspace.js'
-import type { BatchWriter } from './batch-writer.js'
+import type { BatchWriter } from '../store/batch-writer.js'
 import type { BlockOrder } from './block-order.js'
 import type { Remains } from './remains.js'
 import type { RepairReport } from './repair-report.js'

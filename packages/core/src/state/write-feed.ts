@@ -19,13 +19,8 @@ import type { Store } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import type { TopicState, TopicStates } from './topic-state.js'
-import { mayHaveRedactions } from '../format/redaction-mark.js'
-import {
-  type EventSpan,
-  type Obligation,
-  obligationEntry,
-  readObligation,
-} from '../store/erasure-records.js'
+import { LeaderObligations } from '../legacy/leader-obligations.js'
+import { type Obligation, readObligation } from '../store/erasure-records.js'
 import type { ErasedTopics } from './erased-topics.js'
 
 interface WriteFeedContext {
@@ -56,11 +51,11 @@ export class WriteFeed {
   /** Called with the number of new blocks of a write. */
   onBlocks: (count: number) => void = () => undefined
   onObligation: (obligation: Obligation) => void = () => undefined
-  /** Events that the current write may have redacted or deleted, unless it has an obligation for them. */
-  #unobliged: EventSpan[] = []
+  readonly #earlierLeader: LeaderObligations
 
   constructor(context: WriteFeedContext) {
     this.#context = context
+    this.#earlierLeader = new LeaderObligations(context.store)
     this.memory = new BlockMemory(context.store.root.writeNow !== undefined)
     context.store.root.on('write', this.#listener)
   }
@@ -146,7 +141,8 @@ export class WriteFeed {
         if (put !== undefined) this.#meta(key, put)
       }
     }
-    if (this.#unobliged.length > 0) this.#obligeForLeader(operations)
+    const missing = this.#earlierLeader.takeMissing(operations, this.lastId)
+    if (missing !== undefined) this.#meta(...missing)
     if (blocks.length === 0) return
     this.#context.recent.add(blocks)
     for (const { isShared, bytes } of released) if (!isShared) this.memory.giveBack(bytes)
@@ -158,21 +154,10 @@ export class WriteFeed {
     format.noteWrite(key, value)
     const obligation = readObligation(store, [key, value])
     if (obligation === undefined) return
-    this.#unobliged = []
+    this.#earlierLeader.noteObligation()
     recent.clear()
     for (const { topic } of obligation.spans ?? []) erased.note(topic)
     this.onObligation(obligation)
-  }
-
-  /** A leader of an earlier version stores no obligations. Its followers keep them in memory. */
-  #obligeForLeader(operations: WrittenOperation[]): void {
-    const { store } = this.#context
-    const spans = this.#unobliged.splice(0)
-    // A merge also writes blocks with redacted events, but no record of a topic.
-    const hasTopic = operations.some(
-      ({ encodedKey: key }) => key instanceof Uint8Array && store.keyspaces.topics.owns(key),
-    )
-    if (hasTopic) this.#meta(...obligationEntry(store, this.lastId, spans))
   }
 
   #committed(key: Uint8Array): void {
@@ -198,10 +183,7 @@ export class WriteFeed {
     const topic = store.keyspaces.events.topic(key)
     const state = states.peek(topic)
     if (state !== undefined) state.first = undefined
-    if (store.root.localCopy === undefined) return
-    const block = new Block(topic, bytes)
-    if (mayHaveRedactions(block))
-      this.#unobliged.push({ topic, firstId: block.firstId, lastId: trailingId(key) })
+    this.#earlierLeader.noteRewrite(topic, key, bytes)
   }
 
   #indexed(key: Uint8Array, bytes: Uint8Array): void {
@@ -211,7 +193,7 @@ export class WriteFeed {
   }
 
   #topic(topic: string, bytes: Uint8Array | undefined): void {
-    if (bytes === undefined) this.#unobliged.push({ topic, firstId: 0n, lastId: this.lastId })
+    if (bytes === undefined) this.#earlierLeader.noteDeletion(topic, this.lastId)
     const record = bytes && decodeTopicRecord(bytes)
     if (record !== undefined && record.trimmed.id > this.trimmedId)
       this.trimmedId = record.trimmed.id

@@ -23,8 +23,3 @@ export function obligationForAll(): StoreEntry {
   const [key] = obligationEntry({ keyspaces: keyspaces('') }, 0n, [])
   return [key, new Uint8Array(0)]
 }
-
-/** @deprecated Use `obligationForAll`, which also covers the entries that had gone before. */
-export function obligationForBlocks(_keys: readonly Uint8Array[]): StoreEntry {
-  return obligationForAll()
-}

@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../tests-support/seeds.js'
-import { dateOfText, timeOfText } from './date-text.js'
+import { dateOfText } from '../legacy/deprecated.js'
+import { timeOfText } from './date-text.js'
 
 const nanosecondsOf = (iso: string): bigint => BigInt(Date.parse(iso)) * 1_000_000n
 

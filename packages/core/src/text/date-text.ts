@@ -62,17 +62,6 @@ export function mistakeInDate(text: string): string | undefined {
   return `a date with its own day of the week: ${dayText(parts)} is a ${rightWeekday}`
 }
 
-/**
- * Parses a date or a year, rounded down to the millisecond; undefined for any other text.
- * @deprecated Use `timeOfText`, which keeps the nanoseconds and explains parse errors.
- */
-export function dateOfText(text: string): Date | undefined {
-  const time = timeOfText(/^\d{4}$/.test(text) ? `${text}-01` : text)
-  if ('expected' in time) return undefined
-  const belowMs = ((time.value % 1_000_000n) + 1_000_000n) % 1_000_000n
-  return new Date(Number((time.value - belowMs) / 1_000_000n))
-}
-
 interface DateParts {
   year: number
   month: number

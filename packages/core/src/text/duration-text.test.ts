@@ -1,13 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../tests-support/seeds.js'
-import {
-  ageOfText,
-  durationMsOfText,
-  durationOfText,
-  durationUnitsMs,
-  textOfDuration,
-} from './duration-text.js'
+import { durationMsOfText } from '../legacy/deprecated.js'
+import { ageOfText, durationOfText, durationUnitsMs, textOfDuration } from './duration-text.js'
 
 const aNumberWithAUnit = 'a number with a unit'
 

@@ -53,15 +53,6 @@ export function durationOfText(text: string): ParsedText<number> {
     : { expected: 'a duration of at most 285,000 years' }
 }
 
-/**
- * Parses a duration into milliseconds; undefined for any other text.
- * @deprecated Use `durationOfText`, which explains parse errors.
- */
-export function durationMsOfText(text: string): number | undefined {
-  const duration = durationOfText(text)
-  return 'value' in duration ? duration.value : undefined
-}
-
 /** Parses a duration of any length into milliseconds. */
 export function longDurationOfText(text: string): ParsedText<bigint> {
   const parts = partsOf(text)

@@ -4,8 +4,9 @@
  */
 import { indexEntriesOf } from '../format/block-index.js'
 import { encodeIndexEntry } from '../format/index-entry.js'
+import { BatchWriter } from '../store/batch-writer.js'
 import { type IndexMeta, indexMetaOperation } from '../store/meta.js'
-import type { Store, StoreOperation } from '../store/store.js'
+import type { Store } from '../store/store.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
 import { decodeBlock } from '../read/topic-scan.js'
 import { reading } from '../store/stored-entry.js'
@@ -21,10 +22,10 @@ export async function reindex(store: Store, index: IndexMeta): Promise<void> {
     decodeBlock(events.topic(key), key, value)
   }
   await store.write([indexMetaOperation(store, { ...index, complete: false })])
-  const batch = new Batch(store)
+  const batch = new BatchWriter(store, () => undefined, operationsPerBatch)
   const range = store.keyspaces.index.range()
   for await (const [key] of store.scan(range, { keysOnly: true })) {
-    await batch.add({ type: 'del', key })
+    await batch.add([{ type: 'del', key }])
   }
   const intervalNs = BigInt(index.intervalMs) * 1_000_000n
   let state: TopicState | undefined
@@ -38,12 +39,11 @@ export async function reindex(store: Store, index: IndexMeta): Promise<void> {
     const block = decodeBlock(topic, key, value)
     for (const entry of indexEntriesOf(block, intervalNs, bytes)) {
       bytes = entry.bytes
-      const indexKey = state.indexKey(entry.start)
-      await batch.add({ type: 'put', key: indexKey, value: encodeIndexEntry(entry) })
+      await batch.put(state.indexKey(entry.start), encodeIndexEntry(entry))
     }
   }
-  await batch.add(indexMetaOperation(store, { ...index, complete: true }))
-  await batch.write()
+  await batch.add([indexMetaOperation(store, { ...index, complete: true })])
+  await batch.flush()
 }
 
 async function trimmedBytes(store: Store, topic: string): Promise<number> {
@@ -51,24 +51,4 @@ async function trimmedBytes(store: Store, topic: string): Promise<number> {
   const value = await store.get(key)
   if (value === undefined) return 0
   return reading('topics', key, topic, () => decodeTopicRecord(value)).trimmed.bytes
-}
-
-class Batch {
-  readonly #store: Store
-  #operations: StoreOperation[] = []
-
-  constructor(store: Store) {
-    this.#store = store
-  }
-
-  async add(operation: StoreOperation): Promise<void> {
-    this.#operations.push(operation)
-    if (this.#operations.length >= operationsPerBatch) await this.write()
-  }
-
-  async write(): Promise<void> {
-    const operations = this.#operations
-    this.#operations = []
-    if (operations.length > 0) await this.#store.write(operations)
-  }
 }

@@ -6,7 +6,7 @@
 import { mkdir } from 'node:fs/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
-import type { EventIndex } from '@goethe/core/internal'
+import { type EventIndex, eventKeysPrefix } from '@goethe/core/internal'
 import { type AbstractIteratorOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level'
 import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from '../system/busy-loop.js'
@@ -74,7 +74,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       segmentBytes = 64 * 1024 * 1024,
       writtenOnce,
       journalPrefix = usualJournalPrefix,
-      eventsPrefix = '!events!',
+      eventsPrefix = eventKeysPrefix,
       reserveBytes = 0,
       checkedTableBytes = 256 * 1024 * 1024,
       isLocked = false,

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { truncate } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { waitingPrefixes } from '@goethe/core/contract'
+import { isReadLater } from '@goethe/core/internal'
 import { damageError, missing } from '../damage.js'
 import {
   type LevelFiles,
@@ -13,7 +13,7 @@ import {
   checkTables,
   listLevelFiles,
 } from '../leveldb/check-files.js'
-import type { ListedTable } from '../leveldb/manifest.js'
+import { textOfKey } from '../keys.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { markBytes } from '../format/pointer.js'
 import { cutToEnd, findEnd } from './replay.js'
@@ -32,7 +32,7 @@ export interface Recovered {
   readonly segments: Segments
   /** The place behind the last group. LevelDB must get those from the checkpoint to here again. */
   readonly end: Position
-  /** True if some tables were not checked: the older ones of very many, or those of waiting events. */
+  /** True if some tables were not checked: the older ones of very many, or those that the log reads later. */
   readonly hasUnchecked: boolean
   /** LevelDB forgets these when it opens. */
   readonly splits: LevelFiles['splits']
@@ -61,7 +61,9 @@ export async function recover(
     let bytes = 0
     const tables = files.tables.filter(
       (table) =>
-        state.mustCheck || (!hasOnlyWaiting(table) && (bytes += table.bytes) <= checkedTableBytes),
+        state.mustCheck ||
+        (!isReadLater(textOfKey(table.smallest), textOfKey(table.largest)) &&
+          (bytes += table.bytes) <= checkedTableBytes),
     )
     await checkTables({ ...files, tables })
     await cutToEnd(segments, ending)
@@ -77,15 +79,6 @@ export async function recover(
     await segments.close()
     throw error
   }
-}
-
-/** A log may have millions of scheduled events, and its opening must not wait for them. */
-function hasOnlyWaiting({ smallest, largest }: ListedTable): boolean {
-  return waitingPrefixes.some((prefix) => {
-    const at = smallest.indexOf(prefix)
-    const end = at + prefix.length
-    return at >= 0 && smallest.subarray(0, end).equals(largest.subarray(0, end))
-  })
 }
 
 function checkState(location: string, state: StoreState | undefined, reached: Reached): void {

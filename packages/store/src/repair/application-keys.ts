@@ -1,11 +1,6 @@
 /** Tells the logs in a database from the keys of the application, and copies the latter. */
-import {
-  type Remains,
-  type RepairReport,
-  isLogEntry,
-  keyspaceNames,
-  logPrefixOf,
-} from '@goethe/core/contract'
+import { keyspaceNames } from '@goethe/core/contract'
+import { type Remains, type RepairReport, isLogEntry, logPrefixOf } from '@goethe/core/repair'
 import type { AbstractLevel } from 'abstract-level'
 import { describeKey } from '../damage.js'
 import { textOfKey } from '../keys.js'

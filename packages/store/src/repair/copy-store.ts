@@ -1,6 +1,6 @@
 /** The steps of a repair: read the files, choose a version of each key, rebuild each log, and verify it. */
 import { EventLog, GoetheError } from '@goethe/core'
-import { type Remains, rebuildLog } from '@goethe/core/contract'
+import { type Remains, rebuildLog } from '@goethe/core/repair'
 import { ClassicLevel } from 'classic-level'
 import type { Level } from '../write/level-writer.js'
 import { logDatabase } from '../database/log-database.js'

@@ -1,5 +1,5 @@
 /** Finds out for which writes LevelDB can be believed, and for which the segments. Reports what neither has. */
-import { isFirstKey } from '@goethe/core/contract'
+import { isFirstKey } from '@goethe/core/repair'
 import { describeKey } from '../damage.js'
 import type { LevelLosses, TableHole } from './level-files.js'
 import type { Original } from './original.js'

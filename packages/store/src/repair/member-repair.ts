@@ -1,4 +1,4 @@
-import type { RepairReport } from '@goethe/core/contract'
+import type { RepairReport } from '@goethe/core/repair'
 
 /** What a repair needs to know about the keys of a cluster member. */
 export interface MemberRepair {

@@ -1,11 +1,6 @@
 import { ArgumentError, GoetheError, isGoetheError } from '@goethe/core'
-import {
-  type RepairReport,
-  abortedError,
-  checkOptions,
-  checkSignal,
-  describeValue,
-} from '@goethe/core/contract'
+import { abortedError, checkOptions, checkSignal, describeValue } from '@goethe/core/contract'
+import type { RepairReport } from '@goethe/core/repair'
 import { copyStore } from './copy-store.js'
 import { NewDirectory } from './new-directory.js'
 import { Original } from './original.js'

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { isGoetheError } from '@goethe/core'
-import { isCommitKey } from '@goethe/core/contract'
+import { isCommitKey } from '@goethe/core/repair'
 import type { StoredOperation } from '../format/group.js'
 import { isSamePlace } from '../format/pointer.js'
 import { segmentName, segmentNumber } from '../segments/segment.js'

@@ -1,6 +1,6 @@
 /** Decides for each key which of its versions counts. docs/repair.md has the rules. */
 import { crc32 } from 'node:zlib'
-import type { Remains, Remnant } from '@goethe/core/contract'
+import type { Remains, Remnant } from '@goethe/core/repair'
 import { type Coverage, isHidden } from './coverage.js'
 import type { Original } from './original.js'
 import { type SegmentFiles, segmentFile } from './segment-files.js'

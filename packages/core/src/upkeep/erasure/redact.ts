@@ -15,12 +15,10 @@ import { originsOf } from '../../format/dead-letter-origin.js'
 import { isOwnTopic } from '../../format/own-records.js'
 import { type Redactor, redactedEvent, redactionMark } from '../../format/redaction-mark.js'
 import type { Reader } from '../../read/reader.js'
-import { lettersPrefix } from '../../store/erasure-records.js'
-import { within } from '../../store/keyspace.js'
-import { textOfBytes } from '../../text/utf8.js'
+import { letterHolders } from '../../store/erasure-records.js'
 import type { TrimContext } from '../trim-context.js'
-import { checkBareLetters } from './bare-letters.js'
-import { noteEarlierLetters } from './earlier-letters.js'
+import { checkBareLetters } from '../../legacy/bare-letters.js'
+import { earlierLetterNotes } from '../../legacy/earlier-letters.js'
 import { redactStored } from './redact-block.js'
 import { eraseTrimmedRemains } from './trimmed-remains.js'
 import { eraseFormerWaiting, redactWaiting } from './waiting-events.js'
@@ -85,15 +83,18 @@ export async function redactLettersOf(
   const redact: Redactor = (event) =>
     stemsFrom(event, topic, throughId) ? redactedEvent(event, mark, []) : undefined
   await redactHeld(context, redact, [topic])
-  await checkBareLetters(context, topic)
+  const bare = await checkBareLetters(context, topic)
+  if (bare.size > 0) await eraseTrimmedRemains(context, (name) => bare.has(name))
   await context.eraseMessages({ type: 'topic', topic })
-  await noteEarlierLetters(context)
-  const prefix = lettersPrefix(store, topic)
+  const notes = await earlierLetterNotes(store)
+  if (notes !== undefined) {
+    // No search finds trimmed dead letters.
+    await eraseTrimmedRemains(context, () => false)
+    await context.committer.change(async () => notes)
+  }
   const holders = new Set<string>()
   const findHolders = async (): Promise<string[]> => {
-    for await (const [key] of store.scan(within(prefix), { keysOnly: true })) {
-      holders.add(textOfBytes(key, prefix.length, key.length))
-    }
+    for (const holder of await letterHolders(store, topic)) holders.add(holder)
     return [...holders]
   }
   if ((await findHolders()).length === 0) return

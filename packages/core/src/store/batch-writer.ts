@@ -1,18 +1,19 @@
-import type { Store, StoreOperation } from '../store/store.js'
+import type { Store, StoreOperation } from './store.js'
 
 const batchBytesMax = 4 * 1024 * 1024
-const operationsMax = 2000
 
 /** Writes any number of entries in batches of a limited size. Reads see them after `flush`. */
 export class BatchWriter {
   readonly store: Store
   readonly #onWrite: (entries: number) => void
+  readonly #operationsMax: number
   #operations: StoreOperation[] = []
   #bytes = 0
 
-  constructor(store: Store, onWrite: (entries: number) => void) {
+  constructor(store: Store, onWrite: (entries: number) => void, operationsMax = 2000) {
     this.store = store
     this.#onWrite = onWrite
+    this.#operationsMax = operationsMax
   }
 
   put(key: Uint8Array, value: Uint8Array = new Uint8Array(0)): Promise<void> {
@@ -22,7 +23,8 @@ export class BatchWriter {
 
   async add(operations: readonly StoreOperation[]): Promise<void> {
     for (const operation of operations) this.#operations.push(operation)
-    if (this.#bytes >= batchBytesMax || this.#operations.length >= operationsMax) await this.flush()
+    if (this.#bytes >= batchBytesMax || this.#operations.length >= this.#operationsMax)
+      await this.flush()
   }
 
   async flush(): Promise<void> {

@@ -2,16 +2,24 @@
  * Without the feature `attributes`, a dead letter is only a payload. The log knows in which topic it is,
  * but cannot tell it from the other events there.
  */
-import { checkSelector } from '../../arguments/position.js'
-import { GoetheError } from '../../errors.js'
-import { bareLettersPrefix } from '../../store/erasure-records.js'
-import { within } from '../../store/keyspace.js'
-import { textOfBytes } from '../../text/utf8.js'
-import type { TrimContext } from '../trim-context.js'
-import { eraseTrimmedRemains } from './trimmed-remains.js'
+import type { LogEvent } from '../api/log-event.js'
+import { type CheckedSelector, checkSelector } from '../arguments/position.js'
+import { GoetheError } from '../errors.js'
+import { bareLettersPrefix } from '../store/erasure-records.js'
+import { within } from '../store/keyspace.js'
+import type { Store } from '../store/store.js'
+import { textOfBytes } from '../text/utf8.js'
 
-/** Rejects with GOETHE_CONFLICT while such dead letters of a topic may be left. Erases the trimmed ones. */
-export async function checkBareLetters(context: TrimContext, topic: string): Promise<void> {
+interface LetterContext {
+  store: Store
+  read(topics: CheckedSelector, match: undefined, afterId: bigint): AsyncIterable<LogEvent>
+}
+
+/** Rejects with GOETHE_CONFLICT while such dead letters of a topic may be left. Resolves with the topics that had some. */
+export async function checkBareLetters(
+  context: LetterContext,
+  topic: string,
+): Promise<Set<string>> {
   const prefix = bareLettersPrefix(context.store, topic)
   const holders = new Set<string>()
   for await (const [key] of context.store.scan(within(prefix), { keysOnly: true })) {
@@ -30,5 +38,5 @@ export async function checkBareLetters(context: TrimContext, topic: string): Pro
       { details: { topic } },
     )
   }
-  if (holders.size > 0) await eraseTrimmedRemains(context, (name) => holders.has(name))
+  return holders
 }
