@@ -14,7 +14,7 @@ export class UnknownAccount extends Error {
 export interface Account {
   isOpen: boolean
   balance: number
-  holds: Map<string, Payment>
+  holds: Map<string, { payment: Payment; untilMs: number }>
   orders: Set<string>
 }
 
@@ -24,13 +24,14 @@ export function stateOf(account: string) {
     cache: 'account',
     match: { tags: [tagOf(account)] },
     initial: (): Account => ({ isOpen: false, balance: 0, holds: new Map(), orders: new Set() }),
-    evolve(state: Account, { type, data }: StoredEventOf<Ledger>): Account {
+    evolve(state: Account, { type, data, time }: StoredEventOf<Ledger>): Account {
       if (type === 'Deposited' || type === 'Transferred') state.balance += changeOf(account, data)
       if (type === 'HoldCaptured' || type === 'OrderPaid') state.balance += changeOf(account, data)
       // The recipient of a payment may have a hold with the same id.
       if (data.account !== account) return state
       if (type === 'Opened') state.isOpen = true
-      if (type === 'HoldPlaced') state.holds.set(data.id, data)
+      if (type === 'HoldPlaced')
+        state.holds.set(data.id, { payment: data, untilMs: time.getTime() + data.seconds * 1000 })
       if (type === 'HoldCaptured' || type === 'HoldExpired') state.holds.delete(data.id)
       if (type === 'OrderPlaced') state.orders.add(data.id)
       if (type === 'OrderCancelled') state.orders.delete(data.id)
@@ -49,6 +50,13 @@ export function changeOf(account: string, booking: Deposit | Payment): number {
   return 'to' in booking && booking.to !== account ? -booking.cents : booking.cents
 }
 
-export function availableOf({ balance, holds }: Account): number {
-  return [...holds.values()].reduce((rest, { cents }) => rest - cents, balance)
+/** After an outage, a request can overtake the event `HoldExpired`. So the time counts too. */
+export function openHoldsOf({ holds }: Account): Payment[] {
+  return [...holds.values()]
+    .filter(({ untilMs }) => Date.now() < untilMs)
+    .map(({ payment }) => payment)
+}
+
+export function availableOf(state: Account, holds = openHoldsOf(state)): number {
+  return holds.reduce((rest, { cents }) => rest - cents, state.balance)
 }

@@ -6,6 +6,7 @@ import {
   UnknownAccount,
   availableOf,
   loadAccount,
+  openHoldsOf,
   stateOf,
 } from './account.js'
 import type { Deposit, Hold, Ledger, Order, Payment, Reference } from './events.js'
@@ -36,9 +37,12 @@ export async function placeHold(log: Ledger, data: Hold): Promise<void> {
 
 /** The expiry is an event of the account too, so a hold is either captured or expires. */
 export function captureHold(log: Ledger, hold: Reference): Promise<void> {
-  return once(log, 'capture', hold, ({ holds }) => {
-    const data = holds.get(hold.id)
-    if (!data) throw new Refused(`The hold ${hold.id} is unknown or has expired`)
+  return once(log, 'capture', hold, (state) => {
+    const holds = openHoldsOf(state)
+    const data = holds.find(({ id }) => id === hold.id)
+    // An instance whose clock is ahead may have spent the money of the hold.
+    if (!data || availableOf(state, holds) < 0)
+      throw new Refused(`The hold ${hold.id} is unknown or has expired`)
     return { events: [{ type: 'HoldCaptured', data }], unschedule: [{ key: keyOf('hold', hold) }] }
   })
 }

@@ -16,6 +16,8 @@ let api: FastifyInstance
 
 beforeEach(async () => {
   clock = manualClock()
+  vi.spyOn(Date, 'now').mockImplementation(() => Number(clock.now() / 1_000_000n))
+  onTestFinished(() => void vi.restoreAllMocks())
   store = new MemoryLevel()
   await start()
   await post('a', 'open', { name: 'Lotte' })
@@ -58,6 +60,18 @@ test('a hold reserves money until it is captured or expires', async () => {
   expect(await get('a')).toMatchObject({ balance: 60, available: 60 })
 })
 
+test('a hold ends on time, also if its event is late', async () => {
+  await post('a/holds', '1', { to: 'b', cents: 40, seconds: 60 })
+  const placedMs = Date.now()
+  await restart(dayMs, true)
+  expect([await post('a/holds/1/capture'), await pay('2', 100)]).toEqual([409, 200])
+
+  // An instance whose clock is behind still sees the hold.
+  vi.spyOn(Date, 'now').mockReturnValue(placedMs)
+  expect(await post('a/holds/1/capture')).toBe(409)
+  expect(await balances()).toEqual([0, 100])
+})
+
 test('a standing order pays or bounces each month once, until it is cancelled', async () => {
   await post('a/orders', 'rent', { to: 'b', cents: 30, day: 3 })
   await restart(100 * dayMs)
@@ -87,7 +101,6 @@ test('a new booking does not shift the pages of a statement', async () => {
 test('a webhook comes again after a 503, is set aside after a 410, and keeps its key', async () => {
   const statuses = [503, 410, 200]
   const keys = new Set<string | null>()
-  onTestFinished(() => void vi.restoreAllMocks())
   vi.spyOn(console, 'error').mockReturnValue()
   vi.spyOn(globalThis, 'fetch').mockImplementation(async (_url, request) => {
     keys.add(new Headers(request?.headers).get('idempotency-key'))
@@ -110,15 +123,15 @@ test('an erasure removes the name, and keeps the money and the keys', async () =
   expect(await get('b')).toEqual({ name: 'Albert', balance: 30, available: 30 })
 })
 
-async function start(): Promise<void> {
-  log = await EventLog.open(store, { clock })
+async function start(holdScheduled = false): Promise<void> {
+  log = await EventLog.open(store, { clock, holdScheduled })
   api = createApi(withEvents(log))
 }
 
-async function restart(pauseMs = 0): Promise<void> {
+async function restart(pauseMs = 0, holdScheduled = false): Promise<void> {
   await log.close()
   clock.advance(pauseMs)
-  await start()
+  await start(holdScheduled)
 }
 
 async function drain({
