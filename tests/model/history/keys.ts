@@ -3,6 +3,7 @@ import type { Receipt } from '@goethe/core'
 import { check } from '../check.js'
 import type { Append, History } from './history.js'
 import { mayBeBefore } from './span.js'
+import type { StoredEvent } from './stored-event.js'
 
 /** Checks that no earlier append with the key of a stored one still had an event. */
 export function judgeKeyStored(history: History, call: Append): void {
@@ -10,6 +11,10 @@ export function judgeKeyStored(history: History, call: Append): void {
   for (const { last } of own ? usesOf(history, call) : []) {
     const isFree = last.id > own!.id || mayBeBefore(last.removed, call.span)
     check('Retries are safe', isFree, own, 'has the key of', last)
+  }
+  for (const other of own ? othersOf(history, call) : []) {
+    const isFree = other.id > own!.id || mayBeBefore(other.removed, call.span)
+    check('Retries are safe', isFree, own, 'repeats the decision of', other)
   }
 }
 
@@ -22,10 +27,21 @@ export function isAnsweredByKey(
   const { topic: topics, fingerprint, payloads, idempotencyKey } = call.entries[0]!
   if (idempotencyKey === undefined) return false
   const uses = usesOf(history, call).filter(({ last }) => last.mayBeIn({ topics }, call.span))
-  const isExplained = uses.some(({ entry, first, last }) => {
+  if (typeof answer !== 'string' && answer[0]!.count === 0) {
+    const isRight =
+      !uses.some(({ last }) => last.mustBeIn({ topics }, call.span)) &&
+      othersOf(history, call).some(
+        (other) =>
+          other.id === answer[1]!.firstId && other.mayBeIn({ topics: other.topic }, call.span),
+      )
+    check('Retries are safe', isRight, call.entries, 'got', answer)
+    return true
+  }
+  const isExplained = uses.some(({ entry, first, last, parts }) => {
     const { length } = entry.payloads
     const sameness = [entry.fingerprint === fingerprint]
-    if (mayBeBefore(last.redacted, call.span)) sameness.push(length === payloads.length)
+    if (mayBeBefore(last.redacted, call.span))
+      sameness.push(length === payloads.length && parts === call.entries.length)
     if (typeof answer === 'string') return sameness.includes(false)
     const { firstId, firstSequence, count } = answer[0]!
     return (
@@ -45,9 +61,22 @@ export function isAnsweredByKey(
 function usesOf(history: History, call: Append) {
   const { topic, idempotencyKey } = call.entries[0]!
   if (idempotencyKey === undefined) return []
-  return history.appends.flatMap(({ entries: [entry], firstEvents: [first], span }) => {
-    if (span === call.span || first?.topic !== topic || entry!.idempotencyKey !== idempotencyKey)
-      return []
-    return { entry: entry!, first, last: history.events.findLast(({ stored }) => stored === span)! }
+  return usesOfKey(history, topic, idempotencyKey).filter(({ span }) => span !== call.span)
+}
+
+/** The events that other decisions with the key of a call have stored in its second topic. */
+function othersOf(history: History, call: Append): StoredEvent[] {
+  return usesOf(history, call).flatMap(({ other }) =>
+    other && other.topic === call.entries[1]?.topic ? other : [],
+  )
+}
+
+/** Only decisions have a key and two entries, each with one event. */
+export function usesOfKey(history: History, topic: string, idempotencyKey: string) {
+  return history.appends.flatMap(({ entries, firstEvents: [first, other], span }) => {
+    const [entry, parts] = [entries[0]!, entries.length]
+    if (first?.topic !== topic || entry.idempotencyKey !== idempotencyKey) return []
+    const last = parts > 1 ? first : history.events.findLast(({ stored }) => stored === span)!
+    return { entry, parts, first, last, other, span }
   })
 }

@@ -154,13 +154,17 @@ async function send(
 ): Promise<Receipt[]> {
   const { topic, payloads, ...conditions } = entries[0]!
   const events = payloads.map((one) => (Object.keys(one).length > 1 ? one : one.payload))
+  const { idempotencyKey, fingerprint, ...first } = entries[0]!
+  const key = idempotencyKey === undefined ? undefined : { idempotencyKey, fingerprint }
   const receipts =
     entries.length > 1
-      ? await log.appendAll(entries)
+      ? await log.appendAll([first, ...entries.slice(1)], key)
       : [await log.append(topic, events.length > 1 ? events : events[0]!, conditions)]
   trace(...receipts)
   for (const [at, receipt] of receipts.entries()) {
     const { firstId, lastId, firstSequence, lastSequence, count, repeated } = receipt
+    // The first decision with this key had no such entry, or its events are gone.
+    if (key && entries.length > 1 && repeated && count === 0) continue
     const counts = [Number(lastId - firstId) + 1, lastSequence - firstSequence + 1]
     checkEqual('One order', receipt, [receipt.topic, ...counts], [entries[at]!.topic, count, count])
     check('All or nothing', repeated || count === entries[at]!.payloads.length, receipt)

@@ -4,6 +4,7 @@ import type { AppendOptions, DecisionLog, LogEvent } from '@goethe/core'
 import { check } from '../check.js'
 import { type Question, judgeRead } from '../history/answers.js'
 import type { History } from '../history/history.js'
+import { usesOfKey } from '../history/keys.js'
 import type { Span } from '../history/span.js'
 import type { Content, StoredEvent } from '../history/stored-event.js'
 import type { World } from '../world.js'
@@ -86,8 +87,7 @@ async function runCommand(
         await disturb(world, removals, random.pick([events.at(-1)!, random.pick(events)]))
       }
       if (!appends) return []
-      // The history judges only the keys of appends to one topic.
-      if (!canFold || hasKey || random.chance(0.8)) return [choose.content()]
+      if (!canFold || random.chance(hasKey ? 0.5 : 0.8)) return [choose.content()]
       return {
         events: [choose.content()],
         others: [{ topic: choose.topic(), events: [choose.content()] }],
@@ -122,12 +122,9 @@ function judgeKey(
   repeated: core.Receipt | undefined,
   span: Span,
 ): void {
-  const uses = history.appends.flatMap(({ entries: [entry], firstEvents: [first], span: call }) =>
-    first?.topic === topic && entry!.idempotencyKey === idempotencyKey
-      ? { first, last: history.events.findLast(({ stored }) => stored === call)! }
-      : [],
-  )
-  const isRight = repeated
+  const uses = usesOfKey(history, topic, idempotencyKey)
+  // A receipt without events says that only those of `others` are left.
+  const isRight = repeated?.count
     ? uses.some(({ first, last }) => first.id === repeated.firstId && last.id === repeated.lastId)
     : !uses.some(({ last }) => last.mustBeIn({ topics: topic }, span))
   check('Retries are safe', isRight, span, idempotencyKey, 'got', repeated)
@@ -178,6 +175,6 @@ function judgedLog(world: World): DecisionLog {
       (payloads as Content[]).length === 0
         ? world.log.append(topic, [], options)
         : (await appendAll([{ topic, payloads, ...options }]))[0]!,
-    appendAll,
+    appendAll: ([own, ...others], options) => appendAll([{ ...own!, ...options }, ...others]),
   }
 }
