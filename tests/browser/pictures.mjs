@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { connect } from '@goethe/client'
 import { chromium } from 'playwright-core'
@@ -16,13 +17,16 @@ const goethe = inRoot('packages/cli/dist/main.js')
 const [grpcPort, httpPort] = ['24337', '24338']
 const server = `goethe://127.0.0.1:${grpcPort}`
 
-/** @type {{ name: string, place: string, scheme?: 'dark', width?: number }[]} */
+/** @type {{ name: string, place: string, scheme?: 'dark', width?: number, row?: number }[]} */
 const pictures = [
+  // First, because an instance soon stops counting as running.
+  { name: 'projections', place: 'projections' },
   { name: 'topics', place: 'topics' },
   { name: 'topic', place: 'topics/fastify%2Ffastify' },
   { name: 'topic-dark', place: 'topics/fastify%2Ffastify', scheme: 'dark' },
   { name: 'consumers', place: 'consumers?consumer=mails%3Amailer' },
-  { name: 'projections', place: 'projections' },
+  { name: 'event', place: 'topics/mails', row: 2 },
+  { name: 'scheduled', place: 'scheduled' },
   { name: 'narrow', place: 'topics/mails', width: 400 },
 ]
 
@@ -35,8 +39,16 @@ try {
   })
   const log = connect(server)
   await fill(log)
-  await log.close()
-  await take()
+  const running = log
+    .consumer('mails', 'archive')
+    .run(() => undefined)
+    .catch(() => undefined)
+  try {
+    await take()
+  } finally {
+    await log.close()
+  }
+  await running
 } finally {
   const ended = once(served, 'exit')
   served.kill()
@@ -54,14 +66,27 @@ async function fill(log) {
   await once(imported, 'exit')
   for (let order = 1; order <= 30; order++) {
     const payload = JSON.stringify({ to: `customer-${order % 7}@example.com`, order })
-    await log.append('mails', { type: 'OrderPaid', tags: [`order:${order}`], payload })
+    await log.append('mails', {
+      type: 'OrderPaid',
+      tags: [`order:${order}`, `customer:${order % 7}`],
+      payload,
+    })
+    await setTimeout((order % 5) * 200)
   }
+  await log.redact('mails', { match: { tags: ['order:29'] }, reason: 'The customer asked' })
+  const nightly = { key: 'nightly', cron: '30 2 * * *', timeZone: 'Europe/Berlin' }
+  await log.schedule('reports', { type: 'ReportDue' }, nightly)
+  const reminder = { type: 'ReminderDue', tags: ['order:30'], data: { order: 30 } }
+  await log.schedule('mails', reminder, { key: 'remind-30', delayMs: 7_200_000 })
   let count = 0
-  const consumer = log.consumer('mails', 'mailer', { maxAttempts: 1, deadLetter: 'mails-failed' })
+  const consumer = log.consumer('mails', 'mailer', { maxAttempts: 2, deadLetter: 'mails-failed' })
   for await (const { event, ack, nack } of consumer) {
-    if (event.sequence % 11 === 0) await nack({ error: 'The mail server refused the address' })
+    if (event.sequence % 11 === 0)
+      await nack({ error: 'The mail server refused the address', delayMs: 0 })
+    else if (event.sequence % 13 === 0)
+      await nack({ error: 'The mailbox is full', delayMs: 3_600_000 })
     else await ack()
-    if (++count === 24) break
+    if (++count === 32) break
   }
   for await (const { event, ack, nack } of log.consumer('mails', 'printer')) {
     await (event.sequence % 9 === 0 ? nack({ delayMs: 3_600_000 }) : ack())
@@ -86,7 +111,10 @@ async function fill(log) {
     error: down,
   })
   const { lastId } = await log.status()
-  await log.reportProjection('*', 'authors', { version: 1, lastId, state: 'ok' })
+  for (const name of ['authors', 'search']) {
+    const instance = { id: '1', isRunning: name === 'authors' }
+    await log.reportProjection('*', name, { version: 1, lastId, state: 'ok', instance })
+  }
 }
 
 async function take() {
@@ -96,11 +124,12 @@ async function take() {
     args: ['--disable-quic', '--disable-background-networking', '--disable-component-update'],
   })
   mkdirSync(inRoot('docs/pictures'), { recursive: true })
-  for (const { name, place, scheme = 'light', width = 1100 } of pictures) {
-    const viewport = { width, height: 720 }
+  for (const { name, place, scheme = 'light', width = 1100, row } of pictures) {
+    const viewport = { width, height: row === undefined ? 720 : 960 }
     const page = await browser.newPage({ colorScheme: scheme, timezoneId: 'UTC', viewport })
     await page.goto(`http://127.0.0.1:${httpPort}/#/${place}`)
     await page.locator('main table').first().waitFor()
+    if (row !== undefined) await page.locator('.opens .number').nth(row).click()
     // Until the charts are drawn; that of the consumers needs some values.
     await page.waitForTimeout(place.startsWith('consumers') ? 9000 : 1500)
     await page.screenshot({ path: inRoot(`docs/pictures/${name}.png`) })

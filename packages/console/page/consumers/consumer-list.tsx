@@ -82,7 +82,7 @@ export function ConsumerList(): JSX.Element {
                     <Count count={failed} look="failed" of={key} />
                   </td>
                   <td>{hasMoved(cursor) && agoText(cursor.updatedAt)}</td>
-                  <td>
+                  <td class="buttons">
                     {may('consume', cursor.topic) && (
                       <button
                         type="button"

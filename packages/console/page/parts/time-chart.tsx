@@ -91,10 +91,12 @@ function optionsOf(
     width: parent.clientWidth,
     height: heightPixels,
     tzDate: (seconds) => UPlot.tzDate(new Date(seconds * 1000), timeZone),
+    // The last label is centred on the edge.
+    padding: [null, 32, null, null],
     legend: { show: false },
     cursor: { y: false, drag: { setScale: false, x: newest.current.onRange !== undefined } },
     axes: [
-      { ...axis, incrs: stepsSeconds, values: timeLabels },
+      { ...axis, space: 70, incrs: stepsSeconds, values: timeLabels },
       {
         ...axis,
         size: 60,

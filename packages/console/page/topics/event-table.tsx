@@ -17,7 +17,8 @@ interface EventTableProps {
 export function EventTable({ events, caption, hasTopics = false }: EventTableProps): JSX.Element {
   zone.use()
   const [open, setOpen] = useState<string>()
-  const hasLabels = events.some(({ type, tags }) => type !== undefined || tags !== undefined)
+  const hasTags = events.some(({ tags }) => tags !== undefined)
+  const hasLabels = hasTags || events.some(({ type }) => type !== undefined)
   return (
     <table class="events">
       <caption class="hidden">{caption}</caption>
@@ -26,8 +27,8 @@ export function EventTable({ events, caption, hasTopics = false }: EventTablePro
           <th scope="col">Time</th>
           {hasTopics ? <th scope="col">Topic</th> : <th scope="col">Sequence</th>}
           {hasLabels && (
-            <th scope="col" class="labels">
-              Type and tags
+            <th scope="col" class={hasTags ? 'labels' : 'types'}>
+              {hasTags ? 'Type and tags' : 'Type'}
             </th>
           )}
           <th scope="col">Payload</th>
