@@ -21,11 +21,11 @@ const visibleClasses = [
 
 /** No program, server or runtime sees members with these names, so they can get shorter ones. */
 const innerMembers =
-  `also assertGoingOn assertOpen awaitsServer beginIn bounds callbacks calls changes checked
-  closeNow comesAgain enter everAnswered exchange forget gate gathers giveWay halves handlers
+  `added also answer assertGoingOn assertOpen awaitsServer beginIn bounds callbacks calls changes checked
+  closeNow comesAgain deadline enter everAnswered exchange failure forget gate gathers giveWay halves handlers
   handlersEnded idempotency insist isOver keepsOrder lastAction lateEnds matches mayRepeat moved
-  nextDelivery notify nowMs onAbort onAnswer onEnd onLate onOpen parser part parts pause renew
-  selector sendExtension sendSettlement serverTimeoutMs sinceMs turn turnOf turns until usesRun
+  nextDelivery notify nowMs onAbort onAnswer onEnd onLate onOpen parser part parts pause removed renew
+  selector sendExtension sendSettlement sequences serverTimeoutMs sinceMs turn turnOf turns until usesRun
   waitUntilIdle watch withoutCopiesIn`.split(/\s+/)
 
 /** A page checks and sends queries, but matches no event against them. */
