@@ -26,7 +26,7 @@ const needsOwnLog = /a time of its own|a position between events|before a time|G
 
 const cases = collected.tests.filter(
   ({ title }) =>
-    /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|projections|a list of topics)/.test(
+    /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|projections|a list of topics|schedule > (the same recurrence|an unless on|runs a waiting))/.test(
       title,
     ) && !needsOwnLog.test(title),
 )
@@ -50,6 +50,7 @@ function followerLog(): EventLogApi {
   const log = cluster.stores.get('goethe-1')!.forwardingLog!
   const leading = cluster.stores.get('goethe-0')!.log
   const close = async (): Promise<void> => {
+    for (const { topic, key } of await leading.scheduled('*')) await leading.unschedule(topic, key)
     for (const topic of await leading.topics({ limit: 10_000 })) await leading.deleteTopic(topic)
     for (const { topic, consumer } of await leading.cursors())
       await leading.cursor(topic, consumer).delete()
