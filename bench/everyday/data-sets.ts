@@ -33,26 +33,40 @@ export const directoryOf = (data: string, stock: Stock, kind: ShopKind) =>
 
 const appendsTogether = 10
 
-function dataSet(name: string, stocks: readonly Stock[], durability: Durability): DataSet {
-  async function fill(directory: string, kind: ShopKind, orders: number, steps: number) {
-    await mkdir(directory, { recursive: true })
-    const shop = await kind.open(directory, durability)
-    // The events of an order are as far apart as possible.
-    for (let step = 0; step < steps; step++) {
-      for (let first = 0; first < orders; first += appendsTogether) {
-        const some = Array.from({ length: appendsTogether }, (_, index) => first + index)
-        await shop.appendTogether(some, step)
-      }
+/** Fills a new store, waits for its background work, and closes it. */
+export async function fill(
+  directory: string,
+  kind: ShopKind,
+  orders: number,
+  steps: number,
+  durability: Durability,
+) {
+  await mkdir(directory, { recursive: true })
+  const shop = await kind.open(directory, durability)
+  // The events of an order are as far apart as possible.
+  for (let step = 0; step < steps; step++) {
+    for (let first = 0; first < orders; first += appendsTogether) {
+      const some = Array.from({ length: appendsTogether }, (_, index) => first + index)
+      await shop.appendTogether(some, step)
     }
-    await backgroundWork()
-    await shop.close()
   }
+  await backgroundWork()
+  await shop.close()
+}
+
+function dataSet(name: string, stocks: readonly Stock[], durability: Durability): DataSet {
   return {
     name,
     async build(data, scale) {
       for (const stock of stocks) {
         for (const kind of [byTag, byTopic, table]) {
-          await fill(directoryOf(data, stock, kind), kind, stock.orders(scale), stock.steps)
+          await fill(
+            directoryOf(data, stock, kind),
+            kind,
+            stock.orders(scale),
+            stock.steps,
+            durability,
+          )
         }
       }
     },

@@ -3,53 +3,18 @@ import { setImmediate, setTimeout } from 'node:timers/promises'
 import { eachInFlight } from '../events/in-flight'
 import { lapsInRound, measureLaps } from '../src/laps'
 import { mustEqual } from '../src/measure'
-import type { Contestant, Run, Sample, Scenario } from '../src/scenario'
-import { diskBytes } from '../src/store-files'
-import { directoryOf, long, longOrders, tenfold, twoSizes, usual, usualOrders } from './data-sets'
+import type { Run, Sample, Scenario } from '../src/scenario'
+import { long, longOrders, usual, usualOrders } from './data-sets'
 import { mustBeOrder } from './order-events'
-import type { ShopKind } from './shops'
-import {
-  type Measure,
-  type Stocked,
-  againstTable,
-  contestants,
-  kinds,
-  orderAt,
-  ours,
-} from './stocked-shops'
+import { type Measure, type Stocked, againstTable, contestants, orderAt } from './stocked-shops'
 
 type Call = (stocked: Stocked, index: number) => Promise<unknown>
 
 const warmUpLaps = 3
 const delayP99 = 'delay p99 ms'
 const longestDelay = 'longest delay ms'
-const tenTimes = (name: string) => `${name}, 10 x`
 
 export const orderScenarios: readonly Scenario[] = [
-  {
-    name: 'disk',
-    title: 'disk space',
-    unit: 'events/MB',
-    data: usualOrders,
-    contestants: kinds.map(diskSpace),
-    goals: againstTable(1),
-  },
-  {
-    name: 'load',
-    title: 'load an order for the first time',
-    unit: 'loads/s',
-    data: usualOrders,
-    contestants: contestants(usual, calls(load, 300)),
-    goals: againstTable(0.5),
-  },
-  {
-    name: 'command',
-    title: 'command: load, decide, append',
-    unit: 'commands/s',
-    data: usualOrders,
-    contestants: contestants(usual, calls(command, 200), { writes: true }),
-    goals: againstTable(0.8),
-  },
   {
     name: 'first-append',
     title: 'append the first event of an order',
@@ -83,34 +48,7 @@ export const orderScenarios: readonly Scenario[] = [
     contestants: contestants(long, calls(load, 5)),
     goals: againstTable(0.5),
   },
-  {
-    name: 'load-tenfold',
-    title: 'load an order among ten times as many',
-    unit: 'loads/s',
-    extra: true,
-    data: twoSizes,
-    contestants: [
-      ...contestants(usual, calls(load, 300)),
-      ...contestants(tenfold, calls(load, 300)).map((one) => ({
-        ...one,
-        name: tenTimes(one.name),
-      })),
-    ],
-    // A load may take 1.5 times as long.
-    goals: ours.map(({ name }) => ({ ours: tenTimes(name), theirs: name, atLeast: 0.67 })),
-  },
 ]
-
-function diskSpace(kind: ShopKind): Contestant {
-  return {
-    name: kind.name,
-    once: true,
-    async run({ data, scale }) {
-      const megabytes = (await diskBytes(directoryOf(data, usual, kind))) / 1e6
-      return { rate: (usual.orders(scale) * usual.steps) / megabytes, metrics: { MB: megabytes } }
-    },
-  }
-}
 
 /** Each call has another index, also in the warm-up. */
 function calls(call: Call, inLap: number): Measure {

@@ -5,18 +5,21 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import { lapsInRound, measureLaps } from '../src/laps'
+import { memory } from '../src/process-usage'
 import type { Contestant, Scenario } from '../src/scenario'
 import { type Stock, tenfold, twoSizes, usual, usualOrders } from './data-sets'
 import type { Requests } from './http-clients'
 import { mustBeOrder } from './order-events'
 import type { ShopKind } from './shops'
+import { slowSync } from './slow-sync'
 import { type Measure, againstTable, contestants, kinds, orderAt } from './stocked-shops'
 
-interface Work extends Pick<Requests, 'method' | 'clients'> {
+interface Work extends Pick<Requests, 'method' | 'clients'>, Pick<Scenario, 'environment'> {
   name: string
   title: string
   inLap: number
   laps?: number
+  warmUpLaps?: number
   goal: number
 }
 
@@ -47,6 +50,27 @@ const works: readonly Work[] = [
     inLap: 800,
     goal: 1.8,
   },
+  {
+    name: 'first-slow-sync',
+    title: 'the first 3,000 commands, each sync 1 ms slower',
+    method: 'POST',
+    clients: 32,
+    inLap: 3000,
+    laps: 1,
+    environment: slowSync,
+    goal: 2.5,
+  },
+  {
+    name: 'slow-sync',
+    title: 'later commands, each sync 1 ms slower',
+    method: 'POST',
+    clients: 32,
+    inLap: 1000,
+    laps: 5,
+    warmUpLaps: 3,
+    environment: slowSync,
+    goal: 3.5,
+  },
 ]
 
 const appendsTogether = 50
@@ -68,6 +92,7 @@ export const serviceScenarios: readonly Scenario[] = [usual, tenfold].flatMap((s
     unit: 'requests/s',
     extra,
     data: extra ? twoSizes : usualOrders,
+    environment: work.environment,
     contestants: contestants(stock, requests(work), { writes: work.method === 'POST' }),
     goals: againstTable(work.goal),
   }))
@@ -96,7 +121,7 @@ function filling(kind: ShopKind, stock: Stock): Contestant {
   }
 }
 
-function requests({ method, clients, inLap, laps = lapsInRound }: Work): Measure {
+function requests({ method, clients, inLap, laps = lapsInRound, warmUpLaps = 0 }: Work): Measure {
   return async ({ shop, orders, steps }, run) => {
     const answer = async (order: number): Promise<void> =>
       mustBeOrder(order, await (method === 'GET' ? shop.load(order) : shop.command(order)), steps)
@@ -116,7 +141,10 @@ function requests({ method, clients, inLap, laps = lapsInRound }: Work): Measure
     }
     try {
       await once(child, 'message')
-      return await measureLaps(run, inLap, lap, laps)
+      for (let number = 0; number < warmUpLaps; number++) await lap(laps + number)
+      const samples = await measureLaps(run, inLap, lap, laps)
+      const used = { 'MB of memory': memory().ownBytes / 1e6 }
+      return samples.map(({ rate, metrics }) => ({ rate, metrics: { ...metrics, ...used } }))
     } finally {
       child.kill()
       server.close()

@@ -1,5 +1,6 @@
 import { embeddedSuite } from '../src/embedded-suite'
 import type { Suite } from '../src/suite'
+import { diskScenarios } from './disk-scenarios'
 import { oldAccountScenarios } from './old-accounts'
 import { orderScenarios } from './order-scenarios'
 import { servedAppendScenario } from './served-append'
@@ -11,6 +12,7 @@ export const everydaySuite: Suite = {
   name: 'everyday',
   description: 'Measures loads and commands against an events table in SQLite.',
   scenarios: [
+    ...diskScenarios,
     ...orderScenarios,
     ...serviceScenarios,
     ...oldAccountScenarios,

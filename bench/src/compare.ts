@@ -99,7 +99,8 @@ async function takeTurn(
   const directory = await mkdtemp(join(settings.directory, 'turn-'))
   try {
     const job = jobFor(scenario, contestant.name, settings, directory, data, round === 0)
-    outcome.samples.push(...(await runJob(job, settings.profiles, pause)))
+    const environment = await scenario.environment?.(settings.directory)
+    outcome.samples.push(...(await runJob(job, settings.profiles, pause, environment)))
   } catch (error) {
     outcome.failure = messageOf(error)
   } finally {

@@ -13,9 +13,13 @@ export function runJob(
   job: Job,
   profiles?: string,
   pause = () => Promise.resolve(),
+  environment?: Record<string, string>,
 ): Promise<Sample[]> {
   return new Promise((resolve, reject) => {
-    const child = fork(childPath, { execArgv: ['--expose-gc', ...profileFlags(job, profiles)] })
+    const child = fork(childPath, {
+      execArgv: ['--expose-gc', ...profileFlags(job, profiles)],
+      env: { ...process.env, ...environment },
+    })
     let result: JobResult | undefined
     let paused: Promise<unknown> = Promise.resolve()
     child.on('message', (message) => {

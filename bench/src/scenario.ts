@@ -9,6 +9,8 @@ export interface Scenario {
   extra?: boolean
   /** The data that contestants find in `Run.data`. It is created once, before the first round. */
   data?: DataSet
+  /** Resolves with variables for the process of a turn. It may keep files in `directory`. */
+  environment?: ((directory: string) => Promise<Record<string, string>>) | undefined
   contestants: Contestant[]
   goals: Goal[]
   /** The metrics that the chart shows instead of the rate. */

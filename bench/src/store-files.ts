@@ -1,9 +1,21 @@
 import { cp, open, readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { runCommand } from './run-command'
 
 /** Some virtual machines drop files from memory after a minute. Each read would then measure the disk. */
 export async function loadIntoPageCache(directory: string): Promise<void> {
   for (const path of await filesIn(directory)) await readFile(path)
+}
+
+/**
+ * Needs GNU's tools. Linux keeps the pages that a process has mapped. Other processes open the files, because this one
+ * would lose its locks when it closes them.
+ */
+export async function dropFromPageCache(directory: string): Promise<void> {
+  for (const path of await filesIn(directory)) {
+    await runCommand('sync', [path])
+    await runCommand('dd', [`if=${path}`, 'iflag=nocache', 'count=0'])
+  }
 }
 
 /** Copies a store and syncs the copy, so that the disk is idle during the measurement. */

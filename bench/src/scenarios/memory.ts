@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { goetheDirectory, tenMillion, tenMillionEvents } from '../data-sets'
 import { EventChecker } from '../event-checker'
 import { rateOf } from '../measure'
+import { type Memory, memory } from '../process-usage'
 import type { Run, Sample, Scenario } from '../scenario'
 import { median } from '../statistics'
 
@@ -58,19 +58,4 @@ async function measure({ data, scale }: Run): Promise<Sample> {
       'MB growth': (median(own.slice(half)) - median(own.slice(0, half))) / megabyte,
     },
   }
-}
-
-interface Memory {
-  /** The resident set. */
-  totalBytes: number
-  /** The resident set without the pages of mapped files. */
-  ownBytes: number
-}
-
-function memory(): Memory {
-  const totalBytes = process.memoryUsage.rss()
-  if (process.platform !== 'linux') return { totalBytes, ownBytes: totalBytes }
-  const status = readFileSync('/proc/self/status', 'utf8')
-  const ownKilobytes = Number(/^RssAnon:\s+(\d+) kB$/m.exec(status)?.[1])
-  return { totalBytes, ownBytes: ownKilobytes * 1024 }
 }

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs'
 import type { Database } from '@goethe/core'
 import { backgroundWork, mustEqual, rateOf } from '../measure'
 import { payloadBatches } from '../payloads'
+import { diskTraffic } from '../process-usage'
 import type { Contestant, Scenario } from '../scenario'
 
 const metric = 'bytes written per byte'
@@ -34,7 +34,7 @@ function contestant(name: string, open: (directory: string) => Promise<Database>
       const log = await EventLog.open(await open(directory), { durability: 'os' })
       const payloads = payloadBatches(eventBytes).flat()
       const events = scale.events(10_000_000)
-      const before = writtenBytes()
+      const before = diskTraffic('write')
       const rate = await rateOf(events, async () => {
         for (let at = 0; at < events; at += batchSize) {
           const from = at % payloads.length
@@ -44,11 +44,10 @@ function contestant(name: string, open: (directory: string) => Promise<Database>
       mustEqual('Events of a topic', (await log.describe('t0')).count, events / topics)
       await backgroundWork()
       await log.close()
-      return { rate, metrics: { [metric]: (writtenBytes() - before) / (events * eventBytes) } }
+      return {
+        rate,
+        metrics: { [metric]: (diskTraffic('write') - before) / (events * eventBytes) },
+      }
     },
   }
-}
-
-function writtenBytes(): number {
-  return Number(/^write_bytes: (\d+)/m.exec(readFileSync('/proc/self/io', 'utf8'))![1])
 }
