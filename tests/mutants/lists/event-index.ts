@@ -104,7 +104,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a condition trusts the index beyond what it has found',
     promise: 'Decisions miss no event',
-    file: 'packages/core/src/append/conflicts.ts',
+    file: 'packages/core/src/store/event-index.ts',
     before: 'found?.hits.length === 0 && found.next === undefined',
     after: 'found?.next === undefined',
     tests: ['packages/store/src/loads-by-tag.int.test.ts'],

@@ -7,8 +7,7 @@ import { readsTopic } from '../arguments/position.js'
 import { GoetheError } from '../errors.js'
 import type { LabelAges } from '../state/label-ages.js'
 import type { LogEvent } from '../api/log-event.js'
-import { conflictPostingsMax } from '../limits.js'
-import { type EventIndex, isDirect } from '../store/event-index.js'
+import { type EventIndex, isDirect, surelyLacks } from '../store/event-index.js'
 import type { TopicHead } from './topic-draft.js'
 
 interface ConflictsContext {
@@ -63,15 +62,8 @@ export class Conflicts {
     const { selector, query, after } = conflict
     let freeId = this.#searched.get(conflict)
     if (freeId !== undefined || index === undefined || !isDirect(query!)) return freeId ?? after
-    const found = index.findNow({
-      topic: selector.type === 'topic' ? selector.topic : undefined,
-      items: query!.items,
-      from: after + 1n,
-      reverse: false,
-      limit: conflictPostingsMax,
-      withBytes: false,
-    })
-    freeId = found?.hits.length === 0 && found.next === undefined ? storedId() : after
+    const topic = selector.type === 'topic' ? selector.topic : undefined
+    freeId = surelyLacks(index, topic, query!, after) ? storedId() : after
     this.#searched.set(conflict, freeId)
     return freeId
   }

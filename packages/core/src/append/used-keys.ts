@@ -4,8 +4,7 @@
  */
 import type { LogEvent } from '../api/log-event.js'
 import { GoetheError } from '../errors.js'
-import { conflictPostingsMax } from '../limits.js'
-import type { EventIndex } from '../store/event-index.js'
+import { type EventIndex, surelyLacks } from '../store/event-index.js'
 import type { AppendPart, CheckedConflict, KeyContent, PartKey } from './append-part.js'
 import { contentOfTags } from './part-keys.js'
 import type { Placed } from './topic-draft.js'
@@ -64,15 +63,8 @@ export class UsedKeys {
   }
 
   #indexLacks(topic: string, { query }: PartKey): boolean {
-    const found = this.#context.index?.findNow({
-      topic,
-      items: query.items,
-      from: 1n,
-      reverse: false,
-      limit: conflictPostingsMax,
-      withBytes: false,
-    })
-    return found?.hits.length === 0 && found.next === undefined
+    const { index } = this.#context
+    return index !== undefined && surelyLacks(index, topic, query, 0n)
   }
 
   async #read(part: AppendPart, { tag, query }: PartKey): Promise<void> {

@@ -40,7 +40,7 @@ export function uint32LittleEndian(bytes: Uint8Array, at: number): number {
   return int32LittleEndian(bytes, at) >>> 0
 }
 
-export function int32LittleEndian(bytes: Uint8Array, at: number): number {
+function int32LittleEndian(bytes: Uint8Array, at: number): number {
   return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
 }
 

@@ -5,7 +5,6 @@
  */
 import { crc32Of } from './crc32.js'
 import {
-  int32LittleEndian,
   putUint32LittleEndian,
   putUint64LittleEndian,
   uint32LittleEndian,
@@ -213,12 +212,6 @@ export class RecordReader {
     const value = this.#bytes.subarray(this.#at, this.#at + length)
     this.#at += length
     return value
-  }
-
-  /** A signed number of 4 bytes. */
-  word(): number {
-    this.skip(4)
-    return int32LittleEndian(this.#bytes, this.#at - 4)
   }
 
   text(): string {

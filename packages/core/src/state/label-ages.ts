@@ -19,12 +19,8 @@ export class LabelAges {
   #floor = 0n
   /** The last event whose labels were noted. */
   #lastId = 0n
-  #isOn = false
-
   /** False before the first condition: then nothing is to be noted. */
-  get isOn(): boolean {
-    return this.#isOn
-  }
+  #isOn = false
 
   /** Starts to remember labels. `lastId` is the last event so far, of which nothing is known. */
   start(lastId: bigint): void {

@@ -3,6 +3,7 @@
  * leads from a tag to single events. Its answers are checked: if it finds nothing, there is nothing.
  */
 import { type CheckedQuery, type QueryTerms, termsOf } from '../arguments/event-query.js'
+import { conflictPostingsMax } from '../limits.js'
 import { directTermsMax } from '../limits.js'
 import type { Replica } from './capabilities.js'
 
@@ -65,4 +66,22 @@ export function eventIndexOf(
 /** True if the index can search for a query. It knows types only together with a tag. */
 export function isDirect({ items }: CheckedQuery): boolean {
   return items.every(({ tags }) => tags.length > 0) && termsOf(items) <= directTermsMax
+}
+
+/** True if the index tells at once that no event after an id matches. */
+export function surelyLacks(
+  index: EventIndex,
+  topic: string | undefined,
+  { items }: CheckedQuery,
+  after: bigint,
+): boolean {
+  const found = index.findNow({
+    topic,
+    items,
+    from: after + 1n,
+    reverse: false,
+    limit: conflictPostingsMax,
+    withBytes: false,
+  })
+  return found?.hits.length === 0 && found.next === undefined
 }
