@@ -27,9 +27,8 @@ export interface ConnectOptions {
   /** True: TLS with the certificate authorities that Node.js trusts. Default: no TLS. */
   tls?: boolean | TlsOptions | undefined
   /**
-   * Timeout of a call with all its retries, in milliseconds; then the call rejects with
-   * GOETHE_DEADLINE or GOETHE_UNAVAILABLE. Reads with `follow` and consumers have no timeout once
-   * they have begun. Default: 30,000.
+   * Timeout of a call with all its retries, in milliseconds. After it, the call rejects with GOETHE_DEADLINE or
+   * GOETHE_UNAVAILABLE. Reads with `follow` and consumers have no timeout once they have begun. Default: 30,000.
    */
   deadlineMs?: number | undefined
   /**

@@ -20,11 +20,11 @@ export interface ServerStatus {
   eventBytesMax: number
   /** Largest message, in bytes. */
   messageBytesMax: number
-  /** Steps of redactions and deletions whose old bytes may still be in the files of this server. */
+  /** Number of redaction and deletion batches whose old bytes may still be in the files of this server. */
   pendingErasures: number
   /**
-   * Only a log with a bucket has this. `warnings` name settings of the bucket that harm the log. They, `url` and the
-   * details of `error` need the right `admin` on `*`.
+   * Only a log with a bucket has this. `warnings` name settings of the bucket that harm the log. Only callers
+   * with `admin` on `*` get `warnings`, `url` and the details of `error`.
    */
   bucket?: BucketStatus & { warnings: string[] }
 }

@@ -15,7 +15,7 @@ import { warn } from './warn.js'
 
 /**
  * A log whose directory several processes use. Its methods work in each of them, and go on when the owner
- * changes. In a process that does not own the directory, they can also reject as those of a client do.
+ * changes. In a process that does not own the directory, they can also reject with the errors of a client.
  */
 export interface SharedLog extends EventLogApi {
   /** Identifies the log; it never changes. */
@@ -137,7 +137,7 @@ export class ForwardingLog implements SharedLog {
     const { directory } = this.#participant
     this.#participant.options = inheritedOptions(this.#options, status)
     for (const [option, values] of unmetOptions(this.#options, status)) {
-      const message = `The options of the process that owns ${directory} apply, and '${option}' is ${values}. Pass the same options in all processes`
+      const message = `Another process owns ${directory}, so its options apply: '${option}' is ${values}. Pass the same options in all processes`
       if (option === 'durability' && which === 'first') throw new ArgumentError(message)
       if (!this.#warned.has(message)) warn(message)
       this.#warned.add(message)

@@ -48,7 +48,7 @@ function parseAddress(text: unknown): Address {
   }
   if (url.protocol !== 'goethe:') {
     throw new ArgumentError(
-      `An address must start with goethe:// and has the gRPC port, not the HTTP port; got '${text}'`,
+      `An address must start with goethe:// and have the gRPC port, not the HTTP port; got '${text}'`,
     )
   }
   if (url.username !== '' || url.password !== '') {

@@ -68,7 +68,7 @@ export async function errorOfAnswer(url: string, response: Response): Promise<Go
   if (problem !== undefined) return errorOfProblem(problem)
   const message = `${url} answered ${response.status}, but not as a Goethe server does`
   if (response.status === 413) {
-    return new GoetheError('GOETHE_EVENT_TOO_LARGE', `${message}: a proxy may allow less`)
+    return new GoetheError('GOETHE_EVENT_TOO_LARGE', `${message}: check the proxy's limit`)
   }
   if (!isPassingStatus(response.status)) return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
   const error = new GoetheError('GOETHE_UNAVAILABLE', message)

@@ -350,7 +350,7 @@ export function isPathPart(name: string): boolean {
 /** Encodes a name for a path. */
 export function pathPart(name: string): string {
   if (!isPathPart(name)) {
-    throw new ArgumentError(`HTTP has no path for the name '${name}'; use another client for it`)
+    throw new ArgumentError(`A URL cannot contain the name '${name}'; use the gRPC client`)
   }
   return encodeURIComponent(name)
 }

@@ -10,7 +10,7 @@ export function parseUrls(urls: string | readonly string[]): string[] {
   const list = typeof urls === 'string' ? urls.split(',') : urls
   if (Array.isArray(list) && list.length > 0) return list.map(parseUrl)
   const got = Array.isArray(urls) ? 'an empty array' : describeValue(urls)
-  throw new ArgumentError(`connect() takes ${example}, or an array of them; got ${got}`)
+  throw new ArgumentError(`connect() needs ${example}, or an array of them; got ${got}`)
 }
 
 const example = "the URL of a server's HTTP API, such as 'http://127.0.0.1:1338'"
@@ -20,11 +20,11 @@ function parseUrl(text: unknown): string {
   try {
     url = new URL((text as string).trim())
   } catch (cause) {
-    throw new ArgumentError(`connect() takes ${example}; got ${describeValue(text)}`, { cause })
+    throw new ArgumentError(`connect() needs ${example}; got ${describeValue(text)}`, { cause })
   }
   if (url.protocol !== 'http:' && url.protocol !== 'https:') {
     throw new ArgumentError(
-      `This client uses HTTP: connect() takes ${example}; got ${describeValue(text)}`,
+      `This client uses HTTP: connect() needs ${example}; got ${describeValue(text)}`,
     )
   }
   if (url.username !== '' || url.password !== '') {

@@ -374,7 +374,7 @@ test('a name that has no path is refused, where HTTP needs one', async () => {
   const own = client()
   await own.append('..', 'x')
   expect(await own.read('..').toArray()).toHaveLength(1)
-  await expect(own.deleteTopic('..')).rejects.toThrow("HTTP has no path for the name '..'")
+  await expect(own.deleteTopic('..')).rejects.toThrow("A URL cannot contain the name '..'")
   expect(await own.topics()).toEqual(['..'])
 })
 

@@ -102,7 +102,7 @@ import {
 } from './results.js'
 import { type WaitingJson, waitingOfJson } from './waiting-json.js'
 
-/** The part of `EventLogApi` that a client over HTTP has: all but whole copies and checks of the log. */
+/** The part of `EventLogApi` that a client over HTTP has: everything except export, import and verification. */
 export type WebLogApi = BasicLogApi
 
 /**

@@ -32,7 +32,7 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
   if (position instanceof Date) return { type: 'id', id: checkTime(position) }
   if (typeof position === 'number') {
     if (!singleTopic)
-      throw new ArgumentError('A sequence is a position in one topic, not in several')
+      throw new ArgumentError('A sequence needs a single topic; for several, use an id or a Date')
     if (!Number.isSafeInteger(position) || position < 0) {
       throw new ArgumentError(
         `A sequence must be a whole number (ids are bigint, times are Date); got ${position}`,
@@ -47,7 +47,7 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
     }
     if (keys.length === 1 && 'cursor' in position) {
       if (!singleTopic)
-        throw new ArgumentError('A cursor is a position in one topic, not in several')
+        throw new ArgumentError('{ cursor } needs a single topic; for several, use an id or a Date')
       nameBytes('consumer', position.cursor)
       return { type: 'cursor', consumer: position.cursor }
     }
@@ -93,8 +93,8 @@ export function checkNoTime(
 ): void {
   if (sequence - lastSequence < sequencesBeyondMax || !mayBeTime(sequence)) return
   throw new ArgumentError(
-    `A number is a sequence, but ${sequence} is far after the last one of topic '${topic}', ` +
-      `${lastSequence}; a time is a Date, an id is a bigint`,
+    `Sequence ${sequence} is far after the last one of topic '${topic}', ${lastSequence}; pass a time as ` +
+      'a Date, and an id as a bigint',
   )
 }
 

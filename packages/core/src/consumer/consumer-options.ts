@@ -46,7 +46,7 @@ export function checkConsumerOptions(
   if (deadLetter !== undefined) {
     nameBytes('topic', deadLetter)
     if (deadLetter === topics.name) {
-      throw new ArgumentError(`'deadLetter' must be another topic than the consumed one`)
+      throw new ArgumentError("'deadLetter' must differ from the consumed topic")
     }
   }
   if ((maxAttempts === undefined) !== (deadLetter === undefined)) {

@@ -92,9 +92,9 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
   }
 
   /**
-   * For a program in another process with `orderBy`: says that it is there, and for which keys it still runs handlers
-   * from before a restart. Nobody gets events with these keys, until a later call leaves them out or none comes within
-   * `ackTimeoutMs`. Throws the error that has ended the consumer.
+   * For a remote worker with `orderBy`: reports that it is alive, and the keys whose handlers still run from
+   * before a restart. Events with these keys wait until a later call leaves the keys out, or until
+   * `ackTimeoutMs` passes without a call. Throws the error that has ended the consumer.
    */
   attend(attendance: Attendance): void {
     if (this.#settings.orderBy === undefined) return

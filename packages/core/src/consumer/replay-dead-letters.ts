@@ -41,8 +41,8 @@ interface ReplayContext {
 /** Options that only an embedded log has. */
 export interface OwnReplayOptions extends ReplayOptions {
   /**
-   * Only dead letters of consumers whose topics are all among these. For servers, whose callers may
-   * not change all consumers.
+   * Replays only for consumers that read no topics outside these. For servers, whose callers may not change all
+   * consumers.
    */
   within?: readonly TopicSelector[] | undefined
 }
@@ -110,7 +110,7 @@ export async function settleDeadLetter(
   if (letters.some(({ consumer }) => !isWithin(consumer, within))) {
     throw new GoetheError(
       'GOETHE_FORBIDDEN',
-      "This identity has no right to admin the topics of the dead letter's consumer",
+      "This identity has no right 'admin' on the topics of the dead letter's consumer",
     )
   }
   return giveBack(context, topic, letters, 1, action)

@@ -34,7 +34,7 @@ export async function withIds(
       : block
     for (; found < acknowledged.length && acknowledged[found]!.to <= lastSequence; found++) {
       const inBlock = acknowledged[found]!.to - firstSequence
-      // Of damaged events, only the last has a known id. An earlier id skips no event.
+      // Only the last id of a damaged range is known. Use a lower one, so that no event is skipped.
       const isUnknown = inBlock < 0 || block instanceof Error
       const id = isUnknown ? firstId - 1n : block.idAt(inBlock)
       acknowledged[found]!.toId = acknowledged[found]!.to === lastSequence ? end : id

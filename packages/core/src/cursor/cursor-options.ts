@@ -50,7 +50,7 @@ export function checkReference(event: EventReference, topics: string): EventRefe
   const { id, sequence } = (event ?? {}) as Partial<EventReference>
   if (typeof id !== 'bigint' || typeof sequence !== 'number') {
     throw new ArgumentError(
-      `commit() takes an event, or { id: bigint, sequence: number }; got ${describeValue(event)}`,
+      `commit() needs an event, or { id: bigint, sequence: number }; got ${describeValue(event)}`,
     )
   }
   const of = (event as { topic?: unknown }).topic

@@ -380,7 +380,7 @@ function checkSame(stored: StoredReport, topics: ReadTopics, name: string): void
   if (stored.name === name && JSON.stringify(stored.topics) === JSON.stringify(topics)) return
   throw new GoetheError(
     'GOETHE_CONFLICT',
-    `The log cannot tell projection '${name}' from another one; give it another name`,
+    `The name of projection '${name}' collides with that of another one; give it another name`,
   )
 }
 

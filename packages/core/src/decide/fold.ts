@@ -12,7 +12,8 @@ import { checkFold } from './decision-arguments.js'
 /**
  * Folds the events that match into a state, as `decide` does. The state is as new as a linearizable read.
  *
- * Rejects with the error of `evolve`, with GOETHE_CONFLICT if removals overtake `attemptsMax` reads, and as `read` does.
+ * Rejects with the error of `evolve`, with GOETHE_CONFLICT if events are removed during each of `attemptsMax`
+ * reads, and as `read` does.
  */
 export function fold<Log extends FoldLog, State, const Match extends AnyQuery = undefined>(
   log: Log,

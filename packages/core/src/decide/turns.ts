@@ -49,8 +49,8 @@ export class Turns {
     }
     if (queue.isCalling) {
       throw new ArgumentError(
-        'The callback of decide() calls decide() on the same query, which would wait for itself; ' +
-          'return all events from one callback',
+        'The callback of decide() must not call decide() on the same query, because it would wait for ' +
+          'itself; return all events from one callback',
       )
     }
     return waitIn((queue.waiters ??= new Set()), signal)

@@ -81,8 +81,8 @@ export function occurrenceOf(
   } catch (cause) {
     throw new GoetheError(
       'GOETHE_FORMAT',
-      `This process cannot tell the times of the recurring event '${key}' of topic '${topic}'. ` +
-        `Upgrade its runtime, or schedule the event anew: ${(cause as Error).message}`,
+      `This process cannot compute the times of the recurring event '${key}' of topic '${topic}'. Upgrade ` +
+        `its runtime, or schedule the event anew: ${(cause as Error).message}`,
       { cause, details: { topic } },
     )
   }

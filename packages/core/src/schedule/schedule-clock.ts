@@ -1,7 +1,7 @@
-/** The time of scheduled events, where one machine's clock must not decide. Both are UNIX nanoseconds. */
+/** The clock for scheduled events when several machines must agree on the time. Both bounds are UNIX nanoseconds. */
 export interface ScheduleClock {
-  /** A time that has surely come: events up to it are due. Undefined while nobody can tell. */
+  /** A lower bound on the current time: events up to it are due. Undefined while it is unknown. */
   earliest(): bigint | undefined
-  /** The latest that it may be now. A delay counts from here. */
+  /** An upper bound on the current time. A delay counts from here. */
   latest(): bigint
 }

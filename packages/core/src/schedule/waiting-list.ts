@@ -57,7 +57,7 @@ export function checkRunScheduled(topic: string, position: string): string {
   const name = isPosition(position) ? dueAt(position, 0).name : ''
   if (name.startsWith(`${topic}:`)) return partsOfName(name).key
   throw new ArgumentError(
-    `The position must be that of a waiting event of topic '${topic}', as 'scheduled' lists it; got ${describeValue(position)}`,
+    `The position must come from scheduled(), for a waiting event of topic '${topic}'; got ${describeValue(position)}`,
   )
 }
 
