@@ -4,17 +4,16 @@ import type { EventQuery, Position } from './read-api.js'
 
 export interface ConsumerOptions {
   /**
-   * Delivers only the events that match, and passes over the others. If instances of the same
-   * consumer have different queries, each event goes to one that wants it. If that one has left, its
-   * events wait for ten minutes. An event that was delivered before waits longer, or becomes a dead
-   * letter. Default: all events.
+   * Delivers only the events that match, and skips the others. If instances of the same consumer have different
+   * queries, each event goes to an instance whose query matches. If that instance has left, its events wait for
+   * ten minutes. An event that was delivered before waits longer, or becomes a dead letter. Default: all events.
    */
   match?: EventQuery | undefined
   /**
-   * Keeps the order of events with the same topic ('topic'), or the same tag of this
-   * name: with 'customer', and not 'customer:', those with the tag `customer:4`. A later event waits until the earlier one
-   * is acknowledged or set aside, also while that waits for a retry, and whichever instances there
-   * are. All other events are delivered at the same time. Default: no order.
+   * Delivers related events in order. Pass 'topic' to order by topic, or a tag name without the colon:
+   * 'customer' orders the events with the tag `customer:4`. An event waits until the previous one is
+   * acknowledged or becomes a dead letter, also during retries and across instances. Unrelated events are
+   * delivered concurrently. Default: no order.
    */
   orderBy?: string | undefined
   /** Where a consumer without a stored position starts. Default: 'start'. */
@@ -37,16 +36,16 @@ export interface ConsumerOptions {
   /** Upper limit of the retry delay, in milliseconds. Default: 60,000. */
   retryDelayMsMax?: number | undefined
   /**
-   * Deliveries of one event before it goes to `deadLetter`. If the program crashes, each event that
-   * it had received has used up one of them. If a server restarts during the last one, that one comes
-   * again. Requires `deadLetter`. Default: no limit.
+   * Deliveries of one event before it goes to `deadLetter`. A crash of the program counts as an attempt for each
+   * event that it had received. If a server restarts during the last attempt, that attempt is repeated. Requires
+   * `deadLetter`. Default: no limit.
    */
   maxAttempts?: number | undefined
   /**
-   * Dead-letter topic: gets the events that have used up `maxAttempts`, with their type, tags and
-   * metadata. `metadata.deadLetter` says where each comes from (see DeadLetterOrigin). One atomic
-   * write appends the event there and acknowledges it here. Consumers of several topics do not get a
-   * dead letter if they get the event that it was. Requires `maxAttempts`. Default: none.
+   * Dead-letter topic: gets the events that have used up `maxAttempts`, with their type, tags and metadata.
+   * `metadata.deadLetter` says where each comes from (see DeadLetterOrigin). One atomic write appends the event
+   * there and acknowledges it here. Consumers of several topics skip a dead letter if they also get its original
+   * event. Requires `maxAttempts`. Default: none.
    */
   deadLetter?: string | undefined
   /** Ends the consumer with GOETHE_ABORTED; other instances get its unacknowledged events. */
@@ -74,11 +73,12 @@ export interface ConsumerApi extends AsyncIterable<Delivery> {
    */
   run(handler: EventHandler, options?: RunOptions): Promise<void>
   /**
-   * Resolves once the consumer has had nothing to do at some moment after the call: each event of its
-   * topics is acknowledged, is a dead letter, or waits for a retry that is not due, and that is stored.
-   * This covers what handlers append to these topics, scheduled events that are due at the call, and all
-   * instances with this name. It handles no event itself, so it waits until somebody does; do not await it
-   * in a handler. It changes nothing for other instances. Rejects with GOETHE_CLOSED when this instance is closed, and as the loop over the consumer does.
+   * Resolves once the consumer has no work left: each event of its topics is acknowledged, is a dead
+   * letter, or waits for a retry that is not due, and the log has stored that state. This covers what handlers
+   * append to these topics, scheduled events that are due at the call, and all instances with this name. It
+   * handles no events, so some instance must be running. Do not await it in a handler. It changes nothing for
+   * other instances. Rejects with GOETHE_CLOSED when this instance is closed, and as the loop over the consumer
+   * does.
    */
   idle(options?: IdleOptions): Promise<void>
   /**
@@ -162,13 +162,16 @@ export interface DescribeConsumerOptions {
 }
 
 export interface ConsumerDescription {
-  /** Instances that take events now, in all processes. One that has lost its connection counts until the log gives it up. */
+  /** Instances that take events now, in all processes. One that has lost its connection counts until it times out. */
   instances: number
-  /** The first events that wait for a retry, and then such dead letters that went back. One call reads at most 400 MB. */
+  /**
+   * The first events that wait for a retry, followed by replayed dead letters that wait for one. One call reads
+   * at most 400 MB.
+   */
   delayed: DelayedEvent[]
   /**
-   * The first ranges of sequences that a consumer of one topic is done with, up to `limit`; missing if there are none.
-   * Those of 'dead-letter-replay' are the dead letters that were retried or discarded.
+   * The first ranges of sequences that a consumer of one topic has finished, up to `limit`; missing if there are
+   * none. Those of 'dead-letter-replay' are the dead letters that were retried or discarded.
    */
   handled?: { from: number; to: number }[]
 }

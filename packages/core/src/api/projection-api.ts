@@ -4,7 +4,7 @@ import type { EventQuery, ReadTopics } from './read-api.js'
 /**
  * - 'ok': its last attempt has worked.
  * - 'retrying': its last attempt has failed, and it waits for the next one.
- * - 'failed': its last attempt has failed, and it makes no other by itself.
+ * - 'failed': its last attempt has failed, and it does not retry.
  */
 export type ProjectionState = 'ok' | 'retrying' | 'failed'
 
@@ -15,7 +15,7 @@ export interface FailedEvent {
   readonly sequence: number
 }
 
-/** What a projection tells the log about itself. Its own database has the position that counts. */
+/** What a projection tells the log about itself. Its own database has the authoritative position. */
 export interface ProjectionReport {
   /** The version of the read model, 1 or higher. */
   readonly version: number
@@ -34,12 +34,15 @@ export interface ProjectionReport {
         readonly event?: FailedEvent | undefined
       }
     | undefined
-  /** Who reports. Without it, the log cannot tell whether the projection runs. Release 0.3 refuses it. */
+  /**
+   * The instance that sends the report. Without it, the log cannot tell whether the projection runs. Release 0.3
+   * refuses it.
+   */
   readonly instance?:
     | {
         /** Unique among the instances of the projection; 1 to 64 characters. */
         readonly id: string
-        /** True counts for 35 seconds. */
+        /** If true, the instance counts as running for the next 35 seconds. */
         readonly isRunning: boolean
         /** If true, the log stores nothing, and notes only whether the instance runs. Default: false. */
         readonly isHeartbeat?: boolean | undefined
@@ -64,9 +67,12 @@ export interface ProjectionDescription {
   isRunning?: boolean
   /** Number of events that are not applied yet. */
   lag: number
-  /** True if there may be more: the log limits the work of a list, and keeps only a part of a large query. */
+  /**
+   * True if the real lag may be larger: the log limits the work of a list, and keeps only a part of a large
+   * query.
+   */
   isLagPartial: boolean
-  /** Age of the oldest of them in milliseconds; 0 if there is none. */
+  /** Age of the oldest unapplied event in milliseconds; 0 if there is none. */
   lagMs: number
   /** The time of the last report, apart from heartbeats. */
   updatedAt: Date
@@ -79,7 +85,7 @@ export interface ProjectionError {
   /** Failed attempts in a row; 0 if the projection went on. */
   attempts: number
   /**
-   * It may quote events. So it is missing after a redaction or a deletion in the topics, and for
+   * The message may quote events. So it is missing after a redaction or a deletion in the topics, and for
    * callers that may not read them.
    */
   message?: string
