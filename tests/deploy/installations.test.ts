@@ -191,12 +191,20 @@ describe.skipIf(tools === undefined)('the chart (CI fetches kubectl and helm)', 
       onTestFinished(() => rm(reused, { recursive: true }))
       await cp(chart, reused, { recursive: true })
       await cp(new URL('first-values.yaml', import.meta.url), join(reused, 'values.yaml'))
-      const args = [...valuesOf(name), '--set', 'members.secretName=mine']
+      const own = 'dashboard.labels.team=a,backup.resources.limits.memory=1Gi'
+      const args = [...valuesOf(name), '--set', `members.secretName=mine,${own}`]
       expect(
         await run(tools!.helm, ['template', 'goethe', reused, '--namespace', 'weimar', ...args]),
       ).toBe(await charted('goethe', ...args))
     },
   )
+
+  test('a default label that the user removes stays away', async () => {
+    const labels = 'dashboard.labels.team=a,dashboard.labels.grafana_dashboard=null'
+    expect(await charted('goethe', ...valuesOf('full'), '--set', labels)).not.toContain(
+      'grafana_dashboard',
+    )
+  })
 
   test('it asks for the missing values if the server would not start without them', async () => {
     await expect(charted('goethe')).rejects.toThrow(
