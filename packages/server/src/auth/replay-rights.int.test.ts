@@ -52,3 +52,18 @@ test('a consumer of a list needs the right in each topic', async () => {
   expect(() => restricted.consumer('*::a:b', 'hidden')).toThrow("no right to consume 'b'")
   expect(await restricted.cursors()).toMatchObject([{ topic: '*::a:c1' }])
 })
+
+test('either right in each topic of a list shows its consumer', async () => {
+  await using folder = await tempFolder()
+  await using log = await openStore(folder.path, { durability: 'os' })
+  const grants: Grant[] = [
+    { topics: 'a', rights: ['consume'] },
+    { topics: 'b', rights: ['admin'] },
+    { topics: 'c', rights: ['read'] },
+  ]
+  const restricted = authorized(log, { name: 'operator', grants })
+  expect(await restricted.describeConsumer(['a', 'b'], 'mailer')).toMatchObject({ instances: 0 })
+  await expect(restricted.describeConsumer(['a', 'b', 'c'], 'mailer')).rejects.toMatchObject({
+    code: 'GOETHE_FORBIDDEN',
+  })
+})

@@ -6,6 +6,8 @@ import type { Grant } from '../identity.js'
 
 /** Whether the caller sees the consumers and projections of these topics. */
 export function seesWork(grants: readonly Grant[], topics: CheckedTopics): boolean {
+  if (topics.type === 'list')
+    return topics.topics.every((topic) => seesWork(grants, { type: 'topic', topic }))
   return allowsSelector(grants, 'consume', topics) || allowsSelector(grants, 'admin', topics)
 }
 
