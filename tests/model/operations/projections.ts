@@ -12,7 +12,7 @@ import { check } from '../check.js'
 import { judgeCount, judgeRead } from '../history/answers.js'
 import { type Span, isBefore, mayBeBefore } from '../history/span.js'
 import { type Selection, selects } from '../history/stored-event.js'
-import { type World, orCode } from '../world.js'
+import { type Round, type World, orCode } from '../world.js'
 import { lazyReporter } from './appends.js'
 
 const promise = 'Exactly once in a database'
@@ -44,6 +44,7 @@ class ReadModel {
 export class Projections {
   readonly #selection: Selection
   #model: ReadModel | undefined
+  readonly #runs: { readonly span: Span; readonly round: Round }[] = []
 
   constructor(private readonly world: World) {
     const { choose } = world
@@ -57,6 +58,7 @@ export class Projections {
     const model = (this.#model ??= new ReadModel(world.now()))
     const projection = this.#open(world.log, model, 0.2)
     const span = world.begin('run projection', this.#selection)
+    this.#runs.push({ span, round: world.round })
     const running = world.attempt('projection', () =>
       world.end(span, orCode(projection.run(), gap)),
     )
@@ -127,7 +129,13 @@ export class Projections {
     check('Counts equal the events', listed.length <= 1, 'one projection is listed twice', span)
     // Without a query, a projection has to pass dead letters too.
     const selection = { ...this.#selection, withoutCopies: this.#selection.match !== undefined }
-    for (const { lastId, lag, isLagPartial } of listed) {
+    // After a fault, the log may not have heard that an instance has stopped.
+    const mayRun = this.#runs.some(
+      ({ span: run, round }) =>
+        mayBeBefore(run, span) && (round === this.world.round || round.hasFault),
+    )
+    for (const { lastId, lag, isLagPartial, isRunning } of listed) {
+      check('Counts equal the events', !isRunning || mayRun, 'a stopped projection runs', span)
       const ahead = history.events.filter(({ id }) => id > lastId)
       if (!isLagPartial) judgeCount('the listed lag', lag, ahead, selection, span)
     }

@@ -63,7 +63,7 @@ export interface ProjectionDescription {
   /** The id of the last applied event; 0n before the first. */
   lastId: bigint
   state: ProjectionState
-  /** Whether any instance of this version is in `run`. Missing if the log cannot tell, as just after a restart. */
+  /** Whether an instance of any version is in `run`. Missing if the log cannot tell, as just after a restart. */
   isRunning?: boolean
   /** Number of events that are not applied yet. */
   lag: number

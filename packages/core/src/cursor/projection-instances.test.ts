@@ -50,10 +50,12 @@ test('an instance beyond the limit does not count as stopped', async () => {
   expect(await runs(log)).toEqual([undefined])
 })
 
-test('an instance of a lower version does not count', async () => {
+test('an instance of a lower version counts until it stops', async () => {
   await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
   await log.reportProjection('a', 'p', from('1'))
   await log.reportProjection('a', 'p', { ...from('2', false), version: 2 })
+  expect(await runs(log)).toEqual([true])
+  await log.reportProjection('a', 'p', from('1', false))
   expect(await runs(log)).toEqual([false])
 })
 

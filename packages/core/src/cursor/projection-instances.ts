@@ -5,8 +5,8 @@ import type { StoredReport } from '../format/projection-record.js'
 import { projectionInstancesMax, projectionSilenceMs, projectionsMax } from '../limits.js'
 
 interface Instances {
-  /** By their ids, in the order of their last reports. */
-  readonly running: Map<string, { version: number; untilMs: number }>
+  /** Until when each counts, by their ids, in the order of their last reports. */
+  readonly running: Map<string, number>
   /** Until then, an instance may run that `running` lacks. */
   unsureUntilMs: number
 }
@@ -25,7 +25,7 @@ export class ProjectionInstances {
   }
 
   /** `before` is undefined for the first report of a projection. */
-  note(key: string, { instance, version }: CheckedReport, before: StoredReport | undefined): void {
+  note(key: string, { instance }: CheckedReport, before: StoredReport | undefined): void {
     const known: Instances = this.#projections.get(key) ?? {
       running: new Map(),
       unsureUntilMs: before === undefined ? -Infinity : this.#foundAtMs,
@@ -38,8 +38,8 @@ export class ProjectionInstances {
     const { running } = known
     running.delete(instance.id)
     if (!instance.isRunning) return
-    running.set(instance.id, { version, untilMs: this.#elapsedMs() + projectionSilenceMs })
-    for (const [id, { untilMs }] of running) {
+    running.set(instance.id, this.#elapsedMs() + projectionSilenceMs)
+    for (const [id, untilMs] of running) {
       if (running.size <= projectionInstancesMax) break
       running.delete(id)
       known.unsureUntilMs = Math.max(known.unsureUntilMs, untilMs)
@@ -63,8 +63,8 @@ export class ProjectionInstances {
   isRunning(key: string, report: StoredReport): boolean | undefined {
     const nowMs = this.#elapsedMs()
     const known = this.#projections.get(key)
-    for (const { version, untilMs } of known?.running.values() ?? []) {
-      if (nowMs < untilMs && version >= report.version) return true
+    for (const untilMs of known?.running.values() ?? []) {
+      if (nowMs < untilMs) return true
     }
     const isSure = report.hasInstance && nowMs >= (known?.unsureUntilMs ?? this.#foundAtMs)
     return isSure ? false : undefined
