@@ -12,6 +12,7 @@ import {
 } from '@goethe/core'
 import type { Method, Send } from '@goethe/protocol'
 import { activeSpanHeaders } from '../observe/tracing.js'
+import { AppendOrder, type Turn } from './append-order.js'
 import { decodeAnswer, encodeRequest } from './forward-codec.js'
 
 /** The parts of a member that forwarding uses. */
@@ -57,6 +58,7 @@ export class Forwarder {
   /** How many requests were forwarded, by error code or 'OK'. */
   readonly results = new Map<string, number>()
   readonly #options: ForwarderOptions
+  readonly #order = new AppendOrder()
 
   constructor(options: ForwarderOptions) {
     this.#options = options
@@ -65,22 +67,35 @@ export class Forwarder {
   /**
    * Executes work on the current leader. `attempt` gets the member to ask, or undefined if this
    * member has to do the work. While there is no leader, this waits and tries again, until `signal`
-   * fires or `leaderWaitMsMax` has passed.
+   * fires or `leaderWaitMsMax` has passed. An append names its `topics`, and keeps its order with other appends.
    */
   async whenLed<Result>(
     attempt: (target: ForwardTarget | undefined) => Promise<Result>,
     signal?: AbortSignalLike,
+    topics?: readonly string[],
   ): Promise<Result> {
     const { retryDelayMs } = this.#options
-    for (let waitedMs = 0; ; waitedMs += retryDelayMs) {
-      const target = this.#options.target()
-      try {
-        return await attempt(target)
-      } catch (error) {
-        const isOver = waitedMs >= leaderWaitMsMax || signal?.aborted === true
-        if (isOver || !this.#passes(error, target)) throw error
+    const turn = topics && this.#order.enter(topics)
+    let refusal: unknown
+    try {
+      for (let waitedMs = 0; ; waitedMs += retryDelayMs) {
+        if (turn && this.#order.isOvertaken(turn)) throw this.#leadChanges()
+        if (turn === undefined || this.#order.begin(turn)) {
+          const target = this.#options.target()
+          try {
+            return await attempt(target)
+          } catch (error) {
+            if (!this.#passes(error, target)) throw error
+            if (turn) this.#order.refused(turn)
+            refusal = error
+          }
+        }
+        if (waitedMs >= leaderWaitMsMax || signal?.aborted === true)
+          throw refusal ?? this.#leadChanges()
+        await this.#pause(signal, turn)
       }
-      await this.#pause(signal)
+    } finally {
+      if (turn) this.#order.leave(turn)
     }
   }
 
@@ -149,9 +164,18 @@ export class Forwarder {
     )
   }
 
-  #pause(signal: AbortSignalLike | undefined): Promise<void> {
+  #leadChanges(): GoetheError {
+    const { retryDelayMs } = this.#options
+    const message = 'The append was not stored, because the cluster had no leader; try again'
+    return new GoetheError('GOETHE_UNAVAILABLE', message, { details: { retryDelayMs } })
+  }
+
+  #pause(signal: AbortSignalLike | undefined, turn: Turn | undefined): Promise<void> {
     const { clock, retryDelayMs } = this.#options
-    return this.#until(signal, (resolve) => clock.setTimer(resolve, retryDelayMs))
+    return this.#until(signal, (resolve) => {
+      if (turn) turn.wake = resolve
+      return clock.setTimer(resolve, retryDelayMs)
+    })
   }
 
   async #carry<Request, Response>(

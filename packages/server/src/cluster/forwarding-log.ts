@@ -56,14 +56,18 @@ export class ForwardingLog extends ReopenableLog {
     options?: AppendOptions,
   ): Promise<Receipt> {
     const { signal } = options ?? {}
-    return this.#forwarder.whenLed(async (target) => {
-      if (target === undefined) return super.append(topic, events, options)
-      nameBytes('topic', topic)
-      const part = checkAppend(topic, events, options)
-      if (signal !== undefined) checkSignal(signal)
-      const sent = appendToSend(part)
-      return this.#forward(target, methods.append, sent, [sent], signal)
-    }, signal)
+    return this.#forwarder.whenLed(
+      async (target) => {
+        if (target === undefined) return super.append(topic, events, options)
+        nameBytes('topic', topic)
+        const part = checkAppend(topic, events, options)
+        if (signal !== undefined) checkSignal(signal)
+        const sent = appendToSend(part)
+        return this.#forward(target, methods.append, sent, [sent], signal)
+      },
+      signal,
+      [topic],
+    )
   }
 
   override async appendAll(
@@ -71,13 +75,17 @@ export class ForwardingLog extends ReopenableLog {
     options?: AppendAllOptions,
   ): Promise<Receipt[]> {
     const { signal } = options ?? {}
-    return this.#forwarder.whenLed(async (target) => {
-      if (target === undefined) return super.appendAll(entries, options)
-      checkSignal(signal)
-      const sent = checkAppendAll(entries, options).map(appendToSend)
-      const { receipts } = await this.#forward(target, appendAllMethod, sent, sent, signal)
-      return receipts.map(receiptFromMessage)
-    }, signal)
+    return this.#forwarder.whenLed(
+      async (target) => {
+        if (target === undefined) return super.appendAll(entries, options)
+        checkSignal(signal)
+        const sent = checkAppendAll(entries, options).map(appendToSend)
+        const { receipts } = await this.#forward(target, appendAllMethod, sent, sent, signal)
+        return receipts.map(receiptFromMessage)
+      },
+      signal,
+      topicsOf(entries),
+    )
   }
 
   override cursor(
@@ -137,6 +145,13 @@ export class ForwardingLog extends ReopenableLog {
       throw explainRefusal(error, appends, leaderOf(target))
     }
   }
+}
+
+/** The entries are not checked yet. */
+function topicsOf(entries: readonly AppendEntry[]): string[] {
+  return Array.isArray(entries)
+    ? Array.from(entries, (entry?: AppendEntry) => entry?.topic ?? '')
+    : []
 }
 
 /** Requests cannot carry the condition, so a follower refuses such a call and names the leader. */
