@@ -182,7 +182,7 @@ export interface DelayedEvent {
   sequence: number
   /** Deliveries so far. */
   attempts: number
-  /** Once it has passed, the event leaves the list with the consumer's next stored change. */
+  /** The present time if the delay has ended, and the event waits for an instance. */
   nextAttemptAt: Date
   /**
    * Why the last attempt failed. It may quote events, so the log keeps only the newest 10,000 errors, in memory. It is

@@ -30,11 +30,18 @@ export async function describeConsumer(
   const budget = new ReadBudget(context, listedLagStepsMax)
   const found = record ? delayedEvents(budget.context, topics, consumer, record) : []
   const delayed: DelayedEvent[] = []
+  const now = context.clock.now()
   try {
     for await (const { event, attempts, dueAt } of found) {
       const { topic, id, sequence } = event
       const error = isRedacted(event.attributes) ? undefined : groups.errors.of(name, id, attempts)
-      const one = { topic, id, sequence, attempts, nextAttemptAt: dateOf(dueAt) }
+      const one = {
+        topic,
+        id,
+        sequence,
+        attempts,
+        nextAttemptAt: dateOf(dueAt > now ? dueAt : now),
+      }
       if (delayed.push(error === undefined ? one : { ...one, error }) === limit) break
     }
   } catch (error) {

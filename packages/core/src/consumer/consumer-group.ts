@@ -139,7 +139,7 @@ export class ConsumerGroup {
     const instance = newInstance(options, program)
     this.handover.join(instance, program)
     this.#instances.add(instance)
-    this.#wanted.update(this.#instances)
+    this.#wanted.update(this.#instances, this.#cursor.progress.deliveredId)
     const { orderBy } = options
     if (orderBy !== undefined && !this.#source.orderBy(orderBy)) void this.#reorder()
     return instance
@@ -161,7 +161,7 @@ export class ConsumerGroup {
     await Promise.allSettled(failed.map((held) => this.#giveBack(held, 0, why)))
     if (this.#instances.size === 0) await this.makeWay(reason)
     else {
-      this.#wanted.update(this.#instances)
+      this.#wanted.update(this.#instances, this.#cursor.progress.deliveredId)
       this.#dispatcher.serve()
     }
   }
@@ -201,7 +201,8 @@ export class ConsumerGroup {
   send(held: Held): void {
     if (held.stage !== 'reserved' || held.outcome !== undefined) return
     held.stage = 'sent'
-    if (isCounted(held)) this.#cursor.progressOf(held.task).delivered(held.task, held.attempt)
+    const counted = isCounted(held) ? held.attempt : held.attempt - 1
+    if (counted > 0) this.#cursor.progressOf(held.task).delivered(held.task, counted)
     // The stored cursor may still call the event delayed.
     if (held.attempt > 1) this.#cursor.storeLater()
     this.#unsettled.setDeadline(held, this.#deadlineMs(held))

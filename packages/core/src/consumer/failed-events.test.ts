@@ -35,3 +35,69 @@ test('a call that gives nothing back does not create a deleted consumer again', 
   expect(await log.replayDeadLetters('dead')).toMatchObject({ count: 1 })
   expect(await log.cursors({ topic: 'mails' })).toMatchObject([{ consumer: 'mailer' }])
 })
+
+test.each(['mails', '*'])(
+  'an overdue retry of %s is delayed until its delivery',
+  async (topics) => {
+    const clock = manualClock()
+    await using log = await EventLog.open(new MemoryLevel(), { clock })
+    await log.append('mails', ['one', 'two', 'three'])
+    const first = iterate(log.consumer(topics, 'mailer'))
+    for (let count = 0; count < 2; count++) await (await nextOf(first)).nack({ delayMs: 5000 })
+    const third = await nextOf(first)
+    clock.advance(6000)
+    const before = await log.describeConsumer(topics, 'mailer')
+    await third.ack()
+    expect((await log.describeConsumer(topics, 'mailer')).delayed).toEqual(before.delayed)
+    expect(await log.cursors()).toMatchObject([{ retrying: 2 }])
+    await first.return!()
+    const second = iterate(log.consumer(topics, 'mailer'))
+    await (await nextOf(second)).ack()
+    expect((await log.describeConsumer(topics, 'mailer')).delayed).toEqual([before.delayed[1]])
+    expect(await nextOf(second)).toMatchObject({ attempt: 2 })
+  },
+)
+
+test.each(['mails', '*'])(
+  'a wider query of %s gives no event the attempts of another',
+  async (topics) => {
+    await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+    await log.append(
+      'mails',
+      ['Other', 'Own', 'Other', 'Own'].map((type) => ({ type })),
+    )
+    const narrow = iterate(log.consumer(topics, 'mailer', { match: { types: ['Own'] } }))
+    await (await nextOf(narrow)).nack({ delayMs: 5000 })
+    await nextOf(narrow)
+    await narrow.return!()
+    const { event, attempt } = await nextOf(iterate(log.consumer(topics, 'mailer')))
+    expect([event.sequence, attempt]).toEqual([4, 2])
+    expect((await log.describeConsumer(topics, 'mailer')).delayed).toMatchObject([{ sequence: 2 }])
+  },
+)
+
+test('a wider query that joins stays behind the delivered events, until the cursor moves', async () => {
+  await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+  const types = ['Other', 'Own', 'Own', 'Other', 'Own', 'Other', 'Own']
+  await log.append(
+    'mails',
+    types.map((type) => ({ type })),
+  )
+  const narrow = iterate(log.consumer('*', 'mailer', { match: { types: ['Own'] } }))
+  await (await nextOf(narrow)).nack({ delayMs: 5000 })
+  for (let count = 0; count < 2; count++) await (await nextOf(narrow)).ack()
+  await (await nextOf(narrow)).nack({ delayMs: 5000 })
+  for (const acknowledgedAhead of [3, 4]) {
+    const wide = iterate(log.consumer('*', 'mailer'))
+    const next = nextOf(wide)
+    await log.append('mails', { type: 'Own' })
+    await (await next).ack()
+    const { delayed } = await log.describeConsumer('*', 'mailer')
+    expect(delayed).toMatchObject([{ sequence: 2 }, { sequence: 7 }])
+    expect(await log.cursors()).toMatchObject([{ lag: 2, acknowledgedAhead }])
+    await narrow.return!()
+    await wide.return!()
+  }
+  await log.cursor('*', 'mailer').seek('start')
+  expect((await nextOf(iterate(log.consumer('*', 'mailer')))).event.sequence).toBe(1)
+})

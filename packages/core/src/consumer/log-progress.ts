@@ -3,6 +3,7 @@ import type { LogEvent } from '../api/log-event.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { newLogCursorRecord } from '../format/log-cursor-record.js'
 import { EventSpans, type SpanState, settled } from '../format/event-spans.js'
+import { overdueMs } from '../format/postponed-events.js'
 import { noWorkAhead } from '../format/work-ahead.js'
 import type { Progress, Task } from './progress.js'
 
@@ -43,6 +44,10 @@ export class LogProgress implements Progress {
     return this.#unread > 0
   }
 
+  get deliveredId(): bigint {
+    return this.#spans.deliveredId
+  }
+
   read({ topic, id }: LogEvent): Task | undefined {
     const after = this.#readId < this.#storedId ? this.#skipToSpanOf(id) : this.#readId
     const state = this.#spans.at(id)
@@ -60,7 +65,10 @@ export class LogProgress implements Progress {
     const isNew = id > this.#readId || (this.#unread > 0 && id >= this.#storedId)
     if (id >= this.#storedId) this.#unread = 0
     if (id > this.#readId) {
-      this.#spans.set(this.#readId, id, settled)
+      const after = this.#readId < this.#storedId ? this.#skipToSpanOf(id) : this.#readId
+      const state = this.#spans.at(id)
+      // Both parts of a settled span would count its acknowledgements.
+      if (state === undefined || state.attempts !== undefined) this.#spans.set(after, id, settled)
       this.#readId = id
     }
     return isNew
@@ -72,7 +80,7 @@ export class LogProgress implements Progress {
 
   dueMs({ id }: Task): number | undefined {
     const dueMs = this.#spans.at(id)?.dueMs ?? 0
-    return dueMs === 0 ? undefined : dueMs
+    return dueMs === 0 || dueMs === overdueMs ? undefined : dueMs
   }
 
   delivered(task: Task, attempt: number): void {

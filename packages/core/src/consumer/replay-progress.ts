@@ -1,5 +1,6 @@
 import type { GivenBack, GivenLetter } from '../cursor/cursor-store.js'
 import { EventSpans, type SpanState, settled } from '../format/event-spans.js'
+import { overdueMs } from '../format/postponed-events.js'
 import type { StoredReplays } from '../format/replay-record.js'
 import { noWorkAhead } from '../format/work-ahead.js'
 import type { Task, TaskProgress } from './progress.js'
@@ -108,7 +109,7 @@ export class ReplayProgress implements TaskProgress {
 
   dueMs(task: Task): number | undefined {
     const dueMs = this.#stateOf(task)?.dueMs ?? 0
-    return dueMs === 0 ? undefined : dueMs
+    return dueMs === 0 || dueMs === overdueMs ? undefined : dueMs
   }
 
   delivered(task: Task, attempt: number): void {

@@ -43,7 +43,7 @@ export class TopicProgress implements Progress {
     const from = this.#read + 1
     const to = sequence - 1
     // The events in between were trimmed or do not match: no program will acknowledge them.
-    if (from <= to) this.#settled.add({ from, to, toId: id - 1n })
+    if (from <= to) this.#skip(from, to, id - 1n)
     this.#read = Math.max(this.#read, sequence)
     // `settled` no longer contains events up to the floor.
     return sequence > this.#floor.sequence && !this.#settled.has(sequence) ? event : undefined
@@ -51,7 +51,7 @@ export class TopicProgress implements Progress {
 
   pass({ id, sequence }: EventReference): boolean {
     if (sequence <= this.#read) return false
-    this.#settled.add({ from: this.#read + 1, to: sequence, toId: id })
+    this.#skip(this.#read + 1, sequence, id)
     this.#read = sequence
     return true
   }
@@ -101,5 +101,10 @@ export class TopicProgress implements Progress {
     const postponed = this.#postponed.toRecord(updatedAt, nowMs)
     const attempts = this.#attempts.toRecord()
     return { ...before, ...this.#floor, updatedAt, acknowledged, ...attempts, postponed }
+  }
+
+  #skip(from: number, to: number, toId: bigint): void {
+    this.#settled.add({ from, to, toId })
+    this.#postponed.delete(from, to)
   }
 }

@@ -14,6 +14,7 @@ import type { CheckedQuery } from '../arguments/event-query.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { Clock } from '../clock.js'
 import { HashedQuery, hashedLabels } from '../cursor/hashed-query.js'
+import { QueryStarts } from '../cursor/query-starts.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { absentQueriesMax, absentQueryMs } from '../limits.js'
 import type { GroupInstance } from './group-instance.js'
@@ -44,6 +45,7 @@ interface WantedListener {
 
 export class WantedEvents {
   readonly interrupted = new InterruptedEvents()
+  readonly #starts = new QueryStarts()
   readonly #elapsedMs: () => number
   readonly #on: WantedListener
   readonly #timer: WakeTimer
@@ -71,9 +73,14 @@ export class WantedEvents {
     return this.#queries.size > 1
   }
 
-  /** True for an event that the consumer reads only because a restored query lacks its tags. */
+  /** True for an event that the consumer reads only because a restored query lacks its tags, or a query begins later. */
   isSurplus(event: LogEvent): boolean {
-    return this.differ && ![...this.#queries.values()].some((known) => matches(known, event))
+    return (
+      this.differ &&
+      ![...this.#queries.values()].some(
+        (known) => matches(known, event) && this.#starts.applies(known.hashed, event.id),
+      )
+    )
   }
 
   /** Whether an instance wants the event that is present, or one that may return. */
@@ -86,8 +93,8 @@ export class WantedEvents {
     return latestMs > this.#elapsedMs() ? 'absent' : 'nobody'
   }
 
-  /** Takes note of the present instances. */
-  update(instances: Iterable<GroupInstance>): void {
+  /** Takes note of the present instances. A new query begins after `deliveredId`. */
+  update(instances: Iterable<GroupInstance>, deliveredId = 0n): void {
     const present = new Map(
       Array.from(instances, ({ options }) => [textOfQuery(options.match), options.match]),
     )
@@ -96,6 +103,7 @@ export class WantedEvents {
     for (const [, known] of before) known.untilMs = this.#elapsedMs() + absentQueryMs
     for (const [text, query] of present) {
       const hashed = HashedQuery.of(query)
+      if (!this.#knows(hashed.text)) this.#starts.set(hashed, deliveredId)
       this.#queries.delete(restoredPrefix + hashed.text)
       this.#queries.set(text, {
         query,
@@ -108,14 +116,21 @@ export class WantedEvents {
     this.#changed()
   }
 
-  /** Adds the queries of the stored cursor. */
-  restore(record: CursorRecord): void {
+  /** Adds the queries of the stored cursor. The others begin after `deliveredId`. */
+  restore(record: CursorRecord, deliveredId = 0n): void {
     this.#positionId = record.id
-    const stored = this.interrupted.restore(queriesOf(record))
+    const stored = this.interrupted.restore(this.#starts.restore(queriesOf(record)))
+    // The cursor may have been moved back.
+    if (deliveredId === 0n) this.#starts.clear()
+    // Only the queries that a consumer has stored tell which events it has delivered.
+    if (stored.some(({ waitMs }) => waitMs > 0)) {
+      for (const { hashed } of this.#queries.values())
+        if (!stored.some(({ text }) => text === hashed.text)) this.#starts.set(hashed, deliveredId)
+    }
     // A program whose instances agreed has ended, and starts with another query: that is no restart.
     const isReplaced = stored.filter(({ waitMs }) => waitMs > 0).length === 1
     for (const { text, waitMs } of stored) {
-      if ([...this.#queries.values()].some(({ hashed }) => hashed.text === text)) continue
+      if (this.#knows(text)) continue
       const hashed = new HashedQuery(text)
       const untilMs = this.#elapsedMs() + (isReplaced ? 0 : waitMs)
       this.#queries.set(restoredPrefix + text, {
@@ -153,12 +168,23 @@ export class WantedEvents {
     const queries = Array.from(this.#queries.values(), ({ hashed: { text }, untilMs }) => {
       return { text, waitMs: Math.min(Math.max(Math.ceil(untilMs - nowMs), 0), absentQueryMs) }
     })
+    this.#starts.addTo(queries, record.id)
     return this.interrupted.addTo(queries, record.id)
   }
 
   stop(): void {
     this.#isStopped = true
     this.#timer.stop()
+  }
+
+  #knows(text: string): boolean {
+    return [...this.#queries.values()].some(({ hashed }) => hashed.text === text)
+  }
+
+  /** The later queries take over its events. */
+  #forget(text: string): void {
+    this.#queries.delete(text)
+    this.#starts.clear()
   }
 
   /** Returns true if it has forgotten a query. */
@@ -168,7 +194,7 @@ export class WantedEvents {
     if (ahead?.spans.some((span) => (span.attempts ?? 0) > 0)) return false
     const { size } = this.#queries
     for (const [text, { untilMs }] of this.#queries) {
-      if (untilMs <= this.#elapsedMs()) this.#queries.delete(text)
+      if (untilMs <= this.#elapsedMs()) this.#forget(text)
     }
     return this.#queries.size < size
   }
@@ -191,7 +217,7 @@ export class WantedEvents {
     const tooMany = absent.slice(0, -absentQueriesMax)
     for (const [, known] of tooMany) known.untilMs = -Infinity
     this.#reportRetired()
-    for (const [text] of tooMany) this.#queries.delete(text)
+    for (const [text] of tooMany) this.#forget(text)
     this.#timer.stop()
     for (const [, { untilMs }] of absent) {
       if (untilMs > this.#elapsedMs()) this.#timer.wakeAt(untilMs)

@@ -4,10 +4,11 @@ import type { CursorTopics } from '../arguments/cursor-topics.js'
 import { type CheckedPosition, type CheckedTopics, atMostBeyond } from '../arguments/position.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { isCopyWithin, isOf, originalOf } from '../format/dead-letter-origin.js'
-import type { WorkAhead } from '../format/work-ahead.js'
+import { type WorkAhead, isDelayed } from '../format/work-ahead.js'
 import { countedEventsMax } from '../limits.js'
 import type { CursorContext } from './cursor.js'
 import { HashedQuery, hashedLabels } from './hashed-query.js'
+import { QueryStarts } from './query-starts.js'
 import { endsCount } from './read-budget.js'
 
 /** The events to which spans refer. */
@@ -58,8 +59,9 @@ export async function* delayedEvents(
   }
   for (const { ahead, selector, firstId, placeOf, isOwn } of spannedOf(topics, consumer, record)) {
     const areLetters = ahead !== record.ahead
-    for (const [index, { to, attempts = 0, delayMs }] of ahead.spans.entries()) {
-      if (delayMs === 0) continue
+    for (const [index, span] of ahead.spans.entries()) {
+      if (!isDelayed(span)) continue
+      const { to, attempts = 0, delayMs } = span
       const after = ahead.spans[index - 1]?.to
       const begin = async (): Promise<CheckedPosition> => {
         if (after === undefined) return { type: 'id', id: firstId }
@@ -88,7 +90,8 @@ function* spannedOf(
   { id, ahead, replays = [], queries }: CursorRecord,
 ): Generator<Spanned> {
   if (ahead !== undefined) {
-    const hashed = queries?.map(({ text }) => new HashedQuery(text))
+    const starts = new QueryStarts()
+    const hashed = queries && starts.restore(queries).map(({ text }) => new HashedQuery(text))
     yield {
       ahead,
       selector,
@@ -96,7 +99,10 @@ function* spannedOf(
       placeOf: (event) => event.id,
       isOwn: (event) =>
         !isCopyWithin(selector, event) &&
-        (hashed?.some((query) => query.matches(hashedLabels(event))) ?? true),
+        (hashed?.some(
+          (query) => starts.applies(query, event.id) && query.matches(hashedLabels(event)),
+        ) ??
+          true),
     }
   }
   for (const { topic, firstId, ahead: letters } of replays) {
@@ -114,7 +120,7 @@ async function countIn(
   context: CursorContext,
   { ahead: { spans, open }, selector, firstId, placeOf, isOwn }: Spanned,
 ): Promise<number> {
-  const delayed = spans.filter(({ delayMs }) => delayMs > 0)
+  const delayed = spans.filter(isDelayed)
   const openSpans = spans.filter(({ attempts }) => attempts !== undefined).length
   // Neighbours share a span only if they are due at the same time, which is rare.
   if (delayed.length === 0 || open === openSpans) return delayed.length
@@ -126,7 +132,7 @@ async function countIn(
     for await (const event of context.readFrom(selector, begin, { limit: countedEventsMax })) {
       if (placeOf(event) > delayed.at(-1)!.to) break
       while (spans[at]!.to < placeOf(event)) at++
-      if (spans[at]!.delayMs > 0 && isOwn(event)) count++
+      if (isDelayed(spans[at]!) && isOwn(event)) count++
     }
   } catch (error) {
     if (!endsCount(error)) throw error

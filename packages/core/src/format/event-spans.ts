@@ -3,7 +3,8 @@
  * event has the ids from behind the event before it up to its own, so that neighbours with the same
  * state join to one span.
  */
-import type { StoredSpan, WorkAhead } from './work-ahead.js'
+import { overdueMs } from './postponed-events.js'
+import { type StoredSpan, type WorkAhead, isDelayed } from './work-ahead.js'
 
 interface EventSpan {
   /** The last id of the span, which begins right after the one before. */
@@ -12,7 +13,7 @@ interface EventSpan {
   readonly attempts: number | undefined
   /** Number of its events that were acknowledged. */
   readonly acknowledged: number
-  /** Earliest delivery, in monotonic time and whole milliseconds; 0 if the events need not wait. */
+  /** Earliest delivery, in monotonic time and whole milliseconds; 0 if the events were not postponed. */
   readonly dueMs: number
 }
 
@@ -31,15 +32,21 @@ export class EventSpans {
   constructor(position: bigint, { storedAt, spans }: WorkAhead, now: bigint, nowMs: number) {
     this.#position = position
     const passedMs = Math.max(Number((now - storedAt) / 1_000_000n), 0)
-    this.#spans = spans.map(({ to, attempts, acknowledged, delayMs }) => {
-      const dueMs = delayMs > passedMs ? Math.ceil(nowMs + delayMs - passedMs) : 0
-      return { to, attempts, acknowledged, dueMs }
+    this.#spans = spans.map((span) => {
+      const { to, attempts, acknowledged, delayMs } = span
+      const dueMs = delayMs > passedMs ? Math.ceil(nowMs + delayMs - passedMs) : overdueMs
+      return { to, attempts, acknowledged, dueMs: isDelayed(span) ? dueMs : 0 }
     })
   }
 
   /** The last id that has a state. */
   get last(): bigint {
     return this.#spans.at(-1)?.to ?? this.#position
+  }
+
+  /** The last event that was delivered and is not settled; 0n if there is none. */
+  get deliveredId(): bigint {
+    return this.#spans.findLast(({ attempts = 0 }) => attempts > 0)?.to ?? 0n
   }
 
   /** The state of an event; undefined if it is behind all spans. */
@@ -80,7 +87,8 @@ export class EventSpans {
 
   toRecord(nowMs: number): StoredSpan[] {
     return this.#spans.map(({ to, attempts, acknowledged, dueMs }) => {
-      return { to, attempts, acknowledged, delayMs: Math.max(Math.ceil(dueMs - nowMs), 0) }
+      const span = { to, attempts, acknowledged, delayMs: Math.max(Math.ceil(dueMs - nowMs), 0) }
+      return dueMs !== 0 && span.delayMs === 0 ? { isOverdue: true, ...span } : span
     })
   }
 

@@ -16,6 +16,9 @@ export interface PostponedRecord {
   ranges: readonly { from: number; to: number; delayMs: number }[]
 }
 
+/** The time of events whose delay had ended before a restart. They count as delayed until their delivery. */
+export const overdueMs = -Infinity
+
 export class PostponedEvents {
   /** In the order of their sequences, without overlaps. */
   readonly #ranges: PostponedRange[]
@@ -27,15 +30,17 @@ export class PostponedEvents {
   constructor(record: PostponedRecord | undefined, now: bigint, nowMs: number) {
     const { storedAt, ranges } = record ?? { storedAt: now, ranges: [] }
     const passedMs = Math.max(Number((now - storedAt) / 1_000_000n), 0)
-    this.#ranges = ranges
-      .filter(({ delayMs }) => delayMs > passedMs)
-      .map(({ from, to, delayMs }) => ({ from, to, dueMs: Math.ceil(nowMs + delayMs - passedMs) }))
+    this.#ranges = ranges.map(({ from, to, delayMs }) => {
+      const dueMs = delayMs > passedMs ? Math.ceil(nowMs + delayMs - passedMs) : overdueMs
+      return { from, to, dueMs }
+    })
   }
 
-  /** The earliest time of the delivery; undefined if the event was not postponed. */
+  /** The earliest time of the delivery; undefined if the event need not wait. */
   dueMs(sequence: number): number | undefined {
     const range = this.#ranges[this.#search(sequence)]
-    return range !== undefined && range.from <= sequence ? range.dueMs : undefined
+    if (range === undefined || range.from > sequence) return undefined
+    return range.dueMs === overdueMs ? undefined : range.dueMs
   }
 
   add(sequence: number, time: number): void {
@@ -53,34 +58,36 @@ export class PostponedEvents {
     else this.#ranges.splice(at, 0, { from: sequence, to: sequence, dueMs })
   }
 
-  delete(sequence: number): void {
+  /** Drops the events from `sequence` to `last`. */
+  delete(sequence: number, last = sequence): void {
     if (this.#ranges.length === 0) return
     const at = this.#search(sequence)
-    const range = this.#ranges[at]
-    if (range === undefined || range.from > sequence) return
-    const { from, to, dueMs } = range
+    let end = at
+    while ((this.#ranges[end]?.from ?? Infinity) <= last) end++
+    if (end === at) return
     const rest = [
-      { from, to: sequence - 1, dueMs },
-      { from: sequence + 1, to, dueMs },
+      { ...this.#ranges[at]!, to: sequence - 1 },
+      { ...this.#ranges[end - 1]!, from: last + 1 },
     ]
-    this.#ranges.splice(at, 1, ...rest.filter((part) => part.from <= part.to))
+    this.#ranges.splice(at, end - at, ...rest.filter((part) => part.from <= part.to))
   }
 
   /** Drops all events up to and including this one. */
   deleteTo(sequence: number): void {
-    if (this.#ranges.length === 0) return
-    this.#ranges.splice(0, this.#search(sequence + 1))
-    const first = this.#ranges[0]
-    if (first !== undefined && first.from <= sequence) first.from = sequence + 1
+    this.delete(0, sequence)
   }
 
-  /** The events that are not due yet; undefined if there are none. */
+  /** Undefined if there are no events. Those that are due have a delay of 0. */
   toRecord(now: bigint, nowMs: number): PostponedRecord | undefined {
     if (this.#ranges.length === 0) return undefined
-    const ranges = this.#ranges
-      .filter(({ dueMs }) => dueMs > nowMs)
-      .map(({ from, to, dueMs }) => ({ from, to, delayMs: Math.ceil(dueMs - nowMs) }))
-    return ranges.length === 0 ? undefined : { storedAt: now, ranges }
+    const ranges: PostponedRecord['ranges'][number][] = []
+    for (const { from, to, dueMs } of this.#ranges) {
+      const delayMs = Math.max(Math.ceil(dueMs - nowMs), 0)
+      const last = ranges.at(-1)
+      if (last?.to === from - 1 && last.delayMs === delayMs) last.to = to
+      else ranges.push({ from, to, delayMs })
+    }
+    return { storedAt: now, ranges }
   }
 
   /** The index of the first range that ends at or after the sequence. */

@@ -25,6 +25,13 @@ export interface StoredSpan {
   acknowledged: number
   /** Milliseconds after `storedAt` before which the events are not delivered again. */
   delayMs: number
+  /** True if a delay had ended at `storedAt`, and the events still waited for their delivery. */
+  isOverdue?: true
+}
+
+/** Whether the events wait for a retry. */
+export function isDelayed({ delayMs, isOverdue }: StoredSpan): boolean {
+  return delayMs > 0 || isOverdue === true
 }
 
 /** No work after the position. */
@@ -35,10 +42,10 @@ export function writeWorkAhead(writer: RecordWriter, { storedAt, open, spans }: 
     .id(storedAt)
     .number(open === undefined ? 0 : open + 1)
     .number(spans.length)
-  for (const { to, attempts, acknowledged, delayMs } of spans) {
+  for (const { to, attempts, acknowledged, delayMs, isOverdue } of spans) {
     writer.id(to)
     if (attempts === undefined) writer.number(0).number(acknowledged)
-    else if (delayMs === 0) writer.number(attempts * 2 + 1)
+    else if (delayMs === 0 && !isOverdue) writer.number(attempts * 2 + 1)
     else writer.number(attempts * 2 + 2).number(delayMs)
   }
 }
@@ -55,5 +62,7 @@ function readSpan(reader: RecordReader): StoredSpan {
   const state = reader.number()
   if (state === 0) return { to, attempts: undefined, acknowledged: reader.number(), delayMs: 0 }
   const attempts = Math.floor((state - 1) / 2)
-  return { to, attempts, acknowledged: 0, delayMs: state % 2 === 0 ? reader.number() : 0 }
+  const hasDelay = state % 2 === 0
+  const span = { to, attempts, acknowledged: 0, delayMs: hasDelay ? reader.number() : 0 }
+  return hasDelay && span.delayMs === 0 ? { isOverdue: true, ...span } : span
 }
