@@ -68,8 +68,9 @@ export async function endOf(stream: ClientHttp2Stream): Promise<CallEnd> {
     if (headers['grpc-status'] === undefined) return
     const message = decodeURIComponent(String(headers['grpc-message'] ?? ''))
     end = { status: Number(headers['grpc-status']), message }
-    // The server has answered, and does not need the rest of the request.
-    stream.close()
+    // The server has answered, and does not need the rest of the request. A finished request needs
+    // no reset, and Node.js closes a connection that sends 1,000 resets in a short time.
+    if (!stream.writableEnded) stream.close()
   }
   stream.on('response', take)
   stream.on('trailers', take)
