@@ -67,6 +67,12 @@ static int write_fails(int fd) {
   return control && fails(control->write_percent, control->write_errno, fd);
 }
 
+// A write to a file with O_DSYNC is also a sync. If that fails, the bytes are written all the same.
+static ssize_t synced(int fd, ssize_t written) {
+  if (written < 0 || !control || !(control->sync_errno || control->sync_delay_ms)) return written;
+  return (fcntl(fd, F_GETFL) & O_DSYNC) && sync_fails(fd) ? -1 : written;
+}
+
 #define REAL(name) \
   static __typeof__(&name) real; \
   if (!real) real = (__typeof__(&name))dlsym(RTLD_NEXT, #name)
@@ -83,32 +89,32 @@ int fdatasync(int fd) {
 
 ssize_t write(int fd, const void *bytes, size_t count) {
   REAL(write);
-  return write_fails(fd) ? -1 : real(fd, bytes, count);
+  return write_fails(fd) ? -1 : synced(fd, real(fd, bytes, count));
 }
 
 ssize_t pwrite(int fd, const void *bytes, size_t count, off_t offset) {
   REAL(pwrite);
-  return write_fails(fd) ? -1 : real(fd, bytes, count, offset);
+  return write_fails(fd) ? -1 : synced(fd, real(fd, bytes, count, offset));
 }
 
 ssize_t pwrite64(int fd, const void *bytes, size_t count, off64_t offset) {
   REAL(pwrite64);
-  return write_fails(fd) ? -1 : real(fd, bytes, count, offset);
+  return write_fails(fd) ? -1 : synced(fd, real(fd, bytes, count, offset));
 }
 
 ssize_t writev(int fd, const struct iovec *parts, int count) {
   REAL(writev);
-  return write_fails(fd) ? -1 : real(fd, parts, count);
+  return write_fails(fd) ? -1 : synced(fd, real(fd, parts, count));
 }
 
 ssize_t pwritev(int fd, const struct iovec *parts, int count, off_t offset) {
   REAL(pwritev);
-  return write_fails(fd) ? -1 : real(fd, parts, count, offset);
+  return write_fails(fd) ? -1 : synced(fd, real(fd, parts, count, offset));
 }
 
 ssize_t pwritev64(int fd, const struct iovec *parts, int count, off64_t offset) {
   REAL(pwritev64);
-  return write_fails(fd) ? -1 : real(fd, parts, count, offset);
+  return write_fails(fd) ? -1 : synced(fd, real(fd, parts, count, offset));
 }
 
 int clock_gettime(clockid_t clock, struct timespec *now) {

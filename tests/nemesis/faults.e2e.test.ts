@@ -57,6 +57,13 @@ test.skipIf(missing !== undefined)('syncs and writes can fail', async () => {
   expect(await underFaults((control) => control.failWrites(100), write!)).toBe('EIO')
 })
 
+test.skipIf(missing !== undefined)('a write with O_DSYNC fails like a sync', async () => {
+  const flags = 'fs.constants.O_RDWR | fs.constants.O_DSYNC'
+  const write = codeOf(`fs.writeSync(fs.openSync(process.argv[1], ${flags}), 'x')`)
+  expect(await underFaults(() => undefined, write)).toBe('fine')
+  expect(await underFaults((control) => control.failSyncs(100), write)).toBe('EIO')
+})
+
 test.skipIf(missing !== undefined)(
   'a disk that loses power loses data that was not synced',
   async () => {
