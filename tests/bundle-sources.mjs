@@ -6,7 +6,7 @@ import { root } from '../scripts/run.mjs'
 
 /**
  * Bundles the `main.ts` of a folder of tests with the sources of the packages. Resolves with the path of the program.
- * In the bundle, core's `limits.ts` has a function `setLimits`.
+ * In the bundle, core's `tuning.ts` and `limits.ts` each have a function `setLimits`.
  *
  * @param {string} folder
  * @param {import('esbuild').Plugin[]} [plugins]
@@ -38,7 +38,7 @@ export async function bundleSources(folder, plugins = [], checkout) {
 const changeableLimits = {
   name: 'changeable-limits',
   setup({ onLoad }) {
-    onLoad({ filter: /core[/\\]src[/\\]limits\.ts$/ }, async ({ path }) => {
+    onLoad({ filter: /core[/\\]src[/\\](tuning|limits)\.ts$/ }, async ({ path }) => {
       const source = await readFile(path, 'utf8')
       const names = source.match(/(?<=^export const )\w+/gm)?.join()
       const setter = `export function setLimits(limits) { ({ ${names} } = limits) }`

@@ -57,7 +57,8 @@ test('the page has each file that starts work by a timer', () => {
 test('each row is filled, and each limit that it names exists', () => {
   const page = records + jobs
   expect(page).not.toMatch(/\|[ ]*\|/)
-  const limits = namesIn(read('packages/core/src/limits.ts'), /export const (\w+)/g)
+  const source = read('packages/core/src/limits.ts') + read('packages/core/src/tuning.ts')
+  const limits = namesIn(source, /export const (\w+)/g)
   const named = namesIn(page, /`(\w+(?:Max|Ms|Blocks|Per[A-Z]\w+))`/g)
   expect(named.filter((name) => !limits.includes(name))).toEqual([])
 })

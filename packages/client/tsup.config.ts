@@ -32,7 +32,7 @@ const innerMembers =
 const noQueryIndex: NonNullable<Options['esbuildPlugins']>[number] = {
   name: 'no-query-index',
   setup(build) {
-    build.onLoad({ filter: /query-index\.ts$/ }, () => ({ contents: 'export class QueryIndex {}' }))
+    build.onLoad({ filter: /query-index\.ts$/ }, () => ({ contents: 'export class QueryTree {}' }))
   },
 }
 

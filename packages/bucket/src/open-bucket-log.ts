@@ -112,7 +112,7 @@ async function caughtUp(
   { directory, first, mustExist, onRestore }: Opening,
 ): Promise<ChainReader> {
   const { note } = local
-  const isIncomplete = local.hold.state?.isIncomplete === true
+  const isIncomplete = local.upload.state?.isIncomplete === true
   const logId = isIncomplete ? undefined : await local.logId()
   if (first === undefined) {
     if (note?.url === bucket.url && (note.reached || isIncomplete))
@@ -162,8 +162,8 @@ async function beginReplica(
   const replica = new Replica(settings, reader, remember)
   level.becomeReplica(replica)
   // Erasure deletes keys of this copy alone.
-  level.divert((operations) => local.hold.write(operations))
-  local.hold.onWaiting(() => local.hold.moveToEnd().catch(() => undefined))
+  level.divert((operations) => local.upload.write(operations))
+  local.upload.onWaiting(() => local.upload.moveToEnd().catch(() => undefined))
   return replica
 }
 
@@ -182,18 +182,18 @@ async function beginWriter(
   })
   await local.remember(chain.reached)
   // The claim has taken the number of any link in doubt.
-  if (local.hold.state!.mayLag) await local.hold.change({ mayLag: undefined })
+  if (local.upload.state!.mayLag) await local.upload.change({ mayLag: undefined })
   const shipper = new Shipper(settings, chain, local.source(), local)
   shipper.onStop = ({ code, message }) =>
     level.divert(() => Promise.reject(new GoetheError(code, message)))
   level.becomeWriter(shipper)
   // The erasure tries again later, so an outage does not keep a finished program running.
-  local.hold.onWaiting(() => shipper.shipSoon())
+  local.upload.onWaiting(() => shipper.shipSoon())
   if (!acknowledges) return shipper
   await shipper.flush()
   level.divert(
     shipper.writeAhead((operations, reached) =>
-      local.hold.write(operations, JSON.stringify(reached), true),
+      local.upload.write(operations, JSON.stringify(reached), true),
     ),
   )
   return shipper

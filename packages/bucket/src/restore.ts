@@ -48,7 +48,7 @@ export async function restoreLog(
     const level = await openDirectory(directory, {})
     try {
       const local = new LogDirectory(level, bucket.url)
-      if (!local.hold.state?.isIncomplete && (await level.keys({ limit: 1 }).all()).length > 0)
+      if (!local.upload.state?.isIncomplete && (await level.keys({ limit: 1 }).all()).length > 0)
         throw new GoetheError('GOETHE_NOT_EMPTY', `The directory ${directory} has a log already`)
       await local.join(true)
       await local.load()
@@ -58,7 +58,7 @@ export async function restoreLog(
       const logId = await local.logId()
       if (logId === undefined)
         throw unusable(bucket.url, 'it has no complete copy of a log at that time')
-      await (at !== undefined || independent ? local.hold.drop() : local.remember(reader.reached))
+      await (at !== undefined || independent ? local.upload.drop() : local.remember(reader.reached))
       const { link, gap } = reader.reached!
       const result = { logId, time: new Date(link.time), endsAtGap: link.gap > gap }
       const lacksFrom = await point?.mayLackFrom(link)

@@ -2,7 +2,7 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { rename, stat } from 'node:fs/promises'
 import { type EventLogApi, type TransferResult, isGoetheError } from '@goethe/core'
-import { type ExportOrigin, originOfExport } from '@goethe/core/contract'
+import { type ExportOrigin, originOfExport } from '@goethe/core/internal'
 import { exportRefusal } from './export-refusal.js'
 import { messageOf } from './output/failure.js'
 

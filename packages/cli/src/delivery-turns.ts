@@ -1,6 +1,6 @@
 /** A log that has restarted delivers events again whose commands still run. Such an event waits for them here. */
 import type { Delivery } from '@goethe/core'
-import { RunningHandlers } from '@goethe/core/contract'
+import { RunningHandlers } from '@goethe/core/internal'
 
 export class DeliveryTurns {
   readonly #running = new RunningHandlers()
@@ -22,7 +22,7 @@ export class DeliveryTurns {
     try {
       if (turn.ready !== undefined) {
         await turn.ready
-        if (!isHeld(delivery)) return undefined
+        if (!isStillOpen(delivery)) return undefined
       }
       return { result: await work() }
     } finally {
@@ -31,7 +31,7 @@ export class DeliveryTurns {
   }
 }
 
-function isHeld(delivery: Pick<Delivery, 'extend'>): boolean {
+function isStillOpen(delivery: Pick<Delivery, 'extend'>): boolean {
   try {
     delivery.extend()
     return true

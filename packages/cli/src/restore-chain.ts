@@ -1,7 +1,7 @@
 /** Restores the backups of one directory in their order. */
 import { createReadStream } from 'node:fs'
 import { type GoetheError, isGoetheError } from '@goethe/core'
-import { originOfExport } from '@goethe/core/contract'
+import { originOfExport } from '@goethe/core/internal'
 
 /**
  * A standby refuses a backup of an earlier version that may be older than its cursors. That does not matter if it

@@ -63,13 +63,12 @@ import {
   checkOptions,
   checkRead,
   checkSignal,
-  erasing,
   nameBytes,
   optionsToSchedule,
   withJson,
   checkErasureOptions,
 } from '@goethe/core/contract'
-import { startOf } from '@goethe/core/internal'
+import { erasing, startOf } from '@goethe/core/internal'
 import {
   type ArgumentsOf,
   type Method,

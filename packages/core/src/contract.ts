@@ -1,7 +1,7 @@
 /**
  * For packages that implement or serve `EventLogApi` themselves: stored blocks, readers over any
  * source of blocks, and the argument checks, so that every implementation rejects the same
- * arguments.
+ * arguments. These names are released. New shared names go to `internal.ts`.
  */
 export { onAbort } from './api/abort-signal.js'
 export type {
@@ -11,24 +11,11 @@ export type {
   ScheduleChanges,
   WaitingName,
 } from './append/append-part.js'
-export {
-  bytesOfChanges,
-  checkScheduleChanges,
-  optionsToSchedule,
-  scheduleEntryFields,
-} from './append/schedule-check.js'
-export { erasing } from './decide/own-erasure.js'
-export { checkRunScheduled, checkScheduled } from './schedule/waiting-list.js'
+export { bytesOfChanges, checkScheduleChanges, optionsToSchedule } from './append/schedule-check.js'
+export { checkScheduled } from './schedule/waiting-list.js'
 export { WaitingEvent } from './api/waiting-event.js'
 export { AppendReceipt } from './append/append-receipt.js'
-export {
-  appendEntryFields,
-  appendOptionNames,
-  checkAppend,
-  checkAppendAll,
-} from './append/append-validator.js'
-export { newEventFields } from './append/new-event.js'
-export { plainCopy } from './arguments/plain-copy.js'
+export { checkAppend, checkAppendAll } from './append/append-validator.js'
 export { checkBoolean, checkNumber, checkOptions, checkSignal } from './arguments/arguments.js'
 export { backoffMs } from './backoff.js'
 export { BoundedCache } from './bounded-cache.js'
@@ -60,11 +47,7 @@ export {
   topicsOfCursor,
 } from './arguments/cursor-topics.js'
 export { checkConsistencyOptions } from './arguments/consistency.js'
-export {
-  checkConsumerOptions,
-  checkDescribeConsumer,
-  checkNack,
-} from './consumer/consumer-options.js'
+export { checkConsumerOptions, checkNack } from './consumer/consumer-options.js'
 export { isCopyWithin, originOf } from './format/dead-letter-origin.js'
 export { hasRecords, isOwnTopic, ownTopicPrefix, streamTags } from './format/own-records.js'
 export { checkCursors } from './cursor/cursor-list.js'
@@ -79,10 +62,6 @@ export { calendarDatesOfDigits } from './text/date-readings.js'
 export { timeOfText } from './text/date-text.js'
 export { ageOfText, durationOfText, durationUnitsMs, textOfDuration } from './text/duration-text.js'
 export { abortedError, assert, unreachable } from './errors.js'
-export { checkHistory } from './arguments/history-options.js'
-export { pointOfId } from './arguments/history-point.js'
-export { hasLoss } from './history/losses.js'
-export { type ExportOrigin, originOfExport } from './upkeep/transfer/export-point.js'
 export { exportEndBytesMax, recordsHashOf } from './upkeep/transfer/export-end.js'
 export { type Output, checkExport, outputOf } from './upkeep/transfer/export-log.js'
 export { pathOfText } from './arguments/home-path.js'
@@ -95,9 +74,9 @@ export {
   intervalOfText,
 } from './api/interval.js'
 export { describeValue, nameBytes } from './arguments/names.js'
-export { busyKeysMax, eventBytesMaxDefault, labelBytesMax, runAckTimeoutMsMin } from './limits.js'
+export { eventBytesMaxDefault } from './limits.js'
 export { nearest } from './api/nearest.js'
-export { checkReplay, checkSettle, replayConsumer } from './consumer/replay-dead-letters.js'
+export { checkReplay, replayConsumer } from './consumer/replay-dead-letters.js'
 export { ConsumerShell, consumerClosedError } from './consumer/consumer-shell.js'
 export { HandlerLoop } from './consumer/handler-loop.js'
 export { NumberMap } from './consumer/number-map.js'
@@ -142,8 +121,7 @@ export { keyspaceNames } from './store/keyspace.js'
 // These names were released here.
 export * from './repair.js'
 export { writtenOncePrefixes } from './store/keyspace.js'
-export { checkInstance, checkReport, projectionStates } from './arguments/projection-report.js'
-export { isPermanent } from './consumer/permanent-error.js'
+export { checkReport, projectionStates } from './arguments/projection-report.js'
 export { textOfError } from './consumer/dead-letter.js'
 export { waitingPrefixes } from './store/waiting-entries.js'
 export {
@@ -155,10 +133,5 @@ export {
   type LeaderJournal,
   restoreMarkKey,
 } from './store/cluster-copy.js'
-export { type EpochName, EpochNames, epochNamesKey } from './store/epoch-names.js'
-export { epochNamesMax } from './limits.js'
-export { logIdOfEntry, obligationForAll, replicatedFormatEntry } from './store/copied-entries.js'
-export { orderKeysOf } from './consumer/lanes.js'
-export type { Attendance } from './consumer/handover.js'
-export { RunningHandlers } from './consumer/running-handlers.js'
+export { logIdOfEntry, replicatedFormatEntry } from './store/copied-entries.js'
 export { dateOfText, durationMsOfText, obligationForBlocks } from './legacy/deprecated.js'

@@ -130,12 +130,12 @@ export class CursorShell implements CursorApi {
     const endTurn = this.#takeTurn()
     try {
       if (before !== undefined) await before
-      const held = this.#session
-      const commit = this.#transport.commit(reference, held)
+      const ownSession = this.#session
+      const commit = this.#transport.commit(reference, ownSession)
       // Later commits always wait for one that takes over the cursor: they need its session.
-      if (held !== undefined && this.#transport.keepsOrder) endTurn()
+      if (ownSession !== undefined && this.#transport.keepsOrder) endTurn()
       const session = await commit
-      if (held === undefined) this.#session = session
+      if (ownSession === undefined) this.#session = session
     } finally {
       endTurn()
     }

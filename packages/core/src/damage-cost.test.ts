@@ -26,10 +26,10 @@ const limits = {
   scannedEventsMax: 30,
 }
 vi.resetModules()
-vi.doMock('./limits.js', async (original) => ({ ...(await original<object>()), ...limits }))
+vi.doMock('./tuning.js', async (original) => ({ ...(await original<object>()), ...limits }))
 const { EventLog } = await import('./event-log.js')
 afterAll(() => {
-  vi.doUnmock('./limits.js')
+  vi.doUnmock('./tuning.js')
   vi.resetModules()
 })
 

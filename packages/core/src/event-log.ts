@@ -129,7 +129,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
    * it is not open yet. Reads only a few entries, however large the log is, unless the index
    * interval changed. Rejects with GOETHE_LOCKED if the store is in use, with GOETHE_INVALID_STORE,
    * GOETHE_FORMAT, GOETHE_CORRUPT, and with GOETHE_UNAVAILABLE if the log is opened read-only while
-   * its index is being rebuilt.
+   * its time index is being rebuilt.
    */
   static async open(database: Database, options?: EventLogOptions): Promise<EventLog> {
     const checked = checkLogOptions(options)
@@ -226,7 +226,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     options: SeekOptions = {},
   ): Promise<LogEvent | undefined> {
     this.#assertOpen()
-    return this.#parts.readers.seek(topic, position, options)
+    return this.#parts.readers.positions.seek(topic, position, options)
   }
 
   cursor(topics: ReadTopics, consumer: string, options?: OwnCursorOptions): Cursor {
@@ -315,7 +315,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     const { access, states, readers, forTrims } = this.#parts
     const result = await access.edit(async () => {
       await existingTopic(states, topic)
-      const firstKept = await readers.firstIdAt(topic, before)
+      const firstKept = await readers.positions.firstIdAt(topic, before)
       return await trimTopic(forTrims, topic, firstKept - 1n, 'edit')
     })
     if (result.count > 0) this.emit('trim', { topic, ...result })
@@ -406,8 +406,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     this.#assertOpen()
     const { history, removals } = this.#parts
     const checked = checkHistory(options)
-    if (checked.of === undefined) return history.answer(checked)
-    return { removals: await removals.versionOf(checked.of), ...(await history.answer(checked)) }
+    if (checked.of === undefined) return history.describe(checked)
+    return { removals: await removals.versionOf(checked.of), ...(await history.describe(checked)) }
   }
 
   verify(options: VerifyOptions = {}): AsyncIterableIterator<VerifyStep> {

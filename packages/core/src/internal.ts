@@ -13,9 +13,30 @@ export type { Drain } from './read/reader.js'
 export {
   eventKeysPrefix,
   formatKey,
-  isObligationKey,
+  isPendingErasureKey,
   isPackKey,
   isReadLater,
   logIdKey,
   packPrefixes,
 } from './store/log-keys.js'
+export { scheduleEntryFields } from './append/schedule-check.js'
+export { erasing } from './decide/own-erasure.js'
+export { checkRunScheduled } from './schedule/waiting-list.js'
+export { appendEntryFields, appendOptionNames } from './append/append-validator.js'
+export { newEventFields } from './append/new-event.js'
+export { plainCopy } from './arguments/plain-copy.js'
+export { checkDescribeConsumer } from './consumer/consumer-options.js'
+export { checkHistory } from './arguments/history-options.js'
+export { pointOfId } from './arguments/history-point.js'
+export { hasLoss } from './history/losses.js'
+export { type ExportOrigin, originOfExport } from './upkeep/transfer/export-point.js'
+export { busyKeysMax, labelBytesMax, runAckTimeoutMsMin } from './limits.js'
+export { checkSettle } from './consumer/replay-dead-letters.js'
+export { checkInstance } from './arguments/projection-report.js'
+export { isPermanent } from './consumer/permanent-error.js'
+export { type EpochName, EpochNames, epochNamesKey } from './store/epoch-names.js'
+export { epochNamesMax } from './limits.js'
+export { pendingErasureOfAll } from './store/copied-entries.js'
+export { orderKeysOf } from './consumer/lanes.js'
+export type { Attendance } from './consumer/handover.js'
+export { RunningHandlers } from './consumer/running-handlers.js'

@@ -159,7 +159,7 @@ export class LogParts {
     this.readers = this.#newReaders()
     this.groups = this.#newGroups()
     this.erasures = this.#newErasures(options)
-    this.feed.onObligation = (erasure) => {
+    this.feed.onPendingErasure = (erasure) => {
       this.erasures.note(erasure)
       this.removals.noteErasure(erasure)
     }
@@ -183,9 +183,9 @@ export class LogParts {
       states: this.states,
       cursors: this.cursors,
       lastId: () => this.feed.lastId,
-      placeBefore: (topics, position) => this.readers.placeBefore(topics, position),
+      placeBefore: (topics, position) => this.readers.positions.placeBefore(topics, position),
       readFrom: (topics, begin, options) => this.readers.readFrom(topics, begin, options),
-      readOne: (topic, id) => this.readers.readOne(topic, id),
+      readOne: (topic, id) => this.readers.positions.readOne(topic, id),
       assertOpen: () => {
         this.access.assertOpen()
       },
@@ -218,7 +218,7 @@ export class LogParts {
     return {
       ...this.forTrims,
       eraseMessages: (topics) => this.reports.eraseMessages(topics),
-      redactHeld: (redact, topics) => {
+      redactInMemory: (redact, topics) => {
         this.groups.redact(redact, topics)
       },
     }
@@ -322,7 +322,7 @@ export class LogParts {
       },
       confirm: () => this.store.confirm().then(() => this.dueTimer.settle()),
       readFrom: (topic, id) => readers.read(topic, { from: id }),
-      readOne: (topic, id) => readers.readOne(topic, id),
+      readOne: (topic, id) => readers.positions.readOne(topic, id),
       placeCursor: (topics, consumer, position, placement) =>
         placeCursor(forCursors, topics, consumer, position, placement),
       onFull: (full) => {
@@ -360,7 +360,7 @@ export class LogParts {
       committer: this.committer,
       clock,
       time: scheduleClock,
-      hold: holdScheduled,
+      paused: holdScheduled,
       findConflict: (conflict) => this.readers.firstConflict(conflict),
       isWritable: () => this.access.refusal() === undefined,
       isRestored: () => this.#isRestored(),
@@ -376,7 +376,7 @@ export class LogParts {
       format: this.format,
       committer: this.committer,
       clock: this.#clock,
-      readOne: (topic, id) => this.readers.readOne(topic, id),
+      readOne: (topic, id) => this.readers.positions.readOne(topic, id),
       onlyReads: () => this.access.onlyReads,
       oblige: (spans) => this.erasures.oblige(spans),
     })

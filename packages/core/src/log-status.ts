@@ -29,7 +29,7 @@ export interface LogStatus {
   /** Disk space of the segments; undefined if the store has none. */
   segments?: SegmentSpace | undefined
   /**
-   * Number of blocks that this process has read to build the index of events; undefined once the index is
+   * Number of blocks that this process has read to build the event index; undefined once the index is
    * complete. The build begins with the first write, and loads are slower until it ends.
    */
   indexBuildBlocks?: number | undefined

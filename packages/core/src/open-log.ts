@@ -14,7 +14,7 @@ export interface OpenedLog {
 }
 
 /**
- * Opens the store, creates a log in an empty one, and rebuilds the index if its interval changed.
+ * Opens the store, creates a log in an empty one, and rebuilds the time index if its interval changed.
  * Returns the result of `begin`, and releases the store if `begin` fails.
  */
 export async function openLog<Log>(
@@ -46,7 +46,7 @@ export async function openLog<Log>(
   }
 }
 
-/** Only a program that may write can finish rebuilding the index. */
+/** Only a program that may write can finish rebuilding the time index. */
 function checkReadable({ index }: LogMeta): void {
   if (index.complete) return
   throw new GoetheError('GOETHE_UNAVAILABLE', 'The index of the log is being rebuilt; retry later')

@@ -25,8 +25,8 @@ export interface EventLogOptions {
   durability?: 'fsync' | 'os' | undefined
   index?: {
     /**
-     * Width of an interval of the time-based index. Default: the interval of the existing log, '1h'
-     * for a new one. A different value rebuilds the index when the log opens.
+     * Width of an interval of the time index. Default: the interval of the existing log, '1h'
+     * for a new one. A different value rebuilds the time index when the log opens.
      */
     interval?: Interval | undefined
   }

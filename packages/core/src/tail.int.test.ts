@@ -2,7 +2,8 @@ import { ClassicLevel } from 'classic-level'
 import { expect, it } from 'vitest'
 import { tempFolder } from '../tests-support/temp-folder.js'
 import { EventLog, type LogEvent } from './index.js'
-import { readAheadBytes, recentBytesMaxDefault } from './limits.js'
+import { recentBytesMaxDefault } from './limits.js'
+import { readAheadBytes } from './tuning.js'
 
 it('bounds the memory that a slow tail costs', async () => {
   await using folder = await tempFolder()

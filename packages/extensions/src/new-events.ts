@@ -1,5 +1,5 @@
 import type { NewEvent, Payload } from '@goethe/core'
-import { newEventFields, plainCopy } from '@goethe/core/contract'
+import { newEventFields, plainCopy } from '@goethe/core/internal'
 
 /** What `append` takes: one event or several, as payloads or as objects. */
 export type NewEvents = Payload | NewEvent | readonly (Payload | NewEvent)[]

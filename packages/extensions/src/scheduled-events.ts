@@ -4,7 +4,7 @@ import {
   appendOptionNames,
   plainCopy,
   scheduleEntryFields,
-} from '@goethe/core/contract'
+} from '@goethe/core/internal'
 import { mapEvents } from './new-events.js'
 
 type Replace = (event: Payload | NewEvent) => Payload | NewEvent

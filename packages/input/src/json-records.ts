@@ -33,13 +33,13 @@ export async function* jsonRecordsOf(
 
 /** Moves a single minus from the end of a chunk to the next one, because a second minus makes it a comment. */
 async function* withWholeDashes(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let isHeld = false
+  let hasPendingMinus = false
   for await (const next of source) {
-    const chunk: Uint8Array = isHeld ? Buffer.concat([Buffer.of(minus), next]) : next
-    isHeld = chunk.at(-1) === minus && chunk.at(-2) !== minus
-    yield isHeld ? chunk.subarray(0, -1) : chunk
+    const chunk: Uint8Array = hasPendingMinus ? Buffer.concat([Buffer.of(minus), next]) : next
+    hasPendingMinus = chunk.at(-1) === minus && chunk.at(-2) !== minus
+    yield hasPendingMinus ? chunk.subarray(0, -1) : chunk
   }
-  if (isHeld) yield Buffer.of(minus)
+  if (hasPendingMinus) yield Buffer.of(minus)
 }
 
 /** Where in the text the splitter is. */

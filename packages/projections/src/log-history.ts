@@ -9,13 +9,8 @@ import {
   type TopicsOptions,
   isGoetheError,
 } from '@goethe/core'
-import {
-  type CheckedSelector,
-  checkSelector,
-  dateOf,
-  isTopicList,
-  pointOfId,
-} from '@goethe/core/contract'
+import { type CheckedSelector, checkSelector, dateOf, isTopicList } from '@goethe/core/contract'
+import { pointOfId } from '@goethe/core/internal'
 import type { Progress } from './versions.js'
 
 /** What an embedded log and a client tell beside `BasicLogApi`. */

@@ -1,6 +1,7 @@
 /** The operations that describe a consumer and settle a dead letter, for the table in `operations.ts`. */
 import { create } from '@bufbuild/protobuf'
-import { checkDescribeConsumer, checkSettle, withJson } from '@goethe/core/contract'
+import { withJson } from '@goethe/core/contract'
+import { checkDescribeConsumer, checkSettle } from '@goethe/core/internal'
 import { selectorFromMessage, selectorToMessage } from './convert.js'
 import * as messages from './gen/goethe/v1/consume_pb.js'
 import { operation } from './operation.js'

@@ -31,8 +31,12 @@ export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
       const { id, sequence, session } = await send(methods.openCursor, request, signal)
       return { id, sequence: Number(sequence), session: Number(session) }
     },
-    async commit(event, held) {
-      const request = commitCursorRequest(cursor, event, held === undefined ? held : BigInt(held))
+    async commit(event, ownSession) {
+      const request = commitCursorRequest(
+        cursor,
+        event,
+        ownSession === undefined ? ownSession : BigInt(ownSession),
+      )
       const { session } = await send(methods.commitCursor, request)
       return Number(session)
     },

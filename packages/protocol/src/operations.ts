@@ -7,7 +7,6 @@ import type { HistogramOptions, TrimOptions } from '@goethe/core'
 import {
   checkConsistencyOptions,
   checkCursors,
-  checkHistory,
   checkIdOrTime,
   checkOptions,
   checkPosition,
@@ -21,6 +20,7 @@ import {
   nameBytes,
   withJson,
 } from '@goethe/core/contract'
+import { checkHistory } from '@goethe/core/internal'
 import {
   bucketFromMessage,
   bucketToMessage,

@@ -6,13 +6,8 @@ import type {
   ProjectionError,
   ProjectionReport,
 } from '@goethe/core'
-import {
-  checkInstance,
-  checkReport,
-  projectionStates,
-  topicsArgument,
-  withJson,
-} from '@goethe/core/contract'
+import { checkReport, projectionStates, topicsArgument, withJson } from '@goethe/core/contract'
+import { checkInstance } from '@goethe/core/internal'
 import { readTopicsFromMessage, selectorToMessage } from './convert.js'
 import { unknownToServer } from './older-server.js'
 import { queryFromMessage, queryToMessage } from './event-query.js'

@@ -7,7 +7,7 @@ import {
   type RedactOptions,
   type TopicSelector,
 } from '@goethe/core'
-import { erasing } from '@goethe/core/contract'
+import { erasing } from '@goethe/core/internal'
 import { KeepAlive } from './keep-alive.js'
 import { type SharedLogOptions, inheritedOptions, unmetOptions } from './options.js'
 import type { Participant } from './participant.js'

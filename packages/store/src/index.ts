@@ -6,7 +6,11 @@ export {
   hasSegmentsNow,
   takesWritesOffline,
 } from './directory/data-directory.js'
-export type { Hold } from './database/hold.js'
+export type {
+  /** @deprecated Use `UploadPosition`. */
+  UploadPosition as Hold,
+  UploadPosition,
+} from './database/upload-position.js'
 export type { Position, Turn } from './format/store-state.js'
 export type { WriteOperation } from './write/batch-groups.js'
 export { type LogDatabaseOptions, logDatabase } from './database/log-database.js'

@@ -96,7 +96,7 @@ async function openDirectory(
     if (features === undefined && !create) throw noLog(directory)
     if (
       database instanceof PlainLevel &&
-      (await movesToSegments(database, features, { upgrade, isHeld: refusal !== undefined }))
+      (await movesToSegments(database, features, { upgrade, keepsFormat: refusal !== undefined }))
     ) {
       database = logDatabase(await closeForSegments(database), { ...creation, reserveBytes })
       await storedFeatures(database)
@@ -106,7 +106,9 @@ async function openDirectory(
     copy?.serve(database)
     // A database that has just got its segments is not open yet, and has no bucket.
     const mayLag =
-      !isPlain && !(database instanceof PlainLevel) && database.hold().state?.mayLag === true
+      !isPlain &&
+      !(database instanceof PlainLevel) &&
+      database.uploadPosition().state?.mayLag === true
     const refuse = (): GoetheError => lagError(directory)
     return await EventLog.open(
       database,
@@ -194,11 +196,11 @@ export async function prepareDirectory(
 async function movesToSegments(
   database: PlainLevel,
   features: readonly LogFeature[] | undefined,
-  { upgrade, isHeld }: { upgrade: boolean; isHeld: boolean },
+  { upgrade, keepsFormat }: { upgrade: boolean; keepsFormat: boolean },
 ): Promise<boolean> {
   // A first start that was interrupted leaves an empty database.
   if (features === undefined)
-    return !isHeld && (await database.keys({ limit: 1 }).all()).length === 0
+    return !keepsFormat && (await database.keys({ limit: 1 }).all()).length === 0
   if (features.includes('segments')) {
     if (isAddingSegments(database.directory.pathOf())) return true
     throw new GoetheError('GOETHE_CORRUPT', 'its folder `segments` is missing or empty')

@@ -8,7 +8,7 @@ import { tempFolder } from '../../core/tests-support/temp-folder.js'
 import { segmentsIn } from '../tests-support/stored-files.js'
 
 vi.resetModules()
-vi.doMock('../../core/src/limits.js', async (original) => ({
+vi.doMock('../../core/src/tuning.js', async (original) => ({
   ...(await original<object>()),
   mergedBlocks: 20,
   mergedBlocksMax: 20,
@@ -21,7 +21,7 @@ const { EventLog, holdFormat } = await import('@goethe/core')
 const { Packs } = await import('../../core/src/upkeep/merges/packs.js')
 const { logDatabase, openLog, repairLog } = await import('./index.js')
 afterAll(() => {
-  vi.doUnmock('../../core/src/limits.js')
+  vi.doUnmock('../../core/src/tuning.js')
   vi.resetModules()
 })
 

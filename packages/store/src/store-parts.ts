@@ -1,5 +1,5 @@
 import type { DerivedIndex } from './event-index/derived-index.js'
-import type { HeldGroups } from './segments/held-groups.js'
+import type { UploadBacklog } from './segments/upload-backlog.js'
 import type { Level } from './write/level-writer.js'
 import type { JournalEntries } from './write/journal-entries.js'
 import type { LiveManifest } from './leveldb/live-manifest.js'
@@ -26,7 +26,7 @@ export interface StoreParts {
   readonly pointers: Pointers
   readonly values: ValueReader
   readonly journal: JournalEntries
-  readonly held: HeldGroups
+  readonly backlog: UploadBacklog
   readonly watermark: Watermark
   readonly writer: Writer
   readonly spares: SpareDescriptors

@@ -122,7 +122,7 @@ export const mutants: Mutant[] = [
   {
     name: 'verify accepts an index with postings of removed events',
     promise: 'Damage is reported',
-    file: 'packages/store/src/upkeep/compare-index.ts',
+    file: 'packages/store/src/upkeep/compare-event-index.ts',
     before: 'derived.count === indexed.count && derived.hash === indexed.hash',
     after: 'derived.count <= indexed.count',
     tests: ['packages/store/src/event-index/event-index.int.test.ts'],

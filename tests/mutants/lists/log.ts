@@ -320,7 +320,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a read goes back from the first event of a damaged block',
     promise: 'Damage is reported',
-    file: 'packages/core/src/read/readers.ts',
+    file: 'packages/core/src/read/positions.ts',
     before: 'if (reverse && isStored &&',
     after: 'if (!reverse && isStored &&',
     tests: ['packages/core/src/read/time-index.test.ts'],

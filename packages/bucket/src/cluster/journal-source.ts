@@ -1,4 +1,5 @@
-import type { EpochNames, JournalPlace, LeaderJournal } from '@goethe/core/contract'
+import type { JournalPlace, LeaderJournal } from '@goethe/core/contract'
+import type { EpochNames } from '@goethe/core/internal'
 import type { Link } from '../format/link.js'
 import type { BucketSettings } from '../options.js'
 import type { Shipped, Snapshot, Source } from '../writing/source.js'
@@ -72,7 +73,7 @@ export class JournalSource implements Source<ClusterPosition> {
     return { position, ...snapshot }
   }
 
-  async hold(_: ClusterPosition, { reached }: Shipped): Promise<void> {
+  async advance(_: ClusterPosition, { reached }: Shipped): Promise<void> {
     this.#journal.keepAfter(undefined)
     this.#journal.shipped((reached!.link.position as ClusterPosition).lsn)
   }

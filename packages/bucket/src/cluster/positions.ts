@@ -1,12 +1,8 @@
 /** What the links of a cluster say about its journal, and whether a leader continues them. */
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
-import {
-  type EpochName,
-  type JournalPlace,
-  type LeaderJournal,
-  epochNamesMax,
-} from '@goethe/core/contract'
+import type { JournalPlace, LeaderJournal } from '@goethe/core/contract'
+import { type EpochName, epochNamesMax } from '@goethe/core/internal'
 import type { Link } from '../format/link.js'
 
 /** Each link of a cluster has one, so a new leader needs only the last link. */

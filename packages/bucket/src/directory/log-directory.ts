@@ -1,9 +1,15 @@
-/** A directory as the target of a chain. It tells from its hold whether it continues the chain, or has left it. */
+/** A directory as the target of a chain. It tells from its upload position whether it continues the chain, or has left it. */
 import { randomUUID } from 'node:crypto'
 import { GoetheError } from '@goethe/core'
-import { logIdOfEntry, obligationForAll } from '@goethe/core/contract'
-import { isPackKey, isObligationKey, logIdKey, packPrefixes } from '@goethe/core/internal'
-import type { Hold, Position, Turn, WriteOperation } from '@goethe/store'
+import { logIdOfEntry } from '@goethe/core/contract'
+import {
+  pendingErasureOfAll,
+  isPackKey,
+  isPendingErasureKey,
+  logIdKey,
+  packPrefixes,
+} from '@goethe/core/internal'
+import type { UploadPosition, Position, Turn, WriteOperation } from '@goethe/store'
 import { type Operation, textOfKey } from '../format/changes.js'
 import type { Link } from '../format/link.js'
 import { unusable } from '../objects/object-store.js'
@@ -12,7 +18,7 @@ import type { Shipped, Source } from '../writing/source.js'
 import type { BucketLevel } from './bucket-level.js'
 import { type Difference, differences } from './differences.js'
 
-/** What the directory remembers in its hold. */
+/** What the directory remembers in its upload position. */
 export interface Note extends Shipped {
   readonly url: string
   /** True while the entries are a mix of two states. */
@@ -25,7 +31,7 @@ const turnsMax = 8
 const liveBytesMax = 256 * 1024 * 1024
 
 export class LogDirectory implements Target {
-  readonly hold: Hold
+  readonly upload: UploadPosition
   /** True once a log reads from the database. */
   isLive = false
   needsCheckpoint = false
@@ -41,11 +47,11 @@ export class LogDirectory implements Target {
   constructor(level: BucketLevel, url: string) {
     this.#level = level
     this.#url = url
-    this.hold = level.hold()
+    this.upload = level.uploadPosition()
   }
 
   get note(): Note | undefined {
-    return this.hold.state?.note as Note | undefined
+    return this.upload.state?.note as Note | undefined
   }
 
   async logId(): Promise<string | undefined> {
@@ -53,23 +59,23 @@ export class LogDirectory implements Target {
     return (this.#logId ??= value && logIdOfEntry(value))
   }
 
-  /** Begins a hold. With `isIncomplete`, no log opens the directory before `remember`. */
+  /** Sets the first upload position. With `isIncomplete`, no log opens the directory before `remember`. */
   async join(isIncomplete: boolean): Promise<void> {
     const needsCheckpoint = !isIncomplete && (await this.logId()) !== undefined
     const note: Note = { url: this.#url, reached: undefined, needsCheckpoint }
-    await this.hold.take(note, isIncomplete)
+    await this.upload.take(note, isIncomplete)
   }
 
-  /** Reads the hold. Resolves with how far the directory has followed the chain. */
+  /** Reads the upload position. Resolves with how far the directory has followed the chain. */
   async load(): Promise<Reached | undefined> {
-    const { position, isLapsed, isIncomplete } = this.hold.state!
+    const { position, isLapsed, isIncomplete } = this.upload.state!
     const { reached, needsCheckpoint, isMixed } = this.note!
     this.position = position
     this.needsCheckpoint = needsCheckpoint || isLapsed === true
     this.#isFollowing = isIncomplete === true
     if (isMixed) return undefined
     await this.logId()
-    const received = JSON.parse((await this.hold.receipt()) ?? 'null') as Reached | null
+    const received = JSON.parse((await this.upload.receipt()) ?? 'null') as Reached | null
     if (received === null || reached === undefined) return received ?? reached
     return (received.gap - reached.gap || received.link.number - reached.link.number) > 0
       ? received
@@ -77,17 +83,17 @@ export class LogDirectory implements Target {
   }
 
   /** Stores how far the directory has come, which ends a restore. */
-  async remember(reached: Reached | undefined, turns = this.hold.state!.turns): Promise<void> {
-    if (this.#isFollowing) this.position = await this.hold.end()
+  async remember(reached: Reached | undefined, turns = this.upload.state!.turns): Promise<void> {
+    if (this.#isFollowing) this.position = await this.upload.end()
     const { position, needsCheckpoint } = this
     const note: Note = { url: this.#url, reached, needsCheckpoint }
-    await this.hold.change({ position, note, turns, isIncomplete: undefined })
+    await this.upload.change({ position, note, turns, isIncomplete: undefined })
   }
 
   /** Resolves with the token of a new turn, which is durable before any link names it. */
   async beginTurn(reached: Reached | undefined): Promise<string> {
     const token = randomUUID()
-    await this.remember(reached, [...this.hold.state!.turns.slice(1 - turnsMax), { token }])
+    await this.remember(reached, [...this.upload.state!.turns.slice(1 - turnsMax), { token }])
     return token
   }
 
@@ -99,7 +105,7 @@ export class LogDirectory implements Target {
 
   adopts(link: Link): boolean {
     if (link.log !== undefined && this.#logId !== undefined && link.log !== this.#logId)
-      throw this.hold.state?.isIncomplete
+      throw this.upload.state?.isIncomplete
         ? anotherRestore(this.#level.location)
         : anotherLog(this.#url)
     if (this.#isFollowing || !this.hasWritten(link)) return false
@@ -109,7 +115,7 @@ export class LogDirectory implements Target {
     if (position.group > this.position.group) this.position = position
     // Data follows a gap only when its checkpoint is complete.
     if (link.gap > (this.note!.reached?.gap ?? 0))
-      this.needsCheckpoint = this.hold.state!.isLapsed === true
+      this.needsCheckpoint = this.upload.state!.isLapsed === true
     return true
   }
 
@@ -124,8 +130,8 @@ export class LogDirectory implements Target {
       covered !== undefined && covered.group > this.position.group ? covered : this.position
     if (await this.#hasWritesAfter(position)) throw diverged(this.#level.location, this.#url)
     // Otherwise an opening that ends now would leave these writes to be shipped again, over later ones.
-    await this.hold.moveToEnd()
-    this.position = this.hold.state!.position
+    await this.upload.moveToEnd()
+    this.position = this.upload.state!.position
     this.#isFollowing = true
   }
 
@@ -140,7 +146,9 @@ export class LogDirectory implements Target {
     const batch: WriteOperation[] = await this.#packDeletions()
     for (const operation of operations) {
       if (isErasureEnd(operation)) continue
-      batch.push(this.hold.mayBeLarge(operation.key) ? { ...operation, replaces: true } : operation)
+      batch.push(
+        this.upload.mayBeLarge(operation.key) ? { ...operation, replaces: true } : operation,
+      )
     }
     await this.#write(batch, reached)
   }
@@ -156,8 +164,8 @@ export class LogDirectory implements Target {
       needsCheckpoint: false,
       isMixed: true,
     }
-    if (!this.isLive) await this.hold.change({ note: mixed, isIncomplete: true })
-    const snapshot = await this.hold.snapshot()
+    if (!this.isLive) await this.upload.change({ note: mixed, isIncomplete: true })
+    const snapshot = await this.upload.snapshot()
     const hasEntries = (await this.#level.keys({ limit: 1 }).all()).length > 0
     const gathered: Difference[] = hasEntries ? [fullErasure()] : []
     let bytes = 0
@@ -179,40 +187,40 @@ export class LogDirectory implements Target {
     }
     this.#mayHavePacks = false
     await this.#write(gathered, reached)
-    if (!this.isLive) await this.hold.change({ note: { ...mixed, isMixed: false, reached } })
+    if (!this.isLive) await this.upload.change({ note: { ...mixed, isMixed: false, reached } })
   }
 
   /** The directory as the source of a shipper. */
   source(): Source<Position> {
-    const { hold } = this
+    const { upload } = this
     const noteOf = (shipped: Shipped): Note => ({ url: this.#url, ...shipped })
     return {
       logId: () => this.logId(),
-      end: () => hold.end(),
-      read: (after, through, bytesMax, take) => hold.read(after, through, bytesMax, take),
-      snapshot: (renewed) => hold.snapshot(renewed && noteOf(renewed)),
-      hold: (position, shipped) => hold.change({ position, note: noteOf(shipped) }),
-      release: () => hold.lapse(),
-      noteLag: (mayLag) => hold.change({ mayLag: mayLag || undefined }),
-      bytesAfter: (position) => hold.bytesAfter(position),
-      bytes: () => hold.bytes(),
+      end: () => upload.end(),
+      read: (after, through, bytesMax, take) => upload.read(after, through, bytesMax, take),
+      snapshot: (renewed) => upload.snapshot(renewed && noteOf(renewed)),
+      advance: (position, shipped) => upload.change({ position, note: noteOf(shipped) }),
+      release: () => upload.lapse(),
+      noteLag: (mayLag) => upload.change({ mayLag: mayLag || undefined }),
+      bytesAfter: (position) => upload.bytesAfter(position),
+      bytes: () => upload.bytes(),
     }
   }
 
   async #hasWritesAfter(position: Position): Promise<boolean> {
     if (this.needsCheckpoint) return true
     const isShipped = ({ key }: Operation): boolean => !isPackKey(textOfKey(key))
-    return (await this.hold.endOfCopies(position, (batch) => batch.some(isShipped))) === undefined
+    return (await this.upload.endOfCopies(position, (batch) => batch.some(isShipped))) === undefined
   }
 
   #turnOf({ writer }: Link): Turn | undefined {
-    return this.hold.state!.turns.find(({ token }) => token === writer)
+    return this.upload.state!.turns.find(({ token }) => token === writer)
   }
 
   async #write(batch: readonly WriteOperation[], reached: Reached | undefined): Promise<void> {
     // LevelDB takes one batch while the next one is decoded.
-    await this.hold.settled()
-    await this.hold.write(batch, JSON.stringify(reached ?? null))
+    await this.upload.settled()
+    await this.upload.write(batch, JSON.stringify(reached ?? null))
     if (!this.isLive || batch.length === 0) return
     const written = batch.map((one) => {
       const encodedValue = one.type === 'put' ? one.value : undefined
@@ -237,12 +245,12 @@ export class LogDirectory implements Target {
 
 /** Each directory erases its own files, and only then deletes its pending erasure. */
 export function isErasureEnd({ type, key }: Operation): boolean {
-  return type === 'del' && isObligationKey(textOfKey(key))
+  return type === 'del' && isPendingErasureKey(textOfKey(key))
 }
 
 /** The erasures between two checkpoints are unknown, and may concern keys that had gone before. So the log erases all. */
 export function fullErasure(): Difference {
-  const [key, value] = obligationForAll()
+  const [key, value] = pendingErasureOfAll()
   return { type: 'put', key, value, replaces: false }
 }
 

@@ -42,10 +42,10 @@ export interface Source<Position> {
    * without a body must tell it.
    */
   withoutChanges?(position: Position, last: Link): Position | undefined
-  /** With `renewed`, the source also holds the batches behind the snapshot from now on, as after `hold`. */
+  /** With `renewed`, the source also holds the batches behind the snapshot from now on, as after `advance`. */
   snapshot(renewed?: Shipped): Promise<Snapshot<Position>>
   /** Remembers what the bucket has. The source keeps only the batches behind this position. */
-  hold(position: Position, shipped: Shipped): Promise<void>
+  advance(position: Position, shipped: Shipped): Promise<void>
   /** The source need not keep any batch until the next renewal. */
   release(): Promise<void>
   /** Remembers whether the bucket may have a write that the source lacks. */

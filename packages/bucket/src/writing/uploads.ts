@@ -31,7 +31,7 @@ export class Uploads<Position> {
   #position: Position
   /** The bucket has all writes before this time. */
   #completeAt: Moment
-  #held = ''
+  #advancedTo = ''
   /** True while the bucket may have a link that the source lacks. The source must not remember it as reached. */
   #isAhead = false
   /** What the source has stored about that. */
@@ -115,7 +115,7 @@ export class Uploads<Position> {
           if (await this.#shipThrough(snapshot.position, time)) {
             const begun = await this.#append({ kind: 'checkpoint', time })
             // After a collection, a source that remembers less could not find its way.
-            await this.#hold()
+            await this.#advance()
             return begun
           }
           await snapshot.close()
@@ -135,7 +135,7 @@ export class Uploads<Position> {
       await this.#flush()
       this.#chain.logId ??= await this.#source.logId()
       await this.#chain.end(answers)
-      await this.#hold()
+      await this.#advance()
     })
   }
 
@@ -144,7 +144,7 @@ export class Uploads<Position> {
     await this.#turns.run(async () => {
       await this.#flush()
       await this.#append({ kind: 'released' })
-      await this.#hold()
+      await this.#advance()
     })
     await this.noteCaughtUp()
   }
@@ -191,7 +191,7 @@ export class Uploads<Position> {
       if (!(await this.#shipThrough(end, this.#settings.bucket.now()))) continue
       this.#completeAt = begun
       this.#chain.since = begun[0]
-      return this.#hold()
+      return this.#advance()
     }
   }
 
@@ -237,7 +237,7 @@ export class Uploads<Position> {
     const snapshot = await this.#source.snapshot(this.#shipped)
     const { position } = snapshot
     this.#position = position
-    this.#held = ''
+    this.#advancedTo = ''
     try {
       await this.#upload(await this.#append({ kind: 'checkpoint', opensGap: true }), snapshot)
     } catch (error) {
@@ -268,10 +268,10 @@ export class Uploads<Position> {
     return { reached: this.#chain.reached, needsCheckpoint: this.needsCheckpoint }
   }
 
-  async #hold(): Promise<void> {
-    const held = JSON.stringify([this.#position, this.#chain.reached!.link.number])
-    if (held !== this.#held) await this.#source.hold(this.#position, this.#shipped)
-    this.#held = held
+  async #advance(): Promise<void> {
+    const advancedTo = JSON.stringify([this.#position, this.#chain.reached!.link.number])
+    if (advancedTo !== this.#advancedTo) await this.#source.advance(this.#position, this.#shipped)
+    this.#advancedTo = advancedTo
   }
 
   async #afterFailure(error: unknown): Promise<unknown> {

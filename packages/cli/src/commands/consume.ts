@@ -5,7 +5,8 @@ import {
   type TopicSelector,
   isGoetheError,
 } from '@goethe/core'
-import { isOverSeveral, runAckTimeoutMsMin } from '@goethe/core/contract'
+import { isOverSeveral } from '@goethe/core/contract'
+import { runAckTimeoutMsMin } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { runDeliveries } from '../delivery-loop.js'
 import { DeliveryTurns } from '../delivery-turns.js'

@@ -6,7 +6,7 @@ import {
   type TransferResult,
   isGoetheError,
 } from '@goethe/core'
-import { hasLoss } from '@goethe/core/contract'
+import { hasLoss } from '@goethe/core/internal'
 import { openInput } from '@goethe/input'
 import type { Command } from 'commander'
 import { idOrTimeParser } from '../arguments/position.js'

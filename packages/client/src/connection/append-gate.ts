@@ -4,11 +4,11 @@
  * appends use separate streams, and one may overtake the other.
  */
 export class AppendGate {
-  #holds = 0
+  #shutCount = 0
   #onOpen: () => void = () => undefined
 
   get closed(): boolean {
-    return this.#holds > 0
+    return this.#shutCount > 0
   }
 
   /** Registers a callback for when appends may continue. */
@@ -17,14 +17,14 @@ export class AppendGate {
   }
 
   /** Delays appends until the returned function is called. */
-  hold(): () => void {
-    this.#holds++
-    let held = true
+  shut(): () => void {
+    this.#shutCount++
+    let isActive = true
     return () => {
-      if (!held) return
-      held = false
-      this.#holds--
-      if (this.#holds === 0) this.#onOpen()
+      if (!isActive) return
+      isActive = false
+      this.#shutCount--
+      if (this.#shutCount === 0) this.#onOpen()
     }
   }
 }

@@ -3,7 +3,7 @@
  * the instance names their keys. The server then gives no event with such a key to anybody.
  */
 import type { Clock, Delivery } from '@goethe/core'
-import { orderKeysOf } from '@goethe/core/contract'
+import { orderKeysOf } from '@goethe/core/internal'
 
 /** A restarted server waits ten seconds for a worker, so it hears of a busy one in time. */
 const tellMs = 3000

@@ -1,4 +1,4 @@
-import { RunningHandlers } from '@goethe/core/contract'
+import { RunningHandlers } from '@goethe/core/internal'
 
 const handlersByClient = new WeakMap<object, RunningHandlers>()
 

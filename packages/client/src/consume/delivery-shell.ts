@@ -1,5 +1,6 @@
 import { type Delivery, GoetheError, type LogEvent, type NackOptions } from '@goethe/core'
-import { checkNack, isPermanent, textOfError } from '@goethe/core/contract'
+import { checkNack, textOfError } from '@goethe/core/contract'
+import { isPermanent } from '@goethe/core/internal'
 import { isPassing } from '../connection/error-kinds.js'
 import type { BusyDeliveries } from './busy-deliveries.js'
 

@@ -39,7 +39,7 @@ export class OpenDeliveries {
   }
 
   /** Those that the program has received and not settled. */
-  get held(): RemoteDelivery[] {
+  get unsettled(): RemoteDelivery[] {
     return [...this.#byNumber.values()].filter(({ isLookedAt, isOpen }) => isLookedAt && isOpen)
   }
 

@@ -413,7 +413,9 @@ export class RemoteConsumer extends ConsumerShell {
 
   async #leave(reason: GoetheError): Promise<void> {
     this.#detach()
-    const interrupted = this.#deliveries.held.filter((one) => this.comesAgain(one, this.#options))
+    const interrupted = this.#deliveries.unsettled.filter((one) =>
+      this.comesAgain(one, this.#options),
+    )
     for (const delivery of interrupted) delivery.fail(reason)
     this.#deliveries.release(this.#stream.message(), [...interrupted, ...this.#arriving])
     await this.#stream.end(this.#opening(), this.#onClose)

@@ -51,9 +51,7 @@ import {
   checkAppendAll,
   checkConsistencyOptions,
   checkCursors,
-  checkDescribeConsumer,
   checkErasureOptions,
-  checkHistory,
   checkIdOrTime,
   checkOptions,
   checkPosition,
@@ -65,16 +63,15 @@ import {
   checkScheduled,
   checkSeek,
   checkSelector,
-  checkSettle,
   checkSignal,
   checkTopics,
-  erasing,
   intervalMs,
   nameBytes,
   optionsToSchedule,
   topicsArgument,
   withJson,
 } from '@goethe/core/contract'
+import { checkDescribeConsumer, checkHistory, checkSettle, erasing } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError } from '../connection/error-kinds.js'
 import { type RemoteCursor, remoteCursor } from '../remote-cursor.js'

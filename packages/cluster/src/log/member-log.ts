@@ -13,7 +13,8 @@ import {
   type LogFeature,
   isGoetheError,
 } from '@goethe/core'
-import { type ClusterBucket, EpochNames, Serial, restoreMarkKey } from '@goethe/core/contract'
+import { type ClusterBucket, Serial, restoreMarkKey } from '@goethe/core/contract'
+import { EpochNames } from '@goethe/core/internal'
 import { isDamage } from '@goethe/store'
 import type { AppliedStore } from '../applied-store.js'
 import { isEmpty } from '../bucket/leader-journal.js'

@@ -30,7 +30,7 @@ export interface ReplicaDriverOptions {
   /** Rejects if a snapshot must not replace the store. */
   checkSnapshot?(snapshot: AppliedStore, signal: AbortSignal): Promise<void>
   /** While this returns true, trimmed entries stay on the disk. */
-  holdsEntries?(): boolean
+  needsEntries?(): boolean
   /** The last entry that the bucket of the cluster has. Undefined without a bucket. */
   shippedLsn?(): number | undefined
   readonly coordinator: Coordinator

@@ -246,7 +246,7 @@ export class MemberParts {
       stores,
       snapshots: this.#peerSnapshots({ heals: false }),
       checkSnapshot: (snapshot, signal) => this.#upkeep.checkSnapshot(snapshot, signal),
-      holdsEntries: () => this.#upkeep.holdsEntries,
+      needsEntries: () => this.#upkeep.needsEntries,
       shippedLsn: () => this.#shippedLsn(),
       coordinator: this.#coordinator,
       peers: {

@@ -42,8 +42,8 @@ export class MemberUpkeep {
     this.#running = this.#run()
   }
 
-  get holdsEntries(): boolean {
-    return this.#healer?.holdsEntries === true
+  get needsEntries(): boolean {
+    return this.#healer?.needsEntries === true
   }
 
   /** Adds what the replica does not know to its status. */

@@ -19,7 +19,7 @@ import type { WorkUnderWay } from './work-under-way.js'
 
 interface ReplicaStorageOptions extends Pick<
   ReplicaDriverOptions,
-  'checkSnapshot' | 'holdsEntries'
+  'checkSnapshot' | 'needsEntries'
 > {
   readonly journal: Journal
   readonly stores: StoreDirectory
@@ -123,7 +123,7 @@ export class ReplicaStorage {
   }
 
   #trim(): void {
-    if (this.#trimLsn <= this.#trimmedLsn || this.#options.holdsEntries?.() === true) return
+    if (this.#trimLsn <= this.#trimmedLsn || this.#options.needsEntries?.() === true) return
     const { work, journal } = this.#options
     this.#trimmedLsn = this.#trimLsn
     this.#trimming = journal.trim(this.#trimLsn + 1)

@@ -64,7 +64,7 @@ export class SnapshotSender {
     let complete = false
     try {
       const { applied, id } = session
-      if (asked.session === undefined) await checkIndex(session.store)
+      if (asked.session === undefined) await checkLevelTables(session.store)
       yield encodeSnapshotFrame({ type: 'header', applied, session: id })
       yield* framesOf(session, asked)
       complete = true
@@ -122,7 +122,7 @@ export class SnapshotSender {
 }
 
 /** LevelDB reads without its checksums, so damage in its files would spread to the receiver. */
-async function checkIndex({ root }: AppliedStore): Promise<void> {
+async function checkLevelTables({ root }: AppliedStore): Promise<void> {
   // The files of other databases are unknown.
   if (root.location === undefined || root.verifyFiles === undefined) return
   const { directory, location } = root

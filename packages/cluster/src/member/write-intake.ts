@@ -18,7 +18,7 @@ export class WriteIntake {
   readonly rejected = { NOT_LEADER: 0, UNAVAILABLE: 0, OUTCOME_UNKNOWN: 0 }
   readonly #options: WriteIntakeOptions
   /** Writes that wait because too many others are under way; undefined if none have to wait. */
-  #held: PendingWrite[] | undefined
+  #queued: PendingWrite[] | undefined
   #ended: GoetheError | undefined
 
   constructor(options: WriteIntakeOptions) {
@@ -38,16 +38,16 @@ export class WriteIntake {
     return new Promise((resolve, reject) => {
       const write = { operations, resolve, reject }
       if (this.#ended !== undefined) reject(copyOf(this.#ended))
-      else if (this.#held === undefined) this.#begin(write)
-      else this.#held.push(write)
+      else if (this.#queued === undefined) this.#begin(write)
+      else this.#queued.push(write)
     })
   }
 
   /** Holds new writes back while `high` is true, because too many are under way. */
   press(high: boolean): void {
-    const held = this.#held ?? []
-    this.#held = high ? held : undefined
-    if (!high) for (const write of held) this.#begin(write)
+    const queued = this.#queued ?? []
+    this.#queued = high ? queued : undefined
+    if (!high) for (const write of queued) this.#begin(write)
   }
 
   reject(proposal: number, refusal: Refusal): void {
@@ -62,7 +62,7 @@ export class WriteIntake {
   end(reason: GoetheError): void {
     this.#ended = reason
     this.pending.end(() => refusalError({ code: 'OUTCOME_UNKNOWN' }))
-    for (const { reject } of this.#held ?? []) reject(copyOf(reason))
+    for (const { reject } of this.#queued ?? []) reject(copyOf(reason))
   }
 
   #begin(write: PendingWrite): void {

@@ -169,7 +169,7 @@ export class Leader {
   /**
    * Refuses the proposals that waited for the next leader, because this member continues to lead.
    */
-  refuseHeld(reason: string): void {
+  refuseQueued(reason: string): void {
     this.#deferred.refuse({ code: 'UNAVAILABLE', reason })
   }
 

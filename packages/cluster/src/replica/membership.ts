@@ -21,7 +21,7 @@ interface Lead {
   readonly set: InSyncSet
   readonly followers: Map<string, FollowerProgress>
   send(to: Sender, body: FromLeader): void
-  refuseHeld(reason: string): void
+  refuseQueued(reason: string): void
 }
 
 export class Membership {
@@ -354,7 +354,7 @@ export class Membership {
     if (!isLate || this.leader.set.uncertain || this.#canHandOver) return
     this.#handingOverSinceMs = undefined
     this.#chosen = undefined
-    this.leader.refuseHeld('no other member was able to take over the lead')
+    this.leader.refuseQueued('no other member was able to take over the lead')
   }
 
   /** A leader that an operator removed hands over as soon as there is a successor. */

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checking } from '../../tests-support/seeds.js'
 import { ArgumentError } from '../errors.js'
-import { intervalStart } from '../format/index-entry.js'
+import { intervalStart } from '../format/time-index-entry.js'
 import { type Interval, intervalMs } from './interval.js'
 
 const units = { m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 }

@@ -77,8 +77,8 @@ export class AppendValidator {
   /** The reason to refuse parts that are well-formed, if there is one. */
   refusal(parts: readonly AppendPart[]): GoetheError | undefined {
     for (const { topic, payloads, attributes, time, changes, key } of parts) {
-      const held = key && this.#format.refusal('idempotency')
-      if (held !== undefined) return held
+      const formatRefusal = key && this.#format.refusal('idempotency')
+      if (formatRefusal !== undefined) return formatRefusal
       const unfit = changes && this.#scheduleRefusal(changes)
       if (unfit !== undefined) return unfit
       const kept = attributes && this.#format.refusal('attributes')

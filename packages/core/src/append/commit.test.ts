@@ -7,9 +7,9 @@ import type { AppendPart } from './append-part.js'
 import { Block, blockHeaderBytes, payloadBytesInBlock } from '../format/block.js'
 import { decodeCommit } from '../format/commit-record.js'
 import { type CommitPlan, planCommit } from './commit.js'
-import { decodeIndexEntry } from '../format/index-entry.js'
+import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { keyspaces, trailingId } from '../store/keyspace.js'
-import { blockBytesMax } from '../limits.js'
+import { blockBytesMax } from '../tuning.js'
 import { ProducerResults } from '../format/producers.js'
 import type { Store } from '../store/store.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
@@ -77,7 +77,7 @@ class PlannedLog {
         named = decodeCommit(value).map(({ topic, lastId }) => `${topic} ${lastId}`)
       } else if (spaces.index.owns(key)) {
         const { topic, id } = spaces.index.topicAndId(key)
-        const { lastId, lastSequence, bytes } = decodeIndexEntry(value)
+        const { lastId, lastSequence, bytes } = decodeTimeIndexEntry(value)
         this.index.set(`${topic} ${id}`, `${lastId} ${lastSequence} ${bytes}`)
         const state = this.state(topic)
         state.bytes = Math.max(state.bytes, bytes)

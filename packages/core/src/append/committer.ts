@@ -19,7 +19,8 @@ import type { Effect, SpanWriter } from '../history/span-writer.js'
 import type { BlockMemory } from '../state/block-memory.js'
 import type { LabelAges } from '../state/label-ages.js'
 import type { LogEvent } from '../api/log-event.js'
-import { commitAheadBytesMin, gatheredBytesMax, queueBytesPerPayload } from '../limits.js'
+import { queueBytesPerPayload } from '../limits.js'
+import { commitAheadBytesMin, gatheredBytesMax } from '../tuning.js'
 import { type ProducerStates, producerName } from '../state/producer-states.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
@@ -183,7 +184,7 @@ export class Committer {
       if (this.#underWay.count > 0 && this.#queue.admittedBytes < commitAheadBytesMin) break
       const taken = this.#queue.take()
       this.#wasLone = taken.length === 1
-      this.#preparation.hold()
+      this.#preparation.pin()
       // Work that changes more than the ends of topics needs the stored state, so no other commit
       // may be in flight.
       const alone = taken.some((work) => changesMore(work) || this.#mustRead(work))

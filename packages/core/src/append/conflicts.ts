@@ -1,6 +1,6 @@
 /**
  * Decides whether the events that an append names in `unless` exist. Most of the time, memory or
- * the database's index is enough to know that there are none. Otherwise the log reads them before it plans the commit.
+ * the event index is enough to know that there are none. Otherwise the log reads them before it plans the commit.
  */
 import type { AppendPart, CheckedConflict } from './append-part.js'
 import { readsTopic } from '../arguments/position.js'
@@ -56,7 +56,7 @@ export class Conflicts {
     return lastId() <= freeId || !ages.mayMatchAfter(query, freeId)
   }
 
-  /** An id up to which no event conflicts, as far as the database's index tells at once. */
+  /** An id up to which no event conflicts, as far as the event index tells at once. */
   #freeUpTo(conflict: CheckedConflict): bigint {
     const { index, storedId } = this.#context
     const { selector, query, after } = conflict

@@ -41,7 +41,7 @@ export class FreshEvents {
 
   /** Includes every event that matches the query. */
   #candidates(query: CheckedConflict['query']): FreshEvent[] {
-    if (query === undefined || query.index !== undefined) return this.#all
+    if (query === undefined || query.tree !== undefined) return this.#all
     return query.items.flatMap(({ types, tags }) => {
       const [tag] = tags
       if (tag !== undefined) return this.#byTag.get(tag.text) ?? []

@@ -1,6 +1,6 @@
 import type { AppendPart } from './append-part.js'
 import type { EventAttributes } from '../api/event-attributes.js'
-import { IndexDraft } from './index-draft.js'
+import { TimeIndexDraft } from './time-index-draft.js'
 import type { TopicState } from '../state/topic-state.js'
 
 /** An accepted part with its ids and sequences; for a repetition, those of the first time. */
@@ -44,7 +44,7 @@ export class TopicDraft {
   readonly state: TopicState
   /** Whether the topic has a record before this commit. */
   readonly exists: boolean
-  readonly index: IndexDraft
+  readonly index: TimeIndexDraft
   /** Parts accepted in this run that have no ids yet. */
   run: Placed[] = []
   /** Sequence of the last event after all accepted parts. */
@@ -66,7 +66,7 @@ export class TopicDraft {
     this.lastId = lastId
     this.lastSequence = lastSequence
     this.bytes = bytes
-    this.index = new IndexDraft(state, bytes)
+    this.index = new TimeIndexDraft(state, bytes)
   }
 
   /** The end of the topic after this commit. */

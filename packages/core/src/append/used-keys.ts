@@ -1,5 +1,5 @@
 /**
- * Finds the appends that have used the idempotency keys of the next commit. The database's index usually knows at
+ * Finds the appends that have used the idempotency keys of the next commit. The event index usually knows at
  * once that a key is new. Otherwise the log reads before it plans the commit.
  */
 import type { LogEvent } from '../api/log-event.js'

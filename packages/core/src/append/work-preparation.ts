@@ -4,7 +4,7 @@
  */
 import type { AppendPart } from './append-part.js'
 import type { Conflicts } from './conflicts.js'
-import { topicLoadsMax } from '../limits.js'
+import { topicLoadsMax } from '../tuning.js'
 import { type ProducerStates, producerName } from '../state/producer-states.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { Work } from './work.js'
@@ -29,7 +29,7 @@ export class WorkPreparation {
   }
 
   /** Keeps loaded states in memory until `release`. */
-  hold(): void {
+  pin(): void {
     this.#states.pin()
     this.#producers.pin()
   }

@@ -5,7 +5,7 @@
  */
 import { type AbortSignalLike, onAbort } from '../api/abort-signal.js'
 import { abortedError } from '../errors.js'
-import { commitBytesMax } from '../limits.js'
+import { commitBytesMax } from '../tuning.js'
 import type { Work } from './work.js'
 
 export class WorkQueue {

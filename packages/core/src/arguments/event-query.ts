@@ -2,11 +2,12 @@ import type { EventAttributes } from '../api/event-attributes.js'
 import { mapped } from '../mapped.js'
 import type { EventQuery, EventQueryItem } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
-import { comparedTermsMax, queryItemsMax, queryTermsMax } from '../limits.js'
+import { queryItemsMax, queryTermsMax } from '../limits.js'
+import { comparedTermsMax } from '../tuning.js'
 import { checkOptions } from './arguments.js'
 import { checkLabel } from './event-label.js'
 import { describeValue } from './names.js'
-import { QueryIndex } from './query-index.js'
+import { QueryTree } from './query-tree.js'
 import { bytesOfText } from '../text/utf8.js'
 
 /** A type or a tag, also in UTF-8, as blocks store it. */
@@ -25,8 +26,8 @@ export interface QueryTerms {
 /** A query that does not match all events. An event matches if it matches one of the items. */
 export interface CheckedQuery {
   readonly items: readonly QueryTerms[]
-  /** Returns the index of a large query, and builds it with the first call. Small queries have none. */
-  readonly index?: () => QueryIndex
+  /** Returns the tree of a large query, and builds it with the first call. Small queries have none. */
+  readonly tree?: () => QueryTree
 }
 
 /** Throws ArgumentError for a wrong query; returns undefined for one that matches all events. */
@@ -43,11 +44,11 @@ export function checkQuery(match: EventQuery | undefined): CheckedQuery | undefi
     : queryOf(items)
 }
 
-/** Gives a large query its index. */
+/** Gives a large query its tree. */
 export function queryOf(items: readonly QueryTerms[]): CheckedQuery {
   if (termsOf(items) <= comparedTermsMax) return { items }
-  let index: QueryIndex | undefined
-  return { items, index: () => (index ??= new QueryIndex(items)) }
+  let tree: QueryTree | undefined
+  return { items, tree: () => (tree ??= new QueryTree(items)) }
 }
 
 /** The number of types and tags in the items of a query. */
@@ -61,7 +62,7 @@ export function termsOf(items: readonly (QueryTerms | EventQueryItem)[]): number
 export function isMatch(query: CheckedQuery, attributes: EventAttributes | undefined): boolean {
   if (attributes === undefined) return false
   const { type, storedTags: tags } = attributes
-  if (query.index !== undefined) return query.index().matches(type, tags)
+  if (query.tree !== undefined) return query.tree().matches(type, tags)
   return query.items.some(
     (item) =>
       (item.types === undefined || item.types.some(({ text }) => text === type)) &&

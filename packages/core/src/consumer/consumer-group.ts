@@ -25,7 +25,7 @@ import { type GoetheError, isGoetheError } from '../errors.js'
 import { GroupCursor } from './group-cursor.js'
 import {
   type GroupInstance,
-  type Held,
+  type Lease,
   type InstanceOptions,
   type InstanceProgram,
   expiredError,
@@ -37,7 +37,7 @@ import {
   retryDelayOf,
 } from './group-instance.js'
 import { Handover } from './handover.js'
-import { deliveriesPerTurn } from '../limits.js'
+import { deliveriesPerTurn } from '../tuning.js'
 import type { GroupContext } from './group-context.js'
 import type { CheckedPosition } from '../arguments/position.js'
 import { type NextDelivery, UnsettledEvents } from './unsettled-events.js'
@@ -152,13 +152,13 @@ export class ConsumerGroup {
     this.#dispatcher.drop(instance, reason)
     this.handover.leave(instance)
     this.#idleWaits.fail(reason, instance)
-    const all = this.#unsettled.held.filter((held) => held.instance === instance)
-    for (const held of all) this.#wanted.interrupted.note(held)
-    for (const held of all) if (!failsAtEnd(held)) this.release(held)
+    const all = this.#unsettled.leases.filter((lease) => lease.instance === instance)
+    for (const lease of all) this.#wanted.interrupted.note(lease)
+    for (const lease of all) if (!failsAtEnd(lease)) this.release(lease)
     // If storing fails, the group has failed and its instances hold nothing any more.
     const failed = all.filter(failsAtEnd)
     const why = 'The consumer was closed before an ack'
-    await Promise.allSettled(failed.map((held) => this.#giveBack(held, 0, why)))
+    await Promise.allSettled(failed.map((lease) => this.#giveBack(lease, 0, why)))
     if (this.#instances.size === 0) await this.makeWay(reason)
     else {
       this.#wanted.update(this.#instances, this.#cursor.progress.deliveredId)
@@ -170,7 +170,7 @@ export class ConsumerGroup {
    * Reserves the next event for an instance. Resolves once there is an event and the instance may
    * hold one more.
    */
-  take(instance: GroupInstance): Promise<Held> {
+  take(instance: GroupInstance): Promise<Lease> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure as Error)
     return this.#dispatcher.take(instance)
   }
@@ -179,7 +179,7 @@ export class ConsumerGroup {
    * Reserves events that are available at once, without waiting. Reserves none if other instances
    * are already waiting, and only a few at a time if the group has several instances.
    */
-  takeReady(instance: GroupInstance, countMax: number): Held[] {
+  takeReady(instance: GroupInstance, countMax: number): Lease[] {
     const share = this.#instances.size > 1 ? Math.min(countMax, deliveriesPerTurn) : countMax
     return this.#failure === undefined ? this.#dispatcher.takeReady(instance, share) : []
   }
@@ -198,60 +198,60 @@ export class ConsumerGroup {
   /**
    * Records that the event is on its way to a program that waits for it; its timeout starts now.
    */
-  send(held: Held): void {
-    if (held.stage !== 'reserved' || held.outcome !== undefined) return
-    held.stage = 'sent'
-    const counted = isCounted(held) ? held.attempt : held.attempt - 1
-    if (counted > 0) this.#cursor.progressOf(held.task).delivered(held.task, counted)
+  send(lease: Lease): void {
+    if (lease.stage !== 'reserved' || lease.outcome !== undefined) return
+    lease.stage = 'sent'
+    const counted = isCounted(lease) ? lease.attempt : lease.attempt - 1
+    if (counted > 0) this.#cursor.progressOf(lease.task).delivered(lease.task, counted)
     // The stored cursor may still call the event delayed.
-    if (held.attempt > 1) this.#cursor.storeLater()
-    this.#unsettled.setDeadline(held, this.#deadlineMs(held))
+    if (lease.attempt > 1) this.#cursor.storeLater()
+    this.#unsettled.setDeadline(lease, this.#deadlineMs(lease))
   }
 
   /** Records that the program has received the event. */
-  begin(held: Held): void {
-    this.send(held)
-    held.stage = 'begun'
+  begin(lease: Lease): void {
+    this.send(lease)
+    lease.stage = 'begun'
   }
 
   /**
    * Stores the attempt before the program receives the event. If the event crashes the process each
    * time, its attempts still count.
    */
-  async storeAttempt(held: Held): Promise<void> {
-    if (held.outcome !== undefined) return
-    this.send(held)
-    held.deadlineMs = Infinity
+  async storeAttempt(lease: Lease): Promise<void> {
+    if (lease.outcome !== undefined) return
+    this.send(lease)
+    lease.deadlineMs = Infinity
     await this.#cursor.storeAttempts().catch((error: unknown) => {
       // The cursor was moved meanwhile, and the event is not delivered.
-      if (held.outcome !== 'lost' || !isGoetheError(error, 'GOETHE_FENCED')) throw error
+      if (lease.outcome !== 'lost' || !isGoetheError(error, 'GOETHE_FENCED')) throw error
     })
-    if (held.outcome === undefined) this.#unsettled.setDeadline(held, this.#deadlineMs(held))
+    if (lease.outcome === undefined) this.#unsettled.setDeadline(lease, this.#deadlineMs(lease))
   }
 
   /** Resolves when the acknowledgement is stored. */
-  ack(held: Held): Promise<void> {
-    if (held.outcome === 'lost') return Promise.reject(this.#lost(held))
-    held.outcome ??= this.#settle(held)
-    return held.outcome
+  ack(lease: Lease): Promise<void> {
+    if (lease.outcome === 'lost') return Promise.reject(this.#lost(lease))
+    lease.outcome ??= this.#settle(lease)
+    return lease.outcome
   }
 
   /** The default delay depends on the number of attempts. */
-  async nack(held: Held, { delayMs, error, permanent }: NackOptions): Promise<void> {
-    if (held.outcome === 'lost') throw this.#lost(held)
-    if (held.outcome !== undefined) return held.outcome
-    this.begin(held)
-    await this.#giveBack(held, delayMs ?? retryDelayOf(held), textOfError(error), permanent)
+  async nack(lease: Lease, { delayMs, error, permanent }: NackOptions): Promise<void> {
+    if (lease.outcome === 'lost') throw this.#lost(lease)
+    if (lease.outcome !== undefined) return lease.outcome
+    this.begin(lease)
+    await this.#giveBack(lease, delayMs ?? retryDelayOf(lease), textOfError(error), permanent)
     this.#dispatcher.serve()
   }
 
   /** The program did not receive the event: delivers it again without counting this attempt. */
-  release(held: Held): void {
-    if (held.outcome !== undefined) throw this.#lost(held)
-    held.outcome = 'lost'
-    this.#unsettled.release(held)
-    const { task, attempt, stage } = held
-    if (stage !== 'reserved' && isCounted(held))
+  release(lease: Lease): void {
+    if (lease.outcome !== undefined) throw this.#lost(lease)
+    lease.outcome = 'lost'
+    this.#unsettled.release(lease)
+    const { task, attempt, stage } = lease
+    if (stage !== 'reserved' && isCounted(lease))
       this.#cursor.progressOf(task).takeBack(task, attempt)
     this.#unsettled.retry(task, attempt, 0)
     // Instances release many events in one turn. Waits until all are released, so that the first
@@ -261,10 +261,10 @@ export class ConsumerGroup {
     })
   }
 
-  extend(held: Held): void {
-    if (held.outcome !== undefined) throw this.#lost(held)
-    this.begin(held)
-    held.deadlineMs = this.#deadlineMs(held)
+  extend(lease: Lease): void {
+    if (lease.outcome !== undefined) throw this.#lost(lease)
+    this.begin(lease)
+    lease.deadlineMs = this.#deadlineMs(lease)
   }
 
   reads(topic: string): boolean {
@@ -274,15 +274,15 @@ export class ConsumerGroup {
 
   /** Redacts the events in memory, so that no later delivery or dead letter has their content. */
   redact(redact: Redactor): void {
-    for (const held of this.#unsettled.held) {
-      const event = redact(held.event)
+    for (const lease of this.#unsettled.leases) {
+      const event = redact(lease.event)
       if (event === undefined) continue
-      held.event = event
-      held.isRedacted = true
-      if (held.stage !== 'reserved') continue
+      lease.event = event
+      lease.isRedacted = true
+      if (lease.stage !== 'reserved') continue
       // A client drops the event if it has fetched it ahead.
-      this.release(held)
-      held.onLost?.(this.#lost(held))
+      this.release(lease)
+      lease.onLost?.(this.#lost(lease))
     }
     this.#source.forget(this.#cursor, (event) => redact(event) !== undefined)
     this.#dispatcher.serve()
@@ -313,16 +313,16 @@ export class ConsumerGroup {
 
   async #stop(reason: unknown): Promise<void> {
     this.handover.stop(reason)
-    const { held } = this.#unsettled
-    for (const one of held) this.#wanted.interrupted.note(one)
-    for (const { task, attempt } of held.filter(isTakenBackAtEnd)) {
+    const { leases } = this.#unsettled
+    for (const one of leases) this.#wanted.interrupted.note(one)
+    for (const { task, attempt } of leases.filter(isTakenBackAtEnd)) {
       this.#cursor.progressOf(task).takeBack(task, attempt)
     }
     const { progress, hasPassed, isOwned } = this.#cursor
     const hasMore =
-      held.length > 0 || progress.countsTooMany || hasPassed || (isOwned && this.#wanted.differ)
+      leases.length > 0 || progress.countsTooMany || hasPassed || (isOwned && this.#wanted.differ)
     const stored = hasMore ? this.#cursor.store() : this.#cursor.storing
-    for (const one of held) lose(one, reason)
+    for (const one of leases) lose(one, reason)
     this.#dispatcher.stop(reason)
     this.#idleWaits.fail(reason)
     this.#unsettled.stop()
@@ -339,7 +339,7 @@ export class ConsumerGroup {
 
   /** Whether the group has nothing to do at this moment. Says yes only once all that it did is stored. */
   async #isIdle(waitForRetries: boolean): Promise<boolean> {
-    if (this.#unsettled.heldCount + this.#burials.size > 0) return false
+    if (this.#unsettled.leaseCount + this.#burials.size > 0) return false
     if (this.handover.keys.keepsEvents) return false
     const cursor = this.#cursor
     const isDrained = this.#source.isDrained(cursor)
@@ -387,12 +387,12 @@ export class ConsumerGroup {
     )
   }
 
-  #settle(held: Held): Promise<void> {
-    this.#wanted.interrupted.settle(held.event)
-    this.#unsettled.release(held)
-    this.#source.settle(this.#cursor, held.task)
-    held.instance.unstoredAcks++
-    held.instance.nextAcks++
+  #settle(lease: Lease): Promise<void> {
+    this.#wanted.interrupted.settle(lease.event)
+    this.#unsettled.release(lease)
+    this.#source.settle(this.#cursor, lease.task)
+    lease.instance.unstoredAcks++
+    lease.instance.nextAcks++
     this.#dispatcher.serve()
     return this.#cursor.store()
   }
@@ -401,18 +401,18 @@ export class ConsumerGroup {
    * Schedules a retry after a delay, or moves the event to the dead-letter topic if its attempts
    * are used up.
    */
-  async #giveBack(held: Held, delayMs: number, error?: string, isLast = false): Promise<void> {
-    const { task, attempt, instance } = held
-    held.outcome = 'lost'
-    this.#unsettled.release(held)
+  async #giveBack(lease: Lease, delayMs: number, error?: string, isLast = false): Promise<void> {
+    const { task, attempt, instance } = lease
+    lease.outcome = 'lost'
+    this.#unsettled.release(lease)
     const { maxAttempts, deadLetter } = instance.options
     // The error may quote what the program has received.
-    const why = held.isRedacted ? undefined : error
+    const why = lease.isRedacted ? undefined : error
     if (deadLetter !== undefined && (isLast || attempt >= maxAttempts)) {
-      await this.#bury(held, deadLetter, attempt, why)
+      await this.#bury(lease, deadLetter, attempt, why)
       return
     }
-    if (delayMs > 0) this.#context.onDelayed(held.event.id, attempt, why)
+    if (delayMs > 0) this.#context.onDelayed(lease.event.id, attempt, why)
     const dueMs = this.#context.elapsedMs() + delayMs
     if (delayMs > 0) this.#cursor.progressOf(task).postpone(task, dueMs)
     this.#unsettled.retry(task, attempt + 1, dueMs)
@@ -458,7 +458,7 @@ export class ConsumerGroup {
     if (this.#failure !== undefined) return
     this.#cursor.end()
     this.#cursor = this.#newCursor()
-    for (const held of this.#unsettled.held) lose(held, this.#lost(held))
+    for (const lease of this.#unsettled.leases) lose(lease, this.#lost(lease))
     this.#unsettled.clear()
     this.handover.keys.clear()
     this.#source.restart()
@@ -466,25 +466,25 @@ export class ConsumerGroup {
   }
 
   /** Ends deliveries that timed out, and continues with events whose retry is due. */
-  #onDue(expired: readonly Held[]): void {
-    for (const held of expired) {
-      if (held.stage === 'reserved') this.release(held)
+  #onDue(expired: readonly Lease[]): void {
+    for (const lease of expired) {
+      if (lease.stage === 'reserved') this.release(lease)
       // An error while storing has already ended the group.
       else {
-        const why = `No ack came within ${held.instance.options.ackTimeoutMs} ms`
-        this.#giveBack(held, retryDelayOf(held), why).catch(() => undefined)
+        const why = `No ack came within ${lease.instance.options.ackTimeoutMs} ms`
+        this.#giveBack(lease, retryDelayOf(lease), why).catch(() => undefined)
       }
-      held.onLost?.(this.#lost(held))
+      lease.onLost?.(this.#lost(lease))
     }
     this.#dispatcher.serve()
   }
 
-  #deadlineMs({ instance }: Held): number {
+  #deadlineMs({ instance }: Lease): number {
     return this.#context.elapsedMs() + instance.options.ackTimeoutMs
   }
 
   /** The reason why a delivery can no longer be acknowledged. */
-  #lost(held: Held): unknown {
-    return this.#failure ?? expiredError(held, this.#consumer)
+  #lost(lease: Lease): unknown {
+    return this.#failure ?? expiredError(lease, this.#consumer)
   }
 }

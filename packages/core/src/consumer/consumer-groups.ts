@@ -55,8 +55,8 @@ export class ConsumerGroups {
     const context: GroupContext = {
       ...this.#context,
       elapsedMs: this.#elapsedMs,
-      onFull: (held, retries) => {
-        this.#context.onFull({ topic, consumer, held, retries })
+      onFull: (inFlight, retries) => {
+        this.#context.onFull({ topic, consumer, held: inFlight, retries })
       },
       onNarrowed: (after) => {
         this.#context.onNarrowed({ topic, consumer, after })

@@ -7,7 +7,7 @@ import { type GoetheError, abortedError } from '../errors.js'
 import { ConsumerShell, consumerClosedError } from './consumer-shell.js'
 import {
   type GroupInstance,
-  type Held,
+  type Lease,
   type InstanceProgram,
   isLastAttempt,
 } from './group-instance.js'
@@ -83,12 +83,12 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     const { group, instance } = joined
     instance.isRemote = true
     const ready = group.takeReady(instance, countMax)
-    if (ready.length > 0) return ready.map((held) => new GroupDelivery(group, held))
-    const held = await this.#unlessClosed(group.take(instance))
-    if (held === undefined) return []
+    if (ready.length > 0) return ready.map((lease) => new GroupDelivery(group, lease))
+    const lease = await this.#unlessClosed(group.take(instance))
+    if (lease === undefined) return []
     // Events often arrive together.
     const others = countMax > 1 ? group.takeReady(instance, countMax - 1) : []
-    return [held, ...others].map((one) => new GroupDelivery(group, one))
+    return [lease, ...others].map((one) => new GroupDelivery(group, one))
   }
 
   /**
@@ -117,20 +117,20 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
       if (joined === undefined) return { done: true, value: undefined }
       const { group, instance } = joined
       instance.usesRun = this.usesRun
-      const held =
+      const lease =
         group.takeReady(instance, 1)[0] ?? (await this.#unlessClosed(group.take(instance)))
-      if (held === undefined) return { done: true, value: undefined }
+      if (lease === undefined) return { done: true, value: undefined }
       // Stores the attempt first, so that it counts even if the event crashes this process each
       // time.
       if (this.#settings.deadLetter !== undefined) {
-        await this.#unlessClosed(group.storeAttempt(held))
+        await this.#unlessClosed(group.storeAttempt(lease))
         // The cursor was moved meanwhile, or the consumer closed.
-        if (held.outcome !== undefined) continue
+        if (lease.outcome !== undefined) continue
       }
-      group.begin(held)
+      group.begin(lease)
       // A dead letter must not have what the program changes in its event.
-      const [event] = this.#settings.deadLetter === undefined ? [] : ownEvents([held.event])
-      return { done: false, value: new GroupDelivery(group, held, event) }
+      const [event] = this.#settings.deadLetter === undefined ? [] : ownEvents([lease.event])
+      return { done: false, value: new GroupDelivery(group, lease, event) }
     }
   }
 
@@ -202,41 +202,41 @@ class GroupDelivery implements OwnDelivery {
   readonly event: LogEvent
   readonly attempt: number
   readonly #group: ConsumerGroup
-  readonly #held: Held
+  readonly #lease: Lease
   // Properties instead of methods, so that `const { event, ack } = delivery` works.
-  readonly ack = (): Promise<void> => this.#group.ack(this.#held)
+  readonly ack = (): Promise<void> => this.#group.ack(this.#lease)
   readonly nack = async (options: NackOptions = {}): Promise<void> => {
     checkNack(options)
-    await this.#group.nack(this.#held, { ...options, permanent: isPermanent(options) })
+    await this.#group.nack(this.#lease, { ...options, permanent: isPermanent(options) })
   }
   readonly extend = (): void => {
-    this.#group.extend(this.#held)
+    this.#group.extend(this.#lease)
   }
 
-  constructor(group: ConsumerGroup, held: Held, event = held.event) {
+  constructor(group: ConsumerGroup, lease: Lease, event = lease.event) {
     this.event = event
-    this.attempt = held.attempt
+    this.attempt = lease.attempt
     this.#group = group
-    this.#held = held
+    this.#lease = lease
   }
 
   get isLastAttempt(): boolean {
-    return this.#held.stage === 'begun' && isLastAttempt(this.#held)
+    return this.#lease.stage === 'begun' && isLastAttempt(this.#lease)
   }
 
   send(): void {
-    this.#group.send(this.#held)
+    this.#group.send(this.#lease)
   }
 
   begin(): void {
-    this.#group.begin(this.#held)
+    this.#group.begin(this.#lease)
   }
 
   release(): void {
-    this.#group.release(this.#held)
+    this.#group.release(this.#lease)
   }
 
   onLost(callback: (why: unknown) => void): void {
-    this.#held.onLost = callback
+    this.#lease.onLost = callback
   }
 }

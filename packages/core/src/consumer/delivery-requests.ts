@@ -1,9 +1,9 @@
-import { type GroupInstance, type Held, mayHoldMore } from './group-instance.js'
+import { type GroupInstance, type Lease, mayTakeMore } from './group-instance.js'
 
 /** An instance that waits for its next event. */
 interface DeliveryRequest {
   readonly instance: GroupInstance
-  resolve(held: Held): void
+  resolve(lease: Lease): void
   reject(error: unknown): void
 }
 
@@ -11,7 +11,7 @@ interface DeliveryRequest {
 export class DeliveryRequests {
   readonly #requests: DeliveryRequest[] = []
 
-  add(instance: GroupInstance): Promise<Held> {
+  add(instance: GroupInstance): Promise<Lease> {
     return new Promise((resolve, reject) => {
       this.#requests.push({ instance, resolve, reject })
     })
@@ -20,17 +20,17 @@ export class DeliveryRequests {
   /** The oldest request whose instance may hold one more event. */
   next(): DeliveryRequest | undefined {
     if (this.#requests.length === 0) return undefined
-    return this.#requests.find(({ instance }) => mayHoldMore(instance))
+    return this.#requests.find(({ instance }) => mayTakeMore(instance))
   }
 
   /** The requests of other instances that may hold one more event, the oldest first. */
   others(refusing: GroupInstance): DeliveryRequest[] {
-    return this.#requests.filter(({ instance }) => instance !== refusing && mayHoldMore(instance))
+    return this.#requests.filter(({ instance }) => instance !== refusing && mayTakeMore(instance))
   }
 
-  answer(request: DeliveryRequest, held: Held): void {
+  fulfill(request: DeliveryRequest, lease: Lease): void {
     this.#requests.splice(this.#requests.indexOf(request), 1)
-    request.resolve(held)
+    request.resolve(lease)
   }
 
   /** Rejects the requests of one instance. */

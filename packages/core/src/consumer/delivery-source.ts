@@ -11,7 +11,7 @@ import type { CheckedQuery } from '../arguments/event-query.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
 import type { GroupCursor } from './group-cursor.js'
 import { Lanes } from './lanes.js'
-import { heldMax, retriesMax } from '../limits.js'
+import { inFlightEventsMax, retriesMax } from '../limits.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition, CheckedTopics } from '../arguments/position.js'
 import { isCopyWithin, isOf, originalOf } from '../format/dead-letter-origin.js'
@@ -45,7 +45,7 @@ interface DeliverySourceEvents {
   /** The reader waits for new events. */
   caughtUp(): void
   failure(error: unknown): void
-  full(held: number, retries: number): void
+  full(inFlight: number, retries: number): void
 }
 
 export class DeliverySource {
@@ -260,13 +260,13 @@ export class DeliverySource {
 
   /** Whether too many events are unsettled to read new ones. Reports the start of this state. */
   #isFull(): boolean {
-    const { heldCount } = this.#unsettled
+    const { leaseCount } = this.#unsettled
     const retryCount = this.#unsettled.retryCount + (this.#lanes?.waiting ?? 0)
-    if (heldCount < heldMax && retryCount < retriesMax) {
-      if (heldCount <= heldMax / 2 && retryCount <= retriesMax / 2) this.#wasFull = false
+    if (leaseCount < inFlightEventsMax && retryCount < retriesMax) {
+      if (leaseCount <= inFlightEventsMax / 2 && retryCount <= retriesMax / 2) this.#wasFull = false
       return false
     }
-    if (!this.#wasFull) this.#on.full(heldCount, retryCount)
+    if (!this.#wasFull) this.#on.full(leaseCount, retryCount)
     this.#wasFull = true
     return true
   }

@@ -7,7 +7,7 @@ import { reservedMsMax } from '../limits.js'
 import { DeliveryRequests } from './delivery-requests.js'
 import type { DeliverySource } from './delivery-source.js'
 import type { GroupCursor } from './group-cursor.js'
-import { type GroupInstance, type Held, mayHoldMore } from './group-instance.js'
+import { type GroupInstance, type Lease, mayTakeMore } from './group-instance.js'
 import type { Handover } from './handover.js'
 import type { NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import type { WantedEvents } from './wanted-events.js'
@@ -35,21 +35,21 @@ export class Dispatcher {
   }
 
   /** See `ConsumerGroup.take`. */
-  take(instance: GroupInstance): Promise<Held> {
-    const held = this.#requests.add(instance)
+  take(instance: GroupInstance): Promise<Lease> {
+    const lease = this.#requests.add(instance)
     this.serve()
-    return held
+    return lease
   }
 
   /** See `ConsumerGroup.takeReady`. */
-  takeReady(instance: GroupInstance, countMax: number): Held[] {
-    const taken: Held[] = []
+  takeReady(instance: GroupInstance, countMax: number): Lease[] {
+    const taken: Lease[] = []
     if (this.#requests.next() !== undefined) return taken
     const deadlineMs = this.#group.elapsedMs() + reservedMsMax
-    while (taken.length < countMax && mayHoldMore(instance)) {
-      const held = this.#nextFor(instance, deadlineMs)
-      if (held === undefined) break
-      taken.push(held)
+    while (taken.length < countMax && mayTakeMore(instance)) {
+      const lease = this.#nextFor(instance, deadlineMs)
+      if (lease === undefined) break
+      taken.push(lease)
     }
     return taken
   }
@@ -68,8 +68,8 @@ export class Dispatcher {
     for (;;) {
       const request = this.#group.hasEnded() ? undefined : this.#requests.next()
       if (request === undefined) return
-      const held = this.#nextFor(request.instance, this.#group.elapsedMs() + reservedMsMax)
-      if (held !== undefined) this.#requests.answer(request, held)
+      const lease = this.#nextFor(request.instance, this.#group.elapsedMs() + reservedMsMax)
+      if (lease !== undefined) this.#requests.fulfill(request, lease)
       else if (!this.#group.wanted.differ || !this.#serveAnother(request.instance)) return
     }
   }
@@ -77,15 +77,15 @@ export class Dispatcher {
   /** Delivers the next event to another instance, because this one does not want it. */
   #serveAnother(refusing: GroupInstance): boolean {
     for (const request of this.#requests.others(refusing)) {
-      const held = this.#nextFor(request.instance, this.#group.elapsedMs() + reservedMsMax)
-      if (held === undefined) continue
-      this.#requests.answer(request, held)
+      const lease = this.#nextFor(request.instance, this.#group.elapsedMs() + reservedMsMax)
+      if (lease === undefined) continue
+      this.#requests.fulfill(request, lease)
       return true
     }
     return false
   }
 
-  #nextFor(instance: GroupInstance, deadlineMs: number): Held | undefined {
+  #nextFor(instance: GroupInstance, deadlineMs: number): Lease | undefined {
     const { match, maxAttempts, deadLetter } = instance.options
     const { workers, keys } = this.#group.handover
     if (workers.mustWait && this.#group.cursor().isOwned) return undefined
@@ -99,7 +99,7 @@ export class Dispatcher {
         return undefined
       }
       if (deadLetter === undefined || next.attempt <= maxAttempts) {
-        return this.#group.unsettled.hold(instance, next, deadlineMs)
+        return this.#group.unsettled.lease(instance, next, deadlineMs)
       }
       // The process ended during the last attempt. An error here ends the group.
       const why = 'The program ended during the last attempt'

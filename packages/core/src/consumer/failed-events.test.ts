@@ -2,7 +2,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
 import { iterate, nextOf } from '../../conformance/support.js'
 import { EventLog } from '../index.js'
-import { passedStoreMs } from '../limits.js'
+import { passedStoreMs } from '../tuning.js'
 import { manualClock } from '../testing.js'
 
 test.each(['mails', '*'])('a retry of %s that has begun is no longer delayed', async (topics) => {

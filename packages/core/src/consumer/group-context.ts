@@ -7,7 +7,7 @@ export interface GroupContext extends GroupCursorContext, DeliverySourceContext 
   /** Like `EventLog.confirm`, and also waits for the scheduled events that are due. */
   confirm(): Promise<void>
   /** The group delivers no new events, because it holds too many or too many wait for a retry. */
-  onFull(held: number, retries: number): void
+  onFull(inFlight: number, retries: number): void
   onNarrowed(after: bigint): void
   onDelayed(id: bigint, attempt: number, error: string | undefined): void
   onDeadLetter(

@@ -26,7 +26,7 @@ export interface GroupInstance {
   /** True if `run` handles its events in the process of the log. */
   usesRun: boolean
   /** Number of unacknowledged deliveries. */
-  held: number
+  inFlight: number
   /** Its acknowledgements that are not stored yet, and how many of them go with the next commit. */
   unstoredAcks: number
   nextAcks: number
@@ -42,11 +42,19 @@ export function newInstance(
   options: InstanceOptions,
   { isRemote = false, endsWithLog = false }: InstanceProgram,
 ): GroupInstance {
-  return { options, isRemote, endsWithLog, usesRun: false, held: 0, unstoredAcks: 0, nextAcks: 0 }
+  return {
+    options,
+    isRemote,
+    endsWithLog,
+    usesRun: false,
+    inFlight: 0,
+    unstoredAcks: 0,
+    nextAcks: 0,
+  }
 }
 
-export function mayHoldMore({ held, options }: GroupInstance): boolean {
-  return held < options.maxInFlight
+export function mayTakeMore({ inFlight, options }: GroupInstance): boolean {
+  return inFlight < options.maxInFlight
 }
 
 /**
@@ -57,10 +65,10 @@ export function mayHoldMore({ held, options }: GroupInstance): boolean {
  */
 type DeliveryStage = 'reserved' | 'sent' | 'begun'
 
-/** An event that an instance holds. */
-export interface Held {
+/** Gives an event to one instance, until that settles it or the deadline passes. */
+export interface Lease {
   event: LogEvent
-  /** True if the event was redacted while the instance held it. */
+  /** True if the event was redacted during the lease. */
   isRedacted?: true
   readonly task: Task
   readonly attempt: number
@@ -77,7 +85,7 @@ export interface Held {
 }
 
 /** True if the event becomes a dead letter when this attempt fails. */
-export function isLastAttempt({ attempt, instance }: Held): boolean {
+export function isLastAttempt({ attempt, instance }: Lease): boolean {
   return attempt >= instance.options.maxAttempts
 }
 
@@ -85,28 +93,28 @@ export function isLastAttempt({ attempt, instance }: Held): boolean {
  * Whether the cursor counts the attempt before it ends. The next log would make a dead letter of a counted last
  * attempt, although a program in another process may be about to finish it.
  */
-export function isCounted(held: Held): boolean {
-  return !held.instance.isRemote || !isLastAttempt(held)
+export function isCounted(lease: Lease): boolean {
+  return !lease.instance.isRemote || !isLastAttempt(lease)
 }
 
 /**
  * Whether the attempt counts as failed if its instance or its group ends. That holds once the program has received the
  * event, but not for a last attempt of `run`, because its handler goes on and may succeed.
  */
-export function failsAtEnd(held: Held): boolean {
-  return held.stage === 'begun' && !(held.instance.usesRun && isLastAttempt(held))
+export function failsAtEnd(lease: Lease): boolean {
+  return lease.stage === 'begun' && !(lease.instance.usesRun && isLastAttempt(lease))
 }
 
 /** Whether a group that ends takes the counted attempt back. */
-export function isTakenBackAtEnd(held: Held): boolean {
-  return held.stage !== 'reserved' && isCounted(held) && !failsAtEnd(held)
+export function isTakenBackAtEnd(lease: Lease): boolean {
+  return lease.stage !== 'reserved' && isCounted(lease) && !failsAtEnd(lease)
 }
 
-export function retryDelayOf({ task, attempt, instance }: Held): number {
+export function retryDelayOf({ task, attempt, instance }: Lease): number {
   return retryDelayMs(task.sequence, attempt, instance.options)
 }
 
-export function expiredError({ event }: Held, consumer: string): GoetheError {
+export function expiredError({ event }: Lease, consumer: string): GoetheError {
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
     `The delivery of sequence ${event.sequence} of topic '${event.topic}' to consumer ` +
@@ -116,8 +124,8 @@ export function expiredError({ event }: Held, consumer: string): GoetheError {
 }
 
 /** Ends a delivery without an action of its instance. */
-export function lose(held: Held, why: unknown): void {
-  if (held.outcome !== undefined) return
-  held.outcome = 'lost'
-  held.onLost?.(why)
+export function lose(lease: Lease, why: unknown): void {
+  if (lease.outcome !== undefined) return
+  lease.outcome = 'lost'
+  lease.onLost?.(why)
 }

@@ -3,7 +3,7 @@
  * pass over them as it does with new events.
  */
 import type { StoredQuery } from '../format/cursor-queries.js'
-import { type Held, isLastAttempt } from './group-instance.js'
+import { type Lease, isLastAttempt } from './group-instance.js'
 
 /** The cursor stores their ids as a query for a type that no event has, which changes nothing for a released version. */
 const start = '\u0005'
@@ -13,9 +13,9 @@ export class InterruptedEvents {
   readonly ids = new Set<bigint>()
 
   /** Takes a delivery that ends without an answer of its program. */
-  note(held: Held): void {
-    if (held.stage === 'begun' && held.attempt === 1 && isLastAttempt(held))
-      this.ids.add(held.event.id)
+  note(lease: Lease): void {
+    if (lease.stage === 'begun' && lease.attempt === 1 && isLastAttempt(lease))
+      this.ids.add(lease.event.id)
   }
 
   settle({ id }: { id: bigint }): void {

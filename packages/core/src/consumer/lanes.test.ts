@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { checking } from '../../tests-support/seeds.js'
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
-import { waitingEventsMax } from '../limits.js'
+import { waitingEventsMax } from '../tuning.js'
 import { Lanes } from './lanes.js'
 
 const tags = fc.subarray(['customer:1', 'customer:2', 'customer:3', 'order:1', 'customers:1'])

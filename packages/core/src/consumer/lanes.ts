@@ -4,7 +4,7 @@
  * several values stands in several lanes and has to be the first in all of them.
  */
 import type { LogEvent } from '../api/log-event.js'
-import { waitingEventsMax } from '../limits.js'
+import { waitingEventsMax } from '../tuning.js'
 import type { Task } from './progress.js'
 
 /** An event that was read and is not settled. */

@@ -12,7 +12,7 @@ import { originOf, topicsOf } from '../format/dead-letter-origin.js'
 import { SequenceRanges } from '../format/sequence-ranges.js'
 import { countedLettersMax, listedLagStepsMax } from '../limits.js'
 import { Serial } from '../serial.js'
-import { letterHolders } from '../store/erasure-records.js'
+import { deadLetterTopics } from '../store/erasure-records.js'
 import { replayConsumer } from './replay-dead-letters.js'
 
 interface Count {
@@ -45,7 +45,7 @@ export class LetterCounts {
     return this.#serial.run(async () => {
       const tallies = new Map<string, Tally>()
       const budget = new ReadBudget(this.#context, listedLagStepsMax)
-      for (const topic of this.#inTurn(await letterHolders(this.#context.store))) {
+      for (const topic of this.#inTurn(await deadLetterTopics(this.#context.store))) {
         const hadBudget = !budget.isSpent
         try {
           while (!(await this.#updateUpToDamage(topic, tallies, budget)));

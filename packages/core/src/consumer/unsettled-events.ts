@@ -3,7 +3,7 @@
  * they wait for a retry. One timer fires at the earliest of these times.
  */
 import type { Clock } from '../clock.js'
-import type { GroupInstance, Held } from './group-instance.js'
+import type { GroupInstance, Lease } from './group-instance.js'
 import { LogEvent } from '../api/log-event.js'
 import { NumberMap } from './number-map.js'
 import type { Task } from './progress.js'
@@ -19,8 +19,8 @@ export interface NextDelivery {
 
 export class UnsettledEvents {
   readonly #elapsedMs: () => number
-  readonly #onDue: (expired: Held[]) => void
-  readonly #held = new NumberMap<Held>()
+  readonly #onDue: (expired: Lease[]) => void
+  readonly #leases = new NumberMap<Lease>()
   readonly #retries = new RetryQueue()
   /** Events that no present instance wants. */
   #parked: Retry[] = []
@@ -31,7 +31,7 @@ export class UnsettledEvents {
    * `elapsedMs` is the monotonic time of the clock. `onDue` gets the deliveries that timed out; it
    * is also called when a retry is due.
    */
-  constructor(clock: Clock, elapsedMs: () => number, onDue: (expired: Held[]) => void) {
+  constructor(clock: Clock, elapsedMs: () => number, onDue: (expired: Lease[]) => void) {
     this.#elapsedMs = elapsedMs
     this.#onDue = onDue
     this.#timer = new WakeTimer(clock, elapsedMs, () => {
@@ -39,8 +39,8 @@ export class UnsettledEvents {
     })
   }
 
-  get heldCount(): number {
-    return this.#held.size
+  get leaseCount(): number {
+    return this.#leases.size
   }
 
   /** Number of events that wait for a retry or for an instance. */
@@ -49,14 +49,14 @@ export class UnsettledEvents {
   }
 
   /** Deliveries that instances hold. */
-  get held(): Held[] {
-    return [...this.#held.values()]
+  get leases(): Lease[] {
+    return [...this.#leases.values()]
   }
 
   /** Reserves the event for an instance, whose program has not received it yet. */
-  hold(instance: GroupInstance, next: NextDelivery, deadlineMs: number): Held {
+  lease(instance: GroupInstance, next: NextDelivery, deadlineMs: number): Lease {
     const { event, task, attempt } = next
-    const held: Held = {
+    const lease: Lease = {
       event,
       task,
       attempt,
@@ -66,22 +66,22 @@ export class UnsettledEvents {
       outcome: undefined,
       onLost: undefined,
     }
-    instance.held++
-    this.#held.set(task.sequence, held)
+    instance.inFlight++
+    this.#leases.set(task.sequence, lease)
     this.#timer.wakeAt(deadlineMs)
-    return held
+    return lease
   }
 
-  setDeadline(held: Held, deadlineMs: number): void {
-    held.deadlineMs = deadlineMs
+  setDeadline(lease: Lease, deadlineMs: number): void {
+    lease.deadlineMs = deadlineMs
     this.#timer.wakeAt(deadlineMs)
   }
 
   /** Removes a delivery from its instance. */
-  release(held: Held): void {
-    held.instance.held--
-    this.#held.delete(held.task.sequence)
-    if (this.#held.size + this.#retries.size === 0) this.#timer.stop()
+  release(lease: Lease): void {
+    lease.instance.inFlight--
+    this.#leases.delete(lease.task.sequence)
+    if (this.#leases.size + this.#retries.size === 0) this.#timer.stop()
   }
 
   /** Delivers the event again at `dueMs`, as this attempt. */
@@ -107,8 +107,8 @@ export class UnsettledEvents {
 
   /** Drops all events; instances hold nothing any more. */
   clear(): void {
-    for (const { instance } of this.#held.values()) instance.held--
-    this.#held.clear()
+    for (const { instance } of this.#leases.values()) instance.inFlight--
+    this.#leases.clear()
     this.#retries.clear()
     this.#parked = []
   }
@@ -121,10 +121,10 @@ export class UnsettledEvents {
 
   #wake(): void {
     const nowMs = this.#elapsedMs()
-    const expired: Held[] = []
-    for (const held of this.#held.values()) {
-      if (held.deadlineMs <= nowMs) expired.push(held)
-      else this.#timer.wakeAt(held.deadlineMs)
+    const expired: Lease[] = []
+    for (const lease of this.#leases.values()) {
+      if (lease.deadlineMs <= nowMs) expired.push(lease)
+      else this.#timer.wakeAt(lease.deadlineMs)
     }
     this.#timer.wakeAt(this.#retries.nextDueMs(nowMs))
     this.#onDue(expired)

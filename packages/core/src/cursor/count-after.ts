@@ -1,7 +1,8 @@
 /** Counts the events of several topics after an id, without reading all of them. */
 import type { CheckedSelector, CheckedTopics } from '../arguments/position.js'
 import type { Block } from '../format/block.js'
-import { lagCommitsMax, lagStepBytes } from '../limits.js'
+import { lagStepBytes } from '../limits.js'
+import { lagCommitsMax } from '../tuning.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { blockAt } from '../store/stored-entry.js'

@@ -11,7 +11,7 @@ import {
   projectionsMax,
   reportedQueryMax,
 } from '../limits.js'
-import { Readers } from '../read/readers.js'
+import { Positions } from '../read/positions.js'
 import { ProjectionReports } from './projection-reports.js'
 import { ReadBudget } from './read-budget.js'
 
@@ -234,7 +234,7 @@ test('appends go on while an erasure reads the events that reports name', async 
   const error = { message: 'kept', attempts: 1, event: { topic: 'a', id, sequence: 1 } }
   for (const name of ['x', 'y']) await log.reportProjection('a', name, { ...ok, error })
   const [event] = await log.read('a').toArray()
-  using readOne = vi.spyOn(Readers.prototype, 'readOne').mockImplementation(async () => {
+  using readOne = vi.spyOn(Positions.prototype, 'readOne').mockImplementation(async () => {
     await log.append('c', 'meanwhile')
     return event
   })

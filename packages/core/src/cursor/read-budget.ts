@@ -3,7 +3,8 @@
  * metadata, of indexes, and of blocks that a reader skips or finds damaged.
  */
 import { GoetheError, isGoetheError } from '../errors.js'
-import { eventBytesMaxDefault, lagStepBytes, readAheadBytes } from '../limits.js'
+import { eventBytesMaxDefault, lagStepBytes } from '../limits.js'
+import { readAheadBytes } from '../tuning.js'
 import type { Store } from '../store/store.js'
 import type { CursorContext } from './cursor.js'
 

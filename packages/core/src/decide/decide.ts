@@ -17,7 +17,7 @@ import type {
 import { systemClock } from '../clock.js'
 import { GoetheError, abortedError, isGoetheError } from '../errors.js'
 import { Basis } from './basis.js'
-import { type Answer, answerInTime } from './callback-answer.js'
+import { type Outcome, outcomeInTime } from './callback-outcome.js'
 import { appendDecided, appendOnce, firstReceipt, isKeyConflict } from './decided-append.js'
 import { type DecisionLimits, checkDecide, writeOf } from './decision-arguments.js'
 import type { OwnOptions } from './own-options.js'
@@ -127,8 +127,8 @@ class Command<State> {
         const first = hasKey ? await firstReceipt(this.#log, this.#topic, this.#options) : undefined
         if (first !== undefined) return this.#result([], first, attempts - 1)
         const asked = this.#ask()
-        const answer = asked instanceof Promise ? await asked : asked
-        const write = 'value' in answer ? writeOf(answer.value) : undefined
+        const outcome = asked instanceof Promise ? await asked : asked
+        const write = 'value' in outcome ? writeOf(outcome.value) : undefined
         if (write !== undefined) {
           const { events } = write
           try {
@@ -143,10 +143,10 @@ class Command<State> {
           }
           await this.#prepareRetry()
         } else if (basis.isCurrent || !(await basis.confirm())) {
-          if ('value' in answer) return this.#result([], undefined, attempts)
+          if ('value' in outcome) return this.#result([], undefined, attempts)
           this.#isRefused = true
-          throw answer.error
-        } else this.#checkAttempts(attempts, 'error' in answer ? answer.error : undefined)
+          throw outcome.error
+        } else this.#checkAttempts(attempts, 'error' in outcome ? outcome.error : undefined)
       }
     } catch (error) {
       this.#shareOutage(error)
@@ -181,7 +181,7 @@ class Command<State> {
     return result
   }
 
-  #ask(): Answer<Decision> | Promise<Answer<Decision>> {
+  #ask(): Outcome<Decision> | Promise<Outcome<Decision>> {
     const { signal, clock } = this.#options
     if (signal?.aborted) throw abortedError(signal)
     const { state } = this.#basis
@@ -192,7 +192,7 @@ class Command<State> {
       return { error }
     }
     if (!isPromiseLike(value)) return { value }
-    return answerInTime(value, clock ?? systemClock(), this.#limits.timeoutMs, signal)
+    return outcomeInTime(value, clock ?? systemClock(), this.#limits.timeoutMs, signal)
   }
 
   async #prepareRetry(): Promise<void> {

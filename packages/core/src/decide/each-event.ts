@@ -1,7 +1,7 @@
 /** Passes on the events of a read as they come: in bounded memory, and with turns for the event loop. */
 import type { LogEvent } from '../api/log-event.js'
 import type { EventReader } from '../api/read-api.js'
-import { foldSliceMs, foldedAtOnceMax, heldBytesMax, heldEventsMax } from '../limits.js'
+import { foldSliceMs, foldedAtOnceMax, foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
 import type { Drain } from '../read/reader.js'
 
 // The caller's clock may stand still, and so may the timers of a test that replaces them later.
@@ -26,26 +26,26 @@ export async function eachEvent(
     ? (reader as { toArray(drain: Drain): Promise<LogEvent[]> }).toArray(pace)
     : drainBatches(reader, pace))
   // One answer of a server can have many small events.
-  if (rest.length > heldEventsMax) await pace.take(rest)
+  if (rest.length > foldBufferEventsMax) await pace.take(rest)
   else if (rest.length > foldedAtOnceMax) await pace.add(rest)
   else for (const event of rest) sink.add(event)
   return pace.isShort
 }
 
 async function drainBatches(reader: EventReader, drain: Drain): Promise<LogEvent[]> {
-  const held: LogEvent[] = []
+  const buffered: LogEvent[] = []
   let bytes = 0
   for await (const events of reader.batches()) {
     for (const event of events) {
-      held.push(event)
+      buffered.push(event)
       bytes += event.payload.length
     }
-    if (held.length > heldEventsMax || bytes > heldBytesMax) {
-      if (!(await drain.take(held.splice(0)))) break
+    if (buffered.length > foldBufferEventsMax || bytes > foldBufferBytesMax) {
+      if (!(await drain.take(buffered.splice(0)))) break
       bytes = 0
     }
   }
-  return held
+  return buffered
 }
 
 class Pace implements Drain {

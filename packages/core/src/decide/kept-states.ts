@@ -8,7 +8,8 @@ import {
   topicsArgument,
 } from '../arguments/position.js'
 import { type Clock, systemClock } from '../clock.js'
-import { keptBytesMax, keptStatesMax, keptSweepMs, rereadEventsMax } from '../limits.js'
+import { keptSweepMs } from '../limits.js'
+import { keptBytesMax, keptStatesMax, rereadEventsMax } from '../tuning.js'
 import type { RemovalFeed } from '../read/reader.js'
 import { statesOfLog } from './own-erasure.js'
 import { copyState } from './state-copy.js'

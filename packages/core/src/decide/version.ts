@@ -21,8 +21,8 @@ export async function versionOf(
   if (signal?.aborted) throw abortedError(signal)
   try {
     const asked = log.history?.({ of: topics, includes: before?.point })
-    const answer = await (asked && signal ? unlessAborted(asked, signal) : asked)
-    return answer?.removals === undefined ? undefined : (answer as Version)
+    const result = await (asked && signal ? unlessAborted(asked, signal) : asked)
+    return result?.removals === undefined ? undefined : (result as Version)
   } catch (error) {
     if (error instanceof ArgumentError || isGoetheError(error, 'GOETHE_INVALID_ARGUMENT'))
       return undefined

@@ -72,7 +72,7 @@ export interface AttributeLayout {
   readonly tagsOf: readonly number[]
 }
 
-/** After so many searches, a block gets a `TermIndex`, which takes as long to build as several of them. */
+/** After so many searches, a block gets a `TermLookup`, which takes as long to build as several of them. */
 const searchesMax = 8
 
 /** The attributes of a block. Decodes only what it is asked for. */
@@ -87,9 +87,9 @@ export class BlockAttributes {
   readonly #metadata: Places
   #numbers: { typeOf: readonly number[]; tagsOf: readonly number[] } | undefined
   #events: (EventAttributes | undefined)[] | undefined
-  /** Number of searches so far. A block that is searched again gets a `TermIndex`. */
+  /** Number of searches so far. A block that is searched again gets a `TermLookup`. */
   #searches = 0
-  #index: TermIndex | undefined
+  #index: TermLookup | undefined
 
   /** Throws BlockError unless the bytes describe `count` events. */
   constructor(bytes: Uint8Array, count: number) {
@@ -181,11 +181,11 @@ export class BlockAttributes {
    * texts only for a large query.
    */
   matching(query: CheckedQuery, from: number, to: number): number[] {
-    if (query.index !== undefined) return this.#matchingEach(query, from, to)
+    if (query.tree !== undefined) return this.#matchingEach(query, from, to)
     if (this.#searches++ < searchesMax || query.items.some(({ tags }) => tags.length === 0)) {
       return this.#search(query, from, to)
     }
-    this.#index ??= new TermIndex(this.terms(), this.#decodeNumbers(), this.#count)
+    this.#index ??= new TermLookup(this.terms(), this.#decodeNumbers(), this.#count)
     return this.#index.matching(query).filter((index) => index >= from && index < to)
   }
 
@@ -315,7 +315,7 @@ export class BlockAttributes {
  * Finds the events with a tag at once. It pays off for a block that is searched several times: the
  * events of a hundred orders may share one.
  */
-class TermIndex {
+class TermLookup {
   readonly types: readonly string[]
   readonly tags: readonly string[]
   readonly #typeOf: readonly number[]

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { checking } from '../../tests-support/seeds.js'
 import { decodeCommit, encodeCommit } from './commit-record.js'
 import { decodeCursorRecord, encodeCursorRecord } from './cursor-record.js'
-import { decodeIndexEntry, encodeIndexEntry } from './index-entry.js'
+import { decodeTimeIndexEntry, encodeTimeIndexEntry } from './time-index-entry.js'
 import { crc32 } from './crc32.js'
 import { noteCrc32 } from './known-crc32.js'
 import { decodeLogCursorRecord, encodeLogCursorRecord } from './log-cursor-record.js'
@@ -93,8 +93,8 @@ const records = {
   ],
   'index entry': [
     fc.record({ lastId: id, lastSequence: number, bytes: number }),
-    encodeIndexEntry,
-    decodeIndexEntry,
+    encodeTimeIndexEntry,
+    decodeTimeIndexEntry,
   ],
   producer: [
     fc.array(

@@ -90,8 +90,8 @@ export async function mayReach(lineage: Lineage, point: Point): Promise<boolean>
 export async function includes(lineage: Lineage, point: Point): Promise<boolean | undefined> {
   let found: Promise<Span | undefined> | undefined
   const search: Search = () => (found ??= spanWith(lineage, point.lastId))
-  const answer = await includesBySpans(lineage, point, search)
-  if (answer !== undefined) return answer
+  const result = await includesBySpans(lineage, point, search)
+  if (result !== undefined) return result
   const own = pointAmongGuesses((await search()) ?? (await lineage.spanOf(1)), point.lastId)
   return own === undefined || own.name === point.name ? undefined : false
 }

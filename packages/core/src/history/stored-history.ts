@@ -112,7 +112,7 @@ export class StoredHistory {
   }
 
   /** See `EventLogApi.history`. */
-  async answer({ at, of, includes: other }: CheckedHistory): Promise<HistoryResult> {
+  async describe({ at, of, includes: other }: CheckedHistory): Promise<HistoryResult> {
     if ((at ?? 0n) > this.#lastId()) await this.#catchUp()
     const isIncluded = other && (await this.#compare(other))
     // A state that was folded after a trim does not fit a copy from before it, so its point counts edits.
@@ -128,8 +128,8 @@ export class StoredHistory {
   async includes(point: Point): Promise<boolean | undefined> {
     // A bare point of an export stands for all events up to its id, and a projection's only for those that it needs.
     if (point.name === '' && (await reachesLoss(this.storedLineage, point.lastId))) return false
-    const answer = await this.#compare(point)
-    if (answer !== 'behind') return answer
+    const result = await this.#compare(point)
+    if (result !== 'behind') return result
     throw new GoetheError(
       'GOETHE_UNAVAILABLE',
       `This replica has not reached the point ${textOfPoint(point)}: try again later, or ask the writer`,
@@ -150,8 +150,8 @@ export class StoredHistory {
     if (first !== false) return first
     const isCurrent = await this.#catchUp()
     const lineage = current()
-    const answer = await includes(lineage, point)
-    return answer === false && !isCurrent && (await mayReach(lineage, point)) ? 'behind' : answer
+    const result = await includes(lineage, point)
+    return result === false && !isCurrent && (await mayReach(lineage, point)) ? 'behind' : result
   }
 
   /** Resolves with false on a replica of a bucket, which cannot ask its writer. */

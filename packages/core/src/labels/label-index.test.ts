@@ -24,12 +24,12 @@ let EventLog: typeof EventLogClass
 
 beforeAll(async () => {
   vi.resetModules()
-  vi.doMock('../limits.js', async (original) => ({ ...(await original<object>()), ...limits }))
+  vi.doMock('../tuning.js', async (original) => ({ ...(await original<object>()), ...limits }))
   ;({ EventLog } = await import('../event-log.js'))
 })
 
 afterAll(() => {
-  vi.doUnmock('../limits.js')
+  vi.doUnmock('../tuning.js')
   vi.resetModules()
 })
 

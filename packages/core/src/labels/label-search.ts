@@ -1,6 +1,6 @@
 /** Finds the blocks that may have an event that matches a query, part of the log by part. */
 import type { CheckedQuery, Term } from '../arguments/event-query.js'
-import { sectionReadsMax } from '../limits.js'
+import { sectionReadsMax } from '../tuning.js'
 import { labelHash } from '../format/label-hash.js'
 import type { KnownSection, LabelIndex } from './label-index.js'
 import { partOf } from './label-parts.js'
@@ -100,7 +100,7 @@ export class LabelSearch {
     return unknown.length === 0 ? spans : united([...spans, ...unknown])
   }
 
-  /** Undefined if a section was merged meanwhile: the index then knows the new one. */
+  /** Undefined if a section was merged meanwhile: the label index then knows the new one. */
   async #spansIn(sections: readonly KnownSection[]): Promise<BlockSpan[] | undefined> {
     const unread: SearchedPart[] = []
     const parts = sections.map((section) => this.#partsOf(section, unread))
@@ -161,7 +161,7 @@ export class LabelSearch {
     }
     const missing = parts.filter(({ postings }) => postings === undefined)
     if (missing.length === 0) return
-    // A part without labels is not stored. But a read may also see a merge before the index learns of it.
+    // A part without labels is not stored. But a read may also see a merge before the label index learns of it.
     const stored = await this.#store.getMany(
       missing.map(({ section }) => sectionKey(labels, 's', section)),
     )

@@ -1,4 +1,4 @@
-/** Reads labels from the blocks themselves, where the index is damaged. */
+/** Reads labels from the blocks themselves, where the label index is damaged. */
 import { damageError } from '../errors.js'
 import type { Block } from '../format/block.js'
 import { labelHash } from '../format/label-hash.js'
@@ -16,7 +16,7 @@ const attemptsMax = 5
 
 /**
  * Resolves with the labels of the events after `afterId` up to `lastId`, or with undefined once it may not go on.
- * Rejects with GOETHE_CORRUPT if a block is damaged too: an index without it would hide the loss from queries.
+ * Rejects with GOETHE_CORRUPT if a block is damaged too: a label index without it would hide the loss from queries.
  */
 export async function rebuiltLabels(
   store: Store,
@@ -58,7 +58,7 @@ async function labelsOfCommit(
   return found.sort((one, other) => (one.id < other.id ? -1 : 1))
 }
 
-/** The index knows a merged block by its runs of consecutive ids. A run also ends at `endId`. */
+/** The label index knows a merged block by its runs of consecutive ids. A run also ends at `endId`. */
 function* runsOf(block: Block, endId: bigint): Generator<BlockLabels> {
   if (!block.isMerged) return yield { id: block.lastId, hashes: block.attributes!.hashes() }
   const events = block.events()

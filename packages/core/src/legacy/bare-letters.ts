@@ -21,22 +21,22 @@ export async function checkBareLetters(
   topic: string,
 ): Promise<Set<string>> {
   const prefix = bareLettersPrefix(context.store, topic)
-  const holders = new Set<string>()
+  const letterTopics = new Set<string>()
   for await (const [key] of context.store.scan(within(prefix), { keysOnly: true })) {
-    holders.add(textOfBytes(key, prefix.length, key.length))
+    letterTopics.add(textOfBytes(key, prefix.length, key.length))
   }
-  for (const holder of holders) {
+  for (const letterTopic of letterTopics) {
     let lastSequence = 0
-    for await (const event of context.read(checkSelector(holder), undefined, 0n)) {
+    for await (const event of context.read(checkSelector(letterTopic), undefined, 0n)) {
       if (event.attributes === undefined && event.payload.length > 0) lastSequence = event.sequence
     }
     if (lastSequence === 0) continue
     throw new GoetheError(
       'GOETHE_CONFLICT',
-      `The events of topic '${topic}' are removed but not erased, because '${holder}' may have dead letters ` +
-        `of them without an origin; trim '${holder}' before sequence ${lastSequence + 1}, and delete '${topic}' again`,
+      `The events of topic '${topic}' are removed but not erased, because '${letterTopic}' may have dead letters ` +
+        `of them without an origin; trim '${letterTopic}' before sequence ${lastSequence + 1}, and delete '${topic}' again`,
       { details: { topic } },
     )
   }
-  return holders
+  return letterTopics
 }

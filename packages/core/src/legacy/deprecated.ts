@@ -1,5 +1,5 @@
 /** Released functions that Goethe itself does not call. */
-import { obligationForAll } from '../store/copied-entries.js'
+import { pendingErasureOfAll } from '../store/copied-entries.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import { timeOfText } from '../text/date-text.js'
 import { durationOfText } from '../text/duration-text.js'
@@ -24,7 +24,7 @@ export function durationMsOfText(text: string): number | undefined {
   return 'value' in duration ? duration.value : undefined
 }
 
-/** @deprecated Use `obligationForAll`, which also covers the entries that had gone before. */
+/** @deprecated Goethe no longer calls it. The result is a pending erasure of all events, whatever the keys are. */
 export function obligationForBlocks(_keys: readonly Uint8Array[]): StoreEntry {
-  return obligationForAll()
+  return pendingErasureOfAll()
 }

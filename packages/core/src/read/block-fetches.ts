@@ -3,7 +3,7 @@
  * as the reader takes for their events. So in a long read, the store finds the next ones meanwhile.
  */
 import type { BlockName } from '../format/commit-record.js'
-import { readAheadBlocks } from '../limits.js'
+import { readAheadBlocks } from '../tuning.js'
 import { ReadSize } from '../store/read-size.js'
 import type { Store } from '../store/store.js'
 

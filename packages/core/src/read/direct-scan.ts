@@ -1,12 +1,12 @@
 /**
- * Reads what the database's index finds: the blocks of a topic, or the events with a tag. Where the index cannot tell,
+ * Reads what the event index finds: the blocks of a topic, or the events with a tag. Where the event index cannot tell,
  * or another scan is faster, it hands the rest of the read over to that.
  */
 import type { CheckedQuery } from '../arguments/event-query.js'
 import { beyondAllIds } from '../arguments/position.js'
 import type { BlockRange } from '../format/block-range.js'
 import type { GoetheError } from '../errors.js'
-import { firstPostingsMax, searchedPostingsMax } from '../limits.js'
+import { firstPostingsMax, searchedPostingsMax } from '../tuning.js'
 import type { TopicFilter } from '../state/recent.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { damageAround, damagedEventsError } from '../store/damaged-range.js'
@@ -51,7 +51,7 @@ export class DirectScan implements BlockScan {
   readonly #start: DirectStart
   /**
    * The last id of the log when the scan began. The scan has no snapshot, and must not go on in a topic that was
-   * deleted and made anew. The index also learns of a write before the log does.
+   * deleted and made anew. The event index also learns of a write before the log does.
    */
   readonly #endId: bigint
   /** The last id of the topic at that time. */

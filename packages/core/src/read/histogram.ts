@@ -1,5 +1,5 @@
 /**
- * Counts events and bytes by time, from the index alone: index entries are running totals, and the
+ * Counts events and bytes by time, from the time index alone: index entries are running totals, and the
  * counts are their differences.
  */
 import type { TopicSelector } from '../api/read-api.js'
@@ -8,13 +8,13 @@ import { checkOptions } from '../arguments/arguments.js'
 import { dateOf } from '../clock.js'
 import { textOfDuration } from '../text/duration-text.js'
 import { ArgumentError } from '../errors.js'
-import { type IndexEntry, intervalStart } from '../format/index-entry.js'
+import { type TimeIndexEntry, intervalStart } from '../format/time-index-entry.js'
 import { nothingTrimmed } from '../format/topic-record.js'
 import { intervalMs } from '../api/interval.js'
 import { trailingId, within } from '../store/keyspace.js'
 import { checkIdOrTime, checkSelector } from '../arguments/position.js'
 import type { Store } from '../store/store.js'
-import { indexEntryBefore, readIndexEntry } from './time-index.js'
+import { timeIndexEntryBefore, readTimeIndexEntry } from './time-index.js'
 import { statesOf, topicRecords } from './topic-catalog.js'
 import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { checkIdUnit } from './id-units.js'
@@ -59,7 +59,7 @@ export async function histogramOf(
 }
 
 /**
- * Returns a function that finds the start of a time's bucket. Throws ArgumentError if the index is
+ * Returns a function that finds the start of a time's bucket. Throws ArgumentError if the time index is
  * too coarse for the interval.
  */
 function bucketStartOf(
@@ -105,24 +105,24 @@ async function addToHistogram(
   buckets: Buckets,
 ): Promise<void> {
   const start = intervalStart(range.from, range.intervalNs)
-  const earlier = await indexEntryBefore(store, state, start)
+  const earlier = await timeIndexEntryBefore(store, state, start)
   const { trimmed } = state
   const before =
     earlier !== undefined && earlier.lastSequence > trimmed.sequence
       ? { sequence: earlier.lastSequence, bytes: earlier.bytes }
       : trimmed
   const counter = new TopicCounter(before, range, buckets)
-  const { lt } = within(state.indexPrefix)
+  const { lt } = within(state.timeIndexPrefix)
   const end = range.to < 2n ** 63n ? state.indexKey(range.to) : lt
   for await (const [key, value] of store.scan({ gte: state.indexKey(start), lt: end })) {
-    counter.add(key, readIndexEntry(state.topic, key, value))
+    counter.add(key, readTimeIndexEntry(state.topic, key, value))
   }
 }
 
 /** Index entries whose topics are looked up together. */
 const entriesAtATime = 1000
 
-/** Adds the events of all topics with a prefix: one pass through the index, whatever their number. */
+/** Adds the events of all topics with a prefix: one pass through the time index, whatever their number. */
 async function addAllToHistogram(
   store: Store,
   prefix: string,
@@ -142,7 +142,7 @@ async function addAllToHistogram(
       }
       // The topic was deleted meanwhile.
       if (!records.has(topic)) continue
-      current.counter.add(key, readIndexEntry(topic, key, value))
+      current.counter.add(key, readTimeIndexEntry(topic, key, value))
     }
     entries = []
   }
@@ -156,7 +156,7 @@ async function addAllToHistogram(
   await count()
 }
 
-/** Adds the index entries of a topic to the buckets. They are running totals. */
+/** Adds the time index entries of a topic to the buckets. They are running totals. */
 class TopicCounter {
   readonly #range: HistogramRange
   readonly #buckets: Buckets
@@ -175,7 +175,7 @@ class TopicCounter {
     this.#buckets = buckets
   }
 
-  add(key: Uint8Array, entry: IndexEntry): void {
+  add(key: Uint8Array, entry: TimeIndexEntry): void {
     if (entry.lastSequence <= this.#sequence) return
     const start = this.#range.bucketStart(Number(trailingId(key) / nanosecondsPerMs))
     let bucket = this.#buckets.get(start)

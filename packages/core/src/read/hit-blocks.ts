@@ -1,10 +1,10 @@
-/** Turns the hits of the database's index into verified events. It reads a block by its key if a hit has no sound bytes. */
+/** Turns the hits of the event index into verified events. It reads a block by its key if a hit has no sound bytes. */
 import { Block } from '../format/block.js'
 import { BlockError } from '../format/block-error.js'
 import { BlockRange } from '../format/block-range.js'
 import type { BlockName } from '../format/commit-record.js'
 import { mapped } from '../mapped.js'
-import { matchedBlocksAtATime, namedTopicsMax } from '../limits.js'
+import { matchedBlocksAtATime, namedTopicsMax } from '../tuning.js'
 import { type TopicFilter, matches } from '../state/recent.js'
 import { blocksOfCommit } from '../store/commit-blocks.js'
 import type { Hit } from '../store/event-index.js'
@@ -31,7 +31,7 @@ interface Stretch {
 }
 
 export class HitBlocks {
-  /** The index knows topics only by their codes. A code means the same name for ever. */
+  /** The event index knows topics only by their codes. A code means the same name for ever. */
   readonly #topics = new Map<bigint, string>()
 
   /** Takes the first hits, or all. With `areBlocks`, each stands for its whole block. */

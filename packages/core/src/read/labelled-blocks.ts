@@ -10,7 +10,7 @@ import { type TopicFilter, matches } from '../state/recent.js'
 import { compareBytes } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
-import { type CommitBlock, blocksOfCommit, holderOf } from '../store/commit-blocks.js'
+import { type CommitBlock, blocksOfCommit, blockContaining } from '../store/commit-blocks.js'
 import { blockAt } from '../store/stored-entry.js'
 
 export interface LabelledContext {
@@ -126,7 +126,7 @@ function nameOf(
   filter: TopicFilter,
 ): BlockName | undefined {
   const name =
-    holderOf(id, blocks) ??
+    blockContaining(id, blocks) ??
     blocks.find(({ hasUnknownIds, topic, lastId }) => {
       return hasUnknownIds === true && lastId >= id && matches(filter, topic)
     })

@@ -1,15 +1,15 @@
 /**
- * Compares the blocks that commits name with the database's index. Nothing else tells that a commit is missing, and
+ * Compares the blocks that commits name with the event index. Nothing else tells that a commit is missing, and
  * LevelDB takes a damaged page for missing keys.
  */
 import { type GoetheError, damageError } from '../errors.js'
 import type { BlockName } from '../format/commit-record.js'
-import { searchedPostingsMax } from '../limits.js'
+import { searchedPostingsMax } from '../tuning.js'
 import type { EventSearch } from '../store/event-index.js'
 import type { Store } from '../store/store.js'
 
 /**
- * The index is never older than the commits that were read. It may lack blocks that have gone since, but no block
+ * The event index is never older than the commits that were read. It may lack blocks that have gone since, but no block
  * gets a new id. So the commits must name each block that it has.
  */
 export class ListingCheck {
@@ -52,7 +52,7 @@ export class ListingCheck {
   }
 }
 
-/** True if the database's index has a block. */
+/** True if the event index has a block. */
 export async function isIndexed(store: Store, { topic, lastId }: BlockName): Promise<boolean> {
   const search = { topic, items: undefined, from: lastId, reverse: false, withBytes: false }
   const found = await store.eventIndex?.find({ limit: searchedPostingsMax, ...search })

@@ -13,7 +13,7 @@ import { BlockFetches } from './block-fetches.js'
 import { ListingCheck, isIndexed } from './listing-check.js'
 import { PackFetches } from './pack-fetches.js'
 import type { IdSpan } from '../format/pack.js'
-import { packedBlocksMin } from '../limits.js'
+import { packedBlocksMin } from '../tuning.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry, StoreScan } from '../store/store-scan.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
@@ -37,7 +37,7 @@ interface LogScanOptions {
   needed?: number | undefined
   /** The scan ends early when it has skipped so many blocks of other topics in a row. */
   skippedMax?: number | undefined
-  /** The last id of the log. With it, the scan notices missing commits if the database has an index. */
+  /** The last id of the log. With it, the scan notices missing commits if the database has an event index. */
   lastId?: bigint | undefined
   /** Takes no packs, which would hide the damage of a block. */
   asStored?: boolean | undefined

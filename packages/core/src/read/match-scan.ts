@@ -6,7 +6,7 @@ import { beyondAllIds } from '../arguments/position.js'
 import { BlockRange } from '../format/block-range.js'
 import type { BlockSpan, LabelSearch } from '../labels/label-search.js'
 import { trailingId } from '../store/keyspace.js'
-import { matchedBlocksAtATime } from '../limits.js'
+import { matchedBlocksAtATime } from '../tuning.js'
 import type { TopicFilter } from '../state/recent.js'
 import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
@@ -42,7 +42,7 @@ export class MatchScan implements BlockScan {
   /** Where the next search begins; undefined once there is nothing more to find. */
   #next: bigint | undefined
   #begun = false
-  /** The next id to read. What the index finds may overlap what was read before. */
+  /** The next id to read. What the label index finds may overlap what was read before. */
   #from: bigint
   #scan: SpanScan | undefined
   #damage: GoetheError | undefined

@@ -4,7 +4,7 @@
  * not grow with what others append.
  */
 import type { BlockRange } from '../format/block-range.js'
-import { readAheadBytes } from '../limits.js'
+import { readAheadBytes } from '../tuning.js'
 import type { Store } from '../store/store.js'
 import type { TopicStates } from '../state/topic-state.js'
 import { LogScan } from './log-scan.js'

@@ -5,7 +5,7 @@ import { ownEvents } from '../format/own-events.js'
 import { BlockRange } from '../format/block-range.js'
 import type { LogEvent } from '../api/log-event.js'
 import { damagedRangeOf } from '../errors.js'
-import { heldBytesMax, heldEventsMax } from '../limits.js'
+import { foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
 
 /** The limits of one iteration, except its start. */
 export interface ReaderBounds {
@@ -122,7 +122,10 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
         for (const range of next) {
           addEvents(all, range, this.#bounds.reverse)
           bytes += range.block.bytes.length
-          if (drain?.take !== undefined && (all.length > heldEventsMax || bytes > heldBytesMax)) {
+          if (
+            drain?.take !== undefined &&
+            (all.length > foldBufferEventsMax || bytes > foldBufferBytesMax)
+          ) {
             isDrained = true
             bytes = 0
             if (!(await drain.take(all.splice(0)))) return await ranges.close().then(() => [])

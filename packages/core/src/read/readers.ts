@@ -1,42 +1,35 @@
 import type { EventReference } from '../api/cursor-api.js'
-import type { Position, ReadOptions, SeekOptions, ReadTopics } from '../api/read-api.js'
+import type { ReadOptions, ReadTopics } from '../api/read-api.js'
 import { checkBoolean, checkSignal } from '../arguments/arguments.js'
 import type { CheckedConflict } from '../append/append-part.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
 import { BlockSource } from './block-source.js'
-import type { CursorStore } from '../cursor/cursor-store.js'
 import type { LogEvent } from '../api/log-event.js'
 import {
   type CheckedPosition,
   type CheckedSelector,
   type CheckedTopics,
   beyondAllIds,
-  checkNoTime,
 } from '../arguments/position.js'
-import { checkLimit, checkRead, checkSeek } from './read-options.js'
+import { checkLimit, checkRead } from './read-options.js'
 import { type RangeSource, Reader, type RemovalFeed } from './reader.js'
 import type { Recent } from '../state/recent.js'
 import type { Store } from '../store/store.js'
-import { findSequence, idOf } from './time-index.js'
 import { topicRecords } from './topic-catalog.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { type ScanNeeds, Scans } from './scans.js'
-import { ReverseTopicScan, TopicScan, firstKeptId, onceOf } from './topic-scan.js'
-import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
+import { firstKeptId } from './topic-scan.js'
+import { isShort } from '../state/topic-state.js'
 import { withDamageLast } from './damage-detours.js'
 import { checkIdUnit } from './id-units.js'
 import type { ErasedTopics } from '../state/erased-topics.js'
+import { Positions, type PositionsContext } from './positions.js'
 
-interface ReadersContext {
-  store: Store
-  states: TopicStates
+interface ReadersContext extends PositionsContext {
   recent: Recent
   erased: ErasedTopics
   removals: RemovalFeed
-  cursors: CursorStore
   labels: LabelIndex
-  intervalNs: bigint
-  lastId(): bigint
   assertOpen(): void
 }
 
@@ -61,14 +54,16 @@ interface SourceOptions extends Pick<ForwardOptions, 'match' | 'signal' | 'onCau
   asStored?: boolean
 }
 
-/** Creates readers: checks the arguments, and finds positions. */
+/** Creates readers, and opens their sources of blocks. */
 export class Readers {
+  readonly positions: Positions
   readonly #context: ReadersContext
   readonly #scanning = new Set<BlockSource>()
   readonly #scans: Scans
 
   constructor(context: ReadersContext) {
     this.#context = context
+    this.positions = new Positions(context)
     this.#scans = new Scans(context)
   }
 
@@ -80,7 +75,7 @@ export class Readers {
     const openLocal = (): Promise<BlockSource> => {
       const source = { reverse, follow, signal, match, limit }
       // A read from the end must find that end without waiting.
-      const doubt = this.#checkUnit(from) ?? checkIdUnit(store, to)
+      const doubt = this.positions.checkUnit(from) ?? checkIdUnit(store, to)
       return (
         doubt?.then(() => this.#open(selector, from, source)) ?? this.#open(selector, from, source)
       )
@@ -159,67 +154,6 @@ export class Readers {
     return new Reader(open, bounds)
   }
 
-  async seek(
-    topic: string,
-    position: Position,
-    options: SeekOptions,
-  ): Promise<LogEvent | undefined> {
-    const { nearest, from, consistency } = checkSeek(topic, position, options)
-    if (consistency === 'linearizable') await this.#context.store.confirm()
-    await this.#checkUnit(from)
-    if (from.type === 'end') return this.#last(topic)
-    const state = await this.#context.states.load(topic)
-    const isAhead = from.type === 'sequence' && from.sequence > state.lastSequence
-    const id = await (from.type === 'sequence'
-      ? this.#find(state, from.sequence)
-      : this.#firstId(state, from))
-    if (typeof id !== 'bigint') return id
-    // An event that has got this id meanwhile has another sequence.
-    if (isAhead) return nearest === 'next' ? undefined : this.#previous(state, id - 1n)
-    if (nearest === 'next') return this.#next(state, id)
-    if (nearest === 'previous') return this.#previous(state, id)
-    const [next, previous] = [await this.#next(state, id), await this.#previous(state, id)]
-    if (next === undefined || previous === undefined) return next ?? previous
-    return next.id - id <= id - previous.id ? next : previous
-  }
-
-  async readOne(topic: string, id: bigint): Promise<LogEvent | undefined> {
-    const event = await this.#next(await this.#context.states.load(topic), id)
-    return event?.id === id ? event : undefined
-  }
-
-  /** Finds the place right before the first event at or after a position. */
-  async placeBefore(selector: CheckedTopics, position: CheckedPosition): Promise<EventReference> {
-    if (position.type === 'id') await this.#checkUnit(position)
-    if (selector.type !== 'topic') return { id: this.#idBefore(position), sequence: 0 }
-    const state = await this.#context.states.load(selector.topic)
-    const { lastId, lastSequence, trimmed } = state
-    if (position.type === 'start') return trimmed
-    const id = await this.#firstId(state, position)
-    const next = id > lastId ? undefined : await this.#next(state, id)
-    return next === undefined
-      ? { id: lastId, sequence: lastSequence }
-      : { id: next.id - 1n, sequence: next.sequence - 1 }
-  }
-
-  /** The last id before a position in the log. */
-  #idBefore(position: CheckedPosition): bigint {
-    const lastId = this.#context.lastId()
-    if (position.type === 'end') return lastId
-    const id = position.type === 'id' ? position.id : 0n
-    return id > lastId ? lastId : id === 0n ? 0n : id - 1n
-  }
-
-  /** Returns the lowest id at or after a position. */
-  async firstIdAt(topic: string, position: CheckedPosition): Promise<bigint> {
-    await this.#checkUnit(position)
-    return this.#firstId(await this.#context.states.load(topic), position)
-  }
-
-  #checkUnit(position: CheckedPosition): Promise<void> | undefined {
-    return position.type === 'id' ? checkIdUnit(this.#context.store, position.id) : undefined
-  }
-
   #open(
     selector: CheckedTopics,
     from: CheckedPosition,
@@ -244,9 +178,9 @@ export class Readers {
     const knownId = from.type === 'start' ? 0n : from.type === 'end' ? endId : undefined
     const start =
       from.type === 'sequence' && !reverse
-        ? await this.#startAt(state, from.sequence)
+        ? await this.positions.startAt(state, from.sequence)
         : {
-            firstId: knownId ?? (await this.#firstId(state, from, reverse)),
+            firstId: knownId ?? (await this.positions.firstId(state, from, reverse)),
             firstSequence: undefined,
           }
     return new BlockSource({
@@ -296,20 +230,6 @@ export class Readers {
     })
   }
 
-  /**
-   * The id of a missing event is only a lower bound: the topic has not reached it, or a trim has overtaken the
-   * search. The reader then compares sequences.
-   */
-  async #startAt(
-    state: TopicState,
-    sequence: number,
-  ): Promise<{ firstId: bigint; firstSequence: number | undefined }> {
-    const isFirst = sequence <= Math.min(state.trimmed.sequence + 1, state.lastSequence)
-    const found = await this.#find(state, sequence)
-    const isExact = isFirst || typeof found !== 'bigint'
-    return { firstId: idOf(found), firstSequence: isExact ? undefined : sequence }
-  }
-
   async #openLog(
     selector: Exclude<CheckedTopics, { type: 'topic' }>,
     from: CheckedPosition,
@@ -334,53 +254,6 @@ export class Readers {
       assertOpen,
       scan: (id) => this.#scans.ofLog(selector, id, needs),
     })
-  }
-
-  async #firstId(state: TopicState, position: CheckedPosition, reverse = false): Promise<bigint> {
-    switch (position.type) {
-      case 'start':
-        return 0n
-      case 'end':
-        return this.#context.lastId() + 1n
-      case 'id':
-        return position.id
-      case 'sequence': {
-        // The id behind the end may go to the first event of an append meanwhile.
-        const back = reverse && position.sequence > state.lastSequence ? 1n : 0n
-        const found = await this.#find(state, position.sequence)
-        // Among damaged events, the id is only a lower bound. This reports the damage.
-        const isStored = back === 0n && position.sequence > state.trimmed.sequence
-        if (reverse && isStored && typeof found === 'bigint') await this.#next(state, found)
-        return idOf(found) - back
-      }
-      case 'cursor': {
-        const record = await this.#context.cursors.read(state.topic, position.consumer)
-        // A forward read gets the events that are not handled yet, a reverse read those that are.
-        return record === undefined ? 0n : record.id + (reverse ? 0n : 1n)
-      }
-    }
-  }
-
-  #find(state: TopicState, sequence: number): Promise<LogEvent | bigint> {
-    checkNoTime(sequence, state)
-    return findSequence(this.#context.store, state, this.#context.intervalNs, sequence)
-  }
-
-  async #next(state: TopicState, id: bigint): Promise<LogEvent | undefined> {
-    if (id > state.lastId) return undefined
-    const scan = new TopicScan(this.#context.store, state, id, { needed: 1 })
-    const [range] = await onceOf(scan)
-    return range?.first(1).events()[0]
-  }
-
-  async #previous(state: TopicState, id: bigint): Promise<LogEvent | undefined> {
-    const scan = new ReverseTopicScan(this.#context.store, state, id, { needed: 1 })
-    const [range] = await onceOf(scan)
-    return range?.last(1).events()[0]
-  }
-
-  async #last(topic: string): Promise<LogEvent | undefined> {
-    return this.#previous(await this.#context.states.load(topic), beyondAllIds)
   }
 }
 

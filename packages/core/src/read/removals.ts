@@ -5,11 +5,11 @@
 import { type CheckedTopics, readsTopic } from '../arguments/position.js'
 import { contentHash } from '../format/content-hash.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
-import { removalSelectorsMax, removalTopicsMax } from '../limits.js'
+import { removalSelectorsMax, removalTopicsMax } from '../tuning.js'
 import type { RemovalFeed } from './reader.js'
 import { ErasedTopics } from '../state/erased-topics.js'
 import type { WrittenOperation } from '../store/database.js'
-import { type Obligation, nameStartOfSpan } from '../store/erasure-records.js'
+import { type PendingErasure, nameStartOfSpan } from '../store/erasure-records.js'
 import { within } from '../store/keyspace.js'
 import { randomLogId } from '../store/meta.js'
 import type { Store } from '../store/store.js'
@@ -72,7 +72,7 @@ export class Removals implements RemovalFeed {
     }
   }
 
-  noteErasure({ spans = [] }: Obligation): void {
+  noteErasure({ spans = [] }: PendingErasure): void {
     for (const span of spans) if (nameStartOfSpan(span) === undefined) this.#note(span.topic, true)
   }
 
@@ -86,7 +86,7 @@ export class Removals implements RemovalFeed {
     const { topics } = this.#store.keyspaces
     for (const { type, encodedKey: key, encodedValue: value } of operations) {
       if (!(key instanceof Uint8Array) || !topics.owns(key)) continue
-      // In the result of several batches, an obligation may have come and gone.
+      // In the result of several batches, a pending erasure may have come and gone.
       const isErasure = type === 'del' || operations[0]!.isResult === true
       if (isErasure || decodeTopicRecord(value as Uint8Array).trimmed.id > 0n)
         this.#note(topics.text(key), isErasure)

@@ -2,7 +2,7 @@
 import type { CheckedTopics } from '../arguments/position.js'
 import type { LabelIndex } from '../labels/label-index.js'
 import { LabelSearch } from '../labels/label-search.js'
-import { scannedEventsMax } from '../limits.js'
+import { scannedEventsMax } from '../tuning.js'
 import type { TopicFilter } from '../state/recent.js'
 import { type TopicState, type TopicStates, isShort } from '../state/topic-state.js'
 import { isDirect } from '../store/event-index.js'

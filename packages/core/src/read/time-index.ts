@@ -1,9 +1,13 @@
 /**
- * The time-based index. For each interval of a topic with events, it has the last event. A binary
+ * The time index. For each interval of a topic with events, it has the last event. A binary
  * search finds the id of an event by its sequence.
  */
 import type { Block } from '../format/block.js'
-import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
+import {
+  type TimeIndexEntry,
+  decodeTimeIndexEntry,
+  intervalStart,
+} from '../format/time-index-entry.js'
 import { type KeyRange, trailingId, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { firstKeptId } from './topic-scan.js'
@@ -113,7 +117,7 @@ async function indexEntries(
   const range = { gte: state.indexKey(from), lt: state.indexKey(to) }
   const bounds: Bound[] = []
   for await (const entry of store.scan(range, { limit: entriesAtATime })) {
-    const { lastId, lastSequence } = readIndexEntry(state.topic, ...entry)
+    const { lastId, lastSequence } = readTimeIndexEntry(state.topic, ...entry)
     bounds.push({ id: lastId, sequence: lastSequence })
   }
   return bounds
@@ -231,16 +235,20 @@ async function firstReadable(
 }
 
 /** Returns the last index entry whose interval starts before `start`. */
-export async function indexEntryBefore(
+export async function timeIndexEntryBefore(
   store: Store,
   state: TopicState,
   start: bigint,
-): Promise<IndexEntry | undefined> {
-  const { gte } = within(state.indexPrefix)
+): Promise<TimeIndexEntry | undefined> {
+  const { gte } = within(state.timeIndexPrefix)
   const found = await store.first({ gte, lt: state.indexKey(start) }, { reverse: true })
-  return found && readIndexEntry(state.topic, ...found)
+  return found && readTimeIndexEntry(state.topic, ...found)
 }
 
-export function readIndexEntry(topic: string, key: Uint8Array, value: Uint8Array): IndexEntry {
-  return reading('index', key, topic, () => decodeIndexEntry(value))
+export function readTimeIndexEntry(
+  topic: string,
+  key: Uint8Array,
+  value: Uint8Array,
+): TimeIndexEntry {
+  return reading('index', key, topic, () => decodeTimeIndexEntry(value))
 }

@@ -1,10 +1,10 @@
-/** Describes topics. A list asks for many neighbours at once, and one scan of the index answers for them. */
+/** Describes topics. A list asks for many neighbours at once, and one scan of the time index answers for them. */
 import type { TopicDescription } from '../api/topic-api.js'
 import { TopicState, type TopicStates } from '../state/topic-state.js'
 import { compareBytes, within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import type { StoreEntry } from '../store/store-scan.js'
-import { readIndexEntry } from './time-index.js'
+import { readTimeIndexEntry } from './time-index.js'
 import { describeTopic, existingTopic, topicRecords } from './topic-catalog.js'
 
 /** Fewer topics are not worth a scan. */
@@ -54,7 +54,7 @@ async function scanStates(
   if (topics.size < topicsMin) return states
   const entries = await lastEntries(store, topics)
   for (const [topic, record] of await topicRecords(store, [...entries.keys()])) {
-    const last = readIndexEntry(topic, ...entries.get(topic)!)
+    const last = readTimeIndexEntry(topic, ...entries.get(topic)!)
     // The topic was trimmed or created again since the scan.
     if (last.lastId < record.createdId || last.lastId <= record.trimmed.id) continue
     states.set(topic, Object.assign(new TopicState(topic, store), last, { record }))

@@ -1,9 +1,9 @@
-/** Writes what follows from the blocks in the order of the log: its commits, and the index of types and tags. */
+/** Writes what follows from the blocks in the order of the log: its commits, and the label index. */
 import { type BlockName, encodeCommit } from '../format/commit-record.js'
 import { distribute, partBitsFor, withoutFrequent } from '../labels/label-parts.js'
 import { encodePart, encodeSection, partKey, sectionKey } from '../labels/label-records.js'
 import { RecentLabels } from '../labels/recent-labels.js'
-import { blocksPerEntryMax, recentLabelBlocksMax, recentLabelsMax } from '../limits.js'
+import { blocksPerEntryMax, recentLabelBlocksMax, recentLabelsMax } from '../tuning.js'
 import type { Rebuild } from './rebuild.js'
 
 /** `logLastId` may be that of an event that is gone. The last commit keeps it from being assigned again. */

@@ -3,7 +3,7 @@ import { GoetheError } from '../errors.js'
 import { featuresOf, formatOf, isKnownFormat } from '../format/features.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import { isSpanEntry } from '../history/span-entries.js'
-import { type IndexMeta, formatOperation, randomLogId } from '../store/meta.js'
+import { type TimeIndexMeta, formatOperation, randomLogId } from '../store/meta.js'
 import { isPackEntry } from '../store/pack-entries.js'
 import { newFormat } from '../store/store-format.js'
 import { isScheduleEntry } from '../store/waiting-entries.js'
@@ -26,7 +26,10 @@ export async function storedFormat(rebuild: Rebuild): Promise<number | undefined
 }
 
 /** Resolves with the time index that the new log needs. */
-export async function writeMeta(rebuild: Rebuild, format: number | undefined): Promise<IndexMeta> {
+export async function writeMeta(
+  rebuild: Rebuild,
+  format: number | undefined,
+): Promise<TimeIndexMeta> {
   const {
     remains,
     target,

@@ -2,14 +2,14 @@
 import type { EventReference } from '../api/cursor-api.js'
 import { Block } from '../format/block.js'
 import { decodeCursorRecord } from '../format/cursor-record.js'
-import { decodeIndexEntry } from '../format/index-entry.js'
+import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { ProducerResults } from '../format/producers.js'
 import type { TopicRecord } from '../format/topic-record.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Rebuild } from './rebuild.js'
 import { type Remnant, decodeRemnant, exists, lastIn } from './remains.js'
 
-/** A deletion removes the record together with the last entry of the index, and an append writes that entry. */
+/** A deletion removes the record together with the last entry of the time index, and an append writes that entry. */
 export async function topicExists(
   { remains, keyspaces }: Rebuild,
   topic: string,
@@ -28,7 +28,7 @@ export async function topicExists(
   return entry?.state !== 'deleted' && (record.isDoubtful || entry === undefined)
 }
 
-/** Yields events that the index, the producers and the cursors name. The id is 0 if they lack it. */
+/** Yields events that the time index, the producers and the cursors name. The id is 0 if they lack it. */
 export async function* namedEvents(
   { remains, keyspaces }: Rebuild,
   topic: string,
@@ -36,7 +36,7 @@ export async function* namedEvents(
 ): AsyncGenerator<EventReference, void, undefined> {
   const { index, producers, cursors } = keyspaces
   for await (const remnant of remains.scan(within(index.topicPrefix(topic)))) {
-    const entry = await decodeRemnant(remnant, decodeIndexEntry)
+    const entry = await decodeRemnant(remnant, decodeTimeIndexEntry)
     if (entry !== undefined) yield { id: entry.lastId, sequence: entry.lastSequence }
   }
   for await (const remnant of remains.scan(within(producers.topicPrefix(topic)))) {
@@ -55,7 +55,7 @@ export async function* namedEvents(
 }
 
 /**
- * Compares the payload bytes of the blocks with what the index and the record have counted. The result is
+ * Compares the payload bytes of the blocks with what the time index and the record have counted. The result is
  * positive if a block has content that was redacted, negative if blocks are missing, and undefined if the
  * count is lost.
  */
@@ -65,7 +65,7 @@ export async function surplusBytes(
   { trimmed, createdId }: TopicRecord,
 ): Promise<number | undefined> {
   const last = await lastIn(remains, within(keyspaces.index.topicPrefix(topic)))
-  const entry = last && (await decodeRemnant(last, decodeIndexEntry))
+  const entry = last && (await decodeRemnant(last, decodeTimeIndexEntry))
   if (entry === undefined) return undefined
   let bytes = trimmed.bytes
   let nextId = entry.lastId + 1n

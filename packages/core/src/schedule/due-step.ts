@@ -18,7 +18,7 @@ import {
   dueConditionsMsMax,
   dueEventsMax,
   dueTermsMax,
-} from '../limits.js'
+} from '../tuning.js'
 import type { TopicStates } from '../state/topic-state.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'

@@ -11,7 +11,7 @@ import {
   dueEventsMax,
   dueTermsMax,
   sortedWaitingMax,
-} from '../limits.js'
+} from '../tuning.js'
 import type { EventLogOptions } from '../options.js'
 import { holdFormat } from '../store/keep-format.js'
 import { bytesOfText } from '../text/utf8.js'

@@ -6,7 +6,8 @@ import type { RunOutcome } from '../api/schedule-api.js'
 import type { Committer } from '../append/committer.js'
 import { elapsedMsOf } from '../clock.js'
 import { type GoetheError, isGoetheError } from '../errors.js'
-import { dueCheckMs, dueRetryMs, queueBytesPerPayload, restoredHoldMs } from '../limits.js'
+import { dueRetryMs, queueBytesPerPayload, restoredPauseMs } from '../limits.js'
+import { dueCheckMs } from '../tuning.js'
 import { Calendar } from './calendar.js'
 import { type DueContext, DueStep } from './due-step.js'
 import type { ScheduleClock } from './schedule-clock.js'
@@ -15,7 +16,7 @@ interface TimerContext extends DueContext {
   committer: Committer
   time: ScheduleClock
   /** True holds all due events. A function tells whether they must wait at present. */
-  hold: boolean | (() => boolean)
+  paused: boolean | (() => boolean)
   isWritable(): boolean
   /** True while the log has no other events than those that an import gave it. */
   isRestored(): boolean
@@ -39,7 +40,7 @@ export class DueTimer {
   #mayBeGone = false
   /** When to start again from the first position, on the monotonic clock. */
   #retryAtMs = Infinity
-  #restored: { atMs: number; heldUntilMs: number } | undefined
+  #restored: { atMs: number; pausedUntilMs: number } | undefined
   #cancel: (() => void) | undefined
   #running: Promise<void> | undefined
 
@@ -50,15 +51,15 @@ export class DueTimer {
 
   /** How long the first waiting event has been due, by the local clock; 0 if the log appends none anyway. */
   get overdueMs(): number {
-    if (this.#context.hold === true) return 0
+    if (this.#context.paused === true) return 0
     return Math.max(0, Number(this.#context.clock.now() / 1_000_000n) - this.#nextMs)
   }
 
   /** Looks for the first waiting event, in the background. Call it when the log opens, and after an import. */
   start(): void {
     const atMs = Number(this.#context.clock.now() / 1_000_000n)
-    const heldUntilMs = this.#elapsedMs() + restoredHoldMs
-    this.#restored = this.#context.isRestored() ? { atMs, heldUntilMs } : undefined
+    const pausedUntilMs = this.#elapsedMs() + restoredPauseMs
+    this.#restored = this.#context.isRestored() ? { atMs, pausedUntilMs } : undefined
     this.#from = ''
     this.#mustLook = true
     this.#wake()
@@ -113,7 +114,7 @@ export class DueTimer {
   }
 
   #wake(): void {
-    if (this.#context.hold === true || this.#running !== undefined) return
+    if (this.#context.paused === true || this.#running !== undefined) return
     this.#cancel?.()
     this.#running = this.#run()
     this.#running.catch((error: unknown) => {
@@ -158,8 +159,8 @@ export class DueTimer {
 
   /** The time up to which events are due; -Infinity while all must wait. */
   #dueUntilMs(): number {
-    const { hold, time } = this.#context
-    const now = typeof hold === 'function' && hold() ? undefined : time.earliest()
+    const { paused, time } = this.#context
+    const now = typeof paused === 'function' && paused() ? undefined : time.earliest()
     return now === undefined || this.#awaitsImport() ? -Infinity : Number(now / 1_000_000n)
   }
 
@@ -167,7 +168,7 @@ export class DueTimer {
   #awaitsImport(): boolean {
     const restored = this.#restored
     if (restored === undefined) return false
-    return this.#nextMs < restored.atMs && this.#elapsedMs() < restored.heldUntilMs
+    return this.#nextMs < restored.atMs && this.#elapsedMs() < restored.pausedUntilMs
   }
 
   async #step(): Promise<void> {

@@ -11,7 +11,8 @@ import {
   encodeWaiting,
   featuresToWait,
 } from '../format/waiting-record.js'
-import { scheduleTimeMsMax, waitingReadsMax } from '../limits.js'
+import { scheduleTimeMsMax } from '../limits.js'
+import { waitingReadsMax } from '../tuning.js'
 import { mapped } from '../mapped.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'

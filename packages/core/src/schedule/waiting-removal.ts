@@ -1,6 +1,6 @@
 /** Removes many waiting events, for a redaction or the deletion of a topic. */
 import type { Committer } from '../append/committer.js'
-import { deletesPerBatch, dueBytesMax } from '../limits.js'
+import { deletesPerBatch, dueBytesMax } from '../tuning.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import { deleteWaiting, nameOfKey, storedPosition, waitingRange } from '../store/waiting-entries.js'
 

@@ -5,7 +5,7 @@
  */
 import type { EventAttributes } from '../api/event-attributes.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
-import { labelAgesMax } from '../limits.js'
+import { labelAgesMax } from '../tuning.js'
 
 interface NotedBlock {
   readonly firstId: bigint

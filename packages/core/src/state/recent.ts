@@ -1,6 +1,6 @@
 import type { Block } from '../format/block.js'
 import { GoetheError } from '../errors.js'
-import { recentCommitsMax } from '../limits.js'
+import { recentCommitsMax } from '../tuning.js'
 
 /** The events of one commit. */
 interface RecentCommit {

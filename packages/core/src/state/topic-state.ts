@@ -1,9 +1,13 @@
 import type { EventReference } from '../api/cursor-api.js'
 import type { Block } from '../format/block.js'
 import { damageError } from '../errors.js'
-import { type IndexEntry, decodeIndexEntry, intervalStart } from '../format/index-entry.js'
+import {
+  type TimeIndexEntry,
+  decodeTimeIndexEntry,
+  intervalStart,
+} from '../format/time-index-entry.js'
 import { appendId, trailingId, within } from '../store/keyspace.js'
-import { shortTopicBytesMax, shortTopicEventsMax, topicStatesMax } from '../limits.js'
+import { shortTopicBytesMax, shortTopicEventsMax, topicStatesMax } from '../tuning.js'
 import { LoadedStates } from './loaded-states.js'
 import { beyondAllIds } from '../arguments/position.js'
 import type { EventSearch, FoundEvents } from '../store/event-index.js'
@@ -25,9 +29,9 @@ export type Landmark = Pick<Block, 'lastId' | 'firstSequence' | 'count'>
 /** The state of a topic that appends and reads need, as of the last commit. */
 export class TopicState {
   readonly topic: string
-  /** The prefix `topic:` in the events sublevel, and in the index. */
+  /** The prefix `topic:` in the events sublevel, and in the time index. */
   readonly eventsPrefix: Uint8Array
-  readonly indexPrefix: Uint8Array
+  readonly timeIndexPrefix: Uint8Array
   /** Undefined while the topic does not exist. */
   record: TopicRecord | undefined
   /** The last event ever appended; 0n and 0 before the first. */
@@ -44,7 +48,7 @@ export class TopicState {
     const name = nameBytes('topic', topic)
     this.topic = topic
     this.eventsPrefix = store.keyspaces.events.topicPrefix(name)
-    this.indexPrefix = store.keyspaces.index.topicPrefix(name)
+    this.timeIndexPrefix = store.keyspaces.index.topicPrefix(name)
   }
 
   get trimmed(): TopicRecord['trimmed'] {
@@ -56,7 +60,7 @@ export class TopicState {
   }
 
   indexKey(start: bigint): Uint8Array {
-    return appendId(this.indexPrefix, start)
+    return appendId(this.timeIndexPrefix, start)
   }
 
   /** Resets the state to that of a topic without events. */
@@ -92,12 +96,12 @@ export class TopicStates extends LoadedStates<TopicState> {
     if (lastId === undefined) return undefined
     const state = new TopicState(topic, store)
     const keys = this.#keysOf(state, lastId)
-    // The index entry must name the last block.
+    // The time index entry must name the last block.
     const values = store.getNow(keys, keys[1])
     return values && takeRecords(state, lastId, values)
   }
 
-  /** The keys of the topic's record, and of the index entry of its last block if it has one. */
+  /** The keys of the topic's record, and of the time index entry of its last block if it has one. */
   #keysOf(state: TopicState, lastId: bigint): Uint8Array[] {
     const record = this.#store.keyspaces.topics.key(state.topic)
     if (lastId === 0n) return [record]
@@ -119,7 +123,7 @@ export class TopicStates extends LoadedStates<TopicState> {
     throw error
   }
 
-  /** Finds the end of a topic without the database's index. */
+  /** Finds the end of a topic without the event index. */
   async #search(state: TopicState): Promise<TopicState> {
     const store = this.#store
     const { topic } = state
@@ -130,22 +134,22 @@ export class TopicStates extends LoadedStates<TopicState> {
       return state
     }
     state.record = reading('topics', recordKey, topic, () => decodeTopicRecord(bytes))
-    // Reads the index first: a commit between the two reads then makes the block newer than the
+    // Reads the time index first: a commit between the two reads then makes the block newer than the
     // index, never older.
-    const lastIndex = await this.#lastIndexEntry(state)
+    const lastIndex = await this.#lastTimeIndexEntry(state)
     const entry =
-      lastIndex && reading('index', lastIndex[0], topic, () => decodeIndexEntry(lastIndex[1]))
+      lastIndex && reading('index', lastIndex[0], topic, () => decodeTimeIndexEntry(lastIndex[1]))
     state.bytes = (entry ?? state.trimmed).bytes
     findEnd(state, entry, await store.first(within(state.eventsPrefix), { reverse: true }))
     return state
   }
 
   /** A read by key costs a fraction of a search, and most topics in use have an event in the last interval. */
-  async #lastIndexEntry(state: TopicState): Promise<StoreEntry | undefined> {
+  async #lastTimeIndexEntry(state: TopicState): Promise<StoreEntry | undefined> {
     const key = state.indexKey(intervalStart(this.#log.lastId(), this.#log.intervalNs))
     const value = await this.#store.get(key)
     if (value !== undefined) return [key, value]
-    return this.#store.first(within(state.indexPrefix), { reverse: true })
+    return this.#store.first(within(state.timeIndexPrefix), { reverse: true })
   }
 }
 
@@ -153,7 +157,7 @@ function lastBlockOf(topic: string): EventSearch {
   return { topic, items: undefined, from: beyondAllIds, reverse: true, limit: 1, withBytes: false }
 }
 
-/** The last id of the block that was found; 0n if there is none, and undefined if the index cannot tell. */
+/** The last id of the block that was found; 0n if there is none, and undefined if the event index cannot tell. */
 function lastBlockIn(found: FoundEvents | undefined): bigint | undefined {
   return found && (found.hits[0]?.id ?? (found.next === undefined ? 0n : undefined))
 }
@@ -166,7 +170,7 @@ function takeRecords(
 ): TopicState | undefined {
   if (lastId === 0n) return recordBytes === undefined ? state : undefined
   const record = recordBytes && decoded(() => decodeTopicRecord(recordBytes))
-  const entry = entryBytes && decoded(() => decodeIndexEntry(entryBytes))
+  const entry = entryBytes && decoded(() => decodeTimeIndexEntry(entryBytes))
   if (record === undefined || record instanceof Error || entry instanceof Error) return undefined
   if (entry?.lastId !== lastId || record.trimmed.id >= lastId) return undefined
   state.record = record
@@ -179,7 +183,7 @@ function takeRecords(
 /** Sets the last event of a topic. */
 function findEnd(
   state: TopicState,
-  entry: IndexEntry | undefined,
+  entry: TimeIndexEntry | undefined,
   lastBlock: StoreEntry | undefined,
 ): void {
   state.lastId = state.trimmed.id
@@ -190,7 +194,7 @@ function findEnd(
   const end = reading('events', key, state.topic, () => {
     const block = blockAt(state.topic, key, value)
     if (!(block instanceof Error)) return block
-    // The index also knows where a damaged block ends.
+    // The time index also knows where a damaged block ends.
     if (entry?.lastId === trailingId(key)) return entry
     throw block
   })
@@ -209,12 +213,12 @@ async function checkUnborn(store: Store, state: TopicState, recordKey: Uint8Arra
 }
 
 /**
- * Compares the last block with the index, which also knows the last event, to notice a missing
+ * Compares the last block with the time index, which also knows the last event, to notice a missing
  * block.
  */
 function checkEnd(
   state: TopicState,
-  entry: IndexEntry,
+  entry: TimeIndexEntry,
   lastBlockKey: Uint8Array | undefined,
 ): void {
   const lastId = lastBlockKey === undefined ? state.lastId : trailingId(lastBlockKey)
@@ -225,7 +229,7 @@ function checkEnd(
   )
 }
 
-/** True if a topic is short enough to be read through the database's index. */
+/** True if a topic is short enough to be read through the event index. */
 export function isShort({ lastSequence, bytes, trimmed }: TopicState): boolean {
   return (
     lastSequence - trimmed.sequence <= shortTopicEventsMax &&

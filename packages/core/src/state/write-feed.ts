@@ -5,7 +5,7 @@
  */
 import { Block } from '../format/block.js'
 import type { WrittenOperation } from '../store/database.js'
-import { decodeIndexEntry } from '../format/index-entry.js'
+import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { trailingId } from '../store/keyspace.js'
 import { BlockMemory } from './block-memory.js'
 import type { ProducerStates } from './producer-states.js'
@@ -19,8 +19,8 @@ import type { Store } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import type { TopicState, TopicStates } from './topic-state.js'
-import { LeaderObligations } from '../legacy/leader-obligations.js'
-import { type Obligation, readObligation } from '../store/erasure-records.js'
+import { LeaderErasures } from '../legacy/leader-erasures.js'
+import { type PendingErasure, readPendingErasure } from '../store/erasure-records.js'
 import type { ErasedTopics } from './erased-topics.js'
 
 interface WriteFeedContext {
@@ -50,12 +50,12 @@ export class WriteFeed {
   trimmedId = 0n
   /** Called with the number of new blocks of a write. */
   onBlocks: (count: number) => void = () => undefined
-  onObligation: (obligation: Obligation) => void = () => undefined
-  readonly #earlierLeader: LeaderObligations
+  onPendingErasure: (erasure: PendingErasure) => void = () => undefined
+  readonly #earlierLeader: LeaderErasures
 
   constructor(context: WriteFeedContext) {
     this.#context = context
-    this.#earlierLeader = new LeaderObligations(context.store)
+    this.#earlierLeader = new LeaderErasures(context.store)
     this.memory = new BlockMemory(context.store.root.writeNow !== undefined)
     context.store.root.on('write', this.#listener)
   }
@@ -152,12 +152,12 @@ export class WriteFeed {
   #meta(key: Uint8Array, value: Uint8Array): void {
     const { store, format, recent, erased } = this.#context
     format.noteWrite(key, value)
-    const obligation = readObligation(store, [key, value])
-    if (obligation === undefined) return
-    this.#earlierLeader.noteObligation()
+    const erasure = readPendingErasure(store, [key, value])
+    if (erasure === undefined) return
+    this.#earlierLeader.notePendingErasure()
     recent.clear()
-    for (const { topic } of obligation.spans ?? []) erased.note(topic)
-    this.onObligation(obligation)
+    for (const { topic } of erasure.spans ?? []) erased.note(topic)
+    this.onPendingErasure(erasure)
   }
 
   #committed(key: Uint8Array): void {
@@ -189,7 +189,7 @@ export class WriteFeed {
   #indexed(key: Uint8Array, bytes: Uint8Array): void {
     const { store, states } = this.#context
     const state = states.peek(store.keyspaces.index.topic(key))
-    if (state !== undefined) state.bytes = Math.max(state.bytes, decodeIndexEntry(bytes).bytes)
+    if (state !== undefined) state.bytes = Math.max(state.bytes, decodeTimeIndexEntry(bytes).bytes)
   }
 
   #topic(topic: string, bytes: Uint8Array | undefined): void {

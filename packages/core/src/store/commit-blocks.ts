@@ -27,7 +27,7 @@ export function blocksOfCommit(
 }
 
 /** The block of a commit that has the event with which a labelled block ended. */
-export function holderOf(id: bigint, blocks: readonly CommitBlock[]): BlockName | undefined {
+export function blockContaining(id: bigint, blocks: readonly CommitBlock[]): BlockName | undefined {
   const around = blocks.filter(
     ({ lastId, merged }) => lastId >= id && (merged?.firstId ?? lastId) <= id,
   )

@@ -1,7 +1,7 @@
 /** What a program that copies the entries of a log at the root of a store must know about them. */
 import { featureFacts, featuresOf } from '../format/features.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
-import { obligationEntry } from './erasure-records.js'
+import { pendingErasureEntry } from './erasure-records.js'
 import { keyspaces } from './keyspace.js'
 import type { StoreEntry } from './store-scan.js'
 
@@ -19,7 +19,7 @@ export function replicatedFormatEntry(value: Uint8Array): Uint8Array {
 }
 
 /** Returns the entry that makes the log erase all old bytes in its files. */
-export function obligationForAll(): StoreEntry {
-  const [key] = obligationEntry({ keyspaces: keyspaces('') }, 0n, [])
+export function pendingErasureOfAll(): StoreEntry {
+  const [key] = pendingErasureEntry({ keyspaces: keyspaces('') }, 0n, [])
   return [key, new Uint8Array(0)]
 }

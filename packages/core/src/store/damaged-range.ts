@@ -6,7 +6,7 @@ import { type DamagedRange, type GoetheError, damageError } from '../errors.js'
 import type { Block } from '../format/block.js'
 import { distancesOf } from '../format/merged-ids.js'
 import type { BlockName } from '../format/commit-record.js'
-import { decodeIndexEntry } from '../format/index-entry.js'
+import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
 import { blocksOfCommit, commitStart } from './commit-blocks.js'
 import type { DatabaseSnapshot } from './database.js'
@@ -108,7 +108,7 @@ async function lastSequenceOf(
   const range = within(store.keyspaces.index.topicPrefix(topic))
   const last = await store.first(range, { reverse: true, snapshot })
   if (last === undefined) throw lacking(topic, 'its index')
-  return reading('index', last[0], topic, () => decodeIndexEntry(last[1])).lastSequence
+  return reading('index', last[0], topic, () => decodeTimeIndexEntry(last[1])).lastSequence
 }
 
 function lacking(topic: string, part: string): GoetheError {

@@ -4,7 +4,8 @@
  */
 import { isOwnTopic } from '../format/own-records.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
-import { deletionNoteMs, expiredNotesPerDeletion } from '../limits.js'
+import { deletionNoteMs } from '../limits.js'
+import { expiredNotesPerDeletion } from '../tuning.js'
 import { bytesOfText } from '../text/utf8.js'
 import { type KeyRange, compareBytes, within } from './keyspace.js'
 import type { Store, StoreOperation } from './store.js'

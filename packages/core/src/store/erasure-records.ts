@@ -1,7 +1,7 @@
 /**
  * The entries of the `meta` sublevel that erasure needs:
  *
- *     'erasure:' id, random text      an obligation: old bytes of these events may be in the files
+ *     'erasure:' id, random text      a pending erasure: old bytes of these events may be in the files
  *     'redacted:' topic ':' id        a block that was redacted, for incremental exports
  *     'letters:' topic ':' topic      the second topic has dead letters of the first one
  *     'letters::' topic               the topic has dead letters of a deleted topic
@@ -36,25 +36,25 @@ export function nameStartOfSpan({ topic }: EventSpan): string | undefined {
   return topic.startsWith(':') ? topic.slice(1) : undefined
 }
 
-export interface Obligation {
+export interface PendingErasure {
   readonly key: Uint8Array
-  /** The last id of the log when the obligation was stored. */
+  /** The last id of the log when the pending erasure was stored. */
   readonly atId: bigint
   /** Undefined if the entry is empty or damaged; then it may be about any event. */
   readonly spans: readonly EventSpan[] | undefined
 }
 
-export function obligationsPrefix({ keyspaces }: Pick<Store, 'keyspaces'>): Uint8Array {
+export function pendingErasuresPrefix({ keyspaces }: Pick<Store, 'keyspaces'>): Uint8Array {
   return keyspaces.meta.key('erasure:')
 }
 
-export function obligationEntry(
+export function pendingErasureEntry(
   store: Pick<Store, 'keyspaces'>,
   atId: bigint,
   spans: readonly EventSpan[],
 ): StoreEntry {
   const key = Uint8Array.of(
-    ...appendId(obligationsPrefix(store), atId),
+    ...appendId(pendingErasuresPrefix(store), atId),
     ...bytesOfText(randomLogId()),
   )
   const writer = new RecordWriter()
@@ -63,13 +63,13 @@ export function obligationEntry(
 }
 
 /** Undefined for any other entry. */
-export function readObligation(
+export function readPendingErasure(
   store: Pick<Store, 'keyspaces'>,
   [key, value]: StoreEntry,
-): Obligation | undefined {
+): PendingErasure | undefined {
   // This sees each entry of each waiting event, so it first looks at one letter.
   if (key[store.keyspaces.meta.prefix.length] !== 'e'.charCodeAt(0)) return undefined
-  const prefix = obligationsPrefix(store)
+  const prefix = pendingErasuresPrefix(store)
   if (compareBytes(key.subarray(0, prefix.length), prefix) !== 0) return undefined
   const atId = uint64BigEndian(key, prefix.length)
   // A copy, because the key may be a view of a large write.
@@ -126,22 +126,22 @@ export function lettersPrefix({ keyspaces }: Store, topic: string): Uint8Array {
 }
 
 /** The topics that have had dead letters of one topic, or of any. */
-export async function letterHolders(store: Store, of?: string): Promise<Set<string>> {
+export async function deadLetterTopics(store: Store, of?: string): Promise<Set<string>> {
   const prefix = store.keyspaces.meta.key('letters:')
   const range = within(of === undefined ? prefix : lettersPrefix(store, of))
-  const holders = new Set<string>()
+  const letterTopics = new Set<string>()
   for await (const [key] of store.scan(range, { keysOnly: true })) {
     const names = textOfBytes(key, prefix.length, key.length)
-    holders.add(names.slice(names.indexOf(':') + 1))
+    letterTopics.add(names.slice(names.indexOf(':') + 1))
   }
-  return holders
+  return letterTopics
 }
 
 /** Keeps the holders of a topic's dead letters known, because these outlive the topic and its notes. */
-export async function holderNotes(store: Store, deleted: string): Promise<StoreOperation[]> {
-  return Array.from(await letterHolders(store, deleted), (holder) => ({
+export async function letterTopicNotes(store: Store, deleted: string): Promise<StoreOperation[]> {
+  return Array.from(await deadLetterTopics(store, deleted), (letterTopic) => ({
     type: 'put',
-    key: store.keyspaces.meta.key(`letters::${holder}`),
+    key: store.keyspaces.meta.key(`letters::${letterTopic}`),
     value: new RecordWriter().seal(),
   }))
 }

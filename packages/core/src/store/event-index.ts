@@ -3,8 +3,8 @@
  * leads from a tag to single events. Its answers are checked: if it finds nothing, there is nothing.
  */
 import { type CheckedQuery, type QueryTerms, termsOf } from '../arguments/event-query.js'
-import { conflictPostingsMax } from '../limits.js'
-import { directTermsMax } from '../limits.js'
+import { conflictPostingsMax } from '../tuning.js'
+import { directTermsMax } from '../tuning.js'
 import type { Replica } from './capabilities.js'
 
 export interface IndexedEvents {

@@ -34,7 +34,7 @@ export function isPackKey(key: string): boolean {
 }
 
 /** For a log at the root. */
-export function isObligationKey(key: string): boolean {
+export function isPendingErasureKey(key: string): boolean {
   return key.startsWith('!meta!erasure:')
 }
 

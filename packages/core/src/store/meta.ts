@@ -1,5 +1,5 @@
 /**
- * The log's metadata: its format, its id, its index, its retention time, an import in progress, and how far
+ * The log's metadata: its format, its id, its time index, its retention time, an import in progress, and how far
  * small blocks were merged.
  */
 import { GoetheError, damageError } from '../errors.js'
@@ -15,9 +15,9 @@ import type { DatabaseSnapshot } from './database.js'
 import type { Store, StoreOperation } from './store.js'
 import { reading } from './stored-entry.js'
 
-export interface IndexMeta {
+export interface TimeIndexMeta {
   intervalMs: number
-  /** False while the index is being rebuilt. */
+  /** False while the time index is being rebuilt. */
   complete: boolean
 }
 
@@ -39,7 +39,7 @@ export interface ImportMeta {
 export interface LogMeta {
   format: number
   logId: string
-  index: IndexMeta
+  index: TimeIndexMeta
   import: ImportMeta | undefined
   /** Undefined unless the clock was wrong, or the log did not trust it. */
   time: StoredRetentionTime | undefined
@@ -98,7 +98,7 @@ export function newMetaOperations(store: Store, meta: LogMeta): StoreOperation[]
   return [
     formatOperation(store, meta.format),
     put(store, 'log', new RecordWriter().text(meta.logId)),
-    indexMetaOperation(store, meta.index),
+    timeIndexMetaOperation(store, meta.index),
     lettersNotedOperation(store),
   ]
 }
@@ -117,7 +117,7 @@ export function readFormat(store: Store, value: Uint8Array): number {
   return readMetaEntry(store, 'format', value).number()
 }
 
-export function indexMetaOperation(store: Store, index: IndexMeta): StoreOperation {
+export function timeIndexMetaOperation(store: Store, index: TimeIndexMeta): StoreOperation {
   const writer = new RecordWriter().number(index.intervalMs).number(index.complete ? 1 : 0)
   return put(store, 'index', writer)
 }

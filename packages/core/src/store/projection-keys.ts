@@ -13,7 +13,7 @@ type Keyed = Pick<Store, 'keyspaces'>
 
 const consumerPrefix = '.projection/'
 
-/** In an obligation to erase, this stands for the error messages in earlier reports. */
+/** In a pending erasure, this stands for the error messages in earlier reports. */
 export const reportsSpan: EventSpan = { topic: allTopics, firstId: 0n, lastId: 0n }
 
 /** The key has hashes, because the topics and the name may be longer than the name of a consumer. */

@@ -1,6 +1,6 @@
 /** Tracks events that were removed from the store, by any writer, and still take disk space. */
 import { type KeyRange, type Keyspace, compareBytes } from './keyspace.js'
-import { compactionTopicsMax } from '../limits.js'
+import { compactionTopicsMax } from '../tuning.js'
 import { idBytes } from '../format/record.js'
 
 /** Two keys; the removed entries lie between them. */

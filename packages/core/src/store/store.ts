@@ -17,7 +17,7 @@ import {
 import { ArgumentError, GoetheError } from '../errors.js'
 import { type EventIndex, eventIndexOf } from './event-index.js'
 import { type KeyRange, type Keyspaces, compareBytes, keyspaces } from './keyspace.js'
-import { orderedWritesMax } from '../limits.js'
+import { orderedWritesMax } from '../tuning.js'
 import { describeValue } from '../arguments/names.js'
 import { claim, releaseClaim } from './store-claim.js'
 import { openLocked } from './store-directory.js'
@@ -175,19 +175,19 @@ export class Store {
     options: ScanOptions = {},
   ): Promise<StoreScan> {
     for (;;) {
-      const holder = await this.first({ gte: key, lt: range.lt })
+      const containing = await this.first({ gte: key, lt: range.lt })
       const { gte } = range
-      const scan = this.scan(holder === undefined ? range : { gte, lte: holder[0] }, {
+      const scan = this.scan(containing === undefined ? range : { gte, lte: containing[0] }, {
         ...options,
         reverse: true,
       })
-      if (holder === undefined) return scan
+      if (containing === undefined) return scan
       const first = await scan.peek().catch(async (error: unknown) => {
         // An open scan would hold up every erasure.
         await scan.close()
         throw error
       })
-      if (first !== undefined && compareBytes(first[0], holder[0]) === 0) return scan
+      if (first !== undefined && compareBytes(first[0], containing[0]) === 0) return scan
       // The entry was removed or merged with a later one before the scan began.
       await scan.close()
     }

@@ -1,7 +1,7 @@
 /** Work that runs when it is due, never twice at a time, and again after a failure. */
 import type { Clock } from '../clock.js'
 import { GoetheError, isGoetheError } from '../errors.js'
-import { jobRetryMsMax } from '../limits.js'
+import { jobRetryMsMax } from '../tuning.js'
 
 export interface JobContext {
   clock: Clock

@@ -1,11 +1,11 @@
 /**
- * Rebuilds the time-based index from the blocks, after its interval changed or an earlier rebuild
+ * Rebuilds the time index from the blocks, after its interval changed or an earlier rebuild
  * was interrupted. The meta entry says 'not complete' before the rebuild and 'complete' after it.
  */
-import { indexEntriesOf } from '../format/block-index.js'
-import { encodeIndexEntry } from '../format/index-entry.js'
+import { timeIndexEntriesOf } from '../format/block-intervals.js'
+import { encodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { BatchWriter } from '../store/batch-writer.js'
-import { type IndexMeta, indexMetaOperation } from '../store/meta.js'
+import { type TimeIndexMeta, timeIndexMetaOperation } from '../store/meta.js'
 import type { Store } from '../store/store.js'
 import { decodeTopicRecord } from '../format/topic-record.js'
 import { decodeBlock } from '../read/topic-scan.js'
@@ -14,14 +14,14 @@ import { TopicState } from '../state/topic-state.js'
 
 const operationsPerBatch = 1000
 
-/** Rebuilds the index. Rejects with GOETHE_CORRUPT if a block is damaged, and then changes nothing. */
-export async function reindex(store: Store, index: IndexMeta): Promise<void> {
+/** Rebuilds the time index. Rejects with GOETHE_CORRUPT if a block is damaged, and then changes nothing. */
+export async function reindex(store: Store, index: TimeIndexMeta): Promise<void> {
   const { events } = store.keyspaces
   // A rebuild that cannot end would leave a log that does not open.
   for await (const [key, value] of store.scan(events.range())) {
     decodeBlock(events.topic(key), key, value)
   }
-  await store.write([indexMetaOperation(store, { ...index, complete: false })])
+  await store.write([timeIndexMetaOperation(store, { ...index, complete: false })])
   const batch = new BatchWriter(store, () => undefined, operationsPerBatch)
   const range = store.keyspaces.index.range()
   for await (const [key] of store.scan(range, { keysOnly: true })) {
@@ -37,12 +37,12 @@ export async function reindex(store: Store, index: IndexMeta): Promise<void> {
       bytes = await trimmedBytes(store, topic)
     }
     const block = decodeBlock(topic, key, value)
-    for (const entry of indexEntriesOf(block, intervalNs, bytes)) {
+    for (const entry of timeIndexEntriesOf(block, intervalNs, bytes)) {
       bytes = entry.bytes
-      await batch.put(state.indexKey(entry.start), encodeIndexEntry(entry))
+      await batch.put(state.indexKey(entry.start), encodeTimeIndexEntry(entry))
     }
   }
-  await batch.add([indexMetaOperation(store, { ...index, complete: true })])
+  await batch.add([timeIndexMetaOperation(store, { ...index, complete: true })])
   await batch.flush()
 }
 

@@ -1,6 +1,6 @@
 import type { AppendEntry, IdempotencyOptions } from '@goethe/core'
-import { appendOptionNames, checkAppendAll, plainCopy } from '@goethe/core/contract'
-import { fingerprintOf } from '@goethe/core/internal'
+import { checkAppendAll } from '@goethe/core/contract'
+import { appendOptionNames, plainCopy, fingerprintOf } from '@goethe/core/internal'
 
 /**
  * Returns the options of an append with a key, with the fingerprint of the events as the program gave them. A

@@ -57,12 +57,12 @@ import {
   checkAppendAll,
   checkCursorTopics,
   checkReadTopics,
-  checkRunScheduled,
   checkScheduleChanges,
   checkSelector,
   nameBytes,
   optionsToSchedule,
 } from '@goethe/core/contract'
+import { checkRunScheduled } from '@goethe/core/internal'
 import type { Grant, Identity, Right } from '../identity.js'
 import type {
   BlockReader,

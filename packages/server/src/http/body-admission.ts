@@ -5,7 +5,7 @@
  */
 import { Transform } from 'node:stream'
 import { GoetheError } from '@goethe/core'
-import { busyKeysMax, labelBytesMax } from '@goethe/core/contract'
+import { busyKeysMax, labelBytesMax } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { forbidden, refusalOf } from '../auth/authorized-log.js'
 import { allowsSomewhere } from '../grants.js'
@@ -53,7 +53,7 @@ export function admitBodies(app: FastifyInstance, context: ServerContext): void 
         done(null, payload.pipe(countedBody(request, reply, context)))
         return
       }
-      call.hold(admission.bytes(raw.readableLength, caller))
+      call.releaseAtEnd(admission.bytes(raw.readableLength, caller))
       done()
     } catch (error) {
       done(error as Error)
@@ -69,7 +69,7 @@ function countedBody(
 ): Transform {
   const { admission, clock, config } = context
   const { identity: caller } = call
-  let held = 0
+  let reserved = 0
   let ended = false
   const slow = new SlowInput({
     clock,
@@ -89,8 +89,8 @@ function countedBody(
         return
       }
       try {
-        admission.resize(held, held + chunk.length, caller)
-        held += chunk.length
+        admission.resize(reserved, reserved + chunk.length, caller)
+        reserved += chunk.length
         next(null, chunk)
       } catch (error) {
         next(error as Error)
@@ -101,10 +101,10 @@ function countedBody(
       next()
     },
   })
-  call.hold(() => {
+  call.releaseAtEnd(() => {
     ended = true
     slow.end()
-    admission.resize(held, 0, caller)
+    admission.resize(reserved, 0, caller)
   })
   raw.on('error', (error) => counted.destroy(error))
   // After a refusal nobody reads the body, and an error without a listener would end the process.

@@ -19,15 +19,15 @@ export function spenderOf(
 ): Spend {
   const costMax = costMaxOf(config.limits.messageBytesMax)
   // A compressed body counts twice: as it has arrived, and unpacked.
-  const heldMax = admission.roomBeside(2 * body.length)
+  const reservedMax = admission.roomBeside(2 * body.length)
   let spent = 0
-  let held = 0
+  let reserved = 0
   return (cost) => {
     spent += cost
     if (spent > costMax) throw tooManyItems(costMax)
-    const more = Math.min(spent, heldMax) - held
+    const more = Math.min(spent, reservedMax) - reserved
     if (more < stepBytes) return
-    call.hold(admission.bytes(more, call.identity))
-    held += more
+    call.releaseAtEnd(admission.bytes(more, call.identity))
+    reserved += more
   }
 }

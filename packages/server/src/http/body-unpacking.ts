@@ -44,7 +44,7 @@ export function unpackBodies(app: FastifyInstance, { admission }: ServerContext)
         }
       },
     })
-    request.call.hold(() => {
+    request.call.releaseAtEnd(() => {
       body.destroy()
       admission.resize(heldBytes, 0, caller)
     })

@@ -23,12 +23,12 @@ export function endOf(request: FastifyRequest, context: ServerContext): AbortSig
         ending.abort(error)
       },
     })
-    call.hold(leaveCalls)
+    call.releaseAtEnd(leaveCalls)
   }
   if (call.gone.aborted || stopping.aborted) end()
   call.gone.addEventListener('abort', end, { once: true })
   stopping.addEventListener('abort', end, { once: true })
-  call.hold(() => {
+  call.releaseAtEnd(() => {
     stopping.removeEventListener('abort', end)
   })
   return ending.signal

@@ -19,7 +19,7 @@ export interface Call {
   /** The log, restricted to the caller's rights. Undefined on routes without authentication. */
   log: ServedLog | undefined
   /** Calls the function at the release, or at once if that has been. */
-  hold(release: Release): void
+  releaseAtEnd(release: Release): void
   /** Gives back what the request holds. Follows at its end, if nothing has called it before. */
   release(): void
   /** Gives back what the request holds now. It can hold more afterwards. */
@@ -66,7 +66,7 @@ export function trackCalls(app: FastifyInstance, context: ServerContext): void {
       code: 'OK',
       identity: undefined,
       log: undefined,
-      hold: (one) => {
+      releaseAtEnd: (one) => {
         if (released) one()
         else releases.push(one)
       },

@@ -186,8 +186,8 @@ async function read(
   if (call.gone.aborted) throw abortedError(call.gone)
   becomeStream(request, context)
   if (options.follow === true) {
-    call.hold(context.admission.tail(topics))
-    call.hold(context.metrics.tail('http'))
+    call.releaseAtEnd(context.admission.tail(topics))
+    call.releaseAtEnd(context.metrics.tail('http'))
   }
   const feed = eventFeed(reader.batches(), {
     format,

@@ -24,7 +24,7 @@ import type {
   ReadTopics,
   ReplayResult,
 } from '@goethe/core'
-import type { Attendance } from '@goethe/core/contract'
+import type { Attendance } from '@goethe/core/internal'
 
 /**
  * The log as the services use it: the API, and methods that only an embedded log has. The

@@ -12,7 +12,7 @@ import { isAddingSegments } from './add-segments.js'
 import { BusyLoop } from '../system/busy-loop.js'
 import { compress, uncompress } from '../format/compression.js'
 import { type FileProblem, damageError, damagedTableError } from '../damage.js'
-import { Hold } from './hold.js'
+import { UploadPosition } from './upload-position.js'
 import { LevelView } from '../leveldb/level-view.js'
 import { journalPrefix as usualJournalPrefix } from '../write/journal-entries.js'
 import type { Later } from '../system/later.js'
@@ -143,11 +143,16 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   /** @internal Returns the means to copy the writes of the open database to another place. */
-  hold(): Hold {
-    return new Hold(this.#opened(), this.#settings.writtenOnce)
+  uploadPosition(): UploadPosition {
+    return new UploadPosition(this.#opened(), this.#settings.writtenOnce)
   }
 
-  /** @internal Hands all further batches to a function, which stores them through the hold or rejects. */
+  /** @deprecated Use `uploadPosition`. */
+  hold(): UploadPosition {
+    return this.uploadPosition()
+  }
+
+  /** @internal Hands all further batches to a function, which stores them through the upload position or rejects. */
   divert(write: (operations: readonly WriteOperation[]) => Promise<void>): void {
     this.#divert = write
   }
@@ -170,13 +175,13 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
 
   /** True while a directory that has a bucket is open without it. */
   get isOffline(): boolean {
-    return !this.#settings.ownsHold && this.#parts?.held.next !== undefined
+    return !this.#settings.ownsHold && this.#parts?.backlog.next !== undefined
   }
 
   /** Defined if the directory has a bucket. Deletes keys so that the bucket does not get that write. */
   get removeLocally(): ((keys: readonly Bytes[]) => Promise<void>) | undefined {
-    if (this.#parts?.held.next === undefined) return undefined
-    return (keys) => this.hold().write(keys.map((key) => ({ type: 'del', key })))
+    if (this.#parts?.backlog.next === undefined) return undefined
+    return (keys) => this.uploadPosition().write(keys.map((key) => ({ type: 'del', key })))
   }
 
   async _open(flags: OpenFlags): Promise<void> {
@@ -191,7 +196,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       this.#checkPath?.()
       const { writer } = (this.#parts = await openStore(directory, this.#settings, flags))
       directory.watch((error) => void writer.distrust(error))
-      if (this.isOffline) this.#keepHold(this.#opened().held)
+      if (this.isOffline) this.#keepUploadPosition(this.#opened().backlog)
     } catch (error) {
       directory?.close()
       directory?.explain(error)
@@ -201,9 +206,9 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     }
   }
 
-  #keepHold(held: OpenStore['held']): void {
-    held.catchUp = () => this.hold().skipCopies().catch(nothing)
-    this.once('write', () => (held.isWritten = true))
+  #keepUploadPosition(backlog: OpenStore['backlog']): void {
+    backlog.catchUp = () => this.uploadPosition().skipCopies().catch(nothing)
+    this.once('write', () => (backlog.isWritten = true))
   }
 
   async _close(): Promise<void> {
@@ -218,7 +223,7 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
       try {
         await closeFiles(parts)
       } finally {
-        // A hold may still be writing the state, through the descriptor of the directory.
+        // An upload position may still be writing the state, through the descriptor of the directory.
         await parts.upkeep.checkpoints.settled()
         parts.directory.close()
         this.#unlock()

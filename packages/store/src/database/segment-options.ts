@@ -26,7 +26,7 @@ export interface SegmentLevelOptions {
   eventsPrefix?: string | undefined
   /** True if the caller has locked the directory, so that the database need not. */
   isLocked?: boolean | undefined
-  /** True if the caller copies the store to a bucket, and so moves its hold. Only `@goethe/bucket` sets this. */
+  /** True if the caller copies the store to a bucket, and so moves its upload position. Only `@goethe/bucket` sets this. */
   ownsHold?: boolean | undefined
   /**
    * Throws if the path no longer leads to the directory for which the caller has chosen this database. An opening

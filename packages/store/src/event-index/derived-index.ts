@@ -11,7 +11,7 @@ import { LabelHashes } from './label-hashes.js'
 import { type PostingSource, field, idAt } from '../format/posting.js'
 import { RecentPostings } from './recent-postings.js'
 import { RunFiles, type RunFolder } from './run-files.js'
-import type { IndexState } from '../format/run-format.js'
+import type { EventIndexState } from '../format/run-format.js'
 import { mergeRuns, neededRemovals } from './run-merges.js'
 import type { Run } from './run.js'
 
@@ -30,7 +30,7 @@ export interface DerivedIndexOptions {
 const recentPostingsMax = 2 ** 17
 
 /** Beyond 200 MiB of postings since a checkpoint, or so many checkpoints that could write no run, the index gives up. */
-const heldPostingsMax = 2 ** 22
+const bufferedPostingsMax = 2 ** 22
 const frozenMax = 16
 
 export class DerivedIndex {
@@ -86,7 +86,7 @@ export class DerivedIndex {
   }
 
   /** For the state with a checkpoint at this group. Undefined if the runs lack earlier writes. */
-  stateAt(group: number): IndexState | undefined {
+  stateAt(group: number): EventIndexState | undefined {
     const isEarlier = (part: RecentPostings): boolean =>
       part.size > 0 && (this.#ends.get(part)?.group ?? Infinity) <= group
     if (this.#recent.some(isEarlier)) return undefined
@@ -96,7 +96,7 @@ export class DerivedIndex {
   }
 
   /** Opens the runs of a state with a checkpoint at this group. Without them, the index has yet to be built. */
-  async open(state: IndexState | undefined, group: number): Promise<void> {
+  async open(state: EventIndexState | undefined, group: number): Promise<void> {
     if (state?.group !== group || state.prefix !== this.#options.prefix) return
     const runs: Run[] = []
     try {
@@ -128,7 +128,7 @@ export class DerivedIndex {
     const name = this.#blocks.nameOf(key, this.prefix.length)
     if (idAt(name, field.blockId) <= this.#lastId) recent.remove(name)
     if (value !== undefined) this.#derive(name, value, place)
-    if (recent.size > heldPostingsMax) this.discard()
+    if (recent.size > bufferedPostingsMax) this.discard()
     else if (this.isFull && !wasFull) this.#options.onFull()
   }
 

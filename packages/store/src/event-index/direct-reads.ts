@@ -14,7 +14,7 @@ import { excerptedBlockBytesMax } from './block-postings.js'
 import type { DerivedIndex } from './derived-index.js'
 import { type Page, type PlacedHit, PostingSearch } from './posting-search.js'
 import { type Fetches, wholeBlock } from '../format/posting.js'
-import { IndexDamage } from '../format/run-format.js'
+import { EventIndexDamage } from '../format/run-format.js'
 
 interface DirectReadsParts {
   readonly events: DerivedIndex
@@ -79,7 +79,7 @@ export class DirectReads implements EventIndex {
       try {
         pages.set(missing.name, await missing.read())
       } catch (error) {
-        const isDamage = error instanceof IndexDamage || hasCode(error, 'EIO')
+        const isDamage = error instanceof EventIndexDamage || hasCode(error, 'EIO')
         if (isDamage && generation === events.generation) events.discard()
         if (sources === events.sources) return undefined
       }
@@ -102,7 +102,7 @@ export class DirectReads implements EventIndex {
     try {
       page = postings.run()
     } catch (error) {
-      if (!(error instanceof IndexDamage)) throw error
+      if (!(error instanceof EventIndexDamage)) throw error
       events.discard()
       return undefined
     }

@@ -56,7 +56,7 @@ export class PostingSearch implements Fetches {
     this.#topicCheck = hashes.topic(1, name, 0, end)
   }
 
-  /** Returns undefined if a damaged block may match. The result is void if `missing` is set. Throws IndexDamage. */
+  /** Returns undefined if a damaged block may match. The result is void if `missing` is set. Throws EventIndexDamage. */
   run(): Page | undefined {
     const { items } = this.#search
     if (items === undefined)

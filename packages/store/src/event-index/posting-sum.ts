@@ -28,7 +28,7 @@ export class PostingSum {
   }
 }
 
-/** Sums the postings that a search would find at the moment of the call. The runs must stay open. Rejects with IndexDamage. */
+/** Sums the postings that a search would find at the moment of the call. The runs must stay open. Rejects with EventIndexDamage. */
 export async function sumOf(
   sources: readonly PostingSource[],
   signal: AbortSignal,

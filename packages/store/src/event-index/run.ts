@@ -15,7 +15,7 @@ import {
   unknownTags,
 } from '../format/posting.js'
 import {
-  IndexDamage,
+  EventIndexDamage,
   type RunFacts,
   bytesOfWords,
   checksumWord,
@@ -64,14 +64,14 @@ export class Run implements PostingSource {
     this.hasUnknownTags = this.#fences[field.label] === unknownTags
   }
 
-  /** Rejects with IndexDamage, and with the errors of the file system. */
+  /** Rejects with EventIndexDamage, and with the errors of the file system. */
   static async open(path: string, facts: RunFacts, pace: Pace): Promise<Run> {
     const file = await openFile(path, 'r')
     try {
       const pages = pagesOf(facts)
       const words = footerField.fences + pages * fenceWords + facts.removals * removalWords
       const footer = await readWords(file, pages * pageBytes, words)
-      if (footerChecksum(footer) !== facts.checksum) throw new IndexDamage()
+      if (footerChecksum(footer) !== facts.checksum) throw new EventIndexDamage()
       return new Run(file, facts, footer, pace)
     } catch (error) {
       await closeFile(file)
@@ -95,7 +95,7 @@ export class Run implements PostingSource {
     return compareRemovals(removals, found * removalWords, words, at) === 0
   }
 
-  /** Throws IndexDamage. */
+  /** Throws EventIndexDamage. */
   visit(from: Uint32Array, reverse: boolean, fetches: Fetches, visit: Visit): void {
     if (reverse) this.#visitBack(from, fetches, visit)
     else this.#visitOn(from, fetches, visit)
@@ -106,7 +106,7 @@ export class Run implements PostingSource {
     return Math.min(this.facts.postings - page * pagePostings, pagePostings) * postingWords
   }
 
-  /** Reads pages in the thread pool. Rejects with IndexDamage, and with the errors of the file system. */
+  /** Reads pages in the thread pool. Rejects with EventIndexDamage, and with the errors of the file system. */
   async readPages(first: number, count: number): Promise<Uint32Array> {
     if (this.#closed !== undefined) throw new Error('The run is closed')
     const reading = readWords(this.#file, first * pageBytes, count * pageWords)
@@ -115,7 +115,7 @@ export class Run implements PostingSource {
     for (let page = 0, at = 0; page < count; page++, at += pageWords) {
       const postings = bytesOfWords(words.subarray(at, at + checksumWord))
       if (pageChecksum(postings, this.#salt, first + page) !== words[at + checksumWord])
-        throw new IndexDamage()
+        throw new EventIndexDamage()
     }
     return words
   }
@@ -175,7 +175,7 @@ export class Run implements PostingSource {
       return undefined
     }
     if (pageChecksum(this.#pagePostings, this.#salt, page) !== this.#page[checksumWord])
-      throw new IndexDamage()
+      throw new EventIndexDamage()
     this.#pageNumber = page
     return this.#page
   }
@@ -191,6 +191,6 @@ function pagesOf({ postings }: RunFacts): number {
 
 async function readWords(file: number, offset: number, count: number): Promise<Uint32Array> {
   const bytes = await readBytes(file, offset, 4 * count)
-  if (bytes.length < 4 * count) throw new IndexDamage()
+  if (bytes.length < 4 * count) throw new EventIndexDamage()
   return new Uint32Array(bytes.buffer, bytes.byteOffset, count)
 }

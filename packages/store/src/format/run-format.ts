@@ -28,17 +28,17 @@ export interface RunFacts {
 }
 
 /** What the state of the store has. It counts only if `group` is that of the checkpoint, which earlier versions move. */
-export interface IndexState {
+export interface EventIndexState {
   readonly group: number
   readonly prefix: string
   /** The oldest first. */
   readonly runs: readonly RunFacts[]
-  /** While the index is being built: the last key that it has, in hexadecimal. */
+  /** While the event index is being built: the last key that it has, in hexadecimal. */
   readonly builtTo?: string | undefined
 }
 
-/** Means that the index must be built again. */
-export class IndexDamage extends Error {}
+/** Means that the event index must be built again. */
+export class EventIndexDamage extends Error {}
 
 export function runName(number: number): string {
   return `${String(number).padStart(10, '0')}.index`

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { GoetheError } from '@goethe/core'
 import { damageError } from '../damage.js'
-import type { IndexState } from './run-format.js'
+import type { EventIndexState } from './run-format.js'
 import {
   closeFile,
   openFile,
@@ -44,8 +44,8 @@ export interface Turn {
   readonly end?: Position
 }
 
-/** See `hold.ts`. */
-export interface HoldState {
+/** See `upload-position.ts`. */
+export interface UploadState {
   /** The groups behind this place stay as they were written. */
   readonly position: Position
   /** When the position was stored, in UNIX milliseconds. */
@@ -57,7 +57,7 @@ export interface HoldState {
   /** True while the bucket may have a write that the store lacks. A write without the bucket would contradict it. */
   readonly mayLag?: true | undefined
   readonly turns: readonly Turn[]
-  /** What the owner of the hold remembers, as JSON. */
+  /** What the owner of the upload position remembers, as JSON. */
   readonly note: unknown
 }
 
@@ -82,14 +82,15 @@ export interface StoreState {
   readonly mustCount?: true | undefined
   /** True if a table was damaged, so that the next opening checks all of them first. */
   readonly mustCheck?: true | undefined
-  readonly hold?: HoldState | undefined
-  readonly events?: IndexState | undefined
+  /** The upload position. Its name is part of the stored format. */
+  readonly hold?: UploadState | undefined
+  readonly events?: EventIndexState | undefined
   readonly segments: readonly SegmentFacts[]
 }
 
 export const stateName = 'state'
-/** Earlier versions know only the first format. They would erase and free what a hold keeps. */
-const formats = { plain: 1, held: 2 }
+/** Earlier versions know only the first format. They would erase and free what an upload position keeps. */
+const formats = { plain: 1, withBucket: 2 }
 
 /** Undefined if an earlier version has made the checkpoint: it keeps an old proof as it is. */
 export function provenLog({ proof, flushed }: StoreState): number | undefined {
@@ -106,7 +107,7 @@ export async function readState(directory: string): Promise<StoreState | undefin
     throw damageError(`${path} is damaged: its checksum does not match`)
   }
   const found = JSON.parse(json) as Omit<StoreState, 'mark'> & { format: number; mark: string }
-  if (found.format !== formats.plain && found.format !== formats.held) {
+  if (found.format !== formats.plain && found.format !== formats.withBucket) {
     throw new GoetheError(
       'GOETHE_FORMAT',
       `${path} has format ${found.format}, but this version of Goethe reads formats 1 and 2`,
@@ -118,7 +119,7 @@ export async function readState(directory: string): Promise<StoreState | undefin
 
 /** Resolves when the new content is durable. */
 export async function writeState(directory: string, state: StoreState): Promise<void> {
-  const format = state.hold === undefined ? formats.plain : formats.held
+  const format = state.hold === undefined ? formats.plain : formats.withBucket
   const content = { format, ...state, mark: Buffer.from(state.mark).toString('hex') }
   const path = join(directory, stateName)
   const fresh = `${path}.new`

@@ -5,7 +5,7 @@ import { ClassicLevel } from 'classic-level'
 import { damageError } from '../damage.js'
 import { DerivedIndex } from '../event-index/derived-index.js'
 import { DirectReads } from '../event-index/direct-reads.js'
-import { HeldGroups } from '../segments/held-groups.js'
+import { UploadBacklog } from '../segments/upload-backlog.js'
 import { LevelView, views } from '../leveldb/level-view.js'
 import type { Level } from '../write/level-writer.js'
 import { JournalEntries } from '../write/journal-entries.js'
@@ -42,7 +42,7 @@ export interface StoreSettings extends Pick<
   readonly eventsPrefix: string
   readonly reserveBytes: number
   readonly checkedTableBytes: number
-  /** True if the caller takes care of the hold. */
+  /** True if the caller takes care of the upload position. */
   readonly ownsHold: boolean
   onDamage(error: GoetheError): void
 }
@@ -97,8 +97,8 @@ export async function openStore(
     prefix: eventsPrefix,
     mark: state.mark,
     folder: segments,
-    onFull: () => upkeep.noteIndexFull(),
-    onChange: () => upkeep.noteIndexChange(),
+    onFull: () => upkeep.noteEventIndexFull(),
+    onChange: () => upkeep.noteEventIndexChange(),
   })
   const tables = new OpenTables(level)
   const guard = new ReadGuard({
@@ -123,7 +123,7 @@ export async function openStore(
     segments,
     pointers,
     journal,
-    held: new HeldGroups(state.hold, end, ownsHold),
+    backlog: new UploadBacklog(state.hold, end, ownsHold),
     watermark: new Watermark(directory, reached),
     spares: new SpareDescriptors(),
     ...settings,

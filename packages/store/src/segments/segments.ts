@@ -151,7 +151,7 @@ export class Segments {
   }
 
   /** Runs a walk over a segment in its turn, and keeps its file meanwhile. Undefined if the file is gone. */
-  holding<Result>(segment: Segment, work: () => Promise<Result>): Promise<Result | undefined> {
+  walkInTurn<Result>(segment: Segment, work: () => Promise<Result>): Promise<Result | undefined> {
     return segment.walks.run(async () =>
       this.find(segment.number) === segment ? work() : undefined,
     )
@@ -262,7 +262,7 @@ export class Segments {
     this.#deletions++
     this.readers.afterAll(async () => {
       await Promise.allSettled(
-        detached.map((segment) => this.holding(segment, () => this.#delete(segment))),
+        detached.map((segment) => this.walkInTurn(segment, () => this.#delete(segment))),
       )
       this.#deletions--
     })

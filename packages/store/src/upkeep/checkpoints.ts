@@ -87,12 +87,12 @@ export class Checkpoints {
   }
 
   async #write(changes: Partial<StoreState>): Promise<void> {
-    const { segments, held, events } = this.#parts
-    const state = { ...this.#state, ...changes, hold: held.next, erasing: segments.erasing }
+    const { segments, backlog, events } = this.#parts
+    const state = { ...this.#state, ...changes, hold: backlog.next, erasing: segments.erasing }
     state.segments = state.segments.filter(({ number }) => segments.has(number))
     state.events = events.stateAt(state.flushed.group)
     await writeState(segments.address(), state)
     this.#state = state
-    held.noteStored(state.hold)
+    backlog.noteStored(state.hold)
   }
 }

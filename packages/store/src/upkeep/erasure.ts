@@ -25,7 +25,7 @@ export async function erase(
   parts: StoreParts,
   { checkpoints, signal, before = Infinity, release, reclaim }: ErasureOptions,
 ): Promise<number | undefined> {
-  const { level, segments, writer, held } = parts
+  const { level, segments, writer, backlog } = parts
   const readersLeft = segments.readers.left()
   const { due, ...moment } = await writer.afterWrites(() => ({
     snapshot: level.snapshot(),
@@ -39,9 +39,14 @@ export async function erase(
   try {
     const last = due.reduce((most, { segment }) => Math.max(most, segment.number), 0)
     if (last === segments.current?.number) await writer.rotate()
-    if (held.firstSegment <= last) await held.catchUp()
+    if (backlog.firstSegment <= last) await backlog.catchUp()
     // Nobody copies the groups now. The bucket gets a checkpoint instead.
-    if (held.firstSegment <= last && !held.isOwned && release !== undefined && held.lapse())
+    if (
+      backlog.firstSegment <= last &&
+      !backlog.isOwned &&
+      release !== undefined &&
+      backlog.lapse()
+    )
       await checkpoints.store()
     if (last > 0 && (await writer.firstNeeded()) <= last) await release?.()
     await readersLeft
@@ -52,7 +57,7 @@ export async function erase(
     }
     for (const { segment, changes } of due.filter((one) => one.segment.number < needed)) {
       signal.throwIfAborted()
-      const isErased = await segments.holding(segment, () =>
+      const isErased = await segments.walkInTurn(segment, () =>
         eraseNoted(parts, checkpoints, segment, moment),
       )
       if (isErased === false) return last + 1

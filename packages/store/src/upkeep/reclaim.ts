@@ -5,7 +5,7 @@
  * freeing space needs little of it.
  */
 import { freeBytesIn } from '../system/files.js'
-import { copyMark } from '../segments/held-groups.js'
+import { copyMark } from '../segments/upload-backlog.js'
 import { type PlacedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
 import type { Segment } from '../segments/segment.js'
 import type { StoreParts } from '../store-parts.js'
@@ -46,7 +46,7 @@ export class Reclaim {
 
   /** Frees some segments. Resolves with 'later' if copies must wait for room, or for readers that keep freed files. */
   async step(occasion: Occasion): Promise<'more' | 'done' | 'later'> {
-    const { segments, writer, held, segmentBytes, reserveBytes } = this.#parts
+    const { segments, writer, backlog, segmentBytes, reserveBytes } = this.#parts
     const forget = (): Promise<void> => this.#checkpoints.store()
     if (segments.hasLeftovers) await segments.remove([], forget)
     const freeBytes = await freeBytesIn(segments.directory)
@@ -55,9 +55,9 @@ export class Reclaim {
       freeBytes < Math.max(roomSegmentsMin * segmentBytes, reservesMin * reserveBytes)
     const isFull = freeBytes < Math.max(2 * segmentBytes, reservesMin * reserveBytes)
     const isDue = (): boolean =>
-      held.isOverdue(segments.current?.number ?? 0, isFull || occasion === 'short')
-    if (isDue() && !held.isOwned) await held.catchUp()
-    if (isDue() && held.lapse()) await forget()
+      backlog.isOverdue(segments.current?.number ?? 0, isFull || occasion === 'short')
+    if (isDue() && !backlog.isOwned) await backlog.catchUp()
+    if (isDue() && backlog.lapse()) await forget()
     if (isShort && this.#isWasteful(segments.current)) await writer.rotate()
     else if (occasion === 'quiet' && (await this.#isWorthEnding())) await writer.rotate()
     const chosen = this.#choose(await writer.firstNeeded(), isShort ? 'short' : occasion)
@@ -72,7 +72,7 @@ export class Reclaim {
         break
       }
       copied += segment.live
-      if (await segments.holding(segment, () => this.#evacuate(segment))) emptied.push(segment)
+      if (await segments.walkInTurn(segment, () => this.#evacuate(segment))) emptied.push(segment)
       else this.#kept.set(segment, segment.live)
     }
     await this.#checkpoints.make()
@@ -141,7 +141,7 @@ export class Reclaim {
 
   /** Writes those of the values again that are still in use. Resolves with false if one is damaged. */
   async #move(candidates: readonly PlacedValue[]): Promise<boolean> {
-    const { values, writer, splitKeys, held } = this.#parts
+    const { values, writer, splitKeys, backlog } = this.#parts
     const isMoved = await writer.exclusively(async () => {
       const used = await usedAmong(this.#parts, candidates)
       if (await splitKeys.arePending()) return undefined
@@ -151,7 +151,7 @@ export class Reclaim {
           ? []
           : ({ type: 'put', key, value, checksum, replaces: true } as const)
       })
-      if (puts.length > 0) await writer.writeExclusive(held.next ? [copyMark, ...puts] : puts)
+      if (puts.length > 0) await writer.writeExclusive(backlog.next ? [copyMark, ...puts] : puts)
       return puts.length === used.length
     })
     return isMoved ?? splitKeys.mend().then(() => this.#move(candidates))

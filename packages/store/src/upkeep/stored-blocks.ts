@@ -4,7 +4,7 @@ import { successor } from '../keys.js'
 import type { Place } from '../format/pointer.js'
 import type { StoreParts } from '../store-parts.js'
 
-/** During a build of the index, appends wait for a step. */
+/** During a build of the event index, appends wait for a step. */
 const stepBlocksMax = 500
 const stepBytesMax = 1024 * 1024
 

@@ -63,7 +63,7 @@ it('the copy for a bucket fails if a table is damaged', async () => {
   await using folder = await tempFolder()
   await using level = new SegmentLevel<Uint8Array, Uint8Array>(folder.path, views)
   await damageTable(level)
-  const snapshot = await level.hold().snapshot()
+  const snapshot = await level.uploadPosition().snapshot()
   const readAll = async () => {
     for await (const _ of snapshot.entries());
   }

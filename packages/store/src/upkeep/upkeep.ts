@@ -8,7 +8,7 @@ import { type StoreState, provenLog } from '../format/store-state.js'
 import { BackgroundJob } from './background-job.js'
 import { Checkpoints } from './checkpoints.js'
 import { type ErasureOptions, erase } from './erasure.js'
-import { IndexUpkeep } from './index-upkeep.js'
+import { EventIndexUpkeep } from './event-index-upkeep.js'
 import { type Occasion, Reclaim } from './reclaim.js'
 import { recount } from './recount.js'
 import { TableChecks } from './table-checks.js'
@@ -38,7 +38,7 @@ export class Upkeep {
   readonly #parts: StoreParts
   readonly #reclaim: Reclaim
   readonly #tables: TableChecks
-  readonly #index: IndexUpkeep
+  readonly #index: EventIndexUpkeep
   readonly #reclaiming = new Serial()
   readonly #closing = new AbortController()
   readonly #jobs: BackgroundJob[] = []
@@ -68,7 +68,7 @@ export class Upkeep {
     this.checkpoints = new Checkpoints(parts, state)
     this.#reclaim = new Reclaim(parts, this.checkpoints)
     this.#tables = new TableChecks(parts, this.checkpoints, this.#closing.signal, onDamage)
-    this.#index = new IndexUpkeep(parts, this.checkpoints, this.#tables, this.#closing.signal)
+    this.#index = new EventIndexUpkeep(parts, this.checkpoints, this.#tables, this.#closing.signal)
   }
 
   /** Continues what the last process has left undone. */
@@ -113,13 +113,13 @@ export class Upkeep {
     if (this.#parts.events.isFull) this.begin()
   }
 
-  /** The replay of an opening can fill the index too. The first write then makes the checkpoint. */
-  noteIndexFull(): void {
+  /** The replay of an opening can fill the event index too. The first write then makes the checkpoint. */
+  noteEventIndexFull(): void {
     if (this.#seenGroup !== undefined) this.begin()
   }
 
-  /** Runs were added or discarded. A process that only reads leaves the index as it is. */
-  noteIndexChange(): void {
+  /** Runs were added or discarded. A process that only reads leaves the event index as it is. */
+  noteEventIndexChange(): void {
     if (this.#seenGroup === undefined) return
     this.#mergeJob.begin()
     // The reason, such as a full disk, may last.

@@ -35,7 +35,7 @@ export async function* verifyFiles(
   await writer.afterWrites(() => undefined)
   let isWhole = true
   for (const segment of segments.all) {
-    const messages = await segments.holding(segment, () => checkSegment(parts, segment))
+    const messages = await segments.walkInTurn(segment, () => checkSegment(parts, segment))
     for (const message of messages ?? []) {
       isWhole = false
       yield { file: segment.path, message, isFatal: false }

@@ -17,7 +17,7 @@ import {
   type WriteOperation,
 } from './batch-groups.js'
 import type { Operation } from '../format/group.js'
-import type { HeldGroups } from '../segments/held-groups.js'
+import type { UploadBacklog } from '../segments/upload-backlog.js'
 import { LevelView, type ViewedLevel } from '../leveldb/level-view.js'
 import { LevelWriter } from './level-writer.js'
 import type { LevelEntry, PendingEntries } from '../leveldb/pending-entries.js'
@@ -39,7 +39,7 @@ type Flushed = Pick<StoreState, 'flushed' | 'segments'>
 export interface WriterOptions extends BatchGroupsOptions, ViewedLevel {
   readonly directory: PinnedDirectory
   readonly segments: Segments
-  readonly held: HeldGroups
+  readonly backlog: UploadBacklog
   readonly watermark: Watermark
   readonly spares: SpareDescriptors
   readonly loop: BusyLoop
@@ -204,12 +204,12 @@ export class Writer {
     this.#noteDurable(group)
   }
 
-  /** Resolves with the first segment that the journal or a hold needs, or else with the current one. */
+  /** Resolves with the first segment that the journal or an upload position needs, or else with the current one. */
   firstNeeded(): Promise<number> {
-    const { pointers, segments, held, journal } = this.#options
+    const { pointers, segments, backlog, journal } = this.#options
     return this.exclusively(async () => {
       const first = await journal.firstSegment(new LevelView(this.#options), pointers)
-      return Math.min(first ?? segments.current?.number ?? 0, held.firstSegment)
+      return Math.min(first ?? segments.current?.number ?? 0, backlog.firstSegment)
     })
   }
 

@@ -188,11 +188,11 @@ export class WebConsumer extends ConsumerShell {
       if (this.#options.signal?.aborted === true) throw abortedError(this.#options.signal)
       if (this.#isClosed) return { done: true, value: undefined }
       if (this.#failure !== undefined) throw this.#failure
-      const heldMs = this.#requests.options.nowMs() - this.#aheadSinceMs
+      const waitedMs = this.#requests.options.nowMs() - this.#aheadSinceMs
       // Others may have these events by now. The last quarter covers the server's wait, in which it may have sent them.
-      if (heldMs > Math.max(this.serverTimeoutMs * 0.75, freshMsMin)) this.#returnAhead()
+      if (waitedMs > Math.max(this.serverTimeoutMs * 0.75, freshMsMin)) this.#returnAhead()
       const delivery = this.#ahead.shift()
-      if (delivery !== undefined) return { done: false, value: this.#begin(delivery, heldMs) }
+      if (delivery !== undefined) return { done: false, value: this.#begin(delivery, waitedMs) }
       // An event that the program has returned comes before new ones.
       await new Promise<void>((resolve, reject) => {
         this.#wake = resolve
@@ -202,12 +202,12 @@ export class WebConsumer extends ConsumerShell {
   }
 
   /** Records that the program gets the delivery now. */
-  #begin(delivery: WebDelivery, heldMs: number): WebDelivery {
+  #begin(delivery: WebDelivery, waitedMs: number): WebDelivery {
     this.#begun.add(delivery)
     this.#lastBegun = delivery.token
     delivery.beginIn(this.#busy)
     // Its timeout runs since the server has sent it.
-    if (heldMs > this.#ackTimeoutMs / 20) delivery.extend()
+    if (waitedMs > this.#ackTimeoutMs / 20) delivery.extend()
     return delivery
   }
 
@@ -356,16 +356,16 @@ export class WebConsumer extends ConsumerShell {
     this.#busy?.stop()
     this.#leaving.abort()
     this.#wake()
-    const held = [...this.#begun].filter(({ isOpen }) => isOpen)
+    const unsettled = [...this.#begun].filter(({ isOpen }) => isOpen)
     const reason = this.#failure instanceof GoetheError ? this.#failure : expiredError()
-    for (const [index, delivery] of held.entries()) {
+    for (const [index, delivery] of unsettled.entries()) {
       delivery.fail(reason)
       if (this.comesAgain(delivery, this.#options)) this.#tell(delivery, 'release')
       else if (index >= tokensMax) this.#tell(delivery, 'extend')
     }
     if (this.#hasAsked) {
       await this.#actions.idle()
-      const begun = held.slice(0, tokensMax).map(({ token }) => token)
+      const begun = unsettled.slice(0, tokensMax).map(({ token }) => token)
       const body = JSON.stringify({ instance: this.#instance, begun })
       const patience = { deadline: this.#requests.options.nowMs() + leaveMs, signal: undefined }
       const query = { received: this.#lastBegun }

@@ -43,7 +43,7 @@ export class Healer {
   }
 
   /** Whether the copy needs the entries that the journal has now. */
-  get holdsEntries(): boolean {
+  get needsEntries(): boolean {
     return this.#state !== 'idle'
   }
 

@@ -15,7 +15,7 @@ import { originsOf } from '../../format/dead-letter-origin.js'
 import { isOwnTopic } from '../../format/own-records.js'
 import { type Redactor, redactedEvent, redactionMark } from '../../format/redaction-mark.js'
 import type { Reader } from '../../read/reader.js'
-import { letterHolders } from '../../store/erasure-records.js'
+import { deadLetterTopics } from '../../store/erasure-records.js'
 import type { TrimContext } from '../trim-context.js'
 import { checkBareLetters } from '../../legacy/bare-letters.js'
 import { earlierLetterNotes } from '../../legacy/earlier-letters.js'
@@ -27,7 +27,7 @@ export interface RedactContext extends TrimContext {
   /** See `ProjectionReports.eraseMessages`. */
   eraseMessages(topics: CheckedSelector): Promise<void>
   /** See `ConsumerGroups.redact`. */
-  redactHeld(redact: Redactor, topics?: readonly string[]): void
+  redactInMemory(redact: Redactor, topics?: readonly string[]): void
 }
 
 /** See `EventLog.redact`. */
@@ -82,7 +82,7 @@ export async function redactLettersOf(
   const mark = redactionMark(dateOf(context.now()), 'The topic of the event was deleted')
   const redact: Redactor = (event) =>
     stemsFrom(event, topic, throughId) ? redactedEvent(event, mark, []) : undefined
-  await redactHeld(context, redact, [topic])
+  await redactInMemory(context, redact, [topic])
   const bare = await checkBareLetters(context, topic)
   if (bare.size > 0) await eraseTrimmedRemains(context, (name) => bare.has(name))
   await context.eraseMessages({ type: 'topic', topic })
@@ -92,16 +92,18 @@ export async function redactLettersOf(
     await eraseTrimmedRemains(context, () => false)
     await context.committer.change(async () => notes)
   }
-  const holders = new Set<string>()
-  const findHolders = async (): Promise<string[]> => {
-    for (const holder of await letterHolders(store, topic)) holders.add(holder)
-    return [...holders]
+  const letterTopics = new Set<string>()
+  const findLetterTopics = async (): Promise<string[]> => {
+    for (const letterTopic of await deadLetterTopics(store, topic)) letterTopics.add(letterTopic)
+    return [...letterTopics]
   }
-  if ((await findHolders()).length === 0) return
+  if ((await findLetterTopics()).length === 0) return
   await redactCopies(context, redact, 0n, async (afterId) =>
-    (await findHolders()).map((holder) => context.read(checkSelector(holder), undefined, afterId)),
+    (await findLetterTopics()).map((letterTopic) =>
+      context.read(checkSelector(letterTopic), undefined, afterId),
+    ),
   )
-  await eraseTrimmedRemains(context, (name) => holders.has(name))
+  await eraseTrimmedRemains(context, (name) => letterTopics.has(name))
 }
 
 /** Whether an event is one of these topics up to an id, or a dead letter of such an event. */
@@ -121,7 +123,7 @@ async function redactCopies(
   afterId: bigint,
   search: (afterId: bigint) => Reader[] | Promise<Reader[]>,
 ): Promise<number> {
-  await redactHeld(context, redact)
+  await redactInMemory(context, redact)
   const lastId = context.lastId()
   let count = 0
   for (const reader of await search(afterId)) count += await redactFound(context, reader, redact)
@@ -129,12 +131,12 @@ async function redactCopies(
 }
 
 /** Also waits for the dead letters that are in the queue, so that a search finds them. */
-async function redactHeld(
+async function redactInMemory(
   context: RedactContext,
   redact: Redactor,
   topics?: readonly string[],
 ): Promise<void> {
-  context.redactHeld(redact, topics)
+  context.redactInMemory(redact, topics)
   await context.committer.change(async () => [])
 }
 

@@ -4,7 +4,7 @@
  */
 import { isGoetheError } from '../../errors.js'
 import { decodeTopicRecord } from '../../format/topic-record.js'
-import { deletesPerBatch } from '../../limits.js'
+import { deletesPerBatch } from '../../tuning.js'
 import { type EventSpan, redactionNote } from '../../store/erasure-records.js'
 import { reading } from '../../store/stored-entry.js'
 import type { TrimContext } from '../trim-context.js'

@@ -6,7 +6,7 @@
 import type { Committer } from '../../append/committer.js'
 import { decodeCommit } from '../../format/commit-record.js'
 import { RecordError } from '../../format/record.js'
-import { leftoversDelayMs, mergedBlocks, mergedBlocksMax, unmergedBlocks } from '../../limits.js'
+import { leftoversDelayMs, mergedBlocks, mergedBlocksMax, unmergedBlocks } from '../../tuning.js'
 import { trailingId } from '../../store/keyspace.js'
 import { mergedThroughOperation } from '../../store/meta.js'
 import type { Store, StoreOperation } from '../../store/store.js'

@@ -5,14 +5,14 @@
  * of the log.
  */
 import type { Committer } from '../../append/committer.js'
+import { queueBytesPerPayload } from '../../limits.js'
 import {
   deletesPerBatch,
-  queueBytesPerPayload,
   recentLabelBlocksMax,
   recentLabelsMax,
   sectionLevelMax,
   sectionsPerLevel,
-} from '../../limits.js'
+} from '../../tuning.js'
 import type { LabelIndex } from '../../labels/label-index.js'
 import {
   type Postings,
@@ -246,7 +246,7 @@ export class LabelMerges {
   }
 }
 
-/** The lowest id by which the index may know a block of a commit. */
+/** The lowest id by which the label index may know a block of a commit. */
 async function firstBlockId(store: Store, [key, value]: StoreEntry): Promise<bigint> {
   const blocks = await blocksOfCommit(store, [key, value])
   const ids = blocks.map(({ lastId, merged }) => merged?.firstId ?? lastId)

@@ -2,7 +2,7 @@
 import { type Block, blockHeaderBytes } from '../../format/block.js'
 import { encodeEvents } from '../../format/block-parts.js'
 import { type BlockName, encodeCommit } from '../../format/commit-record.js'
-import { intervalStart } from '../../format/index-entry.js'
+import { intervalStart } from '../../format/time-index-entry.js'
 import { encodeIds } from '../../format/merged-ids.js'
 import {
   blockBytesMax,
@@ -10,7 +10,7 @@ import {
   mergedBlocksMin,
   mergedBytesMax,
   mergedNamesMax,
-} from '../../limits.js'
+} from '../../tuning.js'
 import { type Keyspaces, appendId } from '../../store/keyspace.js'
 import type { StoreOperation } from '../../store/store.js'
 import { replaceBlock } from '../rewrites.js'

@@ -2,7 +2,7 @@
 import type { Block } from '../../format/block.js'
 import { type BlockName, decodeCommit } from '../../format/commit-record.js'
 import type { IdSpan } from '../../format/pack.js'
-import { blockBytesMax, packedBlockBytes, packedBlocks, packedBlocksMin } from '../../limits.js'
+import { blockBytesMax, packedBlockBytes, packedBlocks, packedBlocksMin } from '../../tuning.js'
 import { trailingId } from '../../store/keyspace.js'
 import type { Store } from '../../store/store.js'
 import { blockAt, decoded } from '../../store/stored-entry.js'

@@ -2,7 +2,7 @@
 import { isGoetheError } from '../../errors.js'
 import type { Block } from '../../format/block.js'
 import type { BlockName } from '../../format/commit-record.js'
-import { mergedBlocksMin, smallBlockBytes } from '../../limits.js'
+import { mergedBlocksMin, smallBlockBytes } from '../../tuning.js'
 import { topicRecords } from '../../read/topic-catalog.js'
 import { decodeBlock } from '../../read/topic-scan.js'
 import { appendId } from '../../store/keyspace.js'

@@ -8,15 +8,16 @@ import type { ErasureOptions } from '../../api/upkeep-api.js'
 import type { Committer } from '../../append/committer.js'
 import { beyondAllIds } from '../../arguments/position.js'
 import { GoetheError, abortedError, isGoetheError } from '../../errors.js'
-import { closingErasureMs, compactionDelayMs, labelBytesMax, nameBytesMax } from '../../limits.js'
+import { closingErasureMs, labelBytesMax, nameBytesMax } from '../../limits.js'
+import { compactionDelayMs } from '../../tuning.js'
 import { closedError } from '../../log-access.js'
 import {
   type EventSpan,
-  type Obligation,
+  type PendingErasure,
   nameStartOfSpan,
-  obligationEntry,
-  obligationsPrefix,
-  readObligation,
+  pendingErasureEntry,
+  pendingErasuresPrefix,
+  readPendingErasure,
 } from '../../store/erasure-records.js'
 import { appendId, hexadecimalKey, within } from '../../store/keyspace.js'
 import type { EmptyRange } from '../../store/removed-events.js'
@@ -55,7 +56,7 @@ export class Erasures {
   readonly #isReplica: boolean
   readonly #job: BackgroundJob
   readonly #pauses: StepPauses
-  readonly #pending = new Map<string, Obligation>()
+  readonly #pending = new Map<string, PendingErasure>()
   readonly #waiters = new Set<Waiter>()
   /** Returns why this log erases nothing, if so. */
   #refusal: (() => GoetheError) | undefined
@@ -88,19 +89,19 @@ export class Erasures {
   async load(): Promise<void> {
     if (this.#compaction === undefined) return
     const { store } = this.#context
-    for await (const entry of store.scan(within(obligationsPrefix(store)))) {
-      this.note(readObligation(store, entry)!)
+    for await (const entry of store.scan(within(pendingErasuresPrefix(store)))) {
+      this.note(readPendingErasure(store, entry)!)
     }
   }
 
   /** Returns the operations that store a pending erasure. Without files it ends at once, and only tells readers. */
   oblige(spans: readonly EventSpan[]): StoreOperation[] {
-    const [key, value] = obligationEntry(this.#context.store, this.#context.lastId(), spans)
+    const [key, value] = pendingErasureEntry(this.#context.store, this.#context.lastId(), spans)
     const put = { type: 'put', key, value } as const
     return this.#compaction === undefined ? [put, { type: 'del', key }] : [put]
   }
 
-  note(erasure: Obligation): void {
+  note(erasure: PendingErasure): void {
     if (this.#compaction === undefined) return
     this.#pending.set(hexadecimalKey(erasure.key), erasure)
     if (this.#refusal === undefined) this.#job.beginIn(compactionDelayMs)
@@ -223,7 +224,7 @@ export class Erasures {
 }
 
 /** The keys of the blocks with these events, and of the blocks of which they were merged. */
-function rangesOf(store: Store, { spans }: Obligation): EmptyRange[] {
+function rangesOf(store: Store, { spans }: PendingErasure): EmptyRange[] {
   const { events } = store.keyspaces
   const { gte, lt } = reportsRange(store)
   const reports = { gte, lte: lt }

@@ -9,13 +9,13 @@ import { BackgroundJob, type JobContext } from '../background-job.js'
 import { type SizedRange, bytesOfAll, jointRanges } from './joint-ranges.js'
 import { leftovers } from './leftovers.js'
 import { StepPauses } from '../step-pauses.js'
+import { closingCompactionMs } from '../../limits.js'
 import {
-  closingCompactionMs,
   compactionBytesMin,
   compactionEntriesMin,
   compactionDelayMs,
   leftoversDelayMs,
-} from '../../limits.js'
+} from '../../tuning.js'
 import type { EmptyRange, RemovedEvents, RemovedRange } from '../../store/removed-events.js'
 import type { Store } from '../../store/store.js'
 import { StoreCompaction } from '../../store/store-compaction.js'

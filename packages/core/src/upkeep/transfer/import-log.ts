@@ -8,7 +8,7 @@ import type { ImportOptions, TransferResult } from '../../api/upkeep-api.js'
 import { checkOptions, checkSignal } from '../../arguments/arguments.js'
 import { Block } from '../../format/block.js'
 import { partsOf } from '../../format/block-parts.js'
-import { indexEntriesOf } from '../../format/block-index.js'
+import { timeIndexEntriesOf } from '../../format/block-intervals.js'
 import { commitKey, encodeCommitLabels } from '../../labels/label-records.js'
 import { encodeCommit } from '../../format/commit-record.js'
 import { ArgumentError, GoetheError, abortedError } from '../../errors.js'
@@ -19,7 +19,7 @@ import { importedDeletions } from './exported-deletions.js'
 import { ImportBatch, type ImportBatchContext } from './import-batch.js'
 import { lackingTopics } from './import-lacks.js'
 import { RecordsImport, type RecordsContext } from './import-records.js'
-import { encodeIndexEntry } from '../../format/index-entry.js'
+import { encodeTimeIndexEntry } from '../../format/time-index-entry.js'
 import { textOfPoint } from '../../arguments/history-point.js'
 import { type ExportHeader, readHeader, readVersion } from '../../format/export-header.js'
 import { type MarkedRange, isRecordMark } from '../../format/marked-ranges.js'
@@ -318,9 +318,9 @@ class Importer {
     // An earlier export of this log may have these events with their content, if it has gone back to a snapshot.
     if (mayHaveRedactions(block))
       batch.add(redactionNote(this.#context.store, this.#import!.header.lastId, block, bytes), 64)
-    for (const entry of indexEntriesOf(block, this.#context.intervalNs, before)) {
+    for (const entry of timeIndexEntriesOf(block, this.#context.intervalNs, before)) {
       const key = state.indexKey(entry.start)
-      batch.add({ type: 'put', key, value: encodeIndexEntry(entry) }, 0)
+      batch.add({ type: 'put', key, value: encodeTimeIndexEntry(entry) }, 0)
       this.#bytes += entry.bytes - (topicBytes.get(topic) ?? before)
       topicBytes.set(topic, entry.bytes)
     }

@@ -1,12 +1,12 @@
 import type { DamagedRange } from '../../errors.js'
-import { intervalStart } from '../../format/index-entry.js'
-import { indexEntryBefore } from '../../read/time-index.js'
+import { intervalStart } from '../../format/time-index-entry.js'
+import { timeIndexEntryBefore } from '../../read/time-index.js'
 import type { TopicState } from '../../state/topic-state.js'
 import type { Store } from '../../store/store.js'
 import { blockAt } from '../../store/stored-entry.js'
 
 /**
- * The payload bytes of damaged events: what the index counts in their intervals, less the intact blocks
+ * The payload bytes of damaged events: what the time index counts in their intervals, less the intact blocks
  * there. If these bytes stayed in the topic's size after a trim, retention would remove intact events
  * instead. A redaction or further damage in the same intervals makes the result an estimate.
  */
@@ -16,9 +16,9 @@ export async function damagedBytes(
   { firstId, lastId, firstSequence, lastSequence }: DamagedRange,
 ): Promise<number> {
   const { topic, trimmed } = state
-  const end = await indexEntryBefore(store, state, lastId + 1n)
+  const end = await timeIndexEntryBefore(store, state, lastId + 1n)
   if (end === undefined) return 0
-  const earlier = await indexEntryBefore(store, state, intervalStart(firstId, intervalNs))
+  const earlier = await timeIndexEntryBefore(store, state, intervalStart(firstId, intervalNs))
   const start =
     earlier === undefined || earlier.lastId <= trimmed.id
       ? trimmed

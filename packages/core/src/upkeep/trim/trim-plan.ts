@@ -1,10 +1,10 @@
 /** Decides what one step of a trim removes. */
 import type { Block } from '../../format/block.js'
 import { encodeEvents } from '../../format/block-parts.js'
-import { intervalStart } from '../../format/index-entry.js'
+import { intervalStart } from '../../format/time-index-entry.js'
 import type { IdSpan } from '../../format/pack.js'
 import type { Trimmed } from '../../format/topic-record.js'
-import { blockBytesMax, deletesPerBatch } from '../../limits.js'
+import { blockBytesMax, deletesPerBatch } from '../../tuning.js'
 import type { TopicState } from '../../state/topic-state.js'
 import { trailingId, within } from '../../store/keyspace.js'
 import type { Store, StoreOperation } from '../../store/store.js'
@@ -47,7 +47,7 @@ export async function planTrim(
     ...plan.operations,
     ...(await context.packs.without(changed)),
     ...(await withoutBlocks(store, state.topic, gone, context.lastId())),
-    ...(await staleIndex(context, state, plan.trimmed.id)),
+    ...(await staleTimeIndex(context, state, plan.trimmed.id)),
   ]
   return { ...plan, operations }
 }
@@ -124,7 +124,7 @@ function behind(
 }
 
 /** Index entries of the intervals before the first remaining event. */
-async function staleIndex(
+async function staleTimeIndex(
   { store, intervalNs }: PlanContext,
   state: TopicState,
   trimmedId: bigint,

@@ -10,7 +10,8 @@ import { GoetheError } from '../../errors.js'
 import type { Effect } from '../../history/span-writer.js'
 import { noteDeletion } from '../../store/deletion-notes.js'
 import { within } from '../../store/keyspace.js'
-import { deletesPerBatch, producerExpiryMs, queueBytesPerPayload } from '../../limits.js'
+import { producerExpiryMs, queueBytesPerPayload } from '../../limits.js'
+import { deletesPerBatch } from '../../tuning.js'
 import { ProducerResults } from '../../format/producers.js'
 import type { StoreOperation } from '../../store/store.js'
 import { existingTopic } from '../../read/topic-catalog.js'
@@ -19,7 +20,7 @@ import { decoded } from '../../store/stored-entry.js'
 import type { TopicState } from '../../state/topic-state.js'
 import {
   bareLettersPrefix,
-  holderNotes,
+  letterTopicNotes,
   lettersPrefix,
   redactionsPrefix,
 } from '../../store/erasure-records.js'
@@ -232,7 +233,7 @@ async function remains(
   const operations: StoreOperation[] = [{ type: 'del', key: topics.key(state.topic) }]
   const prefixes = [
     state.eventsPrefix,
-    state.indexPrefix,
+    state.timeIndexPrefix,
     cursors.topicPrefix(state.topic),
     producers.topicPrefix(state.topic),
     redactionsPrefix(store, state.topic),
@@ -246,7 +247,7 @@ async function remains(
   }
   return [
     ...operations,
-    ...(await holderNotes(store, state.topic)),
+    ...(await letterTopicNotes(store, state.topic)),
     ...(await noteDeletion(store, state, lastId())),
     ...erasures.oblige([{ topic: state.topic, firstId: 0n, lastId: lastId() }]),
   ]

@@ -1,6 +1,6 @@
 import { Block } from '../../format/block.js'
-import { indexEntriesOf } from '../../format/block-index.js'
-import { type IndexEntry, intervalStart } from '../../format/index-entry.js'
+import { timeIndexEntriesOf } from '../../format/block-intervals.js'
+import { type TimeIndexEntry, intervalStart } from '../../format/time-index-entry.js'
 import { nothingTrimmed } from '../../format/topic-record.js'
 import type { VerifyStep } from '../../api/upkeep-api.js'
 import { type Phase, type VerifyReads, problem } from './verify-reads.js'
@@ -8,7 +8,7 @@ import { decoded } from '../../store/stored-entry.js'
 import { type Damage, rangeText } from '../../store/damaged-range.js'
 
 /** What the blocks of a topic say about one interval of the time index. */
-export interface Interval extends IndexEntry {
+export interface Interval extends TimeIndexEntry {
   type: 'interval'
   topic: string
   start: bigint
@@ -34,8 +34,8 @@ interface TopicWalk {
   /** -1 after a damaged block, until the next one. */
   lastSequence: number
   bytes: number
-  /** The expected index entry of the last interval. */
-  pending: (IndexEntry & { start: bigint }) | undefined
+  /** The expected time index entry of the last interval. */
+  pending: (TimeIndexEntry & { start: bigint }) | undefined
 }
 
 /**
@@ -84,7 +84,7 @@ export async function* checkBlocks(
       continue
     }
     for (const message of problemsOf(walk, block, id)) yield problem('events', topic, key, message)
-    for (const interval of indexEntriesOf(block, intervalNs, walk.bytes)) {
+    for (const interval of timeIndexEntriesOf(block, intervalNs, walk.bytes)) {
       if (walk.pending?.start !== interval.start) yield* endOfInterval(walk, intervalNs)
       walk.pending = interval
       walk.bytes = interval.bytes

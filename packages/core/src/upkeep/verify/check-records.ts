@@ -1,4 +1,4 @@
-import { readObligation } from '../../store/erasure-records.js'
+import { readPendingErasure } from '../../store/erasure-records.js'
 import type { VerifyStep } from '../../api/upkeep-api.js'
 import { ProducerResults } from '../../format/producers.js'
 import { decodeTopicRecord } from '../../format/topic-record.js'
@@ -19,7 +19,7 @@ import {
 } from '../../store/waiting-entries.js'
 import { RecordReader } from '../../format/record.js'
 
-/** Checks that the index of types and tags can be read. */
+/** Checks that the label index can be read. */
 export function checkLabels(reads: VerifyReads): AsyncGenerator<VerifyStep> {
   const { labels } = reads.keyspaces
   return reads.each(labels, 'index', async ([key, value]) => {
@@ -39,8 +39,8 @@ export function checkLabels(reads: VerifyReads): AsyncGenerator<VerifyStep> {
 export async function* checkRecords(reads: VerifyReads): AsyncGenerator<VerifyStep> {
   const { meta, topics, producers } = reads.keyspaces
   yield* reads.each(meta, 'records', async ([key, value]) => {
-    // An empty obligation stands for all events.
-    if (value.length === 0 && readObligation(reads, [key, value]) !== undefined) return []
+    // An empty pending erasure stands for all events.
+    if (value.length === 0 && readPendingErasure(reads, [key, value]) !== undefined) return []
     const record = decoded(() => new RecordReader(value))
     if (!(record instanceof Error))
       return isWaitingKey(reads, key) ? checkDue(reads, key, value) : []

@@ -1,5 +1,5 @@
 /**
- * Checks that queries and readers of several topics find every event: the index has its type and its
+ * Checks that queries and readers of several topics find every event: the label index has its type and its
  * tags, and the commit of a merged block has its id. Both may name more, because trims and redactions
  * leave them as they are. So sums do not help, and this check reads the blocks in the order of the log.
  */
@@ -99,7 +99,7 @@ function hasAllLabels(labels: IndexedLabels, block: Block): boolean {
   const { lastId, attributes } = block
   if (!block.isMerged) return attributes!.hashes().every((hash) => labels.has(hash, lastId))
   const events = block.events()
-  // The index knows an event by the end of the small block that it came from, whose ids are consecutive.
+  // The label index knows an event by the end of the small block that it came from, whose ids are consecutive.
   const isFound = (kind: 'type' | 'tag', label: string, index: number): boolean => {
     const hash = labelHash(kind, bytesOfText(label))
     for (let at = index, { id } = events[index]!; events[at]?.id === id; at++, id++) {

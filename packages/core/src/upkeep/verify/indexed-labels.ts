@@ -1,4 +1,4 @@
-/** What the stored index of types and tags says, for a check that follows the order of the log. */
+/** What the stored label index says, for a check that follows the order of the log. */
 import { endOfHash } from '../../format/label-hash.js'
 import { partOf } from '../../labels/label-parts.js'
 import {
@@ -36,7 +36,7 @@ export class IndexedLabels {
     }
   }
 
-  /** Also true where the index is damaged, which another check reports. */
+  /** Also true where the label index is damaged, which another check reports. */
   has(hash: number, id: bigint): boolean {
     return this.#sets.find(({ lastId = id }) => id <= lastId)?.labels?.has(hash, id) ?? true
   }

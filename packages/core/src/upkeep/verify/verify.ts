@@ -12,7 +12,7 @@ import type { Store } from '../../store/store.js'
 import { checkBlocks } from './check-blocks.js'
 import { checkCommits } from './check-commits.js'
 import { checkCursors } from './check-cursors.js'
-import { checkIndex, compareInterval } from './check-index.js'
+import { checkTimeIndex, compareInterval } from './check-time-index.js'
 import { checkPacks } from './check-packs.js'
 import { checkLabels, checkRecords } from './check-records.js'
 import { RecordSum } from './record-sum.js'
@@ -60,7 +60,7 @@ async function* checkStore(
       else if (step.isComplete) intervals.add(step.topic, step.lastId, step.lastSequence)
     }
     yield* checkCommits(reads, blocks)
-    yield* checkIndex(reads, intervalNs, intervals)
+    yield* checkTimeIndex(reads, intervalNs, intervals)
     yield* checkLabels(reads)
     if (isSearched) yield* checkSearches(reads)
     yield* checkCursors(reads)

@@ -183,8 +183,8 @@ function waitOf(
 ): { clock: ServerContext['clock']; quietMs: number; signal: AbortSignalLike } {
   const { call } = request
   becomeStream(request, context)
-  call.hold(context.admission.tail(stream.topic))
-  call.hold(context.metrics.tail('http'))
+  call.releaseAtEnd(context.admission.tail(stream.topic))
+  call.releaseAtEnd(context.metrics.tail('http'))
   return { clock: context.clock, quietMs, signal: endOf(request, context) }
 }
 

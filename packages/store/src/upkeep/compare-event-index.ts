@@ -1,4 +1,4 @@
-/** Derives the postings of all stored blocks again, and compares them with the index. Writes go on meanwhile. */
+/** Derives the postings of all stored blocks again, and compares them with the event index. Writes go on meanwhile. */
 import type { FileProblem } from '../damage.js'
 import { BlockPostings } from '../event-index/block-postings.js'
 import { PostingSum, sumOf } from '../event-index/posting-sum.js'
@@ -7,10 +7,10 @@ import type { StoreParts } from '../store-parts.js'
 import { storedBlocks } from './stored-blocks.js'
 
 /**
- * No merge of runs may run meanwhile. An index that differs stays, because it may be the last witness of a block that
- * LevelDB has lost. Rejects with IndexDamage.
+ * No merge of runs may run meanwhile. An event index that differs stays, because it may be the last witness of a block that
+ * LevelDB has lost. Rejects with EventIndexDamage.
  */
-export async function compareIndex(
+export async function compareEventIndex(
   parts: StoreParts,
   signal: AbortSignal,
 ): Promise<FileProblem | undefined> {

@@ -1,23 +1,23 @@
 import type { Block } from './block.js'
-import { type IndexEntry, intervalStart } from './index-entry.js'
+import { type TimeIndexEntry, intervalStart } from './time-index-entry.js'
 
-/** An index entry with the start of its interval. */
-interface BlockIndexEntry extends IndexEntry {
+/** A time index entry with the start of its interval. */
+interface BlockInterval extends TimeIndexEntry {
   start: bigint
 }
 
 /**
- * Creates the index entries for a block, one for each interval with events of the block.
+ * Creates the time index entries for a block, one for each interval with events of the block.
  * `bytesBefore` is the number of the topic's payload bytes before the block.
  */
-export function indexEntriesOf(
+export function timeIndexEntriesOf(
   block: Block,
   intervalNs: bigint,
   bytesBefore: number,
-): BlockIndexEntry[] {
-  const entries: BlockIndexEntry[] = []
+): BlockInterval[] {
+  const entries: BlockInterval[] = []
   let bytes = bytesBefore
-  let last: BlockIndexEntry | undefined
+  let last: BlockInterval | undefined
   let next = 0n
   for (const { id, sequence, payload } of block.events()) {
     bytes += payload.length

@@ -1,6 +1,6 @@
 /**
  * Lets a program copy the writes of a store to a bucket. The segments are its queue, so a write costs nothing
- * more. The hold is a position in `state`: behind it, the store erases and frees nothing. Otherwise erasure would
+ * more. The upload position is in `state`: behind it, the store erases and frees nothing. Otherwise erasure would
  * replace values by zeros and renew their checksums, and the copy would be wrong without any error.
  */
 import { crc32Of } from '@goethe/core/contract'
@@ -12,11 +12,11 @@ import {
   groupBytes,
   groupHeaderBytes,
 } from '../format/group.js'
-import { copyMark, markKey } from '../segments/held-groups.js'
+import { copyMark, markKey } from '../segments/upload-backlog.js'
 import { LevelView } from '../leveldb/level-view.js'
 import type { OpenStore } from '../opening/open-store.js'
 import { type Segment, damageAt } from '../segments/segment.js'
-import type { HoldState, Position } from '../format/store-state.js'
+import type { UploadState, Position } from '../format/store-state.js'
 import { checkIntact } from '../segments/value-reader.js'
 import type { WriteOperation } from '../write/batch-groups.js'
 import type { WrittenOnce } from '../format/written-once.js'
@@ -24,7 +24,7 @@ import type { WrittenOnce } from '../format/written-once.js'
 type Entry = [key: Uint8Array, value: Uint8Array]
 
 /** All entries of the store at a position. */
-export interface HeldSnapshot {
+export interface UploadSnapshot {
   readonly position: Position
   /** In the order of their keys. Rejects with GOETHE_CORRUPT for a damaged value. */
   entries(): AsyncGenerator<Entry[], void, undefined>
@@ -37,7 +37,7 @@ const receiptKey = Buffer.from('!hold!receipt')
 const windowBytes = 512 * 1024
 const entriesPerRead = 1000
 
-export class Hold {
+export class UploadPosition {
   readonly #store: OpenStore
   readonly #writtenOnce: WrittenOnce
 
@@ -46,13 +46,13 @@ export class Hold {
     this.#writtenOnce = writtenOnce
   }
 
-  get state(): HoldState | undefined {
-    return this.#store.held.next
+  get state(): UploadState | undefined {
+    return this.#store.backlog.next
   }
 
-  /** Erasure calls the function when it waits for the hold. It must not reject. */
+  /** Erasure calls the function when it waits for the upload position. It must not reject. */
   onWaiting(catchUp: () => Promise<void>): void {
-    this.#store.held.catchUp = catchUp
+    this.#store.backlog.catchUp = catchUp
   }
 
   /** The place behind all earlier writes, once they would survive a loss of power. */
@@ -63,11 +63,11 @@ export class Hold {
     return position
   }
 
-  /** Begins a hold at the end of the store. */
+  /** Sets the first upload position at the end of the store. */
   async take(note: unknown, isIncomplete: boolean): Promise<void> {
     // Only a store with a segment has a `state`.
     await this.#store.writer.write([copyMark, { type: 'del', key: receiptKey }], { sync: true })
-    this.#store.held.next = {
+    this.#store.backlog.next = {
       position: await this.end(),
       movedAt: 0,
       turns: [],
@@ -77,15 +77,15 @@ export class Hold {
     await this.change({})
   }
 
-  /** Resolves when the change is durable. A lapsed hold stays so. */
-  async change(changes: Partial<Omit<HoldState, 'isLapsed' | 'movedAt'>>): Promise<void> {
-    const { held, writer, upkeep } = this.#store
+  /** Resolves when the change is durable. A lapsed upload position stays so. */
+  async change(changes: Partial<Omit<UploadState, 'isLapsed' | 'movedAt'>>): Promise<void> {
+    const { backlog, writer, upkeep } = this.#store
     // The note must not tell of writes that a loss of power could undo.
     await writer.sync()
-    const before = held.firstSegment
-    held.next = { ...held.next!, ...changes, movedAt: Date.now() }
+    const before = backlog.firstSegment
+    backlog.next = { ...backlog.next!, ...changes, movedAt: Date.now() }
     await upkeep.checkpoints.store()
-    if (held.firstSegment > before) upkeep.noteTrimmed()
+    if (backlog.firstSegment > before) upkeep.noteTrimmed()
   }
 
   /** For a store that has no writes of its own. */
@@ -93,7 +93,7 @@ export class Hold {
     await this.change({ position: await this.end() })
   }
 
-  /** For a store that is open without its bucket: it need not hold groups that the bucket would not get. */
+  /** For a store that is open without its bucket: it need not keep groups that the bucket would not get. */
   async skipCopies(): Promise<void> {
     const position = await this.endOfCopies(this.state!.position)
     if (position !== undefined) await this.change({ position })
@@ -112,27 +112,28 @@ export class Hold {
     return hasOwn ? undefined : position
   }
 
-  /** Gives up the held groups. Only a snapshot can continue the copy. */
+  /** Gives up the groups that wait for an upload. Only a snapshot can continue the copy. */
   async lapse(): Promise<void> {
-    const { held, upkeep } = this.#store
-    if (held.lapse()) await upkeep.checkpoints.store()
+    const { backlog, upkeep } = this.#store
+    if (backlog.lapse()) await upkeep.checkpoints.store()
     upkeep.noteTrimmed()
   }
 
   /** Makes the directory independent of its bucket. */
   async drop(): Promise<void> {
-    const { held, writer, upkeep } = this.#store
+    const { backlog, writer, upkeep } = this.#store
     await writer.write([copyMark, { type: 'del', key: receiptKey }], { sync: true })
-    held.next = undefined
+    backlog.next = undefined
     await upkeep.checkpoints.store()
   }
 
-  /** With a `note`, the hold begins anew at the position of the snapshot, also if it has lapsed. */
-  async snapshot(note?: unknown): Promise<HeldSnapshot> {
-    const { level, segments, writer, values, held, upkeep } = this.#store
+  /** With a `note`, the upload position begins anew at the position of the snapshot, also if it has lapsed. */
+  async snapshot(note?: unknown): Promise<UploadSnapshot> {
+    const { level, segments, writer, values, backlog, upkeep } = this.#store
     const { snapshot, position, generation } = await writer.exclusively(async () => {
       const position = this.#applied()
-      if (note !== undefined) held.next = { ...held.next!, position, note, isLapsed: undefined }
+      if (note !== undefined)
+        backlog.next = { ...backlog.next!, position, note, isLapsed: undefined }
       return { snapshot: level.snapshot(), position, generation: segments.readers.enter() }
     })
     const close = (): Promise<void> =>
@@ -170,7 +171,7 @@ export class Hold {
 
   /**
    * Calls `take` with the store's own batches between two positions, until they have about `bytesMax`. Resolves
-   * with the position behind the last one, or with undefined if the hold has lapsed: then the batches may be
+   * with the position behind the last one, or with undefined if the upload position has lapsed: then the batches may be
    * wrong. Rejects with GOETHE_CORRUPT.
    */
   async read(
@@ -179,12 +180,12 @@ export class Hold {
     bytesMax: number,
     take: (operations: readonly Operation[]) => void,
   ): Promise<Position | undefined> {
-    const { segments, held } = this.#store
+    const { segments, backlog } = this.#store
     let position = after
     let bytes = 0
     const generation = segments.readers.enter()
     try {
-      while (position.group < through.group && bytes < bytesMax && !held.next!.isLapsed) {
+      while (position.group < through.group && bytes < bytesMax && !backlog.next!.isLapsed) {
         const segment = segments.find(position.segment)
         if (segment === undefined || position.segment > through.segment) {
           throw damageAt(
@@ -203,11 +204,11 @@ export class Hold {
         position = next
       }
     } catch (error) {
-      if (!held.next!.isLapsed) throw error
+      if (!backlog.next!.isLapsed) throw error
     } finally {
       segments.readers.leave(generation)
     }
-    if (held.next!.isLapsed) return undefined
+    if (backlog.next!.isLapsed) return undefined
     return position.group < through.group ? position : through
   }
 

@@ -1,5 +1,5 @@
 import type { RecordMemory } from '../format/record.js'
-import { encodeIndexEntry } from '../format/index-entry.js'
+import { encodeTimeIndexEntry } from '../format/time-index-entry.js'
 import type { StoreOperation } from '../store/store.js'
 import type { TopicState } from '../state/topic-state.js'
 
@@ -10,8 +10,8 @@ interface IndexedBlock {
   readonly payloads: readonly Uint8Array[]
 }
 
-/** The index entries that one commit writes for one topic: the last one of each interval. */
-export class IndexDraft {
+/** The time index entries that one commit writes for one topic: the last one of each interval. */
+export class TimeIndexDraft {
   readonly #state: TopicState
   #start = 0n
   #lastId = 0n
@@ -50,6 +50,6 @@ export class IndexDraft {
       bytes: this.#bytes,
     }
     const key = this.#state.indexKey(this.#start)
-    operations.push({ type: 'put', key, value: encodeIndexEntry(entry, memory) })
+    operations.push({ type: 'put', key, value: encodeTimeIndexEntry(entry, memory) })
   }
 }

@@ -1,7 +1,7 @@
 import { RecordReader, type RecordMemory, RecordWriter } from './record.js'
 
 /** The value of an `index` entry: the last event of a topic's interval. */
-export interface IndexEntry {
+export interface TimeIndexEntry {
   lastId: bigint
   lastSequence: number
   /** Payload bytes of the topic from its very first event to this one. */
@@ -10,13 +10,13 @@ export interface IndexEntry {
 
 const sharedWriter = new RecordWriter()
 
-export function encodeIndexEntry(entry: IndexEntry, memory?: RecordMemory): Uint8Array {
+export function encodeTimeIndexEntry(entry: TimeIndexEntry, memory?: RecordMemory): Uint8Array {
   const { lastId, lastSequence, bytes } = entry
   return sharedWriter.clear().id(lastId).number(lastSequence).number(bytes).sealedCopy(memory)
 }
 
 /** Throws RecordError if the bytes are damaged. Ignores the hint that release 0.3 writes behind these fields. */
-export function decodeIndexEntry(bytes: Uint8Array): IndexEntry {
+export function decodeTimeIndexEntry(bytes: Uint8Array): TimeIndexEntry {
   const reader = new RecordReader(bytes)
   return { lastId: reader.id(), lastSequence: reader.number(), bytes: reader.number() }
 }

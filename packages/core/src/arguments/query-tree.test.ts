@@ -2,20 +2,20 @@ import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
 import { range } from '../../conformance/support.js'
 import { EventLog } from '../event-log.js'
-import { comparedTermsMax, scannedEventsMax } from '../limits.js'
+import { comparedTermsMax, scannedEventsMax } from '../tuning.js'
 import { checkQuery } from './event-query.js'
 
 const unused = range(0, comparedTermsMax).map((at) => ({ tags: ['all', `unused:${at}`] }))
 
 test('only a large query has an index', () => {
-  expect(checkQuery({ tags: ['all'] })!.index).toBeUndefined()
-  expect(checkQuery(unused)!.index).toBeDefined()
+  expect(checkQuery({ tags: ['all'] })!.tree).toBeUndefined()
+  expect(checkQuery(unused)!.tree).toBeDefined()
 })
 
 test('an event with repeated tags takes each way through the index once', () => {
   const tags = range(10, 41).map(String)
-  const index = checkQuery({ tags: [...tags, 'missing'] })!.index!()
-  expect(index.matches(undefined, [...tags, ...tags])).toBe(false)
+  const tree = checkQuery({ tags: [...tags, 'missing'] })!.tree!()
+  expect(tree.matches(undefined, [...tags, ...tags])).toBe(false)
 })
 
 test('a large query finds what a small one with the same meaning finds', async () => {

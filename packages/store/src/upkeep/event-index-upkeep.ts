@@ -1,16 +1,16 @@
-/** Builds the index of events if the store has none, and merges its runs. */
+/** Builds the event index if the store has none, and merges its runs. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { Serial } from '@goethe/core/contract'
 import type { FileProblem } from '../damage.js'
 import { postingWords } from '../format/posting.js'
-import { IndexDamage } from '../format/run-format.js'
+import { EventIndexDamage } from '../format/run-format.js'
 import { runsToMerge, runsToPurge } from '../event-index/run-merges.js'
 import type { Run } from '../event-index/run.js'
 import { freeBytesIn, hasCode } from '../system/files.js'
 import { LevelView } from '../leveldb/level-view.js'
 import type { StoreParts } from '../store-parts.js'
 import type { Checkpoints } from './checkpoints.js'
-import { compareIndex } from './compare-index.js'
+import { compareEventIndex } from './compare-event-index.js'
 import { storedBlocks } from './stored-blocks.js'
 import type { TableChecks } from './table-checks.js'
 
@@ -19,7 +19,7 @@ const closingPostingsMax = 2 ** 18
 /** The build waits unless the disk has room for a few more runs. */
 const buildRoomBytes = 16 * 1024 * 1024
 
-export class IndexUpkeep {
+export class EventIndexUpkeep {
   readonly #readers = new Serial()
 
   constructor(
@@ -48,7 +48,7 @@ export class IndexUpkeep {
     if (runs !== undefined) await this.#merge(runs, false, undefined)
   }
 
-  /** Merges until no merge is worth it, and deletes the files that the index no longer uses. */
+  /** Merges until no merge is worth it, and deletes the files that the event index no longer uses. */
   async merge(): Promise<void> {
     const { events } = this.parts
     const { signal } = this
@@ -65,9 +65,9 @@ export class IndexUpkeep {
     }
   }
 
-  /** Compares the index with the blocks. Discards it if a run is damaged. */
+  /** Compares the event index with the blocks. Discards it if a run is damaged. */
   check(): Promise<FileProblem | undefined> {
-    return this.#readRuns(() => compareIndex(this.parts, this.signal))
+    return this.#readRuns(() => compareEventIndex(this.parts, this.signal))
   }
 
   async #merge(
@@ -84,7 +84,7 @@ export class IndexUpkeep {
     await events.files.sweep()
   }
 
-  /** The index must not take the room that appends need. After the rejection, its job tries again later. */
+  /** The event index must not take the room that appends need. After the rejection, its job tries again later. */
   async #expectRoom(bytes: number): Promise<void> {
     const { segments, reserveBytes } = this.parts
     if ((await freeBytesIn(segments.directory)) < reserveBytes + 2 * bytes)
@@ -100,14 +100,14 @@ export class IndexUpkeep {
         return await read()
       } catch (error) {
         if (generation !== events.generation) return undefined
-        if (!(error instanceof IndexDamage) && !hasCode(error, 'EIO')) throw error
+        if (!(error instanceof EventIndexDamage) && !hasCode(error, 'EIO')) throw error
         events.discard()
         return undefined
       }
     })
   }
 
-  /** Pauses for as long as each step took. The index is then complete if it still has the generation `checked`. */
+  /** Pauses for as long as each step took. The event index is then complete if it still has the generation `checked`. */
   async #buildToEnd(checked: number | undefined): Promise<void> {
     const { events, writer, splitKeys } = this.parts
     for (const { signal } = this; ;) {

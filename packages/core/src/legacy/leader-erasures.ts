@@ -1,15 +1,15 @@
-/** A leader of an earlier version stores no obligations. Its followers derive them from its writes, in memory. */
+/** A leader of an earlier version stores no pending erasures. Its followers derive them from its writes, in memory. */
 import { Block } from '../format/block.js'
 import { mayHaveRedactions } from '../format/redaction-mark.js'
 import type { WrittenOperation } from '../store/database.js'
-import { type EventSpan, obligationEntry } from '../store/erasure-records.js'
+import { type EventSpan, pendingErasureEntry } from '../store/erasure-records.js'
 import { trailingId } from '../store/keyspace.js'
 import type { StoreEntry } from '../store/store-scan.js'
 import type { Store } from '../store/store.js'
 
-export class LeaderObligations {
+export class LeaderErasures {
   readonly #store: Store
-  /** Events that the current write may have redacted or deleted, unless it has an obligation for them. */
+  /** Events that the current write may have redacted or deleted, unless it has a pending erasure for them. */
   #spans: EventSpan[] = []
 
   constructor(store: Store) {
@@ -27,11 +27,11 @@ export class LeaderObligations {
     this.#spans.push({ topic, firstId: 0n, lastId })
   }
 
-  noteObligation(): void {
+  notePendingErasure(): void {
     this.#spans = []
   }
 
-  /** Ends a write, and returns the obligation that it lacks. */
+  /** Ends a write, and returns the pending erasure that it lacks. */
   takeMissing(operations: readonly WrittenOperation[], lastId: bigint): StoreEntry | undefined {
     if (this.#spans.length === 0) return undefined
     const spans = this.#spans.splice(0)
@@ -39,6 +39,6 @@ export class LeaderObligations {
     const hasTopic = operations.some(
       ({ encodedKey: key }) => key instanceof Uint8Array && this.#store.keyspaces.topics.owns(key),
     )
-    return hasTopic ? obligationEntry(this.#store, lastId, spans) : undefined
+    return hasTopic ? pendingErasureEntry(this.#store, lastId, spans) : undefined
   }
 }

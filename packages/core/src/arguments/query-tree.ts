@@ -16,7 +16,7 @@ interface Node {
   byTag: Map<string, Node> | undefined
 }
 
-export class QueryIndex {
+export class QueryTree {
   readonly #root: Node = { types: undefined, byTag: undefined }
 
   constructor(items: readonly Item[]) {

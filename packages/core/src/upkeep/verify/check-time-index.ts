@@ -1,6 +1,6 @@
 import type { VerifyStep } from '../../api/upkeep-api.js'
 import { Block } from '../../format/block.js'
-import { decodeIndexEntry } from '../../format/index-entry.js'
+import { decodeTimeIndexEntry } from '../../format/time-index-entry.js'
 import { appendId } from '../../store/keyspace.js'
 import type { StoreEntry } from '../../store/store-scan.js'
 import { type Interval, checkBlocks } from './check-blocks.js'
@@ -12,7 +12,7 @@ import { decoded } from '../../store/stored-entry.js'
  * Checks that the time index has an entry for each interval with events, and no others. `intervals`
  * is the sum of the intervals that the blocks form, without trimmed ones.
  */
-export async function* checkIndex(
+export async function* checkTimeIndex(
   reads: VerifyReads,
   intervalNs: bigint,
   intervals: RecordSum,
@@ -26,7 +26,7 @@ export async function* checkIndex(
     }
     const [key, value] = step
     const { topic, id: start } = index.topicAndId(key)
-    const entry = decoded(() => decodeIndexEntry(value))
+    const entry = decoded(() => decodeTimeIndexEntry(value))
     if (entry instanceof Error) {
       yield problem('index', topic, key, `The index entry cannot be read: ${entry.message}`)
       continue
@@ -47,19 +47,19 @@ export async function* checkIndex(
   yield* reads.each(index, 'index', (entry) => missingEvents(reads, entry))
 }
 
-/** Compares an interval of the blocks with its entry in the index. */
+/** Compares an interval of the blocks with its entry in the time index. */
 export async function* compareInterval(
   reads: VerifyReads,
   { topic, start, lastId, lastSequence, isComplete }: Interval,
 ): AsyncGenerator<VerifyStep> {
   const key = appendId(reads.keyspaces.index.topicPrefix(topic), start)
   const value = await reads.get(key)
-  const stored = value && decoded(() => decodeIndexEntry(value))
+  const stored = value && decoded(() => decodeTimeIndexEntry(value))
   if (stored === undefined) {
     yield problem('index', topic, key, 'The index entry of an interval with events is missing')
     return
   }
-  // Unreadable entries are reported where the index is read.
+  // Unreadable entries are reported where the time index is read.
   if (stored instanceof Error || !isComplete) return
   if (stored.lastId !== lastId || stored.lastSequence !== lastSequence) {
     const message = `The index says that the interval ends with event ${stored.lastId}, not ${lastId}`
@@ -70,15 +70,15 @@ export async function* compareInterval(
 async function missingEvents(reads: VerifyReads, [key, value]: StoreEntry): Promise<Problem[]> {
   const { index, events } = reads.keyspaces
   const topic = index.topic(key)
-  const entry = decoded(() => decodeIndexEntry(value))
+  const entry = decoded(() => decodeTimeIndexEntry(value))
   if (entry instanceof Error) return []
   const record = await reads.record(topic)
   if (record !== undefined && entry.lastId <= record.trimmed.id) return []
   const gte = appendId(events.topicPrefix(topic), entry.lastId)
   const block = await reads.first({ gte, lt: events.rangeOf(`${topic}:`).lt! })
-  const held = block && decoded(() => Block.decode(topic, block[1]))
+  const found = block && decoded(() => Block.decode(topic, block[1]))
   // An unreadable block is reported where the blocks are read.
-  if (held instanceof Error || (held !== undefined && held.firstId <= entry.lastId)) return []
+  if (found instanceof Error || (found !== undefined && found.firstId <= entry.lastId)) return []
   const message = `The index refers to event ${entry.lastId}, which is missing`
   return [problem('index', topic, key, message)]
 }

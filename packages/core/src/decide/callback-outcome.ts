@@ -4,18 +4,18 @@ import type { Clock } from '../clock.js'
 import { GoetheError, abortedError } from '../errors.js'
 
 /** What a callback has returned or thrown. */
-export type Answer<Value> = { readonly value: Value } | { readonly error: unknown }
+export type Outcome<Value> = { readonly value: Value } | { readonly error: unknown }
 
-/** Rejects only with GOETHE_LIMIT and GOETHE_ABORTED. A later answer is then ignored. */
-export function answerInTime<Value>(
+/** Rejects only with GOETHE_LIMIT and GOETHE_ABORTED. A later outcome is then ignored. */
+export function outcomeInTime<Value>(
   pending: PromiseLike<Value>,
   clock: Clock,
   timeoutMs: number,
   signal: AbortSignalLike | undefined,
-): Promise<Answer<Value>> {
+): Promise<Outcome<Value>> {
   let stopTimer: (() => void) | undefined
   let stopListening: (() => void) | undefined
-  return new Promise<Answer<Value>>((resolve, reject) => {
+  return new Promise<Outcome<Value>>((resolve, reject) => {
     pending.then(
       (value) => resolve({ value }),
       (error: unknown) => resolve({ error }),

@@ -1,0 +1,280 @@
+/** Sizes and delays that trade speed against memory and disk space. Any version may change them. See also `limits.ts`. */
+
+/**
+ * Maximum size of a block, unless a single event is larger; the format allows 1 MiB. Smaller blocks
+ * cost appends more keys, larger blocks slow down a seek, which reads and verifies a whole block:
+ * at 16 KiB, appends in batches of 1,000 are a fifth slower; at 1 MiB, a seek into large batches
+ * takes several times as long.
+ */
+export const blockBytesMax = 128 * 1024
+
+/** The same for a block with types or tags: a query reads a whole block for each event that it finds. */
+export const labelledBlockBytesMax = 20 * 1024
+
+/** Up to so many types and tags, comparing each with an event is faster than a tree of the query. */
+export const comparedTermsMax = 32
+
+/** Maximum bytes of one commit: limits its latency and the size of its batch. */
+export const commitBytesMax = 16 * 1024 * 1024
+
+/**
+ * Commits in flight at once, if the store keeps their order: while one travels to other machines,
+ * the next one collects appends and starts.
+ */
+export const orderedWritesMax = 2
+
+/** Bytes that must be queued before a commit starts while another one is still in flight. */
+export const commitAheadBytesMin = 256 * 1024
+
+/** A commit of so many bytes does not wait for the other callers of the event loop's turn. */
+export const gatheredBytesMax = 32 * 1024
+
+/** The log uses the memory of written blocks again if they are this large, and keeps so much of it. */
+export const reusedBlockBytesMin = 16 * 1024
+export const reusedBytesMax = 2 * 1024 * 1024
+
+/**
+ * Bytes that a read fetches from the store at a time. The default of 16 KiB makes reading blocks
+ * three times slower.
+ */
+export const readAheadBytes = 1024 * 1024
+
+/**
+ * Blocks that a read fetches from the store at a time: limits memory if each block has only one
+ * event.
+ */
+export const readAheadBlocks = 1000
+
+/** Recent commits that stay in memory for live readers. */
+export const recentCommitsMax = 4096
+
+/**
+ * Blocks that an entry of `commits` names: a trim rewrites the entries of the blocks that it removes. Larger
+ * commits have several entries.
+ */
+export const blocksPerEntryMax = 100
+
+/** Topics whose state a commit loads at a time: each load takes about 10 KiB until it ends. */
+export const topicLoadsMax = 1000
+
+/** Conditions and idempotency keys for which a commit reads at a time. Each read may hold a large block. */
+export const conflictReadsMax = 16
+
+/** Topics whose state stays in memory between commits. */
+export const topicStatesMax = 65_536
+
+/**
+ * Topics of at most this many events and bytes are read through the event index. For longer ones, an
+ * iterator is faster. Aggregates of event sourcing have some dozen events.
+ */
+export const shortTopicEventsMax = 1000
+export const shortTopicBytesMax = 64 * 1024
+
+/**
+ * Producers of a topic whose results stay in memory between commits: 100 bytes to 1 KiB each. A client is
+ * a producer of each topic that it appends to.
+ */
+export const producerStatesMax = 65_536
+
+/**
+ * Types, and tags, whose last use stays in memory for the conditions of appends; about 100 bytes
+ * each.
+ */
+export const labelAgesMax = 100_000
+
+/**
+ * Labels (types and tags) of the last commits, and their blocks, that the label index keeps in
+ * memory before it writes them as a section.
+ */
+export const recentLabelsMax = 65_536
+export const recentLabelBlocksMax = 16_384
+
+/** Labels in one part of a section: a reader reads the whole part to find one, 12 bytes each. */
+export const labelsPerPart = 1024
+
+/** The label index merges sections of one level once there are this many. */
+export const sectionsPerLevel = 16
+
+/** Sections of this level stay as they are: they have about 16 million labels. */
+export const sectionLevelMax = 3
+
+/**
+ * A label with at least this many blocks, which are more than an eighth of all, is not worth an
+ * entry for each.
+ */
+export const frequentBlocksMin = 4096
+
+/** Sections in which a query looks for labels at a time. */
+export const sectionReadsMax = 64
+
+/** Blocks that a query reads at a time, once the label index has found them. */
+export const matchedBlocksAtATime = 32
+
+/** Entries of a label that a search in the event index looks at: first few, because the reader may stop. */
+export const firstPostingsMax = 64
+export const searchedPostingsMax = 512
+
+/** The same for the condition of an append, which mostly finds none. */
+export const conflictPostingsMax = 32
+
+/** Types and tags of a query for the event index. Each search reads some pages for each tag. */
+export const directTermsMax = 256
+
+/** Topics whose names a query of several topics need not look up in their commits. */
+export const namedTopicsMax = 65_536
+
+/** In a topic with so few events, a query reads all of them instead of the label index. */
+export const scannedEventsMax = 4096
+
+/** Cursors whose record stays in memory between commits. */
+export const cursorStatesMax = 10_000
+
+/**
+ * To count what a cursor over several topics has not passed, the log looks for the topics of this
+ * many commits at most. If there are more, it looks at each topic.
+ */
+export const lagCommitsMax = 10_000
+
+/** Old notes that a deletion drops: more than it adds, and so few that appends hardly wait. */
+export const expiredNotesPerDeletion = 16
+
+/**
+ * Events of one consumer that stay in memory while they wait for others with the same value; later
+ * ones are read again.
+ */
+export const waitingEventsMax = 10_000
+
+/**
+ * Events that an instance gets at a time if there are several, so that each gets a share of a few
+ * events.
+ */
+export const deliveriesPerTurn = 16
+
+/**
+ * Delay before a consumer with a query stores that it has passed events that do not match, so that
+ * not each append causes a write of the cursor.
+ */
+export const passedStoreMs = 1000
+
+/** Keys deleted in one batch by trim and deleteTopic. Appends wait meanwhile. */
+export const deletesPerBatch = 500
+
+/**
+ * The store compacts the removed events of a topic once they take this much disk space: each
+ * compaction also rewrites some 10 MB around them.
+ */
+export const compactionBytesMin = 8 * 1024 * 1024
+
+/** Or once they are this many, however small: each read of their range walks past all of them. */
+export const compactionEntriesMin = 50_000
+
+/**
+ * Bytes compacted at a time. Each part flushes a write buffer before it is full. If many write
+ * buffers filled up during one long compaction, appends would have to wait.
+ */
+export const compactionBytesMax = 256 * 1024 * 1024
+
+/** Topics that may wait for a compaction of their removed events. */
+export const compactionTopicsMax = 10_000
+
+/** Delay before a compaction, so that it covers further events removed in that time. */
+export const compactionDelayMs = 1000
+
+/** Delay after opening before the log looks for space of events that were removed earlier. */
+export const leftoversDelayMs = 60_000
+
+/**
+ * The log skips that search if it has more topics than this, because the search keeps their names
+ * in memory.
+ */
+export const leftoversTopicsMax = 100_000
+
+/** The longest pause before the log tries a background job again. Each attempt may read many files. */
+export const jobRetryMsMax = 60_000
+
+/** An erasure deletes an unused key after so many bytes, so that each of LevelDB's 2 MiB files gets one. */
+export const erasureMarkBytes = 1024 * 1024
+
+/**
+ * Blocks that a merge looks at. Of a topic that gets a single event at a time, a block then has as many
+ * events as one of a large append.
+ */
+export const mergedBlocks = 1024
+
+/** The same if the blocks are of many topics. Appends wait while the merge is written. */
+export const mergedBlocksMax = 4096
+
+/** So many of the newest blocks are not merged: readers at the end of the log are likely to read them. */
+export const unmergedBlocks = 1024
+
+/** Fewer blocks of a topic than this are not worth a merge. */
+export const mergedBlocksMin = 8
+
+/** Larger blocks are not merged: for them, a key of their own costs little. */
+export const smallBlockBytes = 4096
+
+/** Blocks that a merged commit names: a trim of one topic rewrites the entry, and queries decode it. */
+export const mergedNamesMax = 256
+
+/** Bytes of the merged blocks of a commit: a reader of several topics has all of them in memory. */
+export const mergedBytesMax = 4 * 1024 * 1024
+
+/** Blocks of a pack. A trim or a redaction of one of them makes the log pack the others again. */
+export const packedBlocks = 1024
+
+/** Fewer unmerged blocks are not worth a pack, and a reader that needs fewer takes none. */
+export const packedBlocksMin = 128
+
+/** Blocks that are larger on average get no pack: they lie in the segments, in the order of the log. */
+export const packedBlockBytes = 1024
+
+/** A pack is a second copy, so the log keeps it only if it compresses to this share. */
+export const packedPercentMax = 50
+
+/** Delay before the log replaces a deleted pack, so that this covers further trims in that time. */
+export const repackDelayMs = 60_000
+
+/** Records of waiting events that an append reads at a time, to replace them. */
+export const waitingReadsMax = 256
+
+/** Due events of one commit, their bytes, and their conditions. Appends wait while the log reads them. */
+export const dueEventsMax = 1000
+export const dueBytesMax = 4 * 1024 * 1024
+export const dueConditionsMax = 100
+
+/** Once its conditions have had so many types and tags, or taken so long, a commit takes no further due event. */
+export const dueTermsMax = 1000
+export const dueConditionsMsMax = 20
+
+/** While events wait, the log looks at the clock this often, because the clock may jump. */
+export const dueCheckMs = 1000
+
+/** So many waiting events of some topics are sorted in memory. More are searched among those of all topics. */
+export const sortedWaitingMax = 2000
+
+/** A fold buffers about this much of a read at once. A shorter read may need no check for removals. */
+export const foldBufferEventsMax = 2048
+export const foldBufferBytesMax = 4 * 1024 * 1024
+
+/** A fold gives the event loop a turn after this time. Ten folds at once then stop it for about 10 ms. */
+export const foldSliceMs = 1
+
+/** For so few events, a fold does not look at the time. */
+export const foldedAtOnceMax = 256
+
+/** Topics that a state remembers. With more, the check after a trim reads more events. */
+export const headTopicsMax = 100
+
+/** Reads for newer events while trims overtake each. Steady trims must not keep a fold from ending. */
+export const overtakenReadsMax = 4
+
+/** The kept states of one log, and their estimated size. Each removal looks at all of them. */
+export const keptStatesMax = 10_000
+export const keptBytesMax = 64 * 1024 * 1024
+
+/** A second read of more events costs a client more than the two versions that save it. */
+export const rereadEventsMax = 256
+
+/** Topics, and lists or prefixes, whose version of removals is in memory. Losing one costs its states a check. */
+export const removalTopicsMax = 50_000
+export const removalSelectorsMax = 1000
