@@ -1,3 +1,5 @@
+import { ArgumentError } from '@goethe/core'
+import { describeValue } from '@goethe/core/contract'
 import type { LevelDatabase, LevelRange, LevelSublevel } from './level-database.js'
 import { LevelTransaction } from './level-transaction.js'
 import type { ProjectionChange, ProjectionStore } from './projection-store.js'
@@ -12,6 +14,12 @@ const stateKey = 'state'
  * values are anything that JSON can hold. `apply` gets a `LevelTransaction`; queries use this object.
  */
 export function levelStore(database: LevelDatabase, name: string): LevelStore {
+  if (typeof database?.sublevel !== 'function') {
+    throw new ArgumentError(
+      'The database must be an abstract-level database, such as new ClassicLevel(path); got ' +
+        describeValue(database),
+    )
+  }
   return new LevelStore(database, name)
 }
 

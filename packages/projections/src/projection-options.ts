@@ -12,6 +12,11 @@ import type { ProjectionStore } from './projection-store.js'
 /** An event without its content. One that damage destroyed has `redacted.lost`, and no type. */
 export type RedactedEvent = LogEvent & { readonly data: undefined; readonly redacted: Redaction }
 
+/** Events whose `data` needs no check. A program that checks `redacted` anyway still compiles. */
+export type WithData<Event> = Event extends { readonly redacted: Redaction }
+  ? Event & { readonly data: never }
+  : Event
+
 export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQuery> {
   /** Where the read model and its position are stored. */
   store: ProjectionStore<Transaction>
@@ -23,6 +28,7 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
   /**
    * Gets the redacted and the lost events in place of `apply`, in the same order and transaction. Default:
    * `apply` gets redacted events, which have no `data`, and `onError` is called for lost ones.
+   * It does not get events that are redacted after they were applied.
    */
   applyRedacted?:
     | ((events: readonly RedactedEvent[], transaction: Transaction) => unknown)

@@ -25,6 +25,7 @@ import {
   describeValue,
   isCopyWithin,
 } from '@goethe/core/contract'
+import { checkAwaited } from '@goethe/core/internal'
 import { Attempts } from './attempts.js'
 import { Continuity } from './continuity.js'
 import { firstAborted } from './first-aborted.js'
@@ -32,6 +33,8 @@ import { LogHistory } from './log-history.js'
 import {
   type CheckedProjection,
   type ProjectionOptions,
+  type RedactedEvent,
+  type WithData,
   checkProjection,
 } from './projection-options.js'
 import { ReadModel, type Standing } from './read-model.js'
@@ -80,6 +83,16 @@ export class Projection<
     topics: ReadTopics,
     options: ProjectionOptions<Transaction>,
   )
+  /** With `applyRedacted`, each event of `apply` has its `data`, also if the schemas are `strict`. */
+  constructor(
+    log: Log,
+    topics: ReadTopics,
+    options: ProjectionOptions<
+      Transaction,
+      WithData<Matching<StoredEventOf<Log>, Match>>,
+      KnownQuery<Match, EventTypeOf<Log>>
+    > & { applyRedacted: (events: readonly RedactedEvent[], transaction: Transaction) => unknown },
+  )
   /** With a log of `withSchemas`, `apply` gets the events of the types in `match`. */
   constructor(
     log: Log,
@@ -96,7 +109,18 @@ export class Projection<
     topics: ReadTopics,
     options: ProjectionOptions<Transaction>,
   )
+  // Repeated, because the compiler explains only the last overload, and this one names a misspelt type.
+  constructor(
+    log: Log,
+    topics: ReadTopics,
+    options: ProjectionOptions<
+      Transaction,
+      Matching<StoredEventOf<Log>, Match>,
+      KnownQuery<Match, EventTypeOf<Log>>
+    >,
+  )
   constructor(log: BasicLogApi, topics: ReadTopics, options: ProjectionOptions<Transaction>) {
+    checkAwaited(log)
     const checked = checkProjection(options)
     const onError: typeof checked.onError = (error, failure) => {
       if (failure.attempts === 0) this.#reporter.failed(error, 0, [])

@@ -127,7 +127,7 @@ export class LogEvent {
     return JSON.parse(text.charCodeAt(0) === 0xfeff ? text.slice(1) : text) as T
   }
 
-  /** What `JSON.stringify` writes. */
+  /** What `JSON.stringify` writes: the id as text, and the stored payload in place of `data`. */
   toJSON(): EventJson {
     const { topic, id, sequence, time } = this
     const head = { topic, id: String(id), sequence, time: time.toISOString() }

@@ -53,8 +53,8 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
     }
   }
   throw new ArgumentError(
-    "A position must be 'start', 'end', an id (bigint), a sequence (number), a Date, { after: id }, " +
-      `{ cursor: consumer } or, to read backwards, { before: id }; got ${describeValue(position)}`,
+    "A position must be 'start', 'end', an id (bigint), a sequence (number), a Date, { after: bigint }, " +
+      `{ cursor: consumer } or, to read backwards, { before: bigint }; got ${describeValue(position)}`,
   )
 }
 

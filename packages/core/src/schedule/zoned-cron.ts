@@ -100,7 +100,9 @@ function parse(cron: string): Cron {
   try {
     return new Cron(cron, { utcOffset: 0, mode: '5-or-6-parts' })
   } catch (cause) {
-    throw new ArgumentError(`${wrong} (${(cause as Error).message})`, { cause })
+    // The library's message for a wrong number of fields allows seven.
+    const hasFields = [5, 6].includes(cron.trim().split(/\s+/).length)
+    throw new ArgumentError(hasFields ? `${wrong} (${(cause as Error).message})` : wrong, { cause })
   }
 }
 

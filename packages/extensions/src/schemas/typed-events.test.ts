@@ -368,3 +368,31 @@ export async function misspelt(): Promise<void> {
     () => [],
   )
 }
+
+test('a strict projection can rely on `data` only if it has `applyRedacted`', async () => {
+  const strict = withSchemas(stored, { Noted: z.string(), Counted: z.number() }, { strict: true })
+  await strict.append('notes', [
+    { type: 'Noted', data: 'secret', tags: ['gone'] },
+    { type: 'Noted', data: 'kept' },
+  ])
+  await strict.redact('notes', { match: { tags: ['gone'] }, reason: 'asked' })
+  const store = levelStore(new MemoryLevel(), 'notes')
+  const seen: string[] = []
+  await using projection = new Projection(strict, 'notes', {
+    store,
+    apply(events) {
+      for (const event of events) {
+        if (event.type === 'Noted') seen.push(event.data)
+        if (event.redacted) seen.push(event.redacted.reason)
+      }
+    },
+    applyRedacted: (events) => seen.push(...events.map(({ redacted }) => redacted.reason)),
+  })
+  await projection.catchUp()
+  expect(seen).toEqual(['asked', 'kept'])
+
+  await new Projection(strict, 'notes', {
+    store,
+    apply: ([event]) => expectTypeOf(event!.data).toEqualTypeOf<string | number | undefined>(),
+  }).close()
+})

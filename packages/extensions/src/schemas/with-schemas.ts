@@ -8,6 +8,7 @@ import {
   type Payload,
 } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
+import { checkAwaited } from '@goethe/core/internal'
 import { type NewEvents, mapEvents } from '../new-events.js'
 import { mapEntry, mapScheduled } from '../scheduled-events.js'
 import { withMembers } from '../with-members.js'
@@ -42,6 +43,7 @@ export function withSchemas<
   definitions: Schemas & WithTypedTags<Bare>,
   { strict, exact }: SchemaOptions<Strict> = {},
 ): SchemaLog<Log, Schemas, Strict> {
+  checkAwaited(log)
   const schemas = new Map(
     Object.entries<SchemaDefinition>(definitions).map(([type, schema]) => [
       type,

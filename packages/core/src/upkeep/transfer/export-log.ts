@@ -147,7 +147,8 @@ export function outputOf(sink: ByteSink): Output {
     }
   }
   throw new ArgumentError(
-    `The sink of an export must be a WritableStream or a function; got ${describeValue(sink)}`,
+    'The sink of an export must be a function or a WritableStream, such as ' +
+      `Writable.toWeb(createWriteStream(path)); got ${describeValue(sink)}`,
   )
 }
 

@@ -59,7 +59,8 @@ export function checkImport(source: AsyncIterable<Uint8Array>, options: ImportOp
   checkSignal(options.signal)
   if (typeof source !== 'object' || source === null || !(Symbol.asyncIterator in source)) {
     throw new ArgumentError(
-      `An export must be read from an async iterable of bytes; got ${describeValue(source)}`,
+      'An export must be read from an async iterable of bytes, such as ' +
+        `createReadStream(path); got ${describeValue(source)}`,
     )
   }
 }
