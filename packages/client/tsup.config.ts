@@ -29,10 +29,10 @@ const innerMembers =
   waitUntilIdle watch withoutCopiesIn`.split(/\s+/)
 
 /** A page checks and sends queries, but matches no event against them. */
-const noQueryIndex: NonNullable<Options['esbuildPlugins']>[number] = {
-  name: 'no-query-index',
+const noQueryTree: NonNullable<Options['esbuildPlugins']>[number] = {
+  name: 'no-query-tree',
   setup(build) {
-    build.onLoad({ filter: /query-index\.ts$/ }, () => ({ contents: 'export class QueryTree {}' }))
+    build.onLoad({ filter: /query-tree\.ts$/ }, () => ({ contents: 'export class QueryTree {}' }))
   },
 }
 
@@ -54,7 +54,7 @@ export default (options: Options): Options[] => [
     noExternal: [/^@goethe\/core/],
     minify: 'terser',
     plugins: [privateNames],
-    esbuildPlugins: [noQueryIndex],
+    esbuildPlugins: [noQueryTree],
     // Methods and visible classes keep their names, for stack traces and consoles. The source map has the others.
     terserOptions: {
       module: false,
