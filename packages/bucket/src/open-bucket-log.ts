@@ -23,7 +23,7 @@ export interface BucketLogOptions extends Omit<OpenLogOptions, 'durability'> {
   bucket: string | BucketOptions
   /** With 'bucket', the log acknowledges a write when the bucket and the disk have it. Default: 'fsync'. */
   durability?: OpenLogOptions['durability'] | 'bucket'
-  /** Called while the opening downloads what the directory lacks. */
+  /** Reports progress while `openLog` downloads missing data from the bucket. */
   onRestore?: ((progress: RestoreProgress) => void) | undefined
   /** @internal */
   segmentBytes?: number | undefined
@@ -32,7 +32,10 @@ export interface BucketLogOptions extends Omit<OpenLogOptions, 'durability'> {
 /** A log that has a bucket. */
 export type BucketLog = EventLog & { readonly bucket: LogBucket }
 
-/** Opens the log in a directory, after it has got what only the bucket has. With `readOnly` it is a replica. */
+/**
+ * Opens the log in a directory, after it has downloaded any missing data from the bucket. With `readOnly` it
+ * is a replica.
+ */
 export async function openBucketLog(
   directory: string,
   {
@@ -116,7 +119,10 @@ async function caughtUp(
   const logId = isIncomplete ? undefined : await local.logId()
   if (first === undefined) {
     if (note?.url === bucket.url && (note.reached || isIncomplete))
-      throw bucket.damage(names.link(1), 'is missing, and so is all that the log has uploaded')
+      throw bucket.damage(
+        names.link(1),
+        'is missing, and so is everything that the log has uploaded',
+      )
     if (isIncomplete || (mustExist && logId === undefined))
       throw unusable(bucket.url, 'it has no log')
     // A mistyped address must not cost the directory its place in the right bucket.

@@ -8,9 +8,9 @@ import { type BucketAddress, addressOptions, objectsAt } from './objects/objects
 export interface BucketOptions extends BucketAddress {
   /** Time between two uploads, or two polls of a replica; in milliseconds or as text. Default: '1s'. */
   interval?: number | string | undefined
-  /** How far back restores reach. Default: '7d'. */
+  /** How far into the past the log can be restored. Default: '7d'. */
   history?: number | string | undefined
-  /** Asks a running writer to stop. Default: false, so the opening rejects with GOETHE_LOCKED. */
+  /** Asks a running writer to stop. Default: false, so `openLog` rejects with GOETHE_LOCKED. */
   takeOver?: boolean | undefined
   /** @internal Stands in for the objects at `url`. */
   objects?: ObjectStore | undefined

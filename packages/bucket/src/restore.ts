@@ -12,8 +12,8 @@ export interface RestoreOptions extends BucketCallOptions {
   /** Restores the log as it was at this time; see `mayLackFrom`. Default: the latest state. */
   at?: Date | undefined
   /**
-   * Detaches the directory from the bucket, so that it needs a new prefix. Otherwise `openLog` can continue the
-   * bucket from it. Default: false, but always true with `at`.
+   * Detaches the directory from the bucket, so that its uploads need a new prefix. If false, the restored log
+   * can go on writing to the same bucket. Default: false, but always true with `at`.
    */
   independent?: boolean | undefined
   onProgress?: ((progress: RestoreProgress) => void) | undefined
@@ -49,7 +49,10 @@ export async function restoreLog(
     try {
       const local = new LogDirectory(level, bucket.url)
       if (!local.upload.state?.isIncomplete && (await level.keys({ limit: 1 }).all()).length > 0)
-        throw new GoetheError('GOETHE_NOT_EMPTY', `The directory ${directory} has a log already`)
+        throw new GoetheError(
+          'GOETHE_NOT_EMPTY',
+          `The directory ${directory} has a log already: use an empty or new directory`,
+        )
       await local.join(true)
       await local.load()
       const point = at && new RestorePoint(bucket, at.getTime())

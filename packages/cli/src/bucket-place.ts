@@ -67,7 +67,7 @@ export function bucketOf(
 function isOn(variable: string, environment: Environment): boolean {
   const value = environment[variable] || 'false'
   if (['true', '1', 'false', '0'].includes(value)) return value === 'true' || value === '1'
-  throw new Failure(`${variable} should be true or false`, { exitCode: exitCode.wrongUsage })
+  throw new Failure(`${variable} must be true or false`, { exitCode: exitCode.wrongUsage })
 }
 
 export function isAboutBucket(error: unknown): boolean {

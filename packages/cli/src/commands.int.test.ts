@@ -184,9 +184,9 @@ describe('append', () => {
     [['append'], 'The topic of the events is missing'],
     [['append', 'a', 'b', '--time-field', 't'], 'work only with lines'],
     [['append', 'a', 'b', '--lines', 'c'], 'use one of them'],
-    [['append', 'a', '--expect', 'soon'], "It should be 'empty'"],
+    [['append', 'a', '--expect', 'soon'], "It must be 'empty'"],
     [['append', 'a', '--topic-field', 't', '--expect', '1'], '--expect cannot be combined'],
-    [['append', 'a', '--expect', '99999999999999999999'], "It should be an event's id"],
+    [['append', 'a', '--expect', '99999999999999999999'], "It must be an event's id"],
   ])('%j is wrong usage', async (args, message) => {
     const { code, stderr } = await goethe(args)
     expect(code).toBe(2)

@@ -1,8 +1,6 @@
 import type { GoetheError } from '@goethe/core'
 
-/**
- * The events that a client emits. A type, not an interface: typed-emitter needs an index signature.
- */
+/** The events that a client emits. It is a type alias because typed-emitter needs an index signature. */
 export type ClientEventMap = {
   /** The client has connected for the first time. */
   connect: (server: { address: string }) => void

@@ -19,9 +19,8 @@ export interface TlsOptions {
 /** Options for connecting to a server. */
 export interface ConnectOptions {
   /**
-   * A bearer token, or a function that returns one. The client calls the function for each call, so
-   * that tokens may expire. If it fails after it has worked, the client calls it again until the
-   * deadline.
+   * A bearer token, or a function that returns one. The client calls the function for each call, so that tokens
+   * may expire. If the function fails after an earlier success, the client calls it again until the deadline.
    */
   token?: string | (() => string | Promise<string>) | undefined
   /** True: TLS with the certificate authorities that Node.js trusts. Default: no TLS. */

@@ -12,7 +12,7 @@ export interface ServerStatus {
   durability: Durability
   indexIntervalMs: number
   writable: boolean
-  /** Why the log is not writable, as a sentence; empty while it is. */
+  /** Why the log is not writable, as a sentence; empty if it is writable. */
   reason: string
   /** The server's clock, UNIX nanoseconds. */
   now: bigint

@@ -119,5 +119,5 @@ class Reader {
 }
 
 function corrupt(what: string): GoetheError {
-  return new GoetheError('GOETHE_CORRUPT', `Bytes are not the operations of a batch: ${what}`)
+  return new GoetheError('GOETHE_CORRUPT', `The operations of a batch cannot be decoded: ${what}`)
 }

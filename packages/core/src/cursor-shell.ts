@@ -91,7 +91,7 @@ export class CursorShell implements CursorApi {
     this.#transport = transportOf({ topic, selector, consumer, match: checkQuery(match), hold })
   }
 
-  /** The session under which this object owns the cursor, once it does. */
+  /** The session in which this object owns the cursor; undefined until it takes the cursor over. */
   get session(): number | undefined {
     return this.#session
   }

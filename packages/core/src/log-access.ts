@@ -77,7 +77,10 @@ export class LogAccess {
     this.assertOpen()
     if (this.#readOnly !== undefined) throw this.#readOnly()
     if (this.#isImporting) {
-      throw new GoetheError('GOETHE_NOT_EMPTY', 'Another import into this log is running')
+      throw new GoetheError(
+        'GOETHE_NOT_EMPTY',
+        'Another import into this log is running; wait until it ends',
+      )
     }
     this.#isImporting = true
     this.importEnd = new Promise((resolve) => {

@@ -4,10 +4,7 @@ import type { Commit } from './append/committer.js'
 import type { GoetheError } from './errors.js'
 import type { LogEvent } from './api/log-event.js'
 
-/**
- * The events that an EventLog emits. A type, not an interface: typed-emitter needs an index
- * signature.
- */
+/** The events that an EventLog emits. It is a type alias because typed-emitter needs an index signature. */
 export type LogEventMap = {
   /** Events were appended and can be read. */
   append: (receipt: Receipt) => void
@@ -34,11 +31,11 @@ export type LogEventMap = {
     consumer: string
     deadLetter: string
     attempts: number
-    /** Why the last attempt failed; undefined if the program did not say. */
+    /** Why the last attempt failed; undefined if the program gave no reason. */
     error: string | undefined
   }) => void
   /**
-   * A consumer gets no new events for now, because its instances hold too many unacknowledged events (`held`,
+   * A consumer gets no new events for now, because its instances have too many unacknowledged events (`held`,
    * 10,000 at most), or too many events wait for a retry or for an earlier event with the same `orderBy` value
    * (`retries`, 100,000 at most).
    */

@@ -49,7 +49,10 @@ export async function openLog<Log>(
 /** Only a program that may write can finish rebuilding the time index. */
 function checkReadable({ index }: LogMeta): void {
   if (index.complete) return
-  throw new GoetheError('GOETHE_UNAVAILABLE', 'The index of the log is being rebuilt; retry later')
+  throw new GoetheError(
+    'GOETHE_UNAVAILABLE',
+    'The time index of the log is being rebuilt; retry later',
+  )
 }
 
 async function create(store: Store, options: CheckedOptions): Promise<LogMeta> {

@@ -57,8 +57,8 @@ export interface EventLogOptions {
   readOnly?: boolean | (() => GoetheError) | undefined
   /**
    * Returns an error for each feature of the stored format that the log must not use yet; see `holdFormat`. The
-   * log then rejects the calls that need the feature with this error, and does without optional ones. Default:
-   * the first write that needs a feature adds it.
+   * log then rejects the calls that need the feature with this error, and does not use optional features.
+   * Default: the first write that needs a feature adds it.
    */
   keepFormat?: KeepFormat | undefined
   /** Default: the clock of the machine. */

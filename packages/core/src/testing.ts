@@ -13,10 +13,7 @@ export interface ManualClock extends Clock {
   elapsedMs(): number
 }
 
-/**
- * Creates a clock that stands at `start` (UNIX nanoseconds, or a Date; default 2026-01-01) until it
- * is moved.
- */
+/** Creates a clock that stays at `start` (UNIX nanoseconds, or a Date; default 2026-01-01) until it is moved. */
 export function manualClock(start: bigint | Date = new Date('2026-01-01')): ManualClock {
   let now = typeof start === 'bigint' ? start : BigInt(start.getTime()) * 1_000_000n
   let timers: { at: number; callback: () => void }[] = []

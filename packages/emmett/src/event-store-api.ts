@@ -29,7 +29,7 @@ export interface GoetheEventStore extends EventStore<GoetheReadEventMetadata> {
   consumer(options?: MessageConsumerOptions): GoetheEventConsumer
 }
 
-/** What handlers get beside the events. */
+/** The context that handlers get with each event. */
 export type GoetheHandlerContext = { eventStore: GoetheEventStore }
 
 /** Passes the events of all streams to processors, in the order of the log, and waits for new ones. */
@@ -44,7 +44,7 @@ export interface GoetheEventConsumer extends MessageConsumer {
   reactor<EventType extends AnyEvent = AnyEvent>(
     options: ReactorOptions<EventType, GoetheReadEventMetadata, GoetheHandlerContext>,
   ): AnyProcessor
-  /** Adds a processor that updates a projection. Its position is stored as that of a reactor. */
+  /** Adds a processor that updates a projection. The log stores its position in the same way as for `reactor`. */
   projector<EventType extends AnyEvent = AnyEvent>(
     options: ProjectorOptions<EventType, GoetheReadEventMetadata, GoetheHandlerContext>,
   ): AnyProcessor

@@ -13,7 +13,7 @@ export type GoetheReadEventMetadata = ReadEventMetadataWithGlobalPosition & {
   readonly redacted?: Redaction
 }
 
-/** An event without its data. One that damage destroyed has `redacted.lost`, and no type. */
+/** An event without its data. If damage destroyed the event, it has `redacted.lost` and no type. */
 export interface GoetheRedactedEvent {
   readonly type: string | undefined
   readonly data: undefined

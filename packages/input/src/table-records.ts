@@ -338,7 +338,7 @@ function namesOf(header: readonly string[], place: string): (string | undefined)
   }
   const value = names.find((name) => /^[-+]?[\d.,]*\d$/.test(name) && !/^(19|20)\d\d$/.test(name))
   if (value !== undefined) {
-    throw new InputError(`${place} should contain column names, but contains the value ${value}`, {
+    throw new InputError(`${place} must contain column names, but contains the value ${value}`, {
       advice: 'Add a header above the rows. To store each line unchanged, pass --format lines',
     })
   }

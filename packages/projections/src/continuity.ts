@@ -97,7 +97,7 @@ function foreignError(name: string, { lastId }: Progress): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_NOT_FOUND',
     `Projection '${name}' has applied event ${lastId}, which this log does not have in that place: the log ` +
-      "was restored, replaced or repaired. Give the projection a higher 'version' to build it anew",
+      "was restored, replaced or repaired. Give the projection a higher 'version' to rebuild it",
   )
 }
 

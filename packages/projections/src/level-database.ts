@@ -28,7 +28,7 @@ export interface LevelRange {
   gte?: string
   lt?: string
   lte?: string
-  /** From the last to the first. Default: false. */
+  /** Reads in descending order. Default: false. */
   reverse?: boolean
   /** Maximum number of entries. Default: all. */
   limit?: number

@@ -79,8 +79,8 @@ export interface ClusterMember {
   /** The reason for `health`, as a sentence. */
   reason: string | undefined
   /**
-   * Why it would take no writes as the leader, when its disk is too full. Undefined if there is
-   * room.
+   * Set if the member's disk is too full to accept writes as the leader; explains the problem. Undefined if
+   * there is room.
    */
   shortOfRoom: string | undefined
   inSync: boolean

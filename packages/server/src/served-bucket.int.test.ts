@@ -137,10 +137,10 @@ test('a server that stops before the bucket has its writes says so', async () =>
 })
 
 test.each([
-  [{ bucket: 's3://a:mephisto@b/c' }, 'bucket.url should be'],
+  [{ bucket: 's3://a:mephisto@b/c' }, 'bucket.url must be'],
   [
     { bucket: 's3://b', 'bucket.endpoint': 'http://a:mephisto@127.0.0.1' },
-    'bucket.endpoint should be',
+    'bucket.endpoint must be',
   ],
   [{ durability: 'bucket' }, 'without bucket.url'],
   [{ bucket: 's3://b', 'bucket.replica': true, 'bucket.takeOver': true }, 'never writes'],

@@ -14,7 +14,8 @@ export function visibleBucket(
   if (bucket === undefined) return undefined
   if (identity !== undefined && isOperator(identity))
     return { ...bucket, warnings: [...bucketWarnings] }
-  const message = 'An operation on the bucket has failed. Callers with `admin` on `*` see why'
+  const message =
+    'An operation on the bucket has failed. Only callers with `admin` on `*` see the reason'
   return { ...bucket, url: '', error: bucket.error && { ...bucket.error, message }, warnings: [] }
 }
 

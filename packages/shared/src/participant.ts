@@ -426,6 +426,6 @@ function otherFiles(directory: string): GoetheError {
 }
 
 function notShared(cause: GoetheError): GoetheError {
-  const message = `${cause.message}. The process that has it open did not pass that option`
+  const message = `${cause.message}. The process that has the log open does not share it`
   return new GoetheError('GOETHE_LOCKED', message, { cause })
 }

@@ -245,7 +245,7 @@ describe('refuses', () => {
     await using _alone = await openLog(directory.path)
     await expect(Participant.join(directory.path, {}, impatient)).rejects.toMatchObject({
       code: 'GOETHE_LOCKED',
-      message: expect.stringMatching(/process \d+.*shared: true.*did not pass that option/),
+      message: expect.stringMatching(/process \d+.*shared: true.*does not share it/),
     })
   })
 

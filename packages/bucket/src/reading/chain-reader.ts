@@ -40,7 +40,7 @@ export interface Target {
   replace(parts: AsyncIterable<readonly Operation[]>, reached: Reached | undefined): Promise<void>
 }
 
-/** Bytes as the bucket stores them. `totalBytes` grows while the restore finds more objects. */
+/** The progress of a download, in stored bytes. `totalBytes` grows while the restore finds more objects. */
 export interface RestoreProgress {
   readonly bytes: number
   readonly totalBytes: number
@@ -279,7 +279,7 @@ export class ChainReader {
 function otherHistory({ url }: Bucket): GoetheError {
   return new GoetheError(
     'GOETHE_DIVERGED',
-    `The bucket ${url} now has another history than the one that this directory has followed. Both are ` +
+    `The bucket ${url} now has a different history from the one that this directory has followed. Both are ` +
       'unchanged. To keep the bucket, use an empty directory. To keep the directory, use a new prefix',
   )
 }

@@ -64,8 +64,8 @@ function parseMember(text: string): string {
   if (text.indexOf('=') > 0) return text
   throw new InvalidArgumentError(
     text.startsWith('{')
-      ? 'It should be name=value. For a JSON object, use --metadata.'
-      : 'It should be name=value, such as user=anna.',
+      ? 'It must be name=value. For a JSON object, use --metadata.'
+      : 'It must be name=value, such as user=anna.',
   )
 }
 
@@ -77,7 +77,7 @@ function memberOf(text: string): [name: string, value: string] {
 function parseMetadata(text: string): string {
   if (!isJson(text) || !/^\s*\{/.test(text)) {
     throw new InvalidArgumentError(
-      `It should be a JSON object in quotes, such as '{"user":"anna"}'. For text, use --meta user=anna.`,
+      `It must be a JSON object in quotes, such as '{"user":"anna"}'. For text, use --meta user=anna.`,
     )
   }
   const lost = lostNumberOfJson(text)

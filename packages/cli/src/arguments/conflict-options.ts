@@ -64,6 +64,6 @@ function parseLastId(text: string): bigint {
   // A sequence would be an id of 1970, after which all events come.
   if (text === '0' || /^\d{17,}$/.test(text)) return parseEventId(text)
   throw new InvalidArgumentError(
-    'It should be the id of an event, such as 1767225600123456789. goethe read --json prints it.',
+    'It must be the id of an event, such as 1767225600123456789. goethe read --json prints it.',
   )
 }

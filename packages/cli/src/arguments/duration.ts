@@ -21,5 +21,5 @@ export function parseAge(text: string): number {
 
 function positive(ms: number): number {
   if (ms > 0) return ms
-  throw new InvalidArgumentError('It should be longer than zero.')
+  throw new InvalidArgumentError('It must be longer than zero.')
 }

@@ -6,7 +6,7 @@ import { type Command, InvalidArgumentError } from 'commander'
 export function parseType(text: string): string {
   // Names in some languages have a comma and a space, as in `Shop.OrderPaid, Shop`.
   if (/^[\w.-]+(,[\w.-]+)+$/.test(text)) {
-    throw new InvalidArgumentError('It should be one type. Repeat the option for several.')
+    throw new InvalidArgumentError('It must be one type. Repeat the option for several.')
   }
   checked(() => checkQuery({ types: [text] }))
   return text
@@ -15,7 +15,7 @@ export function parseType(text: string): string {
 /** Parses a tag. */
 export function parseTag(text: string): string {
   if (/^[^\s,;:]+:[^\s,;:]+([,; ]+[^\s,;:]+:[^\s,;:]+)+$/.test(text)) {
-    throw new InvalidArgumentError('It should be one tag. Repeat the option for several.')
+    throw new InvalidArgumentError('It must be one tag. Repeat the option for several.')
   }
   checked(() => checkQuery({ tags: [text] }))
   return text

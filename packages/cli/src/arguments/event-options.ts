@@ -33,5 +33,5 @@ function withAttributeFieldOptions(command: Command): Command {
 
 function parseField(text: string): string {
   if (namedField(text).path !== '') return text
-  throw new InvalidArgumentError('It should be a field, or name=field.')
+  throw new InvalidArgumentError('It must be a field, or name=field.')
 }

@@ -9,6 +9,6 @@ export function parseExpectation(text: string): Expectation {
   if (digits !== undefined) return Number(digits)
   if (/^\d{17,}$/.test(text)) return parseEventId(text)
   throw new InvalidArgumentError(
-    "It should be 'empty', 'exists', or the sequence or id of the last event of the topic.",
+    "It must be 'empty', 'exists', or the sequence or id of the last event of the topic.",
   )
 }

@@ -36,7 +36,7 @@ export const inputHelp = `Input:
 function parseDelimiter(text: string): string {
   if (text === 'tab' || text === '\\t') return '\t'
   if (Array.from(text).length === 1 && !/["\r\n]/.test(text)) return text
-  throw new InvalidArgumentError("It should be a single character, such as ';', or tab.")
+  throw new InvalidArgumentError("It must be a single character, such as ';', or tab.")
 }
 
 /** Parses a value of --encoding. */
@@ -46,7 +46,7 @@ function parseEncoding(label: string): string {
     return new TextDecoder(label).encoding
   } catch {
     throw new InvalidArgumentError(
-      'It should be an encoding such as utf-8, utf-16le, windows-1252 or shift_jis, or bytes.',
+      'It must be an encoding such as utf-8, utf-16le, windows-1252 or shift_jis, or bytes.',
     )
   }
 }

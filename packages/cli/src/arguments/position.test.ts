@@ -27,13 +27,13 @@ describe('a position', () => {
   })
 
   test.each(['yesterday', '-1', '-5x', '1.5', ''])('%j is refused', (text) => {
-    expect(() => parse(text)).toThrow('It should be start, end, a date')
+    expect(() => parse(text)).toThrow('It must be start, end, a date')
   })
 
   test.each([
     ['seq:', 'seq:42'],
     ['seq:-1', 'seq:42'],
-    ['after:now', "It should be an event's id"],
+    ['after:now', "It must be an event's id"],
     ['cursor:', 'cursor:billing'],
     ['18446744073709551615', 'up to 18446744073709551614'],
     ['99999999999999999999999', 'up to 18446744073709551614'],
@@ -47,7 +47,7 @@ describe('a position', () => {
 })
 
 test('a sequence is refused where only ids and times are allowed', () => {
-  expect(() => idOrTimeParser()('12')).toThrow('It should be a date')
+  expect(() => idOrTimeParser()('12')).toThrow('It must be a date')
 })
 
 test('a star at the end selects a prefix, and a star alone selects all topics', () => {

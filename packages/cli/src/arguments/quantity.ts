@@ -6,7 +6,7 @@ import { valueOfText } from './parsed-text.js'
 export function parseCount(text: string): number {
   const count = Number(text)
   if (/^\d+$/.test(text) && count >= 1 && Number.isSafeInteger(count)) return count
-  throw new InvalidArgumentError('It should be a whole number from 1.')
+  throw new InvalidArgumentError('It must be a whole number from 1.')
 }
 
 /**
@@ -16,5 +16,5 @@ export function parseCount(text: string): number {
 export function parseSize(text: string): number {
   const bytes = valueOfText(sizeOfText(text))
   if (bytes > 0) return bytes
-  throw new InvalidArgumentError('It should be a size such as 512, 100kB, 8MB, 64KiB or 2GiB.')
+  throw new InvalidArgumentError('It must be a size such as 512, 100kB, 8MB, 64KiB or 2GiB.')
 }

@@ -34,5 +34,5 @@ record stores it. The setting cluster.minInSync applies only when a cluster is c
 function parseNumber(text: string): number {
   const number = Number(text)
   if (Number.isInteger(number) && number >= 1) return number
-  throw new InvalidArgumentError('It should be a whole number from 1.')
+  throw new InvalidArgumentError('It must be a whole number from 1.')
 }

@@ -91,13 +91,13 @@ async function show(shell: Shell, printed: URL, opened = printed): Promise<void>
 
 function parsePort(text: string): number {
   if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text)
-  throw new InvalidArgumentError('It should be a number from 0 to 65535.')
+  throw new InvalidArgumentError('It must be a number from 0 to 65535.')
 }
 
 function parseAddress(text: string): URL {
   const address = URL.canParse(text) ? new URL(text) : undefined
   if (address === undefined || !['http:', 'https:'].includes(address.protocol)) {
-    throw new InvalidArgumentError(`It should be an address such as ${defaultAddress}.`)
+    throw new InvalidArgumentError(`It must be an address such as ${defaultAddress}.`)
   }
   return address
 }

@@ -126,7 +126,7 @@ function parseSeparator(text: string): string {
   if (text === 'newline') return '\n'
   if (text === 'nul') return '\0'
   if (text === 'none') return ''
-  throw new InvalidArgumentError('It should be newline, nul or none.')
+  throw new InvalidArgumentError('It must be newline, nul or none.')
 }
 
 /** Returns the position at which the last `tail` events begin. */

@@ -68,7 +68,7 @@ has all rights on all topics. With admin, the holder can trim, delete and set re
 
 function parseName(text: string): string {
   if (text !== '') return text
-  throw new InvalidArgumentError('It should have at least one character.')
+  throw new InvalidArgumentError('It must have at least one character.')
 }
 
 function collectGrant(text: string, before: Grant[] | undefined): Grant[] {
@@ -78,7 +78,7 @@ function collectGrant(text: string, before: Grant[] | undefined): Grant[] {
     return [...(before ?? []), { topics, rights: named }]
   }
   throw new InvalidArgumentError(
-    `It should be rights, a colon and topics: read,append:orders. Rights are ${rights.join(', ')}.`,
+    `It must be rights, a colon and topics: read,append:orders. Rights are ${rights.join(', ')}.`,
   )
 }
 

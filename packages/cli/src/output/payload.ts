@@ -13,7 +13,7 @@ const bytesShown = 16
 export function parsePayloadForm(text: string): PayloadForm {
   const form = payloadForms.find((known) => known === text)
   if (form !== undefined) return form
-  throw new InvalidArgumentError(`It should be one of ${payloadForms.join(', ')}.`)
+  throw new InvalidArgumentError(`It must be one of ${payloadForms.join(', ')}.`)
 }
 
 /** Formats a payload for people. In every format, it is safe to print on a terminal. */

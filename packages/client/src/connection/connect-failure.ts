@@ -1,6 +1,6 @@
 import { portDefault } from './address.js'
 
-/** Reasons for a failed connection, as far as they need different remedies. */
+/** Why a connection failed. Each reason has its own remedy. */
 export type ConnectFailureReason =
   /** The host refused the connection, because nothing listens there. */
   | 'refused'

@@ -125,9 +125,9 @@ export class WebClient implements WebLogApi {
   }
 
   /**
-   * Appends one event or several; see `EventLogApi`. The client sends the appends of one turn of the
-   * event loop together, and those that are called while a request is in flight; appends to one topic
-   * keep their order. An AbortSignal cancels an append that was not sent yet.
+   * Appends one event or several; see `EventLogApi`. The client batches appends that are called in the same turn
+   * of the event loop, or while a request is in flight. Appends to one topic keep their order. An AbortSignal
+   * cancels an append that was not sent yet.
    */
   append(
     topic: string,

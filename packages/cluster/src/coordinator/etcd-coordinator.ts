@@ -49,7 +49,7 @@ export class EtcdCoordinator implements Coordinator {
 
   constructor({ key = 'goethe', onProblem, ...options }: EtcdCoordinatorOptions) {
     if (typeof key !== 'string' || key === '')
-      throw new ArgumentError("'key' must be a string that is not empty")
+      throw new ArgumentError("'key' must be a non-empty string")
     this.#client = new EtcdClient(options)
     this.#key = Buffer.from(key)
     this.#where = `key ${JSON.stringify(key)} of etcd`

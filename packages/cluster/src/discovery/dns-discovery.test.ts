@@ -140,7 +140,7 @@ describe('asking DNS', () => {
   })
 
   it('refuses an empty name and an invalid port', () => {
-    expect(() => new DnsDiscovery({ name: '' })).toThrow("'name' must be a name in DNS")
+    expect(() => new DnsDiscovery({ name: '' })).toThrow("'name' must be a DNS name")
     expect(() => new DnsDiscovery({ name: 'x', port: 0 })).toThrow("'port' must be a whole number")
   })
 })

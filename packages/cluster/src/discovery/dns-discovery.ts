@@ -52,7 +52,7 @@ export class DnsDiscovery implements Discovery {
 
   constructor(options: DnsDiscoveryOptions) {
     if (typeof options.name !== 'string' || options.name === '') {
-      throw new ArgumentError("'name' must be a name in DNS, such as 'goethe.example.org'")
+      throw new ArgumentError("'name' must be a DNS name, such as 'goethe.example.org'")
     }
     if (options.port !== undefined) {
       checkNumber('port', options.port, { default: 1, min: 1, max: 65_535 })

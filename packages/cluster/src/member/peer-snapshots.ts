@@ -70,5 +70,5 @@ export class PeerSnapshots implements SnapshotSource {
 }
 
 function incomplete(): GoetheError {
-  return new GoetheError('GOETHE_CORRUPT', 'A snapshot has ended before it was whole')
+  return new GoetheError('GOETHE_CORRUPT', 'A snapshot has ended before it was complete')
 }

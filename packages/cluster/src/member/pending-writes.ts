@@ -78,7 +78,7 @@ export function refusalError(
     case 'NOT_LEADER': {
       const { leader } = refusal
       const where = leader === undefined ? 'no leader is known yet' : `the leader is ${leader}`
-      return new GoetheError('GOETHE_NOT_LEADER', `This member takes no ${what}: ${where}`, {
+      return new GoetheError('GOETHE_NOT_LEADER', `This member does not accept ${what}: ${where}`, {
         details: leader === undefined ? {} : { leader },
       })
     }

@@ -34,7 +34,10 @@ export function decodeRecordRequest(bytes: Uint8Array): RecordRequest | undefine
   if (isGrant && typeof member === 'string' && typeof storeId === 'string') {
     return { about: 'grant', epoch: epoch as number, candidate: { member, storeId } }
   }
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is not a request about the record')
+  throw new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    'Another member sent an invalid request for the cluster record',
+  )
 }
 
 export function encodeFound(found: VersionedRecord | undefined): Uint8Array {
@@ -62,7 +65,10 @@ export function decodeGrantAnswer(bytes: Uint8Array): GrantAnswer {
   if (outcome === 'not-granted' && Number.isSafeInteger(epoch) && typeof reason === 'string') {
     return { outcome, epoch: epoch as number, reason }
   }
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is not an answer about an epoch')
+  throw new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    'Another member sent an invalid response to an election request',
+  )
 }
 
 function bytesOf(value: object | undefined): Uint8Array {

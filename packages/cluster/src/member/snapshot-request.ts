@@ -42,5 +42,8 @@ export function decodeSnapshotRequest(bytes: Uint8Array): SnapshotRequest {
   } catch {
     // The error is thrown below.
   }
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'This is not a request for a snapshot')
+  throw new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    'Another member sent an invalid request for a snapshot',
+  )
 }

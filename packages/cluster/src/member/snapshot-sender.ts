@@ -86,7 +86,10 @@ export class SnapshotSender {
     if (id === undefined) return this.#begin()
     const known = this.#sessions.get(id)
     if (known !== undefined && !known.busy) return known
-    throw new GoetheError('GOETHE_CANCELLED', 'The snapshot is not kept any more: ask for another')
+    throw new GoetheError(
+      'GOETHE_CANCELLED',
+      'The snapshot is no longer available: request a new one',
+    )
   }
 
   async #begin(): Promise<Session> {

@@ -111,7 +111,7 @@ export class DialedConnection {
   /** Closes the connection at once, without calling the handler. */
   end(): void {
     this.#wanted = false
-    this.#connection.end(new Error('it is not wanted any more'))
+    this.#connection.end(new Error('the connection is no longer needed'))
   }
 
   #onFrame(kind: FrameKind, body: Buffer): void {

@@ -112,7 +112,7 @@ class ForwardLink {
       this.#take(number)?.reject(
         new GoetheError(
           'GOETHE_LIMIT',
-          `Too many bytes wait to be sent to member ${this.#member}; try again later`,
+          `Too much data is queued for member ${this.#member}; try again later`,
           { details: { retryDelayMs: 1000 } },
         ),
       )

@@ -63,7 +63,7 @@ export class ForwardServer {
     if (this.#tasks.size < this.#forwardsMax) return undefined
     return new GoetheError(
       'GOETHE_LIMIT',
-      `It already carries out ${this.#forwardsMax} requests of others; try again later`,
+      `It is already handling ${this.#forwardsMax} forwarded requests; try again later`,
     )
   }
 

@@ -201,7 +201,7 @@ export class FrameConnection {
       () => {
         if (!this.#paused) this.#silentPeriods++
         if (this.#silentPeriods * keepaliveMs >= silenceMs) {
-          return this.end(new Error(`the other end said nothing for ${silenceMs} ms`))
+          return this.end(new Error(`the other end sent nothing for ${silenceMs} ms`))
         }
         // Waiting data also shows that this end is alive.
         if (this.socket.writableLength === 0) this.send('alive', [])

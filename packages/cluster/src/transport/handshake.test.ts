@@ -109,10 +109,10 @@ describe('a handshake', () => {
 
   test('refuses frames in the wrong order', () => {
     const acceptor = new AcceptorHandshake(member('b'))
-    expect(() => acceptor.onProof(Buffer.alloc(32))).toThrow('out of turn')
+    expect(() => acceptor.onProof(Buffer.alloc(32))).toThrow('in the wrong order')
     const { hello } = new DialerHandshake(member('a'), 'b', 'replica')
     acceptor.onHello(hello)
-    expect(() => acceptor.onHello(hello)).toThrow('out of turn')
+    expect(() => acceptor.onHello(hello)).toThrow('in the wrong order')
   })
 
   test('refuses another protocol version', () => {

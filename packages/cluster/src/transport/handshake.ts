@@ -174,5 +174,5 @@ function wrongMember(expected: string, found: string): PeerRefusal {
 }
 
 function outOfTurn(): FrameError {
-  return new FrameError('A part of the handshake came out of turn')
+  return new FrameError('A handshake message arrived in the wrong order')
 }

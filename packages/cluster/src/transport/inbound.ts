@@ -51,7 +51,7 @@ export class Inbound implements AcceptedHandler {
     const key = keyOf(connection, purpose)
     const older = this.#newest.get(key)
     this.#newest.set(key, connection)
-    older?.end(new Error('the peer has connected anew'))
+    older?.end(new Error('the peer has reconnected'))
   }
 
   readonly onFrame = (connection: AcceptedConnection, kind: FrameKind, body: Buffer): void => {

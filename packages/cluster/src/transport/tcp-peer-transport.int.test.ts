@@ -194,7 +194,7 @@ describe('a connection', () => {
     await a.connected('b')
     proxy.freeze()
     const { message } = await a.problem('unreachable')
-    expect(message).toContain('said nothing for 100 ms')
+    expect(message).toContain('sent nothing for 100 ms')
   })
 
   test('is closed by the acceptor if the other end is silent', async () => {

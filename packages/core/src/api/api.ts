@@ -92,8 +92,8 @@ export interface EventLogApi {
    */
   schedule(topic: string, event: Payload | NewEvent, options: ScheduleOptions): Promise<void>
   /**
-   * Removes the waiting event with this key, if there is one. Once this resolves, the event was either appended
-   * before, or never will be. Rejects as `append` does.
+   * Removes the waiting event with this key, if there is one. Once this resolves, the log has either appended
+   * the event already, or never will. Rejects as `append` does.
    */
   unschedule(topic: string, key: string): Promise<void>
   /**
@@ -107,9 +107,9 @@ export interface EventLogApi {
    */
   runScheduled(topic: string, position: string): Promise<RunOutcome>
   /**
-   * Reads one topic, or several in the order of the log: a list, those with a prefix, or all. That
-   * includes topics that are created later. Reads nothing until it is iterated; each iteration starts anew. A topic that does not
-   * exist has no events.
+   * Reads one topic, or several in the order of the log: a list, those with a prefix, or all. That includes
+   * topics that are created later. Reads nothing until it is iterated; each iteration starts over. A topic that
+   * does not exist has no events.
    */
   read<Shape extends EventShape = never>(
     topics: ReadTopics,
@@ -167,11 +167,12 @@ export interface EventLogApi {
   /** Lists the projections that have reported, in the order of their names, with their lag. */
   projections(): Promise<ProjectionDescription[]>
   /**
-   * Stores the state of a projection; null removes it from the list. `Projection` calls this by itself. A
-   * projection is known by its topics and its name. For a minute after a report, the log ignores those of lower
+   * Stores the state of a projection; null removes it from the list. `Projection` calls this by itself. Its
+   * topics and its name identify a projection. For a minute after a report, the log ignores reports of lower
    * versions. A power failure may undo the last report. The list has at most 1,000 projections. When it is full,
-   * a new one replaces a projection of the topics that have the most. Rejects with GOETHE_LIMIT if those are the
-   * new one's own topics, and as `append` does if the log takes no writes.
+   * the log makes room: it drops a projection from the topics with the most projections. If the new projection
+   * reads those same topics, the call rejects with GOETHE_LIMIT. It also rejects as `append` does if the log
+   * takes no writes.
    */
   reportProjection(
     topics: ReadTopics,
@@ -187,13 +188,12 @@ export interface EventLogApi {
    */
   trim(topic: string, options: TrimOptions): Promise<TrimResult>
   /**
-   * Replaces the payload, the tags and the metadata of events by a mark that says when and why: the
-   * event then has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences and
-   * types stay. The dead letters of these events are redacted too, in whichever topic. Waiting events that
-   * match are removed.
-   * Conditions no longer find an event by its tags, except for those of `keepTags`. The old bytes leave
-   * the files in the background (see `waitForErasure`); earlier backups still have them.
-   * Rejects as `append` does if the log takes no writes.
+   * Replaces the payload, the tags and the metadata of events by a mark that says when and why: the event then
+   * has an empty payload, and `metadata.redacted` is `{ at, reason }`. Ids, sequences and types stay. The dead
+   * letters of these events are redacted too, in all topics. Waiting events that match are removed. Conditions
+   * no longer find an event by its tags, except for those of `keepTags`. The old bytes leave the files in the
+   * background (see `waitForErasure`); earlier backups still have them. Rejects as `append` does if the log
+   * takes no writes.
    */
   redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult>
   /**
@@ -222,8 +222,8 @@ export interface EventLogApi {
    */
   history(options?: HistoryOptions): Promise<HistoryResult>
   /**
-   * Checks everything that is stored: checksums, order, sequences, commits, index, cursors. Yields
-   * its progress and each problem that it finds, and continues after a problem.
+   * Checks everything that is stored: checksums, order, sequences, commits, indexes, cursors. Yields its
+   * progress and each problem that it finds, and continues after a problem.
    */
   verify(options?: VerifyOptions): AsyncIterableIterator<VerifyStep>
   /**

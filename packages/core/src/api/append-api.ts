@@ -2,8 +2,8 @@ import type { AbortSignalLike } from './abort-signal.js'
 import type { EventQuery, ReadTopics } from './read-api.js'
 
 /**
- * How safe an acknowledged event is: in this process's memory, with the operating system, on the
- * disk.
+ * Where an event is when the log acknowledges it: in this process's memory, in the operating system's cache,
+ * or on disk.
  */
 export type Durability = 'memory' | 'os' | 'fsync'
 
@@ -26,9 +26,9 @@ export interface ProducerSequence {
   /** Names the producer, 1 to 255 bytes. */
   id: string
   /**
-   * 1 higher than the sequence of this producer's previous append to this topic; the first one may
-   * be any number. The log recognizes repetitions of the last 64 sequences, and rejects all others
-   * with GOETHE_PRODUCER_SEQUENCE.
+   * Must increase by 1 with each append of this producer to this topic. The first sequence may be any number.
+   * The log recognizes repetitions of the last 64 sequences, and rejects all others with
+   * GOETHE_PRODUCER_SEQUENCE.
    */
   sequence: number
   /**
@@ -82,15 +82,18 @@ export interface ScheduleOptions {
    * same key. With the same `cron` and `timeZone`, or the same `everyMs`, it keeps that event's time.
    */
   readonly key: string
-  /** The time. An event whose time has passed is appended at once. */
+  /** When the event is due. An event whose time has passed is appended at once. */
   readonly at?: Date | undefined
-  /** Milliseconds from the moment at which the log stores it, by the log's clock. */
+  /** The delay in milliseconds. It starts when the log stores the event, and follows the log's clock. */
   readonly delayMs?: number | undefined
   /** Repeats the event by a pattern, such as '30 2 * * *'. `metadata.occurrence` has the time of each occurrence. */
   readonly cron?: string | undefined
   /** The time zone of `cron`, such as 'Europe/Berlin'. Default: 'UTC'. */
   readonly timeZone?: string | undefined
-  /** Repeats the event at this interval of at least 1,000 milliseconds, first after one interval. */
+  /**
+   * Repeats the event at this interval of at least 1,000 milliseconds. The first occurrence comes after one
+   * interval.
+   */
   readonly everyMs?: number | undefined
   /**
    * The log drops the scheduled event if a matching event exists when it is due. The default of `in` is the
@@ -126,7 +129,7 @@ export interface AppendConditions {
    * based on the same events cannot contradict each other. Default: none.
    */
   unless?: ConflictingEvents | undefined
-  /** Default: none; each call appends again. */
+  /** Lets the log recognize a repeated append; see `ProducerSequence`. Default: none, so each call appends again. */
   producer?: ProducerSequence | undefined
   /**
    * For imports: the id of the first event becomes this time (a Date, or UNIX nanoseconds), or the
@@ -150,7 +153,7 @@ export interface AppendConditions {
   unschedule?: readonly UnscheduleEntry[] | undefined
 }
 
-/** Makes a call safe to repeat, from any process and for as long as its events are in the log. */
+/** Makes a call idempotent. Any process can safely repeat the call while its events are still in the log. */
 export interface IdempotencyOptions {
   /**
    * Names the append within its topic, in 1 to 255 bytes. A repetition stores nothing and gets the first

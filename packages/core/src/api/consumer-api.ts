@@ -18,12 +18,12 @@ export interface ConsumerOptions {
   orderBy?: string | undefined
   /** Where a consumer without a stored position starts. Default: 'start'. */
   from?: Exclude<Position, { cursor: string }> | undefined
-  /** Unacknowledged deliveries that this instance may hold, 1 to 10,000. Default: 256. */
+  /** Maximum number of unacknowledged deliveries of this instance, 1 to 10,000. Default: 256. */
   maxInFlight?: number | undefined
   /**
-   * Acknowledgement timeout in milliseconds: an event without ack, nack or extend for this long,
-   * counted from when the program received it, is delivered again. `run` extends it while the handler
-   * works, and asks a server for at least 15,000, so that it outlasts a short outage. Default: 30,000.
+   * Acknowledgement timeout in milliseconds. It starts when the program receives an event. Without an ack, nack
+   * or extend in that time, the event is delivered again. `run` extends the timeout while the handler works, and
+   * asks a server for at least 15,000, so that it outlasts a short outage. Default: 30,000.
    */
   ackTimeoutMs?: number | undefined
   /**
@@ -36,9 +36,9 @@ export interface ConsumerOptions {
   /** Upper limit of the retry delay, in milliseconds. Default: 60,000. */
   retryDelayMsMax?: number | undefined
   /**
-   * Deliveries of one event before it goes to `deadLetter`. A crash of the program counts as an attempt for each
-   * event that it had received. If a server restarts during the last attempt, that attempt is repeated. Requires
-   * `deadLetter`. Default: no limit.
+   * Maximum number of deliveries of an event before it goes to `deadLetter`. A crash of the program counts as an
+   * attempt for each event that it had received. If a server restarts during the last attempt, that attempt is
+   * repeated. Requires `deadLetter`. Default: no limit.
    */
   maxAttempts?: number | undefined
   /**
@@ -60,7 +60,7 @@ export interface ConsumerOptions {
  * GOETHE_CLOSED when the log closes, and with the errors of reading and storing.
  */
 export interface ConsumerApi extends AsyncIterable<Delivery> {
-  /** The name of its topics, see `CursorApi`. */
+  /** The topic, or a name that stands for several topics; see `CursorApi.topic`. */
   readonly topic: string
   readonly consumer: string
   [Symbol.asyncIterator](): AsyncIterableIterator<Delivery>
@@ -162,16 +162,19 @@ export interface DescribeConsumerOptions {
 }
 
 export interface ConsumerDescription {
-  /** Instances that take events now, in all processes. One that has lost its connection counts until it times out. */
+  /**
+   * Number of active instances, in all processes. An instance that has lost its connection counts until it times
+   * out.
+   */
   instances: number
   /**
-   * The first events that wait for a retry, followed by replayed dead letters that wait for one. One call reads
-   * at most 400 MB.
+   * The events that wait for a retry, up to `limit`. Replayed dead letters come last. One call reads at most 400
+   * MB.
    */
   delayed: DelayedEvent[]
   /**
-   * The first ranges of sequences that a consumer of one topic has finished, up to `limit`; missing if there are
-   * none. Those of 'dead-letter-replay' are the dead letters that were retried or discarded.
+   * For a consumer of one topic: the first `limit` ranges of finished sequences; missing if there are none. For
+   * the consumer 'dead-letter-replay', these are the dead letters that were retried or discarded.
    */
   handled?: { from: number; to: number }[]
 }
@@ -180,9 +183,9 @@ export interface DelayedEvent {
   topic: string
   id: bigint
   sequence: number
-  /** Deliveries so far. */
+  /** How many times the event has been delivered. */
   attempts: number
-  /** The present time if the delay has ended, and the event waits for an instance. */
+  /** When the retry is due. If it is already due and waits for an instance, this is the current time. */
   nextAttemptAt: Date
   /**
    * Why the last attempt failed. It may quote events, so the log keeps only the newest 10,000 errors, in memory. It is

@@ -6,7 +6,7 @@ export type { DeadLetterOrigin } from './origin-api.js'
 export interface ReplayOptions {
   /** Only dead letters that match. Default: all. */
   match?: EventQuery | undefined
-  /** Only the dead letters of this consumer. Default: of all. */
+  /** Only the dead letters of this consumer. Default: all consumers. */
   consumer?: string | undefined
   /** Maximum number of dead letters. Default: no limit. */
   limit?: number | undefined

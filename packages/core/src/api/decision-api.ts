@@ -27,7 +27,7 @@ export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
   match?: Match | undefined
   /** The topics to read, in place of the topic of the decision. Default: that topic. */
   in?: ReadTopics | undefined
-  /** Returns the state before the first event: a new one each time, if `evolve` changes it. */
+  /** Returns the initial state. If `evolve` mutates the state, this must return a new object each time. */
   initial(): State
   /** Returns the state after an event. It may change the state that it gets, and return that. */
   evolve(state: State, event: Event): State
@@ -52,14 +52,14 @@ export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
   clock?: Clock | undefined
 }
 
-/** The events on which a decision rests, and how they become its state. */
+/** The events that a decision is based on, and how they become its state. */
 export interface DecideOptions<State, Event = LogEvent, Match = EventQuery> extends FoldOptions<
   State,
   Event,
   Match
 > {
   /**
-   * Milliseconds that an async callback may take, because other decisions wait for it. After them, `decide`
+   * Milliseconds that an async callback may take, because other decisions wait for it. After that time, `decide`
    * rejects with GOETHE_LIMIT and appends nothing. Default: 10,000.
    */
   timeoutMs?: number | undefined

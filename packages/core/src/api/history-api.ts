@@ -19,8 +19,8 @@ export interface HistoryResult {
    */
   point: string
   /**
-   * True if the log has all changes up to the point in the option `includes`, and false if it lacks one.
-   * Undefined without that option, and if the log cannot tell.
+   * Whether the log has every change up to the point that you passed as `includes`. Undefined if you passed
+   * none, or if the log cannot tell.
    */
   includes: boolean | undefined
   /**

@@ -2,7 +2,7 @@ import { durationOfText } from '../text/duration-text.js'
 import { ArgumentError } from '../errors.js'
 import type { ParsedText } from '../text/parsed-text.js'
 
-/** A width of time: a whole number of minutes, hours, days or weeks, such as '15m', '1h', '1d'. */
+/** A duration: a whole number of minutes, hours, days or weeks, such as '15m', '1h', '1d'. */
 export type Interval = `${number}${'m' | 'h' | 'd' | 'w'}`
 
 const unitMs = { m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 } as const

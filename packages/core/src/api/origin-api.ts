@@ -7,14 +7,11 @@ export interface DeadLetterOrigin {
   /** The consumer that failed on the event. */
   readonly consumer: string
   readonly attempts: number
-  /**
-   * The name of the consumer's topics if these are several, see `CursorApi`. Missing for a consumer
-   * of `topic`.
-   */
+  /** Only for a consumer of several topics: the name that stands for them; see `CursorApi.topic`. */
   readonly consumerTopics?: string | undefined
-  /** Why the last attempt failed. Missing if the program did not say. */
+  /** Why the last attempt failed. Missing if the program gave no reason. */
   readonly error?: string | undefined
-  /** What the event's own metadata had as `deadLetter`, if anything. */
+  /** The previous value of `metadata.deadLetter`, if the event had one. */
   readonly before?: unknown
 }
 

@@ -29,7 +29,7 @@ export interface ProjectionReport {
     | {
         /** The log keeps the first 1,000 characters. */
         readonly message: string
-        /** Failed attempts in a row; 0 if the projection went on. */
+        /** Failed attempts in a row; 0 if the projection continued. */
         readonly attempts: number
         readonly event?: FailedEvent | undefined
       }
@@ -55,7 +55,7 @@ export interface ReportOptions {
   signal?: AbortSignalLike | undefined
 }
 
-/** A projection as it has last reported. */
+/** The last reported state of a projection. */
 export interface ProjectionDescription {
   name: string
   topics: ReadTopics
@@ -76,13 +76,13 @@ export interface ProjectionDescription {
   lagMs: number
   /** The time of the last report, apart from heartbeats. */
   updatedAt: Date
-  /** Stays after the projection has recovered. */
+  /** The last error. It stays after the projection has recovered. */
   lastError?: ProjectionError
 }
 
 export interface ProjectionError {
   at: Date
-  /** Failed attempts in a row; 0 if the projection went on. */
+  /** Failed attempts in a row; 0 if the projection continued. */
   attempts: number
   /**
    * The message may quote events. So it is missing after a redaction or a deletion in the topics, and for

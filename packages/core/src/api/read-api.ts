@@ -22,8 +22,8 @@ export interface EventQueryItem {
 }
 
 /**
- * The type, data and metadata of an application's events, for reads that know them:
- * `log.read<OrderPlaced | OrderPaid>('orders')`.
+ * The type, data and metadata of an application's events, for typed reads: `log.read<OrderPlaced |
+ * OrderPaid>('orders')`.
  */
 export interface EventShape {
   readonly type: string
@@ -32,8 +32,8 @@ export interface EventShape {
 }
 
 /**
- * The event that a read returns for a shape, or for each shape of a union. Nothing checks at run time
- * that stored events have it.
+ * The type of the events that a read returns for an `EventShape`, or for a union of shapes. Goethe does not
+ * check stored events against it at run time.
  */
 export type EventOf<Shape extends EventShape> = [Shape] extends [never]
   ? LogEvent
@@ -104,9 +104,9 @@ export interface ReadOptions extends ConsistencyOptions {
 }
 
 /**
- * Events in order, read only as fast as the program iterates. Each iteration starts anew from the
- * options given to `read`. Rejects with GOETHE_CORRUPT if stored bytes are damaged, GOETHE_CLOSED
- * when the log closes, GOETHE_ABORTED when the signal fires.
+ * Events in order, read only as fast as the program iterates. Each iteration starts over from the options
+ * given to `read`. Rejects with GOETHE_CORRUPT if stored bytes are damaged, GOETHE_CLOSED when the log closes,
+ * GOETHE_ABORTED when the signal fires.
  */
 export interface EventReader<Event = LogEvent> extends AsyncIterable<Event> {
   [Symbol.asyncIterator](): AsyncIterableIterator<Event>

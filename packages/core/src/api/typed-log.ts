@@ -3,10 +3,7 @@ import type { ConflictingEvents, NewEvent, Payload } from './append-api.js'
 import type { LogEvent } from './log-event.js'
 import type { EventQuery } from './read-api.js'
 
-/**
- * A log that knows its events, as `withSchemas` returns it. `IsClosed` is true if no query may name other
- * types.
- */
+/** A log with typed events, as `withSchemas` returns it. `IsClosed` is true if no query may name other types. */
 export interface TypedLog<Type extends string, Stored, Appended, IsClosed = boolean> {
   /** Only for the compiler. */
   readonly '~events'?: {
@@ -27,13 +24,13 @@ type Field<Value, Name extends string> = Value[Name & keyof Value]
 export type EventTypeOf<Log> =
   Field<EventsOf<Log>, 'type'> extends infer Type extends string ? Type : never
 
-/** An event that a log appends; with `Type`, one of these types. */
+/** An event that you can append to a log. `Type` narrows it to these event types. */
 export type NewEventOf<Log, Type extends EventTypeOf<Log> = EventTypeOf<Log>> = OfType<
   Field<EventsOf<Log>, 'appended'>,
   Type
 >
 
-/** An event that a log returns; with `Type`, one of these types. */
+/** An event that a log returns. `Type` narrows it to these event types. */
 export type StoredEventOf<Log, Type extends EventTypeOf<Log> = EventTypeOf<Log>> = OfType<
   Field<EventsOf<Log>, 'stored'>,
   Type
@@ -63,14 +60,14 @@ export type WithUnless<Options, Type extends string> = Omit<Options, 'unless'> &
 }
 
 /**
- * The type of a parameter from which the compiler infers `Match`, and which refuses a misspelt type. The
- * first branch is only there for the inference.
+ * A query in which a misspelt event type is a compile error. The first branch only lets the compiler infer
+ * `Match`.
  */
 export type KnownQuery<Match, Type extends string> = [Match] extends [never]
   ? Match
   : QueryOf<AllowedTypes<Match, Type>>
 
-/** A query may have types that are any `string`, because the compiler cannot check these. */
+/** Allows event types that are declared as plain `string`, because the compiler cannot check them. */
 export type AllowedTypes<Match, Type extends string> =
   string extends NamedTypes<ItemOf<Match>> ? string : Type
 

@@ -91,8 +91,8 @@ export interface ExportOptions {
    */
   since?: string | undefined
   /**
-   * Called with a GOETHE_CORRUPT for each damaged part, which the export then skips. Marks of lost events
-   * replace damaged ones. Default: the export rejects with the first such error.
+   * Called with a GOETHE_CORRUPT for each damaged part, which the export then skips. The export has a
+   * placeholder for each damaged event. Default: the export rejects with the first such error.
    */
   onDamage?: ((error: GoetheError) => void) | undefined
   /** Called after each commit. Default: none. */
@@ -109,13 +109,16 @@ export interface ImportOptions {
 }
 
 export interface TransferResult extends TransferProgress {
-  /** The log that was exported. */
+  /** The id of the exported log. */
   logId: string
-  /** The point of its history that the export shows. Missing if an earlier version of Goethe took part. */
+  /**
+   * The point in the log's history at which the export was made. Missing if an earlier version of Goethe wrote
+   * or served the export.
+   */
   point?: string
   /**
    * After an import: up to 1,000 topics in which this log lacks events that the exported log has. It has trimmed
-   * or deleted them, or has marks in their place. Missing if there is no such topic.
+   * or deleted them, or has only placeholders for them. Missing if there is no such topic.
    */
   lackingTopics?: string[]
 }

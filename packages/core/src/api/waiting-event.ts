@@ -25,7 +25,10 @@ export class WaitingEvent {
   readonly type: string | undefined
   readonly tags: readonly string[]
   readonly payload: Uint8Array
-  /** A server leaves it out for a caller that may not read its topics. */
+  /**
+   * The condition under which the log skips the event. A server hides it from callers that may not read the
+   * condition's topics.
+   */
   readonly unless: ConflictingEvents | undefined
   /** Undefined if the event does not repeat. */
   readonly recurrence: Recurrence | undefined
@@ -53,7 +56,7 @@ export class WaitingEvent {
     this.#event = new LogEvent(0n, 0, topic, payload, attributes)
   }
 
-  /** What `type`, `tags` and `metadata` return, as the log stores it; undefined if it has none. */
+  /** The stored form of `type`, `tags` and `metadata`; undefined if the event has none of them. */
   get attributes(): EventAttributes | undefined {
     return this.#event.attributes
   }
@@ -62,7 +65,7 @@ export class WaitingEvent {
     return this.#event.metadata
   }
 
-  /** The payload parsed as JSON, as a stored event has it. */
+  /** The payload parsed as JSON, like `LogEvent.data`. */
   get data(): unknown {
     return this.#event.data
   }

@@ -108,16 +108,16 @@ export abstract class ConsumerShell<Delivered extends Delivery = Delivery> imple
   }
 
   /**
-   * The timeout to ask a server for. `run` gives up a hung handler itself, so the server's timeout only finds a silent
-   * worker, and a short outage must not look like that.
+   * The timeout to ask a server for. `run` detects a hung handler itself. So the server's timeout only has to
+   * detect a dead worker, and must outlast a short outage.
    */
   protected get serverTimeoutMs(): number {
     return Math.max(this.#ackTimeoutMs, this.usesRun ? runAckTimeoutMsMin : 0)
   }
 
   /**
-   * Whether an instance that leaves a server releases this open delivery. A last attempt of `run` must not become a dead
-   * letter, because its handler goes on and may succeed.
+   * Whether to release this unsettled delivery when the instance disconnects. In `run`, the handler keeps
+   * running and may still succeed, so its last attempt must not become a dead letter.
    */
   protected comesAgain(
     { attempt }: Delivery,

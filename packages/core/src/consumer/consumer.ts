@@ -106,7 +106,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
     group.handover.attend(instance, attendance)
   }
 
-  /** Says that the instance is about to close because its server stops, so that its program will return. */
+  /** Marks the instance as closing because its server stops. The log then expects its program to reconnect. */
   interrupt(): void {
     this.#joined?.group.handover.workers.interrupt(this.#joined.instance)
   }

@@ -47,7 +47,7 @@ export class HandlerLoop {
   /** Throws ArgumentError for a wrong handler or wrong options. */
   constructor(consumer: HandledConsumer, handler: EventHandler, options: RunOptions = {}) {
     if (typeof handler !== 'function') {
-      throw new ArgumentError(`run() takes a function; got ${describeValue(handler)}`)
+      throw new ArgumentError(`run() needs a function; got ${describeValue(handler)}`)
     }
     checkOptions(options, ['concurrency', 'handlerTimeoutMs', 'onError'])
     const { concurrency, onError = printError } = options

@@ -41,7 +41,7 @@ interface ReplayContext {
 /** Options that only an embedded log has. */
 export interface OwnReplayOptions extends ReplayOptions {
   /**
-   * Replays only for consumers that read no topics outside these. For servers, whose callers may not change all
+   * Replays only for consumers whose topics are all among these. For servers, whose callers may not change all
    * consumers.
    */
   within?: readonly TopicSelector[] | undefined

@@ -76,7 +76,7 @@ export class Cursor implements CursorApi {
     this.#hold = options?.hold
   }
 
-  /** The session under which this object owns the cursor, once it does. */
+  /** The session in which this object owns the cursor; undefined until it takes the cursor over. */
   get session(): number | undefined {
     return this.#session
   }

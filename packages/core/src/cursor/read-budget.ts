@@ -105,7 +105,7 @@ export class ReadBudget {
 
   #assertLeft(): void {
     if (this.isSpent && this.#damage !== 'passing')
-      throw new GoetheError('GOETHE_LIMIT', 'The list has read all that it may')
+      throw new GoetheError('GOETHE_LIMIT', 'The list has reached its read limit')
   }
 }
 

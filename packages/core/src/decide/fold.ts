@@ -10,7 +10,8 @@ import { Basis } from './basis.js'
 import { checkFold } from './decision-arguments.js'
 
 /**
- * Folds the events that match into a state, as `decide` does. The state is as new as a linearizable read.
+ * Folds the events that match into a state, as `decide` does. The state is up to date, as after a linearizable
+ * read.
  *
  * Rejects with the error of `evolve`, with GOETHE_CONFLICT if events are removed during each of `attemptsMax`
  * reads, and as `read` does.

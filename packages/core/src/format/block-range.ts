@@ -5,8 +5,8 @@ import { isCopyWithin } from './dead-letter-origin.js'
 import type { LogEvent } from '../api/log-event.js'
 
 /**
- * A part of a block's events: from index `from` to index `to`, which is excluded. `picked` has the
- * indexes in between that a query matched; undefined if all events belong to the part.
+ * A range of a block's events: from index `from` to index `to`, which is excluded. `picked` has the indexes in
+ * between that a query matched; undefined if the range includes all of them.
  */
 export class BlockRange {
   readonly block: Block
@@ -29,19 +29,19 @@ export class BlockRange {
     return new BlockRange(block, from, Math.max(to, from))
   }
 
-  /** Those of these events with ids from `firstId` up to and including `lastId`; may be none. */
+  /** The events in this range with ids from `firstId` up to and including `lastId`; may be none. */
   within(firstId: bigint, lastId: bigint): BlockRange {
     const clipped = BlockRange.between(this.block, firstId, lastId)
     const from = Math.max(this.from, clipped.from)
     return new BlockRange(this.block, from, Math.max(Math.min(this.to, clipped.to), from))
   }
 
-  /** The id of the first event of the part, whether a query matched it or not. */
+  /** The id of the first event in this range, whether a query matched it or not. */
   get firstId(): bigint {
     return this.block.idAt(this.from)
   }
 
-  /** The id of the last event of the part. */
+  /** The id of the last event in this range. */
   get lastId(): bigint {
     return this.block.idAt(this.to - 1)
   }
@@ -66,7 +66,7 @@ export class BlockRange {
     return new BlockRange(this.block, Math.max(this.from, this.to - count), this.to)
   }
 
-  /** Those of these events that match a query. */
+  /** The events in this range that match a query. */
   matching(query: CheckedQuery): BlockRange {
     const { block, from, to } = this
     if (block.count === 1 && to > from) {
@@ -82,7 +82,7 @@ export class BlockRange {
     return this
   }
 
-  /** Those of these events that are no dead letters of other events in the same topics. */
+  /** This range without the dead letters whose original events are in the same topics. */
   withoutCopies(selector: CheckedTopics): BlockRange {
     // Dead letters are in a topic of their own.
     if (selector.type === 'topic') return this

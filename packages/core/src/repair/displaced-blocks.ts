@@ -35,7 +35,7 @@ export class DisplacedBlocks {
   noteLost(): void {
     if (this.#hasLost) return
     this.#hasLost = true
-    const message = 'It has lost events earlier, and may have used their sequences again'
+    const message = 'The topic has lost events earlier, and may have used their sequences again'
     this.#rebuild.report.unknown.push({ topic: this.#topic, message })
   }
 
@@ -49,7 +49,7 @@ export class DisplacedBlocks {
       this.#rebuild.report.changes.push({
         topic: this.#topic,
         message:
-          `It had lost the events ${firstSequence} to ${chain.last!.sequence}, and has used ` +
+          `The topic had lost the events ${firstSequence} to ${chain.last!.sequence}, and has used ` +
           `sequences again. These events are now in the topic '${chain.topic}'`,
       })
     }

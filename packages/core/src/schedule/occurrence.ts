@@ -82,7 +82,7 @@ export function occurrenceOf(
     throw new GoetheError(
       'GOETHE_FORMAT',
       `This process cannot compute the times of the recurring event '${key}' of topic '${topic}'. Upgrade ` +
-        `its runtime, or schedule the event anew: ${(cause as Error).message}`,
+        `its runtime, or schedule the event again: ${(cause as Error).message}`,
       { cause, details: { topic } },
     )
   }

@@ -8,8 +8,8 @@ import type { GoetheError } from '../errors.js'
 /** Reads and writes that need no promise. */
 export interface ImmediateAccess<Operation> {
   /**
-   * `getMany` at once, with `emptyIfDamaged`. Undefined if the database cannot do that now. The database need not verify the
-   * key `checked`, because the caller notices if its value is wrong, old or missing.
+   * A synchronous `getMany`, with `emptyIfDamaged`. Undefined if the database cannot do that now. The database
+   * need not verify the key `checked`, because the caller notices if its value is wrong, old or missing.
    */
   getNow?(
     keys: readonly Uint8Array[],
@@ -18,29 +18,36 @@ export interface ImmediateAccess<Operation> {
   ): (Uint8Array | undefined)[] | undefined
   /** @deprecated The log does not call it. */
   partsOf?(value: Uint8Array): ((from: number, to: number) => Uint8Array | undefined) | undefined
-  /** Writes a batch at once. After false, the caller writes the same operations with `batch`. */
+  /** Writes a batch synchronously. If it returns false, the caller writes the same operations with `batch`. */
   writeNow?(operations: readonly Operation[], sync: boolean): boolean
   /**
-   * Resolves after a turn of the event loop. `wasLone` says that the last write had one caller. If that caller goes on
-   * at once, as a loop does, it needs only the turns that are due.
+   * Resolves after a turn of the event loop. `wasLone` says that the last write had one caller. If that caller
+   * writes again at once, as in a loop, the database yields only when a turn is due.
    */
   nextTurn?(wasLone: boolean): Promise<void> | undefined
-  /** Like `nextTurn`. Undefined unless `getNow` and `writeNow` soon need one. */
+  /**
+   * Yields to the event loop if `getNow` and `writeNow` would soon block it for too long. Otherwise returns
+   * undefined.
+   */
   dueTurn?(): Promise<void> | undefined
 }
 
 /** A database that watches its own directory. */
 export interface OwnFiles {
-  /** Calls back if the database fails by itself, and takes no more writes. The result ends that. */
+  /**
+   * Calls the listener if the database fails in the background and stops accepting writes. Returns a function
+   * that removes the listener.
+   */
   onFailure?(listener: (error: GoetheError) => void): () => void
   /** Throws if the path of the database has become another directory, where others may write. */
   checkPlace?(): void
   /**
-   * Rejects with GOETHE_CORRUPT if a table of LevelDB is damaged, or one was since the opening. LevelDB's reads do not
-   * notice that, and its compactions hide it. So whoever copies the entries calls this before and afterwards.
+   * Rejects with GOETHE_CORRUPT if a table of LevelDB is damaged, or was damaged at any time since the database
+   * opened. LevelDB's reads do not notice that, and its compactions hide it. So whoever copies the entries calls
+   * this before and afterwards.
    */
   checkTables?(): Promise<void>
-  /** Checks every file and yields the damage. After a fatal one, it is not safe to read. */
+  /** Checks every file and yields the damage. After fatal damage, it is not safe to read. */
   verifyFiles?(): AsyncIterable<{ file: string; message: string; isFatal: boolean }>
 }
 
@@ -50,11 +57,11 @@ export interface Segments {
   readonly space?: SegmentSpace | undefined
   /** True if the database has found no segments. */
   readonly lacksSegments?: boolean | undefined
-  /** Makes everything durable that was written. After a crash, the database has the state after one of its writes. */
+  /** Makes all completed writes durable. After a crash, the database has the state after one of its writes. */
   sync?(): Promise<void>
   /**
-   * The database erases a value that begins with the result without a compaction of its key, if its deletion has the
-   * option `replaces`.
+   * Compresses bytes. If a value begins with the result, a deletion with the option `replaces` lets the database
+   * erase it without a compaction.
    */
   compress?(content: Uint8Array): Promise<Uint8Array>
   /** Resolves with undefined if the bytes are not a result of `compress`. */
@@ -85,7 +92,10 @@ export interface Replica<Local> {
    * client before the call.
    */
   confirm?(): Promise<void>
-  /** The local database below this one, and the prefix of its keys there. Each replica frees its disk space by itself. */
+  /**
+   * The underlying local database, and the key prefix that this replica uses in it. Each replica frees its disk
+   * space by itself.
+   */
   readonly localCopy?: {
     readonly database: Local
     readonly prefix: Uint8Array
@@ -99,7 +109,7 @@ export interface Replica<Local> {
 /** A database that is copied to a bucket, or follows one. */
 export interface BucketCopy {
   readonly bucket?: LogBucket | undefined
-  /** The log is about to wait for its last writes, so none may wait without an end. */
+  /** The log is about to wait for its last writes, so these must not block forever. */
   beginClose?(): void
   /**
    * True for a directory that is open without its bucket. Another writer may continue the log there, so this one

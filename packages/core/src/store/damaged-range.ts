@@ -107,7 +107,7 @@ async function lastSequenceOf(
 ): Promise<number> {
   const range = within(store.keyspaces.index.topicPrefix(topic))
   const last = await store.first(range, { reverse: true, snapshot })
-  if (last === undefined) throw lacking(topic, 'its index')
+  if (last === undefined) throw lacking(topic, 'its time index')
   return reading('index', last[0], topic, () => decodeTimeIndexEntry(last[1])).lastSequence
 }
 

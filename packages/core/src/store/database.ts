@@ -99,7 +99,7 @@ export interface DatabaseRangeOptions extends DatabaseReadOptions {
   gte?: Uint8Array | undefined
   lt?: Uint8Array | undefined
   lte?: Uint8Array | undefined
-  /** From the last to the first. Default: false. */
+  /** Reads in descending order. Default: false. */
   reverse?: boolean | undefined
   /** Maximum number of entries; -1, the default, for all. */
   limit?: number | undefined

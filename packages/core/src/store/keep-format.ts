@@ -9,8 +9,8 @@ export type KeepFormat = {
 }['ask']
 
 /**
- * Returns a value for the option `keepFormat`: the log keeps the features that it has, and gets only the
- * allowed ones besides. So the version that ran before can still open it.
+ * Returns a value for the option `keepFormat`: the log keeps the features that it has, and adds only the
+ * allowed ones. So the version that ran before can still open it.
  */
 export function holdFormat(allowed: readonly LogFeature[] = []): KeepFormat {
   if (!Array.isArray(allowed) || !allowed.every((name) => logFeatures.includes(name))) {

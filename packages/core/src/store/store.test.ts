@@ -18,6 +18,6 @@ it('a store without keys of bytes is refused', async () => {
   Object.assign(database.supports, { encodings: { utf8: true } })
   await expect(EventLog.open(database)).rejects.toMatchObject({
     code: 'GOETHE_INVALID_STORE',
-    message: 'The store does not support binary keys',
+    message: 'The store does not support binary keys; use one that does, such as classic-level',
   })
 })

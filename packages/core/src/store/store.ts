@@ -338,7 +338,10 @@ function checkFeatures({ supports }: Database): void {
   }
   const { view, buffer } = supports.encodings
   if (!view && !buffer) {
-    throw new GoetheError('GOETHE_INVALID_STORE', 'The store does not support binary keys')
+    throw new GoetheError(
+      'GOETHE_INVALID_STORE',
+      'The store does not support binary keys; use one that does, such as classic-level',
+    )
   }
 }
 

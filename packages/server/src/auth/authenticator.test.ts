@@ -101,7 +101,7 @@ describe('tokens and certificates', () => {
     })
     expect(await byTls({}, mine)).toMatchObject({ name: 'everybody' })
     clock.advance(1000)
-    const refusal = unauthenticated('The client certificate has expired')
+    const refusal = unauthenticated('The client certificate has expired; renew it')
     for (const known of [byName, byTls]) {
       await expect(known({}, mine)).rejects.toMatchObject(refusal)
       await expect(known({}, certificate('billing', 'never'))).rejects.toMatchObject(refusal)
@@ -205,9 +205,9 @@ describe('JSON Web Tokens', () => {
     [
       'from another issuer',
       { iss: 'https://other.test' },
-      `The issuer of the token is not ${issuer}`,
+      `The issuer of the token must be ${issuer}`,
     ],
-    ['for somebody else', { aud: 'other' }, `The audience of the token is not ${audience}`],
+    ['for somebody else', { aud: 'other' }, `The audience of the token must be ${audience}`],
     ['without an end', { exp: undefined }, "The token's claim 'exp' is missing or wrong"],
     ['of nobody', { sub: undefined }, "The token's claim 'sub' has no name"],
     ['with a name over two lines', { sub: 'a\nb' }, "The token's claim 'sub' has no name"],

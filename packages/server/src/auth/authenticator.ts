@@ -79,7 +79,7 @@ function identifyCertificate(
 function expiryOfValid(certificate: ClientCertificate, clock: Clock): number {
   const expiresAtMs = expiryOf(certificate)
   if (Number(clock.now() / 1_000_000n) < expiresAtMs) return expiresAtMs
-  throw refused('The client certificate has expired')
+  throw refused('The client certificate has expired; renew it')
 }
 
 function bearerOf(authorization: string | readonly string[]): string {

@@ -159,7 +159,7 @@ class AuthorizedLog implements ServedLog {
     if (this.#appendRefusal(topic, { unless: event.unless })) {
       throw new GoetheError(
         'GOETHE_FORBIDDEN',
-        "This identity has no right to read the topics of the waiting event's 'unless'",
+        "This identity has no right to read the topics that the scheduled event names in 'unless'",
       )
     }
     return this.#log.runScheduled(topic, position)

@@ -92,8 +92,9 @@ function refusalOf(error: unknown, { issuer, audience }: JwtConfig): GoetheError
   if (error instanceof errors.JWTExpired) return refused('The token has expired', error)
   if (error instanceof errors.JWTClaimValidationFailed) {
     // The signature is valid, so the caller may learn which claim is wrong.
-    if (error.claim === 'iss') return refused(`The issuer of the token is not ${issuer}`, error)
-    if (error.claim === 'aud') return refused(`The audience of the token is not ${audience}`, error)
+    if (error.claim === 'iss') return refused(`The issuer of the token must be ${issuer}`, error)
+    if (error.claim === 'aud')
+      return refused(`The audience of the token must be ${audience}`, error)
     if (error.claim === 'nbf') return refused('The token is not valid yet', error)
     return refused(`The token's claim '${error.claim}' is missing or wrong`, error)
   }

@@ -108,9 +108,13 @@ export class ClusterErasure {
       if (code === 'GOETHE_INVALID_ARGUMENT')
         throw unknownToServer('how to wait for an erasure', `The member ${name}`)
       if (code === 'GOETHE_CORRUPT' || code === 'GOETHE_WRITE_FAILED') {
-        throw new GoetheError(code, `The member ${name} cannot erase; its server's log says why`, {
-          cause,
-        })
+        throw new GoetheError(
+          code,
+          `The member ${name} could not erase the data; see its server log for the reason`,
+          {
+            cause,
+          },
+        )
       }
       // The member is away, or opens its log again.
       return false

@@ -19,7 +19,8 @@ describe('an operator', () => {
     // Two members are left, so the cluster cannot require three.
     await expect(operations.setMinInSync(3)).rejects.toMatchObject({
       code: 'GOETHE_INVALID_ARGUMENT',
-      message: 'The cluster could not accept writes: in sync 2 of 3 needed',
+      message:
+        'The cluster could not accept writes: in sync 2 of 3 needed. Choose a lower number, or add members first',
     })
     await operations.addMember(name)
     await cluster.settled()

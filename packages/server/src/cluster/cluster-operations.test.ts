@@ -235,7 +235,10 @@ describe('an operator', () => {
     for (const [minInSync, message] of [
       [0, 'At least 1 member must be in sync; got 0'],
       [1.5, 'At least 1 member must be in sync; got 1.5'],
-      [3, 'The cluster could not accept writes: in sync 2 of 3 needed'],
+      [
+        3,
+        'The cluster could not accept writes: in sync 2 of 3 needed. Choose a lower number, or add members first',
+      ],
     ] as const) {
       await expect(operations.setMinInSync(minInSync)).rejects.toMatchObject({
         code: 'GOETHE_INVALID_ARGUMENT',
@@ -253,7 +256,8 @@ describe('an operator', () => {
     await letPass(clock)
     expect(await outcome).toMatchObject({
       code: 'GOETHE_INVALID_ARGUMENT',
-      message: 'The cluster could not accept writes: in sync 1 of 2 needed',
+      message:
+        'The cluster could not accept writes: in sync 1 of 2 needed. Choose a lower number, or add members first',
     })
     expect(member.asked).toEqual(['need 1', 'need 2'])
   })

@@ -136,7 +136,9 @@ export class ClusterOperations implements ServedCluster {
     }
     const inSync = (): number => this.#member().status.replica.inSync.length
     const tooFew = (): GoetheError =>
-      wrong(`The cluster could not accept writes: in sync ${inSync()} of ${minInSync} needed`)
+      wrong(
+        `The cluster could not accept writes: in sync ${inSync()} of ${minInSync} needed. Choose a lower number, or add members first`,
+      )
     if (minInSync > inSync()) throw tooFew()
     member.setMinInSync(minInSync)
     const isSet = (): boolean => this.#member().status.replica.minInSync === minInSync

@@ -18,9 +18,9 @@ export function bucketProblems({ bucket, durability, cluster }: Config): string[
   const isMember = cluster.mode !== 'none'
   const credentials = 'Credentials belong in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY'
   return thatHold({
-    [`bucket.url should be s3://BUCKET/PREFIX or file:///DIRECTORY. ${credentials}`]:
+    [`bucket.url must be s3://BUCKET/PREFIX or file:///DIRECTORY. ${credentials}`]:
       !/^(s3:\/\/\w[\w./=+-]*|file:\/\/\/.+)$/.test(url),
-    [`bucket.endpoint should be an address such as https://host:9000. ${credentials}`]:
+    [`bucket.endpoint must be an address such as https://host:9000. ${credentials}`]:
       endpoint !== undefined && !/^https?:\/\/[^@?#\s]+$/.test(endpoint),
     'bucket.replica and bucket.takeOver are both set, but a replica never writes: remove one':
       replica && takeOver,

@@ -119,7 +119,7 @@ function fileValues(
   if (document.contents === null) return []
   if (!isMap(document.contents)) {
     problems.push(
-      `${file.path} contains no settings; it should be an object such as { grpc: { port: 1337 } }`,
+      `${file.path} contains no settings; it must be an object such as { grpc: { port: 1337 } }`,
     )
     return []
   }

@@ -164,7 +164,7 @@ describe('readConfig', () => {
     [
       'a file of another kind',
       { file: file('- a') },
-      'goethe.yaml contains no settings; it should be an object such as { grpc: { port: 1337 } }',
+      'goethe.yaml contains no settings; it must be an object such as { grpc: { port: 1337 } }',
     ],
     [
       'an unknown key of a token',

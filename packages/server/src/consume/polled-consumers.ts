@@ -104,7 +104,7 @@ export class PolledConsumers {
     }
     throw new GoetheError(
       'GOETHE_LIMIT',
-      `${instancesMax} consumers are in use over HTTP, which is the limit`,
+      `${instancesMax} consumers are in use over HTTP, which is the limit; close some, or use gRPC`,
       { details: { retryDelayMs: 1000 } },
     )
   }

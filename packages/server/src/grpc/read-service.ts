@@ -53,7 +53,10 @@ export async function read(call: StreamCall, stream: ReadStream): Promise<void> 
 }
 
 function oneMessage(): GoetheError {
-  return new GoetheError('GOETHE_INVALID_ARGUMENT', 'The method takes one message')
+  return new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    'A call of this method must send exactly one message',
+  )
 }
 
 /** Sends the events in blocks, mostly as they are stored, as fast as the caller reads them. */

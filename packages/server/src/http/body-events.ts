@@ -62,5 +62,5 @@ function eventsOfLines(text: string, spend: Spend): (Uint8Array | NewEvent)[] {
 
 function some<Event>(found: Event[]): Event[] {
   if (found.length > 0) return found
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'The body contains no event')
+  throw new GoetheError('GOETHE_INVALID_ARGUMENT', 'The body contains no event; send at least one')
 }

@@ -105,7 +105,8 @@ export function becomeStream(request: FastifyRequest, { metrics }: ServerContext
 /** Returns the log, restricted to the rights of the request's caller. */
 export function logOf(request: FastifyRequest): ServedLog {
   const { log } = request.call
-  if (log === undefined) throw new Error('Broken invariant: this route asks who calls')
+  if (log === undefined)
+    throw new Error('Broken invariant: this route needs the identity of its caller')
   return log
 }
 

@@ -58,7 +58,7 @@ export function cloudEventsOfBody(
 
 function eventsOfBatch(text: string, spend: Spend, onlyData: boolean): Found[] {
   if (!checkJsonText(text, 'The body')) {
-    throw invalid('The body is not an array, but a batch of CloudEvents must be one')
+    throw invalid('A batch of CloudEvents must be a JSON array')
   }
   return elementsOfJson(text, () => spend(itemCosts.described)).map((element, index) => {
     const place = `The event [${index}]`

@@ -216,7 +216,7 @@ describe('appending', () => {
 
   test.each([
     ['invalid JSON', '[', 'application/json', 'The body is not valid JSON'],
-    ['an empty list', '[]', 'application/json', 'The body contains no event'],
+    ['an empty list', '[]', 'application/json', 'The body contains no event; send at least one'],
     [
       'a line with invalid JSON',
       '{"payload":"a"}\nx',
@@ -224,7 +224,7 @@ describe('appending', () => {
       'Line 2 is not valid JSON',
     ],
     ['no CloudEvent', '[1]', 'application/cloudevents-batch+json', 'The event [0] is not a'],
-    ['no batch', '{}', 'application/cloudevents-batch+json', 'The body is not an array'],
+    ['no batch', '{}', 'application/cloudevents-batch+json', 'must be a JSON array'],
     ['a number', '[1]', 'application/json', 'The event [0] is not a'],
     ['an unknown field', '[{"text":"a"}]', 'application/json', "unknown field 'text'"],
     ['two payloads', '[{"payload":"","payloadJson":1}]', 'application/json', 'has 2 of these'],

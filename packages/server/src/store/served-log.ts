@@ -69,7 +69,7 @@ export interface ServedCursorOptions extends CursorOptions {
 
 /** A cursor whose owner is a client, identified by its session. */
 export interface ServedCursor extends CursorApi {
-  /** The session under which this object owns the cursor, once it does. */
+  /** The session in which this object owns the cursor; undefined until it takes the cursor over. */
   readonly session: number | undefined
   /**
    * Takes over the cursor, as reading does; resolves with the event after which reading continues.

@@ -292,7 +292,7 @@ function hasStopped(failure: Error): boolean {
 }
 
 function anotherLog(what: string): GoetheError {
-  const message = `${what}: start the server again to serve that one`
+  const message = `${what}: restart the server to serve what the directory has now`
   return new GoetheError('GOETHE_INVALID_STORE', message)
 }
 

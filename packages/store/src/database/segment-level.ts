@@ -259,8 +259,8 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   /**
-   * Reads a few keys at once, as bytes and with `emptyIfDamaged`. Returns undefined if that might keep the event
-   * loop waiting: use `getMany` then.
+   * Reads a few keys synchronously, as bytes and with `emptyIfDamaged`. Returns undefined if that might keep the
+   * event loop waiting: use `getMany` then.
    */
   getNow(
     keys: readonly Bytes[],
@@ -289,7 +289,10 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return wasLone && this.#loop.followsWrite ? this.#loop.dueTurn() : this.#loop.nextTurn()
   }
 
-  /** Resolves after a turn of the event loop. Undefined unless `getNow` and `writeNow` soon need one. */
+  /**
+   * Yields to the event loop if `getNow` and `writeNow` would soon block it for too long. Otherwise returns
+   * undefined.
+   */
   dueTurn(): Promise<void> | undefined {
     return this.#loop.dueTurn()
   }
@@ -364,8 +367,9 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
   }
 
   /**
-   * Writes a batch at once, and takes its bytes as `setBytes` does. Returns false if that might keep the event loop
-   * waiting, or has failed: the caller must then write the same operations with `batch`, in the same turn.
+   * Writes a batch synchronously, and takes its bytes as `setBytes` does. Returns false if that might keep the
+   * event loop waiting, or has failed: the caller must then write the same operations with `batch`, in the same
+   * turn.
    */
   writeNow(operations: ByteOperations, sync: boolean): boolean {
     if (this.#divert !== undefined || this.#delays.current() !== undefined) return false
@@ -398,12 +402,12 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     }
   }
 
-  /** Makes all writes durable that have resolved. Later ones go on meanwhile. */
+  /** Makes all completed writes durable. It does not block later writes. */
   async sync(): Promise<void> {
     await this.#opened().writer.sync()
   }
 
-  /** A value that begins with the result stays in the segments, where `erase` reaches it. */
+  /** Compresses bytes. A value that begins with the result stays in the segments, where `erase` reaches it. */
   async compress(content: Bytes): Promise<Bytes> {
     return compress(this.#opened().pointers.mark, content)
   }

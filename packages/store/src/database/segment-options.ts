@@ -8,9 +8,9 @@ export interface SegmentLevelOptions {
   /** When a file of large values has this size, the next one begins. Default: 64 MiB. */
   segmentBytes?: number | undefined
   /**
-   * Key prefixes of the values that are written once. Only these values go to segments, and a put in place of
-   * one needs the option `replaces`. By default any large value goes to a segment, and the database looks up
-   * each key that is written, to know which space is free.
+   * Key prefixes of the values that are written once. Only these values go to segments, and a put that
+   * overwrites one needs the option `replaces`. By default any large value goes to a segment, and the database
+   * looks up each key that is written, to know which space is free.
    */
   writtenOnce?: readonly string[] | undefined
   /**
@@ -18,7 +18,10 @@ export interface SegmentLevelOptions {
    * it can. Default: 0.
    */
   reserveBytes?: number | undefined
-  /** The opening checks this many bytes of LevelDB's tables, and the rest in the background. Default: 256 MiB. */
+  /**
+   * The database checks this many bytes of LevelDB's tables while it opens, and the rest in the background.
+   * Default: 256 MiB.
+   */
   checkedTableBytes?: number | undefined
   /** Key prefix of a journal whose entries share their bytes with later values. */
   journalPrefix?: string | undefined
@@ -29,8 +32,8 @@ export interface SegmentLevelOptions {
   /** True if the caller copies the store to a bucket, and so moves its upload position. Only `@goethe/bucket` sets this. */
   ownsHold?: boolean | undefined
   /**
-   * Throws if the path no longer leads to the directory for which the caller has chosen this database. An opening
-   * calls it before each step that goes by the path, and after it has pinned the directory.
+   * Throws if the path no longer leads to the directory for which the caller has chosen this database. While it
+   * opens, the database calls this before each step that uses the path, and after it has pinned the directory.
    */
   checkPath?: (() => void) | undefined
 }

@@ -153,6 +153,6 @@ function lockOf(directory: string): DirectoryLock {
   const holder = refusal.holder === undefined ? '' : ` in ${refusal.holder}`
   throw new GoetheError(
     'GOETHE_LOCKED',
-    `The log in ${directory} is open${holder}. This process may not write the directory, so it can read the log only while that is closed`,
+    `The log in ${directory} is open${holder}. This process may not write the directory, so it can read the log only while the log is closed`,
   )
 }

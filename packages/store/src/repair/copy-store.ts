@@ -85,7 +85,10 @@ async function verify(database: ByteDatabase, onStep: OnStep): Promise<void> {
     for await (const step of log.verify()) {
       onStep(0)
       if (step.type !== 'problem') continue
-      throw new GoetheError('GOETHE_INTERNAL', `The repaired log is not sound: ${step.message}`)
+      throw new GoetheError(
+        'GOETHE_INTERNAL',
+        `The repaired log failed verification: ${step.message}`,
+      )
     }
   })
 }

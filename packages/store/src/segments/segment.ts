@@ -168,7 +168,7 @@ export class Segment {
     return true
   }
 
-  /** Makes everything durable that was written. */
+  /** Makes all completed writes durable. */
   async sync(end = this.end): Promise<void> {
     if (this.durable < end) await this.#afterSyncs(() => this.durable < end, end)
   }

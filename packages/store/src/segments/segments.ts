@@ -157,7 +157,7 @@ export class Segments {
     )
   }
 
-  /** Makes everything durable that was written. */
+  /** Makes all completed writes durable. */
   async sync(): Promise<void> {
     if (!this.#isNamed) await this.#syncNames(this.#current!.number)
     for (const segment of this.#unsynced) {

@@ -34,7 +34,7 @@ export async function compareEventIndex(
     // The snapshot may have shown an old version of a key.
     if ((await splitKeys.arePending()) || splitKeys.repairs !== repairs) return undefined
     const message =
-      `The index of events in ${segments.directory} does not match the stored events: ` +
+      `The event index in ${segments.directory} does not match the stored events: ` +
       `it has ${indexed.count} entries, and the events need ${derived.count}`
     return { file: segments.directory, message, isFatal: false }
   } finally {

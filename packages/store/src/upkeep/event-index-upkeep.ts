@@ -88,7 +88,7 @@ export class EventIndexUpkeep {
   async #expectRoom(bytes: number): Promise<void> {
     const { segments, reserveBytes } = this.parts
     if ((await freeBytesIn(segments.directory)) < reserveBytes + 2 * bytes)
-      throw new Error('The disk has no room for the index')
+      throw new Error('The disk has no room for the event index; free some space')
   }
 
   /** A merge closes its runs, so one task reads them at a time. */

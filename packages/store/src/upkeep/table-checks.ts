@@ -30,8 +30,8 @@ export class TableChecks {
   }
 
   /**
-   * Rejects with GOETHE_CORRUPT if a table is damaged, or one was since the opening. With a range, it checks only those
-   * that its compaction would rewrite.
+   * Rejects with GOETHE_CORRUPT if a table is damaged, or was damaged at any time since the database opened.
+   * With a range, it checks only those that its compaction would rewrite.
    */
   async expectIntact(compacted?: KeyRange): Promise<void> {
     const damage = this.#damage ?? (await this.#check(compacted ? { compacted } : {}))

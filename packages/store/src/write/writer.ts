@@ -191,7 +191,7 @@ export class Writer {
     return true
   }
 
-  /** Makes all writes durable that have resolved. Later ones go on meanwhile. */
+  /** Makes all completed writes durable. It does not block later writes. */
   async sync(): Promise<void> {
     const group = this.#group
     try {

@@ -31,7 +31,7 @@ import { reportsRange, reportsSpan } from '../../store/projection-keys.js'
 
 /** Options of `waitForErasure` that only an embedded log has. */
 export interface OwnErasureOptions extends ErasureOptions {
-  /** Leaves out erasures that began when the log had events after this id. Default: none is left out. */
+  /** Waits only for erasures that began while the log's last id was at most this id. Default: all erasures. */
   upTo?: bigint | undefined
 }
 

@@ -30,7 +30,7 @@ export function checkLabels(reads: VerifyReads): AsyncGenerator<VerifyStep> {
       return kind === 's' ? decodeSection({ level, lastId }, value) : undefined
     })
     if (!(read instanceof Error)) return []
-    const message = `The index of types and tags cannot be read: ${read.message}`
+    const message = `The label index cannot be read: ${read.message}`
     return [problem('labels', undefined, key, message)]
   })
 }

@@ -47,7 +47,7 @@ export async function* checkSearches(reads: VerifyReads): AsyncGenerator<VerifyS
         if (await isIndexed(labels, block, commit.afterId)) continue
         if ((await reads.get(key)) === undefined) continue
       }
-      const message = `The index lacks types or tags of sequences ${block.firstSequence} to ${block.lastSequence}`
+      const message = `The label index lacks types or tags of sequences ${block.firstSequence} to ${block.lastSequence}`
       yield problem('labels', name.topic, key, message)
     }
   }

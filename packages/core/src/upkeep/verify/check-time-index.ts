@@ -28,12 +28,17 @@ export async function* checkTimeIndex(
     const { topic, id: start } = index.topicAndId(key)
     const entry = decoded(() => decodeTimeIndexEntry(value))
     if (entry instanceof Error) {
-      yield problem('index', topic, key, `The index entry cannot be read: ${entry.message}`)
+      yield problem('index', topic, key, `The time index entry cannot be read: ${entry.message}`)
       continue
     }
     const { lastId, lastSequence } = entry
     if (lastId < start || lastId >= start + intervalNs) {
-      yield problem('index', topic, key, 'The index entry refers to an event of another interval')
+      yield problem(
+        'index',
+        topic,
+        key,
+        'The time index entry refers to an event of another interval',
+      )
     }
     if (lastId > ((await reads.record(topic))?.trimmed.id ?? 0n)) {
       indexed.add(topic, lastId, lastSequence)
@@ -56,13 +61,13 @@ export async function* compareInterval(
   const value = await reads.get(key)
   const stored = value && decoded(() => decodeTimeIndexEntry(value))
   if (stored === undefined) {
-    yield problem('index', topic, key, 'The index entry of an interval with events is missing')
+    yield problem('index', topic, key, 'The time index entry of an interval with events is missing')
     return
   }
   // Unreadable entries are reported where the time index is read.
   if (stored instanceof Error || !isComplete) return
   if (stored.lastId !== lastId || stored.lastSequence !== lastSequence) {
-    const message = `The index says that the interval ends with event ${stored.lastId}, not ${lastId}`
+    const message = `The time index says that the interval ends with event ${stored.lastId}, not ${lastId}`
     yield problem('index', topic, key, message)
   }
 }
@@ -79,6 +84,6 @@ async function missingEvents(reads: VerifyReads, [key, value]: StoreEntry): Prom
   const found = block && decoded(() => Block.decode(topic, block[1]))
   // An unreadable block is reported where the blocks are read.
   if (found instanceof Error || (found !== undefined && found.firstId <= entry.lastId)) return []
-  const message = `The index refers to event ${entry.lastId}, which is missing`
+  const message = `The time index refers to event ${entry.lastId}, which is missing`
   return [problem('index', topic, key, message)]
 }

@@ -162,7 +162,7 @@ function writeRoutes(
       const isClosing = closes(headers)
       if (body.length === 0 && !isClosing) throw invalid('The body is empty; append a message')
       if (body.length > 0 && contentType === undefined) {
-        throw invalid('The request has no Content-Type')
+        throw invalid('A request with a body must have a Content-Type')
       }
       const { producer, isNew, ...place } = await appendToStream(streams, turns, {
         topic: topicOf(request),
