@@ -8,8 +8,7 @@ const database = new MemoryLevel()
 const log = await EventLog.open(database)
 await log.append('sales', [{ data: { cents: 100 } }, { data: { cents: 250 } }])
 
-// One atomic batch writes the total and the position, so each event counts exactly once, even if
-// the process dies between any two lines.
+// One atomic batch writes the total and the position.
 const totals = levelStore(database, 'totals')
 const projection = new Projection(log, 'sales', {
   store: totals,

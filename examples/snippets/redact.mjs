@@ -12,5 +12,5 @@ const { count } = await log.redact('*', {
 })
 console.log(count) //=> 1
 const [event] = await log.read('orders').toArray()
-console.log(event.type, event.metadata.redacted.reason) //=> OrderPlaced The customer asked for it
+console.log(event.type, event.redacted.reason) //=> OrderPlaced The customer asked for it
 //#endregion

@@ -29,6 +29,7 @@ const pages = [
   'docs/deploying.md',
   'docs/backup.md',
   'docs/events.md',
+  'docs/erasure.md',
   'docs/idempotency.md',
   'docs/integrations.md',
   'docs/projections.md',

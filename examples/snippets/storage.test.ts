@@ -10,7 +10,8 @@ describe('docs/reference/storage.md', async () => {
   const shown = new Map(blocksOf(page))
 
   test('it shows every kind of entry and frame', () => {
-    expect([...shown.keys()].sort()).toEqual([...stored.keys()].sort())
+    // The store's format.test.ts compares the bytes of the last two.
+    expect([...shown.keys()].sort()).toEqual([...stored.keys(), 'group', 'pointer'].sort())
   })
 
   test.each([...stored.keys()])('it shows the bytes of the %s', (name) => {
