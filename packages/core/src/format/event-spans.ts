@@ -68,9 +68,8 @@ export class EventSpans {
     const changed: EventSpan[] = []
     const [begun, ended] = [this.#spans[first], this.#spans[last]]
     if (first > 0) changed.push(this.#spans[first - 1]!)
-    if (begun !== undefined && this.startOf(after + 1n) < after)
-      join(changed, { ...begun, to: after })
-    join(changed, { ...state, to })
+    if (begun !== undefined && this.startOf(after + 1n) < after) join(changed, spanOf(after, begun))
+    join(changed, spanOf(to, state))
     if (ended !== undefined && ended.to > to) join(changed, ended)
     const next = this.#spans[last + 1]
     if (next !== undefined) join(changed, next)
@@ -87,8 +86,10 @@ export class EventSpans {
 
   toRecord(nowMs: number): StoredSpan[] {
     return this.#spans.map(({ to, attempts, acknowledged, dueMs }) => {
-      const span = { to, attempts, acknowledged, delayMs: Math.max(Math.ceil(dueMs - nowMs), 0) }
-      return dueMs !== 0 && span.delayMs === 0 ? { isOverdue: true, ...span } : span
+      const delayMs = Math.max(Math.ceil(dueMs - nowMs), 0)
+      return dueMs !== 0 && delayMs === 0
+        ? { to, attempts, acknowledged, delayMs, isOverdue: true }
+        : { to, attempts, acknowledged, delayMs }
     })
   }
 
@@ -105,6 +106,11 @@ export class EventSpans {
   }
 }
 
+/** Each commit reads all spans. A spread would give each a shape of its own, which makes that much slower. */
+function spanOf(to: bigint, state: SpanState, acknowledged = state.acknowledged): EventSpan {
+  return { to, attempts: state.attempts, acknowledged, dueMs: state.dueMs }
+}
+
 /** Adds a span behind the others, or extends the last one if it has the same state. */
 function join(spans: EventSpan[], next: EventSpan): void {
   const last = spans.at(-1)
@@ -112,5 +118,5 @@ function join(spans: EventSpan[], next: EventSpan): void {
     spans.push(next)
     return
   }
-  spans[spans.length - 1] = { ...next, acknowledged: last.acknowledged + next.acknowledged }
+  spans[spans.length - 1] = spanOf(next.to, next, last.acknowledged + next.acknowledged)
 }
