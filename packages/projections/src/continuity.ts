@@ -41,17 +41,17 @@ export class Continuity {
   async pointOf(events: readonly LogEvent[], progress: Progress): Promise<string | undefined> {
     const { history, name } = this.#context
     const event = events.at(-1)!
-    const answer = await history.compare(progress, event.id)
-    if (answer?.includes === false) throw foreignError(name, progress)
+    const result = await history.compare(progress, event.id)
+    if (result?.includes === false) throw foreignError(name, progress)
     // Two copies of a log without histories may have the same sequences.
-    if (answer?.includes !== true) await this.checkLog(progress)
+    if (result?.includes !== true) await this.checkLog(progress)
     // A log gives a point for any id, and another copy may have taken its address since the read.
-    if (answer !== undefined && !(await history.hasHad(event))) throw replacedError(name, event)
+    if (result !== undefined && !(await history.hasHad(event))) throw replacedError(name, event)
     // A repaired log and an intact copy have the same last event.
     const standIn = events.find(({ redacted }) => redacted?.lost === true)
     if (standIn !== undefined && (await history.hasOriginalOf(standIn)))
       throw replacedError(name, standIn)
-    return answer?.point
+    return result?.point
   }
 
   /** Call this between reading events and applying them, and without events at the end of a read. */

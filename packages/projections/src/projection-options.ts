@@ -9,7 +9,7 @@ import {
 import { checkBoolean, checkNumber, checkOptions, describeValue } from '@goethe/core/contract'
 import type { ProjectionStore } from './projection-store.js'
 
-/** An event without its content. One that damage destroyed has `redacted.lost`, and no type. */
+/** An event without its content. If damage destroyed the event, it has `redacted.lost` and no type. */
 export type RedactedEvent = LogEvent & { readonly data: undefined; readonly redacted: Redaction }
 
 /** Events whose `data` needs no check. A program that checks `redacted` anyway still compiles. */
@@ -38,8 +38,8 @@ export interface ProjectionOptions<Transaction, Event = LogEvent, Match = EventQ
    */
   skipTrimmed?: boolean | undefined
   /**
-   * The version of the read model, 1 or higher. If it is higher than the stored one, the read model
-   * is built anew from all events. Default: 1.
+   * The version of the read model, 1 or higher. If it is higher than the stored one, the read model is rebuilt
+   * from all events. Default: 1.
    */
   version?: number | undefined
   /** Creates the empty read model, such as its tables. Called once for each version. */

@@ -15,8 +15,8 @@ export const mutants: Mutant[] = [
     name: 'a leader commits what its own journal has not synced',
     promise: 'Acknowledged events are on two disks',
     file: 'packages/cluster/src/replica/leader.ts',
-    before: 'committedLsn(journal.durableLsn, held)',
-    after: 'committedLsn(journal.last.lsn, held)',
+    before: 'committedLsn(journal.durableLsn, followerLsns)',
+    after: 'committedLsn(journal.last.lsn, followerLsns)',
     tests: ['packages/cluster/src/replica/leader.test.ts'],
   },
   {

@@ -63,8 +63,8 @@ export const mutants: readonly Mutant[] = [
     name: 'a running projection goes on in another history',
     promise: 'Histories do not mix',
     file: 'packages/projections/src/continuity.ts',
-    before: 'if (answer?.includes === false) throw foreignError(name, progress)',
-    after: 'if (answer?.includes === false) return answer.point',
+    before: 'if (result?.includes === false) throw foreignError(name, progress)',
+    after: 'if (result?.includes === false) return result.point',
     tests: ['packages/projections/src/continuity.int.test.ts'],
   },
   {

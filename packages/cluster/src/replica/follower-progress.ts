@@ -49,7 +49,7 @@ export class FollowerProgress {
   #presentedBefore: string | undefined
   #lastShippedMs = -Infinity
   /** Like `lastProgressMs`, but counts acknowledgements only. */
-  #lastHeldMs: number
+  #lastStoredMs: number
   /** Whether the follower has received entries that are not on its disk yet. */
   #storing = false
 
@@ -59,7 +59,7 @@ export class FollowerProgress {
   ) {
     this.lastHeardMs = nowMs
     this.lastProgressMs = nowMs
-    this.#lastHeldMs = nowMs
+    this.#lastStoredMs = nowMs
   }
 
   /** The last entry that the follower will not need again, or undefined if that is unknown. */
@@ -138,7 +138,7 @@ export class FollowerProgress {
     this.lastHeardMs = nowMs
     // The data is not lost, and sending it again would take just as long.
     this.#lastShippedMs = nowMs
-    if (this.#storing || nowMs - this.#lastHeldMs > receivingTimeouts * timeoutMs) return
+    if (this.#storing || nowMs - this.#lastStoredMs > receivingTimeouts * timeoutMs) return
     this.lastProgressMs = nowMs
   }
 
@@ -147,7 +147,7 @@ export class FollowerProgress {
     const complete = ack.durableLsn >= lastLsn
     if (ack.durableLsn > this.heldLsn || complete) {
       this.lastProgressMs = nowMs
-      this.#lastHeldMs = nowMs
+      this.#lastStoredMs = nowMs
     }
     this.#storing = ack.durableLsn < ack.receivedLsn
     this.heldLsn = Math.max(this.heldLsn, ack.durableLsn)

@@ -146,10 +146,10 @@ export class Leader {
   commit(): void {
     const { journal, applier, options, self } = this.context
     if (!this.set.large) return
-    const held = this.set.needed
+    const followerLsns = this.set.needed
       .filter(({ storeId }) => storeId !== self.storeId)
       .map(({ storeId }) => this.followers.get(storeId)?.heldLsn ?? 0)
-    const lsn = options.rules.committedLsn(journal.durableLsn, held)
+    const lsn = options.rules.committedLsn(journal.durableLsn, followerLsns)
     applier.commit(lsn)
   }
 

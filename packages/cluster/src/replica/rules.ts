@@ -39,7 +39,7 @@ export interface Rules {
   /**
    * The last entry that every needed store holds: `held` has one lsn for each follower (rule 4).
    */
-  committedLsn(ownLsn: number, held: readonly number[]): number
+  committedLsn(ownLsn: number, followerLsns: readonly number[]): number
   /**
    * The last entry that a store still holds, if it held `heldLsn` and its new process reports
    * `lastLsn` (rule 4).
@@ -116,7 +116,7 @@ export const rules: Rules = {
   fewest: ({ minInSync }) => minInSync,
   needed: (known, attempts) => unionOf([known, ...attempts]),
   acknowledgedLsn: ({ durableLsn }) => durableLsn,
-  committedLsn: (ownLsn, held) => Math.min(ownLsn, ...held),
+  committedLsn: (ownLsn, followerLsns) => Math.min(ownLsn, ...followerLsns),
   heldAnew: (heldLsn, lastLsn) => Math.min(heldLsn, lastLsn),
   mayJoin: (heldLsn, commitLsn, markLsn) => heldLsn >= commitLsn && heldLsn >= markLsn,
   mayNeed: ({ inSync }, minInSync) => minInSync <= inSync.length,

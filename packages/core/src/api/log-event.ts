@@ -46,9 +46,9 @@ export interface Redaction {
 }
 
 /**
- * An event of a topic. Each reader gets its own. `payload` is a view into the bytes of several
- * events. If you keep only a small part of the events that you read, copy their payloads
- * (`slice()`), because each view keeps all the bytes behind it in memory.
+ * An event of a topic. Each reader gets its own object. `payload` is a view into the bytes of several events.
+ * If you keep only a small part of the events that you read, copy their payloads (`slice()`), because each
+ * view keeps all the bytes behind it in memory.
  */
 export class LogEvent {
   /** The time of receipt in UNIX nanoseconds, unique and ascending in the whole log. */
@@ -57,7 +57,7 @@ export class LogEvent {
   readonly sequence: number
   readonly topic: string
   readonly payload: Uint8Array
-  /** What `type`, `tags` and `metadata` return, as the log stores it; undefined if it has none. */
+  /** The stored form of `type`, `tags` and `metadata`; undefined if the event has none of them. */
   readonly attributes: EventAttributes | undefined
 
   constructor(
