@@ -35,6 +35,10 @@ export function declareBundle() {
       inlined: ['@standard-schema/spec', 'typed-emitter'],
       paths: { ...paths, pino: ['bundle/pino.ts'] },
     })
+    for (const file of declarationFiles) {
+      const [, name] = /^import .* from '(@goethe\/.*)'/m.exec(readFileSync(file, 'utf8')) ?? []
+      if (name) throw new Error(`${file} imports ${name}, which users lack: mark its use @internal`)
+    }
   })
 }
 

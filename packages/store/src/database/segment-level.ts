@@ -147,7 +147,10 @@ export class SegmentLevel<K = string, V = string> extends AbstractLevel<Bytes, K
     return new UploadPosition(this.#opened(), this.#settings.writtenOnce)
   }
 
-  /** @deprecated Use `uploadPosition`. */
+  /**
+   * @internal
+   * @deprecated Use `uploadPosition`.
+   */
   hold(): UploadPosition {
     return this.uploadPosition()
   }
