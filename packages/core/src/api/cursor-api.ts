@@ -107,7 +107,10 @@ export interface CursorDescription extends CursorPosition {
   acknowledgedAhead: number
   /** Events that were delivered and are not handled yet, as far as the log has noted; missing if none. */
   inFlight?: number
-  /** How many of the `inFlight` events wait for a retry; missing if none. */
+  /**
+   * How many of the `inFlight` events wait for a retry; missing if none. For consumers of several topics, one call
+   * reads about 10,000 events to leave out those that were removed.
+   */
   retrying?: number
   /**
    * Number of the consumer's dead letters that were not replayed or discarded. They do not count as lag. The

@@ -2,6 +2,7 @@ import { MemoryLevel } from 'memory-level'
 import { expect, test } from 'vitest'
 import { iterate, nextOf } from '../../conformance/support.js'
 import { EventLog } from '../index.js'
+import { countedEventsMax } from '../limits.js'
 import { passedStoreMs } from '../tuning.js'
 import { manualClock } from '../testing.js'
 
@@ -100,4 +101,25 @@ test('a wider query that joins stays behind the delivered events, until the curs
   }
   await log.cursor('*', 'mailer').seek('start')
   expect((await nextOf(iterate(log.consumer('*', 'mailer')))).event.sequence).toBe(1)
+})
+
+test.each(['mails', '*'])('removed events of %s do not count as delayed', async (topics) => {
+  await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+  await log.append('mails', ['one', 'two', 'three'])
+  const deliveries = iterate(log.consumer(topics, 'mailer'))
+  for (const delayMs of [5000, 5000, 6000]) await (await nextOf(deliveries)).nack({ delayMs })
+  await log.trim('mails', { before: 2 })
+  expect(await log.cursors()).toMatchObject([{ inFlight: 2, retrying: 2 }])
+  await log.deleteTopic('mails')
+  expect((await log.cursors()).filter(({ inFlight, retrying }) => inFlight ?? retrying)).toEqual([])
+})
+
+test('delayed events count also beyond those that a list reads', async () => {
+  await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+  const own = { type: 'Own' }
+  for (const events of [own, new Array(countedEventsMax).fill('other'), own])
+    await log.append('mails', events)
+  const deliveries = iterate(log.consumer('*', 'mailer', { match: { types: ['Own'] } }))
+  for (const delayMs of [5000, 6000]) await (await nextOf(deliveries)).nack({ delayMs })
+  expect(await log.cursors()).toMatchObject([{ retrying: 2 }])
 })

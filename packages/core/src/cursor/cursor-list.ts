@@ -15,9 +15,9 @@ import { reading } from '../store/stored-entry.js'
 import { lagOf } from './track.js'
 import { trackOf } from './track-of.js'
 import type { CursorContext } from './cursor.js'
-import { countDelayed } from './delayed-events.js'
+import { countDelayed, recountDelayed } from './delayed-events.js'
 import { ReadBudget } from './read-budget.js'
-import { listedLagStepsMax } from '../limits.js'
+import { countedEventsMax, listedLagStepsMax } from '../limits.js'
 
 /** Options that only an embedded log has. */
 export interface OwnCursorsOptions extends CursorsOptions {
@@ -65,6 +65,7 @@ export async function listCursors(
   // A consumer's lag is exact, so no budget can end its count.
   const forLags: CursorContext = { largeBlocks: new Map(), ...context }
   const forRetries = new ReadBudget(context, listedLagStepsMax).context
+  const forRecounts = new ReadBudget(context, countedEventsMax)
   for await (const [key, value] of store.scan(range)) {
     const { topic: of, name } = cursors.names(key)
     // Names of several topics start with '*', as those of single topics may.
@@ -76,9 +77,10 @@ export async function listCursors(
     const track = trackOf(forLags, topics)
     const record = reading('cursors', key, of, () => decodeCursor(of, value))
     if (record.report !== undefined) continue
-    const delivered = track.delivered(record)
-    const retrying = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
-    const inFlight = Math.max(delivered.inFlight, retrying)
+    const delivered = await track.delivered(record)
+    const noted = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
+    const retrying = (await recountDelayed(forRecounts, topics, name, record)) ?? noted
+    const inFlight = Math.max(delivered.inFlight - noted, 0) + retrying
     found.push({
       topic: of,
       consumer: name,

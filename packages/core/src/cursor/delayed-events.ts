@@ -9,7 +9,7 @@ import { countedEventsMax } from '../limits.js'
 import type { CursorContext } from './cursor.js'
 import { HashedQuery, hashedLabels } from './hashed-query.js'
 import { QueryStarts } from './query-starts.js'
-import { endsCount } from './read-budget.js'
+import { type ReadBudget, endsCount } from './read-budget.js'
 
 /** The events to which spans refer. */
 interface Spanned {
@@ -38,6 +38,27 @@ export async function countDelayed(
   let count = 0
   for (const spanned of spannedOf(topics, consumer, record))
     count += await countIn(context, spanned)
+  return count
+}
+
+/**
+ * The record of several topics does not show which of its events were removed, so this counts them by reading.
+ * Resolves to undefined if there are none to read, or more than the budget allows.
+ */
+export async function recountDelayed(
+  budget: ReadBudget,
+  topics: CursorTopics,
+  consumer: string,
+  record: CursorRecord,
+): Promise<number | undefined> {
+  if (budget.isSpent || !record.ahead?.spans.some(isDelayed)) return undefined
+  let count = 0
+  for (const spanned of spannedOf(topics, consumer, record)) {
+    const found = await readDelayed(budget.context, spanned)
+    budget.spend(found.readCount)
+    if (!found.isWhole) return undefined
+    count += found.count
+  }
   return count
 }
 
@@ -116,26 +137,34 @@ function* spannedOf(
   }
 }
 
-async function countIn(
-  context: CursorContext,
-  { ahead: { spans, open }, selector, firstId, placeOf, isOwn }: Spanned,
-): Promise<number> {
+async function countIn(context: CursorContext, spanned: Spanned): Promise<number> {
+  const { spans, open } = spanned.ahead
   const delayed = spans.filter(isDelayed)
   const openSpans = spans.filter(({ attempts }) => attempts !== undefined).length
   // Neighbours share a span only if they are due at the same time, which is rare.
   if (delayed.length === 0 || open === openSpans) return delayed.length
   if (open !== undefined && delayed.length === openSpans) return open
+  return Math.max((await readDelayed(context, spanned)).count, delayed.length)
+}
+
+async function readDelayed(
+  context: CursorContext,
+  { ahead: { spans }, selector, firstId, placeOf, isOwn }: Spanned,
+): Promise<{ count: number; readCount: number; isWhole: boolean }> {
+  const last = spans.findLast(isDelayed)
   const begin = () => Promise.resolve({ type: 'id', id: firstId } as const)
-  let count = 0
-  let at = 0
+  let [count, readCount, at] = [0, 0, 0]
+  if (last === undefined) return { count, readCount, isWhole: true }
   try {
     for await (const event of context.readFrom(selector, begin, { limit: countedEventsMax })) {
-      if (placeOf(event) > delayed.at(-1)!.to) break
+      if (placeOf(event) > last.to) break
+      readCount++
       while (spans[at]!.to < placeOf(event)) at++
       if (isDelayed(spans[at]!) && isOwn(event)) count++
     }
+    return { count, readCount, isWhole: readCount < countedEventsMax }
   } catch (error) {
     if (!endsCount(error)) throw error
+    return { count, readCount, isWhole: false }
   }
-  return Math.max(count, delayed.length)
 }

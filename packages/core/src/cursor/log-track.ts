@@ -55,11 +55,11 @@ export class LogTrack implements Track {
     return span !== undefined && !isOpen(span)
   }
 
-  delivered({ ahead }: CursorRecord): { inFlight: number; retrying: number } {
+  delivered({ ahead }: CursorRecord): Promise<{ inFlight: number; retrying: number }> {
     const spans = ahead?.spans ?? []
     const isDelivered = spans.some(({ attempts }) => (attempts ?? 0) > 0)
     // `countDelayed` counts the events in spans.
-    return { inFlight: isDelivered ? (ahead?.open ?? 0) : 0, retrying: 0 }
+    return Promise.resolve({ inFlight: isDelivered ? (ahead?.open ?? 0) : 0, retrying: 0 })
   }
 
   acknowledgedAhead({ ahead }: CursorRecord): number {

@@ -51,24 +51,21 @@ export class TopicTrack implements Track {
     return acknowledged.reduce((sum, { from, to }) => sum + to - from + 1, 0)
   }
 
-  delivered(record: CursorRecord): { inFlight: number; retrying: number } {
-    const { sequence, deliveredTo, attempts, acknowledged, postponed } = record
-    const settled = acknowledged.reduce((sum, { from, to }) => {
-      return sum + Math.max(Math.min(to, deliveredTo) - from + 1, 0)
-    }, 0)
+  async delivered(record: CursorRecord): Promise<{ inFlight: number; retrying: number }> {
+    const { deliveredTo, attempts, acknowledged, postponed } = record
+    const { trimmed } = await this.#context.states.load(this.#topic)
+    const passed = Math.max(record.sequence, trimmed.sequence)
+    const settled = countBetween(acknowledged, passed, deliveredTo)
     // Events up to `deliveredTo` were delivered, except for those with 0 attempts.
-    const waiting = [...attempts.values()].filter((count) => count === 0).length
-    const inFlight = Math.max(deliveredTo - sequence - settled - waiting, 0)
-    const retrying = (postponed?.ranges ?? []).reduce((sum, { from, to }) => sum + to - from + 1, 0)
-    return { inFlight, retrying }
+    const waiting = [...attempts].filter(([sequence, count]) => sequence > passed && count === 0)
+    const inFlight = Math.max(deliveredTo - passed - settled - waiting.length, 0)
+    return { inFlight, retrying: countBetween(postponed?.ranges ?? [], passed) }
   }
 
   async lag(record: CursorRecord | undefined): Promise<number> {
     const { trimmed, lastSequence } = await this.#context.states.load(this.#topic)
     const committed = Math.max(record?.sequence ?? 0, trimmed.sequence)
-    const ahead = (record?.acknowledged ?? []).reduce((sum, { from, to }) => {
-      return sum + Math.max(to - Math.max(from, committed + 1) + 1, 0)
-    }, 0)
+    const ahead = countBetween(record?.acknowledged ?? [], committed)
     return Math.max(lastSequence - committed - ahead, 0)
   }
 
@@ -84,6 +81,18 @@ export class TopicTrack implements Track {
     const { trimmed } = await this.#context.states.load(this.#topic)
     if (id > trimmed.id) throw notFound(state, id, sequence)
   }
+}
+
+/** Counts the sequences in the ranges that are greater than `after`, and at most `last`. */
+function countBetween(
+  ranges: readonly { from: number; to: number }[],
+  after: number,
+  last = Infinity,
+): number {
+  return ranges.reduce(
+    (sum, { from, to }) => sum + Math.max(Math.min(to, last) - Math.max(from - 1, after), 0),
+    0,
+  )
 }
 
 function checkExists(state: TopicState, id: bigint, sequence: number): void {

@@ -26,7 +26,7 @@ export interface Track {
   /** Number of events after the position that were acknowledged. */
   acknowledgedAhead(record: CursorRecord): number
   /** Number of events that were delivered and are not handled, and how many of them wait for a retry. */
-  delivered(record: CursorRecord): { inFlight: number; retrying: number }
+  delivered(record: CursorRecord): Promise<{ inFlight: number; retrying: number }>
   /** Number of events that are not handled, without dead letters that went back. */
   lag(record: CursorRecord | undefined): Promise<number>
 }
