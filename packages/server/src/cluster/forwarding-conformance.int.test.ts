@@ -1,5 +1,5 @@
 /** Runs the conformance cases about writes through a follower, which forwards them to the leader. */
-import type { EventLogApi } from '@goethe/core'
+import type { CursorsOptions, EventLogApi, ReadOptions, ReadTopics } from '@goethe/core'
 import { collectTests, eventLogConformance } from '@goethe/core/conformance'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { withoutHeavyCases } from '../../../core/tests-support/heavy-cases.js'
@@ -26,7 +26,7 @@ const needsOwnLog = /a time of its own|a position between events|before a time|G
 
 const cases = collected.tests.filter(
   ({ title }) =>
-    /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|projections|a list of topics|schedule > (the same recurrence|an unless on|runs a waiting))/.test(
+    /^a follower > (append|expect|producer|unless|condition|decide|fold|attrib|cursor|trim|delete|redact|projections|a list of topics|failed and delayed|schedule > (the same recurrence|an unless on|runs a waiting))/.test(
       title,
     ) && !needsOwnLog.test(title),
 )
@@ -51,17 +51,26 @@ function followerLog(): EventLogApi {
   const leading = cluster.stores.get('goethe-0')!.log
   const close = async (): Promise<void> => {
     for (const { topic, key } of await leading.scheduled('*')) await leading.unschedule(topic, key)
-    for (const topic of await leading.topics({ limit: 10_000 })) await leading.deleteTopic(topic)
+    // Cursors go first, because they keep the dead letters that went back to them.
     for (const { topic, consumer } of await leading.cursors())
       await leading.cursor(topic, consumer).delete()
+    for (const topic of await leading.topics({ limit: 10_000 })) await leading.deleteTopic(topic)
     for (const { topics, name } of await leading.projections())
       await leading.reportProjection(topics, name, null)
     await log.confirm()
   }
+  let hasConsumed = false
   return new Proxy(log, {
     get(_, name) {
       if (name === 'close') return close
-      // Clients send consumers to the leader themselves.
+      // Clients send consumers to the leader themselves, and then read there. These reads stay with the follower,
+      // so they wait until it has what the consumers wrote.
+      hasConsumed ||= name === 'consumer'
+      if (hasConsumed && name === 'cursors')
+        return (options?: CursorsOptions) => log.confirm().then(() => log.cursors(options))
+      if (hasConsumed && name === 'read')
+        return (topics: ReadTopics, options?: ReadOptions) =>
+          log.read(topics, { consistency: 'linearizable', ...options })
       const target = name === 'consumer' ? leading : log
       const value: unknown = Reflect.get(target, name)
       return typeof value === 'function' ? value.bind(target) : value
