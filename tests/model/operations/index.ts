@@ -28,6 +28,7 @@ export function featuresOf(world: World) {
   const projections = new Projections(world)
   const backups = new Backups(world)
   const usesCommand = (): boolean => !world.without.includes('command') && world.random.chance(0.4)
+  const usesUpTo = (): boolean => !world.without.includes('catchUpTo') && world.random.chance(0.4)
   const schedules = new Schedules(world)
   const ifScheduling = (weight: number): number => (world.without.includes('schedule') ? 0 : weight)
   const operations = {
@@ -52,7 +53,10 @@ export function featuresOf(world: World) {
     look: { weight: 2, run: () => consumers.look() },
     replay: { weight: 4, run: () => consumers.replay() },
     project: { weight: 1, run: () => projections.start() },
-    catchUp: { weight: 3, run: () => projections.catchUp() },
+    catchUp: {
+      weight: 3,
+      run: () => (usesUpTo() ? projections.catchUpTo() : projections.catchUp()),
+    },
     trim: { weight: 5, effect: 'removes', run: () => removals.trim() },
     retain: {
       weight: 2,

@@ -88,6 +88,23 @@ export class Projections {
     )
   }
 
+  /** Catches up to an id: with the read model that others use too, or with a new one that only this call fills. */
+  async catchUpTo(): Promise<void> {
+    const { world } = this
+    const shared = world.random.chance(0.5) && this.#model?.built ? this.#model : undefined
+    const model = shared ?? new ReadModel(world.now())
+    const lastId = world.choose.id()
+    await using projection = this.#open(world.log, model, 0)
+    const span = world.begin('catch up to', lastId, this.#selection)
+    const call = projection.catchUp({ upTo: { lastId } }).then(() => model.events())
+    const events = await world.end(span, orCode(call, gap))
+    if (events === gap) return this.#noteGap(model)
+    model.built ??= span
+    const isBeyond = events.some(({ id }) => id > lastId)
+    check(promise, model === shared || !isBeyond, span, 'has applied an event after', lastId)
+    world.round.judges.push(() => this.#judge(model, events, 0, span, lastId))
+  }
+
   /** Runs the read model on a log that was restored from an earlier backup, and may lack its last event. */
   async tryOn(restored: EventLog): Promise<void> {
     const model = this.#model
@@ -98,13 +115,20 @@ export class Projections {
     check('Unhandled work never counts as done', answer === gap, 'a read model is ahead of its log')
   }
 
-  #judge(model: ReadModel, events: readonly LogEvent[], lag: number, span: Span): void {
+  #judge(
+    model: ReadModel,
+    events: readonly LogEvent[],
+    lag: number,
+    span: Span,
+    upTo?: bigint,
+  ): void {
     const { history } = this.world
     const selection = this.#selection
     const life = { ...span, begun: model.createdAt }
     judgeRead(promise, history, { ...selection, limit: events.length }, events, life)
     const left = history.events.filter(({ id }) => !events.some((applied) => applied.id === id))
     for (const event of left) {
+      if (upTo !== undefined && event.id > upTo) break
       check(promise, !event.mustBeIn(selection, span), span, 'has not applied', event)
       const isMissed =
         isBefore(model.built!, event.stored) &&
