@@ -36,6 +36,8 @@ test('a key pays once, also after a restart, and fits no other request', async (
   expect(await Promise.all([pay('1', 60), pay('1', 60)])).toEqual([200, 200])
   await restart()
   expect([await pay('1', 60), await pay('1', 10)]).toEqual([200, 409])
+  expect(await post('a', 'open', { name: 'Lotte' })).toBe(200)
+  expect(await post('a', 'open', { name: 'Werther' })).toBe(409)
   expect(await post('b/transfers', '1', { to: 'a', cents: 5 })).toBe(200)
   expect(await balances()).toEqual([45, 55])
 })

@@ -6,13 +6,16 @@ import { type Ledger, type Owner, tagOf } from './events.js'
 export async function openAccount(log: Ledger, owner: Owner, key: string): Promise<void> {
   const { account } = owner
   const options = { idempotencyKey: `${account}/open/${key}`, ...stateOf(account) }
-  await decide(log, 'ledger', options, ({ isOpen }) => {
+  const { repeated } = await decide(log, 'ledger', options, ({ isOpen }) => {
     if (isOpen) throw new Refused(`The account ${account} exists already`)
     return {
       events: [{ type: 'Opened', data: { account } }],
       others: [{ topic: 'owners', events: [{ type: 'OwnerNamed', data: owner }] }],
     }
   })
+  const firstName = repeated ? await ownerOf(log, account) : undefined
+  if (firstName !== undefined && firstName !== owner.name)
+    throw new Refused(`Another request has the key ${key}`)
 }
 
 export async function ownerOf(log: Ledger, account: string): Promise<string | undefined> {
