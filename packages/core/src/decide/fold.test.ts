@@ -201,6 +201,31 @@ describe('a kept state', () => {
     expect(KeptStates.of(remote, undefined).size).toBe(size)
   })
 
+  test.each([
+    ['ledger', ['fees', 'ledger'], 1],
+    [['fees', 'ledger'], '*', 1],
+    [{ prefix: 'le' }, { prefix: 'l' }, 1],
+    ['*', 'fees', 2],
+  ])(
+    'of %j that meets a redaction drops one of %j if that must have it too',
+    async (own, other, size) => {
+      const remote = client()
+      for (const topics of [own, other]) await textOf(remote, { in: topics })
+      await redact('b')
+      await textOf(remote, { in: own })
+      expect(KeptStates.of(remote, undefined).size).toBe(size)
+    },
+  )
+
+  test('does not change the error of an erasure', async () => {
+    const remote = client()
+    await textOf(remote)
+    const topic = 5 as never
+    await expect(erasing(remote, topic, log.deleteTopic(topic))).rejects.toThrow(
+      'A topic must be a string',
+    )
+  })
+
   test('makes room for newer ones', () => {
     const states = KeptStates.of({}, undefined, manualClock())
     const keep = (key: string, state: string) =>

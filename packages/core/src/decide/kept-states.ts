@@ -120,7 +120,13 @@ export class KeptStates {
 
   /** See `erasing`. */
   noteErasure(selector: TopicSelector): void {
-    const topics = checkSelector(selector)
+    let topics: CheckedTopics
+    try {
+      topics = checkSelector(selector)
+    } catch {
+      // The call has erased nothing, and has its own error.
+      return
+    }
     this.lastErasure = this.lastErasure.next = { topics }
     for (const [key, kept] of this.#states) if (overlap(topics, kept.topics)) this.delete(key)
     if (this.#states.size === 0) this.clear()
@@ -133,7 +139,7 @@ export class KeptStates {
     this.#stopTimer = undefined
   }
 
-  /** One state that meets the redaction of another process takes all states of the same topics with it. */
+  /** One state that meets the redaction of another process takes all states that include its topics with it. */
   #noteRedactions(topics: CheckedTopics, redactions: string): void {
     const name = nameOf(topics)
     const before = this.#redactions.get(name)
@@ -141,7 +147,7 @@ export class KeptStates {
     if (this.#redactions.size >= keptStatesMax) this.#redactions.clear()
     this.#redactions.set(name, redactions)
     if (before === undefined) return
-    for (const [key, kept] of this.#states) if (nameOf(kept.topics) === name) this.delete(key)
+    for (const [key, kept] of this.#states) if (includes(kept.topics, topics)) this.delete(key)
   }
 
   #numberOf(source: string): number {
@@ -177,6 +183,12 @@ function overlap(one: CheckedTopics, other: CheckedTopics): boolean {
   if (one.type === 'list') return one.topics.some((topic) => readsTopic(other, topic))
   if (other.type !== 'prefix') return overlap(other, one)
   return one.prefix.startsWith(other.prefix) || other.prefix.startsWith(one.prefix)
+}
+
+function includes(all: CheckedTopics, part: CheckedTopics): boolean {
+  if (part.type === 'topic') return readsTopic(all, part.topic)
+  if (part.type === 'list') return part.topics.every((topic) => readsTopic(all, topic))
+  return all.type === 'prefix' && part.prefix.startsWith(all.prefix)
 }
 
 function nameOf(topics: CheckedTopics): string {
