@@ -132,11 +132,14 @@ export class Basis<State> {
     const isRight = version
       ? await this.#advance('linearizable')
       : await (asked ? this.#confirmByEnds(asked) : this.#confirmByFeed())
-    if (isRight) return place.count > count
-    await this.#foldAll(1, asked)
+    if (!isRight) await this.#foldAll(1, asked)
     const now = this.#tally
-    if (asked && hasRedactions(asked))
-      KeptStates.of(this.#log, undefined, this.options.clock).noteCount(this.key, now.place.count)
+    if (asked) {
+      // The head of several topics may have nearly all events.
+      const readTwice = hasRedactions(asked) ? now.place.count : now.place.headCount
+      KeptStates.of(this.#log, undefined, this.options.clock).noteCount(this.key, readTwice)
+    }
+    if (isRight) return place.count > count
     const isSame = now.place.count === count && now.place.lastId === lastId
     return version !== undefined || !isSame || now.redactedCount !== redactedCount
   }

@@ -417,3 +417,11 @@ test('a client reads many events of a topic with redactions twice only the first
   for (const _ of [1, 2, 3]) await decide(remote, 'ledger', plain, () => [])
   expect(folded).toBe(4 * 300)
 })
+
+test('a client reads many events before a young topic twice only the first time', async () => {
+  await log.append('ledger', new Array(297).fill(entry('c')))
+  await log.append('fees', entry('d'))
+  const remote = client()
+  for (const _ of [1, 2, 3]) await decide(remote, 'ledger', { in: '*', ...plain }, () => [])
+  expect(folded).toBe(4 * 300)
+})
