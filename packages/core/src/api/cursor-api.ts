@@ -37,7 +37,7 @@ export interface CursorReadOptions {
 export interface CursorPosition {
   /** The id of the last event that was handled; 0n before the first. */
   id: bigint
-  /** Its sequence; 0 before the first, and for a cursor over several topics. */
+  /** The sequence of the last handled event; 0 before the first, and for a cursor over several topics. */
   sequence: number
   /** The time of the last commit. */
   updatedAt: Date
@@ -50,8 +50,8 @@ export interface CursorPosition {
  */
 export interface CursorApi {
   /**
-   * The name of its topics: the topic, '*' for all, '*:' and the prefix, or '*::a:b' for a list. `log.cursor` accepts it
-   * in place of the topics.
+   * The topic, or a name for several: '*' for all, '*:a' for the prefix 'a', or '*::a:b' for a list.
+   * `log.cursor` accepts it in place of the topics.
    */
   readonly topic: string
   readonly consumer: string
@@ -93,7 +93,7 @@ export interface CursorsOptions {
 }
 
 export interface CursorDescription extends CursorPosition {
-  /** The name of its topics, see `CursorApi`. */
+  /** The topic, or a name that stands for several topics; see `CursorApi.topic`. */
   topic: string
   consumer: string
   /**
@@ -103,9 +103,9 @@ export interface CursorDescription extends CursorPosition {
   lag: number
   /** Whether the cursor keeps trim and retention from removing events that it has not passed. */
   hold: boolean
-  /** Events acknowledged ahead of the committed position. */
+  /** Number of acknowledged events after the committed position. */
   acknowledgedAhead: number
-  /** Events that were delivered and are not handled yet, as far as the log has noted; missing if none. */
+  /** Number of events that the log has recorded as delivered but not yet handled; missing if none. */
   inFlight?: number
   /**
    * How many of the `inFlight` events wait for a retry; missing if none. For consumers of several topics, one call
