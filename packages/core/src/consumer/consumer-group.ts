@@ -139,7 +139,7 @@ export class ConsumerGroup {
     const instance = newInstance(options, program)
     this.handover.join(instance, program)
     this.#instances.add(instance)
-    this.#wanted.update(this.#instances, this.#cursor.progress.deliveredId)
+    this.#wanted.update(this.#instances, this.#cursor.progress.aheadId)
     const { orderBy } = options
     if (orderBy !== undefined && !this.#source.orderBy(orderBy)) void this.#reorder()
     return instance
@@ -161,7 +161,7 @@ export class ConsumerGroup {
     await Promise.allSettled(failed.map((lease) => this.#giveBack(lease, 0, why)))
     if (this.#instances.size === 0) await this.makeWay(reason)
     else {
-      this.#wanted.update(this.#instances, this.#cursor.progress.deliveredId)
+      this.#wanted.update(this.#instances, this.#cursor.progress.aheadId)
       this.#dispatcher.serve()
     }
   }

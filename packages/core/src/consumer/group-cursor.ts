@@ -170,7 +170,7 @@ export class GroupCursor {
     this.#replays = new ReplayProgress(record.replays, clock.now(), this.#context.elapsedMs())
     for (const given of this.#given.splice(0)) this.#replays.give(given)
     if (!this.#isOver) this.#onWorkers(record.workers)
-    this.#wanted.restore(record, this.#progress.deliveredId)
+    this.#wanted.restore(record, this.#progress.aheadId)
     // After a crash, the next group can report that it gives up a query only if the cursor has it.
     if (!this.#wanted.isStoredIn(record)) await this.store()
     return record

@@ -44,8 +44,8 @@ export class LogProgress implements Progress {
     return this.#unread > 0
   }
 
-  get deliveredId(): bigint {
-    return this.#spans.deliveredId
+  get aheadId(): bigint {
+    return this.#spans.aheadId
   }
 
   read({ topic, id }: LogEvent): Task | undefined {

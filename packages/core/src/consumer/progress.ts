@@ -39,8 +39,8 @@ export interface Progress extends TaskProgress {
   readonly countsTooMany: boolean
   /** True while the record counts events that were not read again yet. A trim may have removed them. */
   readonly countsUnread?: boolean
-  /** Over several topics: the last event that was delivered and is not settled, or 0n. */
-  readonly deliveredId?: bigint
+  /** Over several topics: the last id after the position that was read or passed over, or 0n. */
+  readonly aheadId?: bigint
   /** Records that an event was read; returns undefined if it was settled before. */
   read(event: LogEvent): Task | undefined
   /**

@@ -93,8 +93,8 @@ export class WantedEvents {
     return latestMs > this.#elapsedMs() ? 'absent' : 'nobody'
   }
 
-  /** Takes note of the present instances. A new query begins after `deliveredId`. */
-  update(instances: Iterable<GroupInstance>, deliveredId = 0n): void {
+  /** Takes note of the present instances. A new query begins after `aheadId`. */
+  update(instances: Iterable<GroupInstance>, aheadId = 0n): void {
     const present = new Map(
       Array.from(instances, ({ options }) => [textOfQuery(options.match), options.match]),
     )
@@ -103,7 +103,7 @@ export class WantedEvents {
     for (const [, known] of before) known.untilMs = this.#elapsedMs() + absentQueryMs
     for (const [text, query] of present) {
       const hashed = HashedQuery.of(query)
-      if (!this.#knows(hashed.text)) this.#starts.set(hashed, deliveredId)
+      if (!this.#knows(hashed.text)) this.#starts.set(hashed, aheadId)
       this.#queries.delete(restoredPrefix + hashed.text)
       this.#queries.set(text, {
         query,
@@ -116,16 +116,16 @@ export class WantedEvents {
     this.#changed()
   }
 
-  /** Adds the queries of the stored cursor. The others begin after `deliveredId`. */
-  restore(record: CursorRecord, deliveredId = 0n): void {
+  /** Adds the queries of the stored cursor. The others begin after `aheadId`. */
+  restore(record: CursorRecord, aheadId = 0n): void {
     this.#positionId = record.id
     const stored = this.interrupted.restore(this.#starts.restore(queriesOf(record)))
     // The cursor may have been moved back.
-    if (deliveredId === 0n) this.#starts.clear()
-    // Only the queries that a consumer has stored tell which events it has delivered.
+    if (aheadId === 0n) this.#starts.clear()
+    // Only the queries that a consumer has stored tell which events it has read.
     if (stored.some(({ waitMs }) => waitMs > 0)) {
       for (const { hashed } of this.#queries.values())
-        if (!stored.some(({ text }) => text === hashed.text)) this.#starts.set(hashed, deliveredId)
+        if (!stored.some(({ text }) => text === hashed.text)) this.#starts.set(hashed, aheadId)
     }
     // A program whose instances agreed has ended, and starts with another query: that is no restart.
     const isReplaced = stored.filter(({ waitMs }) => waitMs > 0).length === 1
@@ -191,7 +191,8 @@ export class WantedEvents {
   #forgetRetired({ sequence, deliveredTo, attempts, ahead }: CursorRecord): boolean {
     this.#reportRetired()
     if (deliveredTo > sequence || attempts.size > 0 || this.interrupted.ids.size > 0) return false
-    if (ahead?.spans.some((span) => (span.attempts ?? 0) > 0)) return false
+    // Only the queries tell the events of a span from those that were passed over.
+    if (ahead !== undefined && ahead.spans.length > 0) return false
     const { size } = this.#queries
     for (const [text, { untilMs }] of this.#queries) {
       if (untilMs <= this.#elapsedMs()) this.#forget(text)

@@ -1,5 +1,5 @@
 /**
- * Where queries begin that have joined a consumer of several topics. A span of delivered events also covers those
+ * Where queries begin that have joined a consumer of several topics. A span of unsettled events also covers those
  * that the earlier queries have passed over, so a wider query must not look into it.
  */
 import type { StoredQuery } from '../format/cursor-queries.js'

@@ -44,9 +44,9 @@ export class EventSpans {
     return this.#spans.at(-1)?.to ?? this.#position
   }
 
-  /** The last event that was delivered and is not settled; 0n if there is none. */
-  get deliveredId(): bigint {
-    return this.#spans.findLast(({ attempts = 0 }) => attempts > 0)?.to ?? 0n
+  /** The end of the last span; 0n if there is none. */
+  get aheadId(): bigint {
+    return this.#spans.at(-1)?.to ?? 0n
   }
 
   /** The state of an event; undefined if it is behind all spans. */
