@@ -169,7 +169,7 @@ export interface ConsumerDescription {
   instances: number
   /**
    * The events that wait for a retry, up to `limit`. Replayed dead letters come last. One call reads at most 400
-   * MB.
+   * MB. An event that a redaction took out of the consumer's query may stay here until it is due.
    */
   delayed: DelayedEvent[]
   /**

@@ -7,7 +7,7 @@ import type {
 import type { ReadTopics } from '../api/read-api.js'
 import { withJson } from '../api/result-json.js'
 import { dateOf } from '../clock.js'
-import type { CursorContext } from '../cursor/cursor.js'
+import type { CursorContext } from '../cursor/cursor-context.js'
 import { delayedEvents } from '../cursor/delayed-events.js'
 import { ReadBudget, endsCount } from '../cursor/read-budget.js'
 import { isGoetheError } from '../errors.js'

@@ -109,8 +109,10 @@ test.each(['mails', '*'])('removed events of %s do not count as delayed', async 
   const deliveries = iterate(log.consumer(topics, 'mailer'))
   for (const delayMs of [5000, 5000, 6000]) await (await nextOf(deliveries)).nack({ delayMs })
   await log.trim('mails', { before: 2 })
-  expect(await log.cursors()).toMatchObject([{ inFlight: 2, retrying: 2 }])
+  expect(await log.cursors()).toMatchObject([{ inFlight: 2, retrying: 2, lag: 2 }])
+  expect(await log.cursor(topics, 'mailer').lag()).toBe(2)
   await log.deleteTopic('mails')
+  expect(await log.cursor(topics, 'mailer').lag()).toBe(0)
   expect((await log.cursors()).filter(({ inFlight, retrying }) => inFlight ?? retrying)).toEqual([])
 })
 

@@ -3,7 +3,7 @@
  * so the counts follow trims, restores and replicas. It reads each topic once, and then its new events.
  * A count that has spent its budget goes on at the next call.
  */
-import type { CursorContext } from '../cursor/cursor.js'
+import type { CursorContext } from '../cursor/cursor-context.js'
 import type { FailedWork } from '../cursor/cursor-list.js'
 import { ReadBudget, endsCount } from '../cursor/read-budget.js'
 import { damagedRangeOf } from '../errors.js'

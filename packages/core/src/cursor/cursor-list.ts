@@ -14,8 +14,8 @@ import { nameBytes } from '../arguments/names.js'
 import { reading } from '../store/stored-entry.js'
 import { lagOf } from './track.js'
 import { trackOf } from './track-of.js'
-import type { CursorContext } from './cursor.js'
-import { countDelayed, recountDelayed } from './delayed-events.js'
+import type { CursorContext } from './cursor-context.js'
+import { countDelayed, recount } from './delayed-events.js'
 import { ReadBudget } from './read-budget.js'
 import { countedEventsMax, listedLagStepsMax } from '../limits.js'
 
@@ -79,8 +79,9 @@ export async function listCursors(
     if (record.report !== undefined) continue
     const delivered = await track.delivered(record)
     const noted = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
-    const retrying = (await recountDelayed(forRecounts, topics, name, record)) ?? noted
-    const inFlight = Math.max(delivered.inFlight - noted, 0) + retrying
+    const counts = await recount(forRecounts, topics, name, record)
+    const { delayed: retrying = noted, removed = 0 } = counts ?? {}
+    const inFlight = Math.max(delivered.inFlight - removed, retrying)
     found.push({
       topic: of,
       consumer: name,
@@ -91,7 +92,7 @@ export async function listCursors(
       acknowledgedAhead: track.acknowledgedAhead(record),
       ...(inFlight > 0 && { inFlight }),
       ...(retrying > 0 && { retrying }),
-      lag: await lagOf(track, record),
+      lag: (await lagOf(track, record)) - removed,
     })
     if (found.length === limit) break
   }

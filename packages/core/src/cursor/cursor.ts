@@ -6,7 +6,7 @@ import type {
 } from '../api/cursor-api.js'
 import type { ConsistencyOptions, EventReader, Position, ReadTopics } from '../api/read-api.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
-import { type Clock, dateOf } from '../clock.js'
+import { dateOf } from '../clock.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
 import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
 import { HashedQuery } from './hashed-query.js'
@@ -18,31 +18,22 @@ import {
   checkReference,
   storeOperation,
 } from './cursor-options.js'
-import { type Placement, type PlacementContext, placeCursor } from './cursor-placement.js'
+import { type Placement, placeCursor } from './cursor-placement.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { isOf } from '../format/dead-letter-origin.js'
 import type { StoredReplays } from '../format/replay-record.js'
 import { newCursor } from '../format/cursor-entry.js'
 import { checkSession } from './cursor-session.js'
 import { GoetheError } from '../errors.js'
-import { type CheckedPosition, type CheckedTopics, checkPosition } from '../arguments/position.js'
-import type { Store, StoreOperation } from '../store/store.js'
-import { type Track, type TrackContext, lagOf } from './track.js'
+import { type CheckedPosition, checkPosition } from '../arguments/position.js'
+import type { StoreOperation } from '../store/store.js'
+import { type Track, lagOf } from './track.js'
 import { trackOf } from './track-of.js'
 import { withJson } from '../api/result-json.js'
-
-/** The parts of the log that a cursor uses. */
-export interface CursorContext extends PlacementContext, TrackContext {
-  clock: Clock
-  /** Reads forward. Each iteration calls `begin` to get its start. */
-  readFrom(
-    topics: CheckedTopics,
-    begin: () => Promise<CheckedPosition>,
-    options: Omit<CursorReadOptions, 'from'> & { match?: CheckedQuery | undefined; store?: Store },
-  ): EventReader
-  /** Throws GOETHE_CLOSED once the log is closed. */
-  assertOpen(): void
-}
+import { countedEventsMax } from '../limits.js'
+import type { CursorContext } from './cursor-context.js'
+import { recount } from './delayed-events.js'
+import { ReadBudget } from './read-budget.js'
 
 /** The named position of a consumer; see `CursorApi`. */
 export class Cursor implements CursorApi {
@@ -158,7 +149,10 @@ export class Cursor implements CursorApi {
   async lag(options?: ConsistencyOptions): Promise<number> {
     await this.#begins(options)
     const record = await this.#context.cursors.read(this.topic, this.consumer)
-    return this.#match === undefined ? lagOf(this.#track, record) : this.#countMatching(record)
+    if (this.#match !== undefined) return this.#countMatching(record)
+    const budget = new ReadBudget(this.#context, countedEventsMax)
+    const counts = record && (await recount(budget, this.#of, this.consumer, record))
+    return (await lagOf(this.#track, record)) - (counts?.removed ?? 0)
   }
 
   async position(options?: ConsistencyOptions): Promise<CursorPosition | undefined> {

@@ -6,7 +6,7 @@ import type { CursorRecord } from '../format/cursor-record.js'
 import { isCopyWithin, isOf, originalOf } from '../format/dead-letter-origin.js'
 import { type WorkAhead, isDelayed } from '../format/work-ahead.js'
 import { countedEventsMax } from '../limits.js'
-import type { CursorContext } from './cursor.js'
+import type { CursorContext } from './cursor-context.js'
 import { HashedQuery, hashedLabels } from './hashed-query.js'
 import { QueryStarts } from './query-starts.js'
 import { type ReadBudget, endsCount } from './read-budget.js'
@@ -43,23 +43,24 @@ export async function countDelayed(
 
 /**
  * The record of several topics does not show which of its events were removed, so this counts them by reading.
- * Resolves to undefined if there are none to read, or more than the budget allows.
+ * Resolves to undefined if none is delayed, or if there are more to read than the budget allows.
  */
-export async function recountDelayed(
+export async function recount(
   budget: ReadBudget,
   topics: CursorTopics,
   consumer: string,
   record: CursorRecord,
-): Promise<number | undefined> {
+): Promise<{ delayed: number; removed: number } | undefined> {
   if (budget.isSpent || !record.ahead?.spans.some(isDelayed)) return undefined
-  let count = 0
+  let [delayed, removed] = [0, 0]
   for (const spanned of spannedOf(topics, consumer, record)) {
-    const found = await readDelayed(budget.context, spanned)
+    const found = await readOpen(budget.context, spanned)
     budget.spend(found.readCount)
     if (!found.isWhole) return undefined
-    count += found.count
+    delayed += found.delayed
+    removed += Math.max((spanned.ahead.open ?? 0) - found.open, 0)
   }
-  return count
+  return { delayed, removed }
 }
 
 /** Yields those of the topics in their order, and then the dead letters that went back. */
@@ -144,27 +145,30 @@ async function countIn(context: CursorContext, spanned: Spanned): Promise<number
   // Neighbours share a span only if they are due at the same time, which is rare.
   if (delayed.length === 0 || open === openSpans) return delayed.length
   if (open !== undefined && delayed.length === openSpans) return open
-  return Math.max((await readDelayed(context, spanned)).count, delayed.length)
+  return Math.max((await readOpen(context, spanned)).delayed, delayed.length)
 }
 
-async function readDelayed(
+/** Counts the events that are not handled, and those of them that are delayed. */
+async function readOpen(
   context: CursorContext,
   { ahead: { spans }, selector, firstId, placeOf, isOwn }: Spanned,
-): Promise<{ count: number; readCount: number; isWhole: boolean }> {
-  const last = spans.findLast(isDelayed)
+): Promise<{ open: number; delayed: number; readCount: number; isWhole: boolean }> {
+  const last = spans.findLast(({ attempts }) => attempts !== undefined)
   const begin = () => Promise.resolve({ type: 'id', id: firstId } as const)
-  let [count, readCount, at] = [0, 0, 0]
-  if (last === undefined) return { count, readCount, isWhole: true }
+  let [open, delayed, readCount, at] = [0, 0, 0, 0]
+  if (last === undefined) return { open, delayed, readCount, isWhole: true }
   try {
     for await (const event of context.readFrom(selector, begin, { limit: countedEventsMax })) {
       if (placeOf(event) > last.to) break
       readCount++
       while (spans[at]!.to < placeOf(event)) at++
-      if (isDelayed(spans[at]!) && isOwn(event)) count++
+      if (spans[at]!.attempts === undefined || !isOwn(event)) continue
+      open++
+      if (isDelayed(spans[at]!)) delayed++
     }
-    return { count, readCount, isWhole: readCount < countedEventsMax }
+    return { open, delayed, readCount, isWhole: readCount < countedEventsMax }
   } catch (error) {
     if (!endsCount(error)) throw error
-    return { count, readCount, isWhole: false }
+    return { open, delayed, readCount, isWhole: false }
   }
 }

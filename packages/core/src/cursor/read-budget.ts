@@ -6,7 +6,7 @@ import { GoetheError, isGoetheError } from '../errors.js'
 import { eventBytesMaxDefault, lagStepBytes } from '../limits.js'
 import { readAheadBytes } from '../tuning.js'
 import type { Store } from '../store/store.js'
-import type { CursorContext } from './cursor.js'
+import type { CursorContext } from './cursor-context.js'
 
 type Reads = Pick<Store, 'get' | 'getMany' | 'getNow' | 'first' | 'scan' | 'eventIndex'>
 
