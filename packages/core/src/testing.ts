@@ -1,5 +1,6 @@
 /** For tests of applications: a clock that moves only when the test moves it. */
 import type { Clock } from './clock.js'
+import { ArgumentError } from './errors.js'
 
 export interface ManualClock extends Clock {
   /** Moves the time forward and calls the timers that are due, in their order. */
@@ -15,6 +16,8 @@ export interface ManualClock extends Clock {
 
 /** Creates a clock that stays at `start` (UNIX nanoseconds, or a Date; default 2026-01-01) until it is moved. */
 export function manualClock(start: bigint | Date = new Date('2026-01-01')): ManualClock {
+  if (typeof start !== 'bigint' && !Number.isFinite(start?.getTime?.()))
+    throw new ArgumentError('The start must be a valid Date, or UNIX nanoseconds as a bigint')
   let now = typeof start === 'bigint' ? start : BigInt(start.getTime()) * 1_000_000n
   let timers: { at: number; callback: () => void }[] = []
   let elapsedMs = 0

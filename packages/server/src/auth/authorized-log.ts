@@ -429,6 +429,11 @@ export function forbidden(right: Right, topics: string): GoetheError {
   return new GoetheError('GOETHE_FORBIDDEN', `This identity has no right to ${right} '${topics}'`)
 }
 
+/** For a request that the server refuses before it has read the topics. */
+export function appendsForbidden(): GoetheError {
+  return new GoetheError('GOETHE_FORBIDDEN', 'This identity has no right to append to any topic')
+}
+
 function recordsForbidden(): GoetheError {
   return new GoetheError(
     'GOETHE_FORBIDDEN',

@@ -407,6 +407,12 @@ describe('the rights of routes', () => {
     ])
   })
 
+  test('a caller that may append nowhere is not told that it needs all topics', async () => {
+    const entries = [{ topic: 'orders-1', events }]
+    const { json } = await ask(['POST', '/v1/append-all', { entries }], tokenWithout('append'))
+    expect(json['message']).toBe('This identity has no right to append to any topic')
+  })
+
   test.each(['orders-1', '.stream/imported'])(
     'keepRecords in %s needs admin on all topics',
     async (topic) => {

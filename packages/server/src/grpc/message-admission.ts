@@ -20,7 +20,7 @@ import type { ServerHttp2Stream } from 'node:http2'
 import { GoetheError } from '@goethe/core'
 import { goetheError } from '@goethe/protocol'
 import { stranger } from '../limits/admission.js'
-import { forbidden } from '../auth/authorized-log.js'
+import { appendsForbidden } from '../auth/authorized-log.js'
 import { allowsAll, allowsSomewhere } from '../grants.js'
 import type { Identity } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
@@ -137,7 +137,7 @@ class MessageGate {
     const { grants } = this.#caller
     const takesEvents = allowsSomewhere(grants, 'append') || allowsAll(grants, 'admin', '')
     const max = this.#caller === stranger ? unknownBytesMax : takesEvents ? Infinity : otherBytesMax
-    if (bytes > max) throw forbidden('append', '*')
+    if (bytes > max) throw appendsForbidden()
     this.#hold(bytes)
   }
 

@@ -7,7 +7,7 @@ import { Transform } from 'node:stream'
 import { GoetheError } from '@goethe/core'
 import { busyKeysMax, labelBytesMax } from '@goethe/core/internal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { forbidden, refusalOf } from '../auth/authorized-log.js'
+import { appendsForbidden, refusalOf } from '../auth/authorized-log.js'
 import { allowsSomewhere } from '../grants.js'
 import type { ServerContext } from '../server-context.js'
 import { SlowInput } from '../limits/slow-input.js'
@@ -120,7 +120,7 @@ function rightsError({ call, params, routeOptions }: FastifyRequest): Error | un
   if (identity === undefined || routeOptions.config.takesEvents !== true) return undefined
   const { topic } = params as { topic?: string }
   if (topic !== undefined) return refusalOf(identity.grants, 'append', topic)
-  return allowsSomewhere(identity.grants, 'append') ? undefined : forbidden('append', '*')
+  return allowsSomewhere(identity.grants, 'append') ? undefined : appendsForbidden()
 }
 
 function tooLarge(bytesMax: number): GoetheError {
