@@ -1,57 +1,118 @@
-import { spawn } from 'node:child_process'
+import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import type { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { freePort } from '../../packages/cluster/tests-support/free-ports.js'
 import { type RunningServer, runServer } from './running-server.js'
 
 const root = new URL('../../', import.meta.url)
 const goethe = fileURLToPath(new URL('bundle/dist/main.js', root))
 
 /** The test runs the commands on each of these pages in order, as a reader would. */
-const pages = ['README.md', 'docs/api.md', 'docs/cloudevents.md', 'docs/durable-streams.md']
+const pages = [
+  'README.md',
+  'docs/api.md',
+  'docs/cloudevents.md',
+  'docs/durable-streams.md',
+  'docs/input.md',
+]
+/** The same for pages whose reader has a log with events. */
+const operatorPages = [
+  'backup',
+  'console',
+  'operating',
+  'security',
+  'troubleshooting',
+  'upgrading',
+].map((name) => `docs/${name}.md`)
 
-describe.each(pages)('the commands in %s', (page) => {
+describe.each([...pages, ...operatorPages])('the commands in %s', (page) => {
   let server: RunningServer
+  let addresses: Pick<RunningServer, 'address' | 'http'>
+  let stopServing: (() => Promise<unknown>) | undefined
 
   beforeAll(async () => {
-    server = await runServer()
+    addresses = server = await runServer()
     // Replaces `npx` by a script that runs the built program, because npx itself is slow.
-    writeFileSync(
-      join(server.directory, 'npx'),
-      `#!/bin/sh\nshift\nexec '${process.execPath}' '${goethe}' "$@"\n`,
-      { mode: 0o755 },
-    )
+    const scripts = { npx: '"$@"', goethe: `'${process.execPath}' '${goethe}' "$@"` }
+    for (const [name, text] of Object.entries(scripts))
+      writeFileSync(join(server.directory, name), `#!/bin/sh\nexec ${text}\n`, { mode: 0o755 })
+    if (operatorPages.includes(page))
+      await fetch(`http://${server.http}/v1/topics/orders/events`, {
+        method: 'POST',
+        body: 'Faust',
+      })
   })
 
-  afterAll(() => server[Symbol.asyncDispose]())
+  afterAll(async () => {
+    await stopServing?.()
+    await server[Symbol.asyncDispose]()
+  })
 
   test.each(commandsOf(page))('%s', async (command) => {
+    if (command.startsWith('goethe serve')) return serve(command)
     const follows = command.includes('follow')
-    const { code, output } = await run(command, follows)
+    const { code, output, notes } = await run(command, follows)
     expect(output).not.toContain('GOETHE_')
-    if (!follows) expect(code).toBe(0)
+    if (!follows) expect({ code, notes }).toEqual({ code: 0, notes })
     for (const expected of announced(command)) expect(output).toContain(expected)
-    expect(output).not.toBe('')
+    const file = / > (\S+)$/.exec(command)?.[1]
+    expect(file ? readFileSync(join(server.directory, file), 'utf8') : output).not.toBe('')
+    // The reader saves this part of what `goethe token` prints.
+    const auth = /^auth:\n( .*\n)+/m.exec(notes)?.[0]
+    if (auth) writeFileSync(join(server.directory, 'goethe.yaml'), auth)
   })
 
-  /** Runs a command. If it follows a topic, ends it as soon as it has printed an event. */
-  async function run(command: string, follows: boolean): Promise<{ code: number; output: string }> {
-    const text = command.replaceAll('localhost:1338', server.http)
-    const child = spawn('bash', ['-c', text], {
+  /** Replaces the server by that of the command, on free ports. */
+  async function serve(command: string): Promise<void> {
+    await server.server.stop({ deadlineMs: 0 })
+    const [grpc, http] = [await freePort(), await freePort()]
+    addresses = { address: `goethe://127.0.0.1:${grpc}`, http: `127.0.0.1:${http}` }
+    const child = start(
+      `exec ${command} --grpc-port ${grpc} --http-port ${http} --disk-reserve-bytes 0 2>&1`,
+    )
+    const closed = once(child, 'close')
+    stopServing = () => {
+      child.kill()
+      return closed
+    }
+    let output = ''
+    await new Promise<void>((resolve, reject) => {
+      child.once('close', () => reject(new Error(`The server has ended: ${output}`)))
+      child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+        output += chunk
+        if (output.includes('Goethe is ready')) resolve()
+      })
+    })
+  }
+
+  function start(command: string): ChildProcessByStdio<null, Readable, Readable> {
+    return spawn('bash', ['-c', command.replaceAll('localhost:1338', addresses.http)], {
       cwd: server.directory,
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
       env: {
         ...process.env,
-        GOETHE_SERVER: server.address,
+        BROWSER: 'true',
+        GOETHE_SERVER: addresses.address,
         PATH: `${server.directory}${delimiter}${process.env['PATH'] ?? ''}`,
       },
     })
+  }
+
+  /** Runs a command. If it follows a topic, ends it as soon as it has printed an event. */
+  async function run(
+    command: string,
+    follows: boolean,
+  ): Promise<{ code: number; output: string; notes: string }> {
+    const child = start(command)
     let output = ''
+    let notes = ''
     let isTold = false
-    child.stderr.resume()
+    child.stderr.setEncoding('utf8').on('data', (chunk: string) => (notes += chunk))
     child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
       output += chunk
       if (!follows || !output.includes('"payload') || isTold) return
@@ -60,7 +121,7 @@ describe.each(pages)('the commands in %s', (page) => {
       process.kill(-child.pid!, 'SIGTERM')
     })
     const [code] = (await once(child, 'close')) as [number]
-    return { code, output }
+    return { code, output, notes }
   }
 })
 

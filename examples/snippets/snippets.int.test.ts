@@ -37,6 +37,7 @@ const pages = [
   'docs/sharing.md',
   'docs/bucket.md',
   'docs/history.md',
+  'docs/performance.md',
 ].map((path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'))
 
 describe.each(files)('%s', (name) => {

@@ -1,5 +1,7 @@
 import { execFile } from 'node:child_process'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { openLog } from 'goethe'
 import { describe, expect, test } from 'vitest'
@@ -27,6 +29,23 @@ describe.skipIf(program === undefined)('on a real MinIO (CI installs it)', () =>
     const events = await restored.read('orders').toArray()
     expect(events.map((event) => event.text())).toEqual(['Faust', 'Egmont'])
     await restored.bucket.flush()
+
+    // The manual's first command.
+    const page = await readFile(new URL('../../docs/s3.md', import.meta.url), 'utf8')
+    const command = /^goethe (.*)/m.exec(page)![1]!.replace('s3://company/orders', bucket.url)
+    const main = fileURLToPath(new URL('../../bundle/dist/main.js', import.meta.url))
+    const env = {
+      HOME: folder.path,
+      AWS_EC2_METADATA_DISABLED: 'true',
+      AWS_ENDPOINT_URL: bucket.endpoint,
+      AWS_REGION: bucket.region,
+      AWS_ACCESS_KEY_ID: bucket.credentials.accessKeyId,
+      AWS_SECRET_ACCESS_KEY: bucket.credentials.secretAccessKey,
+    }
+    const doctor = await promisify(execFile)(process.execPath, [main, ...command.split(' ')], {
+      env,
+    })
+    expect(doctor.stdout).toContain('"what":"bucket","state":"good"')
 
     const opening = (wrong: object) => openLog(path('three'), { bucket: { ...bucket, ...wrong } })
     const credentials = { ...bucket.credentials, secretAccessKey: 'mephisto' }
