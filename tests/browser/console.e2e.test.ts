@@ -192,6 +192,43 @@ describe.skipIf(!hasChromium)('the console', () => {
     expect(problems).toEqual([])
   })
 
+  test('finds a dead letter among other events', async () => {
+    const notes = Array.from({ length: 250 }, () => 'note')
+    await log.append('problems', notes)
+    await log.append('faxes', 'one')
+    const options = { maxAttempts: 1, deadLetter: 'problems' }
+    for await (const { nack } of log.consumer('faxes', 'fax', options)) {
+      await nack({ error: 'No paper' })
+      break
+    }
+    await log.append('problems', notes)
+    await open('topics/problems')
+    await page.getByRole('cell', { name: 'No paper' }).waitFor()
+    expect(problems).toEqual([])
+  })
+
+  test('reads a typed time in the zone that it shows', async () => {
+    await log.append('zoned', 'one')
+    await log.cursor('zoned', 'tokyo').seek('start')
+    await open('topics/zoned')
+    await page.getByLabel('Time zone').selectOption('Asia/Tokyo')
+    const shown = await page.locator('td.time').innerText()
+    await page.getByLabel('From').fill(shown)
+    await button('Show').click()
+    await page.waitForURL(/%2B09%3A00/)
+    await button('Trim').click()
+    await page.getByLabel('Remove events before').fill(shown)
+    await page.getByRole('dialog').getByText(shown).waitFor()
+    await open('consumers')
+    await page
+      .getByRole('row', { name: /^tokyo/ })
+      .getByRole('button', { name: 'Move' })
+      .click()
+    await page.getByLabel('Continue at').fill(shown)
+    await page.getByRole('dialog').getByText(shown).waitFor()
+    expect(problems).toEqual([])
+  })
+
   test('shows a projection with its lag and its last error', async () => {
     const { firstId: id } = await log.append('sold', ['one', 'two'])
     const error = { message: 'No price', attempts: 3, event: { topic: 'sold', id, sequence: 1 } }

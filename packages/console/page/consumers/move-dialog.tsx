@@ -2,7 +2,8 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import { plural } from '../parts/quantity.js'
-import { timeText } from '../parts/time.js'
+import { timeText, zone } from '../parts/time.js'
+import { typedPosition } from '../parts/typed-position.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor, StoredEvent } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
@@ -18,7 +19,7 @@ interface MoveDialogProps {
 export function MoveDialog({ cursor, onMoved, onClose }: MoveDialogProps): JSX.Element {
   const { topic, consumer, sequence } = cursor
   const [to, setTo] = useState('')
-  const position = to.trim()
+  const position = typedPosition(to, zone.value)
   const isOfOneTopic = !topic.startsWith('*')
   const found = useAnswer<{ event: StoredEvent | null }>(
     isOfOneTopic && position !== ''

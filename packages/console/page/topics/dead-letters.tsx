@@ -1,11 +1,11 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import { plural } from '../parts/quantity.js'
 import { linkTo } from '../parts/route.js'
 import { timeText } from '../parts/time.js'
 import { useAnswer } from '../parts/use-answer.js'
-import type { EventPage } from '../server/answers.js'
+import type { Cursor, EventPage } from '../server/answers.js'
 import { originOf } from '../server/dead-letter.js'
 import { pathOf } from '../server/path.js'
 import { call } from '../server/request.js'
@@ -14,6 +14,7 @@ import { useSettledLetters } from '../parts/use-settled-letters.js'
 import { LetterActions } from './letter-actions.js'
 
 const readMax = 100
+const cursorsMax = 1000
 const pageSize = 10
 const refreshMs = 5000
 
@@ -26,12 +27,13 @@ export function DeadLetters({
   firstSequence: number
 }): JSX.Element | null {
   const [isAsking, setIsAsking] = useState(false)
-  const path = pathOf(['v1', 'topics', topic, 'events'], { reverse: true, limit: 1 })
-  const newest = useAnswer<EventPage>(path).result?.events[0]
-  const isDeadLetterTopic = newest !== undefined && originOf(newest) !== undefined
+  const isDeadLetterTopic = useHasLetters(topic)
   const settled = useSettledLetters(isDeadLetterTopic ? topic : undefined)
-  const [begin, setBegin] = useState(1)
-  const from = `seq:${settled.firstOpen(Math.max(begin, firstSequence))}`
+  const [{ begin, searchFrom }, setPage] = useState({ begin: 1, searchFrom: 1 })
+  const setBegin = (sequence: number): void => {
+ setPage({ begin: sequence, searchFrom: sequence })
+}
+  const from = `seq:${settled.firstOpen(Math.max(searchFrom, firstSequence))}`
   const letters = useAnswer<EventPage>(
     isDeadLetterTopic && settled.isKnown
       ? pathOf(['v1', 'topics', topic, 'events'], { limit: readMax, from })
@@ -46,6 +48,11 @@ export function DeadLetters({
   })
   const unread = letters.result?.next && letters.result.events.at(-1)
   const later = waiting[pageSize]?.event.sequence ?? (unread ? unread.sequence + 1 : undefined)
+  // Other events of the topic may fill a whole read.
+  const skipTo = waiting.length === 0 ? later : undefined
+  useEffect(() => {
+    if (skipTo !== undefined) setPage({ begin, searchFrom: skipTo })
+  }, [skipTo])
   if (waiting.length === 0 && begin === 1) return null
   const replay = async (): Promise<void> => {
     await call(pathOf(['v1', 'topics', topic, 'replay']), { method: 'POST', body: {} })
@@ -141,4 +148,15 @@ export function DeadLetters({
       )}
     </section>
   )
+}
+
+/** True if the topic ends with a dead letter, or has the last one of a consumer. No index finds dead letters. */
+function useHasLetters(topic: string): boolean {
+  const path = pathOf(['v1', 'topics', topic, 'events'], { reverse: true, limit: 1 })
+  const newest = useAnswer<EventPage>(path).result?.events[0]
+  const endsWithLetter = newest !== undefined && originOf(newest) !== undefined
+  const { result } = useAnswer<{ cursors: Cursor[] }>(
+    newest && !endsWithLetter ? pathOf(['v1', 'cursors'], { limit: cursorsMax }) : undefined,
+  )
+  return endsWithLetter || (result?.cursors ?? []).some((one) => one.lastDeadLetter?.topic === topic)
 }

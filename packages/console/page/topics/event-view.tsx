@@ -3,6 +3,8 @@ import { useEffect, useState } from 'preact/hooks'
 import { CopyButton } from '../parts/copy-button.js'
 import { Empty, Problem } from '../parts/notice.js'
 import { changeQuery } from '../parts/route.js'
+import { zone } from '../parts/time.js'
+import { typedPosition } from '../parts/typed-position.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { EventPage } from '../server/answers.js'
 import { token } from '../server/token.js'
@@ -41,6 +43,8 @@ function FilterForm({ filter }: { filter: EventFilter }): JSX.Element {
   const apply = (event: SubmitEvent): void => {
     event.preventDefault()
     const values = new FormData(event.currentTarget as HTMLFormElement)
+    for (const name of ['from', 'to'])
+      values.set(name, typedPosition(String(values.get(name)), zone.value))
     changeQuery(
       Object.fromEntries([...values].map(([name, value]) => [name, String(value).trim()])),
     )

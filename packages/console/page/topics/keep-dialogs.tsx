@@ -3,7 +3,8 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Dialog } from '../parts/dialog.js'
 import { countText, durationText, plural, sizeText } from '../parts/quantity.js'
-import { timeText } from '../parts/time.js'
+import { timeText, zone } from '../parts/time.js'
+import { typedPosition } from '../parts/typed-position.js'
 import { useAnswer } from '../parts/use-answer.js'
 import type { Cursor, StoredEvent } from '../server/answers.js'
 import { pathOf } from '../server/path.js'
@@ -55,7 +56,7 @@ export function TrimDialog({
   onClose,
 }: ActionDialogProps): JSX.Element {
   const [before, setBefore] = useState('')
-  const position = before.trim()
+  const position = typedPosition(before, zone.value)
   const found = useAnswer<{ event: StoredEvent | null }>(
     position === '' ? undefined : pathOf(['v1', 'topics', topic, 'seek'], { at: position }),
   )

@@ -1,0 +1,18 @@
+/** The server reads a date without a zone as UTC, but the reader means the zone that the page shows. */
+import { dateOfText } from '@goethe/core/contract'
+
+const dayMs = 86_400_000
+
+/** Adds the zone's offset to a date that has none. A skipped or repeated time gets the offset before the change. */
+export function typedPosition(typed: string, timeZone: string): string {
+  const text = typed.trim()
+  const wall = text.replace(/^\d{4}-\d\d$/, '$&-01').replace(/^\d{4}-\d\d-\d\d$/, '$&T00:00')
+  const wallMs = dateOfText(`${wall}Z`)?.getTime()
+  if (wallMs === undefined) return text
+  const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
+  const offsetAt = (time: number | Date): string =>
+    /[+-]\d\d:\d\d/.exec(format.format(time))?.[0] ?? 'Z'
+  const offsets = [wallMs - dayMs, wallMs + dayMs].map(offsetAt)
+  const isInForce = (offset: string): boolean => offsetAt(dateOfText(wall + offset)!) === offset
+  return wall + (offsets.find(isInForce) ?? offsets[0]!)
+}
