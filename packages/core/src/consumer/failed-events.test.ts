@@ -103,6 +103,19 @@ test('a wider query that joins stays behind the delivered events, until the curs
   expect((await nextOf(iterate(log.consumer('*', 'mailer')))).event.sequence).toBe(1)
 })
 
+test.each(['mails', '*'])('removed events of %s in flight are no lag', async (topics) => {
+  await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+  await log.append('mails', ['one', 'two', 'three'])
+  const deliveries = iterate(log.consumer(topics, 'mailer'))
+  await nextOf(deliveries)
+  await nextOf(deliveries)
+  await (await nextOf(deliveries)).ack()
+  await log.trim('mails', { before: 2 })
+  expect(await log.cursors()).toMatchObject([{ lag: 1 }])
+  await log.deleteTopic('mails')
+  expect(await log.cursor(topics, 'mailer').lag()).toBe(0)
+})
+
 test.each(['mails', '*'])('removed events of %s do not count as delayed', async (topics) => {
   await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
   await log.append('mails', ['one', 'two', 'three'])

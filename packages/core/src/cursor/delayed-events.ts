@@ -43,7 +43,7 @@ export async function countDelayed(
 
 /**
  * The record of several topics does not show which of its events were removed, so this counts them by reading.
- * Resolves to undefined if none is delayed, or if there are more to read than the budget allows.
+ * Resolves to undefined if none is open, or if there are more to read than the budget allows.
  */
 export async function recount(
   budget: ReadBudget,
@@ -51,7 +51,7 @@ export async function recount(
   consumer: string,
   record: CursorRecord,
 ): Promise<{ delayed: number; removed: number } | undefined> {
-  if (budget.isSpent || !record.ahead?.spans.some(isDelayed)) return undefined
+  if (budget.isSpent || !record.ahead?.spans.some(isOpen)) return undefined
   let [delayed, removed] = [0, 0]
   for (const spanned of spannedOf(topics, consumer, record)) {
     const found = await readOpen(budget.context, spanned)
@@ -101,6 +101,11 @@ export async function* delayedEvents(
   }
 }
 
+/** True for events that are delayed or in flight. */
+function isOpen({ attempts }: WorkAhead['spans'][number]): boolean {
+  return attempts !== undefined
+}
+
 /** A delay may be longer than a Date can tell. */
 function dueAtOf(storedAt: bigint, delayMs: number): bigint {
   return atMostBeyond(storedAt + BigInt(delayMs) * 1_000_000n)
@@ -141,7 +146,7 @@ function* spannedOf(
 async function countIn(context: CursorContext, spanned: Spanned): Promise<number> {
   const { spans, open } = spanned.ahead
   const delayed = spans.filter(isDelayed)
-  const openSpans = spans.filter(({ attempts }) => attempts !== undefined).length
+  const openSpans = spans.filter(isOpen).length
   // Neighbours share a span only if they are due at the same time, which is rare.
   if (delayed.length === 0 || open === openSpans) return delayed.length
   if (open !== undefined && delayed.length === openSpans) return open
@@ -153,7 +158,7 @@ async function readOpen(
   context: CursorContext,
   { ahead: { spans }, selector, firstId, placeOf, isOwn }: Spanned,
 ): Promise<{ open: number; delayed: number; readCount: number; isWhole: boolean }> {
-  const last = spans.findLast(({ attempts }) => attempts !== undefined)
+  const last = spans.findLast(isOpen)
   const begin = () => Promise.resolve({ type: 'id', id: firstId } as const)
   let [open, delayed, readCount, at] = [0, 0, 0, 0]
   if (last === undefined) return { open, delayed, readCount, isWhole: true }
