@@ -31,8 +31,8 @@ export function DeadLetters({
   const settled = useSettledLetters(isDeadLetterTopic ? topic : undefined)
   const [{ begin, searchFrom }, setPage] = useState({ begin: 1, searchFrom: 1 })
   const setBegin = (sequence: number): void => {
- setPage({ begin: sequence, searchFrom: sequence })
-}
+    setPage({ begin: sequence, searchFrom: sequence })
+  }
   const from = `seq:${settled.firstOpen(Math.max(searchFrom, firstSequence))}`
   const letters = useAnswer<EventPage>(
     isDeadLetterTopic && settled.isKnown
@@ -158,5 +158,7 @@ function useHasLetters(topic: string): boolean {
   const { result } = useAnswer<{ cursors: Cursor[] }>(
     newest && !endsWithLetter ? pathOf(['v1', 'cursors'], { limit: cursorsMax }) : undefined,
   )
-  return endsWithLetter || (result?.cursors ?? []).some((one) => one.lastDeadLetter?.topic === topic)
+  return (
+    endsWithLetter || (result?.cursors ?? []).some((one) => one.lastDeadLetter?.topic === topic)
+  )
 }

@@ -138,3 +138,13 @@ test('delayed events count also beyond those that a list reads', async () => {
   for (const delayMs of [5000, 6000]) await (await nextOf(deliveries)).nack({ delayMs })
   expect(await log.cursors()).toMatchObject([{ retrying: 2 }])
 })
+
+test.each(['mails', '*'])('committed events of %s are not delayed', async (topics) => {
+  await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+  await log.append('mails', ['one', 'two', 'three'])
+  const deliveries = iterate(log.consumer(topics, 'mailer'))
+  for (const delayMs of [5000, 60_000, 60_000]) await (await nextOf(deliveries)).nack({ delayMs })
+  await deliveries.return!()
+  await log.cursor(topics, 'mailer').commit((await log.read('mails').toArray())[1]!)
+  expect((await log.describeConsumer(topics, 'mailer')).delayed).toMatchObject([{ sequence: 3 }])
+})

@@ -71,7 +71,10 @@ export async function* delayedEvents(
   record: CursorRecord,
 ): AsyncGenerator<Delayed> {
   const { storedAt = 0n, ranges = [] } = record.postponed ?? {}
-  for (const { from, to, delayMs } of ranges) {
+  for (const { from: first, to, delayMs } of ranges) {
+    // A commit leaves the ranges as they are.
+    const from = Math.max(first, record.sequence + 1)
+    if (from > to) continue
     const begin = () => Promise.resolve({ type: 'sequence', sequence: from } as const)
     for await (const event of context.readFrom(topics.selector, begin, { limit: to - from + 1 })) {
       if (event.sequence > to) break
@@ -124,12 +127,12 @@ function* spannedOf(
       selector,
       firstId: id + 1n,
       placeOf: (event) => event.id,
-      isOwn: (event) =>
-        !isCopyWithin(selector, event) &&
-        (hashed?.some(
-          (query) => starts.applies(query, event.id) && query.matches(hashedLabels(event)),
-        ) ??
-          true),
+      isOwn: (event) => {
+        if (isCopyWithin(selector, event)) return false
+        if (hashed === undefined) return true
+        const labels = hashedLabels(event)
+        return hashed.some((query) => starts.applies(query, event.id) && query.matches(labels))
+      },
     }
   }
   for (const { topic, firstId, ahead: letters } of replays) {

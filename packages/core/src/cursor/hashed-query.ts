@@ -11,6 +11,7 @@ const anyEvent: QueryTerms = { types: undefined, tags: [] }
 export class HashedQuery {
   readonly text: string
   readonly #query: CheckedQuery | undefined
+  #hash: string | undefined
 
   /** Takes the text that a cursor has stored. */
   constructor(text: string) {
@@ -24,6 +25,11 @@ export class HashedQuery {
       tags: tags.map((tag) => ({ ...tag, text: hashOf(tag.text) })),
     }))
     return new HashedQuery(textOfQuery(items && { items }))
+  }
+
+  /** The hash of its text. */
+  get hash(): string {
+    return (this.#hash ??= hashOf(this.text))
   }
 
   /** What a reader can search for: the query without its tags. */

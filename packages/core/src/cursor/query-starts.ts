@@ -3,8 +3,6 @@
  * that the earlier queries have passed over, so a wider query must not look into it.
  */
 import type { StoredQuery } from '../format/cursor-queries.js'
-import { labelHash } from '../format/label-hash.js'
-import { bytesOfText } from '../text/utf8.js'
 import type { HashedQuery } from './hashed-query.js'
 
 /** The cursor stores them as a query for a type that no event has, which changes nothing for a released version. */
@@ -16,11 +14,11 @@ export class QueryStarts {
   readonly #after = new Map<string, bigint>()
 
   set(query: HashedQuery, after: bigint): void {
-    if (after > 0n) this.#after.set(keyOf(query), after)
+    if (after > 0n) this.#after.set(query.hash, after)
   }
 
   applies(query: HashedQuery, id: bigint): boolean {
-    return this.#after.size === 0 || id > (this.#after.get(keyOf(query)) ?? 0n)
+    return this.#after.size === 0 || id > (this.#after.get(query.hash) ?? 0n)
   }
 
   clear(): void {
@@ -31,7 +29,9 @@ export class QueryStarts {
   restore(stored: readonly StoredQuery[]): StoredQuery[] {
     const own = stored.find(({ text }) => text.startsWith(start))
     this.clear()
-    for (const [, key, id] of own?.text.matchAll(/(\w+),(\d+)/g) ?? [])
+    // Release 0.3 ignores the starts, and may deliver events before them. It then stores its own query first.
+    const valid = own === stored[0] ? own : undefined
+    for (const [, key, id] of valid?.text.matchAll(/(\w+),(\d+)/g) ?? [])
       this.#after.set(key!, BigInt(id!))
     return stored.filter((query) => query !== own)
   }
@@ -40,10 +40,6 @@ export class QueryStarts {
   addTo(queries: StoredQuery[], positionId: bigint): void {
     for (const [key, id] of this.#after) if (id <= positionId) this.#after.delete(key)
     if (this.#after.size > 0)
-      queries.push({ text: start + [...this.#after].join(' ') + end, waitMs: 0 })
+      queries.unshift({ text: start + [...this.#after].join(' ') + end, waitMs: 0 })
   }
-}
-
-function keyOf({ text }: HashedQuery): string {
-  return labelHash('tag', bytesOfText(text)).toString(16)
 }
