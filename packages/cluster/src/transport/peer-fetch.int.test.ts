@@ -175,7 +175,7 @@ describe('bulk data', () => {
     const fetched = all(a.transport.fetch('b', request))
     await asked
     proxy.freeze()
-    await expect(fetched).rejects.toThrow(failure('GOETHE_UNAVAILABLE', 'said nothing'))
+    await expect(fetched).rejects.toThrow(failure('GOETHE_UNAVAILABLE', 'sent nothing'))
   })
 
   test('from an unknown member is refused at once', async () => {
