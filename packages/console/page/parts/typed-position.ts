@@ -1,5 +1,5 @@
 /** The server reads a date without a zone as UTC, but the reader means the zone that the page shows. */
-import { dateOfText } from '@goethe/core/contract'
+import { timeOfText } from '@goethe/core/contract'
 
 const dayMs = 86_400_000
 
@@ -7,12 +7,16 @@ const dayMs = 86_400_000
 export function typedPosition(typed: string, timeZone: string): string {
   const text = typed.trim()
   const wall = text.replace(/^\d{4}-\d\d$/, '$&-01').replace(/^\d{4}-\d\d-\d\d$/, '$&T00:00')
-  const wallMs = dateOfText(`${wall}Z`)?.getTime()
+  const wallMs = msOf(`${wall}Z`)
   if (wallMs === undefined) return text
   const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
-  const offsetAt = (time: number | Date): string =>
-    /[+-]\d\d:\d\d/.exec(format.format(time))?.[0] ?? 'Z'
+  const offsetAt = (time: number): string => /[+-]\d\d:\d\d/.exec(format.format(time))?.[0] ?? 'Z'
   const offsets = [wallMs - dayMs, wallMs + dayMs].map(offsetAt)
-  const isInForce = (offset: string): boolean => offsetAt(dateOfText(wall + offset)!) === offset
+  const isInForce = (offset: string): boolean => offsetAt(msOf(wall + offset)!) === offset
   return wall + (offsets.find(isInForce) ?? offsets[0]!)
+}
+
+function msOf(text: string): number | undefined {
+  const time = timeOfText(text)
+  return 'value' in time ? Number(time.value / 1_000_000n) : undefined
 }
