@@ -77,11 +77,12 @@ export async function listCursors(
     const track = trackOf(forLags, topics)
     const record = reading('cursors', key, of, () => decodeCursor(of, value))
     if (record.report !== undefined) continue
-    const delivered = await track.delivered(record)
-    const noted = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
     const counts = await recount(forRecounts, topics, name, record)
-    const { delayed: retrying = noted, removed = 0 } = counts ?? {}
-    const inFlight = Math.max(delivered.inFlight - removed, retrying)
+    const counted = counts?.record ?? record
+    const delivered = await track.delivered(counted)
+    const noted = delivered.retrying + (await countDelayed(forRetries, topics, name, record))
+    const retrying = counts?.delayed ?? noted
+    const inFlight = Math.max(delivered.inFlight, retrying)
     found.push({
       topic: of,
       consumer: name,
@@ -92,7 +93,7 @@ export async function listCursors(
       acknowledgedAhead: track.acknowledgedAhead(record),
       ...(inFlight > 0 && { inFlight }),
       ...(retrying > 0 && { retrying }),
-      lag: (await lagOf(track, record)) - removed,
+      lag: await lagOf(track, counted),
     })
     if (found.length === limit) break
   }

@@ -9,7 +9,7 @@ import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { dateOf } from '../clock.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
 import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
-import { HashedQuery } from './hashed-query.js'
+import { heldQueries } from './held-queries.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import {
   type CursorCommitOptions,
@@ -152,7 +152,7 @@ export class Cursor implements CursorApi {
     if (this.#match !== undefined) return this.#countMatching(record)
     const budget = new ReadBudget(this.#context, countedEventsMax)
     const counts = record && (await recount(budget, this.#of, this.consumer, record))
-    return (await lagOf(this.#track, record)) - (counts?.removed ?? 0)
+    return lagOf(this.#track, counts?.record ?? record)
   }
 
   async position(options?: ConsistencyOptions): Promise<CursorPosition | undefined> {
@@ -232,7 +232,7 @@ export class Cursor implements CursorApi {
       ...place,
       updatedAt: clock.now(),
       session: before.session + 1,
-      ...this.#holding(before, match),
+      ...this.#holding({ ...before, queries: undefined }, match),
       postponed: undefined,
     })
     const record = await placeCursor(this.#context, this.#of, this.consumer, position, placement)
@@ -244,7 +244,7 @@ export class Cursor implements CursorApi {
   #holding(before: CursorRecord, match?: CheckedQuery): Pick<CursorRecord, 'hold' | 'queries'> {
     const hold = this.#hold ?? before.hold
     if (!hold) return { hold }
-    return { hold, queries: match && [{ text: HashedQuery.of(match).text, waitMs: 0 }] }
+    return { hold, queries: heldQueries(before, match) }
   }
 
   /**

@@ -42,25 +42,28 @@ export async function countDelayed(
 }
 
 /**
- * The record of several topics does not show which of its events were removed, so this counts them by reading.
- * Resolves to undefined if none is open, or if there are more to read than the budget allows.
+ * The record of several topics does not show which of its events were removed or committed, so this corrects its counts
+ * by reading. Resolves to undefined if none is open, or if there are more to read than the budget allows.
  */
 export async function recount(
   budget: ReadBudget,
   topics: CursorTopics,
   consumer: string,
   record: CursorRecord,
-): Promise<{ delayed: number; removed: number } | undefined> {
+): Promise<{ delayed: number; record: CursorRecord } | undefined> {
   if (budget.isSpent || !record.ahead?.spans.some(isOpen)) return undefined
-  let [delayed, removed] = [0, 0]
+  let delayed = 0
+  const counted: WorkAhead[] = []
   for (const spanned of spannedOf(topics, consumer, record)) {
     const found = await readOpen(budget.context, spanned)
     budget.spend(found.readCount)
     if (!found.isWhole) return undefined
     delayed += found.delayed
-    removed += Math.max((spanned.ahead.open ?? 0) - found.open, 0)
+    counted.push({ ...spanned.ahead, open: Math.min(spanned.ahead.open ?? Infinity, found.open) })
   }
-  return { delayed, removed }
+  const [ahead, ...letters] = counted
+  const replays = record.replays?.map((replay, index) => ({ ...replay, ahead: letters[index]! }))
+  return { delayed, record: { ...record, ahead, replays } }
 }
 
 /** Yields those of the topics in their order, and then the dead letters that went back. */

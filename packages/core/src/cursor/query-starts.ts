@@ -21,6 +21,10 @@ export class QueryStarts {
     return this.#after.size === 0 || id > (this.#after.get(query.hash) ?? 0n)
   }
 
+  delete(query: HashedQuery): void {
+    this.#after.delete(query.hash)
+  }
+
   clear(): void {
     this.#after.clear()
   }
