@@ -205,6 +205,7 @@ export function decideTests(suite: Suite): void {
           const { state } = await decide(log, 'a', { in: topics, ...options, ...count }, () => [])
           assertEqual(state, 1, JSON.stringify([topics, options]))
         }
+        assertEqual((await log.read(topics, { match }).toArray()).length, 1)
       }
       const paid = await decide(log, 'a', { in: { prefix: 'bank-' }, ...count }, () => 'paid')
       assertEqual([paid.state, paid.attempts], [1, 1])

@@ -70,7 +70,7 @@ export class History {
 
   /** When an event was redacted together with all its copies. */
   erasureOf(event: StoredEvent): Span {
-    return effectOf(this.redactions, event.origin?.event ?? event)
+    return effectOf(this.redactions, event.originals.at(-1) ?? event)
   }
 
   /**

@@ -44,6 +44,11 @@ export class StoredEvent {
     this.sequence = place.sequence
   }
 
+  /** The events that a dead letter copies, the nearest first. A dead letter can get one of its own. */
+  get originals(): StoredEvent[] {
+    return this.origin ? [this.origin.event, ...this.origin.event.originals] : []
+  }
+
   get secret(): string {
     return this.content.payload.slice(0, secretLength)
   }
@@ -68,7 +73,7 @@ export class StoredEvent {
   isOf(selection: Selection, asRedacted = false): boolean {
     const { topics, match, withoutCopies = match !== undefined } = selection
     if (!selects(topics, this.topic)) return false
-    if (withoutCopies && this.origin && selects(topics, this.origin.event.topic)) return false
+    if (withoutCopies && this.originals.some(({ topic }) => selects(topics, topic))) return false
     const own = asRedacted ? this.tagsIfRedacted : (this.content.tags ?? [])
     if (match === undefined) return true
     return [match].flat().some(({ types, tags = [] }) => {

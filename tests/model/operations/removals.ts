@@ -153,8 +153,8 @@ export class Removals {
     round.judges.push(() => {
       if (round.callers > 1 || round.hasFault) return
       // A dead letter of a redacted event has the text of its error, which the call removes.
-      const hasError = ({ origin, redacted, stored }: StoredEvent): boolean =>
-        mayBeBefore(redacted, stored) && origin?.event.isOf({ topics, match }, true) === true
+      const hasError = ({ originals, redacted, stored }: StoredEvent): boolean =>
+        mayBeBefore(redacted, stored) && originals.at(-1)?.isOf({ topics, match }, true) === true
       const own = history.events.filter(
         (event) =>
           (overlap(event.redacted, span) || hasError(event)) && !isBefore(event.removed, span),

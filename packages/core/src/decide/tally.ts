@@ -77,7 +77,7 @@ export class Tally<State> {
     return true
   }
 
-  /** A dead letter repeats a fact of these topics, also if it came through other dead-letter topics. */
+  /** A dead letter repeats a fact of these topics, also if it came back to the only one. */
   #isCopy(event: LogEvent): boolean {
     if (isCopyWithin(this.#selector, event)) return true
     if (event.attributes?.metadataJson === undefined) return false

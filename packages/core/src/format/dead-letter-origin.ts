@@ -69,8 +69,10 @@ export function isCopyWithin(
   if (selector.type === 'topic') return false
   if (isOwnTopic(event.topic ?? ''))
     return selector.type === 'prefix' && !isOwnTopic(selector.prefix)
-  const origin = originOf(event)
-  return origin !== undefined && selector.matches(origin.topic)
+  // It may have come through other dead-letter topics.
+  for (let origin: unknown = originOf(event); isOrigin(origin); origin = origin.before)
+    if (selector.matches(origin.topic)) return true
+  return false
 }
 
 /** The name of the topics of the consumer that gave an event up. */
