@@ -21,7 +21,7 @@ export class LogProgress implements Progress {
   readonly #spans: EventSpans
   /** Number of events that were read and are not settled. */
   #open = 0
-  /** Number of unsettled events in the stored record that were not read again yet. */
+  /** Number of unsettled events in the stored record that were not read again yet; Infinity if it does not tell. */
   #unread: number
   /** The last id that the stored record says anything about. */
   readonly #storedId: bigint
@@ -32,7 +32,7 @@ export class LogProgress implements Progress {
     const { id, ahead = noWorkAhead } = record
     this.#readId = id
     this.#spans = new EventSpans(id, ahead, now, nowMs)
-    this.#unread = ahead.open ?? 0
+    this.#unread = ahead.open ?? (ahead.spans.length > 0 ? Infinity : 0)
     this.#storedId = ahead.spans.at(-1)?.to ?? id
   }
 
@@ -106,7 +106,8 @@ export class LogProgress implements Progress {
     const id = this.#spans.advance()
     this.#countsTooMany = false
     const spans = this.#spans.toRecord(nowMs)
-    const ahead = { storedAt: updatedAt, open: this.#open + this.#unread, spans }
+    const open = this.#unread === Infinity ? undefined : this.#open + this.#unread
+    const ahead = { storedAt: updatedAt, open, spans }
     return { ...before, id, updatedAt, ahead }
   }
 

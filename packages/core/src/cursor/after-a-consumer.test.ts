@@ -53,3 +53,55 @@ test.each([undefined, { types: ['B'] }])(
     expect(await log.read('dead').toArray()).toEqual([])
   },
 )
+
+/** Runs a worker until it is idle, and returns the types and attempts that it got. */
+async function work(log: EventLog, of: string | string[], types: string[]): Promise<string[]> {
+  const worker = log.consumer(of, 'worker', { match: { types } })
+  const got: string[] = []
+  const running = worker.run(({ type }, { attempt }) => got.push(`${type}${attempt}`))
+  await worker.idle()
+  await worker.close()
+  await running
+  return got
+}
+
+test('a hold on one topic keeps the retries that its query does not match', async () => {
+  const clock = manualClock()
+  await using log = await EventLog.open(new MemoryLevel(), { clock })
+  await log.append('jobs', { type: 'A' })
+  const deliveries = iterate(log.consumer('jobs', 'worker', { match: onlyA.match }))
+  await (await nextOf(deliveries)).nack({ delayMs: 5000 })
+  await deliveries.return!()
+  await log
+    .cursor('jobs', 'worker', { hold: true, match: { types: ['B'] } })
+    .read()
+    .toArray()
+  await log.append('jobs', { type: 'B' })
+  expect(await work(log, 'jobs', ['B'])).toEqual(['B1'])
+  clock.advance(5000)
+  expect(await work(log, 'jobs', ['A'])).toEqual(['A2'])
+})
+
+test('a hold keeps passed events from a query that was widened before', async () => {
+  const clock = manualClock()
+  await using log = await EventLog.open(new MemoryLevel(), { clock })
+  await delay(log, onlyA)
+  clock.advance(5000)
+  const deliveries = iterate(
+    log.consumer(topics, 'worker', { match: { types: topics }, maxInFlight: 1 }),
+  )
+  await (await nextOf(deliveries)).ack()
+  await deliveries.return!()
+  await log.cursor(topics, 'worker', { hold: true }).read().toArray()
+  expect(await work(log, topics, topics)).toEqual(['A2', 'A2'])
+})
+
+test('the lag stays exact when a consumer returns after a commit', async () => {
+  await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+  await delay(log, {})
+  await log.cursor(topics, 'worker').commit((await log.read('A').toArray())[0]!)
+  await using worker = log.consumer(topics, 'worker', onlyA)
+  void worker.run(() => undefined)
+  await worker.idle()
+  expect(await log.cursors()).toMatchObject([{ lag: 2, retrying: 2 }])
+})

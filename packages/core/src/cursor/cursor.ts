@@ -232,7 +232,7 @@ export class Cursor implements CursorApi {
       ...place,
       updatedAt: clock.now(),
       session: before.session + 1,
-      ...this.#holding({ ...before, queries: undefined }, match),
+      ...this.#holding({ ...newCursor(this.topic), hold: before.hold }, match),
       postponed: undefined,
     })
     const record = await placeCursor(this.#context, this.#of, this.consumer, position, placement)

@@ -45,3 +45,6 @@ export function readQueries(reader: RecordReader): QueryFields {
   const isAll = queries.length === 1 && queries[0]!.text === '' && queries[0]!.waitMs === 0
   return { queries: isAll ? undefined : queries, workers: Number.parseInt(last.slice(1), 10) }
 }
+
+/** Begins the query that notes interrupted events. */
+export const interruptedMark = '\u0005'
