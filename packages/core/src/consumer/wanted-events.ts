@@ -50,6 +50,7 @@ export class WantedEvents {
   readonly #on: WantedListener
   readonly #timer: WakeTimer
   #isStopped = false
+  #isOfOneTopic = false
   /** The stored position; undefined before the group has taken over the cursor. */
   #positionId: bigint | undefined
   /** By their texts, with a prefix if they are restored. */
@@ -119,6 +120,7 @@ export class WantedEvents {
   /** Adds the queries of the stored cursor. The others begin after `aheadId`. */
   restore(record: CursorRecord, aheadId = 0n): void {
     this.#positionId = record.id
+    this.#isOfOneTopic = isOfOneTopic(record)
     const stored = this.interrupted.restore(this.#starts.restore(queriesOf(record)))
     // The cursor may have been moved back.
     if (aheadId === 0n) this.#starts.clear()
@@ -213,12 +215,24 @@ export class WantedEvents {
 
   #changed(): void {
     if (this.#isStopped) return
-    const absent = [...this.#queries].filter(([, { untilMs }]) => untilMs !== Infinity)
+    const absent = [...this.#queries].filter(
+      ([text, { untilMs }]) => untilMs !== Infinity && text !== restoredPrefix,
+    )
     absent.sort(([, one], [, other]) => one.untilMs - other.untilMs)
     const tooMany = absent.slice(0, -absentQueriesMax)
     for (const [, known] of tooMany) known.untilMs = -Infinity
     this.#reportRetired()
     for (const [text] of tooMany) this.#forget(text)
+    // A retired query for all events finds the retries of the forgotten ones. It does not count for the limit.
+    if (tooMany.length > 0 && this.#isOfOneTopic && !this.#knows('')) {
+      this.#queries.set(restoredPrefix, {
+        query: undefined,
+        hashed: new HashedQuery(''),
+        isRestored: true,
+        isReported: true,
+        untilMs: -Infinity,
+      })
+    }
     this.#timer.stop()
     for (const [, { untilMs }] of absent) {
       if (untilMs > this.#elapsedMs()) this.#timer.wakeAt(untilMs)

@@ -105,3 +105,79 @@ test('the lag stays exact when a consumer returns after a commit', async () => {
   await worker.idle()
   expect(await log.cursors()).toMatchObject([{ lag: 2, retrying: 2 }])
 })
+
+function hold(log: EventLog, type: string): Promise<unknown> {
+  return log
+    .cursor('jobs', 'worker', { hold: true, match: { types: [type] } })
+    .read()
+    .toArray()
+}
+
+/** Trims all that no cursor holds, and returns the types that remain. */
+async function held(log: EventLog): Promise<string> {
+  await log.trim('jobs', { before: (await log.describe('jobs')).last!.sequence + 1 })
+  return (await log.read('jobs').toArray()).map(({ type }) => type).join('')
+}
+
+test('a hold keeps the only attempt that a close has interrupted', async () => {
+  const database = new MemoryLevel()
+  const closed = await EventLog.open(database)
+  await closed.append('jobs', [{ type: 'A' }, { type: 'B' }])
+  const running = closed
+    .consumer('jobs', 'worker', { ...onlyA, maxAttempts: 1 })
+    .run(() => closed.close(), { onError: () => undefined })
+  await expect(running).rejects.toMatchObject({ code: 'GOETHE_CLOSED' })
+  await using log = await EventLog.open(database)
+  await hold(log, 'B')
+  expect(await held(log)).toBe('AB')
+  expect(await work(log, 'jobs', ['B'])).toEqual(['B1'])
+  expect(await work(log, 'jobs', ['A'])).toEqual(['A1'])
+})
+
+test.each([
+  [31, 'AB'],
+  [32, 'CAB'],
+  [40, 'CAB'],
+])(
+  'after a retry and %i other queries, a hold keeps %s until it reads again',
+  async (count, kept) => {
+    await using log = await EventLog.open(new MemoryLevel(), { clock: manualClock() })
+    await log.append('jobs', { type: 'A' })
+    const deliveries = iterate(log.consumer('jobs', 'worker', onlyA))
+    const delivery = await nextOf(deliveries)
+    await delivery.nack({ delayMs: 5000 })
+    await deliveries.return!()
+    for (const type of 'BCAB') await log.append('jobs', { type })
+    for (let index = 1; index < count; index++) await hold(log, `Other${index}`)
+    const cursor = log.cursor('jobs', 'worker', { hold: true, match: { types: ['B'] } })
+    await cursor.commit((await cursor.read().toArray())[0]!)
+    expect(await held(log)).toBe(kept)
+    await hold(log, 'B')
+    expect(await held(log)).toBe('B')
+  },
+)
+
+test.each(['holds', 'workers'])(
+  'a retry on one topic outlasts the queries of 31 %s',
+  async (how) => {
+    const clock = manualClock()
+    await using log = await EventLog.open(new MemoryLevel(), { clock })
+    const fail = async (type: string): Promise<void> => {
+      await log.append('jobs', { type })
+      const deliveries = iterate(log.consumer('jobs', 'worker', { match: { types: [type] } }))
+      await (await nextOf(deliveries)).nack({ delayMs: 5000 })
+      await deliveries.return!()
+    }
+    await fail('A')
+    for (let index = 0; index < 31; index++)
+      await (how === 'holds' ? hold(log, `Other${index}`) : work(log, 'jobs', [`Other${index}`]))
+    await fail('B')
+    for (const type of 'CD') {
+      await log.append('jobs', [{ type: 'Passed' }, { type }])
+      expect(await work(log, 'jobs', [type])).toEqual([`${type}1`])
+    }
+    clock.advance(5000)
+    expect(await work(log, 'jobs', ['A', 'B', 'Passed'])).toEqual(['A2', 'B2'])
+    expect(await log.cursors()).toMatchObject([{ lag: 0 }])
+  },
+)
