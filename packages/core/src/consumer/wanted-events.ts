@@ -50,7 +50,6 @@ export class WantedEvents {
   readonly #on: WantedListener
   readonly #timer: WakeTimer
   #isStopped = false
-  #isOfOneTopic = false
   /** The stored position; undefined before the group has taken over the cursor. */
   #positionId: bigint | undefined
   /** By their texts, with a prefix if they are restored. */
@@ -120,7 +119,6 @@ export class WantedEvents {
   /** Adds the queries of the stored cursor. The others begin after `aheadId`. */
   restore(record: CursorRecord, aheadId = 0n): void {
     this.#positionId = record.id
-    this.#isOfOneTopic = isOfOneTopic(record)
     const stored = this.interrupted.restore(this.#starts.restore(queriesOf(record)))
     // The cursor may have been moved back.
     if (aheadId === 0n) this.#starts.clear()
@@ -224,7 +222,8 @@ export class WantedEvents {
     this.#reportRetired()
     for (const [text] of tooMany) this.#forget(text)
     // A retired query for all events finds the retries of the forgotten ones. It does not count for the limit.
-    if (tooMany.length > 0 && this.#isOfOneTopic && !this.#knows('')) {
+    // Over several topics, it also finds the events that were passed over between them.
+    if (tooMany.length > 0 && !this.#knows('')) {
       this.#queries.set(restoredPrefix, {
         query: undefined,
         hashed: new HashedQuery(''),

@@ -181,3 +181,24 @@ test.each(['holds', 'workers'])(
     expect(await log.cursors()).toMatchObject([{ lag: 0 }])
   },
 )
+
+test('retries on several topics outlast the queries of 34 workers', async () => {
+  const clock = manualClock()
+  await using log = await EventLog.open(new MemoryLevel(), { clock })
+  const fail = async (type: string): Promise<void> => {
+    await log.append('jobs', { type })
+    const deliveries = iterate(log.consumer('*', 'worker', { match: { types: [type] } }))
+    await (await nextOf(deliveries)).nack({ delayMs: 5000 })
+    await deliveries.return!()
+  }
+  await fail('A')
+  for (let index = 0; index < 34; index++) await work(log, '*', [`Other${index}`])
+  await fail('B')
+  for (const type of 'CD') {
+    await log.append('jobs', [{ type: 'Passed' }, { type }])
+    expect(await work(log, '*', [type])).toEqual([`${type}1`])
+  }
+  clock.advance(5000)
+  expect(await work(log, '*', ['A', 'B', 'Passed'])).toEqual(['A2', 'B2'])
+  expect(await log.cursors()).toMatchObject([{ lag: 0 }])
+})
