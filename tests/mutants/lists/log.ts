@@ -296,9 +296,17 @@ export const mutants: Mutant[] = [
   {
     name: 'the store compacts a damaged table',
     promise: 'Damage is reported',
-    file: 'packages/store/src/upkeep/upkeep.ts',
-    before: 'await this.#tables.expectIntact(range)',
-    after: 'await Promise.resolve()',
+    file: 'packages/store/src/upkeep/checkpoints.ts',
+    before: 'range !== undefined || flushMayCompact(level)',
+    after: 'flushMayCompact(level)',
+    tests: ['packages/store/src/upkeep/table-checks.int.test.ts'],
+  },
+  {
+    name: 'a checkpoint makes LevelDB compact a damaged table',
+    promise: 'Damage is reported',
+    file: 'packages/store/src/leveldb/flush.ts',
+    before: '+ 1 >= levelZeroTablesMax',
+    after: '>= levelZeroTablesMax',
     tests: ['packages/store/src/upkeep/table-checks.int.test.ts'],
   },
   {

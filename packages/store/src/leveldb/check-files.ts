@@ -7,9 +7,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { type FileProblem, damageError, damagedAt, missing } from '../damage.js'
 import { readIfThere } from '../system/files.js'
 import { checkTable } from './check-table.js'
-import { compactedTables } from './compacted-tables.js'
+import { type Compaction, compactedTables } from './compacted-tables.js'
 import { type NumberedFile, levelFileName, levelFilesIn } from './file-names.js'
-import type { KeyRange } from './flush.js'
 import { type ListedTable, type SplitKey, decodeManifest, manifestName } from './manifest.js'
 import { recordsOf } from './records.js'
 
@@ -47,8 +46,8 @@ export async function checkTables({ tables }: LevelFiles): Promise<void> {
 
 export interface TableCheck {
   readonly signal?: AbortSignal
-  /** Checks only the tables that a compaction of this range may rewrite. */
-  readonly compacted?: KeyRange
+  /** Checks only the tables that this compaction may rewrite. */
+  readonly compacted?: Compaction
   /** How long to wait before each table. That does not keep the process alive. */
   readonly pauseMs?: number
 }

@@ -1,6 +1,9 @@
-/** Tells which tables LevelDB may rewrite when it compacts a range of keys. */
+/** Tells which tables LevelDB may rewrite in a compaction. */
 import type { KeyRange } from './flush.js'
 import type { ListedTable } from './manifest.js'
+
+/** The compaction of a range of keys, or the one that follows a flush. */
+export type Compaction = KeyRange | 'level 0'
 
 /** LevelDB ends a new table before it overlaps more bytes than these in the level below. */
 const overlapBytes = 20 * 1024 * 1024
@@ -11,10 +14,11 @@ const overlapBytes = 20 * 1024 * 1024
  */
 export function compactedTables<Table extends ListedTable>(
   tables: readonly Table[],
-  range: KeyRange,
+  compaction: Compaction,
 ): Table[] {
   const taken = tables.filter(({ level }) => level <= 1)
-  let [start, end] = range
+  if (compaction === 'level 0') return taken
+  let [start, end] = compaction
   for (let level = 1; tables.some((table) => table.level >= level); level++) {
     const ofLevel = tables
       .filter((table) => table.level === level)

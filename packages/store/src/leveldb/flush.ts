@@ -12,12 +12,20 @@ type Level = ClassicLevel<Uint8Array, Uint8Array>
 export type KeyRange = readonly [start: Uint8Array, end: Uint8Array]
 
 /**
- * A compaction of this range has nothing to do but to write the buffer, and so hides no damage. The range ends before it
+ * A compaction of this range has nothing to do but to write the buffer. The range ends before it
  * begins, because a table may span any single key.
  */
 const noKeys: KeyRange = [Uint8Array.of(255), Uint8Array.of(0)]
 
 const attemptsMax = 5
+
+/** LevelDB compacts level 0 into level 1 when it has this many tables. */
+const levelZeroTablesMax = 4
+
+/** True if the table of the next flush may make LevelDB compact by itself. */
+export function flushMayCompact(level: Level): boolean {
+  return Number(level.getProperty('leveldb.num-files-at-level0')) + 1 >= levelZeroTablesMax
+}
 
 /**
  * Resolves when durable tables have all earlier writes, and the range is compacted. The result is the number

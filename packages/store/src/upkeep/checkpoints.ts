@@ -4,19 +4,27 @@ import { dirname } from 'node:path'
 import { Serial } from '@goethe/core/contract'
 import { hasCode, syncDirectory } from '../system/files.js'
 import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
-import { type KeyRange, flushLevel } from '../leveldb/flush.js'
+import type { Compaction } from '../leveldb/compacted-tables.js'
+import { type KeyRange, flushLevel, flushMayCompact } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'
 import { type StoreState, writeState } from '../format/store-state.js'
 
 export class Checkpoints {
   readonly #parts: StoreParts
+  readonly #expectIntact: (compaction: Compaction) => Promise<void>
   readonly #writes = new Serial()
   #state: StoreState
   #begun = 0
   #stored = 0
 
-  constructor(parts: StoreParts, state: StoreState) {
+  /** `expectIntact` rejects if a compaction would give damage a valid checksum. */
+  constructor(
+    parts: StoreParts,
+    state: StoreState,
+    expectIntact: (compaction: Compaction) => Promise<void>,
+  ) {
     this.#parts = parts
+    this.#expectIntact = expectIntact
     // A replay may repeat writes that the tables have, and then counts their bytes wrongly.
     this.#state = {
       ...state,
@@ -49,6 +57,7 @@ export class Checkpoints {
   /** Has LevelDB write its buffer to a table and compact a range, and stores the place that the tables reach. */
   async make(range?: KeyRange, changes: Partial<StoreState> = {}): Promise<void> {
     const { writer, level, segments, watermark, splitKeys, events } = this.#parts
+    if (range !== undefined || flushMayCompact(level)) await this.#expectIntact(range ?? 'level 0')
     let turn = 0
     let writeRun: () => Promise<void>
     const { result: firstLog, ...reached } = await writer.flush(

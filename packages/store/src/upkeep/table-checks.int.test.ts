@@ -21,18 +21,26 @@ const stores: [string, (path: string) => Store][] = [
   ['without segments', (path) => new PlainLevel(path)],
 ]
 
-/** Fills one table, and turns a value in it to zeros. Other damage could end the process. */
-async function damageTable(level: Store): Promise<string> {
+async function fill(level: Store): Promise<void> {
   for (let at = 0; at < 500; at++)
     await level.put(bytes(`key ${at}`), hash('sha512', `${at}`, 'buffer'))
+}
+
+async function damageTable(level: Store): Promise<string> {
+  await fill(level)
   await level.compactRange(bytes('a'), bytes('z'), { erases: false })
   const { path } = ((await listLevelFiles(level.location)) as LevelFiles).tables[0]!
   intact.set(path, readFileSync(path))
+  zeroValue(path)
+  return path
+}
+
+/** Turns a value in a table to zeros. Other damage could end the process. */
+function zeroValue(path: string): void {
   const file = openSync(path, 'r+')
   const at = readFileSync(path).indexOf(hash('sha512', '7', 'buffer'))
   writeSync(file, Buffer.alloc(64), 0, 64, at)
   closeSync(file)
-  return path
 }
 
 it.for(stores)('a store %s does not compact a damaged table', async ([, open]) => {
@@ -45,6 +53,25 @@ it.for(stores)('a store %s does not compact a damaged table', async ([, open]) =
   await level.close()
   expect(readFileSync(table)).toEqual(before)
   await expect(open(folder.path).open()).rejects.toMatchObject({ cause: corrupt })
+})
+
+it('a checkpoint does not make LevelDB compact a damaged table', async () => {
+  await using folder = await tempFolder()
+  const level = new SegmentLevel<Uint8Array, Uint8Array>(folder.path, views)
+  const newTables = async () =>
+    ((await listLevelFiles(folder.path)) as LevelFiles).tables.filter((one) => one.level === 0)
+  // Each closing writes a table, and LevelDB compacts level 0 when it has four.
+  do {
+    await fill(level)
+    await level.close()
+    await level.open()
+  } while ((await newTables()).length < 3)
+  await level.put(bytes('key 1'), bytes('later'))
+  const tables = await newTables()
+  zeroValue(tables[0]!.path)
+  await level.close()
+  expect(await newTables()).toEqual(tables)
+  await expect(level.open()).rejects.toMatchObject({ cause: corrupt })
 })
 
 it.for(stores)('an export of a store %s fails if a table is damaged', async ([, open]) => {

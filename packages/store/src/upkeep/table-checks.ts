@@ -5,7 +5,7 @@
 import type { GoetheError } from '@goethe/core'
 import { damagedTableError } from '../damage.js'
 import type { TableCheck } from '../leveldb/check-files.js'
-import type { KeyRange } from '../leveldb/flush.js'
+import type { Compaction } from '../leveldb/compacted-tables.js'
 import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
 import type { StoreParts } from '../store-parts.js'
 import type { Checkpoints } from './checkpoints.js'
@@ -31,9 +31,9 @@ export class TableChecks {
 
   /**
    * Rejects with GOETHE_CORRUPT if a table is damaged, or was damaged at any time since the database opened.
-   * With a range, it checks only those that its compaction would rewrite.
+   * With a compaction, it checks only those that it would rewrite.
    */
-  async expectIntact(compacted?: KeyRange): Promise<void> {
+  async expectIntact(compacted?: Compaction): Promise<void> {
     const damage = this.#damage ?? (await this.#check(compacted ? { compacted } : {}))
     if (damage !== undefined) throw this.parts.writer.distrust(damage)
   }

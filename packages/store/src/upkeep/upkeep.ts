@@ -65,7 +65,9 @@ export class Upkeep {
 
   constructor(parts: StoreParts, state: StoreState, onDamage: (error: GoetheError) => void) {
     this.#parts = parts
-    this.checkpoints = new Checkpoints(parts, state)
+    this.checkpoints = new Checkpoints(parts, state, (compaction) =>
+      this.#tables.expectIntact(compaction),
+    )
     this.#reclaim = new Reclaim(parts, this.checkpoints)
     this.#tables = new TableChecks(parts, this.checkpoints, this.#closing.signal, onDamage)
     this.#index = new EventIndexUpkeep(parts, this.checkpoints, this.#tables, this.#closing.signal)
@@ -155,7 +157,6 @@ export class Upkeep {
   /** With `erases`, the store also erases in the background, and remembers that across a crash. */
   compact(range: KeyRange, erases: boolean): Promise<void> {
     return this.#call(async () => {
-      await this.#tables.expectIntact(range)
       await this.checkpoints.make(range)
       this.#spaceJob.beginIn(unusedDelayMs)
       if (!erases || this.#parts.segments.current === undefined) return
