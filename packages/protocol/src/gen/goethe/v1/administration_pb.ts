@@ -823,7 +823,7 @@ export type BucketStatus = Message<"goethe.v1.BucketStatus"> & {
   acknowledges: boolean;
 
   /**
-   * No write that the bucket lacks is older than this. For a replica, the time since it had all.
+   * Maximum age of the writes not yet uploaded. For a replica, the time since it was up to date.
    *
    * @generated from field: uint64 behind_ms = 4;
    */
