@@ -26,6 +26,7 @@ const pages = [
   'docs/schemas.md',
   'docs/testing.md',
   'docs/modelling.md',
+  'docs/coming-from.md',
   'docs/deploying.md',
   'docs/backup.md',
   'docs/events.md',
