@@ -198,9 +198,7 @@ const anonymous = [
   'GET /console/page.css',
   'GET /console/icon.svg',
   'GET /livez',
-  'HEAD /livez',
   'GET /readyz',
-  'HEAD /readyz',
   'GET /openapi.json',
   'OPTIONS /v1/*',
 ]
@@ -218,7 +216,20 @@ function ask([method, path, body, headers]: Question, token?: string): Promise<A
 describe('a token for orders-* over HTTP', () => {
   test('is tested on every route', () => {
     const tried = [...Object.keys(routes), ...open, ...ofCluster, ...anonymous]
-    expect(tried.sort()).toEqual(registered.toSorted())
+    const heads = tried.map((route) => route.replace(/^GET/, 'HEAD'))
+    expect([...new Set([...tried, ...heads])].sort()).toEqual(registered.toSorted())
+  })
+
+  test('gets the same status for HEAD as for GET, and so does a stranger', async () => {
+    const questions = Object.values(routes).flatMap(({ about }) => about('secret'))
+    questions.push(...[...open, ...ofCluster, ...anonymous].map(questionOf))
+    for (const [method, ...rest] of questions) {
+      if (method !== 'GET') continue
+      for (const token of [limited.token, undefined]) {
+        const { status } = await ask(['GET', ...rest], token)
+        expect([rest, (await ask(['HEAD', ...rest], token)).status]).toEqual([rest, status])
+      }
+    }
   })
 
   test('cannot hand over the leadership of a cluster', async () => {

@@ -114,7 +114,8 @@ export function logOf(request: FastifyRequest): ServedLog {
 export function identifyCallers(app: FastifyInstance, context: ServerContext): void {
   app.addHook('onRequest', async (request: FastifyRequest, reply: FastifyReply) => {
     // A cache knows neither who may read an answer, nor when its events are redacted.
-    if (request.method === 'GET') void reply.header('cache-control', 'no-store')
+    if (request.method === 'GET' || request.method === 'HEAD')
+      void reply.header('cache-control', 'no-store')
     const identity = await identityOf(request, context)
     context.connections.known(addressOf(request.raw.socket))
     context.admission.request(identity)

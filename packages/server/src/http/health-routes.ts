@@ -44,13 +44,11 @@ function readinessOf(
 }
 
 const hide = { schema: { hide: true } }
-/** Many load balancers send only HEAD requests. */
-const probe = { ...hide, exposeHeadRoute: true }
 
 /** Health checks need no authentication, but authenticated callers may get more details. */
 export function healthRoutes(app: FastifyInstance, context: ServerContext): void {
-  app.get('/livez', probe, (_request, reply) => sendJson(reply, '{"alive":true}'))
-  app.get('/readyz', probe, async (request, reply) => {
+  app.get('/livez', hide, (_request, reply) => sendJson(reply, '{"alive":true}'))
+  app.get('/readyz', hide, async (request, reply) => {
     const identity = await knownOf(request, context)
     const readiness = readinessOf(context, identity)
     const store = context.storeState().type

@@ -457,6 +457,31 @@ describe('topics and cursors', () => {
   })
 })
 
+describe('HEAD', () => {
+  test.each(['/', '/v1/topics/a', '/v1/topics/missing', '/v1/topics/a/events'])(
+    '%s has the status and the headers of GET',
+    async (path) => {
+      await server.send('POST', '/v1/topics/a/events', 'abc')
+      const get = await server.get(path)
+      const head = await server.send('HEAD', path)
+      expect(head.status).toBe(get.status)
+      for (const name of ['content-type', 'content-length', 'cache-control'])
+        expect(head.headers.get(name)).toBe(get.headers.get(name))
+    },
+  )
+
+  test.each(['text/event-stream', 'application/x-ndjson'])(
+    'of a live read as %s ends at once, and reads no event',
+    async (accept) => {
+      await server.send('POST', '/v1/topics/a/events', 'abc')
+      const path = '/v1/topics/a/events?follow=true&from=start'
+      const { status, headers } = await server.send('HEAD', path, undefined, { accept })
+      expect([status, headers.get('content-type')]).toEqual([200, `${accept}; charset=utf-8`])
+      expect((await server.get('/metrics')).text).not.toMatch(/^goethe_read_events_total\S* [1-9]/m)
+    },
+  )
+})
+
 describe('the server', () => {
   test('is alive and ready, and has metrics', async () => {
     expect((await server.get('/livez')).json).toEqual({ alive: true })

@@ -168,7 +168,6 @@ function serverOptions(
     keepAliveTimeout: keepalive.idleMs,
     forceCloseConnections: 'idle',
     return503OnClosing: false,
-    exposeHeadRoutes: false,
     frameworkErrors: answerBadPath,
     schemaController: { compilersFactory: { buildValidator: buildLazyValidator } },
     ajv: {

@@ -178,6 +178,8 @@ async function read(
   let reader = log.read(topics, { ...rest, signal })
   // Must come before the first bytes, because the status of the response is sent with them.
   if (consistency === 'linearizable') await log.confirm()
+  // The framework would read the whole feed, only to discard it.
+  if (request.method === 'HEAD') return sendFeed(reply, format, Readable.from([]))
   const beginsAfter = options.follow === true ? idBefore(options.from, log) : undefined
   if (beginsAfter !== undefined) {
     reader = log.read(topics, { ...rest, from: { after: beginsAfter }, signal })
@@ -203,9 +205,13 @@ async function read(
       context.logger.warn({ error, method: methodOf(request) }, 'A stream of events failed')
     },
   })
+  return sendFeed(reply, format, Readable.from(feed, oneAhead))
+}
+
+function sendFeed(reply: FastifyReply, format: 'sse' | 'ndjson', feed: Readable): FastifyReply {
   const type = format === 'sse' ? 'text/event-stream' : 'application/x-ndjson'
   void reply.header('cache-control', 'no-store').header('x-accel-buffering', 'no')
-  return reply.type(`${type}; charset=utf-8`).send(Readable.from(feed, oneAhead))
+  return reply.type(`${type}; charset=utf-8`).send(feed)
 }
 
 /**
