@@ -87,7 +87,8 @@ describe('messages of clients with all rights', () => {
         method,
         {
           status: expect.any(Number),
-          message: 'The message has more than 8388608 bytes (limits.messageBytesMax)',
+          message:
+            'The message has more than 8388608 bytes (limits.messageBytesMax); send less at once',
         },
       ])
     }
@@ -122,7 +123,8 @@ describe('messages of clients with all rights', () => {
   test('that expand beyond the limit for messages are refused', async () => {
     const bomb = message(gzipSync(new Uint8Array(100 * mebibyte)), { compressed: true })
     expect(await caller.ask('Append', bomb, { 'grpc-encoding': 'gzip' })).toMatchObject({
-      message: 'The message has more than 8388608 bytes (limits.messageBytesMax)',
+      message:
+        'The message has more than 8388608 bytes (limits.messageBytesMax); send less at once',
     })
   })
 

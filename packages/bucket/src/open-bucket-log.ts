@@ -52,7 +52,8 @@ export async function openBucketLog(
   const options = { ...others, durability: durability === 'bucket' ? 'fsync' : durability } as const
   const { clock, readOnly, keepFormat } = checkLogOptions(options)
   const settings = bucketSettings(place, clock)
-  if (readOnly && settings.takeOver) throw new ArgumentError("A replica cannot have 'takeOver'")
+  if (readOnly && settings.takeOver)
+    throw new ArgumentError("A replica cannot have 'takeOver'; leave that option out")
   const refusal = keepFormat('segments')
   if (refusal !== undefined) throw refusal
   const { bucket } = settings

@@ -27,7 +27,9 @@ test('no log is created among other files, and no message suggests it', async ()
   )
   const read = await runGoethe(['read', 'orders'], options)
   expect(read.code).toBe(3)
-  expect(read.stderr).toBe(`goethe: There is no log in ${folder} (GOETHE_INVALID_STORE)\n`)
+  expect(read.stderr).toBe(
+    `goethe: There is no log in ${folder}; check the path (GOETHE_INVALID_STORE)\n`,
+  )
   expect(await readdir(folder)).toEqual(['thesis.txt'])
 })
 

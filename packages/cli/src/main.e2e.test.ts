@@ -52,7 +52,9 @@ describe('the built program', () => {
   test('a directory without a log is an error and stays unchanged', async () => {
     const { code, stdout, stderr } = await goethe('read', 'orders')
     expect({ code, stdout }).toEqual({ code: 3, stdout: '' })
-    expect(stderr).toContain(`goethe: There is no log in ${data} (GOETHE_INVALID_STORE)\n`)
+    expect(stderr).toContain(
+      `goethe: There is no log in ${data}; check the path (GOETHE_INVALID_STORE)\n`,
+    )
     expect(stderr).toContain('`goethe append TOPIC PAYLOAD --data')
     expect(existsSync(data)).toBe(false)
   })

@@ -84,7 +84,10 @@ export async function openDirectory(
   let isPlain = false
   const keepFormat = keepPlain(() => isPlain)
   const refuseWrite = (): GoetheError =>
-    new GoetheError('GOETHE_READ_ONLY', `This process can only read the directory ${directory}`)
+    new GoetheError(
+      'GOETHE_READ_ONLY',
+      `This process can only read the directory ${directory}; check its permissions and its mount`,
+    )
   const isNew = create && !existsSync(join(directory, 'CURRENT'))
   const readOnly =
     !isNew && [directory, join(directory, 'LOCK')].some(isUnwritable) ? refuseWrite : undefined

@@ -71,7 +71,8 @@ describe('a server with TLS and tokens', () => {
   ])('refuses %j with an unknown token', async (args) => {
     const { code, stdout, stderr } = await goethe(...args, '--token', 'wrong')
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' })
-    expect(stderr).toBe(`goethe: The token is not valid (GOETHE_UNAUTHENTICATED)
+    expect(stderr)
+      .toBe(`goethe: The token is not valid; ask the operator for a valid one (GOETHE_UNAUTHENTICATED)
         Pass a valid token with --token, or as GOETHE_TOKEN; \`goethe token\` creates one
 `)
   })
@@ -89,7 +90,9 @@ describe('a server with TLS and tokens', () => {
     })
     const { code, stderr } = await goethe('read', 'orders', '--token', 'till-token')
     expect(code).toBe(1)
-    expect(stderr).toMatch(/^goethe: .*no right to read 'orders' \(GOETHE_FORBIDDEN\)$/m)
+    expect(stderr).toMatch(
+      /^goethe: .*no right to read 'orders'; ask the operator for it \(GOETHE_FORBIDDEN\)$/m,
+    )
   })
 
   test.each([

@@ -181,6 +181,6 @@ async function* chunksOf(
 function brokenOff(what: string): GoetheError {
   return new GoetheError(
     'GOETHE_UNAVAILABLE',
-    `The server ended the ${what} before it was complete`,
+    `The server ended the ${what} before it was complete; start it again`,
   )
 }

@@ -175,10 +175,11 @@ export function damagedRangeOf(error: unknown): DamagedRange | undefined {
 
 /** Marks code that no input can reach: a switch that must stay exhaustive. */
 export function unreachable(value: never): never {
-  throw new Error(`Unreachable: ${String(value)}`)
+  throw new Error(`Unreachable: ${String(value)}; please report this bug in Goethe`)
 }
 
 /** Throws if an invariant does not hold, which is a defect of Goethe itself. */
 export function assert(condition: boolean, invariant: string): asserts condition {
-  if (!condition) throw new Error(`Broken invariant: ${invariant}`)
+  if (!condition)
+    throw new Error(`Broken invariant: ${invariant}; please report this bug in Goethe`)
 }

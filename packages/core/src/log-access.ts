@@ -107,5 +107,5 @@ export function incompleteImportError(): GoetheError {
 }
 
 export function closedError(): GoetheError {
-  return new GoetheError('GOETHE_CLOSED', 'The log is closed')
+  return new GoetheError('GOETHE_CLOSED', 'The log is closed; open it again')
 }

@@ -59,7 +59,7 @@ async function create(store: Store, options: CheckedOptions): Promise<LogMeta> {
   if (options.readOnly !== undefined) {
     throw new GoetheError(
       'GOETHE_INVALID_STORE',
-      'The store contains no log, and a read-only store cannot create one',
+      'The store contains no log, and a read-only store cannot create one; check its location, or leave out `readOnly`',
     )
   }
   const meta: LogMeta = {
@@ -76,7 +76,7 @@ async function create(store: Store, options: CheckedOptions): Promise<LogMeta> {
     if (isGoetheError(cause)) throw cause
     throw new GoetheError(
       'GOETHE_WRITE_FAILED',
-      `The store could not be written: ${(cause as Error).message}`,
+      `The store could not be written: ${(cause as Error).message}; check the free space and the permissions`,
       { cause },
     )
   }

@@ -185,6 +185,10 @@ function checkScheduleClock(given: ScheduleClock | undefined, clock: Clock): Sch
 function checkReadOnly(readOnly: EventLogOptions['readOnly']): CheckedOptions['readOnly'] {
   if (typeof readOnly === 'function') return readOnly
   return checkBoolean('readOnly', readOnly)
-    ? () => new GoetheError('GOETHE_READ_ONLY', 'The log was opened as read-only')
+    ? () =>
+        new GoetheError(
+          'GOETHE_READ_ONLY',
+          'The log was opened as read-only; to write, open it without `readOnly`',
+        )
     : undefined
 }

@@ -366,5 +366,8 @@ export class Projection<
 }
 
 function closedError(name: string): GoetheError {
-  return new GoetheError('GOETHE_CLOSED', `Projection '${name}' is closed`)
+  return new GoetheError(
+    'GOETHE_CLOSED',
+    `Projection '${name}' is closed; create a new Projection to continue`,
+  )
 }

@@ -140,7 +140,8 @@ export function selectorFromMessage(
   const topics = message?.topics
   if (topics?.case === 'topic') return topics.value
   if (topics?.case === 'prefix') return topics.value === '' ? '*' : { prefix: topics.value }
-  if (topics?.case === 'list') throw new ArgumentError('This call takes no list of topics')
+  if (topics?.case === 'list')
+    throw new ArgumentError('This call takes no list of topics; use a name or a prefix')
   return undefined
 }
 

@@ -54,7 +54,7 @@ export function clusterOf(cluster: ServedCluster | undefined): ServedCluster {
   if (cluster !== undefined) return cluster
   throw new GoetheError(
     'GOETHE_INVALID_ARGUMENT',
-    'This server is not a member of a cluster (cluster.mode)',
+    'This server is not a member of a cluster (cluster.mode); send this call to a member',
   )
 }
 

@@ -84,7 +84,7 @@ describe('openLog', () => {
     const directory = join(folder, 'typo')
     await expect(openLog(directory, { create: false })).rejects.toMatchObject({
       code: 'GOETHE_INVALID_STORE',
-      message: `There is no log in ${directory}`,
+      message: `There is no log in ${directory}; check the path`,
     })
     expect(existsSync(directory)).toBe(false)
   })
@@ -120,7 +120,7 @@ describe('openLog', () => {
       message: expect.stringContaining(`${folder} contains other files, such as thesis.txt`),
     })
     await expect(openLog(folder, { create: false })).rejects.toMatchObject({
-      message: `There is no log in ${folder}`,
+      message: `There is no log in ${folder}; check the path`,
     })
     expect(await readdir(folder)).toEqual(['thesis.txt'])
   })

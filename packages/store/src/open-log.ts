@@ -218,7 +218,7 @@ function lagError(directory: string): GoetheError {
 }
 
 function noLog(directory: string): GoetheError {
-  return new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${directory}`)
+  return new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${directory}; check the path`)
 }
 
 const unlessShared = 'unless every process opens it with `openLog(directory, { shared: true })`'
@@ -261,7 +261,7 @@ async function makeDirectory(directory: string): Promise<void> {
   } catch (cause) {
     throw new GoetheError(
       'GOETHE_INVALID_STORE',
-      `The directory ${directory} cannot be created: ${(cause as Error).message}`,
+      `The directory ${directory} cannot be created: ${(cause as Error).message}; check the path and its permissions`,
       { cause },
     )
   }

@@ -44,7 +44,11 @@ function openingError(directory: string, error: unknown): GoetheError {
   const cause = ((error as Error).cause ?? error) as NodeJS.ErrnoException
   if (isGoetheError(cause)) return cause
   if (cause.code === 'LEVEL_LOCKED')
-    return new GoetheError('GOETHE_LOCKED', `The log in ${directory} is already open`, { cause })
+    return new GoetheError(
+      'GOETHE_LOCKED',
+      `The log in ${directory} is already open; close it first`,
+      { cause },
+    )
   const message = `The log in ${directory} cannot be opened: ${cause.message}`
   const failure = new GoetheError('GOETHE_INVALID_STORE', message, { cause })
   return isDamage(failure) ? new GoetheError('GOETHE_CORRUPT', message, { cause }) : failure

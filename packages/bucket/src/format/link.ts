@@ -96,7 +96,7 @@ export function unseal<Header>(
   if (found !== format) {
     throw new GoetheError(
       'GOETHE_FORMAT',
-      `The bucket ${bucket.url} has format ${found}, but this version of Goethe reads format ${format}`,
+      `The bucket ${bucket.url} has format ${found}, but this version of Goethe reads format ${format}; upgrade Goethe`,
     )
   }
   return { header: header as Header, hash, body: bytes.subarray(end + 1) }

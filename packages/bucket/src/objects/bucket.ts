@@ -177,7 +177,7 @@ export class Bucket {
   }
 
   /** Rejects all calls in progress, and all later ones. */
-  end(reason = new GoetheError('GOETHE_CLOSED', 'The log is closed')): void {
+  end(reason = new GoetheError('GOETHE_CLOSED', 'The log is closed; open it again')): void {
     this.#ended ??= reason
     for (const reject of this.#waiting) reject(this.#ended)
     this.#objects.close?.()

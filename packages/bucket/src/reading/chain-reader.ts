@@ -158,7 +158,7 @@ export class ChainReader {
     if (earliest !== undefined && earliest > (this.#point?.at ?? Infinity)) {
       throw new GoetheError(
         'GOETHE_INVALID_ARGUMENT',
-        `The bucket ${this.#bucket.url} reaches back only to ${new Date(earliest).toISOString()}`,
+        `The bucket ${this.#bucket.url} reaches back only to ${new Date(earliest).toISOString()}; choose that time or a later one`,
       )
     }
     // The copy may have the remains of an unfinished restore.

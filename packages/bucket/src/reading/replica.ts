@@ -57,7 +57,10 @@ export class Replica implements LogBucket {
 
   purge(): Promise<void> {
     return Promise.reject(
-      new GoetheError('GOETHE_READ_ONLY', 'Only the writer of a bucket can purge it'),
+      new GoetheError(
+        'GOETHE_READ_ONLY',
+        'Only the writer of a bucket can purge it; purge it there',
+      ),
     )
   }
 

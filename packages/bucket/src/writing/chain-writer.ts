@@ -148,7 +148,9 @@ export class ChainWriter {
   /** Returns the error that stops this writer. */
   fence(isOrphaned: boolean): GoetheError {
     this.isOrphaned ||= isOrphaned
-    const lack = isOrphaned ? '. The bucket lacks its events: give this directory a new prefix' : ''
+    const lack = isOrphaned
+      ? '. The bucket lacks its events: give this directory a new prefix'
+      : '. Use that writer'
     return new GoetheError(
       'GOETHE_FENCED',
       `Another writer has taken over the bucket ${this.#bucket.url}, so this log takes no more writes${lack}`,

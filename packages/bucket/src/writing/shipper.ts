@@ -322,7 +322,7 @@ export class Shipper<Position> implements LogBucket {
   }
 
   #handOver({ id }: Knock): void {
-    const message = `This log has handed the bucket ${this.#settings.bucket.url} over to another writer, and takes no more writes`
+    const message = `This log has handed the bucket ${this.#settings.bucket.url} over to another writer, and takes no more writes. Use that writer`
     const reason = new GoetheError('GOETHE_FENCED', message)
     this.#stop(reason)
     this.#handover = this.#persist('ship', async () => {
@@ -402,5 +402,5 @@ export class Shipper<Position> implements LogBucket {
 }
 
 function closed(): GoetheError {
-  return new GoetheError('GOETHE_CLOSED', 'The log is closed')
+  return new GoetheError('GOETHE_CLOSED', 'The log is closed; open it again')
 }

@@ -142,7 +142,7 @@ async function settle(
   if (letter?.sequence !== sequence || originOf(letter) === undefined) {
     throw new GoetheError(
       'GOETHE_EVENT_NOT_FOUND',
-      `Topic '${topic}' has no dead letter #${sequence}`,
+      `Topic '${topic}' has no dead letter #${sequence}; \`goethe dead-letters\` lists them`,
     )
   }
   if (action === 'discard') await confirm(shell, `Discard dead letter #${sequence}?`, options)

@@ -58,7 +58,10 @@ async function forget({ output }: Shell, log: EventLogApi, options: Options): Pr
   const name = options.forget!
   const named = (await log.projections()).filter((projection) => projection.name === name)
   if (named.length === 0) {
-    throw new GoetheError('GOETHE_INVALID_ARGUMENT', `There is no projection '${name}'`)
+    throw new GoetheError(
+      'GOETHE_INVALID_ARGUMENT',
+      `There is no projection '${name}'; \`goethe projections\` lists them`,
+    )
   }
   for (const { topics } of named) await log.reportProjection(topics, name, null)
   if (isJson(options, output)) await output.json({ name, count: named.length })

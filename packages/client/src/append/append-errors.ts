@@ -54,7 +54,7 @@ export function isProducerForgotten(
 export function noAnswerInTime(cause: GoetheError | undefined): GoetheError {
   return new GoetheError(
     'GOETHE_DEADLINE',
-    'The append was sent, but no answer came before the deadline: the outcome is unknown',
+    'The append was sent, but no answer came before the deadline: the outcome is unknown; read the topic before you retry',
     { cause },
   )
 }
@@ -63,7 +63,7 @@ export function noAnswerInTime(cause: GoetheError | undefined): GoetheError {
 export function answerLost(cause: GoetheError | undefined): GoetheError {
   return new GoetheError(
     'GOETHE_OUTCOME_UNKNOWN',
-    'The append was sent, but the stream ended before the answer: the outcome is unknown',
+    'The append was sent, but the stream ended before the answer: the outcome is unknown; read the topic before you retry',
     { cause },
   )
 }
@@ -93,7 +93,7 @@ export function refusedAfterLostAnswer(refusal: GoetheError): GoetheError {
 export function neverSent(cause: GoetheError | undefined): GoetheError {
   return new GoetheError(
     'GOETHE_UNAVAILABLE',
-    'The append could not be sent before the deadline: the server was unreachable or too slow',
+    'The append could not be sent before the deadline: the server was unreachable or too slow; retry later',
     { cause },
   )
 }

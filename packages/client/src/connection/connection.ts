@@ -301,7 +301,7 @@ export class Connection implements CallContext {
     return new GoetheError(
       'GOETHE_UNAVAILABLE',
       `The server at goethe://${address} accepts no more connections, and the open ones have ` +
-        `no capacity for another reader or consumer (${failure.message})`,
+        `no capacity for another reader or consumer (${failure.message}); close those that you no longer need`,
       { cause: failure },
     )
   }

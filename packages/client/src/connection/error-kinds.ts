@@ -56,5 +56,5 @@ export function noTokenError(cause?: unknown): GoetheError {
 }
 
 export function closedError(): GoetheError {
-  return new GoetheError('GOETHE_CLOSED', 'The client is closed')
+  return new GoetheError('GOETHE_CLOSED', 'The client is closed; connect again')
 }

@@ -116,7 +116,7 @@ export class RecordFile {
 function unreadable(cause: unknown): GoetheError {
   return new GoetheError(
     'GOETHE_UNAVAILABLE',
-    `The record of the cluster in ${where} is not available: ${(cause as Error).message}`,
+    `The record of the cluster in ${where} is not available: ${(cause as Error).message}; check the disk`,
     { cause },
   )
 }

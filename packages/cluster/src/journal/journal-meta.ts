@@ -48,7 +48,7 @@ function decodeMeta(bytes: Uint8Array): JournalMeta | EarlierMeta {
   if (![1, 2, 3].includes(meta.format)) {
     throw new GoetheError(
       'GOETHE_FORMAT',
-      `The journal's file \`meta\` has format ${meta.format}; this version knows formats 1 to 3`,
+      `The journal's file \`meta\` has format ${meta.format}; this version knows formats 1 to 3. Run the version that wrote it`,
     )
   }
   return meta

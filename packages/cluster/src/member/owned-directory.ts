@@ -12,6 +12,6 @@ export function ownDirectory(directory: string): DirectoryLock {
   throw new GoetheError(
     'GOETHE_LOCKED',
     `The directory ${directory} is in use by ${isOwn ? 'this process' : other}, and only one member ` +
-      'at a time may use it',
+      'at a time may use it; give each member its own directory',
   )
 }

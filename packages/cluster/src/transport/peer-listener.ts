@@ -67,7 +67,7 @@ export class PeerListener {
   async listen({ host, port }: { host: string; port: number }) {
     await new Promise<void>((resolve, reject) => {
       this.#server.once('error', (cause: Error) => {
-        const message = `Cannot listen for members at ${host}:${port}: ${cause.message}`
+        const message = `Cannot listen for members at ${host}:${port}: ${cause.message}; choose a free port and an address of this machine`
         reject(new GoetheError('GOETHE_UNAVAILABLE', message, { cause }))
       })
       this.#server.listen({ host, port }, () => {

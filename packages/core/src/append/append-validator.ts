@@ -250,7 +250,7 @@ function describeDate(time: Date): string {
 function tooLarge(topic: string, bytes: number, bytesMax: number): GoetheError {
   return new GoetheError(
     'GOETHE_EVENT_TOO_LARGE',
-    `An event of ${bytes} bytes for topic '${topic}' is larger than eventBytesMax (${bytesMax})`,
+    `An event of ${bytes} bytes for topic '${topic}' is larger than eventBytesMax (${bytesMax}); store the data elsewhere and append a reference`,
     { details: { topic } },
   )
 }

@@ -23,7 +23,7 @@ export function conflict(expect: Expectation, draft: TopicDraft): GoetheError {
     lastSequence === 0 ? 'it is empty' : `its last event is ${lastId} (sequence ${lastSequence})`
   return new GoetheError(
     'GOETHE_CONFLICT',
-    `Topic '${topic}' was expected ${describeExpectation(expect)}, but ${actual}`,
+    `Topic '${topic}' was expected ${describeExpectation(expect)}, but ${actual}; read the topic and decide again`,
     { details: { topic, lastId: lastSequence === 0 ? undefined : lastId, lastSequence } },
   )
 }

@@ -214,6 +214,6 @@ function checkText(text: string): string {
   if (index < 0) return text
   throw new ArgumentError(
     `The text of a payload has a lone surrogate at index ${index}, which UTF-8 cannot encode; ` +
-      'correct the text, for example with toWellFormed(), or pass bytes',
+      'use toWellFormed(), or pass bytes',
   )
 }

@@ -23,7 +23,7 @@ export class LogTrack implements Track {
       if (id > 0n && id <= lastId) return
       throw new GoetheError(
         'GOETHE_EVENT_NOT_FOUND',
-        `The log has no event ${id}; ${lastId === 0n ? 'it is empty' : `its last event is ${lastId}`}`,
+        `The log has no event ${id}; ${lastId === 0n ? 'it is empty' : `its last event is ${lastId}`}. Commit only events that you read from it`,
       )
     }
     return Promise.resolve(check)

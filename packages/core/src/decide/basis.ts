@@ -166,7 +166,7 @@ export class Basis<State> {
     throw new GoetheError(
       'GOETHE_CONFLICT',
       `Events were removed during each read of a state for topic '${this.#topic}' ` +
-        `(attemptsMax is ${this.#readsMax}); nothing was appended`,
+        `(attemptsMax is ${this.#readsMax}); nothing was appended. Retry after the removals`,
       { details: { topic: this.#topic } },
     )
   }

@@ -220,7 +220,7 @@ class Command<State> {
     throw new GoetheError(
       'GOETHE_CONFLICT',
       `The events of a decision for topic '${this.#topic}' changed during each of its attempts ` +
-        `(attemptsMax is ${attempts}); it appended nothing`,
+        `(attemptsMax is ${attempts}); it appended nothing. Retry, narrow its 'match', or raise attemptsMax`,
       { cause, details: { topic: this.#topic } },
     )
   }

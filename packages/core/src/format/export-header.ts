@@ -33,7 +33,10 @@ export function writeHeader(header: ExportHeader & { spans: readonly Span[] }): 
 /** Reads the fields that all versions have in common. */
 export function readVersion(reader: RecordReader): number {
   if (reader.text() === mark) return reader.number()
-  throw new GoetheError('GOETHE_CORRUPT', 'This is not an export of an event log')
+  throw new GoetheError(
+    'GOETHE_CORRUPT',
+    'This is not an export of an event log; use what exportTo() or `goethe backup` wrote',
+  )
 }
 
 /** Reads the fields after the version. */

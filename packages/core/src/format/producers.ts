@@ -102,7 +102,7 @@ export function sequenceRefusal(
   const why =
     sequence > expected
       ? `sequence ${expected} must be appended before ${sequence}`
-      : `sequence ${sequence} was appended long ago and its result is no longer remembered`
+      : `sequence ${sequence} was appended long ago and its result is no longer remembered; the next new append must have sequence ${expected}`
   return sequenceError(topic, producerId, expected, why)
 }
 

@@ -106,7 +106,10 @@ function nextFrame(buffer: ChunkBuffer, at: number): Frame | undefined {
 }
 
 function corrupt(at: number, what: string): GoetheError {
-  return new GoetheError('GOETHE_CORRUPT', `At byte ${at} of the export: ${what}`)
+  return new GoetheError(
+    'GOETHE_CORRUPT',
+    `At byte ${at} of the export: ${what}; use a complete, intact backup`,
+  )
 }
 
 /** Collects chunks of bytes and returns them in pieces of another size. */

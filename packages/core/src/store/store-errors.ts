@@ -10,11 +10,19 @@ export function throwReadError(error: unknown): never {
   }
   // The code of a DOMException is a number.
   if (typeof code === 'string' && code.endsWith('_NOT_OPEN')) {
-    throw new GoetheError('GOETHE_CLOSED', 'The store was closed', { cause: error })
+    throw new GoetheError(
+      'GOETHE_CLOSED',
+      'The store was closed; keep it open until the log has closed',
+      { cause: error },
+    )
   }
-  throw new GoetheError('GOETHE_READ_FAILED', `The store could not be read: ${message}`, {
-    cause: error,
-  })
+  throw new GoetheError(
+    'GOETHE_READ_FAILED',
+    `The store could not be read: ${message}; check the storage, and retry`,
+    {
+      cause: error,
+    },
+  )
 }
 
 /** Creates the error for a database that could not be opened, with its directory. */

@@ -50,8 +50,8 @@ describe('tokens and certificates', () => {
   })
 
   test.each([
-    ['Bearer wrong', 'The token is not valid'],
-    ['Bearer a.b.c', 'The token is not valid'],
+    ['Bearer wrong', 'The token is not valid; ask the operator for a valid one'],
+    ['Bearer a.b.c', 'The token is not valid; ask the operator for a valid one'],
     [`Basic ${token}`, "The header 'authorization' must be 'Bearer', a space and one token"],
     [token, "The header 'authorization' must be 'Bearer', a space and one token"],
     [
@@ -226,7 +226,7 @@ describe('JSON Web Tokens', () => {
     const stranger = await generateKeyPair('ES256')
     const forged = await token({}, stranger.privateKey)
     await expect(identify(bearer(forged), undefined)).rejects.toMatchObject(
-      unauthenticated('The token is not valid'),
+      unauthenticated('The token is not valid; ask the operator for a valid one'),
     )
   })
 
@@ -239,7 +239,7 @@ describe('JSON Web Tokens', () => {
       await token({}, new Uint8Array(32), 'HS256'),
     ]) {
       await expect(identify(bearer(forged), undefined)).rejects.toMatchObject(
-        unauthenticated('The token is not valid'),
+        unauthenticated('The token is not valid; ask the operator for a valid one'),
       )
     }
     expect(asked).toBe(0)
@@ -253,7 +253,7 @@ describe('JSON Web Tokens', () => {
     await identify(bearer(mine), undefined)
     clock.advance(1_000)
     await expect(identify(bearer(mine), undefined)).rejects.toMatchObject(
-      unauthenticated('The token has expired'),
+      unauthenticated('The token has expired; get a new one'),
     )
   })
 
@@ -261,7 +261,9 @@ describe('JSON Web Tokens', () => {
     const nbf = Number(clock.now() / 1_000_000_000n) + 30
     const mine = await token({ nbf })
     await expect(identify(bearer(mine), undefined)).rejects.toMatchObject(
-      unauthenticated('The token is not valid yet'),
+      unauthenticated(
+        'The token is not valid yet; wait, or check the clocks of the issuer and the server',
+      ),
     )
     clock.advance(30_000)
     await expect(identify(bearer(mine), undefined)).resolves.toMatchObject({ name: 'jwt:me' })
@@ -326,7 +328,7 @@ describe('JSON Web Tokens', () => {
     await identify(bearer(await token()), undefined)
     const stranger = await generateKeyPair('ES256')
     const forged = await signedWith('forged', stranger.privateKey)
-    const refusal = unauthenticated('The token is not valid')
+    const refusal = unauthenticated('The token is not valid; ask the operator for a valid one')
     for (let count = 0; count < 5; count++) {
       await expect(identify(bearer(forged), undefined)).rejects.toMatchObject(refusal)
     }

@@ -59,7 +59,7 @@ function tokenIdentifier(auth: AuthConfig, clock: Clock): (token: string) => Pro
     const identity = tokens.find(token)
     if (identity !== undefined) return identity
     if (jwt !== undefined && looksLikeJwt(token)) return jwt.identify(token)
-    throw refused('The token is not valid')
+    throw refused('The token is not valid; ask the operator for a valid one')
   }
 }
 
@@ -72,7 +72,9 @@ function identifyCertificate(
   if (identity !== undefined) {
     return { ...identity, expiresAtMs: expiryOfValid(certificate, clock) }
   }
-  throw refused('The subject of the client certificate is unknown (auth.certificates)')
+  throw refused(
+    'The subject of the client certificate is unknown (auth.certificates); ask the operator to add it',
+  )
 }
 
 /** Returns when the certificate expires, in UNIX milliseconds. Throws if it has expired. */

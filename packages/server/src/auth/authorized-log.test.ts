@@ -307,7 +307,9 @@ describe('a log restricted to the rights of an identity', () => {
             const topics = asked.endsWith('**') ? asked.slice(0, -1) : asked
             expect(calls, `${method} ${a} ${b}`).toEqual([])
             expect(error?.code).toBe('GOETHE_FORBIDDEN')
-            expect(error?.message).toBe(`This identity has no right to ${right} '${topics}'`)
+            expect(error?.message).toBe(
+              `This identity has no right to ${right} '${topics}'; ask the operator for it`,
+            )
             expect(error?.details).toEqual({})
           }
         }

@@ -159,7 +159,7 @@ class AuthorizedLog implements ServedLog {
     if (this.#appendRefusal(topic, { unless: event.unless })) {
       throw new GoetheError(
         'GOETHE_FORBIDDEN',
-        "This identity has no right to read the topics that the scheduled event names in 'unless'",
+        "This identity has no right to read the topics that the scheduled event names in 'unless'; ask the operator for it",
       )
     }
     return this.#log.runScheduled(topic, position)
@@ -426,12 +426,18 @@ export function refusalOf(
 
 /** The refusal names only what the caller asked for, and reveals nothing about existing topics. */
 export function forbidden(right: Right, topics: string): GoetheError {
-  return new GoetheError('GOETHE_FORBIDDEN', `This identity has no right to ${right} '${topics}'`)
+  return new GoetheError(
+    'GOETHE_FORBIDDEN',
+    `This identity has no right to ${right} '${topics}'; ask the operator for it`,
+  )
 }
 
 /** For a request that the server refuses before it has read the topics. */
 export function appendsForbidden(): GoetheError {
-  return new GoetheError('GOETHE_FORBIDDEN', 'This identity has no right to append to any topic')
+  return new GoetheError(
+    'GOETHE_FORBIDDEN',
+    'This identity has no right to append to any topic; ask the operator for it',
+  )
 }
 
 function recordsForbidden(): GoetheError {

@@ -214,7 +214,9 @@ describe('a token for orders-* over gRPC', () => {
       for (const topic of ['secret', 'orders', 'nowhere']) {
         for (const message of questions[name]!.about(topic)) {
           expect(await refusalOf(name, message)).toMatch(
-            new RegExp(`^7 This identity has no right to (read|append|consume|admin) '${topic}'$`),
+            new RegExp(
+              `^7 This identity has no right to (read|append|consume|admin) '${topic}'; ask the operator for it$`,
+            ),
           )
         }
       }
@@ -237,7 +239,9 @@ describe('a token for orders-* over gRPC', () => {
   })
 
   test.each(Object.keys(whole))('%s is refused without the right to all topics', async (name) => {
-    expect(await refusalOf(name, whole[name])).toBe("7 This identity has no right to admin '*'")
+    expect(await refusalOf(name, whole[name])).toBe(
+      "7 This identity has no right to admin '*'; ask the operator for it",
+    )
   })
 
   test.each([
@@ -248,7 +252,7 @@ describe('a token for orders-* over gRPC', () => {
     [{ prefix: 's' }, 's*'],
   ] as const)('reading %j is refused, with tails and histogram', async (selector, name) => {
     const topics = selectorToMessage(selector)
-    const refusal = `7 This identity has no right to read '${name}'`
+    const refusal = `7 This identity has no right to read '${name}'; ask the operator for it`
     for (const follow of [false, true]) {
       const asked = create(m.ReadRequestSchema, { topics, follow })
       expect(await refusalOf('read', asked)).toBe(refusal)
@@ -263,7 +267,9 @@ describe('a token for orders-* over gRPC', () => {
     const leave = await root.begin(methodOf('read'), asked)
     const { code } = await root.ask(methodOf('read'), asked)
     expect(code).toBe(status.RESOURCE_EXHAUSTED)
-    expect(await refusalOf('read', asked)).toBe("7 This identity has no right to read 'secret'")
+    expect(await refusalOf('read', asked)).toBe(
+      "7 This identity has no right to read 'secret'; ask the operator for it",
+    )
     leave()
     root.close()
   })
@@ -295,7 +301,7 @@ describe('a token for orders-* over gRPC', () => {
       )
       expect(produced).toMatchObject({
         code: status.PERMISSION_DENIED,
-        details: `This identity has no right to append '${id}'`,
+        details: `This identity has no right to append '${id}'; ask the operator for it`,
       })
       const consumed = await clerk.ask(
         legacyMethods.consume as unknown as Method<never, never>,
@@ -303,7 +309,7 @@ describe('a token for orders-* over gRPC', () => {
       )
       expect(consumed).toMatchObject({
         code: status.PERMISSION_DENIED,
-        details: `This identity has no right to consume '${id}'`,
+        details: `This identity has no right to consume '${id}'; ask the operator for it`,
         messages: [],
       })
     }

@@ -254,7 +254,7 @@ describe('a token for orders-* over HTTP', () => {
               code: 'GOETHE_FORBIDDEN',
               message: expect.stringMatching(
                 new RegExp(
-                  `^This identity has no right to (read|append|consume|admin) '${topic}'$`,
+                  `^This identity has no right to (read|append|consume|admin) '${topic}'; ask the operator for it$`,
                 ),
               ) as string,
               details: {},
@@ -275,7 +275,9 @@ describe('a token for orders-* over HTTP', () => {
   ])('GET %s is refused', async (path, topics) => {
     const { status, json } = await ask(['GET', path], limited.token)
     expect(status).toBe(403)
-    expect(json['message']).toBe(`This identity has no right to read '${topics}'`)
+    expect(json['message']).toBe(
+      `This identity has no right to read '${topics}'; ask the operator for it`,
+    )
   })
 
   test('names in other encodings are the same names', async () => {
@@ -421,7 +423,9 @@ describe('the rights of routes', () => {
   test('a caller that may append nowhere is not told that it needs all topics', async () => {
     const entries = [{ topic: 'orders-1', events }]
     const { json } = await ask(['POST', '/v1/append-all', { entries }], tokenWithout('append'))
-    expect(json['message']).toBe('This identity has no right to append to any topic')
+    expect(json['message']).toBe(
+      'This identity has no right to append to any topic; ask the operator for it',
+    )
   })
 
   test.each(['orders-1', '.stream/imported'])(

@@ -74,8 +74,8 @@ describe('a JSON Web Token, on both ports', () => {
 
   test('is refused once it has expired', async () => {
     expect(await ask(await sign({ sub: 'you' }, '-1m'))).toEqual([
-      'The token has expired',
-      `${status.UNAUTHENTICATED} The token has expired`,
+      'The token has expired; get a new one',
+      `${status.UNAUTHENTICATED} The token has expired; get a new one`,
     ])
   })
 
@@ -95,11 +95,11 @@ describe('a JSON Web Token, on both ports', () => {
     const jwt = await sign({ sub: 'me' }, '1m')
     expect([await asking(token), await asking(token)]).toEqual([
       undefined,
-      "'token:me' exceeded its limit of 1 requests per second (limits.requestsPerSecond)",
+      "'token:me' exceeded its limit of 1 requests per second (limits.requestsPerSecond); retry later, or raise that limit",
     ])
     expect([await asking(jwt), await asking(jwt)]).toEqual([
       undefined,
-      "'jwt:me' exceeded its limit of 1 requests per second (limits.requestsPerSecond)",
+      "'jwt:me' exceeded its limit of 1 requests per second (limits.requestsPerSecond); retry later, or raise that limit",
     ])
   })
 })

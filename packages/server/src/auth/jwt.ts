@@ -89,16 +89,23 @@ function isName(name: string): boolean {
  */
 function refusalOf(error: unknown, { issuer, audience }: JwtConfig): GoetheError {
   if (isGoetheError(error)) return error
-  if (error instanceof errors.JWTExpired) return refused('The token has expired', error)
+  if (error instanceof errors.JWTExpired)
+    return refused('The token has expired; get a new one', error)
   if (error instanceof errors.JWTClaimValidationFailed) {
     // The signature is valid, so the caller may learn which claim is wrong.
     if (error.claim === 'iss') return refused(`The issuer of the token must be ${issuer}`, error)
     if (error.claim === 'aud')
       return refused(`The audience of the token must be ${audience}`, error)
-    if (error.claim === 'nbf') return refused('The token is not valid yet', error)
+    if (error.claim === 'nbf')
+      return refused(
+        'The token is not valid yet; wait, or check the clocks of the issuer and the server',
+        error,
+      )
     return refused(`The token's claim '${error.claim}' is missing or wrong`, error)
   }
-  return isAboutToken(error) ? refused('The token is not valid', error) : unavailable(error)
+  return isAboutToken(error)
+    ? refused('The token is not valid; ask the operator for a valid one', error)
+    : unavailable(error)
 }
 
 function isAboutToken(error: unknown): boolean {

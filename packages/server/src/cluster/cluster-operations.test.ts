@@ -156,7 +156,8 @@ describe('an operator', () => {
     await letPass(clock)
     expect(await outcome).toMatchObject({
       code: 'GOETHE_DEADLINE',
-      message: 'goethe-0 has given up the leadership, but no member has taken it over yet',
+      message:
+        'goethe-0 has given up the leadership, but no member has taken it over yet: see goethe cluster status',
     })
   })
 

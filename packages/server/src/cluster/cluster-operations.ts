@@ -66,7 +66,7 @@ export class ClusterOperations implements ServedCluster {
     }
     if (!(await this.#comes(isOver, waitMs))) {
       throw notYet(
-        `${replica.member} has given up the leadership, but no member has taken it over yet`,
+        `${replica.member} has given up the leadership, but no member has taken it over yet: see goethe cluster status`,
       )
     }
     const { epoch: next, leader } = after()
@@ -177,7 +177,7 @@ export class ClusterOperations implements ServedCluster {
   #member(): Member {
     const member = this.#options.member()
     if (member !== undefined) return member
-    throw new GoetheError('GOETHE_UNAVAILABLE', 'This member is reopening its log')
+    throw new GoetheError('GOETHE_UNAVAILABLE', 'This member is reopening its log; retry later')
   }
 
   #assertLeads({ status }: Member): void {

@@ -83,7 +83,7 @@ export class GrpcListener {
       endRenewal?.()
       throw new GoetheError(
         'GOETHE_UNAVAILABLE',
-        `gRPC cannot listen on ${host}:${port} (grpc.host, grpc.port): ${(cause as Error).message}`,
+        `gRPC cannot listen on ${host}:${port} (grpc.host, grpc.port): ${(cause as Error).message}; choose a free port and an address of this machine`,
         { cause },
       )
     }

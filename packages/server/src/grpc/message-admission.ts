@@ -236,7 +236,7 @@ function clearStatus(
     return serviceError(
       new GoetheError(
         'GOETHE_EVENT_TOO_LARGE',
-        `The message has more than ${config.limits.messageBytesMax} bytes (limits.messageBytesMax)`,
+        `The message has more than ${config.limits.messageBytesMax} bytes (limits.messageBytesMax); send less at once`,
       ),
     ) as StatusObject
   }

@@ -71,7 +71,7 @@ function conflictOfQuery({
 }: QueryConditions): ConflictingEvents | undefined {
   if ([types, tags, topic, prefix, after].every((value) => value === undefined)) return undefined
   if (topic !== undefined && prefix !== undefined) {
-    throw invalid("'unlessIn' and 'unlessPrefix' cannot be combined")
+    throw invalid("'unlessIn' and 'unlessPrefix' cannot be combined; pass one of them")
   }
   return {
     match: { types, tags },

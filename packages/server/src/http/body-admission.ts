@@ -124,5 +124,8 @@ function rightsError({ call, params, routeOptions }: FastifyRequest): Error | un
 }
 
 function tooLarge(bytesMax: number): GoetheError {
-  return new GoetheError('GOETHE_EVENT_TOO_LARGE', `The body has more than ${bytesMax} bytes`)
+  return new GoetheError(
+    'GOETHE_EVENT_TOO_LARGE',
+    `The body has more than ${bytesMax} bytes; send less at once`,
+  )
 }

@@ -370,7 +370,10 @@ function instanceOf(
 function startOf(text: string, now: bigint): ConsumerOptions['from'] {
   const position = parsePosition('from', text, now)
   if (typeof position !== 'object' || !('cursor' in position)) return position
-  throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'from' cannot be another cursor")
+  throw new GoetheError(
+    'GOETHE_INVALID_ARGUMENT',
+    "'from' cannot be another cursor; use an id or a time",
+  )
 }
 
 /** The rights of a caller that waits may end. */
@@ -401,7 +404,7 @@ async function actOn(
     if (id === undefined) {
       throw new GoetheError(
         'GOETHE_INVALID_ARGUMENT',
-        `'${token.slice(0, 60)}' is not the token of a delivery`,
+        `'${token.slice(0, 60)}' is not the token of a delivery; pass the token that came with the event`,
       )
     }
     const numbers = byInstance.get(id)

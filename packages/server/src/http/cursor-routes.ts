@@ -289,7 +289,10 @@ function answerOf(
 
 function withoutCursor(position: Position): Exclude<Position, { cursor: string }> {
   if (typeof position === 'object' && 'cursor' in position) {
-    throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'to' cannot be another cursor")
+    throw new GoetheError(
+      'GOETHE_INVALID_ARGUMENT',
+      "'to' cannot be another cursor; use an id or a time",
+    )
   }
   return position
 }

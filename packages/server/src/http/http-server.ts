@@ -79,7 +79,7 @@ async function listen(app: FastifyInstance, host: string, port: number): Promise
     await app.close()
     throw new GoetheError(
       'GOETHE_UNAVAILABLE',
-      `HTTP cannot listen on ${host}:${port} (http.host, http.port): ${(cause as Error).message}`,
+      `HTTP cannot listen on ${host}:${port} (http.host, http.port): ${(cause as Error).message}; choose a free port and an address of this machine`,
       { cause },
     )
   }

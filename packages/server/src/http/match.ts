@@ -16,7 +16,7 @@ export function matchOf({ type: types, tag: tags, match }: MatchQuery): EventQue
   if (hasItem) {
     throw new GoetheError(
       'GOETHE_INVALID_ARGUMENT',
-      "'match' cannot be combined with 'type' and 'tag'",
+      "'match' cannot be combined with 'type' and 'tag'; put the types and tags into 'match'",
     )
   }
   const query = parseExactText(match, "'match'") as EventQuery

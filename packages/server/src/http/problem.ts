@@ -46,7 +46,7 @@ function knownError(error: unknown): GoetheError {
   if (statusCode === 413) {
     return new GoetheError(
       'GOETHE_EVENT_TOO_LARGE',
-      'The body is larger than limits.messageBytesMax',
+      'The body is larger than limits.messageBytesMax; send less at once',
       { cause: error },
     )
   }
@@ -57,7 +57,7 @@ function knownError(error: unknown): GoetheError {
   }
   return new GoetheError(
     'GOETHE_INTERNAL',
-    'The server failed unexpectedly and logged the details',
+    'The server failed unexpectedly and logged the details; please report this bug',
     { cause: error },
   )
 }

@@ -144,7 +144,10 @@ export function selectorOf({
   prefix?: string | undefined
 }): TopicSelector {
   if (topic !== undefined && prefix !== undefined) {
-    throw new GoetheError('GOETHE_INVALID_ARGUMENT', "'topic' and 'prefix' cannot be combined")
+    throw new GoetheError(
+      'GOETHE_INVALID_ARGUMENT',
+      "'topic' and 'prefix' cannot be combined; pass one of them",
+    )
   }
   if (topic !== undefined) return oneTopic(topic)
   return prefix === undefined || prefix === '' ? '*' : { prefix }

@@ -51,7 +51,7 @@ export class Admission {
     const { requestsPerSecond } = this.#limits
     throw new GoetheError(
       'GOETHE_LIMIT',
-      `'${name}' exceeded its limit of ${requestsPerSecond} requests per second (limits.requestsPerSecond)`,
+      `'${name}' exceeded its limit of ${requestsPerSecond} requests per second (limits.requestsPerSecond); retry later, or raise that limit`,
       { details: { retryDelayMs } },
     )
   }
@@ -65,7 +65,7 @@ export class Admission {
     if (count >= max) {
       throw new GoetheError(
         'GOETHE_LIMIT',
-        `${max} readers already wait for new events of '${key}' (limits.tailsPerTopic)`,
+        `${max} readers already wait for new events of '${key}' (limits.tailsPerTopic); close some, or raise that limit`,
         { details: { retryDelayMs } },
       )
     }
@@ -148,7 +148,9 @@ export class Admission {
 }
 
 function tooManyBytes(message: string): GoetheError {
-  return new GoetheError('GOETHE_LIMIT', message, { details: { retryDelayMs } })
+  return new GoetheError('GOETHE_LIMIT', `${message}; send less at once, or retry later`, {
+    details: { retryDelayMs },
+  })
 }
 
 function once(release: () => void): Release {

@@ -241,7 +241,7 @@ export class ServedStore implements LogStore {
   #open(): EventLog {
     if (this.#current !== undefined) return this.#current
     if (this.#closing !== undefined) throw new GoetheError('GOETHE_CLOSED', 'The log is closed')
-    throw new GoetheError('GOETHE_UNAVAILABLE', 'The log is being opened again', {
+    throw new GoetheError('GOETHE_UNAVAILABLE', 'The log is being opened again; retry later', {
       cause: this.#failure,
       details: { retryDelayMs: this.#options.retryDelayMs },
     })

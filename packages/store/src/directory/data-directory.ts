@@ -64,7 +64,7 @@ async function namesIn(directory: string): Promise<string[]> {
     if (code === 'ENOENT' || code === 'ENOTDIR') return []
     throw new GoetheError(
       'GOETHE_INVALID_STORE',
-      `The directory ${directory} cannot be read: ${message}`,
+      `The directory ${directory} cannot be read: ${message}; check the path and its permissions`,
       { cause },
     )
   }

@@ -110,7 +110,7 @@ export async function readState(directory: string): Promise<StoreState | undefin
   if (found.format !== formats.plain && found.format !== formats.withBucket) {
     throw new GoetheError(
       'GOETHE_FORMAT',
-      `${path} has format ${found.format}, but this version of Goethe reads formats 1 and 2`,
+      `${path} has format ${found.format}, but this version of Goethe reads formats 1 and 2; upgrade Goethe`,
     )
   }
   const { format: _, mark, ...others } = found

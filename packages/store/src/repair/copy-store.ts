@@ -87,7 +87,7 @@ async function verify(database: ByteDatabase, onStep: OnStep): Promise<void> {
       if (step.type !== 'problem') continue
       throw new GoetheError(
         'GOETHE_INTERNAL',
-        `The repaired log failed verification: ${step.message}`,
+        `The repaired log failed verification: ${step.message}; keep the original, and report this bug`,
       )
     }
   })

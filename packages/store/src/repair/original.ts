@@ -153,7 +153,7 @@ async function findStore(root: string, name: string): Promise<string> {
 }
 
 function noLog(directory: string): GoetheError {
-  return new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${directory}`)
+  return new GoetheError('GOETHE_INVALID_STORE', `There is no log in ${directory}; check the path`)
 }
 
 export async function unlessUnreadable<Result>(

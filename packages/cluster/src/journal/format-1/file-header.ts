@@ -58,7 +58,7 @@ export function decodeFileHeader(bytes: Uint8Array): FileHeader | undefined {
   if (format !== journalFormat) {
     throw new GoetheError(
       'GOETHE_FORMAT',
-      `The journal has format ${format}; this version knows format ${journalFormat}`,
+      `The journal has format ${format}; this version knows format ${journalFormat}. Run the version that wrote it`,
     )
   }
   return {

@@ -35,5 +35,8 @@ export async function originOfExport(source: AsyncIterable<Uint8Array>): Promise
     const { logId, lastId, spans } = header
     return { logId, lastId, point: textOfPoint(point), isOfEarlierVersion: spans === undefined }
   }
-  throw new GoetheError('GOETHE_CORRUPT', 'This is not an export: it has no header')
+  throw new GoetheError(
+    'GOETHE_CORRUPT',
+    'This is not an export: it has no header; use what exportTo() or `goethe backup` wrote',
+  )
 }

@@ -263,7 +263,7 @@ class Importer {
     if (count > importedBlocksMax) {
       throw new GoetheError(
         'GOETHE_CORRUPT',
-        `A commit of the export has ${count} blocks, but can have at most ${importedBlocksMax}`,
+        `A commit of the export has ${count} blocks, but can have at most ${importedBlocksMax}; use an intact backup`,
       )
     }
     for (let left = count; left > 0; left--) {
@@ -352,5 +352,8 @@ function lastIdOf(reader: RecordReader): bigint {
 }
 
 function unordered(type: string): GoetheError {
-  return new GoetheError('GOETHE_CORRUPT', `The export has a ${type} frame in the wrong place`)
+  return new GoetheError(
+    'GOETHE_CORRUPT',
+    `The export has a ${type} frame in the wrong place; use an intact backup`,
+  )
 }
