@@ -45,6 +45,12 @@ export function checkPosition(position: Position, singleTopic: boolean): Checked
     if (keys.length === 1 && 'after' in position && typeof position.after === 'bigint') {
       return { type: 'id', id: checkId(position.after) + 1n }
     }
+    const id = (position as { after?: unknown }).after ?? (position as { before?: unknown }).before
+    if (id !== undefined && typeof id !== 'bigint') {
+      throw new ArgumentError(
+        `An id must be a bigint, such as BigInt(text); got ${describeValue(id)}`,
+      )
+    }
     if (keys.length === 1 && 'cursor' in position) {
       if (!singleTopic)
         throw new ArgumentError('{ cursor } needs a single topic; for several, use an id or a Date')
