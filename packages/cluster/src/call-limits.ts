@@ -54,7 +54,10 @@ export class CallLimits {
   }
 
   timeoutError(timeoutMs: number): GoetheError {
-    return new GoetheError('GOETHE_UNAVAILABLE', `${this.#what} gave no answer in ${timeoutMs} ms`)
+    return new GoetheError(
+      'GOETHE_UNAVAILABLE',
+      `${this.#what} gave no answer in ${timeoutMs} ms; check its health and the network`,
+    )
   }
 
   closedError(): GoetheError {

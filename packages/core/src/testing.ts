@@ -3,7 +3,7 @@ import type { Clock } from './clock.js'
 import { ArgumentError } from './errors.js'
 
 export interface ManualClock extends Clock {
-  /** Moves the time forward and calls the timers that are due, in their order. */
+  /** Moves the time forward and calls the timers that are due, in their order. To turn it back, use `set`. */
   advance(ms: number): void
   /**
    * Sets the wall clock, in UNIX nanoseconds, as a clock correction does. No time passes, so no

@@ -22,5 +22,5 @@ export async function checkListedTopic(log: EventLogApi, topic: string): Promise
   // If the topic exists, it is the first one with this prefix, because it has the shortest name.
   const [found] = await log.topics({ prefix: topic, limit: 1 })
   if (found === topic) return
-  throw new GoetheError('GOETHE_TOPIC_NOT_FOUND', `There is no topic '${topic}'`)
+  throw new GoetheError('GOETHE_TOPIC_NOT_FOUND', `There is no topic '${topic}'; check the name`)
 }

@@ -130,7 +130,7 @@ describe('asking DNS', () => {
     clock.advance(5000)
     await expect(asking).rejects.toMatchObject({
       code: 'GOETHE_UNAVAILABLE',
-      message: 'DNS for goethe gave no answer in 5000 ms',
+      message: 'DNS for goethe gave no answer in 5000 ms; check its health and the network',
     })
   })
 

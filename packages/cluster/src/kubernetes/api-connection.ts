@@ -199,7 +199,7 @@ export class ApiConnection {
     const reason = message === '' ? String(code) : message
     return new GoetheError(
       'GOETHE_UNAVAILABLE',
-      `The API server at ${this.server} cannot be reached: ${reason}`,
+      `The API server at ${this.server} cannot be reached: ${reason}; check its address and the network`,
       { cause: error },
     )
   }

@@ -101,7 +101,9 @@ describe('a write', () => {
     clock.advance(3000)
     expect(await writing).toMatchObject({
       outcome: 'unknown',
-      error: { message: `The API server at ${server.url} gave no answer in 3000 ms` },
+      error: {
+        message: `The API server at ${server.url} gave no answer in 3000 ms; check its health and the network`,
+      },
     })
     await client.close()
   })

@@ -206,7 +206,7 @@ describe('listWatch', () => {
     await follower.until(() => follower.problems.length > 0)
     expect(follower.problems[0]).toMatchObject({
       code: 'GOETHE_UNAVAILABLE',
-      message: `The API server at ${server.url} gave no answer in 5000 ms`,
+      message: `The API server at ${server.url} gave no answer in 5000 ms; check its health and the network`,
     })
     server.silent = false
     put(server, 'a')

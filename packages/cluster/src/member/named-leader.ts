@@ -135,6 +135,9 @@ export class NamedAgreement {
     for await (const piece of this.#options.fetch(member, encodeRecordRequest(request), signal)) {
       return piece
     }
-    throw new GoetheError('GOETHE_UNAVAILABLE', `Member ${member} has not answered`)
+    throw new GoetheError(
+      'GOETHE_UNAVAILABLE',
+      `Member ${member} has not answered; check that it runs`,
+    )
   }
 }

@@ -96,7 +96,10 @@ export class SnapshotSender {
     const idle = [...this.#sessions.values()].filter(({ busy }) => !busy)
     await Promise.all(idle.map((session) => this.#end(session)))
     if (this.#sessions.size >= sessionsMax) {
-      throw new GoetheError('GOETHE_LIMIT', `${sessionsMax} snapshots are being sent already`)
+      throw new GoetheError(
+        'GOETHE_LIMIT',
+        `${sessionsMax} snapshots are being sent already; retry later`,
+      )
     }
     const store = this.#options.store()
     const snapshot = store.root.snapshot()

@@ -248,7 +248,7 @@ function throwLocked(error: unknown): never {
   if (code !== 'LEVEL_LOCKED') throw error
   throw new GoetheError(
     'GOETHE_LOCKED',
-    `Another process already runs a member in this directory: ${message}`,
+    `Another process already runs a member in this directory: ${message}; give each member its own directory`,
     { cause: error },
   )
 }

@@ -214,7 +214,10 @@ export class TcpPeerTransport implements PeerTransport {
   #addressOf(member: string): string {
     const links = this.#links.get(member)
     if (links !== undefined) return links.replica.address
-    throw new GoetheError('GOETHE_UNAVAILABLE', `The address of member ${member} is unknown`)
+    throw new GoetheError(
+      'GOETHE_UNAVAILABLE',
+      `The address of member ${member} is unknown; check that it runs, and that discovery lists it`,
+    )
   }
 
   #checkSize(what: string, to: string, bytes: number, bytesMax: number): void {

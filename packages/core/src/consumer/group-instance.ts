@@ -118,7 +118,8 @@ export function expiredError({ event }: Lease, consumer: string): GoetheError {
   return new GoetheError(
     'GOETHE_DELIVERY_EXPIRED',
     `The delivery of sequence ${event.sequence} of topic '${event.topic}' to consumer ` +
-      `'${consumer}' has ended: it was returned, it timed out, or its consumer was closed`,
+      `'${consumer}' has ended: it was returned, it timed out, or its consumer was closed. ` +
+      'For slow work, call extend() or raise ackTimeoutMs',
     { details: { topic: event.topic, consumer } },
   )
 }

@@ -110,7 +110,7 @@ export async function settleDeadLetter(
   if (letters.some(({ consumer }) => !isWithin(consumer, within))) {
     throw new GoetheError(
       'GOETHE_FORBIDDEN',
-      "This identity has no right 'admin' on the topics of the dead letter's consumer",
+      "This identity has no right 'admin' on the topics of the dead letter's consumer; ask the operator for it",
     )
   }
   return giveBack(context, topic, letters, 1, action)

@@ -70,9 +70,13 @@ export async function* statesOf(
 export async function existingTopic(states: TopicStates, topic: string): Promise<TopicState> {
   const state = await states.load(topic)
   if (state.record === undefined) {
-    throw new GoetheError('GOETHE_TOPIC_NOT_FOUND', `There is no topic '${topic}'`, {
-      details: { topic },
-    })
+    throw new GoetheError(
+      'GOETHE_TOPIC_NOT_FOUND',
+      `There is no topic '${topic}'; check the name`,
+      {
+        details: { topic },
+      },
+    )
   }
   return state
 }
