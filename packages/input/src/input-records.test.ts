@@ -270,6 +270,7 @@ describe('a line that is no data is named', () => {
     ['```json\n[{"a":1}]\n```', { format: 'json' }, 'Line 1 of standard input is a Markdown fence'],
     ['[\n{"a":1},\n// next\n{"a":2}\n]', {}, 'Line 3 of standard input is a comment'],
     ['{\n  // the "id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
+    ['[\n{"a":1}, // urgent\n{"a":2}\n]', {}, 'Line 2 of standard input has a comment'],
     ['[\n1,\n# next\n2]', {}, 'Line 3 of standard input is a comment'],
     ['{\n  # id\n  "a": 1\n}', {}, 'Line 2 of standard input is a comment'],
     [`${table}\`\`\``, csv, 'Line 4 of standard input is a Markdown fence'],

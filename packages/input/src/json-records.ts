@@ -65,6 +65,8 @@ class JsonSplitter {
   #place: Place = 'outside'
   #isElement = false
   #line = 1
+  /** The last line with JSON. */
+  #dataLine = 0
   /** The first line of the current value, and its parts so far. */
   #startLine = 1
   #parts: Uint8Array[] = []
@@ -87,11 +89,11 @@ class JsonSplitter {
         if (!this.#endsValue(byte)) continue
         this.#keep(chunk.subarray(start, at + 1))
         records.push(this.#record())
+        this.#dataLine = this.#line
       } else if (!isSpace(byte)) {
-        if (remarkStarts.has(byte))
-          refuseRemark(remarkStarts.get(byte)!, this.#placeOf(this.#line), 'JSON')
-        if (byte === minus && chunk[at + 1] === minus)
-          refuseRemark('--', this.#placeOf(this.#line), 'JSON')
+        if (remarkStarts.has(byte)) this.#refuseRemark(remarkStarts.get(byte)!)
+        if (byte === minus && chunk[at + 1] === minus) this.#refuseRemark('--')
+        this.#dataLine = this.#line
         if (this.#begins(byte)) start = at
       }
     }
@@ -180,6 +182,15 @@ class JsonSplitter {
     }
     const place = `The event in line ${this.#startLine} of ${this.#name}`
     return { payload: Buffer.from(compactJson(text)), place }
+  }
+
+  /** Throws for a remark between values. Its line must stay if it has data too. */
+  #refuseRemark(start: string): void {
+    const place = this.#placeOf(this.#line)
+    if (this.#dataLine !== this.#line) return refuseRemark(start, place, 'JSON')
+    throw new InputError(`${place} has a comment or a Markdown fence behind its JSON`, {
+      advice: 'Remove it, and keep the rest of the line',
+    })
   }
 
   /** Throws if a line of the current value, which is not valid, is a remark or has a comment. */
