@@ -14,7 +14,11 @@ test.each<[string, (log: EventLog) => unknown, RegExp]>([
   ['schemas on a promise', () => withSchemas(opening, {}), /await it/],
   ['a projection of a promise', () => new Projection(opening, 'a', model), /await it/],
   ['a log as a database', (log) => levelStore(log as never, 'a'), /new ClassicLevel/],
-  ['an id as text', (log) => log.read('a', { from: { after: '7' as never } }), /after: bigint/],
+  [
+    'an id as text',
+    (log) => log.read('a', { from: { after: '7' as never } }),
+    /must be a bigint, such as BigInt\(text\)/,
+  ],
   ['an export to a path', (log) => log.exportTo('file' as never), /createWriteStream/],
   ['an import from a path', (log) => log.importFrom('file' as never), /createReadStream/],
   ['a word for cron', (log) => log.schedule('a', 'x', { key: 'k', cron: 'daily' }), /got "daily"$/],
