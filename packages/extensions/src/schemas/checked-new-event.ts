@@ -42,7 +42,14 @@ export function checkedNewEvent(
     throw new ArgumentError(error.message, { cause: error })
   }
   const validate = (other: unknown): unknown => schema.validate(other, subject)
-  const form = formOf({ type: type!, version: schema.version, json, output: data, validate })
+  const form = formOf({
+    type: type!,
+    version: schema.version,
+    json,
+    given: given.data,
+    output: data,
+    validate,
+  })
   const stored = form.json === json ? given : withJson(given, form.json)
   return withOwnFields(withTags(stored, schema.tagsOf(data)), form.metadata)
 }

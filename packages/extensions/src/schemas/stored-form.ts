@@ -4,6 +4,8 @@ export interface CheckedData {
   readonly version: number
   /** The data that the program gave. */
   readonly json: string
+  /** The same before it became JSON; undefined for a payload. */
+  readonly given: unknown
   readonly output: unknown
   /** Runs the schema on other data. Throws if that does not match. */
   readonly validate: (data: unknown) => unknown

@@ -252,3 +252,13 @@ test('an output that was edited or got another type is not transformed again', a
   const events = await log.read('b').toArray()
   for (const at of [0, 1]) expect(() => events[at]!.data).toThrow('would change its data')
 })
+
+test.each([NaN, -Infinity, new Date(NaN)])(
+  'an append refuses %s, which JSON turns into null',
+  async (at) => {
+    const log = withSchemas(stored, { Paid }, exact)
+    const append = log.append('a', { type: 'Paid', data: { price: 2, at } })
+    await expect(append).rejects.toThrow(`got ${String(at)} for 'at'`)
+    expect(await stored.read('a').toArray()).toEqual([])
+  },
+)

@@ -22,10 +22,23 @@ export function storedOutput(data: CheckedData): StoredForm {
       `The long numbers in the payload of an event '${type}' would lose digits. Pass them as text`,
     )
   }
+  if (data.json.includes('null')) refuseLostValues(data)
   const { json, kinds } = encoded(data)
   // Earlier releases know no mark, and would transform the output again.
   const schemaVersion = isOwnInput(json, data) ? versionField(version) : outputVersion(version)
   return { json, metadata: { schemaVersion, [markName]: markText(type, json, { version, kinds }) } }
+}
+
+/** JSON has null for these values, and a schema that coerces would take that for 0 or the year 1970. */
+function refuseLostValues({ type, given }: CheckedData): void {
+  JSON.stringify(given, function (this: Record<string, unknown>, field, value: unknown) {
+    const original = this[field]
+    const number = original instanceof Date ? original.getTime() : value
+    if (typeof number !== 'number' || Number.isFinite(number)) return value
+    throw new ArgumentError(
+      `The numbers and dates of an event '${type}' must be finite and valid; got ${String(original)} for '${field || 'data'}'`,
+    )
+  })
 }
 
 function encoded({ type, output }: CheckedData): { json: string; kinds: string } {
