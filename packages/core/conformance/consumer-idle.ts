@@ -83,6 +83,42 @@ export function consumerIdleTests({ group, test }: Suite): void {
       await worker.close()
     })
 
+    test('with a query, passes over no event behind a retry that was trimmed', async ({ log }) => {
+      await log.append('orders', [{ type: 'Paid' }, { type: 'Paid' }])
+      const worker = log.consumer('*', 'billing')
+      const deliveries = iterate(worker)
+      await (await nextOf(deliveries)).nack({ delayMs: 600_000 })
+      const second = await nextOf(deliveries)
+      await second.ack()
+      await worker.close()
+      await log.append('orders', { type: 'Paid' })
+      await log.trim('orders', { before: second.event.id })
+      const before = await log.cursors()
+      const script = log.consumer('*', 'billing', { match: { types: ['Placed'] } })
+      await script.idle()
+      await script.close()
+      assertEqual(await log.cursors(), before)
+    })
+
+    test('waits for no retry or dead letter outside its query while no worker runs', async ({
+      log,
+    }) => {
+      await log.append('orders', [{ type: 'Paid' }, { type: 'Paid' }, { type: 'Paid' }])
+      for (const topics of ['orders', { prefix: 'ord' }]) {
+        const worker = log.consumer(topics, 'billing', { maxAttempts: 9, deadLetter: 'failed' })
+        const deliveries = iterate(worker)
+        await (await nextOf(deliveries)).nack({ delayMs: 600_000 })
+        await (await nextOf(deliveries)).nack({ permanent: true })
+        await worker.close()
+        assertEqual((await log.replayDeadLetters('failed')).count, 1)
+        const before = await log.cursors()
+        const script = log.consumer(topics, 'billing', { match: { types: ['Placed'] } })
+        await script.idle({ waitForRetries: true })
+        await script.close()
+        assertEqual(await log.cursors(), before)
+      }
+    })
+
     test('does not take the cursor from its reader', async ({ log }) => {
       await appendTexts(log, 'mails', 'one', 'two')
       const cursor = log.cursor('mails', 'mailer')

@@ -1,3 +1,4 @@
+import { matchesEvent } from '../arguments/event-match.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
 import { elapsedMsOf } from '../clock.js'
 import { AttemptErrors } from './attempt-errors.js'
@@ -96,6 +97,8 @@ export class ConsumerGroups {
     const context: GroupContext = {
       ...this.#context,
       elapsedMs: this.#elapsedMs,
+      // The group also reads for the queries in the stored cursor.
+      ignores: (event) => !matchesEvent(options.match, event),
       onFull: () => undefined,
       onNarrowed: () => undefined,
       onDeadLetter: () => undefined,

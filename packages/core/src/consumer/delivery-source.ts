@@ -22,6 +22,8 @@ import type { NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import { UpcomingEvents } from './upcoming-events.js'
 
 export interface DeliverySourceContext {
+  /** True for an event that counts as done. Only a group that stores nothing may have this. */
+  ignores?(event: LogEvent): boolean
   /**
    * Reads topics from a position and follows them. `onCaughtUp` is called when the reader waits for
    * new events, with the last event, whether it matches or not.
@@ -285,6 +287,10 @@ export class DeliverySource {
       }
       const task = progress.read(event)
       if (task === undefined) continue
+      if (this.#context.ignores?.(event) === true) {
+        progress.settle(task)
+        continue
+      }
       if (this.#lanes?.enter(task, event) === false) continue
       const attempt = progress.attempts(task) + 1
       const dueMs = progress.dueMs(task)
@@ -302,13 +308,13 @@ export class DeliverySource {
     if (cursor.isOver || this.#closed) return
     if (forgotten !== this.#forgotten) return this.#unsettled.retry(task, attempt, 0)
     const event = stored !== undefined && isReplay ? originalOf(stored) : stored
-    if (event !== undefined) {
+    if (event !== undefined && this.#context.ignores?.(event) !== true) {
       // Other events may have come before a dead letter since it was given up.
       if (isReplay && this.#lanes?.has(task) === false && !this.#lanes.enter(task, event)) return
       this.#ready.push({ event, task, attempt })
       return
     }
-    // The event was trimmed meanwhile, so there is nothing left to handle.
+    // The event is ignored or was trimmed meanwhile, so there is nothing left to handle.
     this.settle(cursor, task)
     await cursor.store()
   }
