@@ -278,3 +278,9 @@ export const rereadEventsMax = 256
 /** Topics, and lists or prefixes, whose version of removals is in memory. Losing one costs its states a check. */
 export const removalTopicsMax = 50_000
 export const removalSelectorsMax = 1000
+
+/** A timer that is this late shows that the process was blocked. Timers of an idle process are late by a millisecond or two. */
+export const lateTimerMs = 10
+
+/** How long workers get to be heard after such a stall. One that has lost its connection returns within three seconds. */
+export const stallGraceMs = 5000

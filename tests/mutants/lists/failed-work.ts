@@ -38,4 +38,21 @@ export const mutants: Mutant[] = [
     tests: ['packages/core/src/consumer/wanted-events.test.ts'],
     title: 'a narrower query keeps',
   },
+  {
+    name: 'a script with a query stores what it has passed over',
+    promise: 'No gap, no duplicate',
+    file: 'packages/core/src/consumer/cursor-preview.ts',
+    before: 'seesAll && known',
+    after: 'known',
+    tests: ['packages/core/conformance/memory-level.int.test.ts'],
+    title: 'behind a retry that was trimmed',
+  },
+  {
+    name: 'a blocked log takes its workers for silent',
+    promise: 'Consumers keep order where they are told',
+    file: 'packages/core/src/consumer/silence-timer.ts',
+    before: 'if (graceMs === 0) onSilence()',
+    after: 'if (graceMs >= 0) onSilence()',
+    tests: ['packages/core/src/consumer/handover.test.ts'],
+  },
 ]

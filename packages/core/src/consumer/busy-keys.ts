@@ -9,6 +9,7 @@ import type { Clock } from '../clock.js'
 import { busyKeysMax, labelBytesMax, workerReturnMs } from '../limits.js'
 import type { GroupInstance } from './group-instance.js'
 import { orderKeysOf } from './lanes.js'
+import { setSilenceTimer } from './silence-timer.js'
 import type { NextDelivery } from './unsettled-events.js'
 
 interface Claim {
@@ -20,7 +21,7 @@ export class BusyKeys {
   readonly #clock: Clock
   readonly #onFree: (free: readonly NextDelivery[]) => void
   readonly #claims = new Map<GroupInstance, Claim>()
-  /** At most one for each key, because later events wait in their lanes. */
+  /** Redacted events, and at most one for each key, because later events wait in their lanes. */
   #kept: NextDelivery[] = []
 
   /** `onFree` gets the events that need not wait any more. */
@@ -76,13 +77,16 @@ export class BusyKeys {
     this.#claims.delete(instance)
     if (keys.length === 0) return
     const leaseMs = Math.max(instance.options.ackTimeoutMs, workerReturnMs)
-    const stopTimer = this.#clock.setTimer(() => this.renew(instance, []), leaseMs)
+    const stopTimer = setSilenceTimer(this.#clock, () => this.renew(instance, []), leaseMs)
     this.#claims.set(instance, { keys: new Set(keys), stopTimer })
   }
 
   #isBusy(event: LogEvent): boolean {
-    return [...this.#claims].some(([{ options }, { keys }]) =>
-      orderKeysOf(event, options.orderBy!).some((key) => keys.has(key)),
-    )
+    return [...this.#claims].some(([{ options }, { keys }]) => {
+      const own = orderKeysOf(event, options.orderBy!)
+      // A redaction may have removed the key that a worker names.
+      if (own.length === 0) return event.redacted !== undefined
+      return own.some((key) => keys.has(key))
+    })
   }
 }

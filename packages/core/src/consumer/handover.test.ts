@@ -6,11 +6,14 @@ import { type ManualClock, manualClock } from '../testing.js'
 import type { Consumer } from './consumer.js'
 
 let clock: ManualClock
+let stalledMs: number
 let level: MemoryLevel
 let log: EventLog
 
 beforeEach(async () => {
-  clock = manualClock()
+  const exact = manualClock()
+  stalledMs = 0
+  clock = { ...exact, elapsedMs: () => exact.elapsedMs() + stalledMs }
   level = new MemoryLevel()
   log = await EventLog.open(level, { clock })
 })
@@ -21,6 +24,13 @@ async function restart(): Promise<void> {
   await log.close()
   await level.open()
   log = await EventLog.open(level, { clock })
+}
+
+/** The process is blocked until a second after the timers of this time were due. */
+function stall(ms: number): void {
+  clock.advance(ms - 1)
+  stalledMs += 1000
+  clock.advance(1)
 }
 
 function append(payload: string, customer: number): Promise<unknown> {
@@ -90,6 +100,49 @@ describe.each<[string, TopicSelector]>([
     await first.text
     await restart()
     expect(await next(worker()).text).toBe('slow')
+  })
+
+  it('takes an ack that has waited while the log was blocked', async () => {
+    await append('slow', 4)
+    const [delivery] = await worker().take(1)
+    delivery!.begin()
+    stall(30_000)
+    clock.advance(4999)
+    await expect(delivery!.ack()).resolves.toBeUndefined()
+  })
+
+  it('ends the delivery of a silent worker, although every timer is late', async () => {
+    await append('slow', 4)
+    const [delivery] = await worker().take(1)
+    delivery!.begin()
+    stall(30_000)
+    stall(5000)
+    await expect(delivery!.ack()).rejects.toMatchObject({ code: 'GOETHE_DELIVERY_EXPIRED' })
+  })
+
+  it('waits for workers and their keys after the log was blocked', async () => {
+    await begin(worker(), worker())
+    await restart()
+    const first = next(worker())
+    await first.isWaiting()
+    stall(10_000)
+    expect(await first.isWaiting()).toBe(true)
+    worker(['customer:4'])
+    stall(30_000)
+    expect(await first.isWaiting()).toBe(true)
+    stall(5000)
+    expect(await first.text).toBe('slow')
+  })
+
+  it('keeps back a running event whose key was redacted', async () => {
+    await begin(worker(), worker())
+    await log.redact('jobs', { match: { tags: ['customer:4'] }, reason: 'asked' })
+    await restart()
+    const busy = worker(['customer:4'])
+    const first = next(worker())
+    expect(await first.isWaiting()).toBe(true)
+    busy.attend({ busyKeys: [] })
+    expect(await first.text).toBe('')
   })
 
   it('counts a worker once that returns twice', async () => {

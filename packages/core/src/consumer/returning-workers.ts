@@ -5,6 +5,7 @@
 import type { Clock } from '../clock.js'
 import { workerReturnMs } from '../limits.js'
 import type { GroupInstance } from './group-instance.js'
+import { setSilenceTimer } from './silence-timer.js'
 
 interface WorkersListener {
   /** Stores the number in the cursor. A failure ends the group. */
@@ -91,11 +92,12 @@ export class ReturningWorkers {
     this.#missing = missing
     if (hasGrown || missing === 0) this.#stopTimer?.()
     if (!hasGrown || this.#isStopped) return
-    this.#stopTimer = this.#clock.setTimer(() => {
+    const giveUp = (): void => {
       this.#missing = 0
       this.#store()
       this.#on.ready()
-    }, workerReturnMs)
+    }
+    this.#stopTimer = setSilenceTimer(this.#clock, giveUp, workerReturnMs)
   }
 
   #store(): void {

@@ -8,6 +8,7 @@ import { LogEvent } from '../api/log-event.js'
 import { NumberMap } from './number-map.js'
 import type { Task } from './progress.js'
 import { type Retry, RetryQueue } from './retry-queue.js'
+import { graceMsOf } from './silence-timer.js'
 import { WakeTimer } from './wake-timer.js'
 
 /** The next event to deliver, with its attempt number. */
@@ -123,12 +124,21 @@ export class UnsettledEvents {
     const nowMs = this.#elapsedMs()
     const expired: Lease[] = []
     for (const lease of this.#leases.values()) {
+      allowForStall(lease, nowMs)
       if (lease.deadlineMs <= nowMs) expired.push(lease)
       else this.#timer.wakeAt(lease.deadlineMs)
     }
     this.#timer.wakeAt(this.#retries.nextDueMs(nowMs))
     this.#onDue(expired)
   }
+}
+
+/** Moves a deadline once, if the ack may wait in a socket. */
+function allowForStall(lease: Lease, nowMs: number): void {
+  const { instance, deadlineMs, graceEndMs } = lease
+  if (!instance.isRemote || deadlineMs === graceEndMs) return
+  const graceMs = graceMsOf(nowMs - deadlineMs, instance.options.ackTimeoutMs)
+  if (graceMs > 0) lease.deadlineMs = lease.graceEndMs = nowMs + graceMs
 }
 
 /** A task without the payload, because many events may wait. */

@@ -6,6 +6,7 @@
 import { randomUUID } from 'node:crypto'
 import { type Clock, GoetheError, type OwnDelivery, isGoetheError } from '@goethe/core'
 import { abortedError } from '@goethe/core/contract'
+import { setSilenceTimer } from '@goethe/core/internal'
 import type { ServedConsumer } from '../store/served-log.js'
 import { NumberedDeliveries, releaseAll } from './numbered-deliveries.js'
 
@@ -242,7 +243,12 @@ export class PolledConsumer {
   #rest(): void {
     this.#stopTimer?.()
     this.#stopTimer = this.#isEmpty
-      ? this.#clock.setTimer(this.#expire, this.#hasBusyKeys ? busyMs : idleMs, 'background')
+      ? setSilenceTimer(
+          this.#clock,
+          this.#expire,
+          this.#hasBusyKeys ? busyMs : idleMs,
+          'background',
+        )
       : undefined
   }
 }

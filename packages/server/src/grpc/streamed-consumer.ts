@@ -11,6 +11,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Clock, OwnDelivery } from '@goethe/core'
 import { GoetheError } from '@goethe/core'
+import { setSilenceTimer } from '@goethe/core/internal'
 import {
   type ConsumeCommand,
   type ConsumeReport,
@@ -132,7 +133,12 @@ export class StreamedConsumer {
     this.#fail = undefined
     this.#credit = 0
     this.#stopTimer?.()
-    this.#stopTimer = this.#clock.setTimer(() => this.#giveUp(expire), returnMs, 'background')
+    this.#stopTimer = setSilenceTimer(
+      this.#clock,
+      () => this.#giveUp(expire),
+      returnMs,
+      'background',
+    )
   }
 
   /** Gives back the last attempts, because the server stops. That is no failure of the program. */
@@ -216,7 +222,7 @@ export class StreamedConsumer {
     const others = this.#deliveries.after(0).filter((number) => !kept.has(number))
     this.#deliveries.release(others.filter((number) => number > this.#begunTo))
     for (const number of others) this.#deliveries.fail(number)
-    this.#stopTimer = this.#clock.setTimer(expire, lastAttemptsMs, 'background')
+    this.#stopTimer = setSilenceTimer(this.#clock, expire, lastAttemptsMs, 'background')
   }
 
   #end(error: unknown): void {
