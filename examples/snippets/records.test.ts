@@ -48,7 +48,9 @@ test('the page has each file that starts work by a timer', () => {
   const packages = ['core', 'store', 'bucket', 'cluster', 'server', 'shared', 'durable-streams']
   const unlisted = packages
     .flatMap((name) => sourcesIn(`${name}/src`))
-    .filter((path) => /setTimer\(|setInterval\(|new (StepPauses|BackgroundJob)\(/.test(read(path)))
+    .filter((path) =>
+      /set(Silence)?Timer\(|setInterval\(|new (StepPauses|BackgroundJob)\(/.test(read(path)),
+    )
     .filter((path) => !jobs.includes(`(../${path})`))
     .filter((path) => !withoutJobs.some((pattern) => pattern.test(path.slice('packages/'.length))))
   expect(unlisted).toEqual([])
