@@ -90,6 +90,6 @@ export function refuseRemark(line: string, place: string, expected: string): voi
   const remark = remarkOfRefused(line)
   if (remark === undefined) return
   throw new InputError(`${place} is ${remark}, not ${expected}`, {
-    advice: 'Remove such lines from the input',
+    advice: 'Remove such remarks from the input, but keep any data on their lines',
   })
 }
