@@ -262,3 +262,11 @@ test.each([NaN, -Infinity, new Date(NaN)])(
     expect(await stored.read('a').toArray()).toEqual([])
   },
 )
+
+test.each([[[1, undefined]], [new Map([[1, 2]])], [{ toJSON: () => null }]])(
+  'an append refuses %o, which JSON does not keep',
+  async (value) => {
+    const log = withSchemas(stored, { A: z.unknown() }, exact)
+    await expect(log.append('a', { type: 'A', data: { value } })).rejects.toThrow('that JSON keeps')
+  },
+)

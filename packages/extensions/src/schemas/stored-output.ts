@@ -22,23 +22,27 @@ export function storedOutput(data: CheckedData): StoredForm {
       `The long numbers in the payload of an event '${type}' would lose digits. Pass them as text`,
     )
   }
-  if (data.json.includes('null')) refuseLostValues(data)
+  if (/null|\{\}/.test(data.json)) refuseLostValues(data)
   const { json, kinds } = encoded(data)
   // Earlier releases know no mark, and would transform the output again.
   const schemaVersion = isOwnInput(json, data) ? versionField(version) : outputVersion(version)
   return { json, metadata: { schemaVersion, [markName]: markText(type, json, { version, kinds }) } }
 }
 
-/** JSON has null for these values, and a schema that coerces would take that for 0 or the year 1970. */
+/** JSON has `null` or `{}` for these values. A schema may take that for 0, the year 1970, or an empty record. */
 function refuseLostValues({ type, given }: CheckedData): void {
   JSON.stringify(given, function (this: Record<string, unknown>, field, value: unknown) {
-    const original = this[field]
-    const number = original instanceof Date ? original.getTime() : value
-    if (typeof number !== 'number' || Number.isFinite(number)) return value
+    if (this[field] === null || !isLost(value, Array.isArray(this))) return value
     throw new ArgumentError(
-      `The numbers and dates of an event '${type}' must be finite and valid; got ${String(original)} for '${field || 'data'}'`,
+      `The data of an event '${type}' must have only values that JSON keeps; got ${String(this[field])} for '${field || 'data'}'`,
     )
   })
+}
+
+function isLost(value: unknown, isInList: boolean): boolean {
+  if (typeof value === 'number') return !Number.isFinite(value)
+  if (['undefined', 'function', 'symbol'].includes(typeof value)) return isInList
+  return value === null || value instanceof Map || value instanceof Set
 }
 
 function encoded({ type, output }: CheckedData): { json: string; kinds: string } {
