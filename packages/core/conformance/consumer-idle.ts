@@ -119,6 +119,23 @@ export function consumerIdleTests({ group, test }: Suite): void {
       }
     })
 
+    test('does not wait behind a later retry that its query leaves out', async ({ log }) => {
+      await log.append(
+        'orders',
+        ['Placed', 'Paid'].map((type) => ({ type, tags: ['order:1'] })),
+      )
+      const worker = log.consumer('orders', 'billing', { orderBy: 'order' })
+      await (await nextOf(iterate(worker))).nack({ delayMs: 600_000 })
+      await worker.close()
+      const script = log.consumer('orders', 'billing', {
+        orderBy: 'order',
+        match: { types: ['Paid'] },
+      })
+      await script.idle()
+      await script.close()
+      assertEqual(await log.cursor('orders', 'billing').lag(), 2)
+    })
+
     test('does not take the cursor from its reader', async ({ log }) => {
       await appendTexts(log, 'mails', 'one', 'two')
       const cursor = log.cursor('mails', 'mailer')

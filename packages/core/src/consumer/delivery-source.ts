@@ -22,7 +22,7 @@ import type { NextDelivery, UnsettledEvents } from './unsettled-events.js'
 import { UpcomingEvents } from './upcoming-events.js'
 
 export interface DeliverySourceContext {
-  /** True for an event that counts as done. Only a group that stores nothing may have this. */
+  /** True for an event that `isDrained` counts as done. Only a group that stores nothing may have this. */
   ignores?(event: LogEvent): boolean
   /**
    * Reads topics from a position and follows them. `onCaughtUp` is called when the reader waits for
@@ -115,7 +115,11 @@ export class DeliverySource {
 
   /** Whether nothing is to be delivered at this moment. Reads on as `next` does. */
   async isDrained(cursor: GroupCursor): Promise<boolean> {
-    const next = this.next(cursor)
+    let next = this.next(cursor)
+    while (next !== undefined && this.#context.ignores?.(next.event)) {
+      this.settle(cursor, next.task)
+      next = this.next(cursor)
+    }
     if (next !== undefined) this.putBack(next)
     if (next !== undefined || this.#preparing || cursor.progress.countsUnread) return false
     return !(await this.#context.hasAfter(this.#topics.selector, this.#readId, this.#match))
@@ -287,14 +291,12 @@ export class DeliverySource {
       }
       const task = progress.read(event)
       if (task === undefined) continue
-      if (this.#context.ignores?.(event) === true) {
-        progress.settle(task)
-        continue
-      }
       if (this.#lanes?.enter(task, event) === false) continue
       const attempt = progress.attempts(task) + 1
       const dueMs = progress.dueMs(task)
-      if (dueMs === undefined) return { event, task, attempt }
+      // The delay of an ignored event matters only to those behind it.
+      const isMoot = this.#context.ignores?.(event) && !this.#lanes?.has(task)
+      if (dueMs === undefined || isMoot) return { event, task, attempt }
       // A nack or a timeout before a restart postponed this event.
       this.#unsettled.retry(task, attempt, dueMs)
     }
@@ -308,13 +310,13 @@ export class DeliverySource {
     if (cursor.isOver || this.#closed) return
     if (forgotten !== this.#forgotten) return this.#unsettled.retry(task, attempt, 0)
     const event = stored !== undefined && isReplay ? originalOf(stored) : stored
-    if (event !== undefined && this.#context.ignores?.(event) !== true) {
+    if (event !== undefined) {
       // Other events may have come before a dead letter since it was given up.
       if (isReplay && this.#lanes?.has(task) === false && !this.#lanes.enter(task, event)) return
       this.#ready.push({ event, task, attempt })
       return
     }
-    // The event is ignored or was trimmed meanwhile, so there is nothing left to handle.
+    // The event was trimmed meanwhile, so there is nothing left to handle.
     this.settle(cursor, task)
     await cursor.store()
   }
