@@ -27,6 +27,8 @@ export interface BucketLogOptions extends Omit<OpenLogOptions, 'durability'> {
   onRestore?: ((progress: RestoreProgress) => void) | undefined
   /** @internal */
   segmentBytes?: number | undefined
+  /** @internal See `BucketLevel.isServed`. */
+  isServed?: boolean
 }
 
 /** A log that has a bucket. */
@@ -46,6 +48,7 @@ export async function openBucketLog(
     reserveBytes,
     segmentBytes,
     onRestore,
+    isServed = false,
     ...others
   }: BucketLogOptions,
 ): Promise<BucketLog> {
@@ -62,6 +65,7 @@ export async function openBucketLog(
     const first = await firstLink(bucket)
     if (first === undefined && readOnly) throw unusable(bucket.url, 'it has no log')
     level = await openDirectory(directory, { upgrade, reserveBytes, segmentBytes })
+    level.isServed = isServed
     const local = new LogDirectory(level, bucket.url)
     const mustExist = !create || readOnly !== undefined
     const reader = await caughtUp(bucket, local, { directory, first, mustExist, onRestore })
@@ -191,17 +195,19 @@ async function beginWriter(
   // The claim has taken the number of any link in doubt.
   if (local.upload.state!.mayLag) await local.upload.change({ mayLag: undefined })
   const shipper = new Shipper(settings, chain, local.source(), local)
-  shipper.onStop = ({ code, message }) =>
-    level.divert(() => Promise.reject(new GoetheError(code, message)))
+  shipper.onStop = ({ code, message }) => {
+    level.divert(() => level.refuse(new GoetheError(code, message)))
+    if (code === 'GOETHE_FENCED') void level.noteReplaced(new GoetheError(code, message))
+  }
+  shipper.beforeHandover = (reason) => level.noteReplaced(reason)
   level.becomeWriter(shipper)
   // The erasure tries again later, so an outage does not keep a finished program running.
   local.upload.onWaiting(() => shipper.shipSoon())
   if (!acknowledges) return shipper
   await shipper.flush()
-  level.divert(
-    shipper.writeAhead((operations, reached) =>
-      local.upload.write(operations, JSON.stringify(reached), true),
-    ),
+  const write = shipper.writeAhead((operations, reached) =>
+    local.upload.write(operations, JSON.stringify(reached), true),
   )
+  level.divert((operations) => write(operations).catch(level.refuse))
   return shipper
 }

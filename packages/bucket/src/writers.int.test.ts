@@ -119,6 +119,30 @@ test('a newcomer with takeOver waits for an upload that takes a minute', async (
   expect(await textsOf(await start(world, 'two', takingOver))).toEqual(['a'])
 })
 
+test('a handover ends the workers, and makes no dead letter of a running job', async () => {
+  await using world = await newWorld()
+  const options = { maxAttempts: 1, deadLetter: 'failed' }
+  // The time of this test does not wait for the last write.
+  const log = await start(world, 'one', { bucket: { limits: { closeMs: 2 ** 31 } } })
+  await log.append('t', 'a')
+  let ended: Promise<unknown> | undefined
+  const finish = await new Promise<() => void>((begun) => {
+    ended = log
+      .consumer('t', 'bank', options)
+      .run(() => new Promise<void>(begun), {
+        onError: () => undefined,
+        handlerTimeoutMs: 2 ** 31 - 1,
+      })
+      .catch((error: unknown) => error)
+  })
+  const next = await start(world, 'two', takingOver)
+  finish()
+  expect(await ended).toMatchObject(fenced)
+  await next.append('t', 'b')
+  const [delivery] = await next.consumer('t', 'bank', options).take(1)
+  expect([delivery!.event.text(), delivery!.attempt]).toEqual(['a', 1])
+})
+
 test('a newcomer knocks again if a late request has replaced its own', async () => {
   await using world = await newWorld()
   await start(world, 'one')

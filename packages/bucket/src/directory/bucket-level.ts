@@ -1,4 +1,4 @@
-import type { LogBucket } from '@goethe/core'
+import { GoetheError, type LogBucket, isGoetheError } from '@goethe/core'
 import { writtenOncePrefixes } from '@goethe/core/contract'
 import { SegmentLevel, type SegmentLevelOptions } from '@goethe/store'
 
@@ -16,6 +16,9 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
   /** With this, the log erases its own files although it is read-only. */
   declare localCopy?: { database: BucketLevel; prefix: Uint8Array }
   onClose: () => void = () => undefined
+  /** True in a server, whose clients retry GOETHE_UNAVAILABLE and so reach the next writer. */
+  isServed = false
+  #onReplaced: ((reason: GoetheError) => Promise<void>) | undefined
   #hasClosedBucket = false
 
   constructor(directory: string, options: SegmentLevelOptions) {
@@ -35,7 +38,28 @@ export class BucketLevel extends SegmentLevel<Uint8Array, Uint8Array> {
   }
 
   confirm(): Promise<void> {
-    return this.bucket!.confirm()
+    return this.bucket!.confirm().catch(this.refuse)
+  }
+
+  whenReplaced(listener: (reason: GoetheError) => Promise<void>): void {
+    this.#onReplaced = listener
+  }
+
+  /** Tells the log that another writer takes its place. Never rejects. */
+  async noteReplaced(reason: GoetheError): Promise<void> {
+    await this.#onReplaced?.(this.#forCallers(reason)).catch(() => undefined)
+  }
+
+  /** Rejects with an error of the writer, as callers of the log get it. */
+  readonly refuse = (error: Error): Promise<never> => Promise.reject(this.#forCallers(error))
+
+  #forCallers<Cause>(cause: Cause): Cause | GoetheError {
+    if (!this.isServed || !isGoetheError(cause, 'GOETHE_FENCED')) return cause
+    return new GoetheError(
+      'GOETHE_UNAVAILABLE',
+      'Another writer has taken over the bucket; retry there',
+      { cause },
+    )
   }
 
   beginClose(): void {

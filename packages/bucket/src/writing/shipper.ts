@@ -26,6 +26,8 @@ const mendRoundsMax = 3
 export class Shipper<Position> implements LogBucket {
   /** Called once, when the source must refuse all further writes with this error. */
   onStop: (reason: GoetheError) => void = () => undefined
+  /** Called before a handover, which waits for the last writes of the source. */
+  beforeHandover: (reason: GoetheError) => Promise<void> = () => Promise.resolve()
   /** Called when work in the background begins to fail, and when the writer stops before it closes. */
   onError: (error: GoetheError) => void = () => undefined
   /** False if the writer refuses every knock. */
@@ -45,6 +47,7 @@ export class Shipper<Position> implements LogBucket {
   #loss: GoetheError | undefined
   #checkpointAfter = 0
   #isStaying = false
+  #isGivingWay = false
   #stopped: GoetheError | undefined
   #handover: Promise<void> | undefined
   #closing: Promise<void> | undefined
@@ -306,9 +309,9 @@ export class Shipper<Position> implements LogBucket {
 
   #answer(request: Knock): NonNullable<Knock['answer']> {
     const mayLeave = this.givesWay && this.#hasStarted && !this.#uploads.needsCheckpoint
-    if (request.takeOver && mayLeave && this.#stopped === undefined) this.#handOver(request)
-    if (this.#stopped !== undefined)
-      return request.takeOver || this.#handover === undefined ? 'leaving' : 'staying'
+    if (request.takeOver && mayLeave && this.#stopped === undefined) void this.#giveWay(request)
+    if (this.#isGivingWay) return request.takeOver ? 'leaving' : 'staying'
+    if (this.#stopped !== undefined) return 'leaving'
     if (!this.#isStaying) void this.#stay(request)
     return 'staying'
   }
@@ -321,9 +324,17 @@ export class Shipper<Position> implements LogBucket {
     this.#isStaying = false
   }
 
-  #handOver({ id }: Knock): void {
-    const message = `This log has handed the bucket ${this.#settings.bucket.url} over to another writer, and takes no more writes. Use that writer`
+  async #giveWay(request: Knock): Promise<void> {
+    if (this.#isGivingWay) return
+    this.#isGivingWay = true
+    const { bucket, closeMs } = this.#settings
+    const message = `This log has handed the bucket ${bucket.url} over to another writer, and takes no more writes. Use that writer`
     const reason = new GoetheError('GOETHE_FENCED', message)
+    await bucket.within(closeMs / 5, () => this.beforeHandover(reason)).catch(() => undefined)
+    if (this.#stopped === undefined) this.#handOver(request, reason)
+  }
+
+  #handOver({ id }: Knock, reason: GoetheError): void {
     this.#stop(reason)
     this.#handover = this.#persist('ship', async () => {
       await this.#uploads.flush()

@@ -49,6 +49,7 @@ export class ConsumerGroups {
 
   /** Returns the group of a consumer; creates one if there is none or the last one has ended. */
   group(topics: CursorTopics, consumer: string, from: CheckedPosition): ConsumerGroup {
+    if (this.#closed !== undefined) throw this.#closed
     const { name: topic } = topics
     const name = `${topic}:${consumer}`
     const known = this.#groups.get(name)

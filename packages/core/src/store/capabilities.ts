@@ -111,6 +111,8 @@ export interface BucketCopy {
   readonly bucket?: LogBucket | undefined
   /** The log is about to wait for its last writes, so these must not block forever. */
   beginClose?(): void
+  /** Calls the listener when another writer takes the log's place. A handover waits for its writes. */
+  whenReplaced?(listener: (reason: GoetheError) => Promise<void>): void
   /**
    * True for a directory that is open without its bucket. Another writer may continue the log there, so this one
    * must write nothing by itself until the program has written.

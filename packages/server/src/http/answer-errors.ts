@@ -11,7 +11,8 @@ import { methodOf } from './call.js'
 import { problemOf } from './problem.js'
 
 /** Answers errors, invalid requests and unknown paths with a problem (RFC 9457). */
-export function answerErrors(app: FastifyInstance, { logger }: ServerContext): void {
+export function answerErrors(app: FastifyInstance, context: ServerContext): void {
+  const { logger } = context
   app.setSchemaErrorFormatter(schemaError)
   app.setErrorHandler((error, request, reply) => {
     const { status, code, headers, body } = problemOf(error)
@@ -23,6 +24,9 @@ export function answerErrors(app: FastifyInstance, { logger }: ServerContext): v
     }
     // Closes the connection instead of waiting for the rest of a body that is too large.
     if (status === 413) void reply.header('connection', 'close')
+    // A new connection may reach the server that has taken over.
+    if (status === 503 && context.storeState().type === 'failed')
+      void reply.header('connection', 'close')
     return reply.code(status).headers(headers).send(`${body}\n`)
   })
   app.setNotFoundHandler((request, reply) => {

@@ -30,7 +30,7 @@ export function bucketOpener(
         logger.info(progress, 'The server downloads the log from its bucket')
       }
       const log = await directory.open((path) =>
-        openBucketLog(path, { ...options, bucket, onRestore }),
+        openBucketLog(path, { ...options, bucket, onRestore, isServed: true }),
       )
       // A replica goes on reporting what it follows.
       toldAt = Infinity
