@@ -282,5 +282,8 @@ export const removalSelectorsMax = 1000
 /** A timer that is this late shows that the process was blocked. Timers of an idle process are late by a millisecond or two. */
 export const lateTimerMs = 10
 
-/** How long workers get to be heard after such a stall. One that has lost its connection returns within three seconds. */
+/** The steps of a worker's timeout. `run` extends a delivery after a third of it, so it outlasts many stalls in a row. */
+export const silenceSteps = 20
+
+/** How long a worker gets after a stall in the last step. One that has lost its connection returns within three seconds. */
 export const stallGraceMs = 5000

@@ -51,8 +51,8 @@ export const mutants: Mutant[] = [
     name: 'a blocked log takes its workers for silent',
     promise: 'Consumers keep order where they are told',
     file: 'packages/core/src/consumer/silence-timer.ts',
-    before: 'if (graceMs === 0) onSilence()',
-    after: 'if (graceMs >= 0) onSilence()',
+    before: 'Math.ceil(timeoutMs / silenceSteps)',
+    after: 'Math.ceil(timeoutMs / Math.sign(silenceSteps))',
     tests: ['packages/core/src/consumer/handover.test.ts'],
   },
 ]

@@ -21,7 +21,7 @@ export class BusyKeys {
   readonly #clock: Clock
   readonly #onFree: (free: readonly NextDelivery[]) => void
   readonly #claims = new Map<GroupInstance, Claim>()
-  /** Redacted events, and at most one for each key, because later events wait in their lanes. */
+  /** At most one for each key, because later events wait in their lanes. */
   #kept: NextDelivery[] = []
 
   /** `onFree` gets the events that need not wait any more. */
@@ -82,11 +82,8 @@ export class BusyKeys {
   }
 
   #isBusy(event: LogEvent): boolean {
-    return [...this.#claims].some(([{ options }, { keys }]) => {
-      const own = orderKeysOf(event, options.orderBy!)
-      // A redaction may have removed the key that a worker names.
-      if (own.length === 0) return event.redacted !== undefined
-      return own.some((key) => keys.has(key))
-    })
+    return [...this.#claims].some(([{ options }, { keys }]) =>
+      orderKeysOf(event, options.orderBy!).some((key) => keys.has(key)),
+    )
   }
 }

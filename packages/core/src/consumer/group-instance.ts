@@ -78,8 +78,8 @@ export interface Lease {
    * Time at which another instance gets the event unless the delivery has ended, in monotonic time.
    */
   deadlineMs: number
-  /** The last deadline that was a grace period; see `silence-timer.ts`. */
-  graceEndMs?: number
+  /** True once it has got `stallGraceMs`. */
+  hadGrace?: true
   /** How the delivery ended, if it has ended. */
   outcome: Promise<void> | 'lost' | undefined
   /** Called if the delivery ends without an action of its instance. */

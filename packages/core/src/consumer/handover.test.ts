@@ -6,14 +6,22 @@ import { type ManualClock, manualClock } from '../testing.js'
 import type { Consumer } from './consumer.js'
 
 let clock: ManualClock
-let stalledMs: number
+/** The timers that are due while the process is blocked. */
+let late: Set<() => void> | undefined
 let level: MemoryLevel
 let log: EventLog
 
 beforeEach(async () => {
   const exact = manualClock()
-  stalledMs = 0
-  clock = { ...exact, elapsedMs: () => exact.elapsedMs() + stalledMs }
+  clock = {
+    ...exact,
+    setTimer(callback, delayMs) {
+      let isCancelled = false
+      const fire = () => void (isCancelled || callback())
+      exact.setTimer(() => late?.add(fire) ?? fire(), delayMs)
+      return () => void (isCancelled = true)
+    },
+  }
   level = new MemoryLevel()
   log = await EventLog.open(level, { clock })
 })
@@ -26,11 +34,11 @@ async function restart(): Promise<void> {
   log = await EventLog.open(level, { clock })
 }
 
-/** The process is blocked until a second after the timers of this time were due. */
 function stall(ms: number): void {
-  clock.advance(ms - 1)
-  stalledMs += 1000
-  clock.advance(1)
+  const due = (late = new Set())
+  clock.advance(ms)
+  late = undefined
+  for (const fire of due) fire()
 }
 
 function append(payload: string, customer: number): Promise<unknown> {
@@ -102,11 +110,15 @@ describe.each<[string, TopicSelector]>([
     expect(await next(worker()).text).toBe('slow')
   })
 
-  it('takes an ack that has waited while the log was blocked', async () => {
+  it.each([
+    [0, [32_000, 6000]],
+    [0, [28_000]],
+    [29_900, [1000]],
+  ])('takes an ack after %i ms and stalls of the log for %j ms', async (ageMs, stalls) => {
     await append('slow', 4)
     const [delivery] = await worker().take(1)
-    delivery!.begin()
-    stall(30_000)
+    clock.advance(ageMs)
+    for (const ms of stalls) stall(ms)
     clock.advance(4999)
     await expect(delivery!.ack()).resolves.toBeUndefined()
   })
@@ -114,9 +126,7 @@ describe.each<[string, TopicSelector]>([
   it('ends the delivery of a silent worker, although every timer is late', async () => {
     await append('slow', 4)
     const [delivery] = await worker().take(1)
-    delivery!.begin()
-    stall(30_000)
-    stall(5000)
+    for (let count = 0; count < 25; count++) stall(2000)
     await expect(delivery!.ack()).rejects.toMatchObject({ code: 'GOETHE_DELIVERY_EXPIRED' })
   })
 
@@ -125,24 +135,26 @@ describe.each<[string, TopicSelector]>([
     await restart()
     const first = next(worker())
     await first.isWaiting()
-    stall(10_000)
+    stall(60_000)
     expect(await first.isWaiting()).toBe(true)
     worker(['customer:4'])
-    stall(30_000)
+    stall(60_000)
     expect(await first.isWaiting()).toBe(true)
-    stall(5000)
+    clock.advance(28_500)
     expect(await first.text).toBe('slow')
   })
 
-  it('keeps back a running event whose key was redacted', async () => {
-    await begin(worker(), worker())
-    await log.redact('jobs', { match: { tags: ['customer:4'] }, reason: 'asked' })
-    await restart()
-    const busy = worker(['customer:4'])
-    const first = next(worker())
-    expect(await first.isWaiting()).toBe(true)
-    busy.attend({ busyKeys: [] })
-    expect(await first.text).toBe('')
+  it('keeps the event of a local handler while the process is blocked', async () => {
+    await append('slow', 4)
+    const consumer = open({ maxAttempts: 1, deadLetter: 'failed' })
+    const finish = await new Promise<() => void>((begun) => {
+      void consumer.run(() => new Promise<void>(begun)).catch(() => undefined)
+    })
+    clock.advance(12_000)
+    stall(32_000)
+    finish()
+    await consumer.idle()
+    expect(await log.read('failed').toArray()).toEqual([])
   })
 
   it('counts a worker once that returns twice', async () => {

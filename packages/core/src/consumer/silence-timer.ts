@@ -1,29 +1,28 @@
 /**
- * A process that was blocked runs its timers before it reads its sockets. So a timer that fires late does not prove that
- * a worker in another process was silent.
+ * A blocked process hears no worker, and afterwards runs its timers before it reads its sockets. So the timeouts of
+ * workers pass in steps, and a stall of any length costs one step.
  */
-import { type Clock, elapsedMsOf } from '../clock.js'
-import { lateTimerMs, stallGraceMs } from '../tuning.js'
+import type { Clock } from '../clock.js'
+import { silenceSteps } from '../tuning.js'
 
-/** How much longer to wait for a worker, if the timer of its timeout fires this late. */
-export function graceMsOf(lateMs: number, timeoutMs: number): number {
-  return lateMs < lateTimerMs ? 0 : Math.min(timeoutMs, stallGraceMs)
+export function silenceStepMs(timeoutMs: number): number {
+  return Math.ceil(timeoutMs / silenceSteps)
 }
 
-/** Like `clock.setTimer`, with one grace period. */
+/** Like `clock.setTimer`, in such steps. */
 export function setSilenceTimer(
   clock: Clock,
   onSilence: () => void,
   timeoutMs: number,
   kind?: 'background',
 ): () => void {
-  const elapsedMs = elapsedMsOf(clock)
-  const dueMs = elapsedMs() + timeoutMs
-  const onDue = (): void => {
-    const graceMs = graceMsOf(elapsedMs() - dueMs, timeoutMs)
-    if (graceMs === 0) onSilence()
-    else cancel = clock.setTimer(onSilence, graceMs, kind)
+  let leftMs = timeoutMs
+  let cancel: () => void
+  const step = (): void => {
+    const ms = Math.min(leftMs, silenceStepMs(timeoutMs))
+    leftMs -= ms
+    cancel = clock.setTimer(leftMs === 0 ? onSilence : step, ms, kind)
   }
-  let cancel = clock.setTimer(onDue, timeoutMs, kind)
+  step()
   return () => cancel()
 }

@@ -5,10 +5,12 @@
 import type { Clock } from '../clock.js'
 import type { GroupInstance, Lease } from './group-instance.js'
 import { LogEvent } from '../api/log-event.js'
+import { reservedMsMax } from '../limits.js'
 import { NumberMap } from './number-map.js'
 import type { Task } from './progress.js'
 import { type Retry, RetryQueue } from './retry-queue.js'
-import { graceMsOf } from './silence-timer.js'
+import { silenceStepMs } from './silence-timer.js'
+import { lateTimerMs, stallGraceMs } from '../tuning.js'
 import { WakeTimer } from './wake-timer.js'
 
 /** The next event to deliver, with its attempt number. */
@@ -35,8 +37,8 @@ export class UnsettledEvents {
   constructor(clock: Clock, elapsedMs: () => number, onDue: (expired: Lease[]) => void) {
     this.#elapsedMs = elapsedMs
     this.#onDue = onDue
-    this.#timer = new WakeTimer(clock, elapsedMs, () => {
-      this.#wake()
+    this.#timer = new WakeTimer(clock, elapsedMs, (dueMs) => {
+      this.#wake(dueMs)
     })
   }
 
@@ -69,13 +71,14 @@ export class UnsettledEvents {
     }
     instance.inFlight++
     this.#leases.set(task.sequence, lease)
-    this.#timer.wakeAt(deadlineMs)
+    this.#timer.wakeAt(nextLookMs(lease, deadlineMs - reservedMsMax))
     return lease
   }
 
+  /** Starts the timeout of the instance, which ends at `deadlineMs`. */
   setDeadline(lease: Lease, deadlineMs: number): void {
     lease.deadlineMs = deadlineMs
-    this.#timer.wakeAt(deadlineMs)
+    this.#timer.wakeAt(nextLookMs(lease, deadlineMs - lease.instance.options.ackTimeoutMs))
   }
 
   /** Removes a delivery from its instance. */
@@ -120,25 +123,38 @@ export class UnsettledEvents {
     this.#timer.stop()
   }
 
-  #wake(): void {
+  #wake(dueMs: number): void {
     const nowMs = this.#elapsedMs()
     const expired: Lease[] = []
     for (const lease of this.#leases.values()) {
-      allowForStall(lease, nowMs)
+      if (nowMs - dueMs >= lateTimerMs && suffersStalls(lease)) allowForStall(lease, dueMs, nowMs)
       if (lease.deadlineMs <= nowMs) expired.push(lease)
-      else this.#timer.wakeAt(lease.deadlineMs)
+      else this.#timer.wakeAt(nextLookMs(lease, nowMs))
     }
     this.#timer.wakeAt(this.#retries.nextDueMs(nowMs))
     this.#onDue(expired)
   }
 }
 
-/** Moves a deadline once, if the ack may wait in a socket. */
-function allowForStall(lease: Lease, nowMs: number): void {
-  const { instance, deadlineMs, graceEndMs } = lease
-  if (!instance.isRemote || deadlineMs === graceEndMs) return
-  const graceMs = graceMsOf(nowMs - deadlineMs, instance.options.ackTimeoutMs)
-  if (graceMs > 0) lease.deadlineMs = lease.graceEndMs = nowMs + graceMs
+/** True if its ack or extension waits while this process is blocked; see `silence-timer.ts`. */
+function suffersStalls({ instance }: Lease): boolean {
+  return instance.isRemote || instance.usesRun
+}
+
+function nextLookMs(lease: Lease, nowMs: number): number {
+  if (!suffersStalls(lease)) return lease.deadlineMs
+  return Math.min(lease.deadlineMs, nowMs + silenceStepMs(lease.instance.options.ackTimeoutMs))
+}
+
+/** Gives a delivery the time that it had left when the late timer was due. */
+function allowForStall(lease: Lease, dueMs: number, nowMs: number): void {
+  let leftMs = lease.deadlineMs - dueMs
+  if (leftMs <= 0 && lease.hadGrace === undefined) {
+    lease.hadGrace = true
+    leftMs = stallGraceMs
+  }
+  const { ackTimeoutMs } = lease.instance.options
+  lease.deadlineMs = Math.max(lease.deadlineMs, nowMs + Math.min(leftMs, ackTimeoutMs))
 }
 
 /** A task without the payload, because many events may wait. */

@@ -4,12 +4,12 @@ import type { Clock } from '../clock.js'
 export class WakeTimer {
   readonly #clock: Clock
   readonly #elapsedMs: () => number
-  readonly #onWake: () => void
+  readonly #onWake: (dueMs: number) => void
   #atMs: number | undefined
   #cancel: (() => void) | undefined
 
   /** `elapsedMs` is the monotonic time in which the points in time are given. */
-  constructor(clock: Clock, elapsedMs: () => number, onWake: () => void) {
+  constructor(clock: Clock, elapsedMs: () => number, onWake: (dueMs: number) => void) {
     this.#clock = clock
     this.#elapsedMs = elapsedMs
     this.#onWake = onWake
@@ -23,7 +23,7 @@ export class WakeTimer {
     const delayMs = Math.max(Math.ceil(timeMs - this.#elapsedMs()), 0)
     this.#cancel = this.#clock.setTimer(() => {
       this.stop()
-      this.#onWake()
+      this.#onWake(timeMs)
     }, delayMs)
   }
 
