@@ -263,10 +263,19 @@ test.each([NaN, -Infinity, new Date(NaN)])(
   },
 )
 
-test.each([[[1, undefined]], [new Map([[1, 2]])], [{ toJSON: () => null }]])(
-  'an append refuses %o, which JSON does not keep',
-  async (value) => {
-    const log = withSchemas(stored, { A: z.unknown() }, exact)
-    await expect(log.append('a', { type: 'A', data: { value } })).rejects.toThrow('that JSON keeps')
-  },
-)
+test.each([
+  [[1, undefined]],
+  [new Map([[1, 2]])],
+  [new URLSearchParams('a=1')],
+  [Promise.resolve(1)],
+  [{ toJSON: () => null }],
+])('an append refuses %o, which JSON does not keep', async (value) => {
+  const log = withSchemas(stored, { A: z.unknown() }, exact)
+  await expect(log.append('a', { type: 'A', data: { value } })).rejects.toThrow('that JSON keeps')
+})
+
+test('an append takes null and empty objects', async () => {
+  const log = withSchemas(stored, { A: z.unknown() }, exact)
+  await log.append('a', { type: 'A', data: [null, [], { a: undefined }, Object.create(null)] })
+  expect((await last()).json()).toEqual([null, [], {}, {}])
+})

@@ -42,7 +42,11 @@ function refuseLostValues({ type, given }: CheckedData): void {
 function isLost(value: unknown, isInList: boolean): boolean {
   if (typeof value === 'number') return !Number.isFinite(value)
   if (['undefined', 'function', 'symbol'].includes(typeof value)) return isInList
-  return value === null || value instanceof Map || value instanceof Set
+  if (value === null) return true
+  if (typeof value !== 'object' || Array.isArray(value)) return false
+  // Classes such as Map, Error and Promise keep their content where JSON does not look.
+  const isPlain = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null
+  return !isPlain && JSON.stringify(value) === '{}'
 }
 
 function encoded({ type, output }: CheckedData): { json: string; kinds: string } {
