@@ -158,7 +158,7 @@ export class LogParts {
     this.cursors = new CursorStore(store, this.format, this.committer, this.access)
     this.readers = this.#newReaders()
     this.groups = this.#newGroups()
-    store.root.whenReplaced?.((reason) => this.groups.close(reason))
+    store.root.whenReplaced?.((reason) => this.groups.handOver(reason))
     this.erasures = this.#newErasures(options)
     this.feed.onPendingErasure = (erasure) => {
       this.erasures.note(erasure)

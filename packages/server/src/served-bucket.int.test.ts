@@ -83,6 +83,8 @@ test('a server hands its bucket over, and ends with the reason', async () => {
   await expect(delivery!.ack()).rejects.toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
   const { status, headers } = await next.get('/v1/topics/orders?consistency=linearizable')
   expect([status, headers.get('connection')]).toEqual([503, 'close'])
+  expect((await next.get('/v1/topics/orders/events')).status).toBe(503)
+  expect((await next.get('/metrics')).status).toBe(200)
   minutes.at(-1)!()
   expect(await next.server.stopped).toBeUndefined()
   expect(await texts(last)).toEqual(['Faust'])

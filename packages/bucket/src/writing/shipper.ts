@@ -330,7 +330,7 @@ export class Shipper<Position> implements LogBucket {
     const { bucket, closeMs } = this.#settings
     const message = `This log has handed the bucket ${bucket.url} over to another writer, and takes no more writes. Use that writer`
     const reason = new GoetheError('GOETHE_FENCED', message)
-    await bucket.within(closeMs / 5, () => this.beforeHandover(reason)).catch(() => undefined)
+    await bucket.within(closeMs, () => this.beforeHandover(reason)).catch(() => undefined)
     if (this.#stopped === undefined) this.#handOver(request, reason)
   }
 

@@ -9,7 +9,8 @@ import { cursorPreview } from './cursor-preview.js'
 import type { GoetheError } from '../errors.js'
 import type { InstanceOptions } from './group-instance.js'
 import type { WatchedConsumer } from './idle-watcher.js'
-import { RunningHandlers } from './running-handlers.js'
+import { RunningHandlers, handlersEnded } from './running-handlers.js'
+import { workerReturnMs } from '../limits.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
 import type { Redactor } from '../format/redaction-mark.js'
@@ -124,6 +125,15 @@ export class ConsumerGroups {
     for (const group of this.#groups.values()) {
       if (topics?.some((topic) => group.reads(topic)) ?? true) group.redact(redact)
     }
+  }
+
+  /** Like `close`, and waits a while for the handlers of this process, because the next log cannot hear of them. */
+  async handOver(reason: GoetheError): Promise<void> {
+    await this.close(reason)
+    await new Promise<void>((resolve) => {
+      const cancel = this.#context.clock.setTimer(resolve, workerReturnMs, 'background')
+      void handlersEnded(this.handlers).then(cancel).then(resolve)
+    })
   }
 
   /** Ends all groups with this error, and stores their pending acknowledgements. */

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { MemoryLevel } from 'memory-level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { type ConsumerOptions, EventLog, type TopicSelector } from '../index.js'
+import { type ConsumerOptions, EventLog, GoetheError, type TopicSelector } from '../index.js'
 import { type ManualClock, manualClock } from '../testing.js'
 import type { Consumer } from './consumer.js'
 
@@ -61,6 +61,29 @@ function next(consumer: Consumer): { text: Promise<string>; isWaiting(): Promise
     },
   }
 }
+
+it.each(['its end', 'ten seconds'])(
+  'a replaced log waits for a handler until %s',
+  async (limit) => {
+    let replace!: (reason: GoetheError) => Promise<void>
+    Object.assign(level, { whenReplaced: (listener: typeof replace) => (replace = listener) })
+    await restart()
+    await append('slow', 4)
+    const finish = await new Promise<() => void>((begun) => {
+      const consumer = log.consumer('jobs', 'bank', { orderBy: 'customer' })
+      consumer
+        .run(() => new Promise<void>(begun), { onError: () => undefined })
+        .catch(() => undefined)
+    })
+    const replaced = replace(new GoetheError('GOETHE_FENCED', 'Replaced'))
+    for (let turn = 0; turn < 50; turn++) await nextTurn()
+    clock.advance(9999)
+    expect(await Promise.race([replaced, nextTurn('waits')])).toBe('waits')
+    if (limit === 'its end') finish()
+    else clock.advance(1)
+    await replaced
+  },
+)
 
 describe.each<[string, TopicSelector]>([
   ['one topic', 'jobs'],

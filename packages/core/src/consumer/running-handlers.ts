@@ -20,12 +20,12 @@ interface Place {
 
 export class RunningHandlers {
   /** The last place of each lane of each consumer. */
-  readonly #consumers = new Map<string, Map<string | bigint, Place>>()
+  readonly consumers = new Map<string, Map<string | bigint, Place>>()
 
   /** `consumer` names the consumer with its topics. */
   enter(consumer: string, event: LogEvent, orderBy: string | undefined): HandlerTurn {
-    let last = this.#consumers.get(consumer)
-    if (last === undefined) this.#consumers.set(consumer, (last = new Map()))
+    let last = this.consumers.get(consumer)
+    if (last === undefined) this.consumers.set(consumer, (last = new Map()))
     const ordered = orderBy === undefined ? undefined : orderKeysOf(event, orderBy)
     const lanes = ordered?.length ? new Set(ordered) : [event.id]
     const place: Place = { isOver: false, next: [] }
@@ -40,10 +40,16 @@ export class RunningHandlers {
       if (place.isOver) return
       place.isOver = true
       for (const lane of lanes) if (last.get(lane) === place) last.delete(lane)
-      if (last.size === 0) this.#consumers.delete(consumer)
+      if (last.size === 0) this.consumers.delete(consumer)
       for (const go of place.next) go()
     }
     // A handler that gives up its wait must not let the next one pass those before it.
     return { ready, end: ready === undefined ? leave : () => void ready.then(leave) }
   }
+}
+
+/** Resolves when the present handlers have ended. It is no method, so that the web client can leave it out. */
+export function handlersEnded({ consumers }: RunningHandlers): Promise<unknown> {
+  const places = [...consumers.values()].flatMap((lanes) => [...lanes.values()])
+  return Promise.all(places.map(({ next }) => new Promise<void>((go) => next.push(go))))
 }

@@ -67,9 +67,9 @@ export class ServedStore implements LogStore {
     return new ServedStore(options, await options.open())
   }
 
-  /** False while the log is being reopened, and once it is closed. */
+  /** False while the log is being reopened, and once it is replaced or closed. */
   get isReadable(): boolean {
-    return this.#current !== undefined
+    return this.#current !== undefined && !this.#isFenced
   }
 
   /** Without a log, the last opening with the bucket has not succeeded. */
@@ -239,6 +239,8 @@ export class ServedStore implements LogStore {
   }
 
   #open(): EventLog {
+    // A read would lack what the successor has acknowledged.
+    if (this.#isFenced && this.#closing === undefined) throw this.#refusal()!
     if (this.#current !== undefined) return this.#current
     if (this.#closing !== undefined) throw new GoetheError('GOETHE_CLOSED', 'The log is closed')
     throw new GoetheError('GOETHE_UNAVAILABLE', 'The log is being opened again; retry later', {
