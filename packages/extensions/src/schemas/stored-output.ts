@@ -34,7 +34,7 @@ function refuseLostValues({ type, given }: CheckedData): void {
   JSON.stringify(given, function (this: Record<string, unknown>, field, value: unknown) {
     if (this[field] === null || !isLost(value, Array.isArray(this))) return value
     throw new ArgumentError(
-      `The data of an event '${type}' must have only values that JSON keeps; got ${String(this[field])} for '${field || 'data'}'`,
+      `The data of an event '${type}' must have only values that JSON keeps, such as plain objects and finite numbers; got ${String(this[field])} for '${field || 'data'}'`,
     )
   })
 }
