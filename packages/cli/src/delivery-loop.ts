@@ -35,23 +35,29 @@ export async function runDeliveries(
   const check = (): void => void checkDrained().catch((error: unknown) => enough.fail(error))
   const timer = isDrained === undefined ? undefined : setInterval(check, drainCheckMs)
   check()
+  let isClosing = false
+  // An event that arrives after the stop is handled too, because closing would count its attempt as failed.
+  const start = (next: IteratorResult<Delivery, unknown>): boolean => {
+    if (next.done === true || isClosing) return false
+    const work = handle(next.value)
+      .catch((error: unknown) => enough.fail(error))
+      .finally(() => {
+        running.delete(work)
+        check()
+      })
+    running.add(work)
+    return true
+  }
   try {
     const deliveries = consumer[Symbol.asyncIterator]()
-    for (let taken = 0; taken < limit; taken++) {
-      const delivery = await enough.or(deliveries.next())
-      if (delivery === undefined || delivery.done) break
-      const work = handle(delivery.value)
-        .catch((error: unknown) => enough.fail(error))
-        .finally(() => {
-          running.delete(work)
-          check()
-        })
-      running.add(work)
+    for (let taken = 0; taken < limit && !enough.isSaid; taken++) {
+      if ((await enough.or(deliveries.next().then(start))) !== true) break
       if (running.size >= parallel) await Promise.race(running)
     }
   } finally {
     clearInterval(timer)
-    await Promise.all(running)
+    while (running.size > 0) await Promise.all(running)
+    isClosing = true
     await consumer.close()
   }
   enough.rethrow()
@@ -59,6 +65,7 @@ export async function runDeliveries(
 
 /** Tells a loop to stop: its signal fired, its work is done, or something failed. */
 class Enough {
+  isSaid = false
   readonly #said: Promise<undefined>
   #say: () => void = () => undefined
   #failure: { error: unknown } | undefined
@@ -66,6 +73,7 @@ class Enough {
   constructor(signal: AbortSignal) {
     this.#said = new Promise((resolve) => {
       this.#say = () => {
+        this.isSaid = true
         resolve(undefined)
       }
     })
