@@ -1,4 +1,4 @@
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { root } from './run.mjs'
 import { filesIn } from './unless-done.mjs'
 
@@ -7,9 +7,30 @@ const shared = [
   'scripts/console-page.mjs',
   'scripts/declarations.mjs',
   'scripts/package-config.mjs',
+  'scripts/private-names.mjs',
   'tsconfig.base.json',
   'pnpm-lock.yaml',
 ]
+
+/**
+ * The other packages whose sources a build contains: the web client, and the console's page.
+ *
+ * @type {Record<string, string[]>}
+ */
+const inlined = {
+  client: ['core', 'directory-lock'],
+  console: ['core', 'directory-lock'],
+}
+
+/**
+ * Returns the files on which the build of a package depends.
+ *
+ * @param {string} folder
+ */
+export function packageInputs(folder) {
+  const others = inlined[basename(folder)] ?? []
+  return buildInputs(folder, ...others.map((name) => join(root, 'packages', name, 'src')))
+}
 
 /**
  * Returns the files on which the build of these folders depends.

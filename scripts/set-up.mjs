@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { buildBundle } from './build-bundle.mjs'
-import { buildInputs } from './build-inputs.mjs'
+import { packageInputs } from './build-inputs.mjs'
 import { inParallel } from './in-parallel.mjs'
 import { root, run, runTool } from './run.mjs'
 import { step } from './step.mjs'
@@ -90,7 +90,7 @@ async function build() {
  * @returns {Promise<string[]>}
  */
 async function buildPackage({ folder, manifest }) {
-  const inputs = buildInputs(folder)
+  const inputs = packageInputs(folder)
   const outputs = outputsOf(manifest).map((path) => join(folder, path))
   const note = await unlessDone(`build ${manifest.name}`, inputs, outputs, cacheFolder, () =>
     runTool('tsup/dist/cli-default.js', [], { cwd: folder }),
