@@ -22,10 +22,11 @@ const visibleClasses = [
 /** No program, server or runtime sees members with these names, so they can get shorter ones. */
 const innerMembers =
   `added also answer assertGoingOn assertOpen awaitsServer beginIn bounds callbacks calls changes checked
-  closeNow comesAgain deadline enter everAnswered exchange failure forget gate gathers giveWay halves handlers
+  closeNow comesAgain consumers deadline delivery ended enter entry everAnswered exchange failure forget gate gathers giveWay halves handlers
   handlersEnded idempotency insist isOver keepsOrder lastAction lateEnds matches mayRepeat moved
-  nextDelivery notify nowMs onAbort onAnswer onEnd onLate onOpen parser part parts pause removed renew
-  selector sendExtension sendSettlement sequences serverTimeoutMs sinceMs turn turnOf turns until usesRun
+  nextDelivery notify nowMs onAbort onAnswer onEnd onLate onOpen parser part parts pause reader ready release removed renew
+  request response
+  selector sendExtension sendSettlement sequences serverTimeoutMs shut sinceMs take tell turn turnOf turns until usesRun
   waitUntilIdle watch withoutCopiesIn`.split(/\s+/)
 
 /** A page checks and sends queries, but matches no event against them. */
@@ -66,6 +67,7 @@ export default (options: Options): Options[] => [
         reduce_funcs: false,
         lhs_constants: false,
         pure_getters: true,
+        pure_funcs: ['Date.UTC', 'TextDecoder'],
         passes: 3,
       },
       mangle: {

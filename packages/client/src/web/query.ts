@@ -1,6 +1,6 @@
 /** Topics, positions and queries as the parameters of requests have them. */
-import type { EventQueryItem } from '@goethe/core'
 import type { CheckedPosition, CheckedQuery, CheckedTopics } from '@goethe/core/contract'
+import { itemsOf } from '@goethe/core/internal'
 import type { Query } from './requests.js'
 
 const highestId = 2n ** 64n - 2n
@@ -39,12 +39,4 @@ export function topicsQuery(selector: CheckedTopics): Query {
 /** Undefined for all events. */
 export function matchText(match: CheckedQuery | undefined): string | undefined {
   return match && JSON.stringify(itemsOf(match))
-}
-
-/** A checked query as the contract describes it. */
-export function itemsOf({ items }: CheckedQuery): EventQueryItem[] {
-  return items.map(({ types, tags }) => ({
-    ...(types !== undefined && { types: types.map(({ text }) => text) }),
-    ...(tags.length > 0 && { tags: tags.map(({ text }) => text) }),
-  }))
 }

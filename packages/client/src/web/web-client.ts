@@ -71,7 +71,13 @@ import {
   topicsArgument,
   withJson,
 } from '@goethe/core/contract'
-import { checkDescribeConsumer, checkHistory, checkSettle, erasing } from '@goethe/core/internal'
+import {
+  checkDescribeConsumer,
+  checkHistory,
+  checkSettle,
+  erasing,
+  itemsOf,
+} from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
 import { closedError } from '../connection/error-kinds.js'
 import { type RemoteCursor, remoteCursor } from '../remote-cursor.js'
@@ -79,7 +85,7 @@ import { AppendSender } from './append/append-sender.js'
 import { WebConsumer } from './consume/web-consumer.js'
 import { httpCursor } from './http-cursor.js'
 import type { CheckedWebOptions } from './options.js'
-import { idText, itemsOf, positionText, topicsQuery } from './query.js'
+import { idText, positionText, topicsQuery } from './query.js'
 import { type EventJson, eventOfJson } from './read/event-json.js'
 import { EventPages } from './read/event-pages.js'
 import { WebReader } from './read/event-reader.js'

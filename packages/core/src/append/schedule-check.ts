@@ -11,6 +11,7 @@ import type {
 import type { Recurrence } from '../api/schedule-api.js'
 import { checkOptions } from '../arguments/arguments.js'
 import { checkLabel } from '../arguments/event-label.js'
+import { itemsOf } from '../arguments/event-query.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { topicsArgument } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
@@ -148,9 +149,5 @@ function checkDelay(name: string, delayMs: number, min: number): number {
 /** Returns a copy with all defaults, because the caller may change its own. */
 function checkCondition(topic: string, unless: ConflictingEvents): ConflictingEvents {
   const { selector, query, after } = checkConflict(topic, unless)
-  const match = query?.items.map(({ types, tags }) => ({
-    ...(types !== undefined && { types: types.map(({ text }) => text) }),
-    ...(tags.length > 0 && { tags: tags.map(({ text }) => text) }),
-  }))
-  return { match, in: topicsArgument(selector), after }
+  return { match: query && itemsOf(query), in: topicsArgument(selector), after }
 }

@@ -110,3 +110,11 @@ function checkTerms(name: string, what: string, texts: readonly string[]): Term[
     },
   )
 }
+
+/** A checked query as the contract describes it. */
+export function itemsOf({ items }: CheckedQuery): EventQueryItem[] {
+  return items.map(({ types, tags }) => ({
+    ...(types !== undefined && { types: types.map(({ text }) => text) }),
+    ...(tags.length > 0 && { tags: tags.map(({ text }) => text) }),
+  }))
+}

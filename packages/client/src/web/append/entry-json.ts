@@ -8,8 +8,9 @@ import {
   base64,
   topicsArgument,
 } from '@goethe/core/contract'
+import { itemsOf } from '@goethe/core/internal'
 import { textOfBytes } from '../payload.js'
-import { idText, itemsOf } from '../query.js'
+import { idText } from '../query.js'
 
 /** Writes an entry of `POST /v1/append-all`. */
 export function entryJson(part: AppendPart): string {
