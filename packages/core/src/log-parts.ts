@@ -158,7 +158,11 @@ export class LogParts {
     this.cursors = new CursorStore(store, this.format, this.committer, this.access)
     this.readers = this.#newReaders()
     this.groups = this.#newGroups()
-    store.root.whenReplaced?.((reason) => this.groups.handOver(reason))
+    store.root.whenReplaced?.((reason) => {
+      // Clients of a server retry this code, so their live readers continue on the next writer.
+      if (reason.code === 'GOETHE_UNAVAILABLE') this.recent.endWaits(reason)
+      return this.groups.handOver(reason)
+    })
     this.erasures = this.#newErasures(options)
     this.feed.onPendingErasure = (erasure) => {
       this.erasures.note(erasure)

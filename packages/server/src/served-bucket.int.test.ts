@@ -75,11 +75,16 @@ test('a server hands its bucket over, and ends with the reason', async () => {
   const worker = next.server.log.consumer('orders', 'bank', { orderBy: 'topic' })
   const told = new Promise((onEnd) => worker.attend!({ busyKeys: [], onEnd }))
   const [delivery] = await worker.take(1)
+  const live = next.server.log
+    .read('orders', { follow: true })
+    .toArray()
+    .catch((error) => error)
   await using last = await serve({ 'bucket.takeOver': true })
   await until(() => expect(JSON.stringify(next.lines)).toContain('ends in a minute'))
   expect((await next.get('/readyz')).status).toBe(503)
   // Clients retry this code, on a new connection.
   expect(await told).toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
+  expect(await live).toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
   await expect(delivery!.ack()).rejects.toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
   const { status, headers } = await next.get('/v1/topics/orders?consistency=linearizable')
   expect([status, headers.get('connection')]).toEqual([503, 'close'])

@@ -128,7 +128,7 @@ export class Recent {
   }
 
   /** Ends all waits with this error, and all later ones. */
-  close(error: GoetheError): void {
+  endWaits(error: GoetheError): void {
     this.#closed = error
     for (const waiters of this.#topicWaiters.values()) {
       for (const waiter of waiters) waiter.reject(error)
@@ -136,6 +136,11 @@ export class Recent {
     for (const waiter of this.#filterWaiters.keys()) waiter.reject(error)
     this.#topicWaiters.clear()
     this.#filterWaiters.clear()
+  }
+
+  /** Also drops the commits. */
+  close(error: GoetheError): void {
+    this.endWaits(error)
     this.#commits = []
     this.#firstOrdinal = Number.MAX_SAFE_INTEGER
     this.#bytes = 0
