@@ -1,19 +1,23 @@
+/** Runs a consumer until its work is done or the signal fires, and then waits for its handlers. */
+import { type ConsumerApi, type Delivery, isGoetheError } from '@goethe/core'
+import { onAbort } from '@goethe/core/contract'
+
 /**
- * Takes deliveries from a consumer and handles a few at a time, until the work is done or the
- * signal fires. The loop then waits for the deliveries that are being handled, and returns the
- * others.
+ * Acknowledges or returns the delivery. Resolves with 'interrupted' instead if the end of this program kept it from
+ * handling the event. That makes no dead letter.
  */
-import type { ConsumerApi, Delivery } from '@goethe/core'
+export type DeliveryHandler = (delivery: Delivery) => Promise<'interrupted' | void>
 
 interface DeliveryLoopOptions {
-  /** Handles one delivery completely. */
-  handle(delivery: Delivery): Promise<void>
+  handle: DeliveryHandler
   /** How many deliveries are handled at the same time. */
   parallel: number
-  /** How many deliveries to take. Undefined means no limit. */
+  /** How many deliveries to handle. Undefined means no limit. */
   limit: number | undefined
   /** Whether no work is left. Called only while no delivery is being handled. */
   isDrained?: (() => Promise<boolean>) | undefined
+  /** Gets the error of an ack or nack that may be lost. The loop continues. */
+  onUnsettled(error: unknown): Promise<void>
   signal: AbortSignal
 }
 
@@ -23,81 +27,91 @@ interface DeliveryLoopOptions {
  */
 const drainCheckMs = 500
 
+/** `open` must pass its signal to the consumer. */
 export async function runDeliveries(
-  consumer: ConsumerApi,
-  { handle, parallel, limit = Infinity, isDrained, signal }: DeliveryLoopOptions,
+  open: (signal: AbortSignal) => ConsumerApi,
+  options: DeliveryLoopOptions,
 ): Promise<void> {
-  const running = new Set<Promise<void>>()
-  const enough = new Enough(signal)
-  const checkDrained = async (): Promise<void> => {
-    if (isDrained !== undefined && running.size === 0 && (await isDrained())) enough.say()
-  }
-  const check = (): void => void checkDrained().catch((error: unknown) => enough.fail(error))
-  const timer = isDrained === undefined ? undefined : setInterval(check, drainCheckMs)
-  check()
-  let isClosing = false
-  // An event that arrives after the stop is handled too, because closing would count its attempt as failed.
-  const start = (next: IteratorResult<Delivery, unknown>): boolean => {
-    if (next.done === true || isClosing) return false
-    const work = handle(next.value)
-      .catch((error: unknown) => enough.fail(error))
-      .finally(() => {
-        running.delete(work)
-        check()
-      })
-    running.add(work)
-    return true
-  }
-  try {
-    const deliveries = consumer[Symbol.asyncIterator]()
-    for (let taken = 0; taken < limit && !enough.isSaid; taken++) {
-      if ((await enough.or(deliveries.next().then(start))) !== true) break
-      if (running.size >= parallel) await Promise.race(running)
-    }
-  } finally {
-    clearInterval(timer)
-    while (running.size > 0) await Promise.all(running)
-    isClosing = true
-    await consumer.close()
-  }
-  enough.rethrow()
+  return new DeliveryLoop(open, options).run()
 }
 
-/** Tells a loop to stop: its signal fired, its work is done, or something failed. */
-class Enough {
-  isSaid = false
-  readonly #said: Promise<undefined>
-  #say: () => void = () => undefined
+class DeliveryLoop {
+  readonly #consumer: ConsumerApi
+  readonly #options: DeliveryLoopOptions
+  readonly #leaving = new AbortController()
+  readonly #running = new Set<Promise<unknown>>()
+  #left: number
+  #isStopped = false
   #failure: { error: unknown } | undefined
 
-  constructor(signal: AbortSignal) {
-    this.#said = new Promise((resolve) => {
-      this.#say = () => {
-        this.isSaid = true
-        resolve(undefined)
-      }
+  constructor(open: (signal: AbortSignal) => ConsumerApi, options: DeliveryLoopOptions) {
+    this.#consumer = open(this.#leaving.signal)
+    this.#options = options
+    this.#left = options.limit ?? Infinity
+  }
+
+  async run(): Promise<void> {
+    const { parallel, isDrained, signal } = this.#options
+    if (signal.aborted) return this.#consumer.close()
+    const ended = this.#consumer.run((_, delivery) => this.#take(delivery), {
+      concurrency: parallel,
+      handlerTimeoutMs: Number.MAX_SAFE_INTEGER,
+      onError: this.#fail,
     })
-    if (signal.aborted) this.#say()
-    signal.addEventListener('abort', this.#say, { once: true })
-  }
-
-  say(): void {
-    this.#say()
-  }
-
-  fail(error: unknown): void {
-    this.#failure ??= { error }
-    this.#say()
-  }
-
-  /** Resolves with the value of `coming`, or with undefined once the loop should stop. */
-  or<Value>(coming: Promise<Value>): Promise<Value | undefined> {
-    // Prevents an unhandled rejection after the loop has stopped waiting.
-    coming.catch(() => undefined)
-    return Promise.race([this.#said, coming])
-  }
-
-  rethrow(): void {
+    const stopListening = onAbort(signal, () => this.#stop())
+    const timer = isDrained && setInterval(() => this.#stopIfDrained(), drainCheckMs)
+    this.#stopIfDrained()
+    await ended.catch(this.#fail)
+    clearInterval(timer)
+    stopListening()
     if (this.#failure !== undefined) throw this.#failure.error
   }
+
+  async #take(delivery: Delivery): Promise<void> {
+    if (this.#left === 0 || this.#leaving.signal.aborted) return this.#giveBack(delivery)
+    if (--this.#left === 0) this.#stop()
+    const work = this.#options.handle(delivery).catch((error: unknown) => this.#onError(error))
+    this.#running.add(work)
+    const outcome = await work.finally(() => this.#running.delete(work))
+    if (outcome === 'interrupted') await this.#giveBack(delivery)
+    else this.#stopIfDrained()
+  }
+
+  async #onError(error: unknown): ReturnType<DeliveryHandler> {
+    // The client resends an unanswered ack, but only while the consumer runs.
+    const isResent = isOutage(error) && !this.#isStopped
+    if (isResent || isGoetheError(error, 'GOETHE_DELIVERY_EXPIRED'))
+      return this.#options.onUnsettled(error)
+    this.#fail(error)
+    return 'interrupted'
+  }
+
+  /** Ends the consumer through its signal, because a last attempt then comes again. */
+  async #giveBack(delivery: Delivery): Promise<void> {
+    this.#stop()
+    while (this.#running.size > 0) await Promise.allSettled(this.#running)
+    this.#leaving.abort()
+    // Keeps `run` from acknowledging the event. It rejects if the consumer has already returned it.
+    await delivery.nack({ delayMs: 0 }).catch(() => undefined)
+  }
+
+  #stopIfDrained(): void {
+    if (this.#isStopped || this.#running.size > 0) return
+    this.#options.isDrained?.().then((isDrained) => isDrained && this.#stop(), this.#fail)
+  }
+
+  #stop(): void {
+    if (this.#isStopped) return
+    this.#isStopped = true
+    this.#consumer.close().catch(this.#fail)
+  }
+
+  readonly #fail = (error: unknown): void => {
+    this.#failure ??= { error }
+    this.#stop()
+  }
+}
+
+function isOutage(error: unknown): boolean {
+  return isGoetheError(error, 'GOETHE_DEADLINE') || isGoetheError(error, 'GOETHE_UNAVAILABLE')
 }

@@ -2,20 +2,29 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { Delivery } from '@goethe/core'
 import { onOneLine } from './output/json-line.js'
+import type { ProcessGroups } from './process-groups.js'
 import type { Environment } from './shell.js'
+
+interface CommandFailure {
+  readonly message: string
+  readonly isBySignal: boolean
+}
 
 /**
  * Runs a shell command for an event. The command gets the payload on standard input, and the
  * event's other fields in its environment. Resolves with undefined if the command
- * succeeds, and otherwise with how it ended.
+ * succeeds, and otherwise with how it ended. With `groups`, it gets its own process group, which
+ * Ctrl-C does not reach.
  */
 export async function runForEvent(
   command: string,
   { event, attempt }: Delivery,
   environment: Environment,
-): Promise<string | undefined> {
+  groups: ProcessGroups | undefined,
+): Promise<CommandFailure | undefined> {
   const child = spawn(command, {
     shell: true,
+    detached: groups !== undefined,
     stdio: ['pipe', 'inherit', 'inherit'],
     env: {
       ...environment,
@@ -30,11 +39,13 @@ export async function runForEvent(
       GOETHE_EVENT_METADATA: onOneLine(event.attributes?.metadataJson ?? ''),
     },
   })
-  const stdin = child.stdin!
+  groups?.add(child)
   // A command may exit without reading all of its input.
-  stdin.on('error', () => undefined)
-  stdin.end(event.payload)
+  child.stdin?.on('error', () => undefined)
+  child.stdin?.end(event.payload)
   const [code, signal] = (await once(child, 'close')) as [number | null, string | null]
   if (code === 0) return undefined
-  return code === null ? `was ended by ${signal}` : `ended with exit code ${code}`
+  if (code === null) return { message: `the command was ended by ${signal}`, isBySignal: true }
+  // A shell exits with 128 plus the number of the signal that ended its child.
+  return { message: `the command ended with exit code ${code}`, isBySignal: code > 128 }
 }

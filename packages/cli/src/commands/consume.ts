@@ -1,15 +1,14 @@
 import {
+  type ConsumerApi,
   type ConsumerOptions,
-  type Delivery,
   type EventLogApi,
   type TopicSelector,
-  isGoetheError,
+  systemClock,
 } from '@goethe/core'
 import { isOverSeveral } from '@goethe/core/contract'
 import { runAckTimeoutMsMin } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
-import { runDeliveries } from '../delivery-loop.js'
-import { DeliveryTurns } from '../delivery-turns.js'
+import { type DeliveryHandler, runDeliveries } from '../delivery-loop.js'
 import { parseDuration, parsePositiveDuration } from '../arguments/duration.js'
 import { formatDuration } from '../output/duration-text.js'
 import { runForEvent } from '../event-command.js'
@@ -23,12 +22,14 @@ import { type PayloadForm, escapeControls, parsePayloadForm } from '../output/pa
 import { parseSelector, positionHelp, positionParser } from '../arguments/position.js'
 import { type MatchOptions, matchOf, withMatchOptions } from '../arguments/match-options.js'
 import { parseCount } from '../arguments/quantity.js'
+import { ProcessGroups } from '../process-groups.js'
 import type { Shell } from '../shell.js'
 
 interface Options extends LogCommandOptions, MatchOptions {
   consumer: string
   orderBy?: string
   exec?: string
+  tty?: true
   from?: Exclude<ConsumerOptions['from'], undefined>
   parallel: number
   retryDelay?: number
@@ -43,6 +44,7 @@ interface Options extends LogCommandOptions, MatchOptions {
 
 /** How many printed events may wait until their acknowledgement is stored. */
 const printedInFlight = 256
+const unread = 'the output was not read within --ack-timeout'
 
 export function consumeCommand(shell: Shell): Command {
   const command = withMatchOptions(
@@ -56,6 +58,7 @@ export function consumeCommand(shell: Shell): Command {
       'consumer name; processes with the same name share the events',
     )
     .option('-x, --exec <command>', 'run this command for each event instead of printing it')
+    .option('--tty', 'let commands prompt on the terminal, for example for a password')
     .option(
       '--order-by <what>',
       "process events one after the other that have the same topic ('topic'), or the same tag of a name: 'customer' for customer:4",
@@ -118,8 +121,11 @@ these environment variables:
   GOETHE_EVENT_TYPE  GOETHE_EVENT_TAGS (one per line)  GOETHE_EVENT_METADATA (JSON)
 Exit code 0 acknowledges the event. After any other exit code, the event is redelivered: at once the
 first time, then after a delay that doubles from about one second to one minute. --retry-delay sets
-one delay for all retries. With --exec, --ack-timeout is at least 15s, and stops no command. Ctrl-C
-waits for running commands; a second Ctrl-C does not.`,
+one delay for all retries. With --exec, --ack-timeout is at least 15s, and stops no command.`,
+      `Ctrl-C and SIGTERM wait for running commands. If a second signal or a crash ends goethe, they get
+SIGTERM. With --tty and on Windows, Ctrl-C reaches the commands too, and goethe sends them no signal.`,
+      `The command waits for a server that does not answer. With --drain, and while it stops, it gives up
+with exit code 5.`,
       'Durations: 500ms, 30s, 5m, 1h30m, 7d.',
       positionHelp,
     ],
@@ -151,77 +157,70 @@ async function consume(
   const { consumer: name, exec, drain, limit, orderBy } = options
   const match = matchOf(options)
   const parallel = exec === undefined ? (options.maxInFlight ?? printedInFlight) : options.parallel
-  const consumer = log.consumer(topics, name, {
-    match,
-    orderBy,
-    from: options.from,
-    maxInFlight: options.maxInFlight ?? parallel,
-    // A command that runs must keep its event through a short outage, as a handler of `run` does.
-    ackTimeoutMs: Math.max(options.ackTimeout, exec === undefined ? 0 : runAckTimeoutMsMin),
-    maxAttempts: options.maxAttempts,
-    deadLetter: options.deadLetter,
-  })
-  await runDeliveries(consumer, {
-    handle: exec === undefined ? printer(shell, topics, options) : runner(shell, exec, options),
+  const open = (signal: AbortSignal): ConsumerApi =>
+    log.consumer(topics, name, {
+      match,
+      orderBy,
+      from: options.from,
+      maxInFlight: options.maxInFlight ?? parallel,
+      // A command that runs must keep its event through a short outage, as a handler of `run` does.
+      ackTimeoutMs: Math.max(options.ackTimeout, exec === undefined ? 0 : runAckTimeoutMsMin),
+      maxAttempts: options.maxAttempts,
+      deadLetter: options.deadLetter,
+      signal,
+    })
+  const isDetached = exec !== undefined && !options.tty && process.platform !== 'win32'
+  const groups = isDetached ? new ProcessGroups() : undefined
+  await runDeliveries(open, {
+    handle:
+      exec === undefined ? printer(shell, topics, options) : runner(shell, exec, groups, options),
     parallel,
     limit,
     isDrained: drain
       ? async () => (await log.cursor(topics, name, { match }).lag()) === 0
       : undefined,
+    onUnsettled: (error) => shell.notes.line(`goethe: ${messageOf(error)}`),
     signal: shell.signal,
-  })
+  }).finally(() => groups?.close())
 }
 
-function printer(
-  { output, notes }: Shell,
-  topics: TopicSelector,
-  options: Options,
-): (delivery: Delivery) => Promise<void> {
+function printer({ output }: Shell, topics: TopicSelector, options: Options): DeliveryHandler {
   const json = isJson(options, output)
   const { payload: form } = options
   const { colors } = output
+  const clock = systemClock()
   const withTopic = typeof topics !== 'string' || isOverSeveral(topics)
   return async (delivery) => {
     const { event, attempt } = delivery
     const text = json
       ? jsonLine({ ...eventFields(event, form), attempt })
       : `${eventLine(event, { form, withTopic, colors })}\n`
-    if (await output.deliver(text)) await acknowledge(delivery, notes)
+    // Other instances get the event if the reader of the output hangs. The ack reports an error of this nack.
+    const expire = (): void => void delivery.nack({ error: unread }).catch(() => undefined)
+    const stopTimer = clock.setTimer(expire, options.ackTimeout)
+    return (await output.deliver(text).finally(stopTimer)) ? delivery.ack() : 'interrupted'
   }
 }
 
 function runner(
-  { environment, notes }: Shell,
+  { environment, notes, signal }: Shell,
   command: string,
-  { ackTimeout, retryDelay, maxAttempts, deadLetter, orderBy }: Options,
-): (delivery: Delivery) => Promise<void> {
-  const turns = new DeliveryTurns(orderBy)
+  groups: ProcessGroups | undefined,
+  { retryDelay, maxAttempts, deadLetter }: Options,
+): DeliveryHandler {
   return async (delivery) => {
-    const extension = setInterval(() => {
-      try {
-        delivery.extend()
-      } catch {
-        // The delivery has ended, which its ack reports.
-      }
-    }, ackTimeout / 3)
-    const ran = await turns
-      .run(delivery, () => runForEvent(command, delivery, environment))
-      .finally(() => {
-        clearInterval(extension)
-      })
-    if (ran === undefined) return
-    const failure = ran.result
-    if (failure === undefined) return acknowledge(delivery, notes)
+    const failure = await runForEvent(command, delivery, environment, groups)
+    if (failure === undefined) return delivery.ack()
+    // A service manager may send its signal to the commands too.
+    if (failure.isBySignal && signal.aborted) return 'interrupted'
     const { event, attempt } = delivery
     const isLast = maxAttempts !== undefined && attempt >= maxAttempts
     const next = isLast
       ? `no attempts are left, so it moves to ${escapeControls(deadLetter!)}`
       : `it is redelivered ${whenAgain(attempt, retryDelay)}`
-    await notes.line(
-      `goethe: Event #${event.sequence}, attempt ${attempt}: the command ${failure}; ${next}`,
-    )
-    const error = `the command ${failure}`
-    await unlessExpired(() => delivery.nack({ delayMs: retryDelay, error }))
+    const error = failure.message
+    await notes.line(`goethe: Event #${event.sequence}, attempt ${attempt}: ${error}; ${next}`)
+    return delivery.nack({ delayMs: retryDelay, error })
   }
 }
 
@@ -232,27 +231,4 @@ function runner(
 function whenAgain(attempt: number, retryDelay: number | undefined): string {
   if (retryDelay !== undefined) return `after ${formatDuration(retryDelay)}`
   return attempt === 1 ? 'at once' : 'after a delay'
-}
-
-async function acknowledge(delivery: Delivery, notes: Shell['notes']): Promise<void> {
-  await unlessExpired(
-    () => delivery.ack(),
-    (error) => notes.line(`goethe: ${messageOf(error)}`),
-  )
-}
-
-/**
- * Ignores an expired delivery: the event went to another consumer in the meantime and is handled
- * twice, which is no failure.
- */
-async function unlessExpired(
-  work: () => Promise<void>,
-  tell: (error: unknown) => Promise<void> = () => Promise.resolve(),
-): Promise<void> {
-  try {
-    await work()
-  } catch (error) {
-    if (!isGoetheError(error, 'GOETHE_DELIVERY_EXPIRED')) throw error
-    await tell(error)
-  }
 }
