@@ -15,6 +15,7 @@ import { Moments, stateOf } from './moments.js'
 import { Network, excuse } from './network.js'
 import { checkReplaced, newcomer } from './newcomers.js'
 import { lose, markTime, restoreToTime, standby } from './restores.js'
+import { handOverJobs } from './workers.js'
 
 const calls = { ...writes, ...others, newcomer, lose, markTime, restoreToTime, standby }
 const weights = {
@@ -36,7 +37,7 @@ const mix = Object.entries(weights).flatMap(([name, weight]) =>
   new Array<keyof typeof calls>(weight).fill(name as keyof typeof calls),
 )
 
-/** `without` names calls to leave out, or 'offline', 'wrongClock' and 'replaced'. */
+/** `without` names calls to leave out, or 'offline', 'wrongClock', 'jobs' and 'replaced'. */
 export async function runOnBucket(
   random: Random,
   trace: Scene['trace'],
@@ -77,7 +78,11 @@ export async function runOnBucket(
     }
     moments.judge(state, Math.max(stored, moments.shipped ?? 0))
     moments.add(state)
-    if (turns === 0) return await finish(scene, writer, `${directory}`)
+    if (turns === 0) {
+      await finish(scene, writer, `${directory}`)
+      if (random.chance(0.5) && !without.includes('jobs')) await handOverJobs(scene, `${directory}`)
+      return
+    }
     stored = await work(scene, writer, without)
     const end = writer.network.isKilled ? 'kill' : random.pick(['close', 'kill', 'go on'])
     trace(end)
