@@ -37,5 +37,5 @@ export function plainEvent(event: NewEvent): NewEvent | undefined {
 /** Whether JSON shows the fields of a value, which is not so for an array or a Date. */
 function isPlain(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false
-  return !Array.isArray(value) && !('toJSON' in value)
+  return !Array.isArray(value) && typeof (value as { toJSON?: unknown }).toJSON !== 'function'
 }

@@ -26,7 +26,7 @@ export function jsonOfCell(cell: string, isList: boolean): string | undefined {
 function postgresArrayOf(cell: string): (string | null)[] | undefined {
   if (!cell.startsWith('{') || !cell.endsWith('}')) return undefined
   const inner = cell.slice(1, -1)
-  const element = /(?:"((?:[^"\\]|\\.)*)"|([^",{}\\]+))(?:,(?!$)|$)/sy
+  const element = /(?:"([^"\\]*(?:\\.[^"\\]*)*)"|([^",{}\\]+))(?:,(?!$)|$)/sy
   const elements: (string | null)[] = []
   while (element.lastIndex < inner.length) {
     const [found, quoted, plain] = element.exec(inner) ?? []

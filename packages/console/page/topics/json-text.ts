@@ -11,7 +11,7 @@ export function indented(text: string): string | undefined {
   let depth = 0
   const line = (): string => `\n${'  '.repeat(depth)}`
   // A string, an empty object or array, a sign, or what is between them.
-  const parts = text.match(/"(?:[^"\\]|\\.)*"|[[{]\s*[\]}]|[[\]{},:]|[^\s"[\]{},:]+/g) ?? []
+  const parts = text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|[[{]\s*[\]}]|[[\]{},:]|[^\s"[\]{},:]+/g) ?? []
   return parts
     .map((part) => {
       if (part === '{' || part === '[') {

@@ -1,10 +1,15 @@
-import { dataOfJson } from './data-fields.js'
-
 /** True if JSON that the program has written itself has digits which a number of JavaScript cannot keep. */
 export function hasLongNumber(json: string): boolean {
   if (!/[\d.]{17}|\d{16}/.test(json)) return false
-  const numbersOf = (text: string): string[] =>
-    text.replaceAll(/"(?:[^"\\]|\\.)*"/g, '').match(/[\d.]{16,}/g) ?? []
-  const kept = new Set(numbersOf(JSON.stringify(dataOfJson(json))))
-  return numbersOf(json).some((number) => !kept.has(number))
+  // One expression for strings with their escapes would overflow the stack on a long text.
+  const bare = json.replaceAll(/\\./g, '').replaceAll(/"[^"]*"/g, '')
+  const numbers = bare.match(/[\d.]+(e[+-]?\d+)?/gi) ?? []
+  return numbers.some(
+    (text) => text.length >= 16 && digitsOf(text) !== digitsOf(String(Number(text))),
+  )
+}
+
+/** The significant digits of a number, in any spelling. */
+function digitsOf(number: string): string | undefined {
+  return /[1-9](\d*[1-9])?/.exec(number.replaceAll(/\.|e.*/gi, ''))?.[0]
 }

@@ -279,3 +279,21 @@ test('an append takes null and empty objects', async () => {
   await log.append('a', { type: 'A', data: [null, [], { a: undefined }, Object.create(null)] })
   expect((await last()).json()).toEqual([null, [], {}, {}])
 })
+
+test("metadata with a text named 'toJSON' gets the mark too", async () => {
+  await withSchemas(stored, { Paid }, exact).append('a', { ...paid, metadata: { toJSON: '1' } })
+  expect(await lastPaid()).toEqual(output)
+})
+
+test.each([{}, { idempotencyKey: 'key' }])(
+  'no call with %o stores a stripped field',
+  async (options) => {
+    const log = withSchemas(stored, { A: z.object({}) }, exact)
+    const event = { type: 'A', data: { password: 'secret' } as {} } as const
+    const schedule = [{ event, key: 'later', delayMs: 1 }]
+    await log.append('a', event, { ...options, schedule })
+    await log.appendAll([{ topic: 'b', payloads: event, schedule }], options)
+    const all = [...(await stored.read('*').toArray()), ...(await stored.scheduled('*'))]
+    expect(all.map((one) => one.text())).toEqual(['{}', '{}', '{}', '{}'])
+  },
+)
