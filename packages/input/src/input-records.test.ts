@@ -213,6 +213,9 @@ describe('a line that is no data is named', () => {
       'Line 1 of standard input is a comment above the header',
     ],
     [`${table}# checked, twice`, csv, 3, 'Line 4 of standard input looks like a comment'],
+    [`${table}Totales,12`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
+    [`${table}Jahressumme,12`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
+    [`${table}Order total (EUR),12`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
     [`${table}Total,12\n\n`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
     [`${table},"1,200.00"`, csv, 3, 'Line 4 of standard input looks like a row of totals'],
     [

@@ -1,10 +1,13 @@
 /** Recognises the row with which a spreadsheet or a report sums up its table. */
 
-const stem = String.raw`(totals?|totale|totaal|totalt|sum|summe|summa|suma|soma|somme|gesamt\p{L}*|insgesamt|razem|итого|всего|合计|合計|总计|Σ|∑)`
-const word = `((grand|sub|zwischen|end)[ -]?)?${stem}`
+const stem = String.raw`(totals?|totales?|totaux|totaal|totalt|sum|summe|summa|suma|soma|somme|gesamt\p{L}*|insgesamt|razem|итого|всего|合计|合計|总计|Σ|∑)`
+const word = `((grand|sub|zwischen|end|jahres|monats|tages)[ -]?)?${stem}`
 
 /** The first or the last word of a cell. Signs around it do not count, as in `**Total:**`. */
 const label = new RegExp(String.raw`^[^\p{L}]*?${word}(?!\p{L})|(?<!\p{L})${word}[^\p{L}]*$`, 'iu')
+
+/** A unit may follow the label, as in `Order total (EUR)`. */
+const unit = /\([^()]*\)\W*$/
 
 /** A fast first test, because each cell gets it. */
 const anyWord = new RegExp(stem, 'iu')
@@ -92,7 +95,10 @@ function signsOf(cells: readonly string[]): string[] {
   const labels: string[] = []
   cells.forEach((cell, column) => {
     const text = cell.trim()
-    const isLabel = text.length <= labelLengthMax && anyWord.test(text) && label.test(text)
+    const isLabel =
+      text.length <= labelLengthMax &&
+      anyWord.test(text) &&
+      (label.test(text) || label.test(text.replace(unit, '')))
     if (isLabel) labels.push(`${column} ${text}`)
   })
   return isBare(cells) ? [cells.map(kindOf).join(), ...labels] : labels
