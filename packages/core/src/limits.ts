@@ -97,6 +97,9 @@ export const attemptErrorsMax = 10_000
 /** Errors within an error that a dead letter names; more would not fit into its text. */
 export const errorCausesMax = 16
 
+/** The latest origins that a dead letter of dead letters keeps. Of older ones, it keeps the first of each topic. */
+export const letterOriginsMax = 8
+
 /**
  * Timeout of events sent to another process ahead of time: if its program has not received an event
  * by then, the event goes to another instance. Clients keep such events for a shorter time.

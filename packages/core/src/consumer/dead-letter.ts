@@ -4,7 +4,8 @@ import { EventAttributes } from '../api/event-attributes.js'
 import type { LogEvent } from '../api/log-event.js'
 import { isOverSeveral } from '../arguments/cursor-topics.js'
 import type { AppendPart } from '../append/append-part.js'
-import { errorCausesMax, errorTextMax } from '../limits.js'
+import { originsOf } from '../format/dead-letter-origin.js'
+import { errorCausesMax, errorTextMax, letterOriginsMax } from '../limits.js'
 
 /** What a consumer knows about an event that it gives up. */
 interface GivenUp {
@@ -27,7 +28,7 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
     attempts,
     ...(isOverSeveral(topics) && { consumerTopics: topics }),
     ...(error !== undefined && { error }),
-    ...(before !== undefined && { before }),
+    ...(before !== undefined && { before: keptOrigins(event) ?? before }),
   }
   const json = JSON.stringify({ ...metadata, deadLetter: origin })
   return {
@@ -38,6 +39,16 @@ export function deadLetterPart(event: LogEvent, topic: string, given: GivenUp): 
     producer: undefined,
     time: undefined,
   }
+}
+
+/** Keeps a letter that goes in a circle from growing. An erasure of a topic finds it by its first origin there. */
+function keptOrigins(event: LogEvent): DeadLetterOrigin | undefined {
+  const origins = originsOf(event)
+  if (origins.length === 0) return undefined
+  const firstOfTopic = new Map(origins.map((origin) => [origin.topic, origin]))
+  return origins
+    .filter((origin, at) => at < letterOriginsMax - 1 || firstOfTopic.get(origin.topic) === origin)
+    .reduceRight((before, origin) => ({ ...origin, before }))
 }
 
 /** The text of an error, as far as a dead letter keeps it. */
