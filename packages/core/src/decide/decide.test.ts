@@ -612,3 +612,18 @@ test('a decision to append nothing sees the event that replaces a trimmed one', 
     .mockReturnValueOnce(overtaken as never)
   expect(await decide(log, 'courses', seats, () => [])).toMatchObject({ state: 1 })
 })
+
+test('a fact counts once, although its dead letter has come back to its topic', async () => {
+  await log.append('a', booked)
+  for (const [topic, deadLetter] of [
+    ['a', 'b'],
+    ['b', 'a'],
+  ] as const) {
+    await using consumer = log.consumer(topic, 'worker', { maxAttempts: 1, deadLetter })
+    await (await consumer.take(1))[0]!.nack()
+  }
+  expect(await log.read('a').toArray()).toHaveLength(2)
+  const command = vi.fn((_count: number) => [])
+  await decide(log, 'a', seats, command)
+  expect(command.mock.calls.map(([count]) => count)).toEqual([1])
+})

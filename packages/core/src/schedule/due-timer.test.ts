@@ -224,3 +224,13 @@ test('a due event has no id before its time, although the clock of its log is sl
   await log.appendDue()
   expect((await log.read('a').toArray()).map(({ time }) => time)).toEqual([at])
 })
+
+test('the conditions of one commit share their limit', async () => {
+  const { clock, open } = setUp()
+  await using log = await open()
+  const match = range(1, dueTermsMax / 2).map((at) => ({ tags: [`order:${at}`] }))
+  await log.append('a', [], { schedule: entries(3, { unless: { match } }) })
+  log.once('append', () => void log.append('a', 'between'))
+  clock.advance(3)
+  expect(await appendedTexts(log)).toEqual(['1', '2', 'between', '3'])
+})
