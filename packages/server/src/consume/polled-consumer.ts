@@ -9,6 +9,7 @@ import { abortedError } from '@goethe/core/contract'
 import { setSilenceTimer } from '@goethe/core/internal'
 import type { ServedConsumer } from '../store/served-log.js'
 import { NumberedDeliveries, releaseAll } from './numbered-deliveries.js'
+import type { Watched } from './outage-watch.js'
 
 /** How long an instance without deliveries waits for the next request. */
 const idleMs = 10_000
@@ -31,7 +32,7 @@ interface Request {
   reject(error: unknown): void
 }
 
-export class PolledConsumer {
+export class PolledConsumer implements Watched {
   readonly id = randomUUID()
   readonly #consumer: ServedConsumer
   readonly #clock: Clock
@@ -41,6 +42,8 @@ export class PolledConsumer {
   readonly #requests = new Set<Request>()
   /** True for an instance of one program, which says itself when it begins an event. */
   readonly #isOwn: boolean
+  /** The acks and nacks that are being stored, the oldest first. */
+  readonly #storing = new Set<object>()
   #fenced: GoetheError | undefined
   #asking = false
   #hasBusyKeys = false
@@ -65,6 +68,11 @@ export class PolledConsumer {
   /** True if no program waits for an event or has one, also from before a restart. */
   get isIdle(): boolean {
     return this.#isEmpty && !this.#hasBusyKeys
+  }
+
+  /** Programs that share an instance do not wait for each other. */
+  get awaited(): object | undefined {
+    return this.#isOwn ? this.#storing.values().next().value : undefined
   }
 
   get #isEmpty(): boolean {
@@ -118,8 +126,10 @@ export class PolledConsumer {
         expired.push(...round.numbers)
       }),
     )
+    this.#storing.add(settled)
     // Waits for all, so that an error does not hide what becomes of the others.
     const outcomes = await Promise.allSettled(settled)
+    this.#storing.delete(settled)
     this.#rest()
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason
     return expired
@@ -142,6 +152,11 @@ export class PolledConsumer {
   /** Restarts the timeouts of deliveries. Returns the numbers of those that had ended. */
   extend(numbers: readonly number[]): number[] {
     return numbers.filter((number) => !this.#deliveries.extend(number))
+  }
+
+  /** Restarts the timeouts of all deliveries. */
+  extendAll(): void {
+    this.extend(this.#deliveries.after(0))
   }
 
   /** Gives back events that the program did not receive. Their attempts do not count. */

@@ -142,3 +142,23 @@ test('an instance with busy keys outlasts a short outage and a lack of room', ()
   clock.advance(4000)
   expect(consumers.find(busy.id, everybody)).toBeUndefined()
 })
+
+test.each(['an ack waits', 'the server refuses writes'])(
+  'no delivery times out while %s',
+  async (outage) => {
+    let isOver = false
+    consumers = new PolledConsumers(clock, () => !isOver && outage !== 'an ack waits')
+    const consumer = consumers.open(log.consumer('mails', 'mailer'), '', opening, everybody, 'own')
+    await log.append('mails', ['short', 'long'])
+    const [short] = await consumer.take(1, 5000, signal)
+    const [long] = await consumer.take(1, 5000, signal)
+    const stored = consumer.settle([short!.number], (delivery) => delivery.ack())
+    if (outage !== 'an ack waits') await stored
+    clock.advance(120_000)
+    await stored
+    isOver = true
+    expect(consumer.extend([long!.number])).toEqual([])
+    clock.advance(30_000)
+    expect(consumer.extend([long!.number])).toEqual([long!.number])
+  },
+)

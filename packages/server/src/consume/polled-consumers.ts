@@ -2,6 +2,7 @@ import { type Clock, GoetheError } from '@goethe/core'
 import type { Identity } from '../identity.js'
 import type { ServedConsumer } from '../store/served-log.js'
 import { type Opening, mayContinue } from './opening.js'
+import { OutageWatch } from './outage-watch.js'
 import { PolledConsumer } from './polled-consumer.js'
 
 /** How many instances the server keeps, for all callers together. */
@@ -20,12 +21,14 @@ interface Known {
 /** Keeps the instances of consumers whose programs use single requests. */
 export class PolledConsumers {
   readonly #clock: Clock
+  readonly #outages: OutageWatch
   readonly #byKey = new Map<string, Known>()
   readonly #byId = new Map<string, Known>()
   /** The owners and names of the last `instancesMax` programs that have left. */
   readonly #left = new Set<string>()
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, refusesWrites = (): boolean => false) {
+    this.#outages = new OutageWatch(clock, refusesWrites)
     this.#clock = clock
   }
 
@@ -52,6 +55,7 @@ export class PolledConsumers {
     const known: Known = { instance, owner: owner.name, opening, key, name }
     this.#byKey.set(key, known)
     this.#byId.set(instance.id, known)
+    this.#outages.add(instance)
     return instance
   }
 
@@ -112,6 +116,7 @@ export class PolledConsumers {
   async #remove({ instance, key }: Known): Promise<void> {
     if (!this.#byId.delete(instance.id)) return
     this.#byKey.delete(key)
+    this.#outages.delete(instance)
     await instance.close()
   }
 }

@@ -85,7 +85,8 @@ export function createGrpc(context: ServerContext): GrpcServices {
   return {
     accept: injectConnection,
     stop: async (deadlineMs, listener) => {
-      await stop(server, listener, deadlineMs, clock)
+      // No program can return now, so no timeout may run while the server waits for other calls.
+      await Promise.all([stop(server, listener, deadlineMs, clock), consumers.close('detached')])
       await consumers.close()
     },
   }

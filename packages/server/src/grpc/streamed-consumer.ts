@@ -120,6 +120,10 @@ export class StreamedConsumer {
     return this.#send === send
   }
 
+  get isDetached(): boolean {
+    return this.#send === undefined
+  }
+
   /** True once the consumer has failed. A program that comes back would get no more deliveries. */
   get hasFailed(): boolean {
     return this.#failure !== undefined

@@ -45,9 +45,13 @@ export class StreamedConsumers {
     await consumer.close()
   }
 
-  async close(): Promise<void> {
-    for (const { consumer } of this.#consumers.values()) consumer.interrupt()
-    await Promise.all([...this.#consumers.values()].map(({ consumer }) => this.remove(consumer)))
+  /** Ends instances, because the server stops. */
+  async close(which: 'detached' | 'all' = 'all'): Promise<void> {
+    const ending = [...this.#consumers.values()]
+      .map(({ consumer }) => consumer)
+      .filter(({ isDetached }) => isDetached || which === 'all')
+    for (const consumer of ending) consumer.interrupt()
+    await Promise.all(ending.map((consumer) => this.remove(consumer)))
   }
 }
 

@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { request } from 'node:http'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { startLimitedServer } from '../../tests-support/limited-server.js'
 import { type TestServer, startTestServer } from '../../tests-support/test-server.js'
@@ -277,4 +279,28 @@ test('deliveries belong to the caller who took them', async () => {
   }
   expect(await ack(rootToken)).toEqual({ count: 0, expired: tokens })
   expect(await ack(token)).toEqual(settled)
+})
+
+test('a stopping server ends its instances before it waits for requests, because no ack can come', async () => {
+  await using served = await startTestServer()
+  const { log, addresses } = served.server
+  await log.append('mails', 'a')
+  await served.send('POST', `${mailer}?maxAttempts=1&deadLetter=failed&ackTimeoutMs=3600000`)
+  const headers = { 'content-length': 2, expect: '100-continue' }
+  const upload = request(`http://127.0.0.1:${addresses.http.port}/v1/topics/a/events`, {
+    method: 'POST',
+    headers,
+  })
+  await once(
+    upload.on('error', () => undefined),
+    'continue',
+  )
+  const stopped = served.server.stop({ deadlineMs: 3_600_000 })
+  try {
+    await expect.poll(() => log.describeConsumer('mails', 'mailer')).toMatchObject({ instances: 0 })
+    expect(await log.topics()).toEqual(['mails'])
+  } finally {
+    upload.destroy()
+    await stopped
+  }
 })

@@ -68,7 +68,9 @@ type Act = (consumer: PolledConsumer, numbers: readonly number[]) => Promise<num
 const tags = ['consumers']
 
 export function consumerRoutes(app: FastifyInstance, context: ServerContext): void {
-  const consumers = new PolledConsumers(context.clock)
+  const consumers = new PolledConsumers(context.clock, () => context.refusal() !== undefined)
+  // A stopping server takes no ack, so no timeout may run while it waits for other requests.
+  app.addHook('preClose', async () => void consumers.close())
   app.addHook('onClose', () => consumers.close())
   takeRoutes(app, context, consumers)
   busyRoute(app, context, consumers)

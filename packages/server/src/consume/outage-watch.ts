@@ -1,0 +1,49 @@
+/**
+ * While the log cannot write, a program over HTTP may be unable to keep its deliveries: its requests wait behind an
+ * ack, or a refusal sends it to other servers. So the server extends the deliveries itself.
+ */
+import type { Clock } from '@goethe/core'
+
+const lookMs = 1000
+
+export interface Watched {
+  /** The oldest ack or nack that the program waits for. */
+  readonly awaited: object | undefined
+  extendAll(): void
+}
+
+export class OutageWatch {
+  readonly #clock: Clock
+  readonly #refusesWrites: () => boolean
+  /** With what each waited for at the last look. */
+  readonly #watched = new Map<Watched, object | undefined>()
+  #stopTimer: (() => void) | undefined
+
+  constructor(clock: Clock, refusesWrites: () => boolean) {
+    this.#clock = clock
+    this.#refusesWrites = refusesWrites
+  }
+
+  add(instance: Watched): void {
+    if (this.#watched.set(instance, undefined).size === 1) this.#schedule()
+  }
+
+  delete(instance: Watched): void {
+    this.#watched.delete(instance)
+    if (this.#watched.size === 0) this.#stopTimer?.()
+  }
+
+  #schedule(): void {
+    this.#stopTimer = this.#clock.setTimer(() => this.#look(), lookMs, 'background')
+  }
+
+  #look(): void {
+    this.#schedule()
+    const refuses = this.#refusesWrites()
+    for (const [instance, before] of this.#watched) {
+      const { awaited } = instance
+      this.#watched.set(instance, awaited)
+      if (refuses || (awaited !== undefined && awaited === before)) instance.extendAll()
+    }
+  }
+}
