@@ -1,6 +1,7 @@
 import type { Clock } from '@goethe/core'
 import { ArgumentError, systemClock } from '@goethe/core'
 import { checkNumber, checkOptions, describeValue, elapsedMsOf } from '@goethe/core/contract'
+import type { RunningHandlers } from '@goethe/core/internal'
 
 /** PEM texts of certificates and keys. */
 export interface TlsOptions {
@@ -78,6 +79,8 @@ export interface LocalServer {
   locate(): Promise<string>
   /** True while the server runs in this process. */
   isHere?(): boolean
+  /** The handlers of all consumers of that log in this process. */
+  readonly handlers?: RunningHandlers
 }
 
 export interface CheckedConnectOptions extends CommonOptions {

@@ -58,6 +58,7 @@ import { checkRunScheduled, listWaiting } from './schedule/waiting-list.js'
 import { checkOptions, checkSignal } from './arguments/arguments.js'
 import { checkConsistencyOptions } from './arguments/consistency.js'
 import { Consumer } from './consumer/consumer.js'
+import { sharedHandlersOf } from './consumer/running-handlers.js'
 import { checkConsumerOptions } from './consumer/consumer-options.js'
 import { Cursor } from './cursor/cursor.js'
 import { type OwnCursorsOptions, listCursors } from './cursor/cursor-list.js'
@@ -240,7 +241,7 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     nameBytes('consumer', consumer)
     const { groups, forCursors } = this.#parts
     return new Consumer(topics.name, consumer, settings, forCursors.clock, {
-      handlers: groups.handlers,
+      handlers: sharedHandlersOf(this) ?? groups.handlers,
       group: () => {
         this.#assertOpen()
         return groups.group(topics, consumer, from)

@@ -42,3 +42,26 @@ it('does not wait for the worker of an owner that has ended', async () => {
   await owner.close()
   expect((await remote()).event.text()).toBe('first')
 })
+
+it('a log that has taken over runs no job beside its own earlier handler', async () => {
+  await using directory = await SharedDirectory.create()
+  const open = () => directory.open({ clock: manualClock() })
+  const [owner, log] = [await open(), await open()]
+  await log.append('jobs', 'slow')
+  const earlier = log.consumer('jobs', 'bank')
+  const finish = await new Promise<() => void>((begun) => {
+    void earlier.run(() => new Promise<void>(begun), { onError: () => undefined })
+  })
+  await earlier.close()
+  await owner.close()
+  await log.append('jobs', 'other')
+  // Only a quiet client lets calls go to the log itself.
+  await expect.poll(() => 'take' in log.consumer('jobs', 'unused')).toBe(true)
+  const later = log.consumer('jobs', 'bank')
+  const begun: string[] = []
+  const ended = later.run((event) => void begun.push(event.text()), { concurrency: 2 })
+  await expect.poll(() => begun).toContain('other')
+  expect(begun).toEqual(['other'])
+  finish()
+  await Promise.all([later.close(), ended])
+})

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { type Socket, createServer } from 'node:net'
 import { join } from 'node:path'
 import { type EventLog, GoetheError } from '@goethe/core'
+import { type RunningHandlers, waitForHandlers } from '@goethe/core/internal'
 import type { SocketServer, SocketServerOptions } from '@goethe/server'
 import { type PinnedDirectory, type SharingLock, lockSharing, openLog } from '@goethe/store'
 import { inBackground } from './keep-alive.js'
@@ -91,9 +92,9 @@ export class Owner {
     this.#reports.reportLoss()
   }
 
-  /** Closes the log at once, and lets another process take over. Idempotent. */
-  close(): Promise<void> {
-    this.#closing ??= this.#close()
+  /** Closes the log at once, and lets another process take over after a wait for `handlers`. Idempotent. */
+  close(handlers?: RunningHandlers): Promise<void> {
+    this.#closing ??= this.#close(handlers)
     return this.#closing
   }
 
@@ -153,7 +154,7 @@ export class Owner {
     return serveSockets(this.log, { ...this.#served, admits })
   }
 
-  async #close(): Promise<void> {
+  async #close(handlers: RunningHandlers | undefined): Promise<void> {
     this.#listener.close()
     removeIfAllowed(join(this.#address, this.socketName))
     void this.#reports.report().then(() => {
@@ -168,6 +169,7 @@ export class Owner {
     try {
       await this.log.close()
     } finally {
+      if (handlers !== undefined) await waitForHandlers(handlers, this.#served.clock)
       this.#lock.release()
       await stopped
       cancel()

@@ -7,6 +7,7 @@ import { accessSync, constants } from 'node:fs'
 import { type Socket, connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type EventLog, GoetheError, isGoetheError } from '@goethe/core'
+import { RunningHandlers, shareHandlers } from '@goethe/core/internal'
 import {
   LostFiles,
   type PinnedDirectory,
@@ -67,6 +68,7 @@ export class Participant {
   /** Runs before this process gives up a log that has failed. */
   beforeStepDown: (() => Promise<unknown>) | undefined
   readonly seen = new SeenHistory()
+  readonly handlers = new RunningHandlers()
   readonly #pinned: PinnedDirectory
   readonly #lost: LostFiles
   /** True if the last owner has lost its files. Only that process can tell when they are back. */
@@ -326,6 +328,7 @@ export class Participant {
 
   #own(owner: Owner): void {
     this.#owner = owner
+    shareHandlers(owner.log, this.handlers)
     let hasFailed = false
     owner.log.on('error', (error) => {
       if (hasFailed || this.#isClosed) return
@@ -345,7 +348,7 @@ export class Participant {
     this.#trouble = failure.message
     this.#owner = undefined
     this.#socketName = undefined
-    await owner.close().catch(() => undefined)
+    await owner.close(this.handlers).catch(() => undefined)
     void this.#replaceOwner(troubleMs)
   }
 

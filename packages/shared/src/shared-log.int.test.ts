@@ -197,6 +197,30 @@ it('is opened again after a failed write', async () => {
   })
 })
 
+it('waits for the handlers of its owner after a failed write', async () => {
+  await using directory = await SharedDirectory.create()
+  const [first, second] = [await directory.open({ clock: manualClock() }), await directory.open()]
+  await first.append('orders', 'Faust')
+  const finish = await new Promise<() => void>((begun) => {
+    first
+      .consumer('orders', 'bank')
+      .run(() => new Promise<void>(begun), { onError: () => undefined })
+      .catch(() => undefined)
+  })
+  muteWarnings()
+  vi.spyOn(SegmentLevel.prototype, 'writeNow').mockReturnValue(false)
+  vi.spyOn(SegmentLevel.prototype, '_chainedBatch').mockImplementationOnce(() => {
+    throw new Error('No space left')
+  })
+  const appended = second.append('orders', 'Egmont')
+  await expect.poll(() => first.isOwner).toBe(false)
+  // An owner that does not wait gets some time to show that.
+  await new Promise((resolve) => setTimeout(resolve, 1000))
+  expect(second.isOwner).toBe(false)
+  finish()
+  await appended
+})
+
 it.each([
   ['a long path', `${'long-'.repeat(40)}/${'ü'.repeat(100)}`],
   ['unusual characters', process.platform === 'win32' ? 'a b#%20' : 'a b?#%20:\n'],

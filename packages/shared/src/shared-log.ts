@@ -124,7 +124,12 @@ export class ForwardingLog implements SharedLog {
     const participant = this.#participant
     const name = `The owner of the log in ${participant.directory}`
     const isHere = (): boolean => participant.owner !== undefined
-    const server = { name, isHere, locate: () => participant.locate() }
+    const server = {
+      name,
+      isHere,
+      handlers: participant.handlers,
+      locate: () => participant.locate(),
+    }
     const client = connectLocal(server, participant.token)
     client.on('reconnect', () => void this.#meetOwner('later').catch(() => undefined))
     if (this.#closing !== undefined) void client.close()

@@ -107,7 +107,7 @@ export class RemoteConsumer extends ConsumerShell {
     const checked = checkConsumerOptions(topics, options)
     nameBytes('consumer', consumer)
     super(checked.topics.name, consumer, connection.options.clock, checked.ackTimeoutMs, {
-      handlers: handlersOf(connection),
+      handlers: connection.options.local?.handlers ?? handlersOf(connection),
       orderBy: checked.orderBy,
     })
     this.#onEnd = onEnd

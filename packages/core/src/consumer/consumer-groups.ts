@@ -9,8 +9,7 @@ import { cursorPreview } from './cursor-preview.js'
 import type { GoetheError } from '../errors.js'
 import type { InstanceOptions } from './group-instance.js'
 import type { WatchedConsumer } from './idle-watcher.js'
-import { RunningHandlers, handlersEnded } from './running-handlers.js'
-import { workerReturnMs } from '../limits.js'
+import { RunningHandlers, waitForHandlers } from './running-handlers.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
 import type { Redactor } from '../format/redaction-mark.js'
@@ -127,13 +126,10 @@ export class ConsumerGroups {
     }
   }
 
-  /** Like `close`, and waits a while for the handlers of this process, because the next log cannot hear of them. */
+  /** Like `close`, and waits a while for the handlers of this process. */
   async handOver(reason: GoetheError): Promise<void> {
     await this.close(reason)
-    await new Promise<void>((resolve) => {
-      const cancel = this.#context.clock.setTimer(resolve, workerReturnMs, 'background')
-      void handlersEnded(this.handlers).then(cancel).then(resolve)
-    })
+    await waitForHandlers(this.handlers, this.#context.clock)
   }
 
   /** Ends all groups with this error, and stores their pending acknowledgements. */

@@ -3,6 +3,8 @@
  * of them, and delivers their events again. Such an event waits here, and so does one that must follow it.
  */
 import type { LogEvent } from '../api/log-event.js'
+import type { Clock } from '../clock.js'
+import { workerReturnMs } from '../limits.js'
 import { orderKeysOf } from './lanes.js'
 
 /** The place of a handler among those with the same event or the same order. */
@@ -48,8 +50,29 @@ export class RunningHandlers {
   }
 }
 
-/** Resolves when the present handlers have ended. It is no method, so that the web client can leave it out. */
-export function handlersEnded({ consumers }: RunningHandlers): Promise<unknown> {
+/** Under this key, a shared log gives each log that it opens the handlers of its client and its earlier logs. */
+const sharedHandlers = '@goethe/core/handlers'
+
+export function sharedHandlersOf(log: object): RunningHandlers | undefined {
+  return Reflect.get(log, Symbol.for(sharedHandlers)) as RunningHandlers | undefined
+}
+
+export function shareHandlers(log: object, handlers: RunningHandlers): void {
+  Object.defineProperty(log, Symbol.for(sharedHandlers), { value: handlers })
+}
+
+/**
+ * Waits a while for the present handlers, because the next log cannot hear of them. It is no method, so that the web
+ * client can leave it out.
+ */
+export function waitForHandlers(handlers: RunningHandlers, clock: Clock): Promise<void> {
+  return new Promise((resolve) => {
+    const cancel = clock.setTimer(resolve, workerReturnMs, 'background')
+    void handlersEnded(handlers).then(cancel).then(resolve)
+  })
+}
+
+function handlersEnded({ consumers }: RunningHandlers): Promise<unknown> {
   const places = [...consumers.values()].flatMap((lanes) => [...lanes.values()])
   return Promise.all(places.map(({ next }) => new Promise<void>((go) => next.push(go))))
 }
