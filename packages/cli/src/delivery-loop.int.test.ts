@@ -1,16 +1,18 @@
 import { type Delivery, type EventLog, GoetheError } from '@goethe/core'
+import { type ManualClock, manualClock } from '@goethe/core/testing'
 import { openLog } from '@goethe/store'
 import { beforeEach, expect, test } from 'vitest'
 import { temporaryFolder } from '../tests-support/temporary-folder.js'
 import { type DeliveryHandler, runDeliveries } from './delivery-loop.js'
 
+let clock: ManualClock
 let log: EventLog
 let stop: AbortController
 let notes: unknown[]
 
 beforeEach(async () => {
   const { folder, remove } = await temporaryFolder()
-  log = await openLog(folder)
+  log = await openLog(folder, { clock: (clock = manualClock()) })
   stop = new AbortController()
   notes = []
   return () => log.close().then(remove)
@@ -78,4 +80,18 @@ test('a command that cannot start ends the loop, and makes no dead letter', asyn
   await log.append('jobs', ['one', 'two'])
   await expect(run(() => Promise.reject(new Error('EMFILE')), 1)).rejects.toThrow('EMFILE')
   expect(await left()).toEqual({ lag: 2, dead: 0 })
+})
+
+test('a command may run for hours', async () => {
+  await log.append('jobs', 'one')
+  await run(
+    async ({ ack }) => {
+      await Promise.resolve()
+      clock.advance(7_200_000)
+      await ack()
+    },
+    1,
+    1,
+  )
+  expect(await left()).toEqual({ lag: 0, dead: 0 })
 })

@@ -1,13 +1,25 @@
 import { Ending } from './ending.js'
 import { exitCode } from './output/exit-code.js'
+import type { Environment } from './shell.js'
+
+/** npm passes on a signal that this process may have got itself. Within this time, it is no second one. */
+const echoMs = 1000
 
 interface SignalSource {
   readonly platform: string
+  readonly env?: Environment
   on(signal: string, listener: () => void): unknown
 }
 
-/** Calls `end` for each signal that asks a command to end. */
-export function onEndSignal(end: (ending: Ending) => void, source: SignalSource = process): void {
+/** Calls `onEnd` for each signal that asks a command to end. */
+export function onEndSignal(onEnd: (ending: Ending) => void, source: SignalSource = process): void {
+  const isUnderNpm = /(^|[\s"'])goethe([\s"']|$)/.test(source.env?.['npm_lifecycle_script'] ?? '')
+  let lastMs = -Infinity
+  const end = (ending: Ending): void => {
+    if (isUnderNpm && performance.now() - lastMs < echoMs) return
+    lastMs = performance.now()
+    onEnd(ending)
+  }
   source.on('SIGINT', () => end(new Ending('Ended by Ctrl-C', exitCode.interrupted)))
   source.on('SIGTERM', () => end(new Ending('Ended by SIGTERM', exitCode.terminated)))
   if (source.platform !== 'win32') return

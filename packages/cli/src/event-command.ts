@@ -1,14 +1,26 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Delivery } from '@goethe/core'
 import { onOneLine } from './output/json-line.js'
 import type { ProcessGroups } from './process-groups.js'
-import type { Environment } from './shell.js'
+import type { Environment, Shell } from './shell.js'
 
 interface CommandFailure {
   readonly message: string
-  readonly isBySignal: boolean
+  readonly signal: string | null | undefined
 }
+
+/** A shell exits with 128 plus the number of the signal that ended its child. Windows has a code for Ctrl-C. */
+const signalOfCode: Record<number, string> = {
+  130: 'SIGINT',
+  141: 'SIGPIPE',
+  143: 'SIGTERM',
+  0xc000013a: 'SIGINT',
+}
+
+/** A terminal or a service manager may signal a command this long before this process. */
+const signalDelayMs = 1000
 
 /**
  * Runs a shell command for an event. The command gets the payload on standard input, and the
@@ -45,7 +57,17 @@ export async function runForEvent(
   child.stdin?.end(event.payload)
   const [code, signal] = (await once(child, 'close')) as [number | null, string | null]
   if (code === 0) return undefined
-  if (code === null) return { message: `the command was ended by ${signal}`, isBySignal: true }
-  // A shell exits with 128 plus the number of the signal that ended its child.
-  return { message: `the command ended with exit code ${code}`, isBySignal: code > 128 }
+  if (code === null) return { message: `the command was ended by ${signal}`, signal }
+  return { message: `the command ended with exit code ${code}`, signal: signalOfCode[code] }
+}
+
+/** Whether a command has failed for a reason that ends this process too. */
+export async function isByEnding(
+  failure: CommandFailure,
+  { output, signal }: Shell,
+): Promise<boolean> {
+  // Only a write shows whether the reader of the shared output has exited.
+  if (failure.signal === 'SIGPIPE') return !(await output.deliver('\n'))
+  if (failure.signal !== 'SIGINT' && failure.signal !== 'SIGTERM') return false
+  return sleep(signalDelayMs, false, { signal }).catch(() => true)
 }

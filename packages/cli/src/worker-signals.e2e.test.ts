@@ -65,10 +65,13 @@ describe.skipIf(process.platform === 'win32')('a worker in a terminal', () => {
     expect(await closed).toEqual([null, name])
   })
 
-  test('a reader of the output that exits makes no dead letter', async () => {
-    const { worker, closed } = await start('--json', '--ack-timeout', '1h')
-    worker.stdout.destroy()
-    expect(await closed).toEqual([0, null])
-    expect(await left()).toEqual({ lag: 1, dead: 0 })
-  })
+  test.each(['--json', '--exec=cat; cat /dev/zero'])(
+    'with %s, a reader that exits makes no dead letter',
+    async (option) => {
+      const { worker, closed } = await start(option)
+      worker.stdout.destroy()
+      expect(await closed).toEqual([0, null])
+      expect(await left()).toEqual({ lag: 1, dead: 0 })
+    },
+  )
 })

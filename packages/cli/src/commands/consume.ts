@@ -1,17 +1,11 @@
-import {
-  type ConsumerApi,
-  type ConsumerOptions,
-  type EventLogApi,
-  type TopicSelector,
-  systemClock,
-} from '@goethe/core'
+import type { ConsumerApi, ConsumerOptions, EventLogApi, TopicSelector } from '@goethe/core'
 import { isOverSeveral } from '@goethe/core/contract'
 import { runAckTimeoutMsMin } from '@goethe/core/internal'
 import { type Command, Option } from 'commander'
 import { type DeliveryHandler, runDeliveries } from '../delivery-loop.js'
 import { parseDuration, parsePositiveDuration } from '../arguments/duration.js'
 import { formatDuration } from '../output/duration-text.js'
-import { runForEvent } from '../event-command.js'
+import { isByEnding, runForEvent } from '../event-command.js'
 import { eventFields, eventLine } from '../output/event-view.js'
 import { messageOf } from '../output/failure.js'
 import { type LogCommandOptions, isJson, logCommand } from '../log-command.js'
@@ -44,7 +38,6 @@ interface Options extends LogCommandOptions, MatchOptions {
 
 /** How many printed events may wait until their acknowledgement is stored. */
 const printedInFlight = 256
-const unread = 'the output was not read within --ack-timeout'
 
 export function consumeCommand(shell: Shell): Command {
   const command = withMatchOptions(
@@ -76,7 +69,10 @@ export function consumeCommand(shell: Shell): Command {
       ).argParser(parseDuration),
     )
     .addOption(
-      new Option('--ack-timeout <duration>', 'redeliver unacknowledged events after this time')
+      new Option(
+        '--ack-timeout <duration>',
+        'others get the events if this process is silent for so long',
+      )
         .argParser(parsePositiveDuration)
         .default(30_000, '30s'),
     )
@@ -121,11 +117,12 @@ these environment variables:
   GOETHE_EVENT_TYPE  GOETHE_EVENT_TAGS (one per line)  GOETHE_EVENT_METADATA (JSON)
 Exit code 0 acknowledges the event. After any other exit code, the event is redelivered: at once the
 first time, then after a delay that doubles from about one second to one minute. --retry-delay sets
-one delay for all retries. With --exec, --ack-timeout is at least 15s, and stops no command.`,
+one delay for all retries. A slow command or a slow reader of the output keeps its events.
+A server waits at least 15s, whatever --ack-timeout says.`,
       `Ctrl-C and SIGTERM wait for running commands. If a second signal or a crash ends goethe, they get
 SIGTERM. With --tty and on Windows, Ctrl-C reaches the commands too, and goethe sends them no signal.`,
-      `The command waits for a server that does not answer. With --drain, and while it stops, it gives up
-with exit code 5.`,
+      `Once connected, goethe waits through an outage of the server. With --drain, and while it stops, it
+gives up with an error.`,
       'Durations: 500ms, 30s, 5m, 1h30m, 7d.',
       positionHelp,
     ],
@@ -188,38 +185,35 @@ function printer({ output }: Shell, topics: TopicSelector, options: Options): De
   const json = isJson(options, output)
   const { payload: form } = options
   const { colors } = output
-  const clock = systemClock()
   const withTopic = typeof topics !== 'string' || isOverSeveral(topics)
   return async (delivery) => {
     const { event, attempt } = delivery
     const text = json
       ? jsonLine({ ...eventFields(event, form), attempt })
       : `${eventLine(event, { form, withTopic, colors })}\n`
-    // Other instances get the event if the reader of the output hangs. The ack reports an error of this nack.
-    const expire = (): void => void delivery.nack({ error: unread }).catch(() => undefined)
-    const stopTimer = clock.setTimer(expire, options.ackTimeout)
-    return (await output.deliver(text).finally(stopTimer)) ? delivery.ack() : 'interrupted'
+    return (await output.deliver(text)) ? delivery.ack() : 'interrupted'
   }
 }
 
 function runner(
-  { environment, notes, signal }: Shell,
+  shell: Shell,
   command: string,
   groups: ProcessGroups | undefined,
   { retryDelay, maxAttempts, deadLetter }: Options,
 ): DeliveryHandler {
   return async (delivery) => {
-    const failure = await runForEvent(command, delivery, environment, groups)
+    const failure = await runForEvent(command, delivery, shell.environment, groups)
     if (failure === undefined) return delivery.ack()
-    // A service manager may send its signal to the commands too.
-    if (failure.isBySignal && signal.aborted) return 'interrupted'
+    if (await isByEnding(failure, shell)) return 'interrupted'
     const { event, attempt } = delivery
     const isLast = maxAttempts !== undefined && attempt >= maxAttempts
     const next = isLast
       ? `no attempts are left, so it moves to ${escapeControls(deadLetter!)}`
       : `it is redelivered ${whenAgain(attempt, retryDelay)}`
     const error = failure.message
-    await notes.line(`goethe: Event #${event.sequence}, attempt ${attempt}: ${error}; ${next}`)
+    await shell.notes.line(
+      `goethe: Event #${event.sequence}, attempt ${attempt}: ${error}; ${next}`,
+    )
     return delivery.nack({ delayMs: retryDelay, error })
   }
 }

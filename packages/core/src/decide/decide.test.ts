@@ -623,7 +623,7 @@ test('a fact counts once, although its dead letter has come back to its topic', 
     await (await consumer.take(1))[0]!.nack()
   }
   expect(await log.read('a').toArray()).toHaveLength(2)
-  const command = vi.fn((_count: number) => [])
+  const command = vi.fn<(count: number) => []>(() => [])
   await decide(log, 'a', seats, command)
   expect(command.mock.calls.map(([count]) => count)).toEqual([1])
 })
