@@ -4,9 +4,13 @@ export function hasLongNumber(json: string): boolean {
   // One expression for strings with their escapes would overflow the stack on a long text.
   const bare = json.replaceAll(/\\./g, '').replaceAll(/"[^"]*"/g, '')
   const numbers = bare.match(/[\d.]+(e[+-]?\d+)?/gi) ?? []
-  return numbers.some(
-    (text) => text.length >= 16 && digitsOf(text) !== digitsOf(String(Number(text))),
-  )
+  return numbers.some((number) => number.length >= 16 && losesDigits(number))
+}
+
+function losesDigits(number: string): boolean {
+  const kept = String(Number(number))
+  // Other languages read an integer that has got an exponent as a rounded number.
+  return /^\d+$/.test(number) ? kept !== number : digitsOf(kept) !== digitsOf(number)
 }
 
 /** The significant digits of a number, in any spelling. */
