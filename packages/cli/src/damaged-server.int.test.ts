@@ -51,6 +51,10 @@ test('a flipped bit in a segment costs the callers of a server one event', async
       })
     }
   }
+  const metrics = `http://127.0.0.1:${server.addresses.http!.port}/metrics`
+  await expect
+    .poll(async () => (await fetch(metrics)).text())
+    .toMatch(/^goethe_requests_total.*events.*GOETHE_CORRUPT.* 3$/m)
 
   const goethe = (...args: string[]) => runGoethe([...args, '--server', address])
   expect(jsonLines((await goethe('verify')).stdout)).toMatchObject([

@@ -63,6 +63,8 @@ export class DueStep {
   next: Due | undefined
   /** Why the step has passed over an event, which goes on waiting. */
   failure: GoetheError | undefined
+  /** The time of the first such event. */
+  stuckMs = Infinity
   readonly #context: DueContext
   /** Undefined before the first condition. */
   #fresh: FreshEvents | undefined
@@ -101,6 +103,7 @@ export class DueStep {
         if (!isGoetheError(error, 'GOETHE_CORRUPT') && !isGoetheError(error, 'GOETHE_FORMAT'))
           throw error
         this.failure ??= error
+        this.stuckMs = Math.min(this.stuckMs, due.atMs)
       }
     }
   }

@@ -40,6 +40,8 @@ export class DueTimer {
   #mayBeGone = false
   /** When to start again from the first position, on the monotonic clock. */
   #retryAtMs = Infinity
+  /** The time of the first event that was passed over. The reported one stays while a retry runs. */
+  readonly #stuckMs = { found: Infinity, reported: Infinity }
   #restored: { atMs: number; pausedUntilMs: number } | undefined
   #cancel: (() => void) | undefined
   #running: Promise<void> | undefined
@@ -52,7 +54,8 @@ export class DueTimer {
   /** How long the first waiting event has been due, by the local clock; 0 if the log appends none anyway. */
   get overdueMs(): number {
     if (this.#context.paused === true) return 0
-    return Math.max(0, Number(this.#context.clock.now() / 1_000_000n) - this.#nextMs)
+    const firstMs = Math.min(this.#nextMs, this.#stuckMs.reported)
+    return Math.max(0, Number(this.#context.clock.now() / 1_000_000n) - firstMs)
   }
 
   /** Looks for the first waiting event, in the background. Call it when the log opens, and after an import. */
@@ -128,7 +131,7 @@ export class DueTimer {
     await Promise.resolve()
     try {
       if (this.#elapsedMs() >= this.#retryAtMs) {
-        this.#retryAtMs = Infinity
+        this.#retryAtMs = this.#stuckMs.found = Infinity
         this.#from = ''
         this.#mustLook = true
       }
@@ -139,6 +142,7 @@ export class DueTimer {
       this.#sleep(dueCheckMs)
       throw error
     }
+    this.#stuckMs.reported = this.#stuckMs.found
     this.#sleep(this.#delayMs())
   }
 
@@ -173,7 +177,7 @@ export class DueTimer {
 
   async #step(): Promise<void> {
     const { store, isWritable, onError } = this.#context
-    const { failure } = await this.#commit(async (step) => {
+    const { failure, stuckMs } = await this.#commit(async (step) => {
       if (!isWritable()) return
       const untilMs = this.#mustLook ? -Infinity : this.#dueUntilMs()
       this.#mustLook = this.#mayBeGone = false
@@ -182,6 +186,7 @@ export class DueTimer {
       this.#from = step.next?.position ?? end
     })
     if (failure === undefined) return
+    this.#stuckMs.found = Math.min(this.#stuckMs.found, stuckMs)
     this.#retryAtMs = Math.min(this.#retryAtMs, this.#elapsedMs() + dueRetryMs)
     if (failure.code === 'GOETHE_CORRUPT') store.noteDamage(failure)
     onError(failure)

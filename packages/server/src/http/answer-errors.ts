@@ -2,6 +2,7 @@ import { GoetheError } from '@goethe/core'
 import type {
   FastifyInstance,
   FastifyReply,
+  FastifyRequest,
   FastifySchemaValidationError,
   FastifyServerOptions,
 } from 'fastify'
@@ -40,6 +41,16 @@ export function answerErrors(app: FastifyInstance, context: ServerContext): void
     request.call.code = code
     return reply.code(status).headers(headers).send(`${body}\n`)
   })
+}
+
+/** Tells the operator of an error that came after the status of the answer was sent. */
+export function noteFailedStream(
+  { logger }: ServerContext,
+  request: FastifyRequest,
+  error: unknown,
+): void {
+  request.call.code = problemOf(error).code
+  logger.warn({ error, method: methodOf(request) }, 'A stream of events failed')
 }
 
 /** Answers a path that cannot be decoded. The framework refuses it before it calls any hook. */

@@ -4,6 +4,7 @@ import { type LogEvent, type ReadOptions, type ReadTopics, isGoetheError } from 
 import { isBefore } from '@goethe/core/internal'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
+import { noteFailedStream } from './answer-errors.js'
 import { logOf } from './call.js'
 import { chunkLength, oneAhead } from './event-feed.js'
 import type { PageFormat } from './page-format.js'
@@ -34,7 +35,13 @@ export async function sendPage(
   const start = first.value
   const whole = async function* (): AsyncGenerator<string> {
     yield start
-    yield `${yield* text}\n`
+    try {
+      yield `${yield* text}\n`
+    } catch (error) {
+      if (isGoetheError(error) && !request.call.gone.aborted)
+        noteFailedStream(context, request, error)
+      throw error
+    }
   }
   return reply.send(Readable.from(whole(), oneAhead))
 }

@@ -13,7 +13,8 @@ import { cloudEventType } from '@goethe/extensions/cloudevents'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
-import { becomeStream, logOf, methodOf, sendJson } from './call.js'
+import { noteFailedStream } from './answer-errors.js'
+import { becomeStream, logOf, sendJson } from './call.js'
 import { endOf } from './call-end.js'
 import { sendCloudEvent } from './cloud-event-answer.js'
 import { eventFeed, oneAhead } from './event-feed.js'
@@ -205,7 +206,7 @@ async function read(
       countRead(context, events)
     },
     onError: (error) => {
-      context.logger.warn({ error, method: methodOf(request) }, 'A stream of events failed')
+      noteFailedStream(context, request, error)
     },
   })
   return sendFeed(reply, format, Readable.from(feed, oneAhead))

@@ -17,8 +17,9 @@ import {
   tailOf,
 } from '@goethe/durable-streams'
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import { noteFailedStream } from '../answer-errors.js'
 import { endOf } from '../call-end.js'
-import { becomeStream, methodOf } from '../call.js'
+import { becomeStream } from '../call.js'
 import { oneAhead } from '../event-feed.js'
 import { countRead } from '../read-routes.js'
 import { stoppingError } from '../stopping.js'
@@ -116,7 +117,7 @@ export async function sendSse(
       // The client connects again, and then learns what is wrong.
       const isEnd = isGoetheError(error, 'GOETHE_ABORTED') || isGoetheError(error, 'GOETHE_CLOSED')
       if (isEnd) return
-      context.logger.warn({ error, method: methodOf(request) }, 'A stream of events failed')
+      noteFailedStream(context, request, error)
     }
   }
   void reply.headers({
