@@ -46,7 +46,7 @@ export class PolledConsumer implements Watched {
   readonly #storing = new Set<object>()
   #fenced: GoetheError | undefined
   #asking = false
-  #hasBusyKeys = false
+  #busyKeys: readonly string[] = []
   /** The highest number that `admit` has got. */
   #admitted = 0
   #stopTimer: (() => void) | undefined
@@ -67,7 +67,7 @@ export class PolledConsumer implements Watched {
 
   /** True if no program waits for an event or has one, also from before a restart. */
   get isIdle(): boolean {
-    return this.#isEmpty && !this.#hasBusyKeys
+    return this.#isEmpty && this.#busyKeys.length === 0
   }
 
   /** Programs that share an instance do not wait for each other. */
@@ -137,7 +137,7 @@ export class PolledConsumer implements Watched {
 
   /** Passes on for which keys the program still runs handlers. Throws if the consumer has ended. */
   attend(busyKeys: readonly string[]): void {
-    this.#hasBusyKeys = busyKeys.length > 0
+    this.#busyKeys = busyKeys
     this.#rest()
     try {
       this.#consumer.attend?.({ busyKeys })
@@ -154,9 +154,14 @@ export class PolledConsumer implements Watched {
     return numbers.filter((number) => !this.#deliveries.extend(number))
   }
 
-  /** Restarts the timeouts of all deliveries. */
+  /** Restarts the timeouts of all deliveries and busy keys. */
   extendAll(): void {
-    this.extend(this.#deliveries.after(0))
+    try {
+      this.extend(this.#deliveries.after(0))
+      if (this.#busyKeys.length > 0) this.attend(this.#busyKeys)
+    } catch {
+      // The consumer has ended, which the next request reports.
+    }
   }
 
   /** Gives back events that the program did not receive. Their attempts do not count. */
@@ -261,7 +266,7 @@ export class PolledConsumer implements Watched {
       ? setSilenceTimer(
           this.#clock,
           this.#expire,
-          this.#hasBusyKeys ? busyMs : idleMs,
+          this.#busyKeys.length > 0 ? busyMs : idleMs,
           'background',
         )
       : undefined

@@ -162,3 +162,12 @@ test.each(['an ack waits', 'the server refuses writes'])(
     expect(consumer.extend([long!.number])).toEqual([long!.number])
   },
 )
+
+test('a key stays busy while the server refuses the notices of its program', async () => {
+  consumers = new PolledConsumers(clock, () => true)
+  const ordered = () => log.consumer('mails', 'mailer', { orderBy: 'to' })
+  consumers.open(ordered(), '', opening, everybody, 'own').attend(['to:1'])
+  await log.append('mails', [{ tags: ['to:1'] }, { tags: ['to:2'] }])
+  clock.advance(120_000)
+  expect(await ordered().take(1)).toMatchObject([{ event: { tags: ['to:2'] } }])
+})
