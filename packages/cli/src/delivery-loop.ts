@@ -4,9 +4,12 @@ import { onAbort } from '@goethe/core/contract'
 
 /**
  * Acknowledges or returns the delivery. Resolves with 'interrupted' instead if the end of this program kept it from
- * handling the event. That makes no dead letter.
+ * handling the event. That makes no dead letter. After `onHandled`, the next event may begin before the ack is stored.
  */
-export type DeliveryHandler = (delivery: Delivery) => Promise<'interrupted' | void>
+export type DeliveryHandler = (
+  delivery: Delivery,
+  onHandled: () => void,
+) => Promise<'interrupted' | void>
 
 interface DeliveryLoopOptions {
   handle: DeliveryHandler
@@ -62,6 +65,7 @@ class DeliveryLoop {
     const timer = isDrained && setInterval(() => this.#stopIfDrained(), drainCheckMs)
     this.#stopIfDrained()
     await ended.catch(this.#fail)
+    await this.#settled()
     clearInterval(timer)
     stopListening()
     if (this.#failure !== undefined) throw this.#failure.error
@@ -70,11 +74,23 @@ class DeliveryLoop {
   async #take(delivery: Delivery): Promise<void> {
     if (this.#left === 0 || this.#leaving.signal.aborted) return this.#giveBack(delivery)
     if (--this.#left === 0) this.#stop()
-    const work = this.#options.handle(delivery).catch((error: unknown) => this.#onError(error))
-    this.#running.add(work)
-    const outcome = await work.finally(() => this.#running.delete(work))
-    if (outcome === 'interrupted') await this.#giveBack(delivery)
-    else this.#stopIfDrained()
+    if ((await this.#handle(delivery)) === 'interrupted') await this.#giveBack(delivery)
+    // The consumer closes after its last handler, and would then stop resending acks.
+    else if (this.#isStopped) await this.#settled()
+  }
+
+  #handle(delivery: Delivery): ReturnType<DeliveryHandler> {
+    return new Promise((resolve, reject) => {
+      const work = this.#options
+        .handle(delivery, resolve)
+        .catch((error: unknown) => this.#onError(error))
+        .then(resolve, reject)
+        .finally(() => {
+          this.#running.delete(work)
+          this.#stopIfDrained()
+        })
+      this.#running.add(work)
+    })
   }
 
   async #onError(error: unknown): ReturnType<DeliveryHandler> {
@@ -89,10 +105,14 @@ class DeliveryLoop {
   /** Ends the consumer through its signal, because a last attempt then comes again. */
   async #giveBack(delivery: Delivery): Promise<void> {
     this.#stop()
-    while (this.#running.size > 0) await Promise.allSettled(this.#running)
+    await this.#settled()
     this.#leaving.abort()
     // Keeps `run` from acknowledging the event. It rejects if the consumer has already returned it.
     await delivery.nack({ delayMs: 0 }).catch(() => undefined)
+  }
+
+  async #settled(): Promise<void> {
+    while (this.#running.size > 0) await Promise.allSettled(this.#running)
   }
 
   #stopIfDrained(): void {

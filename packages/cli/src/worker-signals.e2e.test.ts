@@ -65,6 +65,20 @@ describe.skipIf(process.platform === 'win32')('a worker in a terminal', () => {
     expect(await closed).toEqual([null, name])
   })
 
+  test('events behind the line that a reader has left lose no attempt', async () => {
+    {
+      await using log = await openLog(join(cwd, 'log'))
+      await log.append('jobs', 'unprinted')
+    }
+    const { worker, closed } = await start('--json', '--max-attempts', '3')
+    worker.stdout.destroy()
+    await closed
+    await using log = await openLog(join(cwd, 'log'))
+    const consumer = log.consumer('jobs', 'w')
+    const taken = [...(await consumer.take(1)), ...(await consumer.take(1))]
+    expect(taken.find(({ event }) => event.sequence === 2)?.attempt).toBe(1)
+  })
+
   test.each(['--json', '--exec=cat; cat /dev/zero'])(
     'with %s, a reader that exits makes no dead letter',
     async (option) => {

@@ -153,13 +153,14 @@ async function consume(
 ): Promise<void> {
   const { consumer: name, exec, drain, limit, orderBy } = options
   const match = matchOf(options)
-  const parallel = exec === undefined ? (options.maxInFlight ?? printedInFlight) : options.parallel
+  // Only the line that is being printed counts as an attempt if the reader exits.
+  const parallel = exec === undefined ? 1 : options.parallel
   const open = (signal: AbortSignal): ConsumerApi =>
     log.consumer(topics, name, {
       match,
       orderBy,
       from: options.from,
-      maxInFlight: options.maxInFlight ?? parallel,
+      maxInFlight: options.maxInFlight ?? (exec === undefined ? printedInFlight : parallel),
       // A command that runs must keep its event through a short outage, as a handler of `run` does.
       ackTimeoutMs: Math.max(options.ackTimeout, exec === undefined ? 0 : runAckTimeoutMsMin),
       maxAttempts: options.maxAttempts,
@@ -186,12 +187,14 @@ function printer({ output }: Shell, topics: TopicSelector, options: Options): De
   const { payload: form } = options
   const { colors } = output
   const withTopic = typeof topics !== 'string' || isOverSeveral(topics)
-  return async (delivery) => {
+  return async (delivery, onHandled) => {
     const { event, attempt } = delivery
     const text = json
       ? jsonLine({ ...eventFields(event, form), attempt })
       : `${eventLine(event, { form, withTopic, colors })}\n`
-    return (await output.deliver(text)) ? delivery.ack() : 'interrupted'
+    if (!(await output.deliver(text))) return 'interrupted'
+    onHandled()
+    return delivery.ack()
   }
 }
 
