@@ -69,12 +69,22 @@ function withTags(event: NewEvent, declared: readonly string[]): NewEvent {
 
 /** The version and the mark are those of this append, also if the program copied the metadata of another event. */
 function withOwnFields(event: NewEvent, fields: StoredForm['metadata']): Payload | NewEvent {
-  const given = event.metadata as { toJSON?: () => object } | null | undefined
-  const metadata = typeof given?.toJSON === 'function' ? given.toJSON() : event.metadata
+  const metadata = storedMetadata(event)
   const changes = Object.entries(fields).some(([name, value]) => {
     return value !== undefined || Object.hasOwn(metadata ?? {}, name)
   })
   return changes ? withMetadata({ ...event, metadata }, fields) : event
+}
+
+/** The result of `toJSON` may have that method again, which must not run on the fields that are added. */
+function storedMetadata({ metadata }: NewEvent): NewEvent['metadata'] {
+  if (typeof (metadata as { toJSON?: unknown } | null)?.toJSON !== 'function') return metadata
+  try {
+    return JSON.parse(JSON.stringify(metadata)) as NewEvent['metadata']
+  } catch {
+    // The log refuses it, and describes what the program passed.
+    return metadata
+  }
 }
 
 /** Returns the JSON, and the data as the schema gets it from there, where a Date, for example, is text. */

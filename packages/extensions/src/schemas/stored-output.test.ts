@@ -280,8 +280,13 @@ test('an append takes null and empty objects', async () => {
   expect((await last()).json()).toEqual([null, [], {}, {}])
 })
 
-test("metadata with a text named 'toJSON' gets the mark too", async () => {
-  await withSchemas(stored, { Paid }, exact).append('a', { ...paid, metadata: { toJSON: '1' } })
+test.each([
+  '1',
+  function (this: object) {
+    return { ...this }
+  },
+])("metadata with 'toJSON' gets the mark too (%#)", async (toJSON) => {
+  await withSchemas(stored, { Paid }, exact).append('a', { ...paid, metadata: { toJSON } })
   expect(await lastPaid()).toEqual(output)
 })
 
