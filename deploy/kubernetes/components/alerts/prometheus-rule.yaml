@@ -136,7 +136,7 @@ spec:
             severity: warning
           annotations:
             summary: A scheduled event of {{ $labels.job }} is more than a minute overdue.
-            action: Run `goethe doctor`, and check the clocks and the free disk space.
+            action: Run `goethe doctor`, and check the clocks, the free disk space and the logged errors.
         - alert: GoetheFilesAreDamaged
           expr: goethe_log_damaged_segments > 0
           for: 5m

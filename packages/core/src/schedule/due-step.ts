@@ -164,9 +164,11 @@ export class DueStep {
   #occurrence(name: string, record: WaitingRecord, untilMs: number): DueOccurrence {
     const elapsedMs = elapsedMsOf(this.#context.clock)
     const begunMs = elapsedMs()
-    const occurrence = occurrenceOf(this.#calendar, name, record, untilMs)
-    this.#spent.ms += elapsedMs() - begunMs
-    return occurrence
+    try {
+      return occurrenceOf(this.#calendar, name, record, untilMs)
+    } finally {
+      this.#spent.ms += elapsedMs() - begunMs
+    }
   }
 
   #waitAgain(name: string, record: WaitingRecord, atMs: number): void {
@@ -186,9 +188,12 @@ export class DueStep {
       this.#fresh = new FreshEvents()
       for (const part of this.parts) this.#fresh.add(part)
     }
-    const found = this.#fresh.find(conflict) ?? (await this.#context.findConflict(conflict))
-    this.#spent.ms += elapsedMs() - begunMs
-    return found !== undefined
+    try {
+      const found = this.#fresh.find(conflict) ?? (await this.#context.findConflict(conflict))
+      return found !== undefined
+    } finally {
+      this.#spent.ms += elapsedMs() - begunMs
+    }
   }
 }
 

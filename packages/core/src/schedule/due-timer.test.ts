@@ -1,9 +1,9 @@
 import { MemoryLevel } from 'memory-level'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { range, texts } from '../../conformance/support.js'
 import { FaultyLevel } from '../../tests-support/faulty-level.js'
 import { problemsOf } from '../../tests-support/problems.js'
-import type { GoetheError } from '../errors.js'
+import { GoetheError } from '../errors.js'
 import { EventLog } from '../event-log.js'
 import {
   dueConditionsMax,
@@ -13,6 +13,7 @@ import {
   sortedWaitingMax,
 } from '../tuning.js'
 import type { EventLogOptions } from '../options.js'
+import { Readers } from '../read/readers.js'
 import { holdFormat } from '../store/keep-format.js'
 import { bytesOfText } from '../text/utf8.js'
 import { manualClock } from '../testing.js'
@@ -237,4 +238,21 @@ test('the conditions of one commit share their limit', async () => {
   log.once('append', () => void log.append('a', 'between'))
   clock.advance(3)
   expect(await appendedTexts(log)).toEqual(['1', '2', 'between', '3'])
+})
+
+test('a slow condition that meets damage ends its commit too', async () => {
+  const { clock, level } = setUp()
+  let slowMs = 0
+  await using log = await EventLog.open(level, { clock: { ...clock, elapsedMs: () => slowMs } })
+  await log.append('a', [], { schedule: entries(3, { unless: { in: 'other' } }) })
+  using _damage = vi.spyOn(Readers.prototype, 'firstConflict').mockImplementation(async () => {
+    slowMs += dueConditionsMsMax
+    throw new GoetheError('GOETHE_CORRUPT', 'Damaged')
+  })
+  // Each commit reports its first failure.
+  let commits = 0
+  log.on('error', () => commits++)
+  clock.advance(3)
+  await log.appendDue()
+  expect(commits).toBe(3)
 })
