@@ -48,11 +48,14 @@ it('a log that has taken over runs no job beside its own earlier handler', async
   const open = () => directory.open({ clock: manualClock() })
   const [owner, log] = [await open(), await open()]
   await log.append('jobs', 'slow')
-  const earlier = log.consumer('jobs', 'bank')
+  const stop = new AbortController()
+  const earlier = log.consumer('jobs', 'bank', { signal: stop.signal })
   const finish = await new Promise<() => void>((begun) => {
     void earlier.run(() => new Promise<void>(begun), { onError: () => undefined })
   })
   await earlier.close()
+  stop.abort()
+  await expect.poll(() => owner.describeConsumer('jobs', 'bank')).toMatchObject({ instances: 0 })
   await owner.close()
   await log.append('jobs', 'other')
   // Only a quiet client lets calls go to the log itself.
