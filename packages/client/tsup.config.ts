@@ -21,13 +21,14 @@ const visibleClasses = [
 
 /** No program, server or runtime sees members with these names, so they can get shorter ones. */
 const innerMembers =
-  `added also answer assertGoingOn assertOpen awaitsServer beginIn bounds callbacks calls changes checked
-  closeNow comesAgain consumers deadline delivery ended enter entry everAnswered exchange failure forget gate gathers giveWay halves handlers
-  handlersEnded idempotency insist isOver keepsOrder lastAction lateEnds matches mayRepeat moved
-  nextDelivery notify nowMs onAbort onAnswer onEnd onLate onOpen parser part parts pause reader ready release removed renew
-  request response
-  selector sendExtension sendSettlement sequences serverTimeoutMs shut sinceMs take tell turn turnOf turns until usesRun
-  waitUntilIdle watch withoutCopiesIn`.split(/\s+/)
+  `added also answer assertGoingOn assertOpen atMs awaitsServer beginIn bounds callbacks calls changes
+  checked closed closeNow comesAgain consumers deadline delivery edits ended enter entry everAnswered
+  exchange fail failure forget gate gathers giveWay halves handlers handlersEnded idempotency insist isOpen
+  isOver items keep keepsOrder lastAction lateEnds matches mayRepeat moved nextDelivery notify nowMs
+  onAbort onAnswer onEnd onLate onOpen options parser part parts path pause query reader ready release
+  removed renew request response selector sendExtension sendSettlement sequences serverTimeoutMs shut
+  sinceMs span stop take tell times tree turn turnOf turns until usesRun wait waitUntilIdle watch
+  withoutCopiesIn`.split(/\s+/)
 
 /** A page checks and sends queries, but matches no event against them. */
 const noQueryTree: NonNullable<Options['esbuildPlugins']>[number] = {

@@ -4,7 +4,8 @@ import { onAbort } from '@goethe/core/contract'
 
 /**
  * Acknowledges or returns the delivery. Resolves with 'interrupted' instead if the end of this program kept it from
- * handling the event. That makes no dead letter. After `onHandled`, the next event may begin before the ack is stored.
+ * handling the event. Only a last attempt then does not count. After `onHandled`,
+ * the next event may begin before the ack is stored.
  */
 export type DeliveryHandler = (
   delivery: Delivery,

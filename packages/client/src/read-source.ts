@@ -27,7 +27,13 @@ import {
 import { retryDelayMs } from './connection/backoff.js'
 import { callUnary } from './connection/calls.js'
 import type { Connection } from './connection/connection.js'
-import { asThrown, errorOf, isDisconnect, isPassing } from './connection/failures.js'
+import {
+  asThrown,
+  errorOf,
+  errorOfResumed,
+  isDisconnect,
+  isPassing,
+} from './connection/failures.js'
 import { ReadStream } from './read-stream.js'
 import { assertGoingOn, before, deadlineOf, noAnswerError, pause } from './connection/waiting.js'
 
@@ -104,6 +110,7 @@ export class ReadSource implements RangeSource {
     if (this.#left === 0) this.#continue()
     while (!this.#ended && this.#left > 0) {
       assertGoingOn(this.#connection, this.#request.signal)
+      const hasFollowed = this.#follows
       try {
         const next = await this.#receive()
         if (this.#ended) return undefined
@@ -118,7 +125,7 @@ export class ReadSource implements RangeSource {
         this.#note(ranges)
         return ranges
       } catch (failure) {
-        await this.#recover(errorOf(failure))
+        await this.#recover(hasFollowed ? errorOfResumed(failure) : errorOf(failure))
       }
     }
     return undefined

@@ -24,6 +24,14 @@ export function errorOf(failure: unknown): GoetheError {
   return new GoetheError(known.code, known.message, { cause: failure, details: known.details })
 }
 
+/** Like `errorOf`, for a stream that has worked before. A gateway calls its method unknown while it lacks the route. */
+export function errorOfResumed(failure: unknown): GoetheError {
+  if (!isUnknownMethod(failure)) return errorOf(failure)
+  return new GoetheError('GOETHE_UNAVAILABLE', 'A gateway has no route to the server', {
+    cause: failure,
+  })
+}
+
 /** True if the server is too old to know the method. */
 export function isUnknownMethod(failure: unknown): boolean {
   if (!(failure instanceof Error)) return false

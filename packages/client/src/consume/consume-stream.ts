@@ -10,7 +10,7 @@ import { backoffMs, retryDelayMs } from '../connection/backoff.js'
 import { openDuplex } from '../connection/calls.js'
 import type { Connection } from '../connection/connection.js'
 import { emptyCommand, isEmpty } from './consume-command.js'
-import { errorOf, isDisconnect, isPassing } from '../connection/failures.js'
+import { errorOf, errorOfResumed, isDisconnect, isPassing } from '../connection/failures.js'
 import { deadlineOf, noAnswerError, pause } from '../connection/waiting.js'
 
 /** Turns of the event loop after which the operating system has a written message. */
@@ -163,7 +163,7 @@ export class ConsumeStream {
         const { random } = this.#connection.options
         await pause(this.#connection, backoffMs(failures++, random), signal)
       } catch (failure) {
-        const error = errorOf(failure)
+        const error = begun ? errorOfResumed(failure) : errorOf(failure)
         if (signal.aborted || this.#connection.closed) return
         // A running instance retries without a limit; a silent server counts as a broken
         // connection.

@@ -61,8 +61,15 @@ export function afterSilence(error: GoetheError): GoetheError {
   return new GoetheError('GOETHE_UNAVAILABLE', error.message, { cause: error })
 }
 
-/** Reads the error of a response whose status is not a success. */
-export async function errorOfAnswer(url: string, response: Response): Promise<GoetheError> {
+/**
+ * Reads the error of a response whose status is not a success. Once requests have worked, a foreign 404 comes
+ * from a gateway that lacks its route for a while.
+ */
+export async function errorOfAnswer(
+  url: string,
+  response: Response,
+  hasWorked: boolean,
+): Promise<GoetheError> {
   const text = await response.text().catch(() => '')
   const problem = problemOf(text)
   if (problem !== undefined) return errorOfProblem(problem)
@@ -70,7 +77,8 @@ export async function errorOfAnswer(url: string, response: Response): Promise<Go
   if (response.status === 413) {
     return new GoetheError('GOETHE_EVENT_TOO_LARGE', `${message}: check the proxy's limit`)
   }
-  if (!isPassingStatus(response.status)) return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
+  if (!isPassingStatus(response.status, hasWorked))
+    return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
   const error = new GoetheError('GOETHE_UNAVAILABLE', message)
   unanswered.add(error)
   return error
@@ -80,8 +88,8 @@ export async function errorOfAnswer(url: string, response: Response): Promise<Go
  * A proxy answers from 500 on while it does not reach the server, and 429 for too many requests. Node.js ends a
  * connection that was never used with 408, perhaps just as a request goes out on it.
  */
-function isPassingStatus(status: number): boolean {
-  return status >= 500 || status === 408 || status === 429
+function isPassingStatus(status: number, hasWorked: boolean): boolean {
+  return status >= 500 || status === 408 || status === 429 || (status === 404 && hasWorked)
 }
 
 /** How an earlier server refuses a path, a field or a value that it does not know. */

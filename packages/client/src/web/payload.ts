@@ -2,7 +2,6 @@
 
 // A byte order mark stays, so that the server stores the same bytes.
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-const encoder = new TextEncoder()
 
 /** Returns undefined for bytes that are not UTF-8. */
 export function textOfBytes(bytes: Uint8Array): string | undefined {
@@ -11,10 +10,6 @@ export function textOfBytes(bytes: Uint8Array): string | undefined {
   } catch {
     return undefined
   }
-}
-
-export function bytesOfText(text: string): Uint8Array {
-  return encoder.encode(text)
 }
 
 export function bytesOfBase64(text: string): Uint8Array {

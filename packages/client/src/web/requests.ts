@@ -79,6 +79,9 @@ export class Requests {
   readonly #urls: string[]
   readonly #closing = new AbortController()
   #at = 0
+  #hasWorked = false
+  /** The late notice that looks for a live connection. */
+  #insisting: Promise<unknown> | undefined
   #awaitedUntil: number | undefined
 
   constructor(urls: readonly string[], options: CheckedWebOptions) {
@@ -124,9 +127,16 @@ export class Requests {
     }
   }
 
-  /** Sends a notice that the caller repeats. It is soon out of date, so no attempt starts late. */
+  /** Sends a notice that the caller repeats. Its attempts end soon, unless the connections may be dead. */
   notify(request: WebRequest, signal: AbortSignalLike): void {
-    const each = { deadline: this.deadline(), waitMs: silenceMs }
+    const onLate = (): void => {
+      this.#insisting ??= this.insist(request)
+        .catch(() => undefined)
+        .then(() => {
+          this.#insisting = undefined
+        })
+    }
+    const each = { deadline: this.deadline(), waitMs: silenceMs, onLate }
     this.call(request, signal, this.options.nowMs() + silenceMs, each).catch(() => undefined)
   }
 
@@ -242,7 +252,8 @@ export class Requests {
         })
       this.everAnswered = true
       onAnswer?.(sentMs)
-      if (!response.ok) throw await errorOfAnswer(url, response)
+      if (!response.ok) throw await errorOfAnswer(url, response, this.#hasWorked)
+      this.#hasWorked = true
       return { response, keep, watch, end, release, failure }
     } catch (error) {
       release()

@@ -336,7 +336,8 @@ test('a busy worker tells the next server of its keys if its own server hangs', 
     clock.advance(1000)
     await nextTurn()
   }
-  expect(told).toEqual(urls)
+  // The late notice goes out again before the next regular one.
+  expect(told).toEqual([urls[0], urls[1], urls[1]])
 })
 
 test('a token is sent with each request, and a new one when it changes', async () => {

@@ -6,13 +6,7 @@ import { checkLabel } from '../arguments/event-label.js'
 import { mayHaveRecords, withRecordsRenamed } from '../format/own-records.js'
 import { appendEventsMax, metadataBytesMax, metadataDepthMax, tagsMax } from '../limits.js'
 import { describeValue } from '../arguments/names.js'
-import { PooledEncoder } from '../text/utf8.js'
-
-declare class TextEncoder {
-  encode(text: string): Uint8Array
-}
-
-const encoder = new TextEncoder()
+import { PooledEncoder, bytesOfText } from '../text/utf8.js'
 
 /** Appends share it, because blocks and messages get copies of the payloads. */
 const texts = new PooledEncoder()
@@ -172,7 +166,7 @@ function checkMetadata(metadata: unknown, tags: readonly string[], keepRecords: 
     )
   }
   if (!keepRecords && mayHaveRecords(metadata)) json = withRecordsRenamed(json, tags)
-  const { length } = json.length * 3 > metadataBytesMax ? encoder.encode(json) : json
+  const { length } = json.length * 3 > metadataBytesMax ? bytesOfText(json) : json
   if (length <= metadataBytesMax) return json
   throw new ArgumentError(
     `The metadata of an event can have at most ${metadataBytesMax} bytes; got ${length}`,

@@ -1,7 +1,8 @@
 /** Events as the HTTP API sends them. */
 import { LogEvent } from '@goethe/core'
 import { EventAttributes } from '@goethe/core/contract'
-import { bytesOfBase64, bytesOfText } from '../payload.js'
+import { bytesOfText } from '@goethe/core/internal'
+import { bytesOfBase64 } from '../payload.js'
 
 export interface EventJson {
   topic: string

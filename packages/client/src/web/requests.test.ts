@@ -1,0 +1,34 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { ArgumentError } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
+import { expect, test } from 'vitest'
+import { checkWebOptions } from './options.js'
+import { Requests } from './requests.js'
+
+const urls = ['http://127.0.0.1:1']
+
+test('a foreign 404 is final only until a request has worked', async () => {
+  const statuses = [404, 404, 200, 404, 200]
+  const fetch = async () => new Response('{}', { status: statuses.shift()! })
+  const requests = new Requests(urls, checkWebOptions({ fetch }))
+  const call = () => requests.call({ path: '/topics' })
+  await expect(call()).rejects.toThrow(ArgumentError)
+  await expect(call()).rejects.toThrow(ArgumentError)
+  expect([await call(), await call()]).toEqual([{}, {}])
+})
+
+test('a notice gets past twenty dead connections within ten seconds', async () => {
+  const clock = manualClock()
+  let count = 0
+  const fetch = async () =>
+    ++count > 20 ? new Response('{}') : new Promise<never>(() => undefined)
+  new Requests(urls, checkWebOptions({ fetch, clock })).notify(
+    { path: '/busy' },
+    new AbortController().signal,
+  )
+  for (let second = 0; second < 10; second++) {
+    clock.advance(1000)
+    await nextTurn()
+  }
+  expect(count).toBeGreaterThan(20)
+})
