@@ -80,8 +80,8 @@ export class Requests {
   readonly #closing = new AbortController()
   #at = 0
   #hasWorked = false
-  /** The late notice that looks for a live connection. */
-  #insisting: Promise<unknown> | undefined
+  /** True while a late notice looks for a live connection. */
+  #insists = false
   #awaitedUntil: number | undefined
 
   constructor(urls: readonly string[], options: CheckedWebOptions) {
@@ -130,10 +130,12 @@ export class Requests {
   /** Sends a notice that the caller repeats. Its attempts end soon, unless the connections may be dead. */
   notify(request: WebRequest, signal: AbortSignalLike): void {
     const onLate = (): void => {
-      this.#insisting ??= this.insist(request)
+      if (this.#insists) return
+      this.#insists = true
+      void this.insist(request)
         .catch(() => undefined)
         .then(() => {
-          this.#insisting = undefined
+          this.#insists = false
         })
     }
     const each = { deadline: this.deadline(), waitMs: silenceMs, onLate }
