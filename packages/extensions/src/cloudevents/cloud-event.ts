@@ -43,7 +43,7 @@ export function attributesOf(members: Iterable<readonly [string, string]>): Attr
 }
 
 /** Returns undefined for null, which means that an attribute is not set. */
-function attributeOf(json: string): AttributeValue | undefined {
+export function attributeOf(json: string): AttributeValue | undefined {
   const value: unknown = JSON.parse(json)
   if (value === null) return undefined
   if (typeof value === 'boolean') return value

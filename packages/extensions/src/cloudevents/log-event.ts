@@ -10,6 +10,7 @@ import {
   type Attributes,
   type CloudEvent,
   type Data,
+  attributeOf,
   attributesOf,
 } from './cloud-event.js'
 import { cloudEventOfJson } from './json-format.js'
@@ -27,6 +28,9 @@ const subjectTag = 'subject:'
 /** Attributes that tell where an event is in the log. Another log would give it another place. */
 const places = ['goetheid', 'goethetopic']
 
+/** Carries `schemaVersion`, without which readers would upcast the event again. Others may use `schemaversion`. */
+const versionAttribute = 'goetheversion'
+
 /** Attributes that `cloudEventOf` sets by rules of their own. */
 const known = new Set([
   ...['specversion', 'id', 'source', 'type', 'subject', 'time', 'datacontenttype', 'dataschema'],
@@ -43,6 +47,8 @@ export function newEventOf(attributes: Attributes, payload: Uint8Array): NewEven
   const tags = take(rest, 'goethetags', (text) => {
     return isJson(text) ? accepted({ tags: JSON.parse(text) as string[] })?.tags : undefined
   })
+  const version = take(rest, versionAttribute, (text) => (/^\d+$/.test(text) ? Number(text) : text))
+  if (version !== undefined) rest.set('schemaVersion', version)
   return {
     ...(type !== undefined && { type }),
     tags: [...(subject ?? []), ...(tags ?? [])],
@@ -101,6 +107,8 @@ export function cloudEventOf(event: LogEvent): CloudEvent {
   for (const [name, value] of given) if (!known.has(name)) set(name, value)
   const tags = event.tags.filter((tag) => tag !== subject)
   set('goethetags', tags.length > 0 ? JSON.stringify(tags) : undefined)
+  const version = JSON.stringify(event.metadata?.['schemaVersion'] ?? null)
+  set(versionAttribute, attributeOf(version))
   set('goetheid', String(event.id))
   set('goethetopic', event.topic)
   return { attributes, data }

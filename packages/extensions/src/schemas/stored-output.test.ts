@@ -302,3 +302,16 @@ test.each([{}, { idempotencyKey: 'key' }])(
     expect(all.map((one) => one.text())).toEqual(['{}', '{}', '{}', '{}'])
   },
 )
+
+test('an event keeps its version on the way through the headers of a CloudEvent', async () => {
+  const log = withSchemas(stored, {
+    A: { schema: z.number(), upcasts: [(euros: number) => euros * 100] },
+  })
+  await log.append('a', { type: 'A', data: 1200 })
+  const event = await last()
+  const headers = new Map(
+    Array.from(cloudEventOf(event).attributes, ([name, value]) => [name, `${value}`]),
+  )
+  await stored.append('b', newEventOf(headers, event.payload))
+  expect((await log.seek('b', 1))!.data).toBe(1200)
+})
