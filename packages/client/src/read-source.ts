@@ -27,13 +27,7 @@ import {
 import { retryDelayMs } from './connection/backoff.js'
 import { callUnary } from './connection/calls.js'
 import type { Connection } from './connection/connection.js'
-import {
-  asThrown,
-  errorOf,
-  errorOfResumed,
-  isDisconnect,
-  isPassing,
-} from './connection/failures.js'
+import { asThrown, errorOf, isDisconnect, isPassing } from './connection/failures.js'
 import { ReadStream } from './read-stream.js'
 import { assertGoingOn, before, deadlineOf, noAnswerError, pause } from './connection/waiting.js'
 
@@ -110,7 +104,6 @@ export class ReadSource implements RangeSource {
     if (this.#left === 0) this.#continue()
     while (!this.#ended && this.#left > 0) {
       assertGoingOn(this.#connection, this.#request.signal)
-      const hasFollowed = this.#follows
       try {
         const next = await this.#receive()
         if (this.#ended) return undefined
@@ -125,7 +118,7 @@ export class ReadSource implements RangeSource {
         this.#note(ranges)
         return ranges
       } catch (failure) {
-        await this.#recover(hasFollowed ? errorOfResumed(failure) : errorOf(failure))
+        await this.#recover(errorOf(failure))
       }
     }
     return undefined
@@ -268,8 +261,10 @@ export class ReadSource implements RangeSource {
     assertGoingOn(this.#connection, signal)
     if (this.#ended) return
     if (this.#isLate) throw noAnswerError(this.#connection)
+    // A live read has no deadline, but a gateway may set one.
+    const mayRetry = isPassing(error) || (this.#follows && error.code === 'GOETHE_DEADLINE')
     // A server that was never reached gets only the time of the first connection, and no retries.
-    if (!isPassing(error) || !this.#connection.everConnected)
+    if (!mayRetry || !this.#connection.everConnected)
       throw asThrown(explainReadRefusal(error, this.#request.topics))
     if (this.#client !== undefined && isDisconnect(error)) {
       this.#connection.failed(this.#client, error)

@@ -1,6 +1,6 @@
 import { status } from '@grpc/grpc-js'
 import { expect, test } from 'vitest'
-import { errorOf, errorOfResumed } from './failures.js'
+import { errorOf, isUnknownMethod } from './failures.js'
 
 test.each([
   ['New streams cannot be created after receiving a GOAWAY', 'GOETHE_UNAVAILABLE'],
@@ -11,9 +11,17 @@ test.each([
   expect(errorOf({ code: status.INTERNAL, details }).code).toBe(code)
 })
 
+const tooLarge = (bytes: number) => `Received message larger than max (${bytes} vs 4194304)`
+
 test.each([
-  [status.UNIMPLEMENTED, 'GOETHE_UNAVAILABLE'],
-  [status.PERMISSION_DENIED, 'GOETHE_FORBIDDEN'],
-])('a stream that has worked takes the status %i of a gateway for %s', (code, own) => {
-  expect(errorOfResumed(Object.assign(new Error('No route'), { code })).code).toBe(own)
+  [status.UNIMPLEMENTED, '', 'GOETHE_UNAVAILABLE'],
+  [status.UNIMPLEMENTED, 'Received HTTP status code 404', 'GOETHE_UNAVAILABLE'],
+  [status.UNIMPLEMENTED, 'The server does not implement the method Redact', 'GOETHE_INTERNAL'],
+  [status.UNKNOWN, 'Received HTTP status code 500', 'GOETHE_UNAVAILABLE'],
+  [status.PERMISSION_DENIED, 'Received HTTP status code 403', 'GOETHE_FORBIDDEN'],
+  [status.RESOURCE_EXHAUSTED, tooLarge(Buffer.from('html').readUInt32BE()), 'GOETHE_UNAVAILABLE'],
+  [status.RESOURCE_EXHAUSTED, tooLarge(0x616161), 'GOETHE_LIMIT'],
+])('the status %i (%s) without a trailer has the code %s', (code, details, own) => {
+  const error = errorOf(Object.assign(new Error(details), { code, details }))
+  expect([error.code, isUnknownMethod(error)]).toEqual([own, own === 'GOETHE_INTERNAL'])
 })

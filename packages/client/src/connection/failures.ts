@@ -20,25 +20,31 @@ export function errorOf(failure: unknown): GoetheError {
       cause: failure,
     })
   }
+  if (bytes === undefined && isFromGateway(code, details)) {
+    const message = `A gateway or another service answered in place of the server; check the address and the route (${details})`
+    return new GoetheError('GOETHE_UNAVAILABLE', message, { cause: failure })
+  }
   const known = decodeError(code, details ?? '', bytes)
   return new GoetheError(known.code, known.message, { cause: failure, details: known.details })
-}
-
-/** Like `errorOf`, for a stream that has worked before. A gateway calls its method unknown while it lacks the route. */
-export function errorOfResumed(failure: unknown): GoetheError {
-  if (!isUnknownMethod(failure)) return errorOf(failure)
-  return new GoetheError('GOETHE_UNAVAILABLE', 'A gateway has no route to the server', {
-    cause: failure,
-  })
 }
 
 /** True if the server is too old to know the method. */
 export function isUnknownMethod(failure: unknown): boolean {
   if (!(failure instanceof Error)) return false
-  return (
-    (failure as Partial<ServiceError>).code === grpcStatus.UNIMPLEMENTED ||
-    isUnknownMethod(failure.cause)
-  )
+  const { code, details } = failure as Partial<ServiceError>
+  return code === grpcStatus.UNIMPLEMENTED
+    ? !isFromGateway(code, details)
+    : isUnknownMethod(failure.cause)
+}
+
+/** True for what a gateway answers while it lacks the server or its route. */
+function isFromGateway(code: number, details = ''): boolean {
+  // Every release refuses an unknown method with these words of grpc-js.
+  if (code === grpcStatus.UNIMPLEMENTED) return !details.startsWith('The server does not implement')
+  if (/^Received HTTP status code (408|5\d\d)/.test(details)) return true
+  // grpc-js may parse an error page before it knows the status. It then takes four characters for a length.
+  const length = /^Received message larger than max \((\d+)/.exec(details)?.[1]
+  return /^([2-7].|0[9ad]){4}$/.test(Number(length).toString(16).padStart(8, '0'))
 }
 
 /**

@@ -49,6 +49,7 @@ export function consumeOpen(
   return create(messages.ConsumeOpenSchema, {
     ...instance,
     tellsBegun: true,
+    tellsEnd: true,
     match: queryToMessage(checkQuery(match)),
     orderBy,
     ...(from !== undefined && { from: positionToMessage(from) }),

@@ -10,7 +10,7 @@ import { backoffMs, retryDelayMs } from '../connection/backoff.js'
 import { openDuplex } from '../connection/calls.js'
 import type { Connection } from '../connection/connection.js'
 import { emptyCommand, isEmpty } from './consume-command.js'
-import { errorOf, errorOfResumed, isDisconnect, isPassing } from '../connection/failures.js'
+import { errorOf, isDisconnect, isPassing } from '../connection/failures.js'
 import { deadlineOf, noAnswerError, pause } from '../connection/waiting.js'
 
 /** Turns of the event loop after which the operating system has a written message. */
@@ -114,8 +114,7 @@ export class ConsumeStream {
         stream.write({ ...this.#take(), credit: 0, open: opening })
         stream.end()
       }
-      if (this.#attached) finish()
-      else if (isEmpty(this.#command)) stream.end()
+      if (this.#attached || isEmpty(this.#command)) finish()
       else this.#finish = finish
     } else if (!this.#context.hasUnanswered()) {
       this.#over.abort()
@@ -163,7 +162,7 @@ export class ConsumeStream {
         const { random } = this.#connection.options
         await pause(this.#connection, backoffMs(failures++, random), signal)
       } catch (failure) {
-        const error = begun ? errorOfResumed(failure) : errorOf(failure)
+        const error = errorOf(failure)
         if (signal.aborted || this.#connection.closed) return
         // A running instance retries without a limit; a silent server counts as a broken
         // connection.
@@ -209,8 +208,9 @@ export class ConsumeStream {
     this.#attached = false
     this.#finish = undefined
     this.#command = emptyCommand()
-    stream.write(this.#context.opening())
-    if (this.#context.isEnded()) stream.end()
+    const opening = this.#context.opening()
+    stream.write(opening)
+    if (this.#context.isEnded()) stream.end({ ...emptyCommand(), open: opening.open })
     const { clock, deadlineMs } = this.#connection.options
     let isLate = false
     const stop = clock.setTimer(

@@ -132,7 +132,7 @@ export class Requests {
     const onLate = (): void => {
       if (this.#insists) return
       this.#insists = true
-      void this.insist(request)
+      void this.insist(request, 0, signal)
         .catch(() => undefined)
         .then(() => {
           this.#insists = false
@@ -146,9 +146,10 @@ export class Requests {
    * Like `call`, but starts two more attempts beside each one that is overdue, because each idle connection of `fetch`
    * may be dead. The first answer ends them all, and so closes the dead connections.
    */
-  insist<Answer>(request: WebRequest, waitMs = 0): Promise<Answer> {
+  insist<Answer>(request: WebRequest, waitMs = 0, signal?: AbortSignalLike): Promise<Answer> {
     const attempts = new AbortController()
     const deadline = this.deadline()
+    const stopListening = signal && onAbort(signal, () => attempts.abort())
     let count = 1
     return new Promise<Answer>((resolve, reject) => {
       const onLate = (): void => {
@@ -160,7 +161,10 @@ export class Requests {
         this.call<Answer>(request, attempts.signal, deadline, each).then(resolve, reject)
       }
       attempt()
-    }).finally(() => attempts.abort())
+    }).finally(() => {
+      stopListening?.()
+      attempts.abort()
+    })
   }
 
   /** Sends a request once, and returns the JSON of its answer. */

@@ -24,7 +24,10 @@ class Program extends Conversation<ConsumeCommand, ConsumeReport> {
 
   /** Opens or resumes an instance, and returns the server's first report. */
   open(
-    { received = 0, ...given }: { instance?: string; received?: number; tellsBegun?: boolean },
+    {
+      received = 0,
+      ...given
+    }: { instance?: string; received?: number; tellsBegun?: boolean; tellsEnd?: boolean },
     credit: number,
   ): Promise<ConsumeReport> {
     const opening = { topic: 'plays', consumer: 'reader', ...given, received: BigInt(received) }
@@ -61,6 +64,17 @@ describe('an instance of a consumer', () => {
       texts.map((text) => Buffer.from(text)),
     )
   }
+
+  test.each([true, false])(
+    'outlives an end without a last message, if it has promised one: %s',
+    async (tellsEnd) => {
+      const program = new Program(client)
+      const { instance } = await program.open({ tellsEnd }, 1)
+      await program.end()
+      const again = await new Program(client).open({ instance }, 1)
+      expect(again.instance === instance).toBe(tellsEnd)
+    },
+  )
 
   test('gets as many deliveries as it has granted', async () => {
     await append('Faust', 'Egmont', 'Tasso')

@@ -41,6 +41,7 @@ export async function consume(
   })
   let ended = false
   const take = async (): Promise<void> => {
+    let hasLeft = false
     consumer.attend(first.value.busy ?? [], open.endsWithLog, open.instance || undefined)
     consumer.command(
       isAbout(first.value, consumer.instance) ? first.value : withoutPositions(first.value),
@@ -48,10 +49,11 @@ export async function consume(
     for (let next = await commands.next(); next.done !== true; next = await commands.next()) {
       consumer.command(next.value)
       if (next.value.open !== undefined) consumer.leave(next.value.open.received)
+      hasLeft ||= next.value.open !== undefined
       await consumer.heard()
     }
     // A client that ends the stream has finished. One whose connection breaks may return.
-    ended = true
+    ended = hasLeft || !open.tellsEnd
     await consumer.settled()
   }
   try {
