@@ -48,7 +48,9 @@ export function newEventOf(attributes: Attributes, payload: Uint8Array): NewEven
     return isJson(text) ? accepted({ tags: JSON.parse(text) as string[] })?.tags : undefined
   })
   const version = take(rest, versionAttribute, (text) => (/^\d+$/.test(text) ? Number(text) : text))
-  if (version !== undefined) rest.set('schemaVersion', version)
+  // The version belongs to the data. A payload that is the whole CloudEvent has the attribute itself.
+  if (version !== undefined && rest.get('datacontenttype') !== cloudEventType)
+    rest.set('schemaVersion', version)
   return {
     ...(type !== undefined && { type }),
     tags: [...(subject ?? []), ...(tags ?? [])],

@@ -314,4 +314,6 @@ test('an event keeps its version on the way through the headers of a CloudEvent'
   )
   await stored.append('b', newEventOf(headers, event.payload))
   expect((await log.seek('b', 1))!.data).toBe(1200)
+  headers.set('datacontenttype', 'application/cloudevents+json')
+  expect(newEventOf(headers, event.payload).metadata).not.toHaveProperty('schemaVersion')
 })
