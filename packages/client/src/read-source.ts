@@ -202,8 +202,9 @@ export class ReadSource implements RangeSource {
       return new ReadStream(client, this.#message(), metadata, { clock, ...server })
     })
     if (follow) {
-      stream.once('metadata', () => {
-        this.#follows = true
+      stream.once('metadata', (headers) => {
+        // The error page of a gateway has headers too.
+        this.#follows ||= String(headers.get('content-type')).startsWith('application/grpc')
       })
     }
     if (this.#ended || signal?.aborted === true) stream.leave()
