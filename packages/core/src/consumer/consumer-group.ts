@@ -31,6 +31,7 @@ import {
   expiredError,
   failsAtEnd,
   isCounted,
+  isCountedLastAttempt,
   isTakenBackAtEnd,
   lose,
   newInstance,
@@ -443,10 +444,20 @@ export class ConsumerGroup {
   /** Delivers all events again that are not settled, because another order applies to them. */
   async #reorder(): Promise<void> {
     const cursor = this.#cursor
+    // A last attempt comes again, because its job has not failed.
+    const spared = new WeakSet<Lease>()
+    const lastAttempts = (): Lease[] =>
+      this.#unsettled.leases.filter((lease) => isCountedLastAttempt(lease) && !spared.has(lease))
     try {
-      await cursor.store()
-      // Acknowledgements that came meanwhile.
-      while (cursor.storing !== undefined) await cursor.storing
+      do {
+        for (const lease of lastAttempts()) {
+          spared.add(lease)
+          cursor.progressOf(lease.task).takeBack(lease.task, lease.attempt)
+        }
+        await cursor.store()
+        // Acknowledgements that came meanwhile.
+        while (cursor.storing !== undefined) await cursor.storing
+      } while (!cursor.isOver && lastAttempts().length > 0)
     } catch {
       // The error has ended the group, or the cursor was moved.
     }

@@ -99,6 +99,11 @@ export function isCounted(lease: Lease): boolean {
   return !lease.instance.isRemote || !isLastAttempt(lease)
 }
 
+/** True if the stored cursor would make a dead letter of the event. */
+export function isCountedLastAttempt(lease: Lease): boolean {
+  return lease.stage !== 'reserved' && isCounted(lease) && isLastAttempt(lease)
+}
+
 /**
  * Whether the attempt counts as failed if its instance or its group ends. That holds once the program has received the
  * event, but not for a last attempt of `run`, because its handler goes on and may succeed.

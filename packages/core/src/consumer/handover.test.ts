@@ -120,6 +120,17 @@ describe.each<[string, TopicSelector]>([
     expect(await second.text).toBe('slow')
   })
 
+  it('makes no dead letter of a last attempt that its new order interrupts', async () => {
+    const dead = { maxAttempts: 1, deadLetter: 'dead' }
+    await append('slow', 4)
+    await append('next', 4)
+    await open(dead)[Symbol.asyncIterator]().next()
+    const ordered = open({ ...dead, orderBy: 'customer' })
+    ordered.attend({ busyKeys: [] })
+    for (let turn = 0; turn < 50; turn++) await nextTurn()
+    expect(await next(ordered).text).toBe('slow')
+  })
+
   it('waits ten seconds for a worker that has gone, and only once', async () => {
     await begin(worker(), worker())
     await restart()
