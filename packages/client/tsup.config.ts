@@ -23,12 +23,12 @@ const visibleClasses = [
 const innerMembers =
   `added also answer assertGoingOn assertOpen atMs awaitsServer beginIn bounds callbacks calls changes
   checked closed closeNow comesAgain consumers deadline delivery edits ended enter entry everAnswered
-  exchange fail failure forget gate gathers giveWay halves handlers handlersEnded idempotency insist isOpen
-  isOver items keep keepsOrder lastAction lateEnds matches mayRepeat moved nextDelivery notify nowMs
-  onAbort onAnswer onEnd onLate onOpen options parser part parts path pause query reader ready release
-  removed renew request response selector sendExtension sendSettlement sequences serverTimeoutMs shut
-  sinceMs span stop take tell times tree turn turnOf turns until usesRun wait waitUntilIdle watch
-  withoutCopiesIn`.split(/\s+/)
+  exchange fail failure forget gate gathers giveWay halves handlers handlersEnded idempotency insist
+  isOpen isOver items keep keepsOrder lastAction lateEnds matches mayRepeat moved nextDelivery notify
+  nowMs onAbort onAnswer onEnd onLate onOpen onRetry open options parser part parts path pause payloads
+  query reader ready release removed renew request response selector sendExtension sendSettlement
+  sequences serverTimeoutMs shut sinceMs span stop take tell times tree turn turnOf turns until url
+  usesRun wait waitUntilIdle watch withoutCopiesIn`.split(/\s+/)
 
 /** A page checks and sends queries, but matches no event against them. */
 const noQueryTree: NonNullable<Options['esbuildPlugins']>[number] = {
@@ -64,7 +64,7 @@ export default (options: Options): Options[] => [
       compress: {
         toplevel: true,
         hoist_funs: true,
-        inline: false,
+        inline: 1,
         reduce_funcs: false,
         lhs_constants: false,
         pure_getters: true,

@@ -27,10 +27,10 @@ function parseUrl(text: unknown): string {
       `This client uses HTTP: connect() needs ${example}; got ${describeValue(text)}`,
     )
   }
-  if (url.username !== '' || url.password !== '') {
+  if (url.username || url.password) {
     throw new ArgumentError("A URL cannot contain a user; pass { token: '…' } to connect()")
   }
-  if (url.search !== '' || url.hash !== '') {
+  if (url.search || url.hash) {
     throw new ArgumentError(`A URL must end with its port or a path; got ${describeValue(text)}`)
   }
   return url.href.replace(/\/+$/, '')

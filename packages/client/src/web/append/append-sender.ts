@@ -210,7 +210,7 @@ export class AppendSender {
           return this.#deliver(new Batch(calls))
         }
         if (isRefused && error !== undefined && ofSome.has(error.code) && calls.length > 1) {
-          for (const half of batch.halves()) await this.#deliver(half)
+          for (const half of batch.halves()) await this.#deliver(new Batch(half))
           return
         }
         const reason = error === undefined ? failure : lastError(error, mayBeStored)

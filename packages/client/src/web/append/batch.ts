@@ -76,10 +76,10 @@ export class Batch {
     }
   }
 
-  /** Two batches with half of the calls each. */
-  halves(): Batch[] {
+  /** The calls of two batches of half the size. */
+  halves(): Batch['calls'][] {
     const middle = this.calls.length >> 1
-    return [this.calls.slice(0, middle), this.calls.slice(middle)].map((half) => new Batch(half))
+    return [this.calls.slice(0, middle), this.calls.slice(middle)]
   }
 
   get #entries(): AppendPart[] {
