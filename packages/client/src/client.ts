@@ -90,6 +90,7 @@ import { callUnary } from './connection/calls.js'
 import type { ClientEventMap } from './client-events.js'
 import { ClusterCalls } from './cluster-calls.js'
 import { Connection } from './connection/connection.js'
+import { deleting } from './connection/error-kinds.js'
 import { closedError, isUnknownMethod } from './connection/failures.js'
 import { grpcCursor } from './grpc-cursor.js'
 import type { CheckedConnectOptions } from './options.js'
@@ -327,7 +328,12 @@ export class Client extends TypedEventEmitter implements EventLogApi {
   }
 
   deleteTopic(topic: string): Promise<void> {
-    return erasing(this, topic, this.#operate('deleteTopic', [topic]))
+    const call = deleting((onRetry) =>
+      this.#operate('deleteTopic', [topic], (method, request) =>
+        this.#calls.add(callUnary(this.#connection, method, request, undefined, onRetry)),
+      ),
+    )
+    return erasing(this, topic, call)
   }
 
   history(options?: HistoryOptions): Promise<HistoryResult> {

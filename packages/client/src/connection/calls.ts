@@ -14,6 +14,7 @@ import { abortedError } from '@goethe/core/contract'
 import type { Method } from '@goethe/protocol'
 import { retryDelayMs } from './backoff.js'
 import type { CallContext } from './call-context.js'
+import type { OnRetry } from './error-kinds.js'
 import { asThrown, closedError, errorOf, isDisconnect, isPassing } from './failures.js'
 import { deadlineOf, pause } from './waiting.js'
 
@@ -23,9 +24,10 @@ export async function callUnary<Request, Response>(
   method: Method<Request, Response>,
   request: Request,
   signal?: AbortSignalLike,
+  onRetry?: OnRetry,
 ): Promise<Response> {
   const deadline = deadlineOf(connection)
-  return withRetries(connection, deadline, signal, async (client) => {
+  return withRetries(connection, deadline, signal, onRetry, async (client) => {
     const metadata = await connection.metadata(deadline, signal)
     const stopWatching = connection.watchAnswer(client)
     try {
@@ -41,6 +43,7 @@ async function withRetries<Result>(
   connection: CallContext,
   deadline: number,
   signal: AbortSignalLike | undefined,
+  onRetry: OnRetry | undefined,
   work: (client: GrpcClient) => Promise<Result>,
 ): Promise<Result> {
   for (let failures = 0; ; failures++) {
@@ -55,6 +58,7 @@ async function withRetries<Result>(
       if (isDisconnect(error)) connection.failed(client, error)
       const delayMs = retryDelayMs(error, failures, connection.options.random)
       if (connection.options.nowMs() + delayMs >= deadline) throw error
+      onRetry?.(error)
       await pause(connection, delayMs, signal)
     }
   }

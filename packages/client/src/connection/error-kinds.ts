@@ -49,6 +49,21 @@ export function isDisconnect({ code }: GoetheError): boolean {
   return passing.has(code) && !answeredByTheLiving.has(code)
 }
 
+/**
+ * Makes the call that deletes a topic. If an attempt may have done that, its retry does not fail because the topic is
+ * missing. The call reports each failure that it retries.
+ */
+export async function deleting(call: (onRetry: OnRetry) => Promise<unknown>): Promise<void> {
+  let mayBeDone = false
+  await call(({ code }) => {
+    mayBeDone ||= code !== 'GOETHE_NOT_LEADER' && code !== 'GOETHE_LIMIT'
+  }).catch((error: GoetheError) => {
+    if (!mayBeDone || error.code !== 'GOETHE_TOPIC_NOT_FOUND') throw error
+  })
+}
+
+export type OnRetry = (failure: GoetheError) => void
+
 /** For a function `token` that hangs, or fails after it has worked. It may need the same network as the client. */
 export function noTokenError(cause?: unknown): GoetheError {
   const message = "The function 'token' did not return a token before the deadline"

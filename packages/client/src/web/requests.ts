@@ -7,6 +7,7 @@ import { abortedError, onAbort } from '@goethe/core/contract'
 import { AppendGate } from '../connection/append-gate.js'
 import { retryDelayMs } from '../connection/backoff.js'
 import {
+  type OnRetry,
   asThrown,
   closedError,
   isDisconnect,
@@ -31,6 +32,7 @@ export interface WebRequest {
   readonly body?: string | Uint8Array<ArrayBuffer> | undefined
   /** Default: JSON. */
   readonly accept?: string
+  readonly onRetry?: OnRetry
 }
 
 /** When to give up. */
@@ -123,6 +125,7 @@ export class Requests {
       } catch (failure) {
         if (!(failure instanceof GoetheError)) throw failure
         if (!(await this.mayRepeat(failure, failures, patience))) throw asThrown(failure)
+        request.onRetry?.(failure)
       }
     }
   }

@@ -79,7 +79,7 @@ import {
   itemsOf,
 } from '@goethe/core/internal'
 import { CallsInFlight } from '../calls-in-flight.js'
-import { closedError } from '../connection/error-kinds.js'
+import { closedError, deleting } from '../connection/error-kinds.js'
 import { type RemoteCursor, remoteCursor } from '../remote-cursor.js'
 import { AppendSender } from './append/append-sender.js'
 import { WebConsumer } from './consume/web-consumer.js'
@@ -366,7 +366,9 @@ export class WebClient implements WebLogApi {
 
   async deleteTopic(topic: string): Promise<void> {
     this.#assertOpen()
-    await erasing(this, topic, this.#call({ method: 'DELETE', path: pathOf(topic) }))
+    const path = pathOf(topic)
+    const call = deleting((onRetry) => this.#call({ method: 'DELETE', path, onRetry }))
+    await erasing(this, topic, call)
   }
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {
