@@ -28,6 +28,7 @@ import { retryDelayMs } from './connection/backoff.js'
 import { callUnary } from './connection/calls.js'
 import type { Connection } from './connection/connection.js'
 import { asThrown, errorOf, isDisconnect, isPassing } from './connection/failures.js'
+import { HeartbeatWatch, isOfServer } from './connection/heartbeat-watch.js'
 import { ReadStream } from './read-stream.js'
 import { assertGoingOn, before, deadlineOf, noAnswerError, pause } from './connection/waiting.js'
 
@@ -54,7 +55,11 @@ export class ReadSource implements RangeSource {
   mayBeTorn = false
   readonly #connection: Connection
   readonly #request: ReadRequest
+  /** Only for a read that follows; others have a deadline. */
+  readonly #heartbeats: HeartbeatWatch | undefined
   #from: Position | undefined
+  /** Lets the next server check that it continues the same history. */
+  #point: string | undefined
   #left: number
   #client: GrpcClient | undefined
   #stream: ReadStream | undefined
@@ -79,6 +84,7 @@ export class ReadSource implements RangeSource {
   constructor(connection: Connection, request: ReadRequest) {
     this.#connection = connection
     this.#request = request
+    this.#heartbeats = request.follow ? new HeartbeatWatch(connection.options) : undefined
     this.#from = request.from
     this.#left = request.limit
     this.#mayUsePage = !request.follow && request.consistency === 'local'
@@ -116,6 +122,7 @@ export class ReadSource implements RangeSource {
         this.#letAppendsGo?.()
         if (ranges.length === 0) continue
         this.#note(ranges)
+        this.#point = next.point
         return ranges
       } catch (failure) {
         await this.#recover(errorOf(failure))
@@ -199,12 +206,15 @@ export class ReadSource implements RangeSource {
     const metadata = await this.#connection.metadata(deadline, signal)
     const stream = await this.#connection.streams.open(deadline, signal, (client, server) => {
       this.#client = client
-      return new ReadStream(client, this.#message(), metadata, { clock, ...server })
+      return new ReadStream(client, this.#message(), metadata, {
+        clock,
+        heartbeats: this.#heartbeats,
+        ...server,
+      })
     })
     if (follow) {
       stream.once('metadata', (headers) => {
-        // The error page of a gateway has headers too.
-        this.#follows ||= String(headers.get('content-type')).startsWith('application/grpc')
+        this.#follows ||= isOfServer(headers)
       })
     }
     if (this.#ended || signal?.aborted === true) stream.leave()
@@ -225,6 +235,7 @@ export class ReadSource implements RangeSource {
       consistency: consistencyToMessage(consistency),
     }
     if (this.#from !== undefined) message.from = positionToMessage(this.#from)
+    if (this.#point !== undefined) message.point = this.#point
     if (to !== undefined) message.to = to
     if (this.#left !== Infinity) message.limit = BigInt(this.#left)
     return message

@@ -12,6 +12,13 @@ import {
   type messages,
 } from '@goethe/protocol'
 import { openDuplex } from './connection/calls.js'
+import type { HeartbeatWatch } from './connection/heartbeat-watch.js'
+
+interface ReadStreamOptions {
+  clock: Clock
+  endsReads: boolean
+  heartbeats: HeartbeatWatch | undefined
+}
 
 /** Time for a server to end a stream after its reader has left. */
 const farewellMs = 5000
@@ -30,11 +37,12 @@ export class ReadStream {
     client: GrpcClient,
     request: messages.ReadRequest,
     metadata: Metadata,
-    { clock, endsReads }: { clock: Clock; endsReads: boolean },
+    { clock, endsReads, heartbeats }: ReadStreamOptions,
   ) {
     this.#clock = clock
     this.#endsReads = endsReads
     if (endsReads) metadata.set(endingReadsHeader, '1')
+    heartbeats?.ask(metadata)
     const call = openDuplex(client, eventLogMethods.read, metadata)
     this.#call = call
     const wake = (): void => {
@@ -50,6 +58,7 @@ export class ReadStream {
       this.#error = error
       wake()
     })
+    heartbeats?.watch(call)
     call.write(request)
     if (!endsReads) call.end()
   }

@@ -15,3 +15,9 @@ export const streamsHeader = 'goethe-streams-max'
  * call instead would reset an HTTP/2 stream, and Node.js closes connections with many resets.
  */
 export const endingReadsHeader = 'goethe-ending-reads'
+
+/**
+ * In the request of Consume, or of Read with `follow`: the caller wants heartbeats, which are empty messages. In the
+ * answer: their interval in milliseconds. Pings of HTTP/2 cannot replace them, because a gateway answers those itself.
+ */
+export const heartbeatsHeader = 'goethe-heartbeats'

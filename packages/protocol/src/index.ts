@@ -68,7 +68,12 @@ export {
   isErrorCode,
   mayBeDone,
 } from './error-status.js'
-export { endingReadsHeader, messageBytesHeader, streamsHeader } from './headers.js'
+export {
+  endingReadsHeader,
+  heartbeatsHeader,
+  messageBytesHeader,
+  streamsHeader,
+} from './headers.js'
 export type { AppendOutcome, StreamedReceipt } from './outcome-codec.js'
 export type { ReadPage } from './page-codec.js'
 export type { ReadMessage } from './read-codec.js'

@@ -29,6 +29,7 @@ const otherFields = fc.oneof(
   fc.record({ from: uint64.map((value) => ({ at: { case: 'after' as const, value } })) }),
   fc.record({ to: uint64 }),
   fc.record({ limit: uint64 }),
+  fc.record({ point: text }),
   fc.constantFrom({ reverse: true }, { follow: true }, {}),
 )
 
@@ -71,6 +72,6 @@ it('knows every field of a request', () => {
   )
   expect(names).toEqual([
     'number read load',
-    'topics from to reverse limit follow consistency match attributes merged_blocks key_tags',
+    'topics from to reverse limit follow consistency match attributes merged_blocks key_tags point',
   ])
 })

@@ -57,7 +57,11 @@ export function decodePageRequests(bytes: Uint8Array): ReadPagesRequest {
 function isWholeRead(page: PageRequest): page is WholeRead {
   const { number, read } = page
   if (read?.topics?.topics.case !== 'topic' || number > Number.MAX_SAFE_INTEGER) return false
-  return (read.from ?? read.to ?? read.limit) === undefined && !read.reverse && !read.follow
+  return (
+    (read.from ?? read.to ?? read.limit ?? read.point) === undefined &&
+    !read.reverse &&
+    !read.follow
+  )
 }
 
 function pageSize({ number, load }: PageRequest, readBytes: number): number {

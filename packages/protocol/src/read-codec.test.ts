@@ -114,7 +114,7 @@ describe('answers of Read', () => {
   })
 })
 
-function messageOf({ ranges, beganAfter }: ReadMessage): ReadResponse {
+function messageOf({ ranges, beganAfter, point }: ReadMessage): ReadResponse {
   return create(ReadResponseSchema, {
     blocks: ranges.map(({ block: { topic, bytes, count }, from, to }) => ({
       topic,
@@ -123,6 +123,7 @@ function messageOf({ ranges, beganAfter }: ReadMessage): ReadResponse {
       ...(to < count && { to }),
     })),
     ...(beganAfter !== undefined && { beganAfter }),
+    ...(point !== undefined && { point }),
   })
 }
 
@@ -131,9 +132,10 @@ function messageOfRange({ topic, bytes }: Block, from: number, to: number): Read
   return create(ReadResponseSchema, { blocks })
 }
 
-function comparable({ ranges, beganAfter }: ReadMessage): object {
+function comparable({ ranges, beganAfter, point }: ReadMessage): object {
   return {
     beganAfter,
+    point,
     ranges: ranges.map((range) => ({ from: range.from, to: range.to, events: range.events() })),
   }
 }

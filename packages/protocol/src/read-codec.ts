@@ -12,6 +12,7 @@ import {
 const fields = {
   blocks: 0x0a,
   beganAfter: 0x11,
+  point: 0x1a,
   range: { topic: 0x0a, block: 0x12, from: 0x18, to: 0x20 },
 } as const
 
@@ -20,14 +21,19 @@ export interface ReadMessage {
   ranges: BlockRange[]
   /** The id of the event after which a read with `follow` began. */
   beganAfter: bigint | undefined
+  /** The last event's point in the log's history. */
+  point?: string | undefined
 }
 
 const names = new NameCache()
+const encoder = new TextEncoder()
 
-export function encodeRead({ ranges, beganAfter }: ReadMessage): Uint8Array {
+export function encodeRead({ ranges, beganAfter, point }: ReadMessage): Uint8Array {
   const sizes = ranges.map(rangeSize)
   const blocks = sizes.reduce((sum, size) => sum + bytesFieldSize(size), 0)
-  const writer = new MessageWriter(blocks + (beganAfter === undefined ? 0 : 9))
+  const pointBytes = point === undefined ? undefined : encoder.encode(point)
+  const pointSize = pointBytes === undefined ? 0 : bytesFieldSize(pointBytes.length)
+  const writer = new MessageWriter(blocks + (beganAfter === undefined ? 0 : 9) + pointSize)
   for (const [index, { block, from, to }] of ranges.entries()) {
     writer
       .varint(fields.blocks)
@@ -38,6 +44,7 @@ export function encodeRead({ ranges, beganAfter }: ReadMessage): Uint8Array {
     if (to < block.count) writer.varint(fields.range.to).varint(to)
   }
   if (beganAfter !== undefined) writer.fixed64Field(fields.beganAfter, beganAfter)
+  if (pointBytes !== undefined) writer.bytesField(fields.point, pointBytes)
   return writer.bytes
 }
 
@@ -54,16 +61,17 @@ function rangeSize({ block, from, to }: BlockRange): number {
 export function decodeRead(bytes: Uint8Array): ReadMessage {
   const reader = new MessageReader(bytes)
   const ranges: BlockRange[] = []
-  let beganAfter: bigint | undefined
+  const message: ReadMessage = { ranges, beganAfter: undefined }
   for (let tag = reader.tag(); tag !== 0; tag = reader.tag()) {
     if (tag === fields.blocks) {
       const outer = reader.enter()
       ranges.push(readRange(reader))
       reader.leave(outer)
-    } else if (tag === fields.beganAfter) beganAfter = reader.fixed64()
+    } else if (tag === fields.beganAfter) message.beganAfter = reader.fixed64()
+    else if (tag === fields.point) message.point = reader.string()
     else reader.skip(tag)
   }
-  return { ranges, beganAfter }
+  return message
 }
 
 function readRange(reader: MessageReader): BlockRange {

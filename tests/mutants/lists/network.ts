@@ -55,4 +55,22 @@ export const mutants: Mutant[] = [
     tests: ['packages/client/src/reads.int.test.ts'],
     title: 'goes on from where that was',
   },
+  {
+    name: 'a reader forgets the point of its last event',
+    promise: 'Histories do not mix',
+    file: 'packages/client/src/read-source.ts',
+    before: '        this.#point = next.point\n',
+    after: '',
+    tests: ['packages/client/src/other-history.int.test.ts'],
+    title: 'fails instead of skipping',
+  },
+  {
+    name: 'a server announces heartbeats but sends none',
+    promise: 'Streams continue',
+    file: 'packages/server/src/grpc/heartbeats.ts',
+    before: 'stream.writableLength === 0',
+    after: 'stream.writableLength > 0',
+    tests: ['packages/client/src/heartbeats.int.test.ts'],
+    title: 'stays with a quiet server',
+  },
 ]

@@ -11,6 +11,7 @@ import { openDuplex } from '../connection/calls.js'
 import type { Connection } from '../connection/connection.js'
 import { emptyCommand, isEmpty } from './consume-command.js'
 import { errorOf, isDisconnect, isPassing } from '../connection/failures.js'
+import { HeartbeatWatch } from '../connection/heartbeat-watch.js'
 import { deadlineOf, noAnswerError, pause } from '../connection/waiting.js'
 
 /** Turns of the event loop after which the operating system has a written message. */
@@ -36,6 +37,7 @@ interface ConsumeStreamContext {
 export class ConsumeStream {
   readonly #connection: Connection
   readonly #context: ConsumeStreamContext
+  readonly #heartbeats: HeartbeatWatch
   /** Fires when the instance has nothing more to send. */
   readonly #over = new AbortController()
   #running: Promise<void> | undefined
@@ -55,6 +57,7 @@ export class ConsumeStream {
   constructor(connection: Connection, context: ConsumeStreamContext) {
     this.#connection = connection
     this.#context = context
+    this.#heartbeats = new HeartbeatWatch(connection.options)
   }
 
   /** Opens a stream, and a new one whenever it breaks. */
@@ -89,6 +92,7 @@ export class ConsumeStream {
 
   /** Drops the pending commands, which concern another instance. */
   forget(): void {
+    this.#heartbeats.reset()
     const { credit } = this.#command
     this.#command = { ...emptyCommand(), credit }
   }
@@ -148,6 +152,7 @@ export class ConsumeStream {
       try {
         const metadata = await this.#connection.metadata(deadline, signal)
         hasToken = true
+        this.#heartbeats.ask(metadata)
         if (!this.#isNeeded) return
         const end = begun ? Infinity : deadline
         const stream = await this.#connection.streams.open(end, signal, (chosen) => {
@@ -204,6 +209,7 @@ export class ConsumeStream {
       onBegun()
       this.#context.onReport(report)
     })
+    this.#heartbeats.watch(stream)
     this.#stream = stream
     this.#attached = false
     this.#finish = undefined

@@ -11,11 +11,15 @@ import {
 } from '@goethe/protocol'
 import type { ConsumerOptions } from '@goethe/core'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
+import { startHeartbeats } from './heartbeats.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
 import type { StreamedConsumers } from './streamed-consumers.js'
 import { pollIdle } from '../consume/idle-poll.js'
 import type { ServedLog } from '../store/served-log.js'
+
+/** A worker must leave a frozen server within the ten seconds that its successor waits for it. */
+const heartbeat = { intervalMs: 2000, message: { instance: '', deliveries: [], settlements: [] } }
 
 export async function consume(
   consumers: StreamedConsumers,
@@ -34,7 +38,12 @@ export async function consume(
       call.identity,
     )
   const send = (report: ConsumeReport): Promise<void> => write(stream, report, call.signal)
-  stream.sendMetadata(streamHeaders(call.context))
+  const headers = streamHeaders(call.context)
+  const stopHeartbeats = startHeartbeats(stream, headers, {
+    ...heartbeat,
+    clock: call.context.clock,
+  })
+  stream.sendMetadata(headers)
   const failed = consumer.attach(send, open.received, {
     tellsBegun: open.tellsBegun,
     selects: open.match.length > 0 || open.orderBy !== '',
@@ -59,6 +68,7 @@ export async function consume(
   try {
     await Promise.race([take(), failed])
   } finally {
+    stopHeartbeats()
     // If the instance continues on another connection, this stream must not end it.
     if (consumer.isAttached(send)) {
       const isOver = ended || consumer.hasFailed || call.context.stopping.aborted

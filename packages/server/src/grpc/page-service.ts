@@ -14,6 +14,7 @@ import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
 import { bytesIn, eventsIn, readOptions } from './read-service.js'
 import { sentRanges } from './sent-ranges.js'
+import { checkContinuity, pointsOf } from '../store/read-continuity.js'
 
 type PageStream = ServerDuplexStream<messages.ReadPagesRequest, readonly ReadPage[]>
 
@@ -91,6 +92,8 @@ async function readPage(
   const topics = notEmpty(readTopicsFromMessage(read.topics), 'Which topics to read')
   const options = readOptions(read, positionFromMessage(read.from), signal)
   const reader = log.read(topics, { ...options, follow: false })
+  if (read.point !== undefined)
+    await checkContinuity(log, context.clock, topics, options, read.point)
   const ranges: BlockRange[] = []
   // Only the events of one topic, in their order, have the shorter form.
   const mayLoad = request.load && typeof topics === 'string' && topics !== '*' && !read.reverse
@@ -106,7 +109,9 @@ async function readPage(
   if (reader.hasTornBlocks) return { number, read: nothingRead, more: true }
   context.metrics.read('grpc', eventsIn(ranges), bytes)
   if (more || !mayLoad || ranges.length < 2) {
-    return { number, read: { ranges, beganAfter: undefined }, more }
+    const pointOf = more && !read.reverse ? pointsOf(log, context.config) : undefined
+    const point = pointOf && (await pointOf(ranges.at(-1)!.lastId))
+    return { number, read: { ranges, beganAfter: undefined, point }, more }
   }
   return { number, read: nothingRead, more, loaded: ranges.flatMap((range) => range.events()) }
 }

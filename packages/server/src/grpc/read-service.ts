@@ -13,9 +13,11 @@ import {
   readTopicsFromMessage,
 } from '@goethe/protocol'
 import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
+import { startHeartbeats } from './heartbeats.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
 import { sentRanges } from './sent-ranges.js'
+import { checkContinuity, pointsOf } from '../store/read-continuity.js'
 
 /**
  * Stored blocks are sent in messages of about this size. Smaller messages cost more time, and
@@ -66,34 +68,42 @@ async function answerRead(
   request: messages.ReadRequest,
 ): Promise<void> {
   const topics = notEmpty(readTopicsFromMessage(request.topics), 'Which topics to read')
-  const { follow } = request
+  const { follow, point } = request
+  const { clock, config } = context
   const from = positionFromMessage(request.from)
-  let reader = log.read(topics, readOptions(request, from, signal))
+  const options = readOptions(request, from, signal)
+  let reader = log.read(topics, options)
   // Only the start of a read needs this. Later, a read that follows does not fail for lack of it.
   if (consistencyFromMessage(request.consistency) === 'linearizable') await log.confirm()
+  if (point !== undefined) await checkContinuity(log, clock, topics, options, point)
+  const pointOf = request.reverse ? undefined : pointsOf(log, config)
   // Resolves 'end' to an id, so that the client can continue from there if it has to ask again.
   const beganAfter = follow && from === 'end' ? log.status().lastId : undefined
   if (beganAfter !== undefined) {
-    reader = log.read(topics, readOptions(request, { after: beganAfter }, signal))
+    reader = log.read(topics, { ...options, from: { after: beganAfter } })
   }
   // Only after `log.read` has checked the caller's rights: a caller that may not read these topics
   // must not learn how many others do.
   const endTail = follow ? tailOf(context, topics) : undefined
+  const headers = streamHeaders(context)
+  headers.set(endingReadsHeader, '1')
+  const heartbeat = { clock, intervalMs: config.keepalive.timeMs, message: { ranges: [] } }
+  const stopHeartbeats = follow ? startHeartbeats(stream, headers, heartbeat) : undefined
   try {
     // Sent at once, because the first event may take long: the client learns that its read has
     // begun.
-    const headers = streamHeaders(context)
-    headers.set(endingReadsHeader, '1')
     stream.sendMetadata(headers)
     if (beganAfter !== undefined) await write(stream, { ranges: [], beganAfter }, signal)
     for await (const ranges of reader.blocks()) {
       const sent = ranges.flatMap((range) => sentRanges(range, request))
       for (const part of messagesOf(sent)) {
         context.metrics.read('grpc', eventsIn(part), bytesIn(part))
-        await write(stream, { ranges: part, beganAfter: undefined }, signal)
+        const reached = pointOf && (await pointOf(part.at(-1)!.lastId))
+        await write(stream, { ranges: part, beganAfter: undefined, point: reached }, signal)
       }
     }
   } finally {
+    stopHeartbeats?.()
     endTail?.()
   }
 }

@@ -5,6 +5,7 @@
 import { type Clock, type LogEvent, isGoetheError } from '@goethe/core'
 import { type PayloadFormat, eventJson } from './event-json.js'
 import { problemOf } from './problem.js'
+import type { PointOf } from '../store/read-continuity.js'
 
 interface FeedOptions {
   format: 'sse' | 'ndjson'
@@ -14,6 +15,8 @@ interface FeedOptions {
   heartbeatMs: number | undefined
   /** The id after which the feed begins, if it is known. Clients that reconnect continue there. */
   beginsAfter?: bigint | undefined
+  /** Adds the field `point` before each batch of server-sent events. Browsers skip it. */
+  pointOf?: PointOf | undefined
   /** Fires when the server stops. The feed then says so and ends. */
   stopping: AbortSignal
   /** Called with the events that are sent to this reader. */
@@ -40,7 +43,7 @@ export async function* eventFeed(
   batches: AsyncIterableIterator<LogEvent[]>,
   options: FeedOptions,
 ): AsyncGenerator<string> {
-  const { format, payload, stopping, onRead, onError } = options
+  const { format, payload, pointOf, stopping, onRead, onError } = options
   const text = format === 'sse' ? sseText : lineText
   try {
     // The client waits for the headers, which are sent with the first bytes.
@@ -51,7 +54,7 @@ export async function* eventFeed(
         continue
       }
       onRead(events)
-      let chunk = ''
+      let chunk = pointOf === undefined ? '' : `point: ${await pointOf(events.at(-1)!.id)}\n\n`
       for (const event of events) {
         chunk += text(event, payload)
         if (chunk.length < chunkLength) continue

@@ -4,6 +4,7 @@ import { type LogEvent, type ReadOptions, type ReadTopics, isGoetheError } from 
 import { isBefore } from '@goethe/core/internal'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
+import { pointsOf } from '../store/read-continuity.js'
 import { noteFailedStream } from './answer-errors.js'
 import { logOf } from './call.js'
 import { chunkLength, oneAhead } from './event-feed.js'
@@ -59,7 +60,8 @@ async function* pageText(
   const limit = Math.min(options.limit ?? pageEvents, pageEventsMax)
   // One event more than the page has shows whether there is a next page.
   const signal = request.call.gone
-  const events = logOf(request).read(topics, { ...options, limit: limit + 1, signal })
+  const log = logOf(request)
+  const events = log.read(topics, { ...options, limit: limit + 1, signal })
   let text = format.start
   let count = 0
   let bytes = 0
@@ -84,7 +86,9 @@ async function* pageText(
     hasMore = true
   }
   context.metrics.read('http', count, bytes)
-  return text + format.end(hasMore ? last && nextOf(last, options) : undefined)
+  if (!hasMore || last === undefined) return text + format.end(undefined)
+  const pointOf = options.reverse === true ? undefined : pointsOf(log, context.config)
+  return text + format.end(nextOf(last, options), await pointOf?.(last.id))
 }
 
 /** Returns the position at which the next page begins. */

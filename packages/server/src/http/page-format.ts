@@ -8,7 +8,7 @@ export interface PageFormat {
   readonly start: string
   event(event: LogEvent): string
   /** `next` is the position at which the next page begins; undefined on the last page. */
-  end(next: string | undefined): string
+  end(next: string | undefined, point?: string): string
 }
 
 export function jsonPage(payload: PayloadFormat): PageFormat {
@@ -16,7 +16,8 @@ export function jsonPage(payload: PayloadFormat): PageFormat {
     mediaType: 'application/json',
     start: '{"events":[',
     event: (event) => eventJson(event, payload),
-    end: (next) => (next === undefined ? ']}' : `],"next":${JSON.stringify(next)}}`),
+    end: (next, point) =>
+      next === undefined ? ']}' : `],${JSON.stringify({ next, point }).slice(1)}`,
   }
 }
 

@@ -11,6 +11,7 @@ import {
 import { abortedError, nanoseconds } from '@goethe/core/contract'
 import { cloudEventType } from '@goethe/extensions/cloudevents'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { checkContinuity, pointsOf } from '../store/read-continuity.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
 import { noteFailedStream } from './answer-errors.js'
@@ -42,6 +43,7 @@ interface ReadQuery {
   limit?: number
   reverse?: boolean
   follow?: boolean
+  point?: string
   payload: PayloadFormat
   consistency: Consistency
   topic?: string[]
@@ -172,13 +174,17 @@ async function read(
   const { query } = request
   const format = formatOf(request)
   const options = readOptions(request, context.clock.now(), format)
+  const log = logOf(request)
+  if (query.point !== undefined) {
+    const checked = { ...options, signal: request.call.gone }
+    await checkContinuity(log, context.clock, topics, checked, query.point)
+  }
   if (format === 'json' || format === 'cloudevents') {
     const page = format === 'json' ? jsonPage(query.payload) : cloudEventsPage
     return sendPage(context, request, reply, { topics, options, format: page })
   }
   const signal = endOf(request, context)
   const { consistency, ...rest } = options
-  const log = logOf(request)
   let reader = log.read(topics, { ...rest, signal })
   // Must come before the first bytes, because the status of the response is sent with them.
   if (consistency === 'linearizable') await log.confirm()
@@ -198,6 +204,8 @@ async function read(
   const feed = eventFeed(reader.batches(), {
     format,
     beginsAfter,
+    pointOf:
+      format === 'sse' && options.follow === true ? pointsOf(log, context.config) : undefined,
     payload: query.payload,
     clock: context.clock,
     heartbeatMs: options.follow === true ? context.config.keepalive.timeMs : undefined,

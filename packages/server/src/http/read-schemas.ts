@@ -23,6 +23,12 @@ export const readProperties = {
     description:
       'Continues with new events: as server-sent events, or as NDJSON if the client accepts it',
   },
+  point: {
+    type: 'string',
+    description:
+      'The last `point` of the read that this one continues; a single server with a bucket sends it. The answer is ' +
+      'GOETHE_DIVERGED if the read would skip events, because the point belongs to another history',
+  },
   payload: payloadProperty,
   ...consistencyProperties,
 }
@@ -49,6 +55,10 @@ export const eventsPage = object(
   {
     events: { type: 'array', items: eventSchema },
     next: { type: 'string', description: "The 'from' of the next page; absent on the last page" },
+    point: {
+      type: 'string',
+      description: "The 'point' of the next page, if the server has a bucket",
+    },
   },
   ['events'],
 )

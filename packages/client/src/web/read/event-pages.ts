@@ -14,6 +14,7 @@ const pageEvents = [100, 1000, 10_000]
 interface Page {
   events: EventJson[]
   next?: string
+  point?: string
 }
 
 export class EventPages implements EventSource {
@@ -39,8 +40,11 @@ export class EventPages implements EventSource {
     if (this.#isOver) return undefined
     const limit = Math.min(this.#left, pageEvents[this.#pages++] ?? pageEvents.at(-1)!)
     const query = { ...this.#query, limit }
-    const { events, next } = await this.#requests.call<Page>({ path: '/events', query }, signal)
-    this.#query = { ...query, from: next }
+    const { events, next, point } = await this.#requests.call<Page>(
+      { path: '/events', query },
+      signal,
+    )
+    this.#query = { ...query, from: next, point }
     this.#left -= events.length
     this.#isOver = next === undefined
     return events.length === 0 ? undefined : events.map(eventOfJson)

@@ -33,6 +33,8 @@ export class LiveEvents implements EventSource {
   #request: ReadRequest
   #stream: Stream | undefined
   #heartbeatMs = heartbeatMsDefault
+  /** Lets the next server check that it continues the same history. */
+  #point: string | undefined
   /** True once the server has said that it stops: the end of the stream is not that of the read. */
   #stops = false
   /** True after another read has got the turn of this one. */
@@ -72,9 +74,10 @@ export class LiveEvents implements EventSource {
         if (events === undefined) break
         if (events.length > 0) return events
       } catch (failure) {
-        const gaveWay = this.#gaveWay
-        this.#gaveWay = false
-        if (gaveWay) continue
+        if (this.#gaveWay) {
+          this.#gaveWay = false
+          continue
+        }
         this.#end()
         if (this.#isClosed) break
         this.#requests.assertGoingOn(signal)
@@ -100,11 +103,10 @@ export class LiveEvents implements EventSource {
     const query = {
       ...readQuery(this.#request),
       follow: true,
+      point: this.#point,
       limit: limit === Infinity ? undefined : limit,
     }
-    const turn = await this.#requests.turns.take(() => {
-      this.#giveWay()
-    }, signal)
+    const turn = await this.#requests.turns.take(() => this.#giveWay(), signal)
     this.#gaveWay = false
     try {
       const request = { path: '/events', query, accept: 'text/event-stream' }
@@ -151,11 +153,12 @@ export class LiveEvents implements EventSource {
 
   /** Notes what a block without an event says. */
   #note(block: ReadonlyMap<string, string>): void {
-    const [id, heartbeat] = [block.get('id'), block.get('heartbeat')]
+    const id = block.get('id')
     if (id !== undefined) {
       this.#request = { ...this.#request, from: { type: 'id', id: BigInt(id) + 1n } }
     }
-    if (heartbeat !== undefined) this.#heartbeatMs = Number(heartbeat)
+    this.#point = block.get('point') ?? this.#point
+    this.#heartbeatMs = Number(block.get('heartbeat') ?? this.#heartbeatMs)
     if (block.get('') === 'the server stops') this.#stops = true
     this.#hasBegun = true
     this.#letAppendsGo()

@@ -1,0 +1,52 @@
+import { EventEmitter } from 'node:events'
+import { Metadata } from '@grpc/grpc-js'
+import { manualClock } from '@goethe/core/testing'
+import { expect, test } from 'vitest'
+import { HeartbeatWatch } from './heartbeat-watch.js'
+
+const ofEarlierServer = { 'content-type': 'application/grpc+proto' }
+const ofServer = { ...ofEarlierServer, 'goethe-heartbeats': '1000' }
+
+function watched() {
+  const clock = manualClock()
+  const watch = new HeartbeatWatch({ clock, local: undefined })
+  /** The seconds after which the watch cancels a new stream. */
+  const lifeOf = (headers?: Record<string, string>, eachSecond?: (call: EventEmitter) => void) => {
+    let isCancelled = false
+    const call = Object.assign(new EventEmitter(), { cancel: () => (isCancelled = true) })
+    watch.watch(call as never)
+    if (headers) call.emit('metadata', Metadata.fromHttp2Headers(headers))
+    for (let seconds = 1; seconds < 100; seconds++) {
+      eachSecond?.(call)
+      clock.advance(1000)
+      if (isCancelled) return seconds
+    }
+    return Infinity
+  }
+  return { watch, lifeOf }
+}
+
+test('each silent stream gives the next one more time, until a reset', () => {
+  const { watch, lifeOf } = watched()
+  expect([lifeOf(ofServer), lifeOf(ofServer), lifeOf(ofServer)]).toEqual([4, 7, 13])
+  watch.reset()
+  expect(lifeOf(ofServer)).toBe(4)
+})
+
+test('a later stream must begin in time', () => {
+  const { lifeOf } = watched()
+  expect([lifeOf(ofServer), lifeOf(), lifeOf({ 'content-type': 'text/html' })]).toEqual([4, 7, 7])
+})
+
+test('a server without heartbeats may be silent', () => {
+  const { lifeOf } = watched()
+  expect([lifeOf(ofServer), lifeOf(ofEarlierServer)]).toEqual([4, Infinity])
+})
+
+test.each<[string, (call: EventEmitter) => void]>([
+  ['gets messages', (call) => call.emit('data', {})],
+  ['has unread messages', (call) => Object.assign(call, { readableLength: 1 })],
+  ['has ended', (call) => call.emit('status')],
+])('a stream that %s is not cancelled', (_, eachSecond) => {
+  expect(watched().lifeOf(ofServer, eachSecond)).toBe(Infinity)
+})

@@ -1,0 +1,54 @@
+/** A server whose clock stands still answers pings but sends no heartbeat, like a frozen one behind a gateway. */
+import { manualClock } from '@goethe/core/testing'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { TestServer, memoryLog } from '../tests-support/test-server.js'
+import { type Client, connect } from './index.js'
+
+const flags = { 'keepalive.timeMs': 1000 }
+
+describe.each<[string, (client: Client) => AsyncIterable<unknown>]>([
+  ['a live reader', (client) => client.read('jobs', { follow: true })],
+  ['a worker', (client) => client.consumer('jobs', 'worker')],
+])('%s', (_, open) => {
+  async function waitAtFirstOfTwo(isFrozen: boolean) {
+    const clock = manualClock()
+    const logs = [await memoryLog({ clock }), await memoryLog({ clock })] as const
+    const servers = [
+      await TestServer.start(logs[0], { flags }, isFrozen ? manualClock() : clock),
+      await TestServer.start(logs[1], { flags }, clock),
+    ]
+    const client = connect(
+      servers.map(({ address }) => address),
+      { clock },
+    )
+    onTestFinished(async () => {
+      await client.close()
+      for (const server of servers) await server.stop(0).then(() => server.log.close())
+    })
+    await logs[0].append('jobs', 'first')
+    const events = open(client)[Symbol.asyncIterator]()
+    await events.next()
+    clock.advance(1)
+    await logs[1].append('jobs', 'at the second server')
+    const text = events.next().then(({ value }) => (value.event ?? value).text())
+    return { clock, client, log: logs[0], text }
+  }
+
+  it('leaves a server without heartbeats', async () => {
+    const { clock, text } = await waitAtFirstOfTwo(true)
+    const ticker = setInterval(() => clock.advance(20), 1)
+    onTestFinished(() => clearInterval(ticker))
+    expect(await text).toBe('at the second server')
+  })
+
+  it('stays with a quiet server', async () => {
+    const { clock, client, log, text } = await waitAtFirstOfTwo(false)
+    for (let second = 0; second < 20; second++) {
+      clock.advance(1000)
+      // Its answer follows the heartbeat.
+      await client.topics()
+    }
+    await log.append('jobs', 'at the first server')
+    expect(await text).toBe('at the first server')
+  })
+})

@@ -1,0 +1,88 @@
+/** A read continues at the successor of a writer whose last events never reached its bucket. */
+import type { EventLog, LogEvent } from '@goethe/core'
+import { manualClock } from '@goethe/core/testing'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { TcpProxy } from '../tests-support/tcp-proxy.js'
+import { TestServer, memoryLog } from '../tests-support/test-server.js'
+import { WebServer } from '../tests-support/web-server.js'
+import { connect } from './index.js'
+import { connect as connectWeb } from './web/index.js'
+
+const flags = { bucket: 'file:///orders' }
+const diverged = { code: 'GOETHE_DIVERGED' }
+const textOf = ({ value }: IteratorResult<LogEvent>) => value.text()
+
+describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
+  async function twoWriters() {
+    const [clock, serverClock] = [manualClock(), manualClock()]
+    serverClock.advance(1000)
+    const [old, successor] = [await memoryLog({ clock }), await memoryLog({ clock })]
+    const append = (log: EventLog, events: string | string[], topic = 'orders') => {
+      clock.advance(1)
+      return log.append(topic, events)
+    }
+    await append(old, 'shipped')
+    const chunks: Uint8Array[] = []
+    await old.exportTo((chunk) => void chunks.push(chunk.slice()))
+    await successor.importFrom(ReadableStream.from(chunks))
+    const serve = async (log: EventLog) => {
+      const server = await (way === 'gRPC'
+        ? TestServer.start(log, { flags }, serverClock)
+        : WebServer.start(log, { flags, clock: serverClock }))
+      onTestFinished(() => server.stop(0).then(() => log.close()))
+      return Number(new URL('url' in server ? server.url : server.address).port)
+    }
+    const proxy = await TcpProxy.start(await serve(old))
+    const port = await serve(successor)
+    const client =
+      way === 'gRPC' ? connect(proxy.address) : connectWeb(proxy.address.replace('goethe', 'http'))
+    onTestFinished(() => client.close().then(() => proxy.stop()))
+    const takeOver = () => {
+      proxy.target = port
+      proxy.cut()
+    }
+    const followPastLostEvent = async () => {
+      await append(old, 'lost')
+      const events = client.read('orders', { follow: true })[Symbol.asyncIterator]()
+      expect([await events.next(), await events.next()].map(textOf)).toEqual(['shipped', 'lost'])
+      takeOver()
+      return events
+    }
+    return { clock, old, successor, append, client, takeOver, followPastLostEvent }
+  }
+
+  it('fails instead of skipping an event of the successor', async () => {
+    const { successor, append, followPastLostEvent } = await twoWriters()
+    await append(successor, 'earlier')
+    const events = await followPastLostEvent()
+    await append(successor, 'later')
+    await expect(events.next()).rejects.toMatchObject(diverged)
+  })
+
+  it('continues if it skips nothing', async () => {
+    const { successor, append, followPastLostEvent } = await twoWriters()
+    await append(successor, 'earlier', 'others')
+    const events = await followPastLostEvent()
+    await append(successor, 'later')
+    expect(textOf(await events.next())).toBe('later')
+  })
+
+  it('fails if the clock of the former writer was ahead', async () => {
+    const { clock, followPastLostEvent } = await twoWriters()
+    clock.advance(60_000)
+    await expect((await followPastLostEvent()).next()).rejects.toMatchObject(diverged)
+  })
+
+  it('fails between two pages, too', async () => {
+    const { old, successor, append, client, takeOver } = await twoWriters()
+    await append(successor, 'earlier')
+    await append(old, Array(200).fill('lost'.repeat(250)))
+    const batches = client.read('orders').batches()
+    await batches.next()
+    takeOver()
+    const readRest = async () => {
+      while (!(await batches.next()).done);
+    }
+    await expect(readRest()).rejects.toMatchObject(diverged)
+  })
+})
