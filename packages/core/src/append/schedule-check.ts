@@ -101,7 +101,7 @@ function checkEntry(ofAppend: string, entry: ScheduleEntry): CheckedSchedule {
   const { event, at, delayMs, unless } = entry
   if ([at, delayMs, entry.cron, entry.everyMs].filter((time) => time !== undefined).length !== 1) {
     throw new ArgumentError(
-      "A scheduled event must have one of 'at', 'delayMs', 'cron' and 'everyMs'",
+      "A scheduled event must have exactly one of 'at', 'delayMs', 'cron' and 'everyMs'",
     )
   }
   // Within an array, an array of events is refused.
