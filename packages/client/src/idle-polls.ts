@@ -12,9 +12,7 @@ export class IdlePolls {
   ): Promise<void> {
     const ended = this.#ending.signal
     const asking = new AbortController()
-    const stop = (): void => {
-      asking.abort()
-    }
+    const stop = (): void => asking.abort()
     const stops = [onAbort(ended, stop), signal && onAbort(signal, stop)]
     const assertGoingOn = (): void => {
       if (ended.aborted) throw ended.reason as Error

@@ -73,14 +73,8 @@ export function systemClock(): Clock {
     elapsedMs: () => performance.now(),
     setTimer(callback, delayMs, kind) {
       const timer = setTimeout(callback, Math.min(delayMs, timerMsMax))
-      if (
-        kind === 'background' &&
-        typeof timer === 'object' &&
-        timer !== null &&
-        'unref' in timer
-      ) {
-        ;(timer as { unref(): void }).unref()
-      }
+      // Browsers return a number.
+      if (kind === 'background') (timer as { unref?(): void } | undefined)?.unref?.()
       return () => {
         clearTimeout(timer)
       }

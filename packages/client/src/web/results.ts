@@ -32,18 +32,18 @@ export function topicOfJson({ createdAt, first, last, ...others }: TopicJson): T
   })
 }
 
-export function cursorOfJson({ id, updatedAt, ...others }: CursorJson): CursorDescription {
-  return withJson({ ...others, id: BigInt(id), updatedAt: new Date(updatedAt) })
+export function cursorOfJson(json: CursorJson): CursorDescription {
+  return withJson({ ...json, id: BigInt(json.id), updatedAt: new Date(json.updatedAt) })
 }
 
 export interface ConsumerJson extends Omit<ConsumerDescription, 'delayed'> {
   delayed: InJson<DelayedEvent>[]
 }
 
-export function consumerOfJson({ delayed, ...others }: ConsumerJson): ConsumerDescription {
+export function consumerOfJson(json: ConsumerJson): ConsumerDescription {
   return withJson({
-    ...others,
-    delayed: delayed.map((one) => ({
+    ...json,
+    delayed: json.delayed.map((one) => ({
       ...one,
       id: BigInt(one.id),
       nextAttemptAt: new Date(one.nextAttemptAt),
@@ -69,10 +69,10 @@ function errorOfJson({ at, event, ...others }: InJson<ProjectionError>): Project
   }
 }
 
-export function bucketOfJson({ start, ...others }: BucketJson): HistogramBucket {
-  return { ...others, start: new Date(start) }
+export function bucketOfJson(json: BucketJson): HistogramBucket {
+  return { ...json, start: new Date(json.start) }
 }
 
-function placeOfJson({ id, sequence, time }: InJson<EventPlace>): EventPlace {
-  return { id: BigInt(id), sequence, time: new Date(time) }
+function placeOfJson(json: InJson<EventPlace>): EventPlace {
+  return { ...json, id: BigInt(json.id), time: new Date(json.time) }
 }

@@ -19,6 +19,6 @@ export function waitingOfJson(json: WaitingJson): WaitingEvent {
     at: new Date(at),
     payload,
     attributes,
-    unless: unless && { match: unless.match, in: unless.in, after: BigInt(unless.after) },
+    unless: unless && { ...unless, after: BigInt(unless.after) },
   })
 }

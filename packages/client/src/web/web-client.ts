@@ -373,8 +373,8 @@ export class WebClient implements WebLogApi {
 
   async history(options?: HistoryOptions): Promise<HistoryResult> {
     this.#assertOpen()
-    const { at, of } = checkHistory(options)
-    const query = { at, includes: options?.includes, ...(of && topicsQuery(of)) }
+    const { at, of, includes } = checkHistory(options)
+    const query = { at, includes, ...(of && topicsQuery(of)) }
     return {
       includes: undefined,
       ...(await this.#call<{ point: string }>({ path: '/history', query })),

@@ -1,13 +1,13 @@
 import type { HistoryOptions } from '../api/history-api.js'
 import { ArgumentError } from '../errors.js'
-import { type Point, pointOfText } from './history-point.js'
+import { isPointText } from './history-point.js'
 import { checkOptions } from './arguments.js'
 import { describeValue } from './names.js'
 import { type CheckedTopics, checkReadTopics } from './position.js'
 
 export interface CheckedHistory {
   readonly at: bigint | undefined
-  readonly includes: Point | undefined
+  readonly includes: string | undefined
   readonly of?: CheckedTopics | undefined
 }
 
@@ -20,9 +20,8 @@ export function checkHistory(options: HistoryOptions = {}): CheckedHistory {
   return { at, of, includes: includes === undefined ? undefined : checkPoint('includes', includes) }
 }
 
-export function checkPoint(option: string, text: unknown): Point {
-  const point = typeof text === 'string' ? pointOfText(text) : undefined
-  if (point !== undefined) return point
+export function checkPoint(option: string, text: unknown): string {
+  if (typeof text === 'string' && isPointText(text)) return text
   throw new ArgumentError(
     `'${option}' must be the 'point' that history() or an export has returned; got ${describeValue(text)}`,
   )

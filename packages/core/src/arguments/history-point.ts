@@ -29,10 +29,15 @@ export function pointOfId(id: bigint): string {
   return textOfPoint(barePoint(id))
 }
 
+export function isPointText(text: string): boolean {
+  const lastId = pattern.exec(text)?.[3]
+  return lastId !== undefined && BigInt(lastId) < 2n ** 64n
+}
+
 /** Undefined if the text is no point. */
 export function pointOfText(text: string): Point | undefined {
-  const [, span, name = '', lastId, changes, edits = 0] = pattern.exec(text) ?? []
-  if (lastId === undefined || BigInt(lastId) >= 2n ** 64n) return undefined
+  if (!isPointText(text)) return undefined
+  const [, span, name = '', lastId = 0, changes, edits = 0] = pattern.exec(text)!
   return {
     span: Number(span),
     name,

@@ -1,5 +1,6 @@
 import type { CursorOptions, EventReference } from '../api/cursor-api.js'
 import type { OperationOptions } from '../store/database.js'
+import { checkBoolean } from '../arguments/arguments.js'
 import { ArgumentError } from '../errors.js'
 import {
   type CursorTopics,
@@ -38,8 +39,8 @@ export interface OwnCursorOptions extends CursorOptions {
 export function checkCursor(topics: ReadTopics, consumer: string, hold: unknown): CursorTopics {
   const checked = checkCursorTopics(topics)
   nameBytes('consumer', consumer)
-  if (hold === undefined || typeof hold === 'boolean') return checked
-  throw new ArgumentError(`'hold' must be true or false; got ${describeValue(hold)}`)
+  checkBoolean('hold', hold)
+  return checked
 }
 
 /**

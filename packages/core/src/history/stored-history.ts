@@ -1,7 +1,7 @@
 /** The history of an open log. Only its last span is in memory. */
 import type { HistoryResult } from '../api/history-api.js'
 import type { CheckedHistory } from '../arguments/history-options.js'
-import { type Point, barePoint, textOfPoint } from '../arguments/history-point.js'
+import { type Point, barePoint, pointOfText, textOfPoint } from '../arguments/history-point.js'
 import { GoetheError, isGoetheError } from '../errors.js'
 import { isRecordMark } from '../format/marked-ranges.js'
 import type { Span } from '../format/span-record.js'
@@ -114,7 +114,7 @@ export class StoredHistory {
   /** See `EventLogApi.history`. */
   async describe({ at, of, includes: other }: CheckedHistory): Promise<HistoryResult> {
     if ((at ?? 0n) > this.#lastId()) await this.#catchUp()
-    const isIncluded = other && (await this.#compare(other))
+    const isIncluded = other === undefined ? undefined : await this.#compare(pointOfText(other)!)
     // A state that was folded after a trim does not fit a copy from before it, so its point counts edits.
     const point = await (at === undefined
       ? of === undefined

@@ -71,7 +71,7 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
     return taken
   }
 
-  async return(): Promise<IteratorResult<LogEvent[], undefined>> {
+  return(): Promise<IteratorResult<LogEvent[], undefined>> {
     this.#isOver = true
     this.#source?.close()
     this.#leave()

@@ -37,7 +37,7 @@ import { redactionsPrefix } from '../../store/erasure-records.js'
 import { redactedSince } from '../erasure/exported-redactions.js'
 import { nameOfKey, partsOfName, waitingRange } from '../../store/waiting-entries.js'
 import { checkPoint } from '../../arguments/history-options.js'
-import { textOfPoint } from '../../arguments/history-point.js'
+import { textOfPoint, pointOfText } from '../../arguments/history-point.js'
 import { writeHeader } from '../../format/export-header.js'
 import { type MarkedRange, type RecordType, recordMark } from '../../format/marked-ranges.js'
 import { lossOfMarks, withLoss, withoutLoss } from '../../history/losses.js'
@@ -93,7 +93,7 @@ export function checkExport(options: ExportOptions): bigint {
   checkOptions(options, ['after', 'since', 'onDamage', 'onProgress', 'signal'])
   checkSignal(options.signal)
   if (options.since !== undefined) {
-    if (options.after === undefined) return checkPoint('since', options.since).lastId
+    if (options.after === undefined) return pointOfText(checkPoint('since', options.since))!.lastId
     throw new ArgumentError("Pass either 'after' or 'since', not both")
   }
   const { after = 0n } = options
@@ -108,7 +108,7 @@ async function checkContinues(
   { history }: ExportedLog,
   since: string,
 ): Promise<void> {
-  const point = checkPoint('since', since)
+  const point = pointOfText(checkPoint('since', since))!
   if ((await history.includes(point)) !== false) return
   // The export before may have marks for damaged events of this log. But a restored log keeps the marks that this
   // log had imported, also after a later import has mended them here.
