@@ -3,6 +3,8 @@
  * the more prefetched ones the faster the program handles events.
  */
 export class DeliveryWindow {
+  /** False if the instance requests only the deliveries that the program waits for. */
+  prefetches = true
   readonly #max: number
   #size = 1
   /** Deliveries requested on this stream that have not arrived yet. */
@@ -33,8 +35,9 @@ export class DeliveryWindow {
    */
   ask(atHand: number, awaited: number): number {
     const expected = atHand + this.#credit
-    if (expected > this.#size / 2 && expected >= awaited) return 0
-    const wanted = Math.max(this.#size, awaited) - expected
+    const size = this.prefetches ? this.#size : 0
+    if (expected > size / 2 && expected >= awaited) return 0
+    const wanted = Math.max(size, awaited) - expected
     if (wanted <= 0) return 0
     this.#credit += wanted
     return wanted
@@ -45,7 +48,7 @@ export class DeliveryWindow {
    * lost.
    */
   askAgain(atHand: number, awaited: number): number {
-    this.#credit = Math.max(awaited, atHand > 0 ? 0 : 1)
+    this.#credit = Math.max(awaited, atHand === 0 && this.prefetches ? 1 : 0)
     return this.#credit
   }
 

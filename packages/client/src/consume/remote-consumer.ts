@@ -265,6 +265,8 @@ export class RemoteConsumer extends ConsumerShell {
   #openingCommand(): ConsumeCommand {
     const command = emptyCommand()
     command.open = this.#opening()
+    // The server then counts each attempt that it sends, and a crash would cost prefetched events one.
+    this.#window.prefetches = !command.open.endsWithLog || this.#options.deadLetter === undefined
     command.busy = this.#busy?.keys(this.#deliveries.ahead)
     this.#deliveries.repeat(command)
     if (this.#begun > 0) command.begun = this.#begun

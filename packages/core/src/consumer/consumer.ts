@@ -26,8 +26,6 @@ interface GroupAccess {
   watch(): Promise<WatchedConsumer>
 }
 
-const remote: InstanceProgram = { isRemote: true }
-
 /** One instance of a consumer; see `ConsumerApi`. */
 export class Consumer extends ConsumerShell<OwnDelivery> {
   readonly #settings: ConsumerSettings
@@ -35,6 +33,7 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
   #watcher: IdleWatcher | undefined
   #joined: { group: ConsumerGroup; instance: GroupInstance } | undefined
   #closed = false
+  #endsWithLog = false
   readonly #stopListening: (() => void) | undefined
 
   /** @internal */
@@ -78,17 +77,24 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
    * starts only with `send` or `begin`.
    */
   async reserve(countMax: number): Promise<OwnDelivery[]> {
-    const joined = this.#join(remote)
+    const joined = this.#join({ isRemote: true, endsWithLog: this.#endsWithLog })
     if (joined === undefined) return []
     const { group, instance } = joined
     instance.isRemote = true
-    const ready = group.takeReady(instance, countMax)
-    if (ready.length > 0) return ready.map((lease) => new GroupDelivery(group, lease))
-    const lease = await this.#unlessClosed(group.take(instance))
-    if (lease === undefined) return []
-    // Events often arrive together.
-    const others = countMax > 1 ? group.takeReady(instance, countMax - 1) : []
-    return [lease, ...others].map((one) => new GroupDelivery(group, one))
+    let leases = group.takeReady(instance, countMax)
+    if (leases.length === 0) {
+      const lease = await this.#unlessClosed(group.take(instance))
+      if (lease === undefined) return []
+      // Events often arrive together.
+      leases = [lease, ...(countMax > 1 ? group.takeReady(instance, countMax - 1) : [])]
+    }
+    // An event that crashes this program takes the log with it, so its attempt is stored first.
+    if (instance.endsWithLog && this.#settings.deadLetter !== undefined) {
+      await this.#unlessClosed(Promise.all(leases.map((lease) => group.storeAttempt(lease))))
+      leases = leases.filter(({ outcome }) => outcome === undefined)
+      if (leases.length === 0) return this.reserve(countMax)
+    }
+    return leases.map((lease) => new GroupDelivery(group, lease))
   }
 
   /**
@@ -97,8 +103,9 @@ export class Consumer extends ConsumerShell<OwnDelivery> {
    * `ackTimeoutMs` passes without a call. Throws the error that has ended the consumer.
    */
   attend(attendance: Attendance): void {
-    if (this.#settings.orderBy === undefined) return
     const { busyKeys, formerName, endsWithLog = false } = attendance
+    this.#endsWithLog ||= endsWithLog
+    if (this.#settings.orderBy === undefined) return
     const joined = this.#join({ isRemote: true, endsWithLog, busyKeys, formerName })
     if (joined === undefined) return
     const { group, instance } = joined

@@ -19,7 +19,7 @@ export interface InstanceOptions extends RetryDelays {
 /** One instance of a consumer, as its group sees it. */
 export interface GroupInstance {
   readonly options: InstanceOptions
-  /** True if its program runs in another process, and so outlives the log. */
+  /** True if its program is at the other end of a connection. */
   isRemote: boolean
   /** True if its program uses a socket, but runs in the process of the log. */
   readonly endsWithLog: boolean
@@ -51,6 +51,10 @@ export function newInstance(
     unstoredAcks: 0,
     nextAcks: 0,
   }
+}
+
+export function outlivesLog({ isRemote, endsWithLog }: GroupInstance): boolean {
+  return isRemote && !endsWithLog
 }
 
 export function mayTakeMore({ inFlight, options }: GroupInstance): boolean {
@@ -96,7 +100,7 @@ export function isLastAttempt({ attempt, instance }: Lease): boolean {
  * attempt, although a program in another process may be about to finish it.
  */
 export function isCounted(lease: Lease): boolean {
-  return !lease.instance.isRemote || !isLastAttempt(lease)
+  return !outlivesLog(lease.instance) || !isLastAttempt(lease)
 }
 
 /** True if the stored cursor would make a dead letter of the event. */
@@ -114,7 +118,8 @@ export function failsAtEnd(lease: Lease): boolean {
 
 /** Whether a group that ends takes the counted attempt back. */
 export function isTakenBackAtEnd(lease: Lease): boolean {
-  return lease.stage !== 'reserved' && isCounted(lease) && !failsAtEnd(lease)
+  if (lease.stage === 'reserved' || !isCounted(lease)) return false
+  return !failsAtEnd(lease) || (lease.instance.isRemote && isLastAttempt(lease))
 }
 
 export function retryDelayOf({ task, attempt, instance }: Lease): number {

@@ -5,7 +5,7 @@ import type { GroupInstance, InstanceProgram } from './group-instance.js'
 import { ReturningWorkers } from './returning-workers.js'
 import type { NextDelivery } from './unsettled-events.js'
 
-/** What a server says of the program of an instance with `orderBy`. */
+/** What a server says of the program of an instance. Without `orderBy`, only `endsWithLog` counts. */
 export interface Attendance {
   /** The values of `orderBy` for which it still runs handlers: topics or tags. */
   readonly busyKeys: readonly string[]

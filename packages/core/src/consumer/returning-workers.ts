@@ -4,7 +4,7 @@
  */
 import type { Clock } from '../clock.js'
 import { workerReturnMs } from '../limits.js'
-import type { GroupInstance } from './group-instance.js'
+import { type GroupInstance, outlivesLog } from './group-instance.js'
 import { setSilenceTimer } from './silence-timer.js'
 
 interface WorkersListener {
@@ -115,8 +115,4 @@ export class ReturningWorkers {
     }
     this.#on.store(count).then(done, done)
   }
-}
-
-function outlivesLog({ isRemote, endsWithLog }: GroupInstance): boolean {
-  return isRemote && !endsWithLog
 }
