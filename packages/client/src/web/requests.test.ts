@@ -32,3 +32,27 @@ test('a notice gets past twenty dead connections within ten seconds', async () =
   }
   expect(count).toBeGreaterThan(20)
 })
+
+test('many workers do not flood a stalled server, and double again after it', async () => {
+  const clock = manualClock()
+  let count = 0
+  const fetch: typeof globalThis.fetch = (_, init) =>
+    new Promise((_, reject) => {
+      count++
+      init!.signal!.onabort = reject
+    })
+  const requests = new Requests(urls, checkWebOptions({ fetch, clock }))
+  const requestsOf = async (workers: number, rounds: number) => {
+    count = 0
+    const end = new AbortController()
+    const acks = Array.from({ length: workers }, () =>
+      requests.insist({ path: '/ack' }, 0, end.signal),
+    )
+    clock.advance(rounds * 2000)
+    end.abort()
+    await Promise.allSettled(acks)
+    return count
+  }
+  expect(await requestsOf(32, 10)).toBeLessThanOrEqual(128 + 32 * 10)
+  expect(await requestsOf(1, 3)).toBe(15)
+})

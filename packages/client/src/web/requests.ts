@@ -68,8 +68,8 @@ export interface Exchange {
 /** A server that is silent for this long may hang. */
 const silenceMs = 2000
 
-/** The most attempts that `insist` starts at a time, because the server may only be slow. */
-const roundMax = 64
+/** With this many open attempts of `insist`, each call adds only one in a round. The server may only be slow. */
+const attemptsMax = 128
 
 export class Requests {
   readonly options: CheckedWebOptions
@@ -84,6 +84,7 @@ export class Requests {
   #hasWorked = false
   /** True while a late notice looks for a live connection. */
   #insists = false
+  #openAttempts = 0
   #awaitedUntil: number | undefined
 
   constructor(urls: readonly string[], options: CheckedWebOptions) {
@@ -153,20 +154,23 @@ export class Requests {
     const attempts = new AbortController()
     const deadline = this.deadline()
     const stopListening = signal && onAbort(signal, () => attempts.abort())
-    let count = 1
+    let count = 0
     return new Promise<Answer>((resolve, reject) => {
-      const onLate = (): void => {
-        attempt()
-        if (count++ < roundMax) attempt()
-      }
-      const each = { waitMs: Math.max(waitMs, silenceMs), onLate }
       const attempt = (): void => {
+        const number = ++count
+        const onLate = (): void => {
+          if (number === count || this.#openAttempts < attemptsMax) attempt()
+          if (this.#openAttempts < attemptsMax) attempt()
+        }
+        const each = { waitMs: Math.max(waitMs, silenceMs), onLate }
+        this.#openAttempts++
         this.call<Answer>(request, attempts.signal, deadline, each).then(resolve, reject)
       }
       attempt()
     }).finally(() => {
       stopListening?.()
       attempts.abort()
+      this.#openAttempts -= count
     })
   }
 
@@ -196,10 +200,8 @@ export class Requests {
    * Sends a request once, and returns the answer while it comes. Rejects with the error that the
    * server answers, or with one of `answers.ts`.
    */
-  async open(
-    request: WebRequest,
-    { deadline, signal, waitMs, onLate, onAnswer }: Patience,
-  ): Promise<Exchange> {
+  async open(request: WebRequest, patience: Patience): Promise<Exchange> {
+    const { deadline, signal, waitMs, onLate, onAnswer } = patience
     const { clock, nowMs, deadlineMs, token } = this.options
     const { url } = this
     const connection = new AbortController()
@@ -266,7 +268,9 @@ export class Requests {
       return { response, keep, watch, end, release, failure }
     } catch (error) {
       release()
-      throw error
+      // After a rollback, a read continues at a server that does not know its point.
+      if (!request.query?.point || !String(error).includes("unknown field 'point'")) throw error
+      return this.open({ ...request, query: { ...request.query, point: undefined } }, patience)
     }
   }
 
