@@ -1,7 +1,8 @@
 /** A server whose clock stands still answers pings but sends no heartbeat, like a frozen one behind a gateway. */
 import { manualClock } from '@goethe/core/testing'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
+import { HeartbeatWatch } from './connection/heartbeat-watch.js'
 import { type Client, connect } from './index.js'
 
 const flags = { 'keepalive.timeMs': 1000 }
@@ -39,6 +40,16 @@ describe.each<[string, (client: Client) => AsyncIterable<unknown>]>([
     const ticker = setInterval(() => clock.advance(20), 1)
     onTestFinished(() => clearInterval(ticker))
     expect(await text).toBe('at the second server')
+  })
+
+  it('hears of a large message before it comes', async () => {
+    using watch = vi.spyOn(HeartbeatWatch.prototype, 'watch')
+    const { log, text } = await waitAtFirstOfTwo(false)
+    const announced: unknown[] = []
+    watch.mock.calls[0]![0].on('data', ({ nextBytes }) => announced.push(nextBytes))
+    await log.append('jobs', 'x'.repeat(100_000))
+    await text
+    expect(announced).toEqual([expect.closeTo(100_000, -3), undefined])
   })
 
   it('stays with a quiet server', async () => {

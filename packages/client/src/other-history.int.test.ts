@@ -1,7 +1,7 @@
 /** A read continues at the successor of a writer whose last events never reached its bucket. */
 import type { EventLog, LogEvent } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { TcpProxy } from '../tests-support/tcp-proxy.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
 import { WebServer } from '../tests-support/web-server.js'
@@ -59,6 +59,15 @@ describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
     await expect(events.next()).rejects.toMatchObject(diverged)
   })
 
+  it('fails at a replica that could not tell at first', async () => {
+    const { successor, append, followPastLostEvent } = await twoWriters()
+    await append(successor, 'earlier')
+    vi.spyOn(successor, 'history').mockResolvedValueOnce({ point: '', includes: undefined })
+    const events = await followPastLostEvent()
+    await append(successor, 'later')
+    await expect(events.next()).rejects.toMatchObject(diverged)
+  })
+
   it('continues if it skips nothing', async () => {
     const { successor, append, followPastLostEvent } = await twoWriters()
     await append(successor, 'earlier', 'others')
@@ -85,4 +94,21 @@ describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
     }
     await expect(readRest()).rejects.toMatchObject(diverged)
   })
+})
+
+it('the web client continues at an earlier server, which refuses the point', async () => {
+  const log = await memoryLog()
+  const server = await WebServer.start(log, { flags })
+  onTestFinished(() => server.stop(0).then(() => log.close()))
+  await log.append('orders', Array(101).fill('Faust'))
+  const problem = {
+    code: 'GOETHE_INVALID_ARGUMENT',
+    message: "The query has an unknown field 'point'",
+  }
+  const refuse = vi.fn<() => Promise<Response>>(async () => Response.json(problem, { status: 400 }))
+  await using client = connectWeb(server.url, {
+    fetch: (url, init) => ((url as string).includes('point=') ? refuse() : fetch(url, init)),
+  })
+  expect(await client.read('orders').toArray()).toHaveLength(101)
+  expect(refuse).toHaveBeenCalledOnce()
 })

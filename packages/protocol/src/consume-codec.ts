@@ -39,6 +39,7 @@ const fields = {
     countsBegun: 0x20,
     selects: 0x28,
     knowsPermanent: 0x30,
+    nextBytes: 0x38,
   },
   delivery: {
     number: 0x08,
@@ -108,6 +109,8 @@ export interface ConsumeReport {
   /** True if the server knows the query and the order that the program wants. */
   selects?: boolean | undefined
   knowsPermanent?: boolean | undefined
+  /** In a heartbeat: the approximate size of the next message, if that is large. */
+  nextBytes?: number | undefined
 }
 
 const names = new NameCache()
@@ -204,6 +207,7 @@ export function encodeConsumeReport(report: ConsumeReport): Uint8Array {
   if (report.countsBegun === true) size += varintFieldSize(1)
   if (report.selects === true) size += varintFieldSize(1)
   if (report.knowsPermanent === true) size += varintFieldSize(1)
+  size += varintFieldSize(report.nextBytes ?? 0)
   const writer = new MessageWriter(size)
   if (instance.length > 0) writer.bytesField(fields.response.instance, instance)
   for (const [index, delivery] of report.deliveries.entries()) {
@@ -214,6 +218,7 @@ export function encodeConsumeReport(report: ConsumeReport): Uint8Array {
   if (report.countsBegun === true) writer.varintField(fields.response.countsBegun, 1)
   if (report.selects === true) writer.varintField(fields.response.selects, 1)
   if (report.knowsPermanent === true) writer.varintField(fields.response.knowsPermanent, 1)
+  writer.varintField(fields.response.nextBytes, report.nextBytes ?? 0)
   return writer.bytes
 }
 
@@ -269,6 +274,7 @@ export function decodeConsumeReport(bytes: Uint8Array): ConsumeReport {
     else if (tag === fields.response.countsBegun) report.countsBegun = reader.varint() !== 0
     else if (tag === fields.response.selects) report.selects = reader.varint() !== 0
     else if (tag === fields.response.knowsPermanent) report.knowsPermanent = reader.varint() !== 0
+    else if (tag === fields.response.nextBytes) report.nextBytes = reader.varint()
     else reader.skip(tag)
   }
   return report

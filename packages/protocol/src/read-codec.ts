@@ -13,6 +13,7 @@ const fields = {
   blocks: 0x0a,
   beganAfter: 0x11,
   point: 0x1a,
+  nextBytes: 0x20,
   range: { topic: 0x0a, block: 0x12, from: 0x18, to: 0x20 },
 } as const
 
@@ -23,17 +24,21 @@ export interface ReadMessage {
   beganAfter: bigint | undefined
   /** The last event's point in the log's history. */
   point?: string | undefined
+  /** In a heartbeat: the approximate size of the next message, if that is large. */
+  nextBytes?: number | undefined
 }
 
 const names = new NameCache()
 const encoder = new TextEncoder()
 
-export function encodeRead({ ranges, beganAfter, point }: ReadMessage): Uint8Array {
+export function encodeRead({ ranges, beganAfter, point, nextBytes = 0 }: ReadMessage): Uint8Array {
   const sizes = ranges.map(rangeSize)
   const blocks = sizes.reduce((sum, size) => sum + bytesFieldSize(size), 0)
   const pointBytes = point === undefined ? undefined : encoder.encode(point)
   const pointSize = pointBytes === undefined ? 0 : bytesFieldSize(pointBytes.length)
-  const writer = new MessageWriter(blocks + (beganAfter === undefined ? 0 : 9) + pointSize)
+  const writer = new MessageWriter(
+    blocks + (beganAfter === undefined ? 0 : 9) + pointSize + varintFieldSize(nextBytes),
+  )
   for (const [index, { block, from, to }] of ranges.entries()) {
     writer
       .varint(fields.blocks)
@@ -45,7 +50,7 @@ export function encodeRead({ ranges, beganAfter, point }: ReadMessage): Uint8Arr
   }
   if (beganAfter !== undefined) writer.fixed64Field(fields.beganAfter, beganAfter)
   if (pointBytes !== undefined) writer.bytesField(fields.point, pointBytes)
-  return writer.bytes
+  return writer.varintField(fields.nextBytes, nextBytes).bytes
 }
 
 function rangeSize({ block, from, to }: BlockRange): number {
@@ -69,6 +74,7 @@ export function decodeRead(bytes: Uint8Array): ReadMessage {
       reader.leave(outer)
     } else if (tag === fields.beganAfter) message.beganAfter = reader.fixed64()
     else if (tag === fields.point) message.point = reader.string()
+    else if (tag === fields.nextBytes) message.nextBytes = reader.varint()
     else reader.skip(tag)
   }
   return message

@@ -23,19 +23,19 @@ function watched() {
     }
     return Infinity
   }
-  return { watch, lifeOf }
+  return { lifeOf }
 }
 
-test('each silent stream gives the next one more time, until a reset', () => {
-  const { watch, lifeOf } = watched()
-  expect([lifeOf(ofServer), lifeOf(ofServer), lifeOf(ofServer)]).toEqual([4, 7, 13])
-  watch.reset()
-  expect(lifeOf(ofServer)).toBe(4)
+test('an announced message gets the time that a slow link needs, and no later one does', () => {
+  const lifeAfter = (...messages: object[]) =>
+    watched().lifeOf(ofServer, (call) => messages.splice(0).map((one) => call.emit('data', one)))
+  const announced = { nextBytes: 200_000 }
+  expect([lifeAfter(), lifeAfter(announced), lifeAfter(announced, {})]).toEqual([4, 54, 4])
 })
 
 test('a later stream must begin in time', () => {
   const { lifeOf } = watched()
-  expect([lifeOf(ofServer), lifeOf(), lifeOf({ 'content-type': 'text/html' })]).toEqual([4, 7, 7])
+  expect([lifeOf(ofServer), lifeOf(), lifeOf({ 'content-type': 'text/html' })]).toEqual([4, 4, 4])
 })
 
 test('a server without heartbeats may be silent', () => {

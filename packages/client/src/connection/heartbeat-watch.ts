@@ -9,11 +9,13 @@ import type { CheckedConnectOptions } from '../options.js'
 /** The watch counts intervals and not time, so that a stall of this process counts once. */
 const silentIntervalsMax = 3
 
+/** The slowest link on which an announced message arrives in time. */
+const bytesPerMsMin = 4
+
 export class HeartbeatWatch {
   readonly #options: Pick<CheckedConnectOptions, 'clock' | 'local'>
   /** What the last server has announced; 0 if it sends no heartbeats. */
   #intervalMs = 0
-  #silentMax = silentIntervalsMax
 
   constructor(options: Pick<CheckedConnectOptions, 'clock' | 'local'>) {
     this.#options = options
@@ -26,7 +28,7 @@ export class HeartbeatWatch {
 
   /** Watches a stream until it ends. Its reader must already listen to it. */
   watch(call: ClientReadableStream<unknown>): void {
-    let hasBegun = false
+    let nextBytes = 0
     let silent = 0
     let stopTimer: (() => void) | undefined
     const wait = (): void => {
@@ -36,26 +38,21 @@ export class HeartbeatWatch {
     }
     const check = (): void => {
       if (call.readableLength > 0) silent = 0
-      if (silent++ < this.#silentMax) return wait()
-      // A large message on a slow link looks like silence too, so it gets more time in the next stream.
-      if (hasBegun) this.#silentMax *= 2
-      call.cancel()
+      if (silent++ < silentIntervalsMax + nextBytes / bytesPerMsMin / this.#intervalMs) wait()
+      else call.cancel()
     }
-    call.on('data', () => (silent = 0))
+    call.on('data', (message: { nextBytes?: number }) => {
+      silent = 0
+      nextBytes = message.nextBytes ?? 0
+    })
     call.once('metadata', (headers: Metadata) => {
       if (!isOfServer(headers)) return
-      hasBegun = true
       silent = 0
       this.#intervalMs = Number(headers.get(heartbeatsHeader)[0] ?? 0)
       wait()
     })
     call.once('status', () => stopTimer?.())
     wait()
-  }
-
-  /** Takes back the extra time, because the silence did not come from a slow link. */
-  reset(): void {
-    this.#silentMax = silentIntervalsMax
   }
 }
 

@@ -92,7 +92,6 @@ export class ConsumeStream {
 
   /** Drops the pending commands, which concern another instance. */
   forget(): void {
-    this.#heartbeats.reset()
     const { credit } = this.#command
     this.#command = { ...emptyCommand(), credit }
   }

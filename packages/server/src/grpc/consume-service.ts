@@ -37,12 +37,15 @@ export async function consume(
       open,
       call.identity,
     )
-  const send = (report: ConsumeReport): Promise<void> => write(stream, report, call.signal)
   const headers = streamHeaders(call.context)
-  const stopHeartbeats = startHeartbeats(stream, headers, {
+  const heartbeats = startHeartbeats(stream, headers, {
     ...heartbeat,
     clock: call.context.clock,
   })
+  const send = (report: ConsumeReport): Promise<void> => {
+    heartbeats?.announce(bytesIn(report))
+    return write(stream, report, call.signal)
+  }
   stream.sendMetadata(headers)
   const failed = consumer.attach(send, open.received, {
     tellsBegun: open.tellsBegun,
@@ -68,7 +71,7 @@ export async function consume(
   try {
     await Promise.race([take(), failed])
   } finally {
-    stopHeartbeats()
+    heartbeats?.stop()
     // If the instance continues on another connection, this stream must not end it.
     if (consumer.isAttached(send)) {
       const isOver = ended || consumer.hasFailed || call.context.stopping.aborted
@@ -87,6 +90,14 @@ export async function waitForIdle(
   const name = { topics: open.topic, consumer: open.consumer }
   const idle = await pollIdle(log, name, optionsOf(open), request.waitForRetries)
   return create(messages.WaitForIdleResponseSchema, { idle })
+}
+
+/** Counts 32 bytes for the numbers of each delivery. */
+function bytesIn({ deliveries }: ConsumeReport): number {
+  let bytes = 0
+  for (const { payload, attributes, topic = '' } of deliveries)
+    bytes += 32 + payload.length + (attributes?.size ?? 0) + topic.length
+  return bytes
 }
 
 /** True if the delivery numbers in the opening message belong to this instance. */

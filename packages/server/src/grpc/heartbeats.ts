@@ -4,20 +4,29 @@ import type { Clock } from '@goethe/core'
 import { heartbeatsHeader } from '@goethe/protocol'
 import type { OutgoingStream } from './grpc-stream.js'
 
-interface Heartbeat {
+/** Smaller messages cross a slow link before the caller misses the heartbeats. */
+const announcedBytesMin = 16 * 1024
+
+interface HeartbeatOptions {
   clock: Clock
   intervalMs: number
   /** The empty message of the stream. */
   message: object
 }
 
-/** Sends heartbeats if the caller wants them, and announces them in `headers`. The returned function stops them. */
+export interface Heartbeats {
+  /** Call it right before a message of about this size. The next heartbeat has to wait behind that message. */
+  announce(nextBytes: number): void
+  stop(): void
+}
+
+/** Sends heartbeats, and names their interval in `headers`. Returns undefined if the caller wants none. */
 export function startHeartbeats(
   stream: OutgoingStream,
   headers: Metadata,
-  { clock, intervalMs, message }: Heartbeat,
-): () => void {
-  if (stream.metadata.get(heartbeatsHeader).length === 0) return () => undefined
+  { clock, intervalMs, message }: HeartbeatOptions,
+): Heartbeats | undefined {
+  if (stream.metadata.get(heartbeatsHeader).length === 0) return undefined
   headers.set(heartbeatsHeader, String(intervalMs))
   const beat = (): void => {
     if (!stream.writable) return
@@ -26,5 +35,10 @@ export function startHeartbeats(
     stopTimer = clock.setTimer(beat, intervalMs, 'background')
   }
   let stopTimer = clock.setTimer(beat, intervalMs, 'background')
-  return () => stopTimer()
+  return {
+    announce(nextBytes) {
+      if (nextBytes >= announcedBytesMin && stream.writable) stream.write({ ...message, nextBytes })
+    },
+    stop: () => stopTimer(),
+  }
 }

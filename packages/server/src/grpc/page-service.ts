@@ -14,7 +14,7 @@ import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
 import { bytesIn, eventsIn, readOptions } from './read-service.js'
 import { sentRanges } from './sent-ranges.js'
-import { checkContinuity, pointsOf } from '../store/read-continuity.js'
+import { continuityOf } from '../store/read-continuity.js'
 
 type PageStream = ServerDuplexStream<messages.ReadPagesRequest, readonly ReadPage[]>
 
@@ -92,8 +92,6 @@ async function readPage(
   const topics = notEmpty(readTopicsFromMessage(read.topics), 'Which topics to read')
   const options = readOptions(read, positionFromMessage(read.from), signal)
   const reader = log.read(topics, { ...options, follow: false })
-  if (read.point !== undefined)
-    await checkContinuity(log, context.clock, topics, options, read.point)
   const ranges: BlockRange[] = []
   // Only the events of one topic, in their order, have the shorter form.
   const mayLoad = request.load && typeof topics === 'string' && topics !== '*' && !read.reverse
@@ -105,12 +103,13 @@ async function readPage(
     more = bytes >= pageBytes
     if (more) break
   }
+  const continuity = continuityOf(log, context, { topics, options, point: read.point })
+  if (read.point !== undefined) await continuity?.check()
   // A decision trusts a complete page, but checks what it gets from Read.
   if (reader.hasTornBlocks) return { number, read: nothingRead, more: true }
   context.metrics.read('grpc', eventsIn(ranges), bytes)
   if (more || !mayLoad || ranges.length < 2) {
-    const pointOf = more && !read.reverse ? pointsOf(log, context.config) : undefined
-    const point = pointOf && (await pointOf(ranges.at(-1)!.lastId))
+    const point = more ? await continuity?.pointOf(ranges.at(-1)!.lastId) : undefined
     return { number, read: { ranges, beganAfter: undefined, point }, more }
   }
   return { number, read: nothingRead, more, loaded: ranges.flatMap((range) => range.events()) }

@@ -17,7 +17,7 @@ import { startHeartbeats } from './heartbeats.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
 import { sentRanges } from './sent-ranges.js'
-import { checkContinuity, pointsOf } from '../store/read-continuity.js'
+import { continuityOf } from '../store/read-continuity.js'
 
 /**
  * Stored blocks are sent in messages of about this size. Smaller messages cost more time, and
@@ -75,8 +75,8 @@ async function answerRead(
   let reader = log.read(topics, options)
   // Only the start of a read needs this. Later, a read that follows does not fail for lack of it.
   if (consistencyFromMessage(request.consistency) === 'linearizable') await log.confirm()
-  if (point !== undefined) await checkContinuity(log, clock, topics, options, point)
-  const pointOf = request.reverse ? undefined : pointsOf(log, config)
+  const continuity = continuityOf(log, context, { topics, options, point })
+  if (continuity !== undefined) await continuity.check()
   // Resolves 'end' to an id, so that the client can continue from there if it has to ask again.
   const beganAfter = follow && from === 'end' ? log.status().lastId : undefined
   if (beganAfter !== undefined) {
@@ -88,7 +88,7 @@ async function answerRead(
   const headers = streamHeaders(context)
   headers.set(endingReadsHeader, '1')
   const heartbeat = { clock, intervalMs: config.keepalive.timeMs, message: { ranges: [] } }
-  const stopHeartbeats = follow ? startHeartbeats(stream, headers, heartbeat) : undefined
+  const heartbeats = follow ? startHeartbeats(stream, headers, heartbeat) : undefined
   try {
     // Sent at once, because the first event may take long: the client learns that its read has
     // begun.
@@ -98,12 +98,13 @@ async function answerRead(
       const sent = ranges.flatMap((range) => sentRanges(range, request))
       for (const part of messagesOf(sent)) {
         context.metrics.read('grpc', eventsIn(part), bytesIn(part))
-        const reached = pointOf && (await pointOf(part.at(-1)!.lastId))
+        const reached = continuity && (await continuity.pointOf(part.at(-1)!.lastId))
+        heartbeats?.announce(bytesIn(part))
         await write(stream, { ranges: part, beganAfter: undefined, point: reached }, signal)
       }
     }
   } finally {
-    stopHeartbeats?.()
+    heartbeats?.stop()
     endTail?.()
   }
 }

@@ -5,7 +5,7 @@
 import { type Clock, type LogEvent, isGoetheError } from '@goethe/core'
 import { type PayloadFormat, eventJson } from './event-json.js'
 import { problemOf } from './problem.js'
-import type { PointOf } from '../store/read-continuity.js'
+import type { Continuity } from '../store/read-continuity.js'
 
 interface FeedOptions {
   format: 'sse' | 'ndjson'
@@ -16,7 +16,7 @@ interface FeedOptions {
   /** The id after which the feed begins, if it is known. Clients that reconnect continue there. */
   beginsAfter?: bigint | undefined
   /** Adds the field `point` before each batch of server-sent events. Browsers skip it. */
-  pointOf?: PointOf | undefined
+  continuity?: Continuity | undefined
   /** Fires when the server stops. The feed then says so and ends. */
   stopping: AbortSignal
   /** Called with the events that are sent to this reader. */
@@ -43,7 +43,7 @@ export async function* eventFeed(
   batches: AsyncIterableIterator<LogEvent[]>,
   options: FeedOptions,
 ): AsyncGenerator<string> {
-  const { format, payload, pointOf, stopping, onRead, onError } = options
+  const { format, payload, continuity, stopping, onRead, onError } = options
   const text = format === 'sse' ? sseText : lineText
   try {
     // The client waits for the headers, which are sent with the first bytes.
@@ -54,7 +54,8 @@ export async function* eventFeed(
         continue
       }
       onRead(events)
-      let chunk = pointOf === undefined ? '' : `point: ${await pointOf(events.at(-1)!.id)}\n\n`
+      const point = continuity && (await continuity.pointOf(events.at(-1)!.id))
+      let chunk = point !== undefined && format === 'sse' ? `point: ${point}\n\n` : ''
       for (const event of events) {
         chunk += text(event, payload)
         if (chunk.length < chunkLength) continue

@@ -4,7 +4,7 @@ import { type LogEvent, type ReadOptions, type ReadTopics, isGoetheError } from 
 import { isBefore } from '@goethe/core/internal'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerContext } from '../server-context.js'
-import { pointsOf } from '../store/read-continuity.js'
+import type { Continuity } from '../store/read-continuity.js'
 import { noteFailedStream } from './answer-errors.js'
 import { logOf } from './call.js'
 import { chunkLength, oneAhead } from './event-feed.js'
@@ -18,6 +18,7 @@ const pageBytesMax = 8 * 1024 * 1024
 interface Page {
   readonly topics: ReadTopics
   readonly options: ReadOptions
+  readonly continuity: Continuity | undefined
   readonly format: PageFormat
 }
 
@@ -55,13 +56,12 @@ export async function sendPage(
 async function* pageText(
   context: ServerContext,
   request: FastifyRequest,
-  { topics, options, format }: Page,
+  { topics, options, continuity, format }: Page,
 ): AsyncGenerator<string, string> {
   const limit = Math.min(options.limit ?? pageEvents, pageEventsMax)
   // One event more than the page has shows whether there is a next page.
   const signal = request.call.gone
-  const log = logOf(request)
-  const events = log.read(topics, { ...options, limit: limit + 1, signal })
+  const events = logOf(request).read(topics, { ...options, limit: limit + 1, signal })
   let text = format.start
   let count = 0
   let bytes = 0
@@ -86,9 +86,8 @@ async function* pageText(
     hasMore = true
   }
   context.metrics.read('http', count, bytes)
-  if (!hasMore || last === undefined) return text + format.end(undefined)
-  const pointOf = options.reverse === true ? undefined : pointsOf(log, context.config)
-  return text + format.end(nextOf(last, options), await pointOf?.(last.id))
+  const point = last && continuity && (await continuity.pointOf(last.id))
+  return text + format.end(hasMore ? last && nextOf(last, options) : undefined, point)
 }
 
 /** Returns the position at which the next page begins. */

@@ -11,7 +11,7 @@ import {
 import { abortedError, nanoseconds } from '@goethe/core/contract'
 import { cloudEventType } from '@goethe/extensions/cloudevents'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { checkContinuity, pointsOf } from '../store/read-continuity.js'
+import { continuityOf } from '../store/read-continuity.js'
 import type { ServedLog } from '../store/served-log.js'
 import type { ServerContext } from '../server-context.js'
 import { noteFailedStream } from './answer-errors.js'
@@ -175,13 +175,15 @@ async function read(
   const format = formatOf(request)
   const options = readOptions(request, context.clock.now(), format)
   const log = logOf(request)
-  if (query.point !== undefined) {
-    const checked = { ...options, signal: request.call.gone }
-    await checkContinuity(log, context.clock, topics, checked, query.point)
-  }
+  const continuity = continuityOf(log, context, {
+    topics,
+    options: { ...options, signal: request.call.gone },
+    point: query.point,
+  })
+  if (continuity !== undefined) await continuity.check()
   if (format === 'json' || format === 'cloudevents') {
     const page = format === 'json' ? jsonPage(query.payload) : cloudEventsPage
-    return sendPage(context, request, reply, { topics, options, format: page })
+    return sendPage(context, request, reply, { topics, options, continuity, format: page })
   }
   const signal = endOf(request, context)
   const { consistency, ...rest } = options
@@ -204,8 +206,7 @@ async function read(
   const feed = eventFeed(reader.batches(), {
     format,
     beginsAfter,
-    pointOf:
-      format === 'sse' && options.follow === true ? pointsOf(log, context.config) : undefined,
+    continuity,
     payload: query.payload,
     clock: context.clock,
     heartbeatMs: options.follow === true ? context.config.keepalive.timeMs : undefined,
