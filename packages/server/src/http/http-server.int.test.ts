@@ -15,6 +15,16 @@ const ndjson = { 'content-type': 'application/x-ndjson' }
 const read = async (topic: string, query = ''): Promise<Record<string, any>[]> =>
   (await server.get(`/v1/topics/${encodeURIComponent(topic)}/events${query}`)).json['events']
 
+test.each([
+  ['5m', 'timeout=6'],
+  ['3s', 'timeout=3'],
+])('with an idle time of %s, answers have the hint %s', async (keepaliveIdleMs, hint) => {
+  await using own = await startTestServer({ flags: { keepaliveIdleMs } })
+  for (const path of ['/v1/topics', '/v1/none']) {
+    expect((await own.get(path)).headers.get('keep-alive')).toBe(hint)
+  }
+})
+
 describe('appending', () => {
   test('a body of any type is one event, byte for byte', async () => {
     const bytes = new Uint8Array([0, 255, 10, 13])

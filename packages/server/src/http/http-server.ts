@@ -37,6 +37,7 @@ import { ticketRoute } from './ticket-route.js'
 import { topicRoutes } from './topic-routes.js'
 import { discardUnreadBodies } from './unread-bodies.js'
 import { streamRoutes } from './streams/stream-routes.js'
+import { hintShortKeepAlive } from './keep-alive-hint.js'
 import swagger from '@fastify/swagger'
 import { projectionRoutes } from './projection-routes.js'
 
@@ -93,6 +94,7 @@ export async function createApp(
   const { config } = context
   const app = fastify(serverOptions(config, tls)) as unknown as FastifyInstance
   renewCertificate(app, tls)
+  hintShortKeepAlive(app.server)
   context.connections.limit(app.server, 'http')
   // Responses are already text. Their schemas are only documentation.
   app.setSerializerCompiler(() => (value) => JSON.stringify(value))
