@@ -12,8 +12,14 @@ const flags = { bucket: 'file:///orders' }
 const diverged = { code: 'GOETHE_DIVERGED' }
 const textOf = ({ value }: IteratorResult<LogEvent>) => value.text()
 
+async function copy(source: EventLog, target: EventLog): Promise<void> {
+  const chunks: Uint8Array[] = []
+  await source.exportTo((chunk) => void chunks.push(chunk.slice()))
+  await target.importFrom(ReadableStream.from(chunks))
+}
+
 describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
-  async function twoWriters() {
+  async function twoWriters(first: 'old' | 'successor' = 'old') {
     const [clock, serverClock] = [manualClock(), manualClock()]
     serverClock.advance(1000)
     const [old, successor] = [await memoryLog({ clock }), await memoryLog({ clock })]
@@ -21,10 +27,9 @@ describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
       clock.advance(1)
       return log.append(topic, events)
     }
-    await append(old, 'shipped')
-    const chunks: Uint8Array[] = []
-    await old.exportTo((chunk) => void chunks.push(chunk.slice()))
-    await successor.importFrom(ReadableStream.from(chunks))
+    const [source, target] = first === 'old' ? [old, successor] : [successor, old]
+    await append(source, 'shipped')
+    await copy(source, target)
     const serve = async (log: EventLog) => {
       const server = await (way === 'gRPC'
         ? TestServer.start(log, { flags }, serverClock)
@@ -48,7 +53,7 @@ describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
       takeOver()
       return events
     }
-    return { clock, old, successor, append, client, takeOver, followPastLostEvent }
+    return { clock, serverClock, old, successor, append, client, takeOver, followPastLostEvent }
   }
 
   it('fails instead of skipping an event of the successor', async () => {
@@ -59,14 +64,36 @@ describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
     await expect(events.next()).rejects.toMatchObject(diverged)
   })
 
-  it('fails at a replica that could not tell at first', async () => {
-    const { successor, append, followPastLostEvent } = await twoWriters()
+  it('fails if the first writer returns with an event that it had not shipped', async () => {
+    const { successor, append, followPastLostEvent } = await twoWriters('successor')
     await append(successor, 'earlier')
-    vi.spyOn(successor, 'history').mockResolvedValueOnce({ point: '', includes: undefined })
     const events = await followPastLostEvent()
     await append(successor, 'later')
     await expect(events.next()).rejects.toMatchObject(diverged)
   })
+
+  it.each(['a later event', 'nothing to send'])(
+    'fails at a replica that catches up, and has %s',
+    async (more) => {
+      const { serverClock, old, successor, append, followPastLostEvent } = await twoWriters()
+      await append(successor, 'earlier')
+      const status = vi.spyOn(successor, 'status')
+      status.mockReturnValue({ ...successor.status(), lastId: old.status().lastId })
+      const asked = new Promise<void>((resolve) => {
+        vi.spyOn(successor, 'history').mockImplementationOnce(async () => {
+          resolve()
+          return { point: '', includes: undefined }
+        })
+      })
+      const outcome = (await followPastLostEvent()).next().catch((error: unknown) => error)
+      await asked
+      status.mockRestore()
+      if (more === 'a later event') await append(successor, 'later')
+      const ticker = setInterval(() => serverClock.advance(more === 'a later event' ? 0 : 100), 1)
+      onTestFinished(() => clearInterval(ticker))
+      expect(await outcome).toMatchObject(diverged)
+    },
+  )
 
   it('continues if it skips nothing', async () => {
     const { successor, append, followPastLostEvent } = await twoWriters()

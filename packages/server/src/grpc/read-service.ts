@@ -47,7 +47,7 @@ export async function read(call: StreamCall, stream: ReadStream): Promise<void> 
   )
   const signal = AbortSignal.any([call.signal, leaving.signal])
   try {
-    await answerRead({ ...call, signal }, stream, first.value)
+    await answerRead({ ...call, signal }, stream, first.value, (error) => leaving.abort(error))
   } catch (error) {
     if (call.signal.aborted || !leaving.signal.aborted) throw error
     if (leaving.signal.reason instanceof GoetheError) throw leaving.signal.reason
@@ -66,6 +66,7 @@ async function answerRead(
   { log, context, signal }: StreamCall,
   stream: ReadStream,
   request: messages.ReadRequest,
+  fail: (error: GoetheError) => void,
 ): Promise<void> {
   const topics = notEmpty(readTopicsFromMessage(request.topics), 'Which topics to read')
   const { follow, point } = request
@@ -89,6 +90,7 @@ async function answerRead(
   headers.set(endingReadsHeader, '1')
   const heartbeat = { clock, intervalMs: config.keepalive.timeMs, message: { ranges: [] } }
   const heartbeats = follow ? startHeartbeats(stream, headers, heartbeat) : undefined
+  const stopWatch = continuity?.watch(fail)
   try {
     // Sent at once, because the first event may take long: the client learns that its read has
     // begun.
@@ -103,7 +105,9 @@ async function answerRead(
         await write(stream, { ranges: part, beganAfter: undefined, point: reached }, signal)
       }
     }
+    await continuity?.check()
   } finally {
+    stopWatch?.()
     heartbeats?.stop()
     endTail?.()
   }

@@ -7,10 +7,13 @@ import { identityOf } from './call.js'
  * stops. It does not use `AbortSignal.any`: on Node.js 20, that would leak memory for each stream
  * on `stopping`, which exists as long as the server.
  */
-export function endOf(request: FastifyRequest, context: ServerContext): AbortSignal {
+export function endOf(
+  request: FastifyRequest,
+  context: ServerContext,
+  ending = new AbortController(),
+): AbortSignal {
   const { call } = request
   const { stopping, runningCalls } = context
-  const ending = new AbortController()
   const end = (): void => {
     ending.abort()
   }

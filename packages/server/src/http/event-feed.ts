@@ -64,6 +64,7 @@ export async function* eventFeed(
       }
       if (chunk !== '') yield chunk
     }
+    await continuity?.check()
   } catch (error) {
     if (stopping.aborted || isGoetheError(error, 'GOETHE_CLOSED')) {
       // The client continues on another server, after the last id that it has received.

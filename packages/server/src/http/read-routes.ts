@@ -185,7 +185,8 @@ async function read(
     const page = format === 'json' ? jsonPage(query.payload) : cloudEventsPage
     return sendPage(context, request, reply, { topics, options, continuity, format: page })
   }
-  const signal = endOf(request, context)
+  const ending = new AbortController()
+  const signal = endOf(request, context, ending)
   const { consistency, ...rest } = options
   let reader = log.read(topics, { ...rest, signal })
   // Must come before the first bytes, because the status of the response is sent with them.
@@ -203,6 +204,7 @@ async function read(
     call.releaseAtEnd(context.admission.tail(topics))
     call.releaseAtEnd(context.metrics.tail('http'))
   }
+  if (continuity !== undefined) call.releaseAtEnd(continuity.watch((error) => ending.abort(error)))
   const feed = eventFeed(reader.batches(), {
     format,
     beginsAfter,

@@ -3,8 +3,14 @@
  * continue after their ids, and skip the successor's earlier events. So a read tells its client the point of the
  * events that it sends, and the client passes the last point when it continues.
  */
-import { type Clock, GoetheError, type ReadOptions, type ReadTopics } from '@goethe/core'
-import { pointOfText } from '@goethe/core/internal'
+import {
+  type Clock,
+  GoetheError,
+  type ReadOptions,
+  type ReadTopics,
+  isGoetheError,
+} from '@goethe/core'
+import { pointOfText, textOfPoint } from '@goethe/core/internal'
 import type { Config } from '../config/config.js'
 import type { ServedLog } from './served-log.js'
 
@@ -20,13 +26,8 @@ interface ContinuedRead {
   readonly point: string | undefined
 }
 
-/** Both methods reject with GOETHE_DIVERGED if the read would skip events. */
-export interface Continuity {
-  /** Call it before the read begins. */
-  check(): Promise<void>
-  /** Call it before events are sent, with the last of their ids. */
-  pointOf(id: bigint): Promise<string>
-}
+/** How often a quiet read looks whether the log has grown. */
+const watchMs = 1000
 
 /** Undefined unless another writer can replace this log's. A cluster never takes back what a reader has seen. */
 export function continuityOf(
@@ -35,40 +36,88 @@ export function continuityOf(
   read: ContinuedRead,
 ): Continuity | undefined {
   if (config.bucket?.url === undefined || config.cluster.mode !== 'none') return undefined
-  if (read.options.reverse === true) return undefined
-  let { point } = read
-  const check = async (): Promise<void> => {
-    if (point === undefined || !(await wouldSkip(log, clock, read, point))) return
-    throw new GoetheError(
-      'GOETHE_DIVERGED',
-      'This read got events from a replaced writer of the bucket, and would now skip events of its successor. ' +
-        'Discard what you built from it, and read again from the start',
-    )
-  }
-  const pointOf = async (at: bigint): Promise<string> => {
-    // A replica that was behind can tell only now.
-    await check()
-    point = undefined
-    return (await log.history({ at })).point
-  }
-  return { check, pointOf }
+  return read.options.reverse === true ? undefined : new Continuity(log, clock, read)
 }
 
-async function wouldSkip(
-  log: ServedLog,
-  clock: Clock,
-  { topics, options: { from, match, signal } }: ContinuedRead,
-  point: string,
-): Promise<boolean> {
-  if ((await log.history({ includes: point })).includes !== false) return false
-  const { lastId, span, name } = pointOfText(point)!
-  // The connection may have broken within the events of the point.
-  const seenId = typeof from === 'bigint' && from > 0n && from <= lastId ? from - 1n : lastId
-  // The clock of the former writer was ahead, so the next events get earlier ids.
-  if (seenId > clock.now() && seenId > log.status().lastId) return true
-  const [passed] = await log
-    .read(topics, { match, signal, from: seenId, reverse: true, limit: 1 })
-    .toArray()
-  const own = passed && pointOfText((await log.history({ at: passed.id })).point)
-  return own !== undefined && own.span >= span && own.name !== name
+/** Each method reports GOETHE_DIVERGED if the read may skip events. */
+export class Continuity {
+  readonly #log: ServedLog
+  readonly #clock: Clock
+  readonly #read: ContinuedRead
+  /** Set until a check has seen the log reach its id. Before that, a replica can still get earlier events. */
+  #point: string | undefined
+  /** The log's last id at the last check. */
+  #checkedId: bigint | undefined
+
+  constructor(log: ServedLog, clock: Clock, read: ContinuedRead) {
+    this.#log = log
+    this.#clock = clock
+    this.#read = read
+    this.#point = read.point
+  }
+
+  /** Call it before the read begins, and when it ends. */
+  async check(): Promise<void> {
+    const point = this.#point
+    if (point === undefined) return
+    const { lastId } = this.#log.status()
+    if (lastId === this.#checkedId) return
+    if (await this.#maySkip(point)) throw divergedError()
+    this.#checkedId = lastId
+    if (lastId >= pointOfText(point)!.lastId) this.#point = undefined
+  }
+
+  /** Call it before events are sent, with the last of their ids. */
+  async pointOf(at: bigint): Promise<string> {
+    await this.check()
+    return (await this.#log.history({ at })).point
+  }
+
+  /** Checks a read that waits for events, until the returned function is called. */
+  watch(onError: (error: GoetheError) => void): () => void {
+    let isStopped = false
+    let stopTimer: (() => void) | undefined
+    const wait = (): void => {
+      if (isStopped || this.#point === undefined) return
+      const look = (): void => void this.check().then(wait, onFailure)
+      stopTimer = this.#clock.setTimer(look, watchMs, 'background')
+    }
+    // The next look retries after any other failure.
+    const onFailure = (error: unknown): void => {
+      if (isGoetheError(error, 'GOETHE_DIVERGED')) onError(error)
+      else wait()
+    }
+    wait()
+    return () => {
+      isStopped = true
+      stopTimer?.()
+    }
+  }
+
+  async #maySkip(text: string): Promise<boolean> {
+    const log = this.#log
+    if ((await log.history({ includes: text })).includes !== false) return false
+    const { from, match, signal } = this.#read.options
+    const point = pointOfText(text)!
+    // The connection may have broken within the events of the point.
+    const isWithin = typeof from === 'bigint' && from > 0n && from <= point.lastId
+    const seenId = isWithin ? from - 1n : point.lastId
+    // The clock of the former writer was ahead, so the next events get earlier ids.
+    if (seenId > this.#clock.now() && seenId > log.status().lastId) return true
+    const [passed] = await log
+      .read(this.#read.topics, { match, signal, from: seenId, reverse: true, limit: 1 })
+      .toArray()
+    if (passed === undefined) return false
+    // The read skips nothing if both histories agree up to the last event that it has passed.
+    const includes = textOfPoint({ ...point, lastId: passed.id })
+    return (await log.history({ includes })).includes !== true
+  }
+}
+
+function divergedError(): GoetheError {
+  return new GoetheError(
+    'GOETHE_DIVERGED',
+    'This read got events from a replaced writer of the bucket, and could now skip events of its successor. ' +
+      'Discard what you built from it, and read again from the start',
+  )
 }
