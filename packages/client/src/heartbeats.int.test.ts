@@ -20,7 +20,7 @@ describe.each<[string, (client: Client) => AsyncIterable<unknown>]>([
     ]
     const client = connect(
       servers.map(({ address }) => address),
-      { clock },
+      { clock, deadlineMs: 1e7 },
     )
     onTestFinished(async () => {
       await client.close()
@@ -40,6 +40,24 @@ describe.each<[string, (client: Client) => AsyncIterable<unknown>]>([
     const ticker = setInterval(() => clock.advance(20), 1)
     onTestFinished(() => clearInterval(ticker))
     expect(await text).toBe('at the second server')
+  })
+
+  it('takes the other calls of its client along', async () => {
+    const { clock, client, log, text } = await waitAtFirstOfTwo(true)
+    let answer!: (topics: string[]) => void
+    const asked = new Promise<void>((onAsked) => {
+      vi.spyOn(log, 'topics').mockImplementation(() => {
+        onAsked()
+        return new Promise((resolve) => (answer = resolve))
+      })
+    })
+    const topics = client.topics()
+    await asked
+    const ticker = setInterval(() => clock.advance(20), 1)
+    onTestFinished(() => clearInterval(ticker))
+    await text
+    answer(['of the frozen server'])
+    expect(await topics).toEqual(['jobs'])
   })
 
   it('hears of a large message before it comes', async () => {

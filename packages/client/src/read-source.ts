@@ -84,7 +84,7 @@ export class ReadSource implements RangeSource {
   constructor(connection: Connection, request: ReadRequest) {
     this.#connection = connection
     this.#request = request
-    this.#heartbeats = request.follow ? new HeartbeatWatch(connection.options) : undefined
+    this.#heartbeats = request.follow ? new HeartbeatWatch(connection) : undefined
     this.#from = request.from
     this.#left = request.limit
     this.#mayUsePage = !request.follow && request.consistency === 'local'

@@ -58,7 +58,7 @@ export class ReadStream {
       this.#error = error
       wake()
     })
-    heartbeats?.watch(call)
+    heartbeats?.watch(call, client)
     call.write(request)
     if (!endsReads) call.end()
   }

@@ -195,12 +195,17 @@ export class Connection implements CallContext {
     void this.#leadSearch.ask(client, address, asked).then((leader) => {
       if (leader === undefined || this.#client !== client || this.closed) return
       const message = `The server at goethe://${address} does not answer, and another member is the leader`
-      const calls = this.streams
-        .clients(client)
-        .flatMap((one) => [...(this.#underWay.get(one) ?? [])])
-      this.failed(client, new GoetheError('GOETHE_NOT_LEADER', message, { details: { leader } }))
-      for (const call of calls) call.cancel()
+      this.abandon(client, new GoetheError('GOETHE_NOT_LEADER', message, { details: { leader } }))
     })
+  }
+
+  /** Leaves a server that hangs, and cancels the calls in flight to it. Their callers retry them. */
+  abandon(client: GrpcClient, error: GoetheError): void {
+    const current = this.#client === undefined ? [] : this.streams.clients(this.#client)
+    const clients = current.includes(client) ? current : [client]
+    const calls = clients.flatMap((one) => [...(this.#underWay.get(one) ?? [])])
+    this.failed(clients[0]!, error)
+    for (const call of calls) call.cancel()
   }
 
   /** Creates the headers of a call, with the client's credentials. */

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { Metadata } from '@grpc/grpc-js'
 import { manualClock } from '@goethe/core/testing'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { HeartbeatWatch } from './heartbeat-watch.js'
 
 const ofEarlierServer = { 'content-type': 'application/grpc+proto' }
@@ -9,12 +9,14 @@ const ofServer = { ...ofEarlierServer, 'goethe-heartbeats': '1000' }
 
 function watched() {
   const clock = manualClock()
-  const watch = new HeartbeatWatch({ clock, local: undefined })
+  let isCancelled = false
+  const abandon = vi.fn<() => void>(() => (isCancelled = true))
+  const watch = new HeartbeatWatch({ options: { clock }, abandon } as never)
   /** The seconds after which the watch cancels a new stream. */
   const lifeOf = (headers?: Record<string, string>, eachSecond?: (call: EventEmitter) => void) => {
-    let isCancelled = false
+    isCancelled = false
     const call = Object.assign(new EventEmitter(), { cancel: () => (isCancelled = true) })
-    watch.watch(call as never)
+    watch.watch(call as never, {} as never)
     if (headers) call.emit('metadata', Metadata.fromHttp2Headers(headers))
     for (let seconds = 1; seconds < 100; seconds++) {
       eachSecond?.(call)
@@ -23,7 +25,7 @@ function watched() {
     }
     return Infinity
   }
-  return { lifeOf }
+  return { lifeOf, abandon }
 }
 
 test('an announced message gets the time that a slow link needs, and no later one does', () => {
@@ -31,6 +33,12 @@ test('an announced message gets the time that a slow link needs, and no later on
     watched().lifeOf(ofServer, (call) => messages.splice(0).map((one) => call.emit('data', one)))
   const announced = { nextBytes: 200_000 }
   expect([lifeAfter(), lifeAfter(announced), lifeAfter(announced, {})]).toEqual([4, 54, 4])
+})
+
+test('the first stream must begin in time, but a slow server gets more for the second', () => {
+  const { lifeOf, abandon } = watched()
+  expect([lifeOf(), lifeOf()]).toEqual([8, Infinity])
+  expect(abandon).not.toHaveBeenCalled()
 })
 
 test('a later stream must begin in time', () => {

@@ -1,10 +1,11 @@
 /**
- * Cancels a stream whose heartbeats have stopped. A gateway answers the pings of HTTP/2 itself, so it hides a frozen
+ * Leaves a server whose heartbeats have stopped. A gateway answers the pings of HTTP/2 itself, so it hides a frozen
  * server from keepalive. One watch serves the successive streams of a reader or a consumer.
  */
-import type { ClientReadableStream, Metadata } from '@grpc/grpc-js'
+import type { Client as GrpcClient, ClientReadableStream, Metadata } from '@grpc/grpc-js'
+import { GoetheError } from '@goethe/core'
 import { heartbeatsHeader } from '@goethe/protocol'
-import type { CheckedConnectOptions } from '../options.js'
+import type { Connection } from './connection.js'
 
 /** The watch counts intervals and not time, so that a stall of this process counts once. */
 const silentIntervalsMax = 3
@@ -12,33 +13,42 @@ const silentIntervalsMax = 3
 /** The slowest link on which an announced message arrives in time. */
 const bytesPerMsMin = 4
 
-export class HeartbeatWatch {
-  readonly #options: Pick<CheckedConnectOptions, 'clock' | 'local'>
-  /** What the last server has announced; 0 if it sends no heartbeats. */
-  #intervalMs = 0
+/** The interval until the first stream begins. If it does not begin, the next one may take until the deadline. */
+const firstIntervalMs = 2000
 
-  constructor(options: Pick<CheckedConnectOptions, 'clock' | 'local'>) {
-    this.#options = options
+export class HeartbeatWatch {
+  readonly #connection: Connection
+  /** What the last server has announced; 0 if it sends no heartbeats. */
+  #intervalMs: number | undefined
+
+  constructor(connection: Connection) {
+    this.#connection = connection
+    if (connection.options.local !== undefined) this.#intervalMs = 0
   }
 
   /** Adds the request for heartbeats. A local server is behind no gateway. */
   ask(metadata: Metadata): void {
-    if (this.#options.local === undefined) metadata.set(heartbeatsHeader, '1')
+    if (this.#connection.options.local === undefined) metadata.set(heartbeatsHeader, '1')
   }
 
   /** Watches a stream until it ends. Its reader must already listen to it. */
-  watch(call: ClientReadableStream<unknown>): void {
+  watch(call: ClientReadableStream<unknown>, client: GrpcClient): void {
+    const { clock } = this.#connection.options
+    let intervalMs = this.#intervalMs ?? firstIntervalMs
+    let hasBegun = false
     let nextBytes = 0
     let silent = 0
     let stopTimer: (() => void) | undefined
     const wait = (): void => {
       stopTimer?.()
-      if (this.#intervalMs > 0)
-        stopTimer = this.#options.clock.setTimer(check, this.#intervalMs, 'background')
+      if (intervalMs > 0) stopTimer = clock.setTimer(check, intervalMs, 'background')
     }
     const check = (): void => {
       if (call.readableLength > 0) silent = 0
-      if (silent++ < silentIntervalsMax + nextBytes / bytesPerMsMin / this.#intervalMs) wait()
+      if (silent++ < silentIntervalsMax + nextBytes / bytesPerMsMin / intervalMs) return wait()
+      this.#intervalMs ??= 0
+      // A stream that has not begun may only wait for a place, so the other calls go on.
+      if (hasBegun) this.#connection.abandon(client, silenceError())
       else call.cancel()
     }
     call.on('data', (message: { nextBytes?: number }) => {
@@ -48,12 +58,17 @@ export class HeartbeatWatch {
     call.once('metadata', (headers: Metadata) => {
       if (!isOfServer(headers)) return
       silent = 0
-      this.#intervalMs = Number(headers.get(heartbeatsHeader)[0] ?? 0)
+      hasBegun = true
+      this.#intervalMs = intervalMs = Number(headers.get(heartbeatsHeader)[0] ?? 0)
       wait()
     })
     call.once('status', () => stopTimer?.())
     wait()
   }
+}
+
+function silenceError(): GoetheError {
+  return new GoetheError('GOETHE_UNAVAILABLE', 'The server has stopped sending heartbeats')
 }
 
 /** The error page of a gateway has headers too. */

@@ -57,7 +57,7 @@ export class ConsumeStream {
   constructor(connection: Connection, context: ConsumeStreamContext) {
     this.#connection = connection
     this.#context = context
-    this.#heartbeats = new HeartbeatWatch(connection.options)
+    this.#heartbeats = new HeartbeatWatch(connection)
   }
 
   /** Opens a stream, and a new one whenever it breaks. */
@@ -158,7 +158,7 @@ export class ConsumeStream {
           client = chosen
           return openDuplex(chosen, eventLogMethods.consume, metadata)
         })
-        await this.#use(stream, () => {
+        await this.#use(stream, client!, () => {
           begun = true
           failures = 0
         })
@@ -199,7 +199,7 @@ export class ConsumeStream {
    * Resolves when the server ends the stream; rejects if the stream breaks or the server does not
    * accept it in time.
    */
-  async #use(stream: Stream, onBegun: () => void): Promise<void> {
+  async #use(stream: Stream, client: GrpcClient, onBegun: () => void): Promise<void> {
     const ended = new Promise<void>((resolve, reject) => {
       stream.on('error', reject)
       stream.on('end', resolve)
@@ -208,7 +208,7 @@ export class ConsumeStream {
       onBegun()
       this.#context.onReport(report)
     })
-    this.#heartbeats.watch(stream)
+    this.#heartbeats.watch(stream, client)
     this.#stream = stream
     this.#attached = false
     this.#finish = undefined

@@ -16,6 +16,18 @@ export function isUnanswered(error: GoetheError): boolean {
   return unanswered.has(error)
 }
 
+const origins = new WeakMap<GoetheError, string | undefined>()
+
+/** Notes the URL of the server at which a request has failed. */
+export function withOrigin(url: string | undefined, error: GoetheError): GoetheError {
+  origins.set(error, url)
+  return error
+}
+
+export function originOf(error: GoetheError): string | undefined {
+  return origins.get(error)
+}
+
 /** Creates the error for a request that got no answer. */
 export function noAnswer(url: string, cause: unknown): GoetheError {
   const reason = cause instanceof Error ? cause.message : String(cause)
@@ -58,7 +70,10 @@ export function lateAnswer(url: string, deadlineMs: number): GoetheError {
 /** For what may take any time: a silent server is like one that cannot be reached, so others are tried. */
 export function afterSilence(error: GoetheError): GoetheError {
   if (error.code !== 'GOETHE_DEADLINE') return error
-  return new GoetheError('GOETHE_UNAVAILABLE', error.message, { cause: error })
+  return withOrigin(
+    originOf(error),
+    new GoetheError('GOETHE_UNAVAILABLE', error.message, { cause: error }),
+  )
 }
 
 /**

@@ -17,6 +17,33 @@ test('a foreign 404 is final only until a request has worked', async () => {
   expect([await call(), await call()]).toEqual([{}, {}])
 })
 
+test('after calls have waited until their deadline, the next one goes to another server', async () => {
+  const clock = manualClock()
+  const fetch: typeof globalThis.fetch = async (url, init) =>
+    (url as string).startsWith(urls[0]!)
+      ? new Promise((_, reject) => (init!.signal!.onabort = reject))
+      : new Response('{}')
+  const requests = new Requests([...urls, 'http://127.0.0.1:2'], checkWebOptions({ fetch, clock }))
+  const calls = [1, 2].map(() => requests.call({ path: '/topics' }).catch(({ code }) => code))
+  clock.advance(30_000)
+  expect(await Promise.all(calls)).toEqual(['GOETHE_DEADLINE', 'GOETHE_DEADLINE'])
+  expect(requests.url).toBe('http://127.0.0.1:2')
+})
+
+test.each<[string, () => Promise<Response>]>([
+  ['is down', () => Promise.reject(new Error('refused'))],
+  ['is missing behind its gateway', async () => new Response('', { status: 502 })],
+])('calls that fail together all leave a server that %s', async (_, fail) => {
+  const ports: string[] = []
+  const fetch: typeof globalThis.fetch = async (url) => {
+    ports.push(new URL(url as string).port)
+    return ports.at(-1) === '1' ? fail() : new Response('{}')
+  }
+  const requests = new Requests([...urls, 'http://127.0.0.1:2'], checkWebOptions({ fetch }))
+  await Promise.all([1, 2].map(() => requests.call({ path: '/topics' })))
+  expect(ports).toEqual(['1', '1', '2', '2'])
+})
+
 test('a notice gets past twenty dead connections within ten seconds', async () => {
   const clock = manualClock()
   let count = 0

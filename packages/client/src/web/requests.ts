@@ -14,7 +14,7 @@ import {
   isPassing,
   noTokenError,
 } from '../connection/error-kinds.js'
-import { errorOfAnswer, lateAnswer, noAnswer } from './answers.js'
+import { errorOfAnswer, lateAnswer, noAnswer, originOf, withOrigin } from './answers.js'
 import { LiveTurns } from './live-turns.js'
 import type { CheckedWebOptions } from './options.js'
 
@@ -37,7 +37,7 @@ export interface WebRequest {
 
 /** When to give up. */
 export interface Patience {
-  /** On the clock of the client, in milliseconds; Infinity for what may take any time. */
+  /** On the clock of the client, in milliseconds; only `mayRepeat` takes Infinity. */
   readonly deadline: number
   readonly signal: AbortSignalLike | undefined
   /**
@@ -208,18 +208,16 @@ export class Requests {
     let isLate = false
     const cutOff = (): void => {
       isLate = true
+      this.#leave(url)
       connection.abort()
     }
-    const keep =
-      deadline === Infinity
-        ? () => undefined
-        : clock.setTimer(cutOff, Math.max(deadline - nowMs(), 0))
+    const keep = clock.setTimer(cutOff, Math.max(deadline - nowMs(), 0))
     const stopListening = this.onEnd(signal, () => connection.abort())
     let stopWatch: (() => void) | undefined
     const watch = (): void => {
       stopWatch?.()
       stopWatch = clock.setTimer(() => {
-        if (url === this.url) this.#turn()
+        this.#leave(url)
         onLate?.()
       }, waitMs!)
     }
@@ -232,9 +230,8 @@ export class Requests {
       release()
       connection.abort()
     }
-    const failure = (cause: unknown): GoetheError => {
-      return isLate ? lateAnswer(url, deadlineMs) : noAnswer(url, cause)
-    }
+    const failure = (cause: unknown): GoetheError =>
+      withOrigin(url, isLate ? lateAnswer(url, deadlineMs) : noAnswer(url, cause))
     try {
       const text =
         typeof token === 'function' ? await this.#tokenOf(token, connection.signal) : token
@@ -263,7 +260,7 @@ export class Requests {
         })
       this.everAnswered = true
       onAnswer?.(sentMs)
-      if (!response.ok) throw await errorOfAnswer(url, response, this.#hasWorked)
+      if (!response.ok) throw withOrigin(url, await errorOfAnswer(url, response, this.#hasWorked))
       this.#hasWorked = true
       return { response, keep, watch, end, release, failure }
     } catch (error) {
@@ -292,7 +289,7 @@ export class Requests {
     this.assertGoingOn(patience.signal)
     if (!isPassing(failure)) return false
     const { length } = this.#urls
-    if (!this.#goToLeader(failure) && isDisconnect(failure)) this.#turn()
+    if (!this.#goToLeader(failure) && isDisconnect(failure)) this.#leave(originOf(failure))
     // The other servers are tried at once.
     const isNext = isDisconnect(failure) && (failures + 1) % length !== 0
     const { random, nowMs } = this.options
@@ -335,8 +332,9 @@ export class Requests {
     if (signal?.aborted === true) throw abortedError(signal)
   }
 
-  #turn(): void {
-    this.#at = (this.#at + 1) % this.#urls.length
+  /** Many requests can fail at one server. Only the first moves the client on, or the others would move it back. */
+  #leave(url = this.url): void {
+    if (url === this.url) this.#at = (this.#at + 1) % this.#urls.length
   }
 
   /** Goes on with the leader if the server names it, as followers do for consumers. */
