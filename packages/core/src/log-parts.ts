@@ -8,6 +8,7 @@ import { Committer } from './append/committer.js'
 import { ConsumerGroups } from './consumer/consumer-groups.js'
 import type { CursorContext } from './cursor/cursor-context.js'
 import { placeCursor } from './cursor/cursor-placement.js'
+import { InheritedSessions } from './cursor/inherited-sessions.js'
 import { CursorStore } from './cursor/cursor-store.js'
 import { GoetheError } from './errors.js'
 import { SpanWriter } from './history/span-writer.js'
@@ -83,6 +84,7 @@ export class LogParts {
   readonly #erased = new ErasedTopics()
   readonly #rewrites = new Rewrites()
   readonly #spans: SpanWriter
+  readonly #sessions = this.#newSessions()
   readonly #clock: Clock
   readonly #intervalNs: bigint
   readonly #emitter: TypedEmitter<LogEventMap>
@@ -187,6 +189,7 @@ export class LogParts {
       clock: this.#clock,
       states: this.states,
       cursors: this.cursors,
+      sessions: this.#sessions,
       lastId: () => this.feed.lastId,
       placeBefore: (topics, position) => this.readers.positions.placeBefore(topics, position),
       readFrom: (topics, begin, options) => this.readers.readFrom(topics, begin, options),
@@ -321,10 +324,8 @@ export class LogParts {
         const begin = (): Promise<CheckedPosition> => Promise.resolve(from)
         return readers.readFrom(topics, begin, { follow: true, match, onCaughtUp })
       },
-      hasAfter: async (topics, id, match) => {
-        const begin = (): Promise<CheckedPosition> => Promise.resolve({ type: 'id', id: id + 1n })
-        return (await readers.readFrom(topics, begin, { match, limit: 1 }).toArray()).length > 0
-      },
+      hasAfter: async (topics, id, match) =>
+        (await readers.nextId(topics, id + 1n, match)) !== undefined,
       confirm: () => this.store.confirm().then(() => this.dueTimer.settle()),
       readFrom: (topic, id) => readers.read(topic, { from: id }),
       readOne: (topic, id) => readers.positions.readOne(topic, id),
@@ -372,6 +373,15 @@ export class LogParts {
       onError: (error) => {
         this.#emitError(error)
       },
+    })
+  }
+
+  #newSessions(): InheritedSessions {
+    return new InheritedSessions({
+      hasBucket: () => this.store.root.bucket !== undefined,
+      lastId: () => this.feed.lastId,
+      nextId: (topics, id) => this.readers.nextId(topics, id),
+      committedId: async (topics, consumer) => (await this.cursors.read(topics, consumer))?.id,
     })
   }
 

@@ -116,7 +116,7 @@ export class Cursor implements CursorApi {
     const operations = (options.operations ?? []).map(storeOperation)
     if (operations.length > 0) await this.#validate(operations)
     const { cursors } = this.#context
-    const checkExists = await cursors.inTurn(this.topic, this.consumer, this.#track.find(event))
+    const checkExists = await cursors.inTurn(this.topic, this.consumer, this.#find(event))
     const again = operations.length === 0
     const change = (record: CursorRecord): CursorRecord => {
       checkExists()
@@ -124,7 +124,7 @@ export class Cursor implements CursorApi {
       const isRepeated = again && record.id === id
       if (!isRepeated) this.#checkAhead(record, event)
       // Only now, because a rejected commit does not take over the cursor.
-      this.#session = session
+      if (this.#session === undefined) this.#own(session)
       const holding =
         session === record.session ? { hold: this.#hold ?? record.hold } : this.#holding(record)
       if (isRepeated) return { ...record, session, ...holding }
@@ -143,7 +143,7 @@ export class Cursor implements CursorApi {
   async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
     this.#context.assertOpen()
     const record = await this.#move(checkPosition(position, this.#isOfOneTopic))
-    this.#session = record.session
+    this.#own(record.session)
   }
 
   async lag(options?: ConsistencyOptions): Promise<number> {
@@ -167,6 +167,19 @@ export class Cursor implements CursorApi {
     this.#context.assertOpen()
     this.#session = undefined
     await this.#context.cursors.delete(this.topic, this.consumer)
+  }
+
+  #own(session: number): void {
+    this.#session = session
+    this.#context.sessions.noteOwn(this.#of, this.consumer)
+  }
+
+  /** See `Track.find`. */
+  async #find(event: EventReference): Promise<() => void> {
+    const checkExists = await this.#track.find(event)
+    if (this.#session === undefined) return checkExists
+    await this.#context.sessions.check(this.#of, this.consumer, event.id)
+    return checkExists
   }
 
   get #isOfOneTopic(): boolean {
@@ -220,7 +233,7 @@ export class Cursor implements CursorApi {
             this.#holding(before, this.#match),
           )
         : await this.#move(position, this.#match)
-    this.#session = record.session
+    this.#own(record.session)
     return record
   }
 

@@ -154,6 +154,16 @@ export class Readers {
     return new Reader(open, bounds)
   }
 
+  /** The id of the first event at or after this one. */
+  async nextId(
+    topics: CheckedTopics,
+    id: bigint,
+    match?: CheckedQuery,
+  ): Promise<bigint | undefined> {
+    const begin = (): Promise<CheckedPosition> => Promise.resolve({ type: 'id', id })
+    return (await this.readFrom(topics, begin, { match, limit: 1 }).toArray())[0]?.id
+  }
+
   #open(
     selector: CheckedTopics,
     from: CheckedPosition,
