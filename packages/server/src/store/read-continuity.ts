@@ -5,6 +5,7 @@
  */
 import {
   type Clock,
+  type LogBucket,
   GoetheError,
   type ReadOptions,
   type ReadTopics,
@@ -17,6 +18,7 @@ import type { ServedLog } from './served-log.js'
 interface Server {
   readonly config: Config
   readonly clock: Clock
+  bucket?(): LogBucket | undefined
 }
 
 interface ContinuedRead {
@@ -32,26 +34,27 @@ const watchMs = 1000
 /** Undefined unless another writer can replace this log's. A cluster never takes back what a reader has seen. */
 export function continuityOf(
   log: ServedLog,
-  { config, clock }: Server,
+  server: Server,
   read: ContinuedRead,
 ): Continuity | undefined {
+  const { config } = server
   if (config.bucket?.url === undefined || config.cluster.mode !== 'none') return undefined
-  return read.options.reverse === true ? undefined : new Continuity(log, clock, read)
+  return read.options.reverse === true ? undefined : new Continuity(log, server, read)
 }
 
 /** Each method reports GOETHE_DIVERGED if the read may skip events. */
 export class Continuity {
   readonly #log: ServedLog
-  readonly #clock: Clock
+  readonly #server: Server
   readonly #read: ContinuedRead
   /** Set until a check has seen the log reach its id. Before that, a replica can still get earlier events. */
   #point: string | undefined
   /** The log's last id at the last check. */
   #checkedId: bigint | undefined
 
-  constructor(log: ServedLog, clock: Clock, read: ContinuedRead) {
+  constructor(log: ServedLog, server: Server, read: ContinuedRead) {
     this.#log = log
-    this.#clock = clock
+    this.#server = server
     this.#read = read
     this.#point = read.point
   }
@@ -62,7 +65,7 @@ export class Continuity {
     if (point === undefined) return
     const { lastId } = this.#log.status()
     if (lastId === this.#checkedId) return
-    if (await this.#maySkip(point)) throw divergedError()
+    if (await this.#maySkip(point)) throw refusalOf(this.#server)
     this.#checkedId = lastId
     if (lastId >= pointOfText(point)!.lastId) this.#point = undefined
   }
@@ -80,7 +83,7 @@ export class Continuity {
     const wait = (): void => {
       if (isStopped || this.#point === undefined) return
       const look = (): void => void this.check().then(wait, onFailure)
-      stopTimer = this.#clock.setTimer(look, watchMs, 'background')
+      stopTimer = this.#server.clock.setTimer(look, watchMs, 'background')
     }
     // The next look retries after any other failure.
     const onFailure = (error: unknown): void => {
@@ -103,7 +106,7 @@ export class Continuity {
     const isWithin = typeof from === 'bigint' && from > 0n && from <= point.lastId
     const seenId = isWithin ? from - 1n : point.lastId
     // The clock of the former writer was ahead, so the next events get earlier ids.
-    if (seenId > this.#clock.now() && seenId > log.status().lastId) return true
+    if (seenId > this.#server.clock.now() && seenId > log.status().lastId) return true
     const [passed] = await log
       .read(this.#read.topics, { match, signal, from: seenId, reverse: true, limit: 1 })
       .toArray()
@@ -114,7 +117,14 @@ export class Continuity {
   }
 }
 
-function divergedError(): GoetheError {
+function refusalOf(server: Server): GoetheError {
+  const status = server.bucket?.()?.status()
+  // The reader may come from the successor of this server, and should return there.
+  if (status?.error !== undefined && status.role !== 'replica') {
+    const message =
+      'This server lacks events that the read has got, and cannot reach its bucket; ask the current writer'
+    return new GoetheError('GOETHE_UNAVAILABLE', message)
+  }
   return new GoetheError(
     'GOETHE_DIVERGED',
     'This read got events from a replaced writer of the bucket, and could now skip events of its successor. ' +
