@@ -42,7 +42,10 @@ describe.each<[string, (client: Client) => AsyncIterable<unknown>]>([
     expect(await text).toBe('at the second server')
   })
 
-  it('takes the other calls of its client along', async () => {
+  it.each([
+    ['takes the other calls of its client along', 7000, 'jobs'],
+    ['lets a slow answer to another call arrive', 2000, 'of the first server'],
+  ])('%s', async (_, delayMs, topic) => {
     const { clock, client, log, text } = await waitAtFirstOfTwo(true)
     let answer!: (topics: string[]) => void
     const asked = new Promise<void>((onAsked) => {
@@ -53,11 +56,15 @@ describe.each<[string, (client: Client) => AsyncIterable<unknown>]>([
     })
     const topics = client.topics()
     await asked
-    const ticker = setInterval(() => clock.advance(20), 1)
+    text.catch(() => undefined)
+    let hasLeft = false
+    client.on('disconnect', () => (hasLeft = true))
+    for (let seconds = 0; seconds < 10 && !hasLeft; seconds++) clock.advance(1000)
+    clock.advance(delayMs)
+    answer(['of the first server'])
+    const ticker = setInterval(() => clock.advance(topic === 'jobs' ? 20 : 0), 1)
     onTestFinished(() => clearInterval(ticker))
-    await text
-    answer(['of the frozen server'])
-    expect(await topics).toEqual(['jobs'])
+    expect([hasLeft, await topics]).toEqual([true, [topic]])
   })
 
   it('hears of a large message before it comes', async () => {

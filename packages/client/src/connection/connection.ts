@@ -199,13 +199,15 @@ export class Connection implements CallContext {
     })
   }
 
-  /** Leaves a server that hangs, and cancels the calls in flight to it. Their callers retry them. */
-  abandon(client: GrpcClient, error: GoetheError): void {
+  /** Leaves a server that hangs, and cancels its calls in flight after `graceMs`. Their callers retry them. */
+  abandon(client: GrpcClient, error: GoetheError, graceMs = 0): void {
     const current = this.#client === undefined ? [] : this.streams.clients(this.#client)
     const clients = current.includes(client) ? current : [client]
     const calls = clients.flatMap((one) => [...(this.#underWay.get(one) ?? [])])
     this.failed(clients[0]!, error)
-    for (const call of calls) call.cancel()
+    const cancel = (): void => calls.forEach((call) => call.cancel())
+    if (graceMs === 0) cancel()
+    else this.options.clock.setTimer(cancel, graceMs, 'background')
   }
 
   /** Creates the headers of a call, with the client's credentials. */

@@ -9,12 +9,11 @@ const ofServer = { ...ofEarlierServer, 'goethe-heartbeats': '1000' }
 
 function watched() {
   const clock = manualClock()
-  let isCancelled = false
-  const abandon = vi.fn<() => void>(() => (isCancelled = true))
+  const abandon = vi.fn<() => void>()
   const watch = new HeartbeatWatch({ options: { clock }, abandon } as never)
   /** The seconds after which the watch cancels a new stream. */
   const lifeOf = (headers?: Record<string, string>, eachSecond?: (call: EventEmitter) => void) => {
-    isCancelled = false
+    let isCancelled = false
     const call = Object.assign(new EventEmitter(), { cancel: () => (isCancelled = true) })
     watch.watch(call as never, {} as never)
     if (headers) call.emit('metadata', Metadata.fromHttp2Headers(headers))

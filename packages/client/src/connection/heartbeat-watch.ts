@@ -16,6 +16,9 @@ const bytesPerMsMin = 4
 /** The interval until the first stream begins. If it does not begin, the next one may take until the deadline. */
 const firstIntervalMs = 2000
 
+/** The heartbeats may only wait behind a large answer. So other calls get at least as long as keepalive gives them. */
+const graceMs = 7000
+
 export class HeartbeatWatch {
   readonly #connection: Connection
   /** What the last server has announced; 0 if it sends no heartbeats. */
@@ -48,8 +51,8 @@ export class HeartbeatWatch {
       if (silent++ < silentIntervalsMax + nextBytes / bytesPerMsMin / intervalMs) return wait()
       this.#intervalMs ??= 0
       // A stream that has not begun may only wait for a place, so the other calls go on.
-      if (hasBegun) this.#connection.abandon(client, silenceError())
-      else call.cancel()
+      if (hasBegun) this.#connection.abandon(client, silenceError(), graceMs)
+      call.cancel()
     }
     call.on('data', (message: { nextBytes?: number }) => {
       silent = 0

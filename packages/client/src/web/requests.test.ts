@@ -44,6 +44,19 @@ test.each<[string, () => Promise<Response>]>([
   expect(ports).toEqual(['1', '1', '2', '2'])
 })
 
+test('one lost call does not move the client from a server that answers others', async () => {
+  const clock = manualClock()
+  const fetch: typeof globalThis.fetch = async (url, init) =>
+    (url as string).endsWith('/lost')
+      ? new Promise((_, reject) => (init!.signal!.onabort = reject))
+      : new Response('{}')
+  const requests = new Requests([...urls, 'http://127.0.0.1:2'], checkWebOptions({ fetch, clock }))
+  const lost = requests.call({ path: '/lost' }).catch(({ code }) => code)
+  await requests.call({ path: '/topics' })
+  clock.advance(30_000)
+  expect([await lost, requests.url]).toEqual(['GOETHE_DEADLINE', urls[0]])
+})
+
 test('a notice gets past twenty dead connections within ten seconds', async () => {
   const clock = manualClock()
   let count = 0

@@ -81,7 +81,7 @@ export class Requests {
   readonly #urls: string[]
   readonly #closing = new AbortController()
   #at = 0
-  #hasWorked = false
+  #successes = 0
   /** True while a late notice looks for a live connection. */
   #insists = false
   #openAttempts = 0
@@ -95,10 +95,6 @@ export class Requests {
   /** Where the next request goes to. */
   get url(): string {
     return this.#urls[this.#at]!
-  }
-
-  get closed(): boolean {
-    return this.#closing.signal.aborted
   }
 
   /** Ends all requests, and those that are sent later. */
@@ -205,10 +201,12 @@ export class Requests {
     const { clock, nowMs, deadlineMs, token } = this.options
     const { url } = this
     const connection = new AbortController()
+    const successes = this.#successes
     let isLate = false
     const cutOff = (): void => {
       isLate = true
-      this.#leave(url)
+      // If others got answers meanwhile, only this connection may be dead.
+      if (successes === this.#successes) this.#leave(url)
       connection.abort()
     }
     const keep = clock.setTimer(cutOff, Math.max(deadline - nowMs(), 0))
@@ -260,8 +258,9 @@ export class Requests {
         })
       this.everAnswered = true
       onAnswer?.(sentMs)
-      if (!response.ok) throw withOrigin(url, await errorOfAnswer(url, response, this.#hasWorked))
-      this.#hasWorked = true
+      if (!response.ok)
+        throw withOrigin(url, await errorOfAnswer(url, response, this.#successes > 0))
+      this.#successes++
       return { response, keep, watch, end, release, failure }
     } catch (error) {
       release()
@@ -328,7 +327,7 @@ export class Requests {
 
   /** Throws GOETHE_CLOSED or GOETHE_ABORTED if the client is closed or the signal has fired. */
   assertGoingOn(signal?: AbortSignalLike): void {
-    if (this.closed) throw closedError()
+    if (this.#closing.signal.aborted) throw closedError()
     if (signal?.aborted === true) throw abortedError(signal)
   }
 
