@@ -8,7 +8,7 @@ import { Committer } from './append/committer.js'
 import { ConsumerGroups } from './consumer/consumer-groups.js'
 import type { CursorContext } from './cursor/cursor-context.js'
 import { placeCursor } from './cursor/cursor-placement.js'
-import { InheritedSessions } from './cursor/inherited-sessions.js'
+import { TakeoverGuard } from './cursor/takeover-guard.js'
 import { CursorStore } from './cursor/cursor-store.js'
 import { GoetheError } from './errors.js'
 import { SpanWriter } from './history/span-writer.js'
@@ -84,7 +84,7 @@ export class LogParts {
   readonly #erased = new ErasedTopics()
   readonly #rewrites = new Rewrites()
   readonly #spans: SpanWriter
-  readonly #sessions = this.#newSessions()
+  readonly #guard = this.#newGuard()
   readonly #clock: Clock
   readonly #intervalNs: bigint
   readonly #emitter: TypedEmitter<LogEventMap>
@@ -189,7 +189,7 @@ export class LogParts {
       clock: this.#clock,
       states: this.states,
       cursors: this.cursors,
-      sessions: this.#sessions,
+      guard: this.#guard,
       lastId: () => this.feed.lastId,
       placeBefore: (topics, position) => this.readers.positions.placeBefore(topics, position),
       readFrom: (topics, begin, options) => this.readers.readFrom(topics, begin, options),
@@ -214,6 +214,7 @@ export class LogParts {
       erasures: this.erasures,
       lastId: () => this.feed.lastId,
       now: () => this.time.now(),
+      onRemove: (ranges) => this.#guard.noteRemoved(ranges),
       forgetCursors: (topic) => {
         this.cursors.forgetTopic(topic)
       },
@@ -376,9 +377,10 @@ export class LogParts {
     })
   }
 
-  #newSessions(): InheritedSessions {
-    return new InheritedSessions({
+  #newGuard(): TakeoverGuard {
+    return new TakeoverGuard({
       hasBucket: () => this.store.root.bucket !== undefined,
+      now: () => this.#clock.now(),
       lastId: () => this.feed.lastId,
       nextId: (topics, id) => this.readers.nextId(topics, id),
       committedId: async (topics, consumer) => (await this.cursors.read(topics, consumer))?.id,

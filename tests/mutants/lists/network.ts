@@ -65,6 +65,15 @@ export const mutants: Mutant[] = [
     title: 'fails instead of skipping',
   },
   {
+    name: "a cursor of several topics commits a replaced writer's event",
+    promise: 'Histories do not mix',
+    file: 'packages/core/src/cursor/takeover-guard.ts',
+    before: 'firstId <= id && id <= lastId',
+    after: 'id <= lastId',
+    tests: ['packages/core/src/cursor/takeover-guard.test.ts'],
+    title: 'tells a lost event',
+  },
+  {
     name: 'a replica checks the point of a read only once',
     promise: 'Histories do not mix',
     file: 'packages/server/src/store/read-continuity.ts',

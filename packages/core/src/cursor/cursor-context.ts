@@ -4,14 +4,14 @@ import type { Clock } from '../clock.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
 import type { PlacementContext } from './cursor-placement.js'
 import type { CheckedPosition, CheckedTopics } from '../arguments/position.js'
-import type { InheritedSessions } from './inherited-sessions.js'
+import type { TakeoverGuard } from './takeover-guard.js'
 import type { Store } from '../store/store.js'
 import type { TrackContext } from './track.js'
 
 /** The parts of the log that a cursor uses. */
 export interface CursorContext extends PlacementContext, TrackContext {
   clock: Clock
-  sessions: InheritedSessions
+  guard: TakeoverGuard
   /** Reads forward. Each iteration calls `begin` to get its start. */
   readFrom(
     topics: CheckedTopics,

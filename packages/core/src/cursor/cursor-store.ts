@@ -206,11 +206,10 @@ export class CursorStore {
   async takeOver(
     topic: string,
     consumer: string,
-    settings: (before: CursorRecord) => Partial<CursorRecord>,
+    settings: (before: CursorRecord) => Partial<CursorRecord> & Pick<CursorRecord, 'session'>,
   ): Promise<CursorRecord> {
     const record = await this.change(topic, consumer, (before) => ({
       ...before,
-      session: before.session + 1,
       ...settings(before),
     }))
     this.tell(topic, consumer, 'taken')

@@ -5,6 +5,7 @@ import type {
   EventReference,
 } from '../api/cursor-api.js'
 import type { ConsistencyOptions, EventReader, Position, ReadTopics } from '../api/read-api.js'
+import { LogEvent } from '../api/log-event.js'
 import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { dateOf } from '../clock.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
@@ -124,7 +125,7 @@ export class Cursor implements CursorApi {
       const isRepeated = again && record.id === id
       if (!isRepeated) this.#checkAhead(record, event)
       // Only now, because a rejected commit does not take over the cursor.
-      if (this.#session === undefined) this.#own(session)
+      this.#session = session
       const holding =
         session === record.session ? { hold: this.#hold ?? record.hold } : this.#holding(record)
       if (isRepeated) return { ...record, session, ...holding }
@@ -143,7 +144,7 @@ export class Cursor implements CursorApi {
   async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
     this.#context.assertOpen()
     const record = await this.#move(checkPosition(position, this.#isOfOneTopic))
-    this.#own(record.session)
+    this.#session = record.session
   }
 
   async lag(options?: ConsistencyOptions): Promise<number> {
@@ -169,17 +170,11 @@ export class Cursor implements CursorApi {
     await this.#context.cursors.delete(this.topic, this.consumer)
   }
 
-  #own(session: number): void {
-    this.#session = session
-    this.#context.sessions.noteOwn(this.#of, this.consumer)
-  }
-
-  /** See `Track.find`. */
+  /** See `Track.find`. A log need not look up an event that it has returned itself. */
   async #find(event: EventReference): Promise<() => void> {
-    const checkExists = await this.#track.find(event)
-    if (this.#session === undefined) return checkExists
-    await this.#context.sessions.check(this.#of, this.consumer, event.id)
-    return checkExists
+    if (!(event instanceof LogEvent))
+      await this.#context.guard.checkCommit(this.#of, this.consumer, event.id)
+    return this.#track.find(event)
   }
 
   get #isOfOneTopic(): boolean {
@@ -229,11 +224,12 @@ export class Cursor implements CursorApi {
   async #begin(position: CheckedPosition | undefined): Promise<CursorRecord> {
     const record =
       position === undefined
-        ? await this.#context.cursors.takeOver(this.topic, this.consumer, (before) =>
-            this.#holding(before, this.#match),
-          )
+        ? await this.#context.cursors.takeOver(this.topic, this.consumer, (before) => ({
+            session: this.#context.guard.nextSession(before),
+            ...this.#holding(before, this.#match),
+          }))
         : await this.#move(position, this.#match)
-    this.#own(record.session)
+    this.#session = record.session
     return record
   }
 
@@ -244,7 +240,7 @@ export class Cursor implements CursorApi {
       ...newCursor(this.topic),
       ...place,
       updatedAt: clock.now(),
-      session: before.session + 1,
+      session: this.#context.guard.nextSession(before),
       ...this.#holding({ ...newCursor(this.topic), hold: before.hold }, match),
       postponed: undefined,
     })
@@ -265,7 +261,7 @@ export class Cursor implements CursorApi {
    * the cursor.
    */
   #nextSession(record: CursorRecord): number {
-    if (this.#session === undefined) return record.session + 1
+    if (this.#session === undefined) return this.#context.guard.nextSession(record)
     checkSession(record, this.#session, this.topic, this.consumer)
     return this.#session
   }

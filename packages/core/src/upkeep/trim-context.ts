@@ -1,5 +1,6 @@
 import type { Rewrites } from './rewrites.js'
 import type { Committer } from '../append/committer.js'
+import type { IdSpan } from '../format/pack.js'
 import type { StoreFormat } from '../store/store-format.js'
 import type { HoldContext } from './trim-holds.js'
 import type { Packs } from './merges/packs.js'
@@ -17,6 +18,8 @@ export interface TrimContext extends HoldContext {
   lastId(): bigint
   /** UNIX nanoseconds. */
   now(): bigint
+  /** Called before a trim or a deletion removes events from the blocks with these ids. */
+  onRemove(ranges: readonly IdSpan[]): void
   /** Called while a topic is being deleted, because its cursors are deleted with it. */
   forgetCursors(topic: string): void
   /** Grows each time that a cursor begins to keep more events. */

@@ -28,6 +28,8 @@ interface TrimPlan {
   /** Without the record of the topic. */
   readonly operations: StoreOperation[]
   readonly trimmed: Trimmed
+  /** Covers all blocks that lose events. */
+  readonly changed: readonly IdSpan[]
   readonly isLast: boolean
 }
 
@@ -40,24 +42,24 @@ export async function planTrim(
   const { store } = context
   const through = throughId < state.lastId ? throughId : state.lastId
   if (state.record === undefined || through <= state.trimmed.id) return undefined
-  const { gone, changed, ...plan } = await planBlocks(context, state, through)
+  const { gone, ...plan } = await planBlocks(context, state, through)
   if (plan.trimmed.id === state.trimmed.id) return undefined
   const operations: StoreOperation[] = [
     ...gone.map((id): StoreOperation => ({ type: 'del', key: state.eventKey(id) })),
     ...plan.operations,
-    ...(await context.packs.without(changed)),
+    ...(await context.packs.without(plan.changed)),
     ...(await withoutBlocks(store, state.topic, gone, context.lastId())),
     ...(await staleTimeIndex(context, state, plan.trimmed.id)),
   ]
   return { ...plan, operations }
 }
 
-/** `gone` has the last ids of the blocks of which all events go. `changed` covers all blocks that lose events. */
+/** `gone` has the last ids of the blocks of which all events go. */
 async function planBlocks(
   context: PlanContext,
   state: TopicState,
   through: bigint,
-): Promise<TrimPlan & { gone: bigint[]; changed: IdSpan[] }> {
+): Promise<TrimPlan & { gone: bigint[] }> {
   const { store, throttle } = context
   const { topic, lastSequence } = state
   const gone: bigint[] = []
@@ -101,7 +103,12 @@ async function planBlocks(
  * Ends a trim at a block that stays. Readers skip its trimmed events. A merged block is written without
  * them, because their own blocks would have gone.
  */
-function cut(block: Block, key: Uint8Array, before: Trimmed, throughId: bigint): TrimPlan {
+function cut(
+  block: Block,
+  key: Uint8Array,
+  before: Trimmed,
+  throughId: bigint,
+): Omit<TrimPlan, 'changed'> {
   const kept = block.indexOf(throughId + 1n)
   // The id of a removed event, so that a reader can tell whether it has missed one.
   const lastId = kept === 0 ? 0n : block.idAt(kept - 1)

@@ -1,0 +1,73 @@
+/**
+ * Protects the cursors of a log with a bucket. A writer that is cut off goes on beside its successor, so a client can
+ * arrive with a session or an event that only the other writer had.
+ */
+import type { CursorTopics } from '../arguments/cursor-topics.js'
+import { type CheckedTopics, checkReadTopics } from '../arguments/position.js'
+import { dateOf } from '../clock.js'
+import { GoetheError } from '../errors.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import type { IdSpan } from '../format/pack.js'
+import { removedRangesMax } from '../tuning.js'
+
+interface GuardContext {
+  hasBucket(): boolean
+  now(): bigint
+  lastId(): bigint
+  /** The id of the first event at or after this one. */
+  nextId(topics: CheckedTopics, id: bigint): Promise<bigint | undefined>
+  committedId(topics: string, consumer: string): Promise<bigint | undefined>
+}
+
+export class TakeoverGuard {
+  readonly #context: GuardContext
+  /** What the latest trims and deletions of this opening have removed. */
+  readonly #removed: IdSpan[] = []
+  /** The highest id that its earlier ones have removed. */
+  #forgottenId = 0n
+
+  constructor(context: GuardContext) {
+    this.#context = context
+  }
+
+  /** Two writers would count to the same number, so their sessions follow the clock. */
+  nextSession({ session }: CursorRecord): number {
+    const context = this.#context
+    return Math.max(session + 1, context.hasBucket() ? dateOf(context.now()).getTime() : 0)
+  }
+
+  /** Call it before the events are gone. */
+  noteRemoved(ranges: readonly IdSpan[]): void {
+    if (!this.#context.hasBucket()) return
+    this.#removed.push(...ranges)
+    for (const { lastId } of this.#removed.splice(0, this.#removed.length - removedRangesMax)) {
+      if (lastId > this.#forgottenId) this.#forgottenId = lastId
+    }
+  }
+
+  /**
+   * A cursor of several topics accepts any id up to the last one. This rejects with GOETHE_EVENT_NOT_FOUND if the log
+   * knows no event with that id, and the commit would pass others.
+   */
+  async checkCommit({ name, selector }: CursorTopics, consumer: string, id: bigint): Promise<void> {
+    const context = this.#context
+    if (selector.type === 'topic' || !context.hasBucket() || (await this.#knows(id))) return
+    const committedId = (await context.committedId(name, consumer)) ?? 0n
+    const openId = await context.nextId(selector, committedId + 1n)
+    if (openId === undefined || openId > id) return
+    throw new GoetheError(
+      'GOETHE_EVENT_NOT_FOUND',
+      `The log has no event ${id}, which may come from a replaced writer of the bucket. The commit could skip ` +
+        'events, so read from the cursor again',
+    )
+  }
+
+  async #knows(id: bigint): Promise<boolean> {
+    if (id <= 0n || id > this.#context.lastId()) return false
+    return (
+      (await this.#context.nextId(checkReadTopics('*'), id)) === id ||
+      id <= this.#forgottenId ||
+      this.#removed.some(({ firstId, lastId }) => firstId <= id && id <= lastId)
+    )
+  }
+}
