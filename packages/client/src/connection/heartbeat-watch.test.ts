@@ -34,9 +34,9 @@ test('an announced message gets the time that a slow link needs, and no later on
   expect([lifeAfter(), lifeAfter(announced), lifeAfter(announced, {})]).toEqual([4, 54, 4])
 })
 
-test('the first stream must begin in time, but a slow server gets more for the second', () => {
+test('streams must begin in time before any server has announced an interval', () => {
   const { lifeOf, abandon } = watched()
-  expect([lifeOf(), lifeOf()]).toEqual([8, Infinity])
+  expect([lifeOf(), lifeOf()]).toEqual([8, 8])
   expect(abandon).not.toHaveBeenCalled()
 })
 

@@ -13,7 +13,7 @@ const silentIntervalsMax = 3
 /** The slowest link on which an announced message arrives in time. */
 const bytesPerMsMin = 4
 
-/** The interval until the first stream begins. If it does not begin, the next one may take until the deadline. */
+/** The interval until a server has announced one. */
 const firstIntervalMs = 2000
 
 /** The heartbeats may only wait behind a large answer. So other calls get at least as long as keepalive gives them. */
@@ -22,11 +22,11 @@ const graceMs = 7000
 export class HeartbeatWatch {
   readonly #connection: Connection
   /** What the last server has announced; 0 if it sends no heartbeats. */
-  #intervalMs: number | undefined
+  #intervalMs: number
 
   constructor(connection: Connection) {
     this.#connection = connection
-    if (connection.options.local !== undefined) this.#intervalMs = 0
+    this.#intervalMs = connection.options.local === undefined ? firstIntervalMs : 0
   }
 
   /** Adds the request for heartbeats. A local server is behind no gateway. */
@@ -37,19 +37,18 @@ export class HeartbeatWatch {
   /** Watches a stream until it ends. Its reader must already listen to it. */
   watch(call: ClientReadableStream<unknown>, client: GrpcClient): void {
     const { clock } = this.#connection.options
-    let intervalMs = this.#intervalMs ?? firstIntervalMs
     let hasBegun = false
     let nextBytes = 0
     let silent = 0
     let stopTimer: (() => void) | undefined
     const wait = (): void => {
       stopTimer?.()
-      if (intervalMs > 0) stopTimer = clock.setTimer(check, intervalMs, 'background')
+      if (this.#intervalMs > 0) stopTimer = clock.setTimer(check, this.#intervalMs, 'background')
     }
     const check = (): void => {
       if (call.readableLength > 0) silent = 0
-      if (silent++ < silentIntervalsMax + nextBytes / bytesPerMsMin / intervalMs) return wait()
-      this.#intervalMs ??= 0
+      if (silent++ < silentIntervalsMax + nextBytes / bytesPerMsMin / this.#intervalMs)
+        return wait()
       // A stream that has not begun may only wait for a place, so the other calls go on.
       if (hasBegun) this.#connection.abandon(client, silenceError(), graceMs)
       call.cancel()
@@ -62,7 +61,7 @@ export class HeartbeatWatch {
       if (!isOfServer(headers)) return
       silent = 0
       hasBegun = true
-      this.#intervalMs = intervalMs = Number(headers.get(heartbeatsHeader)[0] ?? 0)
+      this.#intervalMs = Number(headers.get(heartbeatsHeader)[0] ?? 0)
       wait()
     })
     call.once('status', () => stopTimer?.())
