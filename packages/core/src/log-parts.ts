@@ -214,7 +214,7 @@ export class LogParts {
       erasures: this.erasures,
       lastId: () => this.feed.lastId,
       now: () => this.time.now(),
-      onRemove: (ranges) => this.#guard.noteRemoved(ranges),
+      onRemove: (blocks, throughId) => this.#guard.noteRemoved(blocks, throughId),
       forgetCursors: (topic) => {
         this.cursors.forgetTopic(topic)
       },
@@ -379,7 +379,7 @@ export class LogParts {
 
   #newGuard(): TakeoverGuard {
     return new TakeoverGuard({
-      hasBucket: () => this.store.root.bucket !== undefined,
+      isReplaceable: () => this.store.root.whenReplaced !== undefined,
       now: () => this.#clock.now(),
       lastId: () => this.feed.lastId,
       nextId: (topics, id) => this.readers.nextId(topics, id),

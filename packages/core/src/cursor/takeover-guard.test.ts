@@ -10,7 +10,7 @@ import { TakeoverGuard } from './takeover-guard.js'
 const notFound = { code: 'GOETHE_EVENT_NOT_FOUND' }
 const lostAfter = (event: EventReference) => ({ ...event, id: event.id + 1n })
 
-async function writer(more: object = { bucket: {} }, clock = manualClock()) {
+async function writer(more: object = { whenReplaced() {} }, clock = manualClock()) {
   const log = await EventLog.open(Object.assign(new MemoryLevel(), more), { clock })
   onTestFinished(() => log.close())
   const append = async (topic: string): Promise<EventReference> => {
@@ -48,14 +48,24 @@ describe.each<[ReadTopics]>([['*'], [{ prefix: 'order-' }], [['order-a', 'order-
       expect(await cursor.lag()).toBe(0)
     })
 
-    it('commits any id of a log without a bucket', async () => {
-      const { log, append } = await writer({})
+    it('commits any id of a log that no writer can replace', async () => {
+      const { log, append } = await writer({ bucket: {} })
       const [first] = [await append('order-a'), await append('order-a')]
       await log.cursor(topics, 'reader').commit(lostAfter(first))
       expect(await log.cursor(topics, 'reader').lag()).toBe(1)
     })
   },
 )
+
+it('a cursor of one topic refuses a trimmed id with a later sequence', async () => {
+  const { log, append } = await writer({})
+  const [first] = [await append('orders'), await append('orders'), await append('orders')]
+  await log.trim('orders', { before: 2 })
+  const cursor = log.cursor('orders', 'reader')
+  await expect(cursor.commit({ ...first, sequence: 2 })).rejects.toMatchObject(notFound)
+  await cursor.commit(first)
+  expect(await cursor.lag()).toBe(2)
+})
 
 it.each(['begin', 'seek', 'commit'] as const)(
   "the session of another writer's %s is fenced",
@@ -74,17 +84,21 @@ it.each(['begin', 'seek', 'commit'] as const)(
   },
 )
 
-it('accepts removed events whose ranges it has forgotten', async () => {
+it('accepts forgotten ranges, but not the rest of a partly trimmed block', async () => {
   const guard = new TakeoverGuard({
-    hasBucket: () => true,
+    isReplaceable: () => true,
     now: () => 0n,
     lastId: () => 1_000_000n,
     nextId: async () => 1n,
     committedId: async () => 0n,
   })
-  const ids = Array.from({ length: removedRangesMax + 1 }, (_, at) => BigInt(10 + 2 * at))
-  guard.noteRemoved(ids.map((id) => ({ firstId: id, lastId: id })))
+  const ids = Array.from({ length: removedRangesMax }, (_, at) => BigInt(10 + 2 * at))
+  guard.noteRemoved(
+    ids.map((id) => ({ firstId: id, lastId: id })),
+    ids.at(-1)!,
+  )
+  guard.noteRemoved([{ firstId: 500_000n, lastId: 600_000n }], 500_001n)
   const commit = (id: bigint) => guard.checkCommit(checkCursorTopics('*'), 'reader', id)
-  await Promise.all([commit(10n), commit(12n)])
-  await expect(commit(11n)).rejects.toMatchObject(notFound)
+  await Promise.all([commit(10n), commit(12n), commit(500_001n)])
+  for (const id of [11n, 500_002n]) await expect(commit(id)).rejects.toMatchObject(notFound)
 })

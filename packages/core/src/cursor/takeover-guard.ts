@@ -11,7 +11,8 @@ import type { IdSpan } from '../format/pack.js'
 import { removedRangesMax } from '../tuning.js'
 
 interface GuardContext {
-  hasBucket(): boolean
+  /** False without a bucket, and in a cluster, which never takes back what a reader has seen. */
+  isReplaceable(): boolean
   now(): bigint
   lastId(): bigint
   /** The id of the first event at or after this one. */
@@ -33,13 +34,15 @@ export class TakeoverGuard {
   /** Two writers would count to the same number, so their sessions follow the clock. */
   nextSession({ session }: CursorRecord): number {
     const context = this.#context
-    return Math.max(session + 1, context.hasBucket() ? dateOf(context.now()).getTime() : 0)
+    return Math.max(session + 1, context.isReplaceable() ? dateOf(context.now()).getTime() : 0)
   }
 
   /** Call it before the events are gone. */
-  noteRemoved(ranges: readonly IdSpan[]): void {
-    if (!this.#context.hasBucket()) return
-    this.#removed.push(...ranges)
+  noteRemoved(blocks: readonly IdSpan[], throughId: bigint): void {
+    if (!this.#context.isReplaceable()) return
+    for (const { firstId, lastId } of blocks) {
+      this.#removed.push({ firstId, lastId: lastId < throughId ? lastId : throughId })
+    }
     for (const { lastId } of this.#removed.splice(0, this.#removed.length - removedRangesMax)) {
       if (lastId > this.#forgottenId) this.#forgottenId = lastId
     }
@@ -51,7 +54,7 @@ export class TakeoverGuard {
    */
   async checkCommit({ name, selector }: CursorTopics, consumer: string, id: bigint): Promise<void> {
     const context = this.#context
-    if (selector.type === 'topic' || !context.hasBucket() || (await this.#knows(id))) return
+    if (selector.type === 'topic' || !context.isReplaceable() || (await this.#knows(id))) return
     const committedId = (await context.committedId(name, consumer)) ?? 0n
     const openId = await context.nextId(selector, committedId + 1n)
     if (openId === undefined || openId > id) return

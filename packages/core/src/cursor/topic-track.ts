@@ -73,13 +73,15 @@ export class TopicTrack implements Track {
    * Checks that id and sequence belong to one event, because a caller may have put them together.
    */
   async #checkPair(state: TopicState, id: bigint, sequence: number): Promise<void> {
-    if (id <= state.trimmed.id) return
+    const isTrimmed = ({ trimmed }: TopicState): boolean =>
+      id <= trimmed.id && sequence <= trimmed.sequence
+    if (isTrimmed(state)) return
     const event = await this.#context.readOne(this.#topic, id)
     if (event?.sequence === sequence) return
     // A trim may have removed it meanwhile.
     await this.#context.store.written()
-    const { trimmed } = await this.#context.states.load(this.#topic)
-    if (id > trimmed.id) throw notFound(state, id, sequence)
+    if (!isTrimmed(await this.#context.states.load(this.#topic)))
+      throw notFound(state, id, sequence)
   }
 }
 

@@ -18,8 +18,8 @@ export interface TrimContext extends HoldContext {
   lastId(): bigint
   /** UNIX nanoseconds. */
   now(): bigint
-  /** Called before a trim or a deletion removes events from the blocks with these ids. */
-  onRemove(ranges: readonly IdSpan[]): void
+  /** Called before a trim or a deletion removes the events of these blocks up to an id. */
+  onRemove(blocks: readonly IdSpan[], throughId: bigint): void
   /** Called while a topic is being deleted, because its cursors are deleted with it. */
   forgetCursors(topic: string): void
   /** Grows each time that a cursor begins to keep more events. */

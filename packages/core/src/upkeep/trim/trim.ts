@@ -182,7 +182,7 @@ function trimStep(
       async () => {
         const { record } = await states.load(topic)
         if (record === undefined || !mayTrim()) return []
-        context.onRemove(plan.changed)
+        context.onRemove(plan.changed, plan.trimmed.id)
         step = { count: plan.trimmed.sequence - record.trimmed.sequence, isDone: plan.isLast }
         const value = encodeTopicRecord({ ...record, trimmed: plan.trimmed })
         return [...plan.operations, { type: 'put', key: store.keyspaces.topics.key(topic), value }]
