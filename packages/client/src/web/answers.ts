@@ -16,16 +16,12 @@ export function isUnanswered(error: GoetheError): boolean {
   return unanswered.has(error)
 }
 
-const origins = new WeakMap<GoetheError, string | undefined>()
+/** The URL of the server at which a request has failed. */
+export const origins: WeakMap<GoetheError, string | undefined> = new WeakMap()
 
-/** Notes the URL of the server at which a request has failed. */
 export function withOrigin(url: string | undefined, error: GoetheError): GoetheError {
   origins.set(error, url)
   return error
-}
-
-export function originOf(error: GoetheError): string | undefined {
-  return origins.get(error)
 }
 
 /** Creates the error for a request that got no answer. */
@@ -71,7 +67,7 @@ export function lateAnswer(url: string, deadlineMs: number): GoetheError {
 export function afterSilence(error: GoetheError): GoetheError {
   if (error.code !== 'GOETHE_DEADLINE') return error
   return withOrigin(
-    originOf(error),
+    origins.get(error),
     new GoetheError('GOETHE_UNAVAILABLE', error.message, { cause: error }),
   )
 }

@@ -52,9 +52,23 @@ test('one lost call does not move the client from a server that answers others',
       : new Response('{}')
   const requests = new Requests([...urls, 'http://127.0.0.1:2'], checkWebOptions({ fetch, clock }))
   const lost = requests.call({ path: '/lost' }).catch(({ code }) => code)
+  clock.advance(20_000)
   await requests.call({ path: '/topics' })
-  clock.advance(30_000)
+  clock.advance(10_000)
   expect([await lost, requests.url]).toEqual(['GOETHE_DEADLINE', urls[0]])
+})
+
+test('a call that has spent its time in a queue does not move the client back', async () => {
+  const clock = manualClock()
+  const fetch: typeof globalThis.fetch = (_, init) =>
+    new Promise((_, reject) => (init!.signal!.onabort = reject))
+  const requests = new Requests([...urls, 'http://127.0.0.1:2'], checkWebOptions({ fetch, clock }))
+  const deadline = requests.deadline()
+  for (const waitMs of [30_000, 1]) {
+    const call = requests.call({ path: '/topics' }, undefined, deadline).catch(({ code }) => code)
+    clock.advance(waitMs)
+    expect([await call, requests.url]).toEqual(['GOETHE_DEADLINE', 'http://127.0.0.1:2'])
+  }
 })
 
 test('a notice gets past twenty dead connections within ten seconds', async () => {

@@ -14,7 +14,7 @@ import {
   isPassing,
   noTokenError,
 } from '../connection/error-kinds.js'
-import { errorOfAnswer, lateAnswer, noAnswer, originOf, withOrigin } from './answers.js'
+import { errorOfAnswer, lateAnswer, noAnswer, origins, withOrigin } from './answers.js'
 import { LiveTurns } from './live-turns.js'
 import type { CheckedWebOptions } from './options.js'
 
@@ -81,7 +81,9 @@ export class Requests {
   readonly #urls: string[]
   readonly #closing = new AbortController()
   #at = 0
-  #successes = 0
+  #hasWorked = false
+  /** When the client last got an answer, or left a server. */
+  #silentSinceMs = 0
   /** True while a late notice looks for a live connection. */
   #insists = false
   #openAttempts = 0
@@ -201,12 +203,11 @@ export class Requests {
     const { clock, nowMs, deadlineMs, token } = this.options
     const { url } = this
     const connection = new AbortController()
-    const successes = this.#successes
     let isLate = false
     const cutOff = (): void => {
       isLate = true
-      // If others got answers meanwhile, only this connection may be dead.
-      if (successes === this.#successes) this.#leave(url)
+      // Otherwise only this connection may be dead, or the request has spent its time in a queue.
+      if (nowMs() - this.#silentSinceMs > deadlineMs / 2) this.#leave(url)
       connection.abort()
     }
     const keep = clock.setTimer(cutOff, Math.max(deadline - nowMs(), 0))
@@ -258,9 +259,9 @@ export class Requests {
         })
       this.everAnswered = true
       onAnswer?.(sentMs)
-      if (!response.ok)
-        throw withOrigin(url, await errorOfAnswer(url, response, this.#successes > 0))
-      this.#successes++
+      if (!response.ok) throw withOrigin(url, await errorOfAnswer(url, response, this.#hasWorked))
+      this.#hasWorked = true
+      this.#silentSinceMs = nowMs()
       return { response, keep, watch, end, release, failure }
     } catch (error) {
       release()
@@ -288,7 +289,7 @@ export class Requests {
     this.assertGoingOn(patience.signal)
     if (!isPassing(failure)) return false
     const { length } = this.#urls
-    if (!this.#goToLeader(failure) && isDisconnect(failure)) this.#leave(originOf(failure))
+    if (!this.#goToLeader(failure) && isDisconnect(failure)) this.#leave(origins.get(failure))
     // The other servers are tried at once.
     const isNext = isDisconnect(failure) && (failures + 1) % length !== 0
     const { random, nowMs } = this.options
@@ -333,6 +334,7 @@ export class Requests {
 
   /** Many requests can fail at one server. Only the first moves the client on, or the others would move it back. */
   #leave(url = this.url): void {
+    this.#silentSinceMs = this.options.nowMs()
     if (url === this.url) this.#at = (this.#at + 1) % this.#urls.length
   }
 
