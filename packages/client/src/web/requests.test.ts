@@ -71,6 +71,41 @@ test('a call that has spent its time in a queue does not move the client back', 
   }
 })
 
+/** Three servers that answer only `/refused`. */
+function silentServers() {
+  const clock = manualClock()
+  const fetch: typeof globalThis.fetch = async (url, init) =>
+    (url as string).endsWith('/refused')
+      ? Response.json({ code: 'GOETHE_CONFLICT', message: 'refused' }, { status: 409 })
+      : new Promise((_, reject) => (init!.signal!.onabort = reject))
+  const all = [1, 2, 3].map((port) => `http://127.0.0.1:${port}`)
+  const requests = new Requests(all, checkWebOptions({ fetch, clock }))
+  /** Starts a call, lets the time pass, and returns the port of the next call. */
+  return async (waitMs: number, { path = '/topics', leftMs = 30_000 } = {}) => {
+    requests.call({ path }, undefined, requests.options.nowMs() + leftMs).catch(() => undefined)
+    await nextTurn()
+    clock.advance(waitMs)
+    await nextTurn()
+    return new URL(requests.url).port
+  }
+}
+
+test('a timeout at the previous server does not keep the client at a silent one', async () => {
+  const call = silentServers()
+  expect([await call(25_000), await call(5000), await call(30_000)]).toEqual(['1', '2', '3'])
+})
+
+test('a refusal shows that the server is not silent', async () => {
+  const call = silentServers()
+  expect([await call(20_000), await call(10_000, { path: '/refused' })]).toEqual(['1', '1'])
+})
+
+test('the waits of queued calls add up to a silence', async () => {
+  const call = silentServers()
+  const queued = () => call(10_000, { leftMs: 10_000 })
+  expect([await queued(), await queued(), await queued()]).toEqual(['1', '2', '2'])
+})
+
 test('a notice gets past twenty dead connections within ten seconds', async () => {
   const clock = manualClock()
   let count = 0

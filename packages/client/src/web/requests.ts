@@ -82,8 +82,10 @@ export class Requests {
   readonly #closing = new AbortController()
   #at = 0
   #hasWorked = false
-  /** When the client last got an answer, or left a server. */
-  #silentSinceMs = 0
+  /** When the current server last began an answer. Live events do not count: it may accept no new connection. */
+  #answeredMs = 0
+  /** Since when requests have waited for the current server in vain. Set once one of them is cut off. */
+  #silentSinceMs: number | undefined
   /** True while a late notice looks for a live connection. */
   #insists = false
   #openAttempts = 0
@@ -203,14 +205,18 @@ export class Requests {
     const { clock, nowMs, deadlineMs, token } = this.options
     const { url } = this
     const connection = new AbortController()
+    const begunMs = nowMs()
     let isLate = false
     const cutOff = (): void => {
       isLate = true
-      // Otherwise only this connection may be dead, or the request has spent its time in a queue.
-      if (nowMs() - this.#silentSinceMs > deadlineMs / 2) this.#leave(url)
+      if (url === this.url) {
+        this.#silentSinceMs ??= Math.max(begunMs, this.#answeredMs)
+        // Otherwise only this connection may be dead, or the request has spent its time in a queue.
+        if (nowMs() - this.#silentSinceMs > deadlineMs / 2) this.#leave(url)
+      }
       connection.abort()
     }
-    const keep = clock.setTimer(cutOff, Math.max(deadline - nowMs(), 0))
+    const keep = clock.setTimer(cutOff, Math.max(deadline - begunMs, 0))
     const stopListening = this.onEnd(signal, () => connection.abort())
     let stopWatch: (() => void) | undefined
     const watch = (): void => {
@@ -258,10 +264,13 @@ export class Requests {
           throw failure(cause)
         })
       this.everAnswered = true
+      if (url === this.url) {
+        this.#silentSinceMs = undefined
+        this.#answeredMs = nowMs()
+      }
       onAnswer?.(sentMs)
       if (!response.ok) throw withOrigin(url, await errorOfAnswer(url, response, this.#hasWorked))
       this.#hasWorked = true
-      this.#silentSinceMs = nowMs()
       return { response, keep, watch, end, release, failure }
     } catch (error) {
       release()
@@ -334,8 +343,10 @@ export class Requests {
 
   /** Many requests can fail at one server. Only the first moves the client on, or the others would move it back. */
   #leave(url = this.url): void {
-    this.#silentSinceMs = this.options.nowMs()
-    if (url === this.url) this.#at = (this.#at + 1) % this.#urls.length
+    if (url === this.url) {
+      this.#silentSinceMs = undefined
+      this.#at = (this.#at + 1) % this.#urls.length
+    }
   }
 
   /** Goes on with the leader if the server names it, as followers do for consumers. */
