@@ -81,9 +81,9 @@ export async function errorOfAnswer(
   response: Response,
   hasWorked: boolean,
 ): Promise<GoetheError> {
-  const text = await response.text().catch(() => '')
-  const problem = problemOf(text)
-  if (problem !== undefined) return errorOfProblem(problem)
+  const body = (await response.json().catch(() => undefined)) as { code?: unknown } | undefined
+  if (typeof body?.code === 'string' && body.code.startsWith('GOETHE_'))
+    return errorOfProblem(body as Problem)
   const message = `${url} answered ${response.status}, but not as a Goethe server does`
   if (response.status === 413) {
     return new GoetheError('GOETHE_EVENT_TOO_LARGE', `${message}: check the proxy's limit`)
@@ -118,13 +118,4 @@ export function errorOfProblem({ code, message, details = {} }: Problem): Goethe
       ...(lastId !== undefined && { lastId: BigInt(lastId) }),
     },
   })
-}
-
-function problemOf(text: string): Problem | undefined {
-  try {
-    const problem = JSON.parse(text) as Partial<Problem> | null
-    return problem?.code?.startsWith('GOETHE_') === true ? (problem as Problem) : undefined
-  } catch {
-    return undefined
-  }
 }

@@ -196,11 +196,9 @@ export class WebClient implements WebLogApi {
     const { bounds, follow, ...checked } = checkRead(topics, options)
     const { match, to, limit } = bounds
     const request = { ...checked, match, to, limit, signal: options.signal }
-    return new WebReader<EventOf<Shape>>(() => {
-      return follow
-        ? new LiveEvents(this.#requests, request)
-        : new EventPages(this.#requests, request)
-    })
+    return new WebReader<EventOf<Shape>>(
+      () => new (follow ? LiveEvents : EventPages)(this.#requests, request),
+    )
   }
 
   async seek(

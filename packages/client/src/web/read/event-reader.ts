@@ -11,7 +11,7 @@ export interface EventSource {
 
 export class WebReader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
   readonly #open: () => EventSource | Promise<EventSource>
-  readonly #running = new Set<AsyncIterator<unknown>>()
+  readonly #running = new Set<Batches | Events>()
 
   constructor(open: () => EventSource | Promise<EventSource>) {
     this.#open = open
@@ -19,13 +19,13 @@ export class WebReader<Event extends LogEvent = LogEvent> implements EventReader
 
   [Symbol.asyncIterator](): AsyncIterableIterator<Event> {
     const batches = new Batches(this.#open, () => this.#running.delete(events))
-    const events = new Events(batches)
+    const events: Events = new Events(batches)
     this.#running.add(events)
     return events as AsyncIterableIterator<Event>
   }
 
   batches(): AsyncIterableIterator<Event[]> {
-    const batches = new Batches(this.#open, () => this.#running.delete(batches))
+    const batches: Batches = new Batches(this.#open, () => this.#running.delete(batches))
     this.#running.add(batches)
     return batches as AsyncIterableIterator<Event[]>
   }
@@ -37,7 +37,7 @@ export class WebReader<Event extends LogEvent = LogEvent> implements EventReader
   }
 
   async close(): Promise<void> {
-    await Promise.all(Array.from(this.#running, async (iterator) => iterator.return?.()))
+    await Promise.all([...this.#running].map((iterator) => iterator.return()))
   }
 }
 
@@ -47,7 +47,7 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
   #source: EventSource | undefined
   #isOver = false
   /** Ends the wait for the source. */
-  #leave: () => void = () => undefined
+  #leave: ((nothing: undefined) => void) | undefined
   /** Overlapping calls of `next` are answered one after the other. */
   #turn: Promise<unknown> | undefined
 
@@ -71,10 +71,10 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
     return taken
   }
 
-  return(): Promise<IteratorResult<LogEvent[], undefined>> {
+  return(): Promise<IteratorReturnResult<undefined>> {
     this.#isOver = true
     this.#source?.close()
-    this.#leave()
+    this.#leave?.(undefined)
     this.#onEnd()
     return Promise.resolve({ done: true, value: undefined })
   }
@@ -85,31 +85,25 @@ class Batches implements AsyncIterableIterator<LogEvent[]> {
       const source = (this.#source ??= await this.#open())
       // Left while the source opened.
       if (this.#isOver) source.close()
-      const events = await this.#unlessLeft(source.next())
+      const events = await new Promise<LogEvent[] | undefined>((resolve, reject) => {
+        this.#leave = resolve
+        source.next().then(resolve, reject)
+      })
       return events === undefined ? await this.return() : { done: false, value: events }
     } catch (error) {
       await this.return()
       throw error
     }
   }
-
-  #unlessLeft(next: Promise<LogEvent[] | undefined>): Promise<LogEvent[] | undefined> {
-    return new Promise((resolve, reject) => {
-      this.#leave = () => {
-        resolve(undefined)
-      }
-      next.then(resolve, reject)
-    })
-  }
 }
 
 class Events implements AsyncIterableIterator<LogEvent> {
-  readonly #batches: AsyncIterableIterator<LogEvent[]>
+  readonly #batches: Batches
   #events: LogEvent[] = []
   #at = 0
   #turn: Promise<unknown> | undefined
 
-  constructor(batches: AsyncIterableIterator<LogEvent[]>) {
+  constructor(batches: Batches) {
     this.#batches = batches
   }
 
@@ -131,16 +125,14 @@ class Events implements AsyncIterableIterator<LogEvent> {
     return taken
   }
 
-  async return(): Promise<IteratorResult<LogEvent, undefined>> {
+  return(): Promise<IteratorReturnResult<undefined>> {
     this.#events = []
-    this.#at = 0
-    await this.#batches.return?.()
-    return { done: true, value: undefined }
+    return this.#batches.return()
   }
 
   async #take(): Promise<IteratorResult<LogEvent, undefined>> {
     const batch = await this.#batches.next()
-    if (batch.done === true) return { done: true, value: undefined }
+    if (batch.done) return batch
     this.#events = batch.value
     this.#at = 1
     return { done: false, value: batch.value[0]! }
