@@ -38,8 +38,9 @@ export function grpcCursor(connection: Connection, cursor: CheckedCursor): Curso
     })
     return send(eventLogMethods.getCursor, request)
   }
+  let source: ReadSource | undefined
   return {
-    ...cursorWrites(cursor, send),
+    ...cursorWrites(cursor, send, () => source?.point),
     // The owner of a shared log changes often, and a retry would fail behind a later commit.
     keepsOrder: connection.options.local === undefined,
     assertOpen: () => assertGoingOn(connection),
@@ -48,7 +49,12 @@ export function grpcCursor(connection: Connection, cursor: CheckedCursor): Curso
       const request = { ...bounds, topics: topicsOfCursor(topic), follow, signal }
       return new Reader(async () => {
         const { id } = await begin()
-        return new ReadSource(connection, { ...request, from: { after: id }, consistency: 'local' })
+        source = new ReadSource(connection, {
+          ...request,
+          from: { after: id },
+          consistency: 'local',
+        })
+        return source
       }, bounds)
     },
     async lag(consistency) {

@@ -1,6 +1,7 @@
 /** A read continues at the successor of a writer whose last events never reached its bucket. */
-import type { EventLog, LogEvent } from '@goethe/core'
+import { type Clock, EventLog, type LogEvent } from '@goethe/core'
 import { manualClock } from '@goethe/core/testing'
+import { MemoryLevel } from 'memory-level'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { TcpProxy } from '../tests-support/tcp-proxy.js'
 import { TestServer, memoryLog } from '../tests-support/test-server.js'
@@ -12,6 +13,9 @@ const flags = { bucket: 'file:///orders' }
 const diverged = { code: 'GOETHE_DIVERGED' }
 const textOf = ({ value }: IteratorResult<LogEvent>) => value.text()
 
+const replaceableLog = (clock: Clock) =>
+  EventLog.open(Object.assign(new MemoryLevel(), { whenReplaced() {} }), { clock })
+
 async function copy(source: EventLog, target: EventLog): Promise<void> {
   const chunks: Uint8Array[] = []
   await source.exportTo((chunk) => void chunks.push(chunk.slice()))
@@ -22,7 +26,7 @@ describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
   async function twoWriters(first: 'old' | 'successor' = 'old') {
     const [clock, serverClock] = [manualClock(), manualClock()]
     serverClock.advance(1000)
-    const [old, successor] = [await memoryLog({ clock }), await memoryLog({ clock })]
+    const [old, successor] = [await replaceableLog(clock), await replaceableLog(clock)]
     const append = (log: EventLog, events: string | string[], topic = 'orders') => {
       clock.advance(1)
       return log.append(topic, events)
@@ -108,6 +112,32 @@ describe.each(['gRPC', 'HTTP'])('a read over %s', (way) => {
     clock.advance(60_000)
     await expect((await followPastLostEvent()).next()).rejects.toMatchObject(diverged)
   })
+
+  it.each([
+    ['orders', false],
+    ['orders', true],
+    ['*', false],
+    ['*', true],
+  ])(
+    'cannot commit a lost event of %s whose id the successor has too (follow: %s)',
+    async (topics, follow) => {
+      const { old, successor, append, client, takeOver } = await twoWriters()
+      await append(old, 'lost')
+      const { lastId } = await successor.append('orders', 'kept')
+      // Both logs now count to the same session, as if the bucket had got it.
+      await successor.cursor(topics, 'reader').begin()
+      const cursor = client.cursor(topics, 'reader')
+      const [shipped, lost] = await cursor.read({ follow, limit: 2 }).toArray()
+      expect(lost!.id).toBe(lastId)
+      takeOver()
+      await cursor.commit(shipped!)
+      await expect(cursor.commit(lost!)).rejects.toMatchObject({ code: 'GOETHE_EVENT_NOT_FOUND' })
+      const [kept] = await cursor.read().toArray()
+      expect(kept!.text()).toBe('kept')
+      await cursor.commit(kept!)
+      expect(await cursor.lag()).toBe(0)
+    },
+  )
 
   it('fails between two pages, too', async () => {
     const { old, successor, append, client, takeOver } = await twoWriters()

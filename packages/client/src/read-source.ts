@@ -53,13 +53,13 @@ const endMs = 1000
 export class ReadSource implements RangeSource {
   /** True once the read needs a stream, for which the server reads only as fast as the client receives. */
   mayBeTorn = false
+  /** Lets the next server check that it continues the same history. */
+  point: string | undefined
   readonly #connection: Connection
   readonly #request: ReadRequest
   /** Only for a read that follows; others have a deadline. */
   readonly #heartbeats: HeartbeatWatch | undefined
   #from: Position | undefined
-  /** Lets the next server check that it continues the same history. */
-  #point: string | undefined
   #left: number
   #client: GrpcClient | undefined
   #stream: ReadStream | undefined
@@ -122,7 +122,7 @@ export class ReadSource implements RangeSource {
         this.#letAppendsGo?.()
         if (ranges.length === 0) continue
         this.#note(ranges)
-        this.#point = next.point
+        this.point = next.point
         return ranges
       } catch (failure) {
         await this.#recover(errorOf(failure))
@@ -235,7 +235,7 @@ export class ReadSource implements RangeSource {
       consistency: consistencyToMessage(consistency),
     }
     if (this.#from !== undefined) message.from = positionToMessage(this.#from)
-    if (this.#point !== undefined) message.point = this.#point
+    if (this.point !== undefined) message.point = this.point
     if (to !== undefined) message.to = to
     if (this.#left !== Infinity) message.limit = BigInt(this.#left)
     return message

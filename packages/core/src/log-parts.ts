@@ -382,6 +382,7 @@ export class LogParts {
       isReplaceable: () => this.store.root.whenReplaced !== undefined,
       now: () => this.#clock.now(),
       lastId: () => this.feed.lastId,
+      lineage: () => this.history.eventLineage,
       nextId: (topics, id) => this.readers.nextId(topics, id),
       committedId: async (topics, consumer) => (await this.cursors.read(topics, consumer))?.id,
     })

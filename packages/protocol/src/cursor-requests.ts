@@ -23,8 +23,12 @@ export interface CursorName {
   readonly hold?: boolean | undefined
 }
 
-/** Changes a cursor with the methods of the gRPC service. */
-export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
+/** Changes a cursor with the methods of the gRPC service. `lastPoint` is that of its latest read. */
+export function cursorWrites(
+  cursor: CheckedCursor,
+  send: Send,
+  lastPoint?: () => string | undefined,
+): CursorWrites {
   return {
     async begin(from, signal) {
       const request = openCursorRequest(cursor, from, cursor.match)
@@ -37,6 +41,8 @@ export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
         event,
         ownSession === undefined ? ownSession : BigInt(ownSession),
       )
+      const point = lastPoint?.()
+      if (point !== undefined) request.point = point
       const { session } = await send(methods.commitCursor, request)
       return Number(session)
     },

@@ -74,6 +74,15 @@ export const mutants: Mutant[] = [
     title: 'tells a lost event',
   },
   {
+    name: 'a commit ignores the point of its read',
+    promise: 'Histories do not mix',
+    file: 'packages/core/src/cursor/takeover-guard.ts',
+    before: 'id > point.lastId',
+    after: 'id >= point.lastId',
+    tests: ['packages/client/src/other-history.int.test.ts'],
+    title: 'cannot commit a lost event',
+  },
+  {
     name: 'a replica checks the point of a read only once',
     promise: 'Histories do not mix',
     file: 'packages/server/src/store/read-continuity.ts',

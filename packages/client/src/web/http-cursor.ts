@@ -9,7 +9,7 @@ import { matchText, positionText } from './query.js'
 import { EventPages } from './read/event-pages.js'
 import { WebReader } from './read/event-reader.js'
 import { LiveEvents } from './read/live-events.js'
-import { type Requests, pathPart } from './requests.js'
+import { type Query, type Requests, pathPart } from './requests.js'
 
 interface CursorJson {
   id: string
@@ -24,9 +24,15 @@ export function httpCursor(requests: Requests, cursor: CheckedCursor): CursorTra
   const { topic, selector, consumer, match, hold } = cursor
   const path = (end = ''): string =>
     `/topics/${pathPart(topic)}/cursors/${pathPart(consumer)}${end}`
-  const post = (end: string, fields: object, signal?: AbortSignalLike): Promise<CursorJson> => {
+  let source: LiveEvents | EventPages | undefined
+  const post = (
+    end: string,
+    fields: object,
+    signal?: AbortSignalLike,
+    query: Query = {},
+  ): Promise<CursorJson> => {
     const body = JSON.stringify({ hold, ...fields })
-    return requests.call({ method: 'POST', path: path(end), body }, signal)
+    return requests.call({ method: 'POST', path: path(end), query, body }, signal)
   }
   return {
     keepsOrder: false,
@@ -42,7 +48,9 @@ export function httpCursor(requests: Requests, cursor: CheckedCursor): CursorTra
       return { id: BigInt(id), sequence, session }
     },
     async commit({ id, sequence }, session) {
-      return (await post('/commit', { session, id: String(id), sequence })).session
+      const fields = { session, id: String(id), sequence }
+      // An earlier server ignores the query, but would refuse a new field of the body.
+      return (await post('/commit', fields, undefined, { point: source?.point })).session
     },
     async seek(position) {
       return (await post('/seek', { to: textOf(position) })).session
@@ -56,7 +64,8 @@ export function httpCursor(requests: Requests, cursor: CheckedCursor): CursorTra
         const { id } = await begin()
         const from = { type: 'id', id: id + 1n } as const
         const request = { ...range, from, consistency: 'local' } as const
-        return follow ? new LiveEvents(requests, request) : new EventPages(requests, request)
+        source = new (follow ? LiveEvents : EventPages)(requests, request)
+        return source
       })
     },
     async lag(consistency) {

@@ -33,6 +33,8 @@ export interface OwnCursorOptions extends CursorOptions {
    * whose callers own the cursor.
    */
   session?: number | undefined
+  /** For servers with a bucket: the last point of the read whose events the caller commits. */
+  point?: string | undefined
 }
 
 /** Throws ArgumentError for invalid topics or an invalid consumer or `hold`. */

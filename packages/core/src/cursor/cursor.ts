@@ -26,6 +26,7 @@ import type { StoredReplays } from '../format/replay-record.js'
 import { newCursor } from '../format/cursor-entry.js'
 import { checkSession } from './cursor-session.js'
 import { GoetheError } from '../errors.js'
+import { checkPoint } from '../arguments/history-options.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
 import type { StoreOperation } from '../store/store.js'
 import { type Track, lagOf } from './track.js'
@@ -45,6 +46,7 @@ export class Cursor implements CursorApi {
   readonly #track: Track
   readonly #match: CheckedQuery | undefined
   readonly #hold: boolean | undefined
+  readonly #point: string | undefined
   /** The session under which this object owns the cursor. */
   #session: number | undefined
 
@@ -55,11 +57,12 @@ export class Cursor implements CursorApi {
     consumer: string,
     options?: OwnCursorOptions,
   ) {
-    checkOptions(options, ['match', 'hold', 'session'])
+    checkOptions(options, ['match', 'hold', 'session', 'point'])
     this.#of = checkCursor(topics, consumer, options?.hold)
     if (options?.session !== undefined) {
       this.#session = checkNumber('session', options.session, { default: 0, min: 0 })
     }
+    if (options?.point !== undefined) this.#point = checkPoint('point', options.point)
     this.#match = checkQuery(options?.match)
     this.topic = this.#of.name
     this.consumer = consumer
@@ -173,7 +176,7 @@ export class Cursor implements CursorApi {
   /** See `Track.find`. A log need not look up an event that it has returned itself. */
   async #find(event: EventReference): Promise<() => void> {
     if (!(event instanceof LogEvent))
-      await this.#context.guard.checkCommit(this.#of, this.consumer, event.id)
+      await this.#context.guard.checkCommit(this.#of, this.consumer, event.id, this.#point)
     return this.#track.find(event)
   }
 

@@ -3,6 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import type { EventReference, ReadTopics } from '../index.js'
 import { checkCursorTopics } from '../arguments/cursor-topics.js'
 import { EventLog } from '../event-log.js'
+import { lineageOf } from '../history/lineage.js'
 import { manualClock } from '../testing.js'
 import { removedRangesMax } from '../tuning.js'
 import { TakeoverGuard } from './takeover-guard.js'
@@ -89,6 +90,7 @@ it('accepts forgotten ranges, but not the rest of a partly trimmed block', async
     isReplaceable: () => true,
     now: () => 0n,
     lastId: () => 1_000_000n,
+    lineage: () => lineageOf([], 1_000_000n),
     nextId: async () => 1n,
     committedId: async () => 0n,
   })

@@ -3,11 +3,13 @@
  * arrive with a session or an event that only the other writer had.
  */
 import type { CursorTopics } from '../arguments/cursor-topics.js'
+import { type Point, pointOfText } from '../arguments/history-point.js'
 import { type CheckedTopics, checkReadTopics } from '../arguments/position.js'
 import { dateOf } from '../clock.js'
 import { GoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import type { IdSpan } from '../format/pack.js'
+import { type Lineage, includes } from '../history/lineage.js'
 import { removedRangesMax } from '../tuning.js'
 
 interface GuardContext {
@@ -15,6 +17,7 @@ interface GuardContext {
   isReplaceable(): boolean
   now(): bigint
   lastId(): bigint
+  lineage(): Lineage
   /** The id of the first event at or after this one. */
   nextId(topics: CheckedTopics, id: bigint): Promise<bigint | undefined>
   committedId(topics: string, consumer: string): Promise<bigint | undefined>
@@ -49,20 +52,35 @@ export class TakeoverGuard {
   }
 
   /**
-   * A cursor of several topics accepts any id up to the last one. This rejects with GOETHE_EVENT_NOT_FOUND if the log
-   * knows no event with that id, and the commit would pass others.
+   * Rejects with GOETHE_EVENT_NOT_FOUND if the event may be another writer's, and the commit would pass others. Only
+   * the point of its read tells that for certain, because two writers can give out the same id.
    */
-  async checkCommit({ name, selector }: CursorTopics, consumer: string, id: bigint): Promise<void> {
+  async checkCommit(
+    { name, selector }: CursorTopics,
+    consumer: string,
+    id: bigint,
+    point?: string,
+  ): Promise<void> {
     const context = this.#context
-    if (selector.type === 'topic' || !context.isReplaceable() || (await this.#knows(id))) return
+    if (!context.isReplaceable()) return
+    const isForeign = point !== undefined && (await this.#isForeign(id, pointOfText(point)!))
+    // The track of one topic looks up the event itself.
+    if (!isForeign && (selector.type === 'topic' || (await this.#knows(id)))) return
     const committedId = (await context.committedId(name, consumer)) ?? 0n
     const openId = await context.nextId(selector, committedId + 1n)
     if (openId === undefined || openId > id) return
     throw new GoetheError(
       'GOETHE_EVENT_NOT_FOUND',
-      `The log has no event ${id}, which may come from a replaced writer of the bucket. The commit could skip ` +
+      `Event ${id} may come from a replaced writer of the bucket. The commit could skip ` +
         'events, so read from the cursor again',
     )
+  }
+
+  /** True if the read has left this log's history, perhaps before it reached the id. */
+  async #isForeign(id: bigint, point: Point): Promise<boolean> {
+    const lineage = this.#context.lineage()
+    if (id > point.lastId || (await includes(lineage, point)) !== false) return false
+    return (await includes(lineage, { ...point, lastId: id })) !== true
   }
 
   async #knows(id: bigint): Promise<boolean> {

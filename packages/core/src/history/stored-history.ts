@@ -69,6 +69,11 @@ export class StoredHistory {
     return this.#lineageWith(this.#marksLoss)
   }
 
+  /** Like `lineage`, for the points of events. */
+  get eventLineage(): Lineage {
+    return this.#lineageWith(this.#eventsLoss)
+  }
+
   #lineageWith(loss: NewLoss | undefined): Lineage {
     const stored = this.storedLineage
     if (loss === undefined) return stored
@@ -120,7 +125,7 @@ export class StoredHistory {
       ? of === undefined
         ? this.#statePoint()
         : this.point
-      : eventPoint(this.#lineageWith(this.#eventsLoss), at))
+      : eventPoint(this.eventLineage, at))
     return { point: textOfPoint(point), includes: isIncluded === 'behind' ? undefined : isIncluded }
   }
 
@@ -169,8 +174,7 @@ export class StoredHistory {
   async #statePoint(): Promise<Point> {
     const { lineage } = this
     // An incomplete import leaves no state that another log has had.
-    if (this.#imported?.complete === false)
-      return eventPoint(this.#lineageWith(this.#eventsLoss), lineage.lastId)
+    if (this.#imported?.complete === false) return eventPoint(this.eventLineage, lineage.lastId)
     const loss = this.#marksLoss
     const { storedLineage } = this
     let span = this.last

@@ -45,10 +45,11 @@ export async function getCursor(
 
 export async function commitCursor(
   log: ServedLog,
-  { topic, consumer, id, sequence, session, hold }: messages.CommitCursorRequest,
+  { topic, consumer, id, sequence, session, hold, point }: messages.CommitCursorRequest,
 ): Promise<messages.CommitCursorResponse> {
   const cursor = log.cursor(topic, consumer, {
     hold,
+    point,
     session: session === undefined ? undefined : Number(session),
   })
   await cursor.commit({ id, sequence: Number(sequence) })

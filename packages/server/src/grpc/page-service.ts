@@ -109,7 +109,9 @@ async function readPage(
   if (reader.hasTornBlocks) return { number, read: nothingRead, more: true }
   context.metrics.read('grpc', eventsIn(ranges), bytes)
   if (more || !mayLoad || ranges.length < 2) {
-    const point = more ? await continuity?.pointOf(ranges.at(-1)!.lastId) : undefined
+    // Nothing continues or commits a complete load, so it needs no point.
+    const last = more || !request.load ? ranges.at(-1) : undefined
+    const point = last && continuity && (await continuity.pointOf(last.lastId))
     return { number, read: { ranges, beganAfter: undefined, point }, more }
   }
   return { number, read: nothingRead, more, loaded: ranges.flatMap((range) => range.events()) }

@@ -26,6 +26,7 @@ import {
 } from './schemas.js'
 import {
   commitBody,
+  commitQuery,
   cursorBeginBody,
   cursorSchema,
   cursorSeekBody,
@@ -220,6 +221,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
   )
   app.post<{
     Params: ConsumerParams
+    Querystring: { point?: string }
     Body: { id: string; sequence: number } & ServedCursorOptions
   }>(
     `${path}/commit`,
@@ -228,6 +230,7 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
         summary: 'Commit all events up to and including this one',
         tags,
         params: consumerParams,
+        querystring: commitQuery,
         body: commitBody,
         response: answers(cursorSchema),
       },
@@ -235,7 +238,8 @@ function moveRoutes(app: FastifyInstance, context: ServerContext): void {
     async (request, reply) => {
       const { id, sequence, ...options } = request.body
       const { topic, consumer } = request.params
-      const cursor = logOf(request).cursor(topic, consumer, options)
+      const { point } = request.query
+      const cursor = logOf(request).cursor(topic, consumer, { ...options, point })
       const event = { id: BigInt(id), sequence }
       await cursor.commit(event)
       return sendJson(reply, answerOf(cursor, event))

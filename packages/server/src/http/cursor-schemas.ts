@@ -24,6 +24,19 @@ export const commitBody = object({ id: idSchema, sequence: count, session, hold 
   'sequence',
 ])
 
+/** The route ignores other parameters. */
+export const commitQuery = {
+  type: 'object',
+  properties: {
+    point: {
+      type: 'string',
+      description:
+        'The last `point` of the read that returned the event. The answer is GOETHE_EVENT_NOT_FOUND if the event ' +
+        'belongs to another history, and the commit would skip events',
+    },
+  },
+}
+
 export const cursorSeekBody = object({ to: position, session, hold }, ['to'])
 
 export const cursorBeginBody = object({ from: position, hold, match: matchProperty })

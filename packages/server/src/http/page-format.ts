@@ -17,7 +17,7 @@ export function jsonPage(payload: PayloadFormat): PageFormat {
     start: '{"events":[',
     event: (event) => eventJson(event, payload),
     end: (next, point) =>
-      next === undefined ? ']}' : `],${JSON.stringify({ next, point }).slice(1)}`,
+      (next ?? point) === undefined ? ']}' : `],${JSON.stringify({ next, point }).slice(1)}`,
   }
 }
 

@@ -57,7 +57,8 @@ export const eventsPage = object(
     next: { type: 'string', description: "The 'from' of the next page; absent on the last page" },
     point: {
       type: 'string',
-      description: "The 'point' of the next page, if the server has a bucket",
+      description:
+        "The 'point' for the next page or for a cursor's commit, if the server has a bucket",
     },
   },
   ['events'],

@@ -65,6 +65,8 @@ export interface BlockReader<Event = LogEvent> extends EventReader<Event> {
 export interface ServedCursorOptions extends CursorOptions {
   /** Continues a session that `begin`, `commit` or `seek` returned before. */
   session?: number | undefined
+  /** The last point of the read whose events the client commits. */
+  point?: string | undefined
 }
 
 /** A cursor whose owner is a client, identified by its session. */

@@ -8,8 +8,8 @@ import { type EventJson, eventOfJson } from './event-json.js'
 import type { EventSource } from './event-reader.js'
 import { type ReadRequest, readQuery } from './read-request.js'
 
-/** Many loops end early, so the first page is small. The server sends no more than the last number. */
-const pageEvents = [100, 1000, 10_000]
+/** The server sends no more. */
+const pageEventsMax = 10_000
 
 interface Page {
   events: EventJson[]
@@ -18,11 +18,14 @@ interface Page {
 }
 
 export class EventPages implements EventSource {
+  /** Lets the next server check that it continues the same history. */
+  point: string | undefined
   readonly #requests: Requests
   readonly #request: ReadRequest
   #query: Query
   #left: number
-  #pages = 0
+  /** Many loops end early, so the first page is small. */
+  #pageEvents = 100
   #isOver = false
 
   constructor(requests: Requests, request: ReadRequest) {
@@ -38,13 +41,15 @@ export class EventPages implements EventSource {
     // Also after the last page: the program may have closed the log while it handled that.
     this.#requests.assertGoingOn(signal)
     if (this.#isOver) return undefined
-    const limit = Math.min(this.#left, pageEvents[this.#pages++] ?? pageEvents.at(-1)!)
+    const limit = Math.min(this.#left, this.#pageEvents, pageEventsMax)
+    this.#pageEvents *= 10
     const query = { ...this.#query, limit }
     const { events, next, point } = await this.#requests.call<Page>(
       { path: '/events', query },
       signal,
     )
     this.#query = { ...query, from: next, point }
+    this.point = point ?? this.point
     this.#left -= events.length
     this.#isOver = next === undefined
     return events.length === 0 ? undefined : events.map(eventOfJson)

@@ -29,12 +29,12 @@ interface Stream {
 }
 
 export class LiveEvents implements EventSource {
+  /** Lets the next server check that it continues the same history. */
+  point: string | undefined
   readonly #requests: Requests
   #request: ReadRequest
   #stream: Stream | undefined
   #heartbeatMs = heartbeatMsDefault
-  /** Lets the next server check that it continues the same history. */
-  #point: string | undefined
   /** True once the server has said that it stops: the end of the stream is not that of the read. */
   #stops = false
   /** True after another read has got the turn of this one. */
@@ -44,7 +44,7 @@ export class LiveEvents implements EventSource {
   #failures = 0
   /** What ended the stream after its last events. */
   #problem: GoetheError | undefined
-  #letAppendsGo: () => void = () => undefined
+  readonly #letAppendsGo: (() => void) | undefined
 
   constructor(requests: Requests, request: ReadRequest) {
     this.#requests = requests
@@ -103,7 +103,7 @@ export class LiveEvents implements EventSource {
     const query = {
       ...readQuery(this.#request),
       follow: true,
-      point: this.#point,
+      point: this.point,
       limit: limit === Infinity ? undefined : limit,
     }
     const turn = await this.#requests.turns.take(() => this.#giveWay(), signal)
@@ -157,11 +157,11 @@ export class LiveEvents implements EventSource {
     if (id !== undefined) {
       this.#request = { ...this.#request, from: { type: 'id', id: BigInt(id) + 1n } }
     }
-    this.#point = block.get('point') ?? this.#point
+    this.point = block.get('point') ?? this.point
     this.#heartbeatMs = Number(block.get('heartbeat') ?? this.#heartbeatMs)
     if (block.get('') === 'the server stops') this.#stops = true
     this.#hasBegun = true
-    this.#letAppendsGo()
+    this.#letAppendsGo?.()
   }
 
   /** Resolves with undefined at the end of the stream. Rejects if the server is silent for too long. */
@@ -187,6 +187,6 @@ export class LiveEvents implements EventSource {
     this.#stream?.exchange.end()
     this.#stream?.turn.end()
     this.#stream = undefined
-    if (this.#isClosed) this.#letAppendsGo()
+    if (this.#isClosed) this.#letAppendsGo?.()
   }
 }
