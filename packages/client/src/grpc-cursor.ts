@@ -40,7 +40,8 @@ export function grpcCursor(connection: Connection, cursor: CheckedCursor): Curso
   }
   let source: ReadSource | undefined
   return {
-    ...cursorWrites(cursor, send, () => source?.point),
+    ...cursorWrites(cursor, send),
+    point: () => source?.point,
     // The owner of a shared log changes often, and a retry would fail behind a later commit.
     keepsOrder: connection.options.local === undefined,
     assertOpen: () => assertGoingOn(connection),

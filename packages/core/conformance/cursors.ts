@@ -167,6 +167,21 @@ export function cursorTests({ group, test }: Suite): void {
       }
     })
 
+    test('commits in flight do not undo a later move or deletion', async ({ log }) => {
+      await log.append(topic, numbered('o', 5))
+      const cursor = log.cursor(topic, 'mailer')
+      for (const rewind of [
+        () => cursor.seek('start'),
+        () => cursor.read({ from: 'start' }).toArray(),
+        () => cursor.delete(),
+      ]) {
+        const events = await cursor.read().toArray()
+        const commits = events.map(({ id, sequence }) => cursor.commit({ id, sequence }))
+        await Promise.all([...commits, rewind()])
+        assertEqual(await cursor.lag(), 5)
+      }
+    })
+
     test('a position between events stands before the next of them', async ({ log }) => {
       await log.append(topic, payload('1'), { time: 1000n })
       await log.append(topic, payload('2'), { time: 2000n })

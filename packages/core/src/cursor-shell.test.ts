@@ -44,9 +44,23 @@ test('an owner sends its commits at once only if the transport keeps their order
 })
 
 test('the late answer to a commit does not undo the session of a seek', async () => {
-  const { cursor, commits, sent } = threeCommits(false, 7)
+  const { cursor, commits, sent } = threeCommits(true, 7)
   await cursor.seek('start')
   sent[0]!.resolve(7)
   await commits[0]
   expect(cursor.session).toBe(9)
+})
+
+test('a queued commit keeps the point that the read had at its call', async () => {
+  let point = 'first read'
+  const sent: unknown[] = []
+  const transport: Partial<CursorTransport> = {
+    point: () => point,
+    commit: async (_event, _session, own) => sent.push(own),
+  }
+  const cursor = new CursorShell('t', 'c', { session: 7 }, () => transport as CursorTransport)
+  const commits = [1, 2].map((sequence) => cursor.commit({ id: BigInt(sequence), sequence }))
+  point = 'second read'
+  await Promise.all(commits)
+  expect(sent).toEqual(['first read', 'first read'])
 })

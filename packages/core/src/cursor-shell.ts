@@ -44,7 +44,7 @@ export interface CursorWrites {
     signal?: AbortSignalLike,
   ): Promise<EventReference & { session: number }>
   /** Without a session, the commit takes over the cursor. */
-  commit(event: EventReference, session: number | undefined): Promise<number>
+  commit(event: EventReference, session: number | undefined, point?: string): Promise<number>
   seek(position: Exclude<Position, { cursor: string }>): Promise<number>
   delete(): Promise<void>
 }
@@ -55,6 +55,8 @@ export interface CursorTransport extends CursorWrites {
   readonly keepsOrder: boolean
   /** Throws GOETHE_CLOSED once the transport is closed. */
   assertOpen?(): void
+  /** The last point of the latest read, if its server sends points. */
+  point?(): string | undefined
   /** Each iteration calls `begin`, and reads the events after the one that it returns. */
   read(
     begin: () => Promise<EventReference>,
@@ -73,7 +75,10 @@ export class CursorShell implements CursorApi {
   readonly consumer: string
   readonly #transport: CursorTransport
   #session: number | undefined
-  /** Resolves when the next commit can be sent; undefined if it can be sent now. */
+  /**
+   * Resolves when the next commit can be sent; undefined if it can be sent now. A move or a deletion waits for it too,
+   * because a queued commit would undo them.
+   */
   #turn: Promise<void> | undefined
 
   /** The caller refuses unknown options, because only servers accept `session`. */
@@ -99,7 +104,10 @@ export class CursorShell implements CursorApi {
   /** Takes over the cursor, and resolves with the event after which reading continues. */
   async begin(from?: Position, signal?: AbortSignalLike): Promise<EventReference> {
     this.#transport.assertOpen?.()
-    if (from !== undefined) this.#check(from)
+    if (from !== undefined) {
+      this.#check(from)
+      if (this.#turn) await this.#turn
+    }
     const { session, ...event } = await this.#transport.begin(from, signal)
     this.#session = session
     return event
@@ -126,12 +134,14 @@ export class CursorShell implements CursorApi {
     const copy = checkReference(event, this.topic)
     // A log need not look up an event that it has returned itself.
     const reference = event instanceof LogEvent ? event : copy
+    // Another read may have begun when the turn comes.
+    const point = this.#transport.point?.()
     const before = this.#turn
     const endTurn = this.#takeTurn()
     try {
       if (before !== undefined) await before
       const ownSession = this.#session
-      const commit = this.#transport.commit(reference, ownSession)
+      const commit = this.#transport.commit(reference, ownSession, point)
       // Later commits always wait for one that takes over the cursor: they need its session.
       if (ownSession !== undefined && this.#transport.keepsOrder) endTurn()
       const session = await commit
@@ -144,6 +154,7 @@ export class CursorShell implements CursorApi {
   async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
     this.#transport.assertOpen?.()
     this.#check(position)
+    if (this.#turn) await this.#turn
     this.#session = await this.#transport.seek(position)
   }
 
@@ -159,6 +170,7 @@ export class CursorShell implements CursorApi {
 
   async delete(): Promise<void> {
     this.#transport.assertOpen?.()
+    if (this.#turn) await this.#turn
     this.#session = undefined
     await this.#transport.delete()
   }

@@ -23,25 +23,20 @@ export interface CursorName {
   readonly hold?: boolean | undefined
 }
 
-/** Changes a cursor with the methods of the gRPC service. `lastPoint` is that of its latest read. */
-export function cursorWrites(
-  cursor: CheckedCursor,
-  send: Send,
-  lastPoint?: () => string | undefined,
-): CursorWrites {
+/** Changes a cursor with the methods of the gRPC service. */
+export function cursorWrites(cursor: CheckedCursor, send: Send): CursorWrites {
   return {
     async begin(from, signal) {
       const request = openCursorRequest(cursor, from, cursor.match)
       const { id, sequence, session } = await send(methods.openCursor, request, signal)
       return { id, sequence: Number(sequence), session: Number(session) }
     },
-    async commit(event, ownSession) {
+    async commit(event, ownSession, point) {
       const request = commitCursorRequest(
         cursor,
         event,
         ownSession === undefined ? ownSession : BigInt(ownSession),
       )
-      const point = lastPoint?.()
       if (point !== undefined) request.point = point
       const { session } = await send(methods.commitCursor, request)
       return Number(session)

@@ -59,7 +59,7 @@ export const mutants: Mutant[] = [
     name: 'a reader forgets the point of its last event',
     promise: 'Histories do not mix',
     file: 'packages/client/src/read-source.ts',
-    before: '        this.#point = next.point\n',
+    before: '        this.point = next.point\n',
     after: '',
     tests: ['packages/client/src/other-history.int.test.ts'],
     title: 'fails instead of skipping',

@@ -38,19 +38,19 @@ export function noAnswer(url: string, cause: unknown): GoetheError {
 }
 
 /** How runtimes other than browsers say that there was no connection. */
-const unsentCodes = new Set([
+const unsentCodes = [
   'ConnectionRefused',
   'EAI_AGAIN',
   'ECONNREFUSED',
   'EHOSTUNREACH',
   'ENETUNREACH',
   'ENOTFOUND',
-])
+]
 
 /** True if the request has certainly not reached the server. Browsers never tell. */
 function isUnsent(error: unknown): boolean {
   const { code, cause } = (error ?? {}) as { code?: unknown; cause?: unknown }
-  return unsentCodes.has(code as string) || (cause !== undefined && isUnsent(cause))
+  return unsentCodes.includes(code as string) || (cause !== undefined && isUnsent(cause))
 }
 
 /** Creates the error for a request that was not answered in time. */

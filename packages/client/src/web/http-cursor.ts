@@ -37,6 +37,7 @@ export function httpCursor(requests: Requests, cursor: CheckedCursor): CursorTra
   return {
     keepsOrder: false,
     assertOpen: () => requests.assertGoingOn(),
+    point: () => source?.point,
     async begin(position, signal) {
       const from = position === undefined ? undefined : textOf(position)
       const begun = post('/begin', { from, match: matchText(match) }, signal)
@@ -47,23 +48,20 @@ export function httpCursor(requests: Requests, cursor: CheckedCursor): CursorTra
       })
       return { id: BigInt(id), sequence, session }
     },
-    async commit({ id, sequence }, session) {
+    async commit({ id, sequence }, session, point) {
       const fields = { session, id: String(id), sequence }
       // An earlier server ignores the query, but would refuse a new field of the body.
-      return (await post('/commit', fields, undefined, { point: source?.point })).session
+      return (await post('/commit', fields, undefined, { point })).session
     },
-    async seek(position) {
-      return (await post('/seek', { to: textOf(position) })).session
-    },
+    seek: async (position) => (await post('/seek', { to: textOf(position) })).session,
     async delete() {
       await requests.call({ method: 'DELETE', path: path() })
     },
     read(begin, { limit, follow, signal }) {
-      const range = { selector, match, to: undefined, reverse: false, limit, signal }
       return new WebReader(async () => {
         const { id } = await begin()
         const from = { type: 'id', id: id + 1n } as const
-        const request = { ...range, from, consistency: 'local' } as const
+        const request = { selector, match, limit, signal, from, consistency: 'local' } as const
         source = new (follow ? LiveEvents : EventPages)(requests, request)
         return source
       })

@@ -30,6 +30,9 @@ export async function placeCursor(
   position: CheckedPosition,
   placement: Placement,
 ): Promise<CursorRecord> {
+  // A commit that was called earlier must not undo the move.
+  const lookups = cursors.afterLookups(name, consumer)
+  if (lookups !== undefined) await lookups
   for (;;) {
     // Ids never come again, so a place among several topics remains right.
     const state = selector.type === 'topic' ? await states.load(name) : undefined

@@ -113,6 +113,12 @@ export class CursorStore {
     return lookup
   }
 
+  /** Resolves once the earlier commits of a cursor are queued; undefined if they are. */
+  afterLookups(topic: string, consumer: string): Promise<void> | undefined {
+    if (!this.#lookups.has(`${topic}:${consumer}`)) return undefined
+    return this.inTurn(topic, consumer, Promise.resolve())
+  }
+
   /**
    * Writes a changed record together with the extras, in one atomic batch. Rejects with the errors
    * of `change`.
@@ -208,6 +214,8 @@ export class CursorStore {
     consumer: string,
     settings: (before: CursorRecord) => Partial<CursorRecord> & Pick<CursorRecord, 'session'>,
   ): Promise<CursorRecord> {
+    const lookups = this.afterLookups(topic, consumer)
+    if (lookups !== undefined) await lookups
     const record = await this.change(topic, consumer, (before) => ({
       ...before,
       ...settings(before),
@@ -216,14 +224,17 @@ export class CursorStore {
     return record
   }
 
-  /** Deletes a cursor and fences its owner. */
-  async delete(topic: string, consumer: string): Promise<void> {
+  /** Deletes a cursor and fences its owner. Calls `onTurn` between the earlier changes and the later ones. */
+  async delete(topic: string, consumer: string, onTurn?: () => void): Promise<void> {
+    const lookups = this.afterLookups(topic, consumer)
+    if (lookups !== undefined) await lookups
     if (this.#access.isImporting) throw incompleteImportError()
     await this.#committer.commit({
       parts: [],
       bytes: queueBytesPerPayload,
       alone: true,
       operations: () => {
+        onTurn?.()
         this.forget(topic, consumer)
         return [{ type: 'del', key: this.#key(topic, consumer) }]
       },

@@ -118,9 +118,12 @@ export class Cursor implements CursorApi {
     checkOptions(options, ['operations'])
     const { id, sequence } = checkReference(event, this.topic)
     const operations = (options.operations ?? []).map(storeOperation)
-    if (operations.length > 0) await this.#validate(operations)
     const { cursors } = this.#context
-    const checkExists = await cursors.inTurn(this.topic, this.consumer, this.#find(event))
+    const checkExists = await cursors.inTurn(
+      this.topic,
+      this.consumer,
+      this.#find(event, operations),
+    )
     const again = operations.length === 0
     const change = (record: CursorRecord): CursorRecord => {
       checkExists()
@@ -169,12 +172,14 @@ export class Cursor implements CursorApi {
 
   async delete(): Promise<void> {
     this.#context.assertOpen()
-    this.#session = undefined
-    await this.#context.cursors.delete(this.topic, this.consumer)
+    await this.#context.cursors.delete(this.topic, this.consumer, () => {
+      this.#session = undefined
+    })
   }
 
   /** See `Track.find`. A log need not look up an event that it has returned itself. */
-  async #find(event: EventReference): Promise<() => void> {
+  async #find(event: EventReference, operations: readonly StoreOperation[]): Promise<() => void> {
+    if (operations.length > 0) await this.#validate(operations)
     if (!(event instanceof LogEvent))
       await this.#context.guard.checkCommit(this.#of, this.consumer, event.id, this.#point)
     return this.#track.find(event)

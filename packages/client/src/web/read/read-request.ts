@@ -7,9 +7,9 @@ import type { Query } from '../requests.js'
 export interface ReadRequest {
   readonly selector: CheckedTopics
   readonly from: CheckedPosition
-  readonly to: bigint | undefined
+  readonly to?: bigint | undefined
   readonly match: CheckedQuery | undefined
-  readonly reverse: boolean
+  readonly reverse?: boolean
   /** Infinity: no limit. */
   readonly limit: number
   readonly consistency: Consistency

@@ -18,8 +18,7 @@ export class BlockParser {
     for (const line of lines) {
       if (line !== '') {
         const colon = line.indexOf(':')
-        const value = line.slice(colon + 1)
-        this.#block.set(line.slice(0, colon), value.startsWith(' ') ? value.slice(1) : value)
+        this.#block.set(line.slice(0, colon), line.slice(colon + 1).replace(/^ /, ''))
       } else if (this.#block.size > 0) {
         blocks.push(this.#block)
         this.#block = new Map()
