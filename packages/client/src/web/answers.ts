@@ -76,19 +76,23 @@ export function afterSilence(error: GoetheError): GoetheError {
  * Reads the error of a response whose status is not a success. Once requests have worked, a foreign 404 comes
  * from a gateway that lacks its route for a while.
  */
-export async function errorOfAnswer(
+export function errorOfAnswer(
   url: string,
-  response: Response,
+  status: number,
+  text: string,
   hasWorked: boolean,
-): Promise<GoetheError> {
-  const body = (await response.json().catch(() => undefined)) as { code?: unknown } | undefined
-  if (typeof body?.code === 'string' && body.code.startsWith('GOETHE_'))
-    return errorOfProblem(body as Problem)
-  const message = `${url} answered ${response.status}, but not as a Goethe server does`
-  if (response.status === 413) {
+): GoetheError {
+  try {
+    const problem = JSON.parse(text) as Problem
+    if (problem.code.startsWith('GOETHE_')) return errorOfProblem(problem)
+  } catch {
+    // Another program has answered.
+  }
+  const message = `${url} answered ${status}, but not as a Goethe server does`
+  if (status === 413) {
     return new GoetheError('GOETHE_EVENT_TOO_LARGE', `${message}: check the proxy's limit`)
   }
-  if (!isPassingStatus(response.status, hasWorked))
+  if (!isPassingStatus(status, hasWorked))
     return new GoetheError('GOETHE_INVALID_ARGUMENT', message)
   const error = new GoetheError('GOETHE_UNAVAILABLE', message)
   unanswered.add(error)

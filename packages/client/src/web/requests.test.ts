@@ -106,6 +106,30 @@ test('the waits of queued calls add up to a silence', async () => {
   expect([await queued(), await queued(), await queued()]).toEqual(['1', '2', '2'])
 })
 
+test('a short call that is cut off first does not hide a longer wait', async () => {
+  const call = silentServers()
+  expect([await call(25_000), await call(5000, { leftMs: 1000 })]).toEqual(['1', '2'])
+})
+
+test('a refusal that breaks off is retried', async () => {
+  const broken = new ReadableStream({ pull: (body) => body.error(new Error('reset')) })
+  const answers = [new Response(broken, { status: 409 }), new Response('{}')]
+  const requests = new Requests(urls, checkWebOptions({ fetch: async () => answers.shift()! }))
+  expect(await requests.call({ path: '/topics' })).toEqual({})
+})
+
+test.each<[string, () => Promise<Response>]>([
+  ['headers', () => new Promise(() => undefined)],
+  ['body', async () => new Response(new ReadableStream())],
+  ['body of a refusal', async () => new Response(new ReadableStream(), { status: 421 })],
+])('a call ends although fetch ignores its signal in the %s', async (_, fetch) => {
+  const clock = manualClock()
+  const call = new Requests(urls, checkWebOptions({ fetch, clock })).call({ path: '/topics' })
+  await nextTurn()
+  clock.advance(30_000)
+  await expect(call).rejects.toMatchObject({ code: 'GOETHE_DEADLINE' })
+})
+
 test('a notice gets past twenty dead connections within ten seconds', async () => {
   const clock = manualClock()
   let count = 0

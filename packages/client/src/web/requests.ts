@@ -61,6 +61,8 @@ export interface Exchange {
   readonly end: () => void
   /** For an answer that has come whole. */
   readonly release: () => void
+  /** Rejects when the request is aborted. After a 421, the `fetch` of Node.js can ignore its signal. */
+  readonly ended: Promise<never>
   /** Creates the error for a connection that has broken. */
   readonly failure: (cause: unknown) => GoetheError
 }
@@ -85,10 +87,11 @@ export class Requests {
   /** When the current server last began an answer. Live events do not count: it may accept no new connection. */
   #answeredMs = 0
   /** Since when requests have waited for the current server in vain. Set once one of them is cut off. */
-  #silentSinceMs: number | undefined
+  #silentSinceMs = Infinity
   /** True while a late notice looks for a live connection. */
   #insists = false
   #openAttempts = 0
+  /** Until when the first requests wait for a server. */
   #awaitedUntil: number | undefined
 
   constructor(urls: readonly string[], options: CheckedWebOptions) {
@@ -176,15 +179,15 @@ export class Requests {
 
   /** Sends a request once, and returns the JSON of its answer. */
   async answer<Answer>(request: WebRequest, patience: Patience): Promise<Answer> {
-    const { response, failure, release, watch } = await this.open(request, patience)
+    const { response, failure, release, watch, ended } = await this.open(request, patience)
     try {
       // The body of node-fetch is a stream of Node.js.
       const pieces = patience.onLate && response.body?.getReader?.()
-      if (pieces === undefined) return (await response.json()) as Answer
+      if (pieces === undefined) return (await Promise.race([response.json(), ended])) as Answer
       const decoder = new TextDecoder()
       for (let text = ''; ;) {
         watch()
-        const { done, value } = await pieces.read()
+        const { done, value } = await Promise.race([pieces.read(), ended])
         if (done) return JSON.parse(text) as Answer
         text += decoder.decode(value, { stream: true })
       }
@@ -205,12 +208,15 @@ export class Requests {
     const { clock, nowMs, deadlineMs, token } = this.options
     const { url } = this
     const connection = new AbortController()
+    const ended = new Promise<never>((_, reject) => {
+      connection.signal.addEventListener('abort', () => reject(connection.signal.reason as Error))
+    })
     const begunMs = nowMs()
     let isLate = false
     const cutOff = (): void => {
       isLate = true
       if (url === this.url) {
-        this.#silentSinceMs ??= Math.max(begunMs, this.#answeredMs)
+        this.#silentSinceMs = Math.min(this.#silentSinceMs, Math.max(begunMs, this.#answeredMs))
         // Otherwise only this connection may be dead, or the request has spent its time in a queue.
         if (nowMs() - this.#silentSinceMs > deadlineMs / 2) this.#leave(url)
       }
@@ -237,9 +243,17 @@ export class Requests {
     }
     const failure = (cause: unknown): GoetheError =>
       withOrigin(url, isLate ? lateAnswer(url, deadlineMs) : noAnswer(url, cause))
+    const received = <Part>(part: Promise<Part>): Promise<Part> =>
+      Promise.race([part, ended]).catch((cause: unknown) => {
+        throw failure(cause)
+      })
     try {
       const text =
-        typeof token === 'function' ? await this.#tokenOf(token, connection.signal) : token
+        typeof token === 'function'
+          ? await Promise.race([(async () => token())(), ended]).catch((cause: unknown) => {
+              throw this.everAnswered || connection.signal.aborted ? noTokenError(cause) : cause
+            })
+          : token
       // Only now, because the body may have changed while the token came.
       const { method = 'GET', path, query = {}, body, accept = 'application/json' } = request
       const headers = {
@@ -258,36 +272,28 @@ export class Requests {
         body: body ?? null,
       }
       const sentMs = nowMs()
-      const response = await this.options
-        .fetch(`${url}/v1${path}${textOfQuery(query)}`, init)
-        .catch((cause: unknown) => {
-          throw failure(cause)
-        })
+      const response = await received(
+        this.options.fetch(`${url}/v1${path}${textOfQuery(query)}`, init),
+      )
       this.everAnswered = true
       if (url === this.url) {
-        this.#silentSinceMs = undefined
+        this.#silentSinceMs = Infinity
         this.#answeredMs = nowMs()
       }
       onAnswer?.(sentMs)
-      if (!response.ok) throw withOrigin(url, await errorOfAnswer(url, response, this.#hasWorked))
+      if (!response.ok)
+        throw withOrigin(
+          url,
+          errorOfAnswer(url, response.status, await received(response.text()), this.#hasWorked),
+        )
       this.#hasWorked = true
-      return { response, keep, watch, end, release, failure }
+      return { response, keep, watch, end, release, failure, ended }
     } catch (error) {
       release()
       // After a rollback, a read continues at a server that does not know its point.
       if (!request.query?.point || !String(error).includes("unknown field 'point'")) throw error
       return this.open({ ...request, query: { ...request.query, point: undefined } }, patience)
     }
-  }
-
-  /** Rejects when the signal fires, although the function goes on. */
-  #tokenOf(token: () => string | Promise<string>, signal: AbortSignal): Promise<string> {
-    return new Promise<string>((resolve, reject) => {
-      signal.addEventListener('abort', () => reject(signal.reason as Error))
-      Promise.resolve(token()).then(resolve, reject)
-    }).catch((cause: unknown) => {
-      throw this.everAnswered || signal.aborted ? noTokenError(cause) : cause
-    })
   }
 
   /**
@@ -301,9 +307,12 @@ export class Requests {
     if (!this.#goToLeader(failure) && isDisconnect(failure)) this.#leave(origins.get(failure))
     // The other servers are tried at once.
     const isNext = isDisconnect(failure) && (failures + 1) % length !== 0
-    const { random, nowMs } = this.options
+    const { awaitsServer, connectTimeoutMs, random, nowMs } = this.options
     const delayMs = isNext ? 0 : retryDelayMs(failure, Math.floor(failures / length), random)
-    const end = this.everAnswered || isNext ? patience.deadline : this.#awaited()
+    const end =
+      this.everAnswered || isNext
+        ? patience.deadline
+        : (this.#awaitedUntil ??= nowMs() + (awaitsServer ? connectTimeoutMs : 0))
     if (nowMs() + delayMs >= end) return false
     await this.pause(delayMs, patience.signal)
     return true
@@ -344,7 +353,7 @@ export class Requests {
   /** Many requests can fail at one server. Only the first moves the client on, or the others would move it back. */
   #leave(url = this.url): void {
     if (url === this.url) {
-      this.#silentSinceMs = undefined
+      this.#silentSinceMs = Infinity
       this.#at = (this.#at + 1) % this.#urls.length
     }
   }
@@ -358,12 +367,6 @@ export class Requests {
     if (!this.#urls.includes(leader)) this.#urls.push(leader)
     this.#at = this.#urls.indexOf(leader)
     return true
-  }
-
-  /** Until when the first requests wait for a server. */
-  #awaited(): number {
-    const { awaitsServer, connectTimeoutMs, nowMs } = this.options
-    return (this.#awaitedUntil ??= nowMs() + (awaitsServer ? connectTimeoutMs : 0))
   }
 }
 

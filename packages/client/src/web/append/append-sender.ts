@@ -62,9 +62,7 @@ export class AppendSender {
   constructor(requests: Requests) {
     this.#requests = requests
     this.#producers = requests.options.idempotent ? new ProducerPool(uniqueName()) : undefined
-    requests.gate.onOpen(() => {
-      this.#schedule()
-    })
+    requests.gate.onOpen(() => this.#schedule())
   }
 
   append(part: AppendPart, signal?: AbortSignalLike): Promise<Receipt> {
@@ -100,12 +98,8 @@ export class AppendSender {
         gathers,
         bytes: bytesOf(parts),
         deadline: this.#requests.deadline(),
-        resolve: (receipts) => {
-          resolve(resultOf(receipts))
-        },
-        reject: (error) => {
-          resolve(rejectionAtCaller(error))
-        },
+        resolve: (receipts) => resolve(resultOf(receipts)),
+        reject: (error) => resolve(rejectionAtCaller(error)),
       }
       this.#waiting.push(call)
       if (signal !== undefined) this.#cancelWith(signal, call)

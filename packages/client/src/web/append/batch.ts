@@ -40,7 +40,7 @@ export class Batch {
   constructor(calls: readonly Call[]) {
     this.calls = calls
     const [first, ...others] = calls[0]!.gathers ? this.#gathered() : this.#alone()
-    this.part = others.length === 0 ? first! : Object.assign({ ...first! }, { also: others })
+    this.part = others.length === 0 ? first! : ({ ...first!, also: others } as NumberedAppend)
   }
 
   get topics(): string[] {

@@ -52,13 +52,12 @@ export function expectText(expect: Expectation): string {
 function eventJson(payload: Uint8Array, attributes: EventAttributes | undefined): string {
   // JSON takes six characters for a zero byte.
   const text = payload.includes(0) ? undefined : textOfBytes(payload)
-  const content =
+  let fields =
     text === undefined
       ? `"payloadBase64":"${base64(payload)}"`
       : `"payload":${JSON.stringify(text)}`
-  if (attributes === undefined) return `{${content}}`
+  if (attributes === undefined) return `{${fields}}`
   const { type, tags, metadataJson } = attributes
-  let fields = content
   if (metadataJson !== undefined) fields = `"metadata":${metadataJson},${fields}`
   if (tags.length > 0) fields = `"tags":${JSON.stringify(tags)},${fields}`
   if (type !== undefined) fields = `"type":${JSON.stringify(type)},${fields}`
