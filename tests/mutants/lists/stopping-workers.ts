@@ -74,6 +74,15 @@ export const mutants: Mutant[] = [
     title: 'a log that has taken over',
   },
   {
+    name: 'a thawed server trusts a confirmation from before its stall',
+    promise: 'Consumers keep order where they are told',
+    file: 'packages/server/src/consume/stall-watch.ts',
+    before: 'this.#confirmed = Math.max(this.#confirmed, stalls)',
+    after: 'this.#confirmed = stalls + 1',
+    tests: ['packages/server/src/consume/polled-consumers.int.test.ts'],
+    title: 'after a stall',
+  },
+  {
     name: 'timeouts run while an ack waits',
     promise: 'Consumers keep order where they are told',
     file: 'packages/server/src/consume/outage-watch.ts',

@@ -10,6 +10,7 @@ import { setSilenceTimer } from '@goethe/core/internal'
 import type { ServedConsumer } from '../store/served-log.js'
 import { NumberedDeliveries, releaseAll } from './numbered-deliveries.js'
 import type { Watched } from './outage-watch.js'
+import type { StallWatch } from './stall-watch.js'
 
 /** How long an instance without deliveries waits for the next request. */
 const idleMs = 10_000
@@ -44,6 +45,8 @@ export class PolledConsumer implements Watched {
   readonly #isOwn: boolean
   /** The acks and nacks that are being stored, the oldest first. */
   readonly #storing = new Set<object>()
+  /** Only for the ordered instance of one program. */
+  readonly #stalls: StallWatch | undefined
   #fenced: GoetheError | undefined
   #asking = false
   #busyKeys: readonly string[] = []
@@ -52,7 +55,14 @@ export class PolledConsumer implements Watched {
   #stopTimer: (() => void) | undefined
 
   /** Calls `expire` once nobody has used the instance for a while, and when its consumer fails. */
-  constructor(consumer: ServedConsumer, clock: Clock, expire: () => void, isOwn = false) {
+  constructor(
+    consumer: ServedConsumer,
+    clock: Clock,
+    expire: () => void,
+    isOwn = false,
+    stalls?: StallWatch,
+  ) {
+    this.#stalls = stalls
     this.#isOwn = isOwn
     this.#consumer = consumer
     this.#clock = clock
@@ -221,16 +231,26 @@ export class PolledConsumer implements Watched {
       for (;;) {
         const [next] = this.#requests
         if (next === undefined) return
+        if (this.#stalls?.hasStalled() === true) {
+          await this.#stalls.confirm().catch((error: unknown) => this.#refuse(error))
+          continue
+        }
         const reserved = await this.#consumer.reserve(next.countMax)
         if (reserved.length === 0) throw new GoetheError('GOETHE_CLOSED', 'The consumer was closed')
-        this.#answer(reserved)
+        if (this.#stalls?.hasStalled() === true) releaseAll(reserved)
+        else this.#answer(reserved)
       }
     } catch (error) {
-      for (const request of this.#requests) request.reject(error)
+      this.#refuse(error)
       this.#expire()
     } finally {
       this.#asking = false
     }
+  }
+
+  #refuse(error: unknown): void {
+    for (const request of this.#requests) request.reject(error)
+    this.#requests.clear()
   }
 
   /**

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import type { EventLog } from '@goethe/core'
 import { type ManualClock, manualClock } from '@goethe/core/testing'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { type TempFolder, tempFolder } from '../../tests-support/temp-folder.js'
 import { openLog as openStore } from '@goethe/store'
 import { everybody } from '../identity.js'
@@ -171,3 +171,30 @@ test('a key stays busy while the server refuses the notices of its program', asy
   clock.advance(120_000)
   expect(await ordered().take(1)).toMatchObject([{ event: { tags: ['to:2'] } }])
 })
+
+test.each(['a take waits', 'no take waits', 'the log confirms'])(
+  'after a stall while %s, an ordered worker gets events only if the log confirms its role',
+  async (moment) => {
+    let stalledMs = 0
+    const stall = () => void (stalledMs += 5000)
+    const replaced = new Error('replaced')
+    const confirmRole = vi.fn<() => Promise<void>>(async () => undefined)
+    if (moment === 'the log confirms') confirmRole.mockImplementationOnce(async () => stall())
+    confirmRole.mockRejectedValueOnce(replaced)
+    const stalling = { ...clock, elapsedMs: () => clock.elapsedMs!() + stalledMs }
+    consumers = new PolledConsumers(stalling, undefined, confirmRole)
+    const served = log.consumer('mails', 'mailer', { orderBy: 'to' })
+    const worker = consumers.open(served, '', opening, everybody, 'one', true)
+    const take = () => worker.take(1, 5000, signal)
+    await log.append('mails', { payload: 'running', tags: ['to:lotte'] })
+    const [running] = await take()
+    clock.advance(5000)
+    if (moment !== 'a take waits') stall()
+    const refused = take().catch((error: unknown) => error)
+    if (moment === 'a take waits') stall()
+    await log.append('mails', { payload: 'next', tags: ['to:albert'] })
+    expect(await refused).toBe(replaced)
+    expect(await take()).toMatchObject([{ delivery: { attempt: 1, event: { sequence: 2 } } }])
+    expect(worker.extend([running!.number])).toEqual([])
+  },
+)

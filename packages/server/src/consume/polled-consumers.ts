@@ -4,6 +4,7 @@ import type { ServedConsumer } from '../store/served-log.js'
 import { type Opening, mayContinue } from './opening.js'
 import { OutageWatch } from './outage-watch.js'
 import { PolledConsumer } from './polled-consumer.js'
+import { StallWatch } from './stall-watch.js'
 
 /** How many instances the server keeps, for all callers together. */
 const instancesMax = 1000
@@ -22,12 +23,18 @@ interface Known {
 export class PolledConsumers {
   readonly #clock: Clock
   readonly #outages: OutageWatch
+  readonly #stalls: StallWatch
   readonly #byKey = new Map<string, Known>()
   readonly #byId = new Map<string, Known>()
   /** The owners and names of the last `instancesMax` programs that have left. */
   readonly #left = new Set<string>()
 
-  constructor(clock: Clock, refusesWrites = (): boolean => false) {
+  constructor(
+    clock: Clock,
+    refusesWrites = (): boolean => false,
+    confirmRole = (): Promise<void> => Promise.resolve(),
+  ) {
+    this.#stalls = new StallWatch(clock, confirmRole)
     this.#outages = new OutageWatch(clock, refusesWrites)
     this.#clock = clock
   }
@@ -43,6 +50,7 @@ export class PolledConsumers {
     opening: Opening,
     owner: Identity,
     name?: string,
+    isOrdered = false,
   ): PolledConsumer {
     const key = JSON.stringify([owner.name, opening.topic, opening.consumer, options, name])
     const open = this.#byKey.get(key)
@@ -51,7 +59,9 @@ export class PolledConsumers {
     const expire = (): void => {
       void this.#remove(known)
     }
-    const instance = new PolledConsumer(consumer, this.#clock, expire, name !== undefined)
+    const isOwn = name !== undefined
+    const stalls = isOwn && isOrdered ? this.#stalls : undefined
+    const instance = new PolledConsumer(consumer, this.#clock, expire, isOwn, stalls)
     const known: Known = { instance, owner: owner.name, opening, key, name }
     this.#byKey.set(key, known)
     this.#byId.set(instance.id, known)
@@ -118,5 +128,6 @@ export class PolledConsumers {
     this.#byKey.delete(key)
     this.#outages.delete(instance)
     await instance.close()
+    if (this.#byId.size === 0) this.#stalls.stop()
   }
 }

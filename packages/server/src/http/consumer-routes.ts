@@ -8,7 +8,7 @@ import { checkCursorTopics } from '@goethe/core/contract'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { PolledConsumer, Taken } from '../consume/polled-consumer.js'
 import { PolledConsumers } from '../consume/polled-consumers.js'
-import type { Identity } from '../identity.js'
+import { type Identity, everybody } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 import { endOf } from './call-end.js'
 import { becomeStream, logOf, sendJson } from './call.js'
@@ -68,7 +68,11 @@ type Act = (consumer: PolledConsumer, numbers: readonly number[]) => Promise<num
 const tags = ['consumers']
 
 export function consumerRoutes(app: FastifyInstance, context: ServerContext): void {
-  const consumers = new PolledConsumers(context.clock, () => context.refusal() !== undefined)
+  const consumers = new PolledConsumers(
+    context.clock,
+    () => context.refusal() !== undefined,
+    () => context.logFor(everybody).confirm(),
+  )
   // A stopping server takes no ack, so no timeout may run while it waits for other requests.
   app.addHook('preClose', async () => void consumers.close())
   app.addHook('onClose', () => consumers.close())
@@ -366,7 +370,14 @@ function instanceOf(
   }
   const consumer = logOf(request).consumer(topics, name, options)
   const key = JSON.stringify([types, tag, match, from, behaviour, maxInFlight])
-  return consumers.open(consumer, key, opening, request.call.identity!, instance)
+  return consumers.open(
+    consumer,
+    key,
+    opening,
+    request.call.identity!,
+    instance,
+    orderBy !== undefined,
+  )
 }
 
 function startOf(text: string, now: bigint): ConsumerOptions['from'] {
