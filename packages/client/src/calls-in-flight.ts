@@ -4,7 +4,7 @@ export class CallsInFlight {
 
   /** Resolves or rejects as the call does. */
   async add<Result>(call: Promise<Result>): Promise<Result> {
-    let end: () => void = () => undefined
+    let end!: () => void
     // `ended` does not wait for the promise of the call itself: a rejection's stack names the
     // caller only while nobody else awaits the promise.
     const ended = new Promise<void>((resolve) => {

@@ -64,3 +64,26 @@ test('a queued commit keeps the point that the read had at its call', async () =
   await Promise.all(commits)
   expect(sent).toEqual(['first read', 'first read'])
 })
+
+test('a read goes out after the earlier calls, unless its signal fires', async () => {
+  const sent: unknown[] = []
+  let answer!: (session: number) => void
+  const transport: Partial<CursorTransport> = {
+    commit: () => new Promise((resolve) => (answer = resolve)),
+    seek: async () => sent.push('seek'),
+    async begin(_from, signal) {
+      if (signal?.aborted) throw new Error('aborted')
+      return { id: 0n, sequence: 0, session: sent.push('begin') }
+    },
+  }
+  const cursor = new CursorShell('t', 'c', { session: 7 }, () => transport as CursorTransport)
+  const calls = [cursor.commit({ id: 1n, sequence: 1 }), cursor.seek('start'), cursor.begin()]
+  const reading = new AbortController()
+  const aborted = cursor.begin('start', reading.signal)
+  reading.abort()
+  await expect(aborted).rejects.toThrow('aborted')
+  expect(sent).toEqual([])
+  answer(7)
+  await Promise.all(calls)
+  expect(sent).toEqual(['seek', 'begin'])
+})

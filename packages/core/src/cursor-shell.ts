@@ -1,4 +1,4 @@
-import type { AbortSignalLike } from './api/abort-signal.js'
+import { type AbortSignalLike, onAbort } from './api/abort-signal.js'
 import type {
   CursorApi,
   CursorPosition,
@@ -76,8 +76,8 @@ export class CursorShell implements CursorApi {
   readonly #transport: CursorTransport
   #session: number | undefined
   /**
-   * Resolves when the next commit can be sent; undefined if it can be sent now. A move or a deletion waits for it too,
-   * because a queued commit would undo them.
+   * Resolves when the next commit can be sent; undefined if it can be sent now. The other changes wait for it too, so that
+   * they go out in the order of their calls.
    */
   #turn: Promise<void> | undefined
 
@@ -104,9 +104,13 @@ export class CursorShell implements CursorApi {
   /** Takes over the cursor, and resolves with the event after which reading continues. */
   async begin(from?: Position, signal?: AbortSignalLike): Promise<EventReference> {
     this.#transport.assertOpen?.()
-    if (from !== undefined) {
-      this.#check(from)
-      if (this.#turn) await this.#turn
+    if (from !== undefined) this.#check(from)
+    if (this.#turn && !signal?.aborted) {
+      // The transport reports the abort.
+      await new Promise<void>((resolve) => {
+        const stopListening = signal && onAbort(signal, resolve)
+        void this.#turn!.then(resolve).then(stopListening)
+      })
     }
     const { session, ...event } = await this.#transport.begin(from, signal)
     this.#session = session

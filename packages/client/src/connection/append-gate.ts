@@ -5,7 +5,7 @@
  */
 export class AppendGate {
   #shutCount = 0
-  #onOpen: () => void = () => undefined
+  #onOpen: (() => void) | undefined
 
   get closed(): boolean {
     return this.#shutCount > 0
@@ -23,8 +23,7 @@ export class AppendGate {
     return () => {
       if (!isActive) return
       isActive = false
-      this.#shutCount--
-      if (this.#shutCount === 0) this.#onOpen()
+      if (--this.#shutCount === 0) this.#onOpen?.()
     }
   }
 }

@@ -30,18 +30,18 @@ export async function placeCursor(
   position: CheckedPosition,
   placement: Placement,
 ): Promise<CursorRecord> {
-  // A commit that was called earlier must not undo the move.
-  const lookups = cursors.afterLookups(name, consumer)
-  if (lookups !== undefined) await lookups
-  for (;;) {
+  const lookUp = async (): Promise<(before: CursorRecord) => CursorRecord> => {
     // Ids never come again, so a place among several topics remains right.
     const state = selector.type === 'topic' ? await states.load(name) : undefined
     const born = state?.record?.createdId
     const { id, sequence } = await placeBefore(selector, position)
-    const change = (before: CursorRecord): CursorRecord => {
+    return (before) => {
       if (state?.record?.createdId !== born) throw topicChanged
       return placement(before, { id, sequence })
     }
+  }
+  for (;;) {
+    const change = await cursors.inTurn(name, consumer, lookUp())
     try {
       return await cursors.change(name, consumer, change)
     } catch (error) {

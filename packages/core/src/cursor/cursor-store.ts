@@ -6,6 +6,7 @@
 import type { EventReference } from '../api/cursor-api.js'
 import type { AppendPart } from '../append/append-part.js'
 import type { Committer } from '../append/committer.js'
+import { isGoetheError } from '../errors.js'
 import { decodeCursor, encodeCursor, featuresOfCursor, newCursor } from '../format/cursor-entry.js'
 import { type CursorRecord, hasManyRanges } from '../format/cursor-record.js'
 import { queueBytesPerPayload } from '../limits.js'
@@ -101,7 +102,7 @@ export class CursorStore {
   }
 
   /**
-   * Settles as the lookup for a commit does, but after the earlier ones of this cursor. A store may answer
+   * Settles as the lookup for a commit or a move does, but after the earlier ones of this cursor. A store may answer
    * reads in any order, and a commit that came too late would be refused.
    */
   async inTurn<Found>(topic: string, consumer: string, lookup: Promise<Found>): Promise<Found> {
@@ -113,8 +114,8 @@ export class CursorStore {
     return lookup
   }
 
-  /** Resolves once the earlier commits of a cursor are queued; undefined if they are. */
-  afterLookups(topic: string, consumer: string): Promise<void> | undefined {
+  /** Resolves once the earlier changes of a cursor are queued; undefined if they are. */
+  #afterLookups(topic: string, consumer: string): Promise<void> | undefined {
     if (!this.#lookups.has(`${topic}:${consumer}`)) return undefined
     return this.inTurn(topic, consumer, Promise.resolve())
   }
@@ -214,7 +215,7 @@ export class CursorStore {
     consumer: string,
     settings: (before: CursorRecord) => Partial<CursorRecord> & Pick<CursorRecord, 'session'>,
   ): Promise<CursorRecord> {
-    const lookups = this.afterLookups(topic, consumer)
+    const lookups = this.#afterLookups(topic, consumer)
     if (lookups !== undefined) await lookups
     const record = await this.change(topic, consumer, (before) => ({
       ...before,
@@ -226,13 +227,19 @@ export class CursorStore {
 
   /** Deletes a cursor and fences its owner. Calls `onTurn` between the earlier changes and the later ones. */
   async delete(topic: string, consumer: string, onTurn?: () => void): Promise<void> {
-    const lookups = this.afterLookups(topic, consumer)
+    const lookups = this.#afterLookups(topic, consumer)
     if (lookups !== undefined) await lookups
     if (this.#access.isImporting) throw incompleteImportError()
     await this.#committer.commit({
       parts: [],
       bytes: queueBytesPerPayload,
       alone: true,
+      // `forget` needs the stored session. A damaged cursor has none, and can be deleted too.
+      prepare: async () => {
+        await this.#load(topic, consumer).catch((error: unknown) => {
+          if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+        })
+      },
       operations: () => {
         onTurn?.()
         this.forget(topic, consumer)

@@ -90,7 +90,7 @@ export class WebConsumer extends ConsumerShell {
   /** Those that the program has. */
   readonly #begun = new Set<WebDelivery>()
   readonly #takes = new Serial()
-  #wake: () => void = () => undefined
+  #wake: (() => void) | undefined
   /** Resolves when the server knows which events the program has returned. */
   #returning: Promise<unknown> = Promise.resolve()
   #hasAsked = false
@@ -355,7 +355,7 @@ export class WebConsumer extends ConsumerShell {
     this.#stopReturn?.()
     this.#busy?.stop()
     this.#leaving.abort()
-    this.#wake()
+    this.#wake?.()
     const unsettled = [...this.#begun].filter(({ isOpen }) => isOpen)
     const reason = this.#failure instanceof GoetheError ? this.#failure : expiredError()
     for (const [index, delivery] of unsettled.entries()) {

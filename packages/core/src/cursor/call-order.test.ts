@@ -1,0 +1,30 @@
+import { MemoryLevel } from 'memory-level'
+import { expect, test } from 'vitest'
+import { EventLog } from '../event-log.js'
+
+test('a read does not overtake an earlier seek', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const { lastId, lastSequence } = await log.append('orders', ['a', 'b', 'c'])
+  const cursor = log.cursor('orders', 'mailer')
+  const [, , events] = await Promise.all([
+    cursor.commit({ id: lastId, sequence: lastSequence }),
+    cursor.seek(2),
+    cursor.read().toArray(),
+  ])
+  expect(events.map((event) => event.text())).toEqual(['b', 'c'])
+})
+
+test('a deletion fences an owner from before the opening', async () => {
+  const database = new MemoryLevel()
+  const before = await EventLog.open(database)
+  await before.append('orders', 'a')
+  const owner = before.cursor('orders', 'mailer')
+  const [event] = await owner.read().toArray()
+  await before.close()
+  await database.open()
+  await using log = await EventLog.open(database)
+  await log.cursor('orders', 'mailer').delete()
+  await log.cursor('orders', 'mailer').begin()
+  const commit = log.cursor('orders', 'mailer', { session: owner.session }).commit(event!)
+  await expect(commit).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
+})
