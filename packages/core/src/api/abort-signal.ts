@@ -24,9 +24,7 @@ const listened = new WeakMap<AbortSignalLike, Listened>()
  */
 export function onAbort(signal: AbortSignalLike, callback: () => void): () => void {
   // A new function for each call, so that the same callback can be registered twice.
-  const call = (): void => {
-    callback()
-  }
+  const call = (): void => callback()
   const { callbacks } = listened.get(signal) ?? attach(signal)
   callbacks.add(call)
   return () => {

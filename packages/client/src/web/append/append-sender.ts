@@ -78,10 +78,10 @@ export class AppendSender {
   }
 
   /** Resolves when no append waits for an answer. */
-  async idle(): Promise<void> {
-    if (this.#waiting.length + this.#inFlight === 0) return
-    await new Promise<void>((resolve) => {
+  idle(): Promise<void> {
+    return new Promise((resolve) => {
       this.#onIdle = resolve
+      this.#noteIdle()
     })
   }
 
@@ -140,8 +140,8 @@ export class AppendSender {
     const passed: Call[] = []
     const blocked = new Set(this.#busy)
     let [at, bytes, events, times] = [0, 0, 0, 0]
-    for (; at < this.#waiting.length && passed.length < passedMax; at++) {
-      const call = this.#waiting[at]!
+    while (at < this.#waiting.length && passed.length < passedMax) {
+      const call = this.#waiting[at++]!
       const [first] = taken
       const isNext = !call.parts.some(({ topic }) => blocked.has(topic))
       if (isNext && (first === undefined || mayJoin(call, first, { bytes, events, times }))) {
@@ -152,10 +152,7 @@ export class AppendSender {
           if (part.time !== undefined) times++
         }
         this.#listening.get(call)?.()
-        if (!call.gathers) {
-          at++
-          break
-        }
+        if (!call.gathers) break
       } else {
         passed.push(call)
         for (const { topic } of call.parts) blocked.add(topic)
@@ -239,7 +236,6 @@ function mayJoin(
 ): boolean {
   return (
     gathers &&
-    first.gathers &&
     size.bytes + bytes <= batchBytesMax &&
     kindOf(parts[0]!) === kindOf(first.parts[0]!) &&
     size.events + eventsOf(parts[0]!) <= batchEventsMax &&
