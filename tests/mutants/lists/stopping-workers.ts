@@ -76,11 +76,20 @@ export const mutants: Mutant[] = [
   {
     name: 'a thawed server trusts a confirmation from before its stall',
     promise: 'Consumers keep order where they are told',
-    file: 'packages/server/src/consume/stall-watch.ts',
+    file: 'packages/server/src/consume/role-watch.ts',
     before: 'this.#confirmed = Math.max(this.#confirmed, stalls)',
     after: 'this.#confirmed = stalls + 1',
     tests: ['packages/server/src/consume/polled-consumers.int.test.ts'],
     title: 'after a stall',
+  },
+  {
+    name: 'a cut-off server keeps its gRPC workers',
+    promise: 'Consumers keep order where they are told',
+    file: 'packages/server/src/grpc/streamed-consumer.ts',
+    before: '    else this.#sendsAway()\n',
+    after: '',
+    tests: ['packages/server/src/grpc/sent-away-workers.int.test.ts'],
+    title: 'keeps its delivery',
   },
   {
     name: 'timeouts run while an ack waits',

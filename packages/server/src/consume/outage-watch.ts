@@ -1,5 +1,5 @@
 /**
- * While the log cannot write, a program over HTTP may be unable to keep its deliveries: its requests wait behind an
+ * While the log cannot write, a program may be unable to keep its deliveries: its requests wait behind an
  * ack, or a refusal sends it to other servers. So the server extends the deliveries itself.
  */
 import type { Clock } from '@goethe/core'
@@ -8,7 +8,7 @@ const lookMs = 1000
 
 export interface Watched {
   /** The oldest ack or nack that the program waits for. */
-  readonly awaited: object | undefined
+  readonly awaited?: object | undefined
   extendAll(): void
 }
 

@@ -10,7 +10,7 @@ import { setSilenceTimer } from '@goethe/core/internal'
 import type { ServedConsumer } from '../store/served-log.js'
 import { NumberedDeliveries, releaseAll } from './numbered-deliveries.js'
 import type { Watched } from './outage-watch.js'
-import type { StallWatch } from './stall-watch.js'
+import type { RoleWatch } from './role-watch.js'
 
 /** How long an instance without deliveries waits for the next request. */
 const idleMs = 10_000
@@ -45,8 +45,11 @@ export class PolledConsumer implements Watched {
   readonly #isOwn: boolean
   /** The acks and nacks that are being stored, the oldest first. */
   readonly #storing = new Set<object>()
-  /** Only for the ordered instance of one program. */
-  readonly #stalls: StallWatch | undefined
+  /**
+   * Only for the ordered instance of one program. That program may have named its keys to a successor while its take
+   * waits here. So after a stall, it gets events only once the log has confirmed its role.
+   */
+  readonly #role: RoleWatch | undefined
   #fenced: GoetheError | undefined
   #asking = false
   #busyKeys: readonly string[] = []
@@ -60,9 +63,9 @@ export class PolledConsumer implements Watched {
     clock: Clock,
     expire: () => void,
     isOwn = false,
-    stalls?: StallWatch,
+    role?: RoleWatch,
   ) {
-    this.#stalls = stalls
+    this.#role = role
     this.#isOwn = isOwn
     this.#consumer = consumer
     this.#clock = clock
@@ -231,13 +234,13 @@ export class PolledConsumer implements Watched {
       for (;;) {
         const [next] = this.#requests
         if (next === undefined) return
-        if (this.#stalls?.hasStalled() === true) {
-          await this.#stalls.confirm().catch((error: unknown) => this.#refuse(error))
+        if (this.#role?.hasStalled() === true) {
+          await this.#role.confirm().catch((error: unknown) => this.#refuse(error))
           continue
         }
         const reserved = await this.#consumer.reserve(next.countMax)
         if (reserved.length === 0) throw new GoetheError('GOETHE_CLOSED', 'The consumer was closed')
-        if (this.#stalls?.hasStalled() === true) releaseAll(reserved)
+        if (this.#role?.hasStalled() === true) releaseAll(reserved)
         else this.#answer(reserved)
       }
     } catch (error) {

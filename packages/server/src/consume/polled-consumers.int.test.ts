@@ -7,6 +7,7 @@ import { openLog as openStore } from '@goethe/store'
 import { everybody } from '../identity.js'
 import type { PolledConsumer, Taken } from './polled-consumer.js'
 import { PolledConsumers } from './polled-consumers.js'
+import { RoleWatch } from './role-watch.js'
 
 const { signal } = new AbortController()
 const opening = { topic: 'mails', consumer: 'mailer', deadLetter: '' }
@@ -182,7 +183,11 @@ test.each(['a take waits', 'no take waits', 'the log confirms'])(
     if (moment === 'the log confirms') confirmRole.mockImplementationOnce(async () => stall())
     confirmRole.mockRejectedValueOnce(replaced)
     const stalling = { ...clock, elapsedMs: () => clock.elapsedMs!() + stalledMs }
-    consumers = new PolledConsumers(stalling, undefined, confirmRole)
+    consumers = new PolledConsumers(
+      stalling,
+      undefined,
+      new RoleWatch(stalling, { confirm: confirmRole, isCheap: false, isTroubled: () => false }),
+    )
     const served = log.consumer('mails', 'mailer', { orderBy: 'to' })
     const worker = consumers.open(served, '', opening, everybody, 'one', true)
     const take = () => worker.take(1, 5000, signal)

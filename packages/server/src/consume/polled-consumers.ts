@@ -4,7 +4,7 @@ import type { ServedConsumer } from '../store/served-log.js'
 import { type Opening, mayContinue } from './opening.js'
 import { OutageWatch } from './outage-watch.js'
 import { PolledConsumer } from './polled-consumer.js'
-import { StallWatch } from './stall-watch.js'
+import { RoleWatch } from './role-watch.js'
 
 /** How many instances the server keeps, for all callers together. */
 const instancesMax = 1000
@@ -23,19 +23,15 @@ interface Known {
 export class PolledConsumers {
   readonly #clock: Clock
   readonly #outages: OutageWatch
-  readonly #stalls: StallWatch
+  readonly #role: RoleWatch
   readonly #byKey = new Map<string, Known>()
   readonly #byId = new Map<string, Known>()
   /** The owners and names of the last `instancesMax` programs that have left. */
   readonly #left = new Set<string>()
 
-  constructor(
-    clock: Clock,
-    refusesWrites = (): boolean => false,
-    confirmRole = (): Promise<void> => Promise.resolve(),
-  ) {
-    this.#stalls = new StallWatch(clock, confirmRole)
-    this.#outages = new OutageWatch(clock, refusesWrites)
+  constructor(clock: Clock, refusesWrites = (): boolean => false, role = new RoleWatch(clock)) {
+    this.#role = role
+    this.#outages = new OutageWatch(clock, () => role.refusal() !== undefined || refusesWrites())
     this.#clock = clock
   }
 
@@ -60,8 +56,8 @@ export class PolledConsumers {
       void this.#remove(known)
     }
     const isOwn = name !== undefined
-    const stalls = isOwn && isOrdered ? this.#stalls : undefined
-    const instance = new PolledConsumer(consumer, this.#clock, expire, isOwn, stalls)
+    const role = isOwn && isOrdered ? this.#role : undefined
+    const instance = new PolledConsumer(consumer, this.#clock, expire, isOwn, role)
     const known: Known = { instance, owner: owner.name, opening, key, name }
     this.#byKey.set(key, known)
     this.#byId.set(instance.id, known)
@@ -77,6 +73,12 @@ export class PolledConsumers {
     const known = this.#byId.get(id)
     if (known === undefined || known.owner !== caller.name) return undefined
     return mayContinue(known.opening, caller) ? known.instance : undefined
+  }
+
+  /** Throws while workers should look for a successor of this server. */
+  assertRole(): void {
+    const refusal = this.#role.refusal()
+    if (refusal !== undefined) throw refusal
   }
 
   /** True if the caller has lately ended the instance with this name. */
@@ -128,6 +130,6 @@ export class PolledConsumers {
     this.#byKey.delete(key)
     this.#outages.delete(instance)
     await instance.close()
-    if (this.#byId.size === 0) this.#stalls.stop()
+    if (this.#byId.size === 0) this.#role.stop()
   }
 }

@@ -30,8 +30,14 @@ export async function consume(
   const first = await commands.next()
   if (first.done === true) return
   const open = notEmpty(first.value.open, "The field 'open' of the first message")
+  const known = consumers.find(open.instance, open, call.identity)
+  if (known === undefined && open.instance !== '' && call.context.cluster !== undefined) {
+    // With a new name, the worker could not return to the instance that its leader may still have.
+    const refusal = call.context.refusal()
+    if (refusal !== undefined) throw refusal
+  }
   const consumer =
-    consumers.find(open.instance, open, call.identity) ??
+    known ??
     consumers.add(
       call.log.consumer(open.topic, open.consumer, optionsOf(open)),
       open,

@@ -34,6 +34,7 @@ import type { ReceivedMessage } from './received-message.js'
 import { read } from './read-service.js'
 import { readPages } from './page-service.js'
 import { addReflectionService } from './reflection-service.js'
+import { RoleWatch, roleOf } from '../consume/role-watch.js'
 import { StreamedConsumers } from './streamed-consumers.js'
 import { exportLog, importLog, purge, status, verify } from './transfer-service.js'
 import { unaryServices } from './unary-services.js'
@@ -71,7 +72,7 @@ export function createGrpc(context: ServerContext): GrpcServices {
     ...serverOptions(config),
     interceptors: [flowControl(windowBytes), messageAdmission(context)],
   })
-  const consumers = new StreamedConsumers(clock)
+  const consumers = new StreamedConsumers(clock, new RoleWatch(clock, roleOf(context)))
   for (const service of [eventLogService(context, consumers), clusterService(context)]) {
     server.addService(service.definition, service.implementation)
   }

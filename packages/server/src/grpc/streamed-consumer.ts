@@ -19,6 +19,7 @@ import {
   goetheError,
 } from '@goethe/protocol'
 import { NumberedDeliveries, type Round, releaseAll } from '../consume/numbered-deliveries.js'
+import type { Watched } from '../consume/outage-watch.js'
 import type { ServedConsumer } from '../store/served-log.js'
 
 /** How long an instance waits for its program to come back. */
@@ -45,10 +46,12 @@ const commandNumbersMax = 4 * 10_000
 /** With so many unsent settlements, the server reads no more commands of this program. */
 const settlementsMax = 1000
 
-export class StreamedConsumer {
+export class StreamedConsumer implements Watched {
   readonly instance: string
   readonly #consumer: ServedConsumer
   readonly #clock: Clock
+  /** See `RoleWatch.refusal`. */
+  readonly #refusal: (() => GoetheError | undefined) | undefined
   readonly #deliveries = new NumberedDeliveries()
   /**
    * False for a program that does not report what it has received. All deliveries sent to it count
@@ -59,6 +62,7 @@ export class StreamedConsumer {
   #begunTo = 0
   /** The program waits for all deliveries up to this number. */
   #awaitedTo = 0
+  #busyKeys: readonly string[] = []
   #credit = 0
   #taking = false
   #closed = false
@@ -72,10 +76,18 @@ export class StreamedConsumer {
   #leaving = false
   #sending: Promise<void> | undefined
   #stopTimer: (() => void) | undefined
+  /** What `detach` has got last. */
+  #onAbsence: (() => void) | undefined
   /** Ends the instance. It is set while the instance stays only for the last attempts of an absent program. */
   #expire: (() => void) | undefined
 
-  constructor(instance: string, consumer: ServedConsumer, clock: Clock) {
+  constructor(
+    instance: string,
+    consumer: ServedConsumer,
+    clock: Clock,
+    refusal?: () => GoetheError | undefined,
+  ) {
+    this.#refusal = refusal
     this.instance = instance
     this.#consumer = consumer
     this.#clock = clock
@@ -133,6 +145,7 @@ export class StreamedConsumer {
    * Call this when the connection is gone. Calls `expire` unless the program comes back in time.
    */
   detach(expire: () => void): void {
+    this.#onAbsence = expire
     this.#send = undefined
     this.#fail = undefined
     this.#credit = 0
@@ -145,6 +158,17 @@ export class StreamedConsumer {
     )
   }
 
+  /** Sends the program to look for a successor of this server. Its timeouts restart, because it may find none. */
+  extendAll(): void {
+    if (this.#expire !== undefined) return
+    for (const number of this.#deliveries.after(0)) {
+      if (!this.#tellsBegun || number <= this.#begunTo) this.#extend(number)
+    }
+    if (this.#busyKeys.length > 0) this.attend(this.#busyKeys)
+    if (this.isDetached) this.detach(this.#onAbsence!)
+    else this.#sendsAway()
+  }
+
   /** Gives back the last attempts, because the server stops. That is no failure of the program. */
   interrupt(): void {
     this.#consumer.interrupt?.()
@@ -153,6 +177,7 @@ export class StreamedConsumer {
 
   /** Passes on for which keys the program still runs handlers. */
   attend(busyKeys: readonly string[], endsWithLog = false, formerName?: string): void {
+    this.#busyKeys = busyKeys
     try {
       this.#consumer.attend?.({
         busyKeys,
@@ -229,6 +254,15 @@ export class StreamedConsumer {
     this.#stopTimer = setSilenceTimer(this.#clock, expire, lastAttemptsMs, 'background')
   }
 
+  /** Ends the stream, but not the instance, if the server may have a successor. */
+  #sendsAway(): boolean {
+    const refusal = this.#refusal?.()
+    if (refusal === undefined) return false
+    this.#credit = 0
+    this.#fail?.(refusal)
+    return true
+  }
+
   #end(error: unknown): void {
     this.#failure = error
     this.#fail?.(error)
@@ -256,7 +290,7 @@ export class StreamedConsumer {
         else throw new GoetheError('GOETHE_CLOSED', 'The consumer was closed')
         return
       }
-      if (this.#leaving || this.#expire !== undefined) {
+      if (this.#leaving || this.#expire !== undefined || this.#sendsAway()) {
         releaseAll(taken)
         return
       }

@@ -2,18 +2,24 @@
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '@goethe/core'
 import { type Opening, mayContinue } from '../consume/opening.js'
+import { OutageWatch } from '../consume/outage-watch.js'
+import type { RoleWatch } from '../consume/role-watch.js'
 import type { Identity } from '../identity.js'
 import type { ServedConsumer } from '../store/served-log.js'
 import { StreamedConsumer } from './streamed-consumer.js'
 
 export class StreamedConsumers {
   readonly #clock: Clock
+  readonly #role: RoleWatch
+  readonly #outages: OutageWatch
   readonly #consumers = new Map<
     string,
     { consumer: StreamedConsumer; owner: string; opening: Opening }
   >()
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, role: RoleWatch) {
+    this.#role = role
+    this.#outages = new OutageWatch(clock, () => role.refusal() !== undefined)
     this.#clock = clock
   }
 
@@ -33,7 +39,10 @@ export class StreamedConsumers {
     { topic, consumer: name, deadLetter }: Opening,
     owner: Identity,
   ): StreamedConsumer {
-    const streamed = new StreamedConsumer(randomUUID(), consumer, this.#clock)
+    const streamed = new StreamedConsumer(randomUUID(), consumer, this.#clock, () =>
+      this.#role.refusal(),
+    )
+    this.#outages.add(streamed)
     const opening = { topic, consumer: name, deadLetter }
     this.#consumers.set(streamed.instance, { consumer: streamed, owner: owner.name, opening })
     return streamed
@@ -42,7 +51,9 @@ export class StreamedConsumers {
   /** Ends an instance. Other instances get its deliveries. */
   async remove(consumer: StreamedConsumer): Promise<void> {
     this.#consumers.delete(consumer.instance)
+    this.#outages.delete(consumer)
     await consumer.close()
+    if (this.#consumers.size === 0) this.#role.stop()
   }
 
   /** Ends instances, because the server stops. */

@@ -8,7 +8,8 @@ import { checkCursorTopics } from '@goethe/core/contract'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { PolledConsumer, Taken } from '../consume/polled-consumer.js'
 import { PolledConsumers } from '../consume/polled-consumers.js'
-import { type Identity, everybody } from '../identity.js'
+import { RoleWatch, roleOf } from '../consume/role-watch.js'
+import type { Identity } from '../identity.js'
 import type { ServerContext } from '../server-context.js'
 import { endOf } from './call-end.js'
 import { becomeStream, logOf, sendJson } from './call.js'
@@ -71,7 +72,7 @@ export function consumerRoutes(app: FastifyInstance, context: ServerContext): vo
   const consumers = new PolledConsumers(
     context.clock,
     () => context.refusal() !== undefined,
-    () => context.logFor(everybody).confirm(),
+    new RoleWatch(context.clock, roleOf(context)),
   )
   // A stopping server takes no ack, so no timeout may run while it waits for other requests.
   app.addHook('preClose', async () => void consumers.close())
@@ -149,6 +150,7 @@ function busyRoute(app: FastifyInstance, context: ServerContext, consumers: Poll
       const { query, call, body } = request
       const consumer = instanceOf(context, consumers, request, selectorOf(query))
       if (!consumers.hasLeft(query.instance!, call.identity!)) consumer.attend(body.busy)
+      consumers.assertRole()
       return sendJson(reply, '{}')
     },
   )
@@ -307,6 +309,7 @@ async function take(
     consumer.attend(busyKeysOf(request.body))
     if (query.received !== undefined) consumer.resume(query.received)
   }
+  consumers.assertRole()
   // The wait needs no body, and appends need the room.
   request.body = undefined
   call.releaseSoFar()

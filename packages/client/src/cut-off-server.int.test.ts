@@ -1,0 +1,29 @@
+import { GoetheError } from '@goethe/core'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { TestServer, memoryLog } from '../tests-support/test-server.js'
+import { WebServer } from '../tests-support/web-server.js'
+import { connect } from './index.js'
+import { connect as connectWeb } from './web/index.js'
+
+const error = new GoetheError('GOETHE_UNAVAILABLE', 'cut off')
+
+describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
+  it.each<[string, object]>([
+    ['cluster', { cluster: {}, refusal: () => error }],
+    ['bucket', { bucket: () => ({ status: () => ({ acknowledges: true, error }) }) }],
+  ])('leaves a server that has lost its %s', async (_, trouble) => {
+    const serve = async (text: string, context?: object) => {
+      const log = await memoryLog()
+      await log.append('jobs', text)
+      if (context !== undefined) vi.spyOn(log, 'confirm').mockRejectedValue(error)
+      const options = { context, flags: { bucket: 'file:///jobs' } }
+      const server = await (way === 'gRPC' ? TestServer : WebServer).start(log, options)
+      onTestFinished(() => server.stop(0).then(() => log.close()))
+      return 'url' in server ? server.url : server.address
+    }
+    const addresses = [await serve('old', trouble), await serve('successor')]
+    await using client = (way === 'gRPC' ? connect : connectWeb)(addresses)
+    const { value } = await client.consumer('jobs', 'worker')[Symbol.asyncIterator]().next()
+    expect(value.event.text()).toBe('successor')
+  })
+})
