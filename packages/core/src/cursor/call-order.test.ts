@@ -14,6 +14,17 @@ test('a read does not overtake an earlier seek', async () => {
   expect(events.map((event) => event.text())).toEqual(['b', 'c'])
 })
 
+test('concurrent calls of one cursor do not fence each other', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', ['a', 'b', 'c'])
+  const cursor = log.cursor('orders', 'mailer')
+  const [, events] = await Promise.all([cursor.seek('start'), cursor.read().toArray()])
+  await cursor.commit(events[0]!)
+  await Promise.all([cursor.read().toArray(), cursor.commit(events[1]!)])
+  await Promise.all([cursor.seek('start'), cursor.commit(events[0]!)])
+  expect(await cursor.lag()).toBe(2)
+})
+
 test('a deletion fences an owner from before the opening', async () => {
   const database = new MemoryLevel()
   const before = await EventLog.open(database)

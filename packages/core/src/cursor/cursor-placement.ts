@@ -29,6 +29,7 @@ export async function placeCursor(
   consumer: string,
   position: CheckedPosition,
   placement: Placement,
+  onAccepted?: (record: CursorRecord) => void,
 ): Promise<CursorRecord> {
   const lookUp = async (): Promise<(before: CursorRecord) => CursorRecord> => {
     // Ids never come again, so a place among several topics remains right.
@@ -43,7 +44,7 @@ export async function placeCursor(
   for (;;) {
     const change = await cursors.inTurn(name, consumer, lookUp())
     try {
-      return await cursors.change(name, consumer, change)
+      return await cursors.change(name, consumer, change, { onAccepted })
     } catch (error) {
       if (error !== topicChanged) throw error
     }

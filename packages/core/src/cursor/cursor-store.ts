@@ -57,6 +57,8 @@ interface CursorName {
 interface CursorChangeExtras {
   parts?: readonly AppendPart[]
   operations?: readonly StoreOperation[]
+  /** Gets the changed record before any later change runs. */
+  onAccepted?: ((record: CursorRecord) => void) | undefined
   isLazy?: WorkOptions['isLazy']
 }
 
@@ -164,6 +166,7 @@ export class CursorStore {
         holdsMore = mayHoldMore(state.record, changed)
         before = state.record
         state.record = changed
+        extras.onAccepted?.(changed)
       },
       operations: () => [
         ...(onlyReads() ? [] : this.#put(state)),
@@ -214,13 +217,19 @@ export class CursorStore {
     topic: string,
     consumer: string,
     settings: (before: CursorRecord) => Partial<CursorRecord> & Pick<CursorRecord, 'session'>,
+    onAccepted?: CursorChangeExtras['onAccepted'],
   ): Promise<CursorRecord> {
     const lookups = this.#afterLookups(topic, consumer)
     if (lookups !== undefined) await lookups
-    const record = await this.change(topic, consumer, (before) => ({
-      ...before,
-      ...settings(before),
-    }))
+    const record = await this.change(
+      topic,
+      consumer,
+      (before) => ({
+        ...before,
+        ...settings(before),
+      }),
+      { onAccepted },
+    )
     this.tell(topic, consumer, 'taken')
     return record
   }

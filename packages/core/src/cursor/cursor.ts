@@ -149,8 +149,7 @@ export class Cursor implements CursorApi {
    */
   async seek(position: Exclude<Position, { cursor: string }>): Promise<void> {
     this.#context.assertOpen()
-    const record = await this.#move(checkPosition(position, this.#isOfOneTopic))
-    this.#session = record.session
+    await this.#move(checkPosition(position, this.#isOfOneTopic))
   }
 
   async lag(options?: ConsistencyOptions): Promise<number> {
@@ -229,16 +228,22 @@ export class Cursor implements CursorApi {
     return count
   }
 
-  async #begin(position: CheckedPosition | undefined): Promise<CursorRecord> {
-    const record =
-      position === undefined
-        ? await this.#context.cursors.takeOver(this.topic, this.consumer, (before) => ({
-            session: this.#context.guard.nextSession(before),
-            ...this.#holding(before, this.#match),
-          }))
-        : await this.#move(position, this.#match)
-    this.#session = record.session
-    return record
+  #begin(position: CheckedPosition | undefined): Promise<CursorRecord> {
+    if (position !== undefined) return this.#move(position, this.#match)
+    return this.#context.cursors.takeOver(
+      this.topic,
+      this.consumer,
+      (before) => ({
+        session: this.#context.guard.nextSession(before),
+        ...this.#holding(before, this.#match),
+      }),
+      this.#own,
+    )
+  }
+
+  /** The next call of this object may share the write, so it needs the session before that ends. */
+  readonly #own = ({ session }: CursorRecord): void => {
+    this.#session = session
   }
 
   async #move(position: CheckedPosition, match?: CheckedQuery): Promise<CursorRecord> {
@@ -252,7 +257,14 @@ export class Cursor implements CursorApi {
       ...this.#holding({ ...newCursor(this.topic), hold: before.hold }, match),
       postponed: undefined,
     })
-    const record = await placeCursor(this.#context, this.#of, this.consumer, position, placement)
+    const record = await placeCursor(
+      this.#context,
+      this.#of,
+      this.consumer,
+      position,
+      placement,
+      this.#own,
+    )
     cursors.tell(this.topic, this.consumer, 'moved')
     return record
   }
