@@ -6,11 +6,15 @@ import { connect } from './index.js'
 import { connect as connectWeb } from './web/index.js'
 
 const error = new GoetheError('GOETHE_UNAVAILABLE', 'cut off')
+const bucketWith = (code: string): object => ({
+  bucket: () => ({ status: () => ({ acknowledges: true, error: { code } }) }),
+})
 
 describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
   it.each<[string, object]>([
     ['cluster', { cluster: {}, refusal: () => error }],
-    ['bucket', { bucket: () => ({ status: () => ({ acknowledges: true, error }) }) }],
+    ['bucket', bucketWith('GOETHE_UNAVAILABLE')],
+    ['right to the bucket', bucketWith('GOETHE_FORBIDDEN')],
   ])('leaves a server that has lost its %s', async (_, trouble) => {
     const serve = async (text: string, context?: object) => {
       const log = await memoryLog()
@@ -26,4 +30,17 @@ describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
     const { value } = await client.consumer('jobs', 'worker')[Symbol.asyncIterator]().next()
     expect(value.event.text()).toBe('successor')
   })
+})
+
+it("a cut-off server does not call its successor's deliveries expired", async () => {
+  const log = await memoryLog()
+  const options = { context: bucketWith('GOETHE_UNAVAILABLE'), flags: { bucket: 'file:///jobs' } }
+  const server = await WebServer.start(log, options)
+  onTestFinished(() => server.stop(0).then(() => log.close()))
+  const answer = await fetch(`${server.url}/v1/deliveries/ack`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ tokens: [`${crypto.randomUUID()}.1`] }),
+  })
+  expect(await answer.json()).toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
 })

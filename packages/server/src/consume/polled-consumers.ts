@@ -81,6 +81,16 @@ export class PolledConsumers {
     if (refusal !== undefined) throw refusal
   }
 
+  /** Call it before tokens are reported as expired, because they may be those of a successor. */
+  async confirmRole(): Promise<void> {
+    try {
+      this.assertRole()
+      if (this.#role.hasStalled()) await this.#role.confirm()
+    } finally {
+      if (this.#byId.size === 0) this.#role.stop()
+    }
+  }
+
   /** True if the caller has lately ended the instance with this name. */
   hasLeft(name: string, caller: Identity): boolean {
     return this.#left.has(JSON.stringify([caller.name, name]))

@@ -33,7 +33,14 @@ const soleWriter: Role = {
 export function roleOf(context: ServerContext): Role {
   const isMember = context.cluster !== undefined
   return {
-    confirm: async () => context.logFor(everybody).confirm(),
+    async confirm() {
+      try {
+        await context.logFor(everybody).confirm()
+      } catch (error) {
+        // A worker would end at the bucket's own error, such as GOETHE_FORBIDDEN.
+        throw context.refusal() ?? cutOffError(error)
+      }
+    },
     isCheap: isMember,
     isTroubled() {
       const refusal = context.refusal()
@@ -42,7 +49,7 @@ export function roleOf(context: ServerContext): Role {
       if (context.config.bucket?.url === undefined) return false
       const hasLog = refusal === undefined && context.storeState().type !== 'closed'
       const bucket = hasLog ? context.bucket?.()?.status() : undefined
-      return bucket?.acknowledges === true && bucket.error?.code === 'GOETHE_UNAVAILABLE'
+      return bucket?.acknowledges === true && bucket.error !== undefined
     },
   }
 }
@@ -71,11 +78,7 @@ export class RoleWatch {
   refusal(): GoetheError | undefined {
     this.#look()
     if (this.#lookedMs - this.#confirmedMs <= doubtMs || !this.#role.isTroubled()) return undefined
-    return new GoetheError(
-      'GOETHE_UNAVAILABLE',
-      'This server cannot reach its cluster or bucket, and may have a successor; try another server',
-      { details: { retryDelayMs: lookMs } },
-    )
+    return cutOffError()
   }
 
   /** True from a stall until the next confirmation. A time without the watch counts as a stall. */
@@ -114,4 +117,12 @@ export class RoleWatch {
       .catch(() => this.#stalls++)
       .finally(() => (this.#probedMs = undefined))
   }
+}
+
+function cutOffError(cause?: unknown): GoetheError {
+  return new GoetheError(
+    'GOETHE_UNAVAILABLE',
+    'This server cannot reach its cluster or bucket, and may have a successor; try another server',
+    { cause, details: { retryDelayMs: lookMs } },
+  )
 }

@@ -240,6 +240,7 @@ function deliveryRoutes(
           if (ended.length > 0 && consumer.fenced !== undefined) throw consumer.fenced
           return ended
         })
+        if (expired.length > 0 && context.refusal() === undefined) await consumers.confirmRole()
         const refusal = expired.length > 0 ? context.refusal() : undefined
         // The deliveries may be known to the leader.
         if (refusal !== undefined) throw refusal
