@@ -1,6 +1,7 @@
 import { MemoryLevel } from 'memory-level'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { EventLog } from '../event-log.js'
+import { CursorStore } from './cursor-store.js'
 
 test('a read does not overtake an earlier seek', async () => {
   await using log = await EventLog.open(new MemoryLevel())
@@ -23,6 +24,29 @@ test('concurrent calls of one cursor do not fence each other', async () => {
   await Promise.all([cursor.read().toArray(), cursor.commit(events[1]!)])
   await Promise.all([cursor.seek('start'), cursor.commit(events[0]!)])
   expect(await cursor.lag()).toBe(2)
+})
+
+test('a deletion follows a commit, however many microtasks lie between them', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', 'a')
+  const cursor = log.cursor('orders', 'mailer')
+  for (let gap = 0; gap < 20; gap++) {
+    const commit = cursor.commit((await cursor.read().toArray())[0]!)
+    for (let tick = 0; tick < gap; tick++) await Promise.resolve()
+    await Promise.all([commit, cursor.delete()])
+    expect(await cursor.lag()).toBe(1)
+  }
+})
+
+test('the first changes of a cursor keep their order if its first read is slow', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', ['a', 'b', 'c'])
+  const events = await log.read('orders').toArray()
+  using read = vi.spyOn(CursorStore.prototype, 'read')
+  read.mockImplementationOnce(() => new Promise((resolve) => setTimeout(resolve, 0, undefined)))
+  const cursor = log.cursor('orders', 'mailer')
+  await Promise.all([log.append('others', 'x'), ...events.map((event) => cursor.commit(event))])
+  expect(await cursor.lag()).toBe(0)
 })
 
 test('a deletion fences an owner from before the opening', async () => {

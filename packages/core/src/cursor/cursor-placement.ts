@@ -42,9 +42,10 @@ export async function placeCursor(
     }
   }
   for (;;) {
-    const change = await cursors.inTurn(name, consumer, lookUp())
     try {
-      return await cursors.change(name, consumer, change, { onAccepted })
+      return await cursors.inTurn(name, consumer, lookUp(), (change) =>
+        cursors.change(name, consumer, change, { onAccepted }),
+      )
     } catch (error) {
       if (error !== topicChanged) throw error
     }

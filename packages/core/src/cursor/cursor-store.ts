@@ -76,6 +76,7 @@ export class CursorStore {
   readonly #deletedSessions = new Map<string, number>()
   /** Resolves when the lookups for the commits of a cursor have ended. */
   readonly #lookups = new Map<string, Promise<unknown>>()
+  readonly #loads = new Map<string, Promise<CursorState>>()
   #holds = 0
 
   constructor(store: Store, format: StoreFormat, committer: Committer, access: LogAccess) {
@@ -104,22 +105,24 @@ export class CursorStore {
   }
 
   /**
-   * Settles as the lookup for a commit or a move does, but after the earlier ones of this cursor. A store may answer
-   * reads in any order, and a commit that came too late would be refused.
+   * Keeps the changes of a cursor in the order of their calls, although a store may answer their lookups in any order.
+   * `queue` gets the result of the lookup, and must queue its change before it awaits anything.
    */
-  async inTurn<Found>(topic: string, consumer: string, lookup: Promise<Found>): Promise<Found> {
+  async inTurn<Found, Result>(
+    topic: string,
+    consumer: string,
+    lookup: Promise<Found> | undefined,
+    queue: (found: Found) => Promise<Result>,
+  ): Promise<Result> {
     const name = `${topic}:${consumer}`
-    const turn = Promise.allSettled([this.#lookups.get(name), lookup]).then(() => undefined)
+    const before = this.#lookups.get(name)
+    if ((before ?? lookup) === undefined) return queue(undefined as Found)
+    const turn = Promise.allSettled([lookup, before?.then(() => undefined)])
     this.#lookups.set(name, turn)
-    await turn
+    const [found] = await turn
     if (this.#lookups.get(name) === turn) this.#lookups.delete(name)
-    return lookup
-  }
-
-  /** Resolves once the earlier changes of a cursor are queued; undefined if they are. */
-  #afterLookups(topic: string, consumer: string): Promise<void> | undefined {
-    if (!this.#lookups.has(`${topic}:${consumer}`)) return undefined
-    return this.inTurn(topic, consumer, Promise.resolve())
+    if (found.status === 'rejected') throw found.reason
+    return queue(found.value as Found)
   }
 
   /**
@@ -219,25 +222,20 @@ export class CursorStore {
     settings: (before: CursorRecord) => Partial<CursorRecord> & Pick<CursorRecord, 'session'>,
     onAccepted?: CursorChangeExtras['onAccepted'],
   ): Promise<CursorRecord> {
-    const lookups = this.#afterLookups(topic, consumer)
-    if (lookups !== undefined) await lookups
-    const record = await this.change(
-      topic,
-      consumer,
-      (before) => ({
-        ...before,
-        ...settings(before),
-      }),
-      { onAccepted },
+    const change: CursorChange = (before) => ({ ...before, ...settings(before) })
+    const record = await this.inTurn(topic, consumer, undefined, () =>
+      this.change(topic, consumer, change, { onAccepted }),
     )
     this.tell(topic, consumer, 'taken')
     return record
   }
 
   /** Deletes a cursor and fences its owner. Calls `onTurn` between the earlier changes and the later ones. */
-  async delete(topic: string, consumer: string, onTurn?: () => void): Promise<void> {
-    const lookups = this.#afterLookups(topic, consumer)
-    if (lookups !== undefined) await lookups
+  delete(topic: string, consumer: string, onTurn?: () => void): Promise<void> {
+    return this.inTurn(topic, consumer, undefined, () => this.#delete(topic, consumer, onTurn))
+  }
+
+  async #delete(topic: string, consumer: string, onTurn?: () => void): Promise<void> {
     if (this.#access.isImporting) throw incompleteImportError()
     await this.#committer.commit({
       parts: [],
@@ -334,13 +332,21 @@ export class CursorStore {
     return this.#store.keyspaces.cursors.nameKey(topic, consumer)
   }
 
-  async #load(topic: string, consumer: string): Promise<CursorState> {
+  /** The changes of one commit share a read, so that they continue in their order. */
+  #load(topic: string, consumer: string): Promise<CursorState> {
     const name = `${topic}:${consumer}`
-    const known = this.#states.get(name)
-    if (known !== undefined) return known
+    const known = this.#loads.get(name) ?? this.#states.get(name)
+    if (known !== undefined) return Promise.resolve(known)
+    const load = this.#readState(topic, consumer, name)
+    this.#loads.set(name, load)
+    const end = (): boolean => this.#loads.delete(name)
+    load.then(end, end)
+    return load
+  }
+
+  async #readState(topic: string, consumer: string, name: string): Promise<CursorState> {
     const record = (await this.read(topic, consumer)) ?? this.#newRecord(topic, name)
-    // Another change may have loaded the cursor meanwhile.
-    const state = this.#states.get(name) ?? { topic, consumer, record }
+    const state = { topic, consumer, record }
     this.#states.set(name, state)
     return state
   }

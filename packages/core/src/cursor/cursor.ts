@@ -119,14 +119,11 @@ export class Cursor implements CursorApi {
     const { id, sequence } = checkReference(event, this.topic)
     const operations = (options.operations ?? []).map(storeOperation)
     const { cursors } = this.#context
-    const checkExists = await cursors.inTurn(
-      this.topic,
-      this.consumer,
-      this.#find(event, operations),
-    )
+    let isOwner = false
     const again = operations.length === 0
-    const change = (record: CursorRecord): CursorRecord => {
+    const change = (record: CursorRecord, checkExists: () => void): CursorRecord => {
       checkExists()
+      isOwner = this.#session !== undefined
       const session = this.#nextSession(record)
       const isRepeated = again && record.id === id
       if (!isRepeated) this.#checkAhead(record, event)
@@ -138,8 +135,10 @@ export class Cursor implements CursorApi {
       const updatedAt = this.#context.clock.now()
       return { ...this.#track.moved(record, { id, sequence }), updatedAt, session, ...holding }
     }
-    const isOwner = this.#session !== undefined
-    await cursors.change(this.topic, this.consumer, change, { operations })
+    const { topic, consumer } = this
+    await cursors.inTurn(topic, consumer, this.#find(event, operations), (check) =>
+      cursors.change(topic, consumer, (record) => change(record, check), { operations }),
+    )
     if (!isOwner) cursors.tell(this.topic, this.consumer, 'taken')
   }
 
