@@ -32,15 +32,22 @@ describe.each(['gRPC', 'HTTP'])('a worker over %s', (way) => {
   })
 })
 
-it("a cut-off server does not call its successor's deliveries expired", async () => {
-  const log = await memoryLog()
-  const options = { context: bucketWith('GOETHE_UNAVAILABLE'), flags: { bucket: 'file:///jobs' } }
-  const server = await WebServer.start(log, options)
-  onTestFinished(() => server.stop(0).then(() => log.close()))
-  const answer = await fetch(`${server.url}/v1/deliveries/ack`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ tokens: [`${crypto.randomUUID()}.1`] }),
-  })
-  expect(await answer.json()).toMatchObject({ code: 'GOETHE_UNAVAILABLE' })
+it.each([
+  ["a cut-off server does not call its successor's deliveries expired", true, 503],
+  ['a failure of upkeep alone refuses no request of a worker', false, 200],
+])('%s', async (_, isCutOff, status) => {
+  for (const path of ['deliveries/ack', 'topics/jobs/consumers/worker/take']) {
+    const log = await memoryLog()
+    await log.append('jobs', 'job')
+    if (isCutOff) vi.spyOn(log, 'confirm').mockRejectedValue(error)
+    const options = { context: bucketWith('GOETHE_FORBIDDEN'), flags: { bucket: 'file:///jobs' } }
+    const server = await WebServer.start(log, options)
+    onTestFinished(() => server.stop(0).then(() => log.close()))
+    const answer = await fetch(`${server.url}/v1/${path}`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ tokens: [`${crypto.randomUUID()}.1`] }),
+    })
+    expect([path, answer.status]).toEqual([path, status])
+  }
 })

@@ -75,6 +75,11 @@ export class PolledConsumers {
     return mayContinue(known.opening, caller) ? known.instance : undefined
   }
 
+  /** Call it before a take, so that `assertRole` judges by a recent probe. */
+  probeRole(): Promise<void> {
+    return this.#role.tryToConfirm()
+  }
+
   /** Throws while workers should look for a successor of this server. */
   assertRole(): void {
     const refusal = this.#role.refusal()
@@ -84,6 +89,7 @@ export class PolledConsumers {
   /** Call it before tokens are reported as expired, because they may be those of a successor. */
   async confirmRole(): Promise<void> {
     try {
+      await this.#role.tryToConfirm()
       this.assertRole()
       if (this.#role.hasStalled()) await this.#role.confirm()
     } finally {
@@ -118,6 +124,7 @@ export class PolledConsumers {
   async close(): Promise<void> {
     for (const { instance } of this.#byId.values()) instance.interrupt()
     await Promise.all([...this.#byId.values()].map((known) => this.#remove(known)))
+    this.#role.stop()
   }
 
   #makeRoom(): void {

@@ -65,6 +65,8 @@ export class RoleWatch {
   #confirmedMs = -Infinity
   /** When the open probe began; Infinity once it counts as a stall. */
   #probedMs: number | undefined
+  /** What `tryToConfirm` has begun since the last confirmation. */
+  #attempt: Promise<void> | undefined
   #stopTimer: (() => void) | undefined
 
   constructor(clock: Clock, role = soleWriter) {
@@ -92,9 +94,22 @@ export class RoleWatch {
     await this.#role.confirm()
     this.#confirmed = Math.max(this.#confirmed, stalls)
     this.#confirmedMs = this.#elapsedMs()
+    this.#attempt = undefined
+  }
+
+  /** Gives the server one chance before it refuses a request: its trouble may concern only upkeep. Never rejects. */
+  async tryToConfirm(): Promise<void> {
+    if (this.refusal() === undefined) return
+    await (this.#attempt ??= new Promise((resolve) => {
+      const stopTimer = this.#clock.setTimer(resolve, doubtMs, 'background')
+      void this.confirm()
+        .then(resolve, () => resolve())
+        .finally(stopTimer)
+    }))
   }
 
   stop(): void {
+    this.#attempt = undefined
     this.#stopTimer?.()
     this.#stopTimer = undefined
   }

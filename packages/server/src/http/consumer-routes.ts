@@ -298,6 +298,7 @@ async function take(
   topics: TopicSelector,
 ): Promise<FastifyReply> {
   const { call, query } = request
+  await consumers.probeRole()
   const consumer = instanceOf(context, consumers, request, topics)
   if (query.instance !== undefined) {
     const { number } = query
