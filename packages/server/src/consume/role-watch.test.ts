@@ -15,7 +15,7 @@ function watched(isCheap: boolean, isTroubled: boolean) {
     }
     return { hasStalled: watch.hasStalled(), refuses: watch.refusal() !== undefined }
   }
-  return { confirm, after }
+  return { clock, confirm, after }
 }
 
 test.each<[string, () => Promise<void>]>([
@@ -27,6 +27,14 @@ test.each<[string, () => Promise<void>]>([
   confirm.mockImplementation(probe)
   expect(await after(2000)).toEqual({ hasStalled: true, refuses: false })
   expect(await after(2000)).toEqual({ hasStalled: true, refuses: true })
+})
+
+test.each([true, false])('slow probes (cheap: %s) hold back no worker', async (isCheap) => {
+  const { clock, confirm, after } = watched(isCheap, true)
+  confirm.mockImplementation(() => new Promise((resolve) => clock.setTimer(resolve, 4000)))
+  await after(10_000)
+  for (let look = 0; look < 20; look++)
+    expect(await after(500)).toEqual({ hasStalled: false, refuses: false })
 })
 
 test('a server without trouble does not probe its bucket', async () => {

@@ -9,11 +9,14 @@ import type { ServerContext } from '../server-context.js'
 
 const lookMs = 500
 
-/** A longer time between two looks, or without the answer to a probe, is a stall. */
+/** A longer time between two looks, or without the answer to a cheap probe, is a stall. */
 const stallMs = 1000
 
 /** A troubled server keeps its workers for this long after its last confirmation. */
 const doubtMs = 3000
+
+/** The waits for a probe grow by as much as the last confirmation took, up to this, because a slow link is no outage. */
+const slackMsMax = 5000
 
 export interface Role {
   /** Resolves if no successor has acknowledged a write. */
@@ -63,6 +66,7 @@ export class RoleWatch {
   /** How many of the stalls came before a confirmation began. */
   #confirmed = 0
   #confirmedMs = -Infinity
+  #slackMs = 0
   /** When the open probe began; Infinity once it counts as a stall. */
   #probedMs: number | undefined
   /** What `tryToConfirm` has begun since the last confirmation. */
@@ -79,7 +83,8 @@ export class RoleWatch {
   /** The error that sends workers to other servers, while this one can neither write nor confirm its role. */
   refusal(): GoetheError | undefined {
     this.#look()
-    if (this.#lookedMs - this.#confirmedMs <= doubtMs || !this.#role.isTroubled()) return undefined
+    if (this.#lookedMs - this.#confirmedMs <= doubtMs + this.#slackMs || !this.#role.isTroubled())
+      return undefined
     return cutOffError()
   }
 
@@ -91,9 +96,11 @@ export class RoleWatch {
 
   async confirm(): Promise<void> {
     const stalls = this.#stalls
+    const begunMs = this.#elapsedMs()
     await this.#role.confirm()
     this.#confirmed = Math.max(this.#confirmed, stalls)
     this.#confirmedMs = this.#elapsedMs()
+    this.#slackMs = Math.min(this.#confirmedMs - begunMs, slackMsMax)
     this.#attempt = undefined
   }
 
@@ -116,7 +123,8 @@ export class RoleWatch {
 
   #look(): void {
     const nowMs = this.#elapsedMs()
-    const isOverdue = nowMs - (this.#probedMs ?? nowMs) > stallMs
+    const isOverdue =
+      this.#role.isCheap && nowMs - (this.#probedMs ?? nowMs) > stallMs + this.#slackMs
     if (isOverdue) this.#probedMs = Infinity
     if (isOverdue || nowMs - this.#lookedMs > stallMs) this.#stalls++
     this.#lookedMs = nowMs
