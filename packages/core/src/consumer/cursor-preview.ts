@@ -35,6 +35,7 @@ export function cursorPreview(
         }
         return changed
       },
+      inTurn: (...call) => cursors.inTurn(...call),
       listen: (topic, consumer, listener) => cursors.listen(topic, consumer, listener),
     },
     async placeCursor(topics, consumer, position, placement) {

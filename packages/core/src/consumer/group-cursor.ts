@@ -27,7 +27,8 @@ export interface GroupCursorContext {
   clock: Clock
   /** The monotonic time of the clock. */
   elapsedMs(): number
-  cursors: Pick<CursorStore, 'read' | 'change' | 'listen'> & Partial<Pick<CursorStore, 'importEnd'>>
+  cursors: Pick<CursorStore, 'read' | 'change' | 'inTurn' | 'listen'> &
+    Partial<Pick<CursorStore, 'importEnd'>>
   /** Writes the first cursor of a consumer that has no stored position. */
   placeCursor(
     topics: CursorTopics,
@@ -255,6 +256,9 @@ export class GroupCursor {
         isLazy: () => isLazy,
       })
     } catch (error) {
+      // A seek in the same write restarts the group, but only once it is stored.
+      if (isGoetheError(error, 'GOETHE_FENCED'))
+        await cursors.inTurn(name, this.#consumer, undefined, async () => undefined)
       if (!this.#isOver) this.#onFailure(error)
       throw error
     } finally {

@@ -49,6 +49,15 @@ test('the first changes of a cursor keep their order if its first read is slow',
   expect(await cursor.lag()).toBe(0)
 })
 
+test('a deletion follows a seek that meets the first append of its topic', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  const cursor = log.cursor('orders', 'mailer')
+  await log.append('others', 'x')
+  const append = log.append('orders', ['a', 'b'])
+  await Promise.all([append, cursor.seek('end'), cursor.delete()])
+  expect(await cursor.lag()).toBe(2)
+})
+
 test('a deletion fences an owner from before the opening', async () => {
   const database = new MemoryLevel()
   const before = await EventLog.open(database)
@@ -62,4 +71,17 @@ test('a deletion fences an owner from before the opening', async () => {
   await log.cursor('orders', 'mailer').begin()
   const commit = log.cursor('orders', 'mailer', { session: owner.session }).commit(event!)
   await expect(commit).rejects.toMatchObject({ code: 'GOETHE_FENCED' })
+})
+
+test('a seek does not end a consumer whose ack shares its write', async () => {
+  await using log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', ['a', 'b'])
+  const deliveries = log.consumer('orders', 'mailer')[Symbol.asyncIterator]()
+  for (let gap = 0; gap < 60; gap++) {
+    const { value } = await deliveries.next()
+    expect(value.event.text()).toBe('a')
+    const calls = [log.append('others', 'x'), log.cursor('orders', 'mailer').seek('start')]
+    for (let tick = 0; tick < gap; tick++) await Promise.resolve()
+    await Promise.allSettled([...calls, value.ack()])
+  }
 })

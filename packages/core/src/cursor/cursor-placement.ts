@@ -19,6 +19,12 @@ export interface PlacementContext {
 /** Returns the cursor's record at its new place. */
 export type Placement = (before: CursorRecord, place: EventReference) => CursorRecord
 
+/** Both run before any later call of the cursor. */
+interface PlacementHooks {
+  onAccepted?: (record: CursorRecord) => void
+  onStored?: () => void
+}
+
 /** Signals that the topic was deleted after the position was looked up. */
 const topicChanged = new Error('The topic was deleted in the meantime')
 
@@ -29,7 +35,7 @@ export async function placeCursor(
   consumer: string,
   position: CheckedPosition,
   placement: Placement,
-  onAccepted?: (record: CursorRecord) => void,
+  { onAccepted, onStored }: PlacementHooks = {},
 ): Promise<CursorRecord> {
   const lookUp = async (): Promise<(before: CursorRecord) => CursorRecord> => {
     // Ids never come again, so a place among several topics remains right.
@@ -41,13 +47,17 @@ export async function placeCursor(
       return placement(before, { id, sequence })
     }
   }
-  for (;;) {
-    try {
-      return await cursors.inTurn(name, consumer, lookUp(), (change) =>
-        cursors.change(name, consumer, change, { onAccepted }),
-      )
-    } catch (error) {
-      if (error !== topicChanged) throw error
+  const move = cursors.inTurn(name, consumer, lookUp(), async (first) => {
+    for (let change = first; ; change = await lookUp()) {
+      try {
+        const record = await cursors.change(name, consumer, change, { onAccepted })
+        onStored?.()
+        return record
+      } catch (error) {
+        if (error !== topicChanged) throw error
+      }
     }
-  }
+  })
+  // Later calls wait for the whole move, or they would overtake its retry.
+  return cursors.inTurn(name, consumer, move, async (record) => record)
 }

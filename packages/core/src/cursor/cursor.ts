@@ -170,9 +170,13 @@ export class Cursor implements CursorApi {
 
   async delete(): Promise<void> {
     this.#context.assertOpen()
-    await this.#context.cursors.delete(this.topic, this.consumer, () => {
-      this.#session = undefined
-    })
+    const giveUp = (): void => void (this.#session = undefined)
+    await this.#context.cursors
+      .delete(this.topic, this.consumer, giveUp)
+      .catch((error: unknown) => {
+        giveUp()
+        throw error
+      })
   }
 
   /** See `Track.find`. A log need not look up an event that it has returned itself. */
@@ -256,16 +260,10 @@ export class Cursor implements CursorApi {
       ...this.#holding({ ...newCursor(this.topic), hold: before.hold }, match),
       postponed: undefined,
     })
-    const record = await placeCursor(
-      this.#context,
-      this.#of,
-      this.consumer,
-      position,
-      placement,
-      this.#own,
-    )
-    cursors.tell(this.topic, this.consumer, 'moved')
-    return record
+    return placeCursor(this.#context, this.#of, this.consumer, position, placement, {
+      onAccepted: this.#own,
+      onStored: () => cursors.tell(this.topic, this.consumer, 'moved'),
+    })
   }
 
   /** What the cursor holds for a new owner: all events, unless the owner reads with a query. */
