@@ -69,6 +69,7 @@ export class LogLifecycle {
     await this.#parts.packs.close()
     await groups.close(closedError())
     await this.#parts.reports.settled()
+    await this.#parts.cursors.queued()
     await this.#parts.erasures.close()
     await committer.close(closedError)
     recent.close(closedError())

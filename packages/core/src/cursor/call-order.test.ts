@@ -58,6 +58,14 @@ test('a deletion follows a seek that meets the first append of its topic', async
   expect(await cursor.lag()).toBe(2)
 })
 
+test('close finishes the calls that wait behind a seek', async () => {
+  const log = await EventLog.open(new MemoryLevel())
+  await log.append('orders', 'a')
+  const cursor = log.cursor('orders', 'mailer')
+  const calls = [cursor.seek('end'), cursor.seek('start'), cursor.delete(), log.close()]
+  await expect(Promise.all(calls)).resolves.toHaveLength(4)
+})
+
 test('a deletion fences an owner from before the opening', async () => {
   const database = new MemoryLevel()
   const before = await EventLog.open(database)

@@ -125,6 +125,11 @@ export class CursorStore {
     return queue(found.value as Found)
   }
 
+  /** Resolves when the changes that wait for their turn are queued. */
+  async queued(): Promise<void> {
+    await Promise.all(this.#lookups.values())
+  }
+
   /**
    * Writes a changed record together with the extras, in one atomic batch. Rejects with the errors
    * of `change`.
