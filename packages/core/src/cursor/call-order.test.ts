@@ -43,7 +43,11 @@ test('the first changes of a cursor keep their order if its first read is slow',
   await log.append('orders', ['a', 'b', 'c'])
   const events = await log.read('orders').toArray()
   using read = vi.spyOn(CursorStore.prototype, 'read')
-  read.mockImplementationOnce(() => new Promise((resolve) => setTimeout(resolve, 0, undefined)))
+  read.mockResolvedValue(undefined).mockImplementationOnce(async () => {
+    for (let tick = 0; tick < 20; tick++) await Promise.resolve()
+    read.mockRestore()
+    return undefined
+  })
   const cursor = log.cursor('orders', 'mailer')
   await Promise.all([log.append('others', 'x'), ...events.map((event) => cursor.commit(event))])
   expect(await cursor.lag()).toBe(0)

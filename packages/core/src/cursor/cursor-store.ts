@@ -74,7 +74,7 @@ export class CursorStore {
    * session.
    */
   readonly #deletedSessions = new Map<string, number>()
-  /** Resolves when the lookups for the commits of a cursor have ended. */
+  /** Resolves when the last waiting change of a cursor has its turn. */
   readonly #lookups = new Map<string, Promise<unknown>>()
   readonly #loads = new Map<string, Promise<CursorState>>()
   #holds = 0

@@ -76,7 +76,7 @@ export class StreamedConsumer implements Watched {
   #leaving = false
   #sending: Promise<void> | undefined
   #stopTimer: (() => void) | undefined
-  /** What `detach` has got last. */
+  /** The callback of the last `detach`. */
   #onAbsence: (() => void) | undefined
   /** Ends the instance. It is set while the instance stays only for the last attempts of an absent program. */
   #expire: (() => void) | undefined
