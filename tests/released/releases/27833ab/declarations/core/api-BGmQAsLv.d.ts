@@ -1,0 +1,38 @@
+import { P as Payload, N as NewEvent, A as AppendOptions, R as Receipt, a as AppendEntry, b as AppendAllOptions, S as ScheduleOptions, c as ScheduledOptions, d as RunOutcome, C as CursorOptions, e as CursorApi, f as ConsumerOptions, g as ConsumerApi, h as ReplayOptions, i as ReplayResult, D as DeadLetterAction, j as DescribeConsumerOptions, k as ConsumerDescription, l as CursorsOptions, m as CursorDescription, n as ProjectionDescription, o as ProjectionReport, p as ReportOptions } from "./projection-api-BqQCrz2Q.js";
+import { H as HistoryOptions, a as HistoryResult } from "./history-api-Cm6NmQSP.js";
+import { T as TopicSelector, E as EventShape, R as ReadTopics, a as ReadOptions, b as EventReader, c as EventOf, P as Position, S as SeekOptions, L as LogEvent, C as ConsistencyOptions } from "./database-Dk03eryW.js";
+import { W as WaitingEvent, T as TopicsOptions, a as TopicDescription, H as HistogramOptions, b as HistogramBucket, c as TrimOptions, d as TrimResult, R as RedactOptions, e as RedactResult, E as ErasureOptions, f as Retention, V as VerifyOptions, g as VerifyStep, B as ByteSink, h as ExportOptions, i as TransferResult, I as ImportOptions } from "./options-cLHxAz5y.js";
+interface EventLogApi {
+    append(topic: string, payloads: Payload | NewEvent | readonly (Payload | NewEvent)[], options?: AppendOptions): Promise<Receipt>;
+    appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]>;
+    schedule(topic: string, event: Payload | NewEvent, options: ScheduleOptions): Promise<void>;
+    unschedule(topic: string, key: string): Promise<void>;
+    scheduled(topics: TopicSelector, options?: ScheduledOptions): Promise<WaitingEvent[]>;
+    runScheduled(topic: string, position: string): Promise<RunOutcome>;
+    read<Shape extends EventShape = never>(topics: ReadTopics, options?: ReadOptions): EventReader<EventOf<Shape>>;
+    seek(topic: string, position: Position, options?: SeekOptions): Promise<LogEvent | undefined>;
+    cursor(topics: ReadTopics, consumer: string, options?: CursorOptions): CursorApi;
+    consumer(topics: ReadTopics, consumer: string, options?: ConsumerOptions): ConsumerApi;
+    replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult>;
+    settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean>;
+    describeConsumer(topics: ReadTopics, consumer: string, options?: DescribeConsumerOptions): Promise<ConsumerDescription>;
+    topics(options?: TopicsOptions): Promise<string[]>;
+    describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription>;
+    histogram(topics: TopicSelector, options?: HistogramOptions): Promise<HistogramBucket[]>;
+    cursors(options?: CursorsOptions): Promise<CursorDescription[]>;
+    projections(): Promise<ProjectionDescription[]>;
+    reportProjection(topics: ReadTopics, name: string, report: ProjectionReport | null, options?: ReportOptions): Promise<void>;
+    trim(topic: string, options: TrimOptions): Promise<TrimResult>;
+    redact(topics: TopicSelector, options: RedactOptions): Promise<RedactResult>;
+    waitForErasure(options?: ErasureOptions): Promise<void>;
+    setRetention(topic: string, retention: Retention | null): Promise<void>;
+    deleteTopic(topic: string): Promise<void>;
+    history(options?: HistoryOptions): Promise<HistoryResult>;
+    verify(options?: VerifyOptions): AsyncIterableIterator<VerifyStep>;
+    exportTo(sink: ByteSink, options?: ExportOptions): Promise<TransferResult>;
+    importFrom(source: AsyncIterable<Uint8Array>, options?: ImportOptions): Promise<TransferResult>;
+    close(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
+}
+type BasicLogApi = Omit<EventLogApi, "verify" | "exportTo" | "importFrom">;
+export type { BasicLogApi as B, EventLogApi as E };
