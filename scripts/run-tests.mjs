@@ -1,11 +1,14 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, dirname, join, relative } from 'node:path'
-import { runTool } from './run.mjs'
+import { root, runTool } from './run.mjs'
+import { withTestFolder } from './test-folder.mjs'
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} TestCounts */
 /** @typedef {{ path: string, timeMs: number }} FileTime */
 /** @typedef {TestCounts & { failures: string[], times: FileTime[] }} TestResults failures: the file and name of each failed test */
+
+/** These print the progress, and the failed tests with their errors and their output. */
+const quiet = ['--reporter=minimal', `--reporter=${join(root, 'scripts/progress-reporter.mjs')}`]
 
 /**
  * Runs vitest, and resolves with how many tests passed, failed and were skipped, and which failed.
@@ -16,17 +19,20 @@ import { runTool } from './run.mjs'
  * set
  * @returns {Promise<TestResults>}
  */
-export async function runTests(filters, node = process.execPath, defaults = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'goethe-tests-'))
-  const memory = folderInMemory()
-  const results = join(folder, 'results.json')
-  try {
-    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${results}`]
+export function runTests(filters, node = process.execPath, defaults = {}) {
+  return withTestFolder(async (folder, inFolder) => {
+    const results = join(folder, 'results.json')
+    const isChosen = filters.some((filter) => filter.startsWith('--reporter'))
+    const reporters = [
+      ...(isChosen ? [] : quiet),
+      '--reporter=json',
+      `--outputFile.json=${results}`,
+    ]
     // Makes `node` in PATH the same version, for programs that tests start.
     const env = {
-      ...(memory !== undefined && { TMPDIR: memory }),
       ...defaults,
       ...process.env,
+      ...inFolder,
       PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
     }
     const ended = await runTool('vitest/vitest.mjs', ['run', ...reporters, ...filters], {
@@ -43,20 +49,7 @@ export async function runTests(filters, node = process.execPath, defaults = {}) 
     return ended === 'badly' && counts.failed === 0
       ? { ...counts, failed: 1, failures: [...counts.failures, 'an error outside of any test'] }
       : counts
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
-}
-
-/**
- * Returns a folder in memory for the files of tests, if there is one with plenty of room. It saves a
- * sixth of the time, most of it for fsync.
- */
-export function folderInMemory() {
-  const folder = '/dev/shm'
-  if (!existsSync(folder)) return undefined
-  const { bavail, bsize } = statfsSync(folder)
-  return bavail * bsize >= 8 * 2 ** 30 ? folder : undefined
+  })
 }
 
 /** @param {TestCounts} counts */

@@ -4,6 +4,7 @@
 //     CI=true npm test                      all of them, except the steps with a job of their own
 //     npm test -- --only types,lint         only these steps
 //     npm test -- retention.test.ts -t age  only the tests that vitest selects with these arguments
+//     npm test -- FILE --reporter=verbose   each test, and what it prints
 import './check-node.mjs'
 
 // Imported after the check of Node.js, because an old version cannot parse these modules.
@@ -24,6 +25,9 @@ const { seconds, step } = await import('./step.mjs')
 const { startThriftyProcesses } = await import('./thrifty-processes.mjs')
 
 const isCi = process.env.CI === 'true'
+
+/** How many of the slowest files the summary names. */
+const slowestCount = 5
 
 /** In CI, the simulation of a cluster runs with many more seeds. */
 const seeds = { GOETHE_TEST_SIMULATION_SEEDS: isCi ? '2000' : '200' }
@@ -189,7 +193,7 @@ const checks = {
 const { chosen, filters } = readArguments(process.argv.slice(2))
 /** @type {import('./run-tests.mjs').TestCounts} */
 const total = { passed: 0, failed: 0, skipped: 0 }
-// Printed again at the end, because the output of a failed test may be thousands of lines above.
+// Printed again at the end, because the output of a failed test may be far above.
 /** @type {string[]} */
 const failures = []
 /** @type {import('./run-tests.mjs').FileTime[]} */
@@ -274,9 +278,10 @@ async function test(node, unlessFiltered, defaults) {
 }
 
 function summarize() {
-  if (times.length > 0) console.log('\nThe slowest files:')
-  for (const { path, timeMs } of times.toSorted((a, b) => b.timeMs - a.timeMs).slice(0, 10)) {
-    console.log(`  ${seconds(timeMs).padStart(8)}  ${path}`)
+  if (times.length > slowestCount) {
+    console.log('\nThe slowest files:')
+    const slowest = times.toSorted((a, b) => b.timeMs - a.timeMs).slice(0, slowestCount)
+    for (const { path, timeMs } of slowest) console.log(`  ${seconds(timeMs).padStart(8)}  ${path}`)
   }
   console.log()
   for (const { name, result, timeMs, note } of reports) {

@@ -1,8 +1,7 @@
 import { spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { folderInMemory } from '../../scripts/run-tests.mjs'
+import { withTestFolder } from '../../scripts/test-folder.mjs'
 import { needsBuild } from './test-files.js'
 import type { WorkingCopy } from './working-copy.js'
 
@@ -44,10 +43,9 @@ export async function firstFailure(
   selection: Selection,
 ): Promise<Failure | undefined> {
   if (selection.files.some(needsBuild)) await copy.build()
-  const folder = mkdtempSync(join(tmpdir(), 'goethe-tests-'))
-  try {
+  return withTestFolder(async (folder, inFolder) => {
     const report = join(folder, 'results.json')
-    const { code, output } = await runVitest(copy, selection, report)
+    const { code, output } = await runVitest(copy, selection, report, inFolder)
     if (!existsSync(report)) throw new Error(`The tests have ended without a result: ${output}`)
     const { numPassedTests, testResults } = JSON.parse(readFileSync(report, 'utf8')) as Results
     for (const { name, assertionResults } of testResults) {
@@ -63,15 +61,14 @@ export async function firstFailure(
     if (code !== 0) throw new Error(`The run fails outside of any test: ${reason}`)
     if (numPassedTests === 0) throw new Error('No test has run')
     return undefined
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  })
 }
 
 function runVitest(
   copy: WorkingCopy,
   { files, titles }: Selection,
   report: string,
+  inFolder: Record<string, string>,
 ): Promise<{ code: number | null; output: string }> {
   const args = [
     'node_modules/vitest/vitest.mjs',
@@ -85,7 +82,7 @@ function runVitest(
   ]
   const hasGroups = process.platform !== 'win32'
   // With CI=true, random tests have fixed seeds.
-  const env = { TMPDIR: folderInMemory(), ...process.env, CI: 'true', NO_COLOR: '1' }
+  const env = { ...process.env, ...inFolder, CI: 'true', NO_COLOR: '1' }
   const child = spawn(process.execPath, args, { cwd: copy.path, env, detached: hasGroups })
   // A run that stops early leaves workers and servers behind. They are all in its group of processes.
   const end = (): void => {

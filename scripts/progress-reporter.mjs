@@ -1,0 +1,71 @@
+/** @typedef {import('vitest/node').Reporter} Reporter */
+
+/** A line is due after each tenth of the files, but short runs need none. */
+const pauseMsMin = 5000
+/** Without a line for this long, the run would seem to hang. */
+const pauseMsMax = 60_000
+
+/**
+ * A reporter for vitest that prints how far a run is. If a minute passes without a line, it also names
+ * the files that are running.
+ *
+ * @implements {Reporter}
+ */
+export default class ProgressReporter {
+  #files = 0
+  #ended = 0
+  #passed = 0
+  #failed = 0
+  #printedTenths = 0
+  #printedMs = 0
+  /** @type {Set<string>} */
+  #running = new Set()
+  /** @type {NodeJS.Timeout | undefined} */
+  #timer
+
+  /** @param {readonly unknown[]} files */
+  onTestRunStart(files) {
+    this.#files = files.length
+    this.#pause()
+  }
+
+  /** @param {{ relativeModuleId: string }} file */
+  onTestModuleQueued({ relativeModuleId }) {
+    this.#running.add(relativeModuleId)
+  }
+
+  /** @param {{ result(): { state: string } }} test */
+  onTestCaseResult(test) {
+    const { state } = test.result()
+    if (state === 'passed') this.#passed++
+    if (state === 'failed') this.#failed++
+  }
+
+  /** @param {{ relativeModuleId: string }} file */
+  onTestModuleEnd({ relativeModuleId }) {
+    this.#running.delete(relativeModuleId)
+    const tenths = Math.floor((10 * ++this.#ended) / this.#files)
+    if (tenths === this.#printedTenths || tenths === 10) return
+    if (Date.now() - this.#printedMs < pauseMsMin) return
+    this.#printedTenths = tenths
+    this.#print('')
+  }
+
+  onTestRunEnd() {
+    clearTimeout(this.#timer)
+  }
+
+  /** @param {string} more */
+  #print(more) {
+    const tests = `passed: ${this.#passed}, failed: ${this.#failed}`
+    console.log(`  ${this.#ended} of ${this.#files} files (${tests})${more}`)
+    this.#pause()
+  }
+
+  #pause() {
+    clearTimeout(this.#timer)
+    this.#printedMs = Date.now()
+    const nameRunning = () => this.#print(`; running: ${[...this.#running].join(', ')}`)
+    this.#timer = setTimeout(nameRunning, pauseMsMax).unref()
+  }
+}
