@@ -24,8 +24,11 @@ export interface AwsMocks {
   write(name: string, content: string): Promise<string>
 }
 
-/** Replaces the AWS variables of this process for one test, so that no request leaves the machine. */
-export async function awsMocks(): Promise<AwsMocks> {
+/**
+ * Replaces the AWS variables of this process for one test, so that no request leaves the machine.
+ * With a certificate, S3 and the issuer speak HTTPS.
+ */
+export async function awsMocks(certificate?: { cert: string; key: string }): Promise<AwsMocks> {
   const folder = await mkdtemp(join(tmpdir(), 'goethe-aws-'))
   onTestFinished(async () => {
     vi.unstubAllEnvs()
@@ -37,7 +40,7 @@ export async function awsMocks(): Promise<AwsMocks> {
     if (request.url!.includes('list-type'))
       return response.end('<ListBucketResult></ListBucketResult>')
     return response.writeHead(404).end('<Error><Code>NoSuchKey</Code></Error>')
-  })
+  }, certificate)
   const metadata = await loopbackServer(({ url }, response) =>
     response.end(url!.endsWith('/role') ? JSON.stringify(issued('INSTANCE')) : 'role'),
   )
@@ -47,7 +50,7 @@ export async function awsMocks(): Promise<AwsMocks> {
     const error = `<Code>${mocks.refusal.code}</Code><Message>${form.get('WebIdentityToken')}</Message>`
     response.writeHead(mocks.refusal.status)
     return response.end(`<ErrorResponse><Error>${error}</Error></ErrorResponse>`)
-  })
+  }, certificate)
   for (const name of Object.keys(process.env))
     if (/^AWS_|_proxy$/i.test(name)) vi.stubEnv(name, undefined)
   const variables = {

@@ -1,6 +1,7 @@
 /** Servers on 127.0.0.1 that stand in for S3 and for those who issue credentials. */
 import { once } from 'node:events'
 import { type IncomingMessage, type ServerResponse, createServer } from 'node:http'
+import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { onTestFinished } from 'vitest'
 
@@ -10,19 +11,21 @@ export interface LoopbackServer {
   readonly requests: IncomingMessage[]
 }
 
-/** The server ends with the test. */
+/** The server ends with the test. With a certificate, it speaks HTTPS. */
 export async function loopbackServer(
   answer: (request: IncomingMessage, response: ServerResponse) => unknown,
+  certificate?: { cert: string; key: string },
 ): Promise<LoopbackServer> {
   const requests: IncomingMessage[] = []
-  const server = createServer((request, response) => {
+  const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
     requests.push(request)
     void answer(request, response)
-  })
+  }
+  const server = certificate ? createSecureServer(certificate, onRequest) : createServer(onRequest)
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => {
     server.close().closeAllConnections()
   })
   const { port } = server.address() as AddressInfo
-  return { endpoint: `http://127.0.0.1:${port}`, port, requests }
+  return { endpoint: `http${certificate ? 's' : ''}://127.0.0.1:${port}`, port, requests }
 }

@@ -12,11 +12,12 @@ import { fromInstanceMetadata } from '@smithy/credential-provider-imds'
 import { limitCredentialProcesses } from './aws-process.js'
 import { type AwsProfile, readProfile } from './aws-profile.js'
 import { ProviderRequests } from './aws-requests.js'
+import { authoritiesOf, regionOf } from './aws-settings.js'
 import { type BucketCredentials, NoCredentials, isNetworkFailure } from './s3-credentials.js'
 
 export interface AwsSearch {
   readonly instanceRole: boolean
-  /** The region of the bucket, if an option or a variable names it. */
+  /** The region of the bucket, if an option names it. */
   readonly region: string | undefined
 }
 
@@ -24,6 +25,8 @@ export interface AwsAccess {
   readonly credentials: BucketCredentials
   readonly profile: AwsProfile
 }
+
+type Clients = Required<Pick<FromIniInit, 'clientConfig' | 'parentClientConfig'>>
 
 interface Source {
   readonly name: string
@@ -34,16 +37,6 @@ interface Source {
 }
 
 const timeoutMs = 5000
-const clientConfig = {
-  // With `auto`, which a variable or a profile can set, a client asks the metadata address for its region.
-  defaultsMode: 'standard',
-  requestHandler: {
-    connectionTimeout: timeoutMs,
-    socketTimeout: timeoutMs,
-    requestTimeout: timeoutMs,
-    throwOnRequestTimeout: true,
-  },
-} as const
 const allowInstanceRole = 'pass --bucket-instance-role, or the option `instanceRole`'
 
 /** Each call reads the files again and creates a new provider, so it finds rotated keys and tokens. */
@@ -63,11 +56,10 @@ export async function awsAccess(search: AwsSearch): Promise<AwsAccess> {
 /** The order is that of the SDK. */
 function sourceOf(profile: AwsProfile, search: AwsSearch): Source {
   const { env } = process
-  const region = search.region ?? profile.region ?? 'us-east-1'
-  // Without a region, a client would ask the metadata address for one.
-  const clients = { clientConfig, parentClientConfig: { region } }
+  const region = regionOf(search, env, profile.settings) ?? 'us-east-1'
   if (profile.hasCredentials) {
     if (profile.needsInstanceRole) checkInstanceRole(search, `the profile '${profile.name}' needs`)
+    const clients = clientsOf(profile, region, profile.asksIssuer)
     return {
       name: `the profile '${profile.name}'`,
       advice: 'run `aws sts get-caller-identity` for details',
@@ -75,6 +67,7 @@ function sourceOf(profile: AwsProfile, search: AwsSearch): Source {
     }
   }
   if (env['AWS_WEB_IDENTITY_TOKEN_FILE']) {
+    const clients = clientsOf(profile, region, true)
     return {
       name: 'the web identity',
       advice: "check AWS_WEB_IDENTITY_TOKEN_FILE, AWS_ROLE_ARN and the role's trust policy",
@@ -105,6 +98,37 @@ function sourceOf(profile: AwsProfile, search: AwsSearch): Source {
   }
 }
 
+/** Configures the clients with which the providers ask STS and SSO. */
+function clientsOf(profile: AwsProfile, region: string, asksIssuer: boolean): Clients {
+  if (asksIssuer && profile.misleadsSdk) {
+    throw new NoCredentials(
+      `the profile '${profile.name}' or the default one has settings for endpoints, so set AWS_PROFILE ` +
+        'instead of AWS_DEFAULT_PROFILE',
+    )
+  }
+  const requestHandler = {
+    connectionTimeout: timeoutMs,
+    socketTimeout: timeoutMs,
+    requestTimeout: timeoutMs,
+    throwOnRequestTimeout: true,
+    httpsAgent: { ca: asksIssuer ? authoritiesFor(profile) : undefined },
+  }
+  return {
+    // With the mode `auto`, which a variable or a profile can set, a client asks the metadata address for its region.
+    clientConfig: { defaultsMode: 'standard', profile: profile.name, requestHandler },
+    // Without a region, a client would ask that address too.
+    parentClientConfig: { region, profile: profile.name },
+  }
+}
+
+function authoritiesFor({ settings }: AwsProfile): string | undefined {
+  try {
+    return authoritiesOf(process.env, settings)
+  } catch (error) {
+    throw new NoCredentials((error as Error).message)
+  }
+}
+
 function checkInstanceRole({ instanceRole }: AwsSearch, whoNeeds: string): void {
   const need = `${whoNeeds} the role of the instance`
   if (!instanceRole) throw new NoCredentials(`${need}; ${allowInstanceRole}`)
@@ -112,11 +136,7 @@ function checkInstanceRole({ instanceRole }: AwsSearch, whoNeeds: string): void 
     throw new NoCredentials(`${need}, which AWS_EC2_METADATA_DISABLED forbids`)
 }
 
-function askProfile(
-  profile: string,
-  region: string,
-  clients: Required<Pick<FromIniInit, 'clientConfig' | 'parentClientConfig'>>,
-): Promise<BucketCredentials> {
+function askProfile(profile: string, region: string, clients: Clients): Promise<BucketCredentials> {
   limitCredentialProcesses()
   const provider = fromIni({
     profile,

@@ -2,11 +2,13 @@ import { resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { ArgumentError, systemClock } from '@goethe/core'
 import { checkBoolean } from '@goethe/core/contract'
+import type { AwsSearch } from './aws-credentials.js'
+import { type Settings, authoritiesOf, serverChoiceOf } from './aws-settings.js'
 import { FileObjects } from './file-objects.js'
 import type { ObjectStore } from './object-store.js'
 import { type BucketCredentials, NoCredentials } from './s3-credentials.js'
 import { S3Objects, type S3Place } from './s3-objects.js'
-import { type S3Server, type ServerChoice, serverOf } from './s3-server.js'
+import { type S3Server, serverOf } from './s3-server.js'
 
 /** The address and the credentials of a bucket. */
 export interface BucketAddress {
@@ -55,16 +57,18 @@ export function objectsAt(address: BucketAddress): ObjectStore {
         'the characters / . _ - = +, and no credentials',
     )
   }
-  const choice = {
-    endpoint: address.endpoint || variable('AWS_ENDPOINT_URL_S3') || variable('AWS_ENDPOINT_URL'),
-    region: address.region || variable('AWS_REGION') || variable('AWS_DEFAULT_REGION'),
-    virtualHost,
+  const options = { endpoint: address.endpoint, region: address.region, virtualHost }
+  const variables = { ...process.env }
+  const serverWith = (profile?: Settings): S3Server => {
+    const server = serverOf(name, serverChoiceOf(options, variables, profile))
+    if (server.base.protocol === 'http:') return server
+    return { authorities: authoritiesOf(variables, profile), ...server }
   }
-  const server = serverOf(name, choice)
+  const server = serverWith()
   const given = address.credentials ?? keysOfVariables()
   const access: Access =
     given === undefined
-      ? accessFromAws(name, choice, instanceRole)
+      ? accessFromAws(serverWith, { instanceRole, region: options.region })
       : { credentials: typeof given === 'function' ? given : () => given, server: () => server }
   const prefix = path === '' ? '' : `${path.slice(1)}/`
   return new S3Objects({ url: `s3://${name}${path}`, prefix, ...access }, systemClock())
@@ -85,18 +89,14 @@ function keysOfVariables(): BucketCredentials | undefined {
 }
 
 /** The first answer decides the server, so a changed profile cannot move an open log to another. */
-function accessFromAws(bucket: string, choice: ServerChoice, instanceRole: boolean): Access {
+function accessFromAws(serverWith: (profile: Settings) => S3Server, search: AwsSearch): Access {
   let server: S3Server | undefined
   return {
     async credentials() {
       const { awsAccess } = await import('./aws-credentials.js')
-      const { credentials, profile } = await awsAccess({ instanceRole, region: choice.region })
+      const { credentials, profile } = await awsAccess(search)
       try {
-        server ??= serverOf(bucket, {
-          endpoint: choice.endpoint ?? profile.endpoint,
-          region: choice.region ?? profile.region,
-          virtualHost: choice.virtualHost,
-        })
+        server ??= serverWith(profile.settings)
       } catch (error) {
         throw new NoCredentials(`check the profile '${profile.name}': ${(error as Error).message}`)
       }

@@ -12,6 +12,8 @@ export interface Request {
   readonly headers: http.OutgoingHttpHeaders
   readonly body: Uint8Array | undefined
   readonly signal?: AbortSignal | undefined
+  /** Replaces the usual certificate authorities. */
+  readonly ca?: string | undefined
 }
 
 export interface Answer {

@@ -156,7 +156,7 @@ export class S3Objects implements ObjectStore {
   async #sendSigned(request: Request, credentials: aws4.Credentials): Promise<Answer> {
     if (this.#isClosed) throw unavailable(this.url, 'the log has closed')
     const { method, body, signal } = request
-    const { base, region } = this.#place.server()
+    const { base, region, authorities } = this.#place.server()
     const { path, headers } = aws4.sign(
       {
         service: 's3',
@@ -175,6 +175,7 @@ export class S3Objects implements ObjectStore {
         headers: headers!,
         body,
         signal,
+        ca: authorities,
       })
     } catch (error) {
       const { code = 'no answer' } = error as NodeJS.ErrnoException

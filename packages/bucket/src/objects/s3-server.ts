@@ -6,23 +6,35 @@ export interface S3Server {
   /** With the bucket in its host or its path. */
   readonly base: URL
   readonly region: string
+  /** The certificates that replace the usual authorities, in the format PEM. */
+  readonly authorities?: string | undefined
 }
 
 export interface ServerChoice {
   readonly endpoint: string | undefined
   readonly region: string | undefined
   readonly virtualHost: boolean
+  /** These two choose among Amazon's addresses, so `endpoint` overrides them. */
+  readonly fips?: boolean
+  readonly dualStack?: boolean
+}
+
+/** The beginnings of the regions that are not below amazonaws.com. A test compares them with those of the SDK. */
+const domains: Readonly<Record<string, string>> = {
+  'cn-': 'amazonaws.com.cn',
+  'eusc-de-': 'amazonaws.eu',
+  'us-iso-': 'c2s.ic.gov',
+  'us-isob-': 'sc2s.sgov.gov',
+  'us-isof-': 'csp.hci.ic.gov',
+  'eu-isoe-': 'cloud.adc-e.uk',
 }
 
 /** Throws ArgumentError. */
-export function serverOf(
-  bucket: string,
-  { endpoint, region = 'us-east-1', virtualHost }: ServerChoice,
-): S3Server {
+export function serverOf(bucket: string, choice: ServerChoice): S3Server {
+  const { endpoint, region = 'us-east-1', virtualHost } = choice
   if (!/^[\w-]+$/.test(region))
     throw new ArgumentError("'region' must be a name such as 'eu-central-1'")
-  const amazon = `https://s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}`
-  const base = checkedEndpoint(endpoint ?? amazon)
+  const base = checkedEndpoint(endpoint ?? amazonIn(region, choice))
   // Amazon's certificate covers no name with a dot.
   if (virtualHost || (endpoint === undefined && /^[a-z\d-]+$/.test(bucket))) {
     if (!/^[a-z\d-]+(\.[a-z\d-]+)*$/.test(bucket) || isIP(base.hostname.replaceAll(/[[\]]/g, ''))) {
@@ -38,6 +50,17 @@ export function serverOf(
   }
   base.pathname = `${base.pathname.replace(/\/$/, '')}/${bucket}`
   return { base, region }
+}
+
+function amazonIn(region: string, { fips, dualStack }: ServerChoice): string {
+  if (fips && region.startsWith('cn-')) {
+    throw new ArgumentError(
+      'S3 has no FIPS endpoints in China, so AWS_USE_FIPS_ENDPOINT or use_fips_endpoint must be false',
+    )
+  }
+  const domain = Object.entries(domains).find(([start]) => region.startsWith(start))?.[1]
+  const service = `s3${fips ? '-fips' : ''}${dualStack ? '.dualstack' : ''}`
+  return `https://${service}.${region}.${domain ?? 'amazonaws.com'}`
 }
 
 function checkedEndpoint(endpoint: string): URL {
