@@ -6,13 +6,14 @@ import { z } from 'zod'
 const log = await EventLog.open(new MemoryLevel())
 
 //#region
-await log.append('orders', { type: 'OrderPaid', data: { euros: 12 } }) // version 1
+import { versions } from 'goethe/schemas'
 
+await log.append('orders', { type: 'OrderPaid', data: { euros: 12 } })
+
+const inEuros = z.object({ euros: z.number() }) // version 1
+const inCents = z.object({ cents: z.number() }) // version 2
 const checked = withSchemas(log, {
-  OrderPaid: {
-    schema: z.object({ cents: z.number() }), // version 2
-    upcasts: [({ euros }) => ({ cents: euros * 100 })],
-  },
+  OrderPaid: versions(inEuros).next(inCents, ({ euros }) => ({ cents: euros * 100 })),
 })
 for await (const { data } of checked.read('orders')) console.log(data.cents) //=> 1200
 //#endregion

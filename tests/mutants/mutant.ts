@@ -15,7 +15,10 @@ export interface Mutant {
 }
 
 /** Promises that other pages than docs/guarantees.md give. */
-export const otherPromises: readonly string[] = ['Rights are checked']
+export const otherPromises: readonly string[] = [
+  'Rights are checked',
+  'Readers get the declared shape',
+]
 
 /** Returns the source with the bug. Throws unless the edit fits in exactly one place. */
 export function mutate(source: string, { file, before, after }: Mutant): string {

@@ -1,6 +1,7 @@
 import { ArgumentError, type LogEvent } from '@goethe/core'
 import { describeValue } from '@goethe/core/contract'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { type OldOutput, OutputCheck } from './output-check.js'
 import { type Kinds, decodeOutput, encodeOutput } from './output-json.js'
 import { type OutputMark, markOf, outputVersion } from './output-mark.js'
 import { isSameOutput } from './same-output.js'
@@ -8,7 +9,8 @@ import { SchemaError } from './schema-error.js'
 
 /**
  * Turns data of one version of a schema into data of the next one. For an event that was appended with `exact`, it gets
- * an output and returns an output. For other events, it gets an input and returns an input.
+ * an output and returns an output. For other events, it gets an input and returns an input. The compiler checks
+ * only the upcasts that `versions` takes.
  */
 export type Upcast = (data: any, event: LogEvent) => unknown
 
@@ -32,8 +34,22 @@ export interface TaggedSchema<Schema extends StandardSchemaV1 = StandardSchemaV1
   readonly upcasts?: readonly Upcast[] | undefined
 }
 
+/** A schema with a second one, which checks what readers get. */
+export interface SchemaWithOutput<Schema extends StandardSchemaV1 = StandardSchemaV1> {
+  readonly schema: Schema
+  /**
+   * Describes the output of `schema`, and must not transform it. A read runs it on each stored output and on what
+   * upcasts make of one, and throws SchemaError if that does not match. A schema without transforms can be its own `output`.
+   */
+  readonly output: StandardSchemaV1
+  /** As in `VersionedSchema`. Default: none. */
+  readonly upcasts?: readonly Upcast[] | undefined
+}
+
 /** What a program declares about one type of event. */
-export type SchemaDefinition = StandardSchemaV1 | VersionedSchema | TaggedSchema
+export type SchemaDefinition = StandardSchemaV1 | VersionedSchema | TaggedSchema | SchemaWithOutput
+
+type Declared = Partial<TaggedSchema & SchemaWithOutput & { earlier: readonly StandardSchemaV1[] }>
 
 /** The schema of one type of event, with its versions. */
 export class EventSchema {
@@ -41,13 +57,17 @@ export class EventSchema {
   readonly #schema: StandardSchemaV1
   readonly #upcasts: readonly Upcast[]
   readonly #tags: TaggedSchema['tags'] | undefined
+  readonly #output: StandardSchemaV1 | undefined
+  /** The schemas of the earlier versions, if the program has used `versions`. */
+  readonly #earlier: readonly StandardSchemaV1[] | undefined
+  readonly #check: OutputCheck
 
   /** Throws ArgumentError for anything that is not a schema. */
   constructor(type: string, definition: SchemaDefinition) {
-    const given: Partial<TaggedSchema> = isSchema(definition)
+    const given: Declared = isSchema(definition)
       ? { schema: definition, upcasts: [] }
       : (definition ?? {})
-    const { schema, tags, upcasts = tags && [] } = given
+    const { schema, tags, output, earlier, upcasts = (tags ?? output) && [] } = given
     if (!isSchema(schema) || !Array.isArray(upcasts)) {
       throw new ArgumentError(
         `The schema of '${type}' must be a Standard Schema, such as one of zod, valibot or arktype, or ` +
@@ -59,6 +79,19 @@ export class EventSchema {
         `'tags' of '${type}' must be a function from data to tags; got ${describeValue(tags)}`,
       )
     }
+    if (output !== undefined && !isSchema(output)) {
+      throw new ArgumentError(
+        `'output' of '${type}' must be a Standard Schema; got ${describeValue(output)}`,
+      )
+    }
+    if (earlier !== undefined && (earlier.length !== upcasts.length || !earlier.every(isSchema))) {
+      throw new ArgumentError(
+        `Each version of '${type}' must have a Standard Schema. Add versions with 'next', and leave 'upcasts' as it is`,
+      )
+    }
+    this.#output = output
+    this.#earlier = earlier
+    this.#check = new OutputCheck(type, (data) => this.validate(data, 'The data'))
     this.#tags = tags
     this.#type = type
     this.#schema = schema
@@ -71,8 +104,8 @@ export class EventSchema {
   }
 
   /** Returns the output of the schema for a value. Throws SchemaError if the value does not match. */
-  validate(value: unknown, subject: string): unknown {
-    const result = this.#schema['~standard'].validate(value)
+  validate(value: unknown, subject: string, schema = this.#schema): unknown {
+    const result = schema['~standard'].validate(value)
     if (result instanceof Promise) {
       // zod also answers with a promise if a transform throws. Unhandled, it would end the program.
       result.catch(() => undefined)
@@ -118,9 +151,24 @@ export class EventSchema {
       throw new SchemaError(subject, [{ message, path: [] }])
     }
     const upcasts = this.#upcasts.slice(Number(version) - 1)
-    const stored = mark === undefined ? event.data : outputOf(event, mark, subject)
-    const present = upcasts.reduce<unknown>((data, upcast) => upcast(data, event), stored)
-    return mark === undefined ? this.validate(present, subject) : present
+    const isUpcast = upcasts.length > 0
+    const present = (stored: unknown): unknown =>
+      upcasts.reduce<unknown>((data, upcast) => upcast(data, event), stored)
+    if (mark !== undefined) {
+      const wasOwnInput = event.metadata?.['schemaVersion'] !== outputVersion(mark.version)
+      const value = present(outputOf(event, mark, subject))
+      return this.#checked({ value, subject, isUpcast, wasOwnInput })
+    }
+    const earlier = this.#earlier?.[Number(version) - 1]
+    if (earlier === undefined) return this.validate(present(event.data), subject)
+    const output = this.validate(event.data, subject, earlier)
+    const wasOwnInput = hasJson(output, event.data)
+    return this.#checked({ value: present(output), subject, isUpcast, wasOwnInput })
+  }
+
+  #checked(old: OldOutput): unknown {
+    if (this.#output === undefined) return this.#check.checked(old)
+    return this.validate(old.value, old.subject, this.#output)
   }
 
   /** The metadata may be a copy on new data, or the payload an output that a program has edited. Nothing tells which. */

@@ -1,6 +1,7 @@
 export { SchemaError } from './schema-error.js'
 export { withSchemas } from './with-schemas.js'
-export type { TaggedSchema, Upcast, VersionedSchema } from './event-schema.js'
+export { type Versions, versions } from './versions.js'
+export type { SchemaWithOutput, TaggedSchema, Upcast, VersionedSchema } from './event-schema.js'
 export type {
   CheckedDelivery,
   CheckedNewEvent,

@@ -43,8 +43,16 @@ export type EventSchemas = Readonly<Record<string, SchemaDefinition>>
  */
 export type WithTypedTags<Bare> = {
   readonly [Type in keyof Bare]: Bare[Type] extends { readonly '~standard': unknown }
-    ? { readonly schema?: Bare[Type]; tags?(data: OutputOf<Bare[Type]>): readonly string[] }
+    ? {
+        readonly schema?: Bare[Type]
+        tags?(data: OutputOf<Bare[Type]>): readonly string[]
+        readonly output?: SchemaOf<OutputOf<Bare[Type]>>
+      }
     : unknown
+}
+
+type SchemaOf<Output> = {
+  readonly '~standard': { readonly types?: { readonly output: Output } | undefined }
 }
 
 // These look at `types` alone. TypeScript 5 gives up on comparing a whole schema of arktype.
@@ -59,7 +67,7 @@ type DataOf<Standard, Side extends 'input' | 'output'> = Standard extends {
   ? Data
   : unknown
 type InputOf<Definition> = DataOf<StandardOf<Definition>, 'input'>
-type OutputOf<Definition> = DataOf<StandardOf<Definition>, 'output'>
+export type OutputOf<Definition> = DataOf<StandardOf<Definition>, 'output'>
 
 /** An event to append: its data is the input of the schema of its type. */
 export type CheckedNewEvent<Schemas extends EventSchemas> = NewEvents<Schemas>[keyof Schemas &
@@ -102,7 +110,8 @@ export interface SchemaOptions<Strict extends boolean = boolean> {
    */
   readonly strict?: Strict | undefined
   /**
-   * True: an append stores the output of the schema, and readers get it without running the schema. The append
+   * True: an append stores the output of the schema, and readers get it back. They also get the defaults of new
+   * fields, or a warning if the output does not fit the present schema. The append
    * rejects with ArgumentError if the output has a function or an instance of a class other than Date, Map, Set
    * and Uint8Array. False: an append stores the given data with its defaults, and each read runs the schema.
    * Default: like false, but warns once for each field that is stored although the schema's output lacks it.

@@ -32,7 +32,7 @@ async function store(schema: StandardSchemaV1, data: unknown, exact?: boolean): 
 }
 
 async function outputAsJson(): Promise<unknown> {
-  const { data } = (await withSchemas(stored, { A: z.never() }).seek('a', 'start'))!
+  const { data } = (await withSchemas(stored, { A: z.unknown() }).seek('a', 'start'))!
   return JSON.parse(
     JSON.stringify(data, (_, value: unknown) => (typeof value === 'bigint' ? `${value}` : value)),
   )

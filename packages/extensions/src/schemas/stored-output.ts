@@ -1,4 +1,4 @@
-/** With `exact`, an append stores the output of the schema. Readers get it back and do not run the schema. */
+/** With `exact`, an append stores the output of the schema. Readers get it back, and no transform changes it again. */
 import { ArgumentError } from '@goethe/core'
 import { dataOfJson } from './data-fields.js'
 import { hasLongNumber } from './long-numbers.js'

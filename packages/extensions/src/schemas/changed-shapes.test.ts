@@ -1,0 +1,205 @@
+import { ArgumentError, EventLog } from '@goethe/core'
+import { type } from 'arktype'
+import { MemoryLevel } from 'memory-level'
+import * as v from 'valibot'
+import { beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
+import { z } from 'zod'
+import type { SchemaDefinition } from './event-schema.js'
+import { SchemaError } from './schema-error.js'
+import { versions } from './versions.js'
+import { withSchemas } from './with-schemas.js'
+
+let log: EventLog
+let warnings: string[]
+
+beforeEach(async () => {
+  log = await EventLog.open(new MemoryLevel())
+  warnings = []
+  const warn = vi.spyOn(console, 'warn').mockImplementation((text: string) => warnings.push(text))
+  return () => (warn.mockRestore(), log.close())
+})
+
+async function store(schema: SchemaDefinition, data: unknown, exact = true): Promise<void> {
+  await withSchemas(log, { A: schema }, { exact }).append('a', { type: 'A', data })
+}
+
+async function read(schema: SchemaDefinition): Promise<unknown[]> {
+  const events = await withSchemas(log, { A: schema }, { exact: true }).read('a').toArray()
+  return events.map(({ data }) => data)
+}
+
+const first = z.object({ megabytes: z.number() })
+const inBytes = z.object({ bytes: z.number().int() })
+const cents = z.number().transform((euros) => euros * 100)
+const length = z.string().transform((text) => text.length)
+
+describe('an output that was stored before the schema changed', () => {
+  test.each<[string, SchemaDefinition]>([
+    ['zod', first.extend({ labels: z.array(z.string()).default([]) })],
+    ['valibot', v.object({ megabytes: v.number(), labels: v.optional(v.array(v.string()), []) })],
+    ['arktype', type({ megabytes: 'number', labels: ['string[]', '=', () => []] })],
+  ])('gets the default of a new field with %s', async (_, schema) => {
+    await store(first, { megabytes: 3 })
+    expect(await read(schema)).toEqual([{ megabytes: 3, labels: [] }])
+    expect(warnings).toEqual([])
+  })
+
+  test('gets it in each member of a list, and keeps its dates', async () => {
+    const item = z.object({ at: z.coerce.date() })
+    await store(z.array(item), [{ at: new Date(1) }, { at: new Date(2) }])
+    expect(await read(z.array(item.extend({ copies: z.number().default(1) })))).toEqual([
+      [1, 2].map((ms) => ({ at: new Date(ms), copies: 1 })),
+    ])
+  })
+
+  test('warns of a new default that changes on each read', async () => {
+    let count = 0
+    await store(first, { megabytes: 3 })
+    await read(first.extend({ id: z.number().default(() => ++count) }))
+    expect(warnings).toEqual([expect.stringContaining('another default on each read in data.id')])
+  })
+
+  test.each<[string, SchemaDefinition]>([
+    ['does not match its schema in data.name', first.extend({ name: z.string() })],
+    ['does not match its schema in data.name', v.object({ name: v.string() })],
+    ['does not match its schema in data.name', type({ name: 'string' })],
+    ['does not match its schema in data.megabytes', z.object({ megabytes: z.number().max(2) })],
+    ['another type than its schema in data.megabytes', z.object({ megabytes: z.coerce.bigint() })],
+    ['lacks data.n', z.object({ megabytes: cents, n: z.number().default(1) })],
+  ])('stays as it is, with one warning that it %s (%#)', async (problem, schema) => {
+    for (const _ of [1, 2]) await store(first, { megabytes: 3 })
+    expect(await read(schema)).toEqual([{ megabytes: 3 }, { megabytes: 3 }])
+    expect(warnings).toEqual([expect.stringContaining(`${problem}. The schema has changed`)])
+  })
+
+  test('is not transformed twice for the sake of a new default', async () => {
+    await store(z.object({ price: cents }), { price: 2 })
+    const schema = z.object({ price: cents, currency: z.string().default('EUR') })
+    expect(await read(schema)).toEqual([{ price: 200 }])
+    expect(warnings).toEqual([expect.stringContaining('lacks data.currency')])
+  })
+})
+
+describe('an unchanged schema', () => {
+  test.each<[SchemaDefinition, unknown, unknown]>([
+    [z.object({ a: length, b: z.string().optional() }), { a: 'abc' }, { a: 3 }],
+    [z.object({ a: cents }), { a: 2 }, { a: 200 }],
+    [z.any().transform((data) => ((data.a *= 100), data)), { a: 2 }, { a: 200 }],
+    [z.object({ a: z.string() }).transform(({ a }) => ({ b: a })), { a: 'x' }, { b: 'x' }],
+    [z.object({ a: z.date().default(new Date(1)) }), {}, { a: new Date(1) }],
+    [z.array(z.number()).transform((list) => new Set(list)), [1], new Set([1])],
+    [z.string().transform((text) => JSON.parse(text) as unknown), '"x"', 'x'],
+  ])('gives its output back without a warning (%#)', async (schema, input, output) => {
+    await store(schema, input)
+    expect(await read(schema)).toEqual([output])
+    expect(warnings).toEqual([])
+  })
+
+  test('runs a transform once for all outputs of one form', async () => {
+    const hash = vi.fn<(text: string) => string>((text) => `#${text}`)
+    const schema = z.object({ password: z.string().transform(hash) })
+    for (const password of ['a', 'b', 'c']) await store(schema, { password })
+    hash.mockClear()
+    expect(await read(schema)).toEqual([{ password: '#a' }, { password: '#b' }, { password: '#c' }])
+    expect(hash).toHaveBeenCalledTimes(1)
+  })
+})
+
+describe('the result of an upcast', () => {
+  const misspelt = ({ megaBytes }: { megaBytes: number }) => ({ bytes: megaBytes * 1e6 })
+
+  test('causes a warning if it does not match', async () => {
+    await store(first, { megabytes: 3 })
+    await read({ schema: inBytes, upcasts: [misspelt] })
+    expect(warnings).toEqual([expect.stringContaining('in data.bytes. Correct the upcasts')])
+  })
+
+  test('causes a warning for NaN, but none for a transformed field', async () => {
+    await store(first.extend({ name: length }), { megabytes: 3, name: 'abc' })
+    const schema = inBytes.extend({ name: length })
+    await read({ schema, upcasts: [({ name }) => ({ name, bytes: 1 })] })
+    expect(warnings).toEqual([])
+    await read({ schema, upcasts: [(data) => ({ name: data.name, ...misspelt(data) })] })
+    expect(warnings).toEqual([expect.stringContaining('its schema in data.bytes. Correct')])
+  })
+
+  test('may have dates for fields that take text and for fields that take a Date', async () => {
+    await store(first, { megabytes: 3 })
+    const schema = z.object({ a: z.date(), b: z.string().transform((text) => new Date(text)) })
+    await read({ schema, upcasts: [() => ({ a: new Date(1), b: new Date(2) })] })
+    expect(warnings).toEqual([])
+  })
+
+  test("throws if it does not match the schema in 'output'", async () => {
+    await store(first, { megabytes: 3 })
+    const reading = read({ schema: inBytes, output: inBytes, upcasts: [misspelt] })
+    await expect(reading).rejects.toThrow(SchemaError)
+  })
+})
+
+describe("the schema in 'output'", () => {
+  const currency = z.string().default('EUR')
+
+  test('supplies defaults beside a transform', async () => {
+    await store(z.object({ name: length }), { name: 'abc' })
+    const schema = z.object({ name: length, currency })
+    const output = z.object({ name: z.number(), currency })
+    expect(await read({ schema, output })).toEqual([{ name: 3, currency: 'EUR' }])
+    expect(warnings).toEqual([])
+  })
+
+  test('must be a schema for the output', () => {
+    withSchemas(log, { A: { schema: length, output: z.number() } })
+    // @ts-expect-error The output is a number.
+    withSchemas(log, { A: { schema: length, output: z.string() } })
+    expect(() => withSchemas(log, { A: { schema: length, output: 1 as never } })).toThrow(
+      ArgumentError,
+    )
+  })
+})
+
+describe('versions', () => {
+  test('give each upcast an output, whether or not the append had exact', async () => {
+    const one = z.object({ price: cents })
+    const two = one.extend({ currency: z.string() })
+    const three = z.object({ text: z.string() })
+    for (const exact of [true, false]) await store(one, { price: 2 }, exact)
+    const second = versions(one).next(two, (data) => ({ ...data, currency: 'EUR' }))
+    for (const exact of [true, false]) await store(second, { price: 3, currency: 'CHF' }, exact)
+    const third = second.next(three, ({ price, currency }) => ({ text: `${price} ${currency}` }))
+    await store(third, { text: 'free' }, false)
+    expect(await read(third)).toEqual(
+      ['200 EUR', '200 EUR', '300 CHF', '300 CHF', 'free'].map((text) => ({ text })),
+    )
+    expect(warnings).toEqual([])
+  })
+
+  test('check an old event with the schema of its version', async () => {
+    await log.append('a', { type: 'A', data: { megabytes: 'three' } })
+    const schema = versions(first).next(inBytes, () => ({ bytes: 0 }))
+    await expect(read(schema)).rejects.toThrow('data.megabytes')
+  })
+
+  test('have the compiler check what an upcast gets and returns', async () => {
+    // @ts-expect-error The field is misspelt.
+    versions(first).next(inBytes, ({ megaBytes }) => ({ bytes: megaBytes * 1e6 }))
+    // @ts-expect-error The result lacks a field.
+    versions(first).next(inBytes, ({ megabytes }) => ({ megabytes }))
+    const all = versions(v.object({ id: v.number() }))
+      .next(type({ megabytes: 'number' }), ({ id }) => ({ megabytes: id }))
+      .next(inBytes, ({ megabytes }) => ({ bytes: megabytes * 1e6 }))
+    const checked = withSchemas(log, {
+      A: { ...all, tags: ({ bytes }) => [`bytes:${bytes.toFixed()}`] },
+      B: all,
+    })
+    await checked.append('a', { type: 'A', data: { bytes: 1 } })
+    const [event] = await checked.read('a').toArray()
+    expectTypeOf(event!.data).toEqualTypeOf<{ bytes: number }>()
+    expect(event!.tags).toEqual(['bytes:1'])
+  })
+
+  test('refuse upcasts that were added without a schema', () => {
+    const A = { ...versions(first), upcasts: [() => 0] }
+    expect(() => withSchemas(log, { A })).toThrow("Add versions with 'next'")
+  })
+})

@@ -1,0 +1,40 @@
+import type { LogEvent } from '@goethe/core'
+import type { StandardSchemaV1 } from '@standard-schema/spec'
+import type { Upcast, VersionedSchema } from './event-schema.js'
+import type { OutputOf } from './schema-log.js'
+
+/** All versions of a schema. Pass it to `withSchemas`, or spread it into a definition with `tags`. */
+export interface Versions<Schema extends AnySchema> {
+  /** The present version. */
+  readonly schema: Schema
+  readonly upcasts: VersionedSchema['upcasts']
+  /** The versions before the present one, from version 1 on. */
+  readonly earlier: readonly StandardSchemaV1[]
+  /** Adds a version. `upcast` turns an output of the version before into an output of the new one. */
+  readonly next: <Next extends AnySchema>(
+    schema: Next,
+    upcast: (data: OutputOf<Schema>, event: LogEvent) => NoInfer<OutputOf<Next>>,
+  ) => Versions<Next>
+}
+
+// TypeScript 5 gives up on comparing a whole schema of arktype.
+type AnySchema = { readonly '~standard': unknown }
+
+/** Starts a list of versions with version 1. The compiler checks what each upcast gets and returns. */
+export function versions<Schema extends AnySchema>(first: Schema): Versions<Schema> {
+  return versionsOf(first, [], [])
+}
+
+function versionsOf<Schema extends AnySchema>(
+  schema: Schema,
+  earlier: readonly StandardSchemaV1[],
+  upcasts: readonly Upcast[],
+): Versions<Schema> {
+  return {
+    schema,
+    earlier,
+    upcasts,
+    next: (next, upcast) =>
+      versionsOf(next, [...earlier, schema as StandardSchemaV1], [...upcasts, upcast]),
+  }
+}

@@ -1,0 +1,50 @@
+/** Bugs in the reading of events whose schema has changed. */
+import type { Mutant } from '../mutant.js'
+
+const promise = 'Readers get the declared shape'
+const tests = ['packages/extensions/src/schemas/changed-shapes.test.ts']
+const check = 'packages/extensions/src/schemas/output-check.ts'
+const schema = 'packages/extensions/src/schemas/event-schema.ts'
+
+export const mutants: Mutant[] = [
+  {
+    name: 'an old output lacks a new default',
+    promise,
+    file: check,
+    before: 'if (added.length === 0) return value',
+    after: 'if (added.length >= 0) return value',
+    tests,
+  },
+  {
+    name: 'a new default makes a transform run twice',
+    promise,
+    file: check,
+    before: 'if (!wasOwnInput || changes.length > 0) {',
+    after: 'if (!wasOwnInput) {',
+    tests,
+  },
+  {
+    name: 'an upcast gives NaN beside a transform without a warning',
+    promise,
+    file: check,
+    before: "['undefined', 'NaN'].includes(",
+    after: "['undefined'].includes(",
+    tests,
+  },
+  {
+    name: "a read ignores the schema in 'output'",
+    promise,
+    file: schema,
+    before: 'return this.validate(old.value, old.subject, this.#output)',
+    after: 'return old.value',
+    tests,
+  },
+  {
+    name: 'a typed upcast gets an input',
+    promise,
+    file: schema,
+    before: 'value: present(output)',
+    after: 'value: present(event.data)',
+    tests,
+  },
+]
