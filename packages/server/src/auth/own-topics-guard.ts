@@ -1,6 +1,6 @@
 /** Keeps callers from changing the topics in which the server has its own records. */
-import { type AppendConditions, GoetheError } from '@goethe/core'
-import { isOwnTopic, ownTopicPrefix } from '@goethe/core/contract'
+import { type AppendConditions, GoetheError, type ReadTopics } from '@goethe/core'
+import { checkCursorTopics, isOwnTopic, ownTopicPrefix } from '@goethe/core/contract'
 import { isStreamRecord } from '@goethe/durable-streams'
 import { type ArgumentsOf, callOperation, operations } from '@goethe/protocol'
 import type { ServedLog } from '../store/served-log.js'
@@ -26,10 +26,10 @@ export function guardOwnTopics(log: ServedLog): ServedLog {
       return topic ? Promise.reject(readOnly(topic)) : log.appendAll(entries, options)
     },
     // A cursor there records when a stream was read, or would keep old records from being removed.
-    cursor: (topics, consumer, options) => log.cursor(notOwn(topics), consumer, options),
+    cursor: (topics, consumer, options) => log.cursor(noneOwn(topics), consumer, options),
     consumer(topics, consumer, options) {
       notOwn(options?.deadLetter)
-      return log.consumer(notOwn(topics), consumer, options)
+      return log.consumer(noneOwn(topics), consumer, options)
     },
     async setRetention(topic, retention) {
       return log.setRetention(retention === null ? topic : notOwn(topic), retention)
@@ -78,6 +78,14 @@ function isOwn(topics: unknown): topics is string {
 
 function notOwn<Topics>(topics: Topics): Topics {
   if (isOwn(topics)) throw readOnly(topics)
+  return topics
+}
+
+/** A list or a prefix can name such topics too. Consumers of a shorter prefix skip them. */
+function noneOwn(topics: ReadTopics): ReadTopics {
+  const { selector } = checkCursorTopics(topics)
+  if (selector.type === 'list') selector.topics.forEach(notOwn)
+  else notOwn(selector.type === 'topic' ? selector.topic : selector.prefix)
   return topics
 }
 
