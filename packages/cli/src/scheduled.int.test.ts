@@ -47,3 +47,14 @@ test('runs one event now, and no other', async () => {
   expect((await run()).stderr).toContain('No waiting event has the key expire')
   expect(await keys()).toEqual(['overdue'])
 })
+
+test('lists more events than one page has, up to the limit', async () => {
+  const all = Array.from({ length: 1003 }, (_, at) => String(at))
+  {
+    await using log = await openStore(data, { holdScheduled: true })
+    const at = new Date('2400-01-01')
+    await log.append('many', [], { schedule: all.map((key) => ({ key, event: 'x', at })) })
+  }
+  expect(await keys('many')).toEqual(all)
+  expect(await keys('many', '--limit', '1001')).toEqual(all.slice(0, 1001))
+})

@@ -1,6 +1,7 @@
 import { appendAllTests } from './append-all.js'
 import { appendTests } from './append.js'
 import { attributeTests } from './attributes.js'
+import { boundaryTests } from './boundaries.js'
 import { callerTests } from './callers.js'
 import { catalogTests } from './catalog.js'
 import { chaosTests } from './chaos.js'
@@ -72,6 +73,7 @@ const parts = [
   scheduleTests,
   reindexTests,
   errorTests,
+  boundaryTests,
   callerTests,
   jsonTests,
   lifecycleTests,
