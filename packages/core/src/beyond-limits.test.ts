@@ -2,7 +2,7 @@
 import { MemoryLevel } from 'memory-level'
 import { describe, expect, test } from 'vitest'
 import { appended } from '../conformance/schedule-waits.js'
-import { noise, range, sequences } from '../conformance/support.js'
+import { noise, problemsOf, range, sequences } from '../conformance/support.js'
 import { AttemptErrors } from './consumer/attempt-errors.js'
 import { textOfError } from './consumer/dead-letter.js'
 import {
@@ -157,6 +157,19 @@ test('a histogram of several topics counts more intervals than it looks up at a 
     '1 1',
     ...Array<string>(599).fill('2 3'),
   ])
+})
+
+test('another interval rebuilds a time index with more entries than one batch has', async () => {
+  const database = new MemoryLevel()
+  const count = 1100
+  {
+    await using log = await EventLog.open(database)
+    const times = range(1, count).map((number) => BigInt(number) * 25n * hour)
+    await Promise.all(times.map((time) => log.append('a', 'x', { time })))
+  }
+  await using log = await EventLog.open(database, { index: { interval: '1d' } })
+  expect((await log.histogram('a')).map((bucket) => bucket.count)).toEqual(Array(count).fill(1))
+  expect(await problemsOf(log)).toEqual([])
 })
 
 test('a trim forgets only the producers that have been silent for a week', async () => {

@@ -159,4 +159,21 @@ export const mutants: Mutant[] = [
     tests: [beyond],
     title: 'silent for a week',
   },
+  {
+    name: 'the web client sends any number of acks in one request',
+    promise: 'Streams continue',
+    file: 'packages/client/src/web/consume/action-sender.ts',
+    before: 'group.length < tokensMax ? group : []',
+    after: 'group.length > 0 ? group : []',
+    tests: ['packages/client/src/beyond-limits.int.test.ts'],
+    title: 'acknowledges more deliveries',
+  },
+  {
+    name: 'a full page of a directory counts as the last one',
+    promise: 'A copy has all that was confirmed',
+    file: 'packages/bucket/src/objects/file-objects.ts',
+    before: 'hasMore: at < all.length',
+    after: 'hasMore: at + 1 < all.length',
+    tests: ['packages/bucket/src/objects/file-objects.int.test.ts'],
+  },
 ]
