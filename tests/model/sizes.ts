@@ -44,6 +44,7 @@ const groups: Partial<Record<keyof Limits, [number, number]>>[] = [
     mergedNamesMax: [4, 8],
     unmergedBlocks: [1, 6],
   },
+  { wholeCursorRowsMax: [0, 2], deltaEntryBytes: [0, 8], deltasMax: [2, 8] },
 ]
 
 /** Sets the limits of all logs in this process, and returns those that are tiny. */

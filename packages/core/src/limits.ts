@@ -66,7 +66,7 @@ export const inFlightEventsMax = 10_000
 
 /**
  * Events of one consumer that may wait for a retry. Each takes about 100 bytes of memory, and each
- * change of the cursor stores their times.
+ * change of the cursor compares their times with the stored ones.
  */
 export const retriesMax = 100_000
 

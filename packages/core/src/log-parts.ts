@@ -384,7 +384,7 @@ export class LogParts {
       lastId: () => this.feed.lastId,
       lineage: () => this.history.eventLineage,
       nextId: (topics, id) => this.readers.nextId(topics, id),
-      committedId: async (topics, consumer) => (await this.cursors.read(topics, consumer))?.id,
+      committedId: async (topics, consumer) => (await this.cursors.position(topics, consumer))?.id,
     })
   }
 

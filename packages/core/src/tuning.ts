@@ -126,6 +126,18 @@ export const namedTopicsMax = 65_536
 /** In a topic with so few events, a query reads all of them instead of the label index. */
 export const scannedEventsMax = 4096
 
+/** A cursor with more unsettled rows is stored as deltas. So many rows take about a kilobyte. */
+export const wholeCursorRowsMax = 128
+
+/** The deltas of a cursor may take so many bytes for each of its rows. A row itself takes 4 to 20. */
+export const deltaBytesPerRowMax = 32
+
+/** What a delta costs a reader beyond its bytes. */
+export const deltaEntryBytes = 128
+
+/** Deltas of one cursor, which a reader gets with one call. */
+export const deltasMax = 1024
+
 /** Cursors whose record stays in memory between commits. */
 export const cursorStatesMax = 10_000
 

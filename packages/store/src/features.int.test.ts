@@ -24,6 +24,10 @@ async function contentOf(log: EventLog) {
   return {
     hash: createHash('sha256').update(JSON.stringify(rows)).digest('hex'),
     consumers: (await log.cursors()).map(({ consumer }) => consumer),
+    work: (await log.cursors()).map(({ acknowledgedAhead, retrying }) => [
+      acknowledgedAhead,
+      retrying,
+    ]),
     waiting: JSON.parse(JSON.stringify(await log.scheduled('*'))) as unknown,
     features: log.status().features,
     problems: await problemsOf(log),
@@ -32,7 +36,8 @@ async function contentOf(log: EventLog) {
 
 async function expectedOf(feature: string) {
   const content = JSON.parse(await readFile(join(fixtures, feature, 'content.json'), 'utf8'))
-  return { waiting: [], ...content, features: expect.arrayContaining([feature]), problems: [] }
+  const optional = { work: expect.any(Array), waiting: [] }
+  return { ...optional, ...content, features: expect.arrayContaining([feature]), problems: [] }
 }
 
 it.for(logFeatures)('reads a log with %s, before and after an upgrade', async (feature) => {

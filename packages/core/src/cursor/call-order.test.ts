@@ -1,7 +1,7 @@
 import { MemoryLevel } from 'memory-level'
 import { expect, test, vi } from 'vitest'
 import { EventLog } from '../event-log.js'
-import { CursorStore } from './cursor-store.js'
+import { Store } from '../store/store.js'
 
 test('a read does not overtake an earlier seek', async () => {
   await using log = await EventLog.open(new MemoryLevel())
@@ -42,14 +42,18 @@ test('the first changes of a cursor keep their order if its first read is slow',
   await using log = await EventLog.open(new MemoryLevel())
   await log.append('orders', ['a', 'b', 'c'])
   const events = await log.read('orders').toArray()
-  using read = vi.spyOn(CursorStore.prototype, 'read')
-  read.mockResolvedValue(undefined).mockImplementationOnce(async () => {
+  using get = vi.spyOn(Store.prototype, 'get')
+  let cursorReads = 0
+  get.mockImplementation(async function (this: Store, key) {
+    if (!this.keyspaces.cursors.owns(key)) return (await this.getMany([key]))[0]
+    if (++cursorReads > 1) return undefined
     for (let tick = 0; tick < 20; tick++) await Promise.resolve()
-    read.mockRestore()
+    get.mockRestore()
     return undefined
   })
   const cursor = log.cursor('orders', 'mailer')
   await Promise.all([log.append('others', 'x'), ...events.map((event) => cursor.commit(event))])
+  expect(cursorReads).toBeGreaterThan(0)
   expect(await cursor.lag()).toBe(0)
 })
 

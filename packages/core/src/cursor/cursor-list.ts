@@ -8,10 +8,9 @@ import {
   nameOfPrefix,
 } from '../arguments/cursor-topics.js'
 import { dateOf } from '../clock.js'
-import { decodeCursor } from '../format/cursor-entry.js'
+import { readCursor } from '../store/cursor-entries.js'
 import { type KeyRange, compareBytes, within } from '../store/keyspace.js'
 import { nameBytes } from '../arguments/names.js'
-import { reading } from '../store/stored-entry.js'
 import { lagOf } from './track.js'
 import { trackOf } from './track-of.js'
 import type { CursorContext } from './cursor-context.js'
@@ -75,8 +74,8 @@ export async function listCursors(
     const topics = checkCursorTopics(of)
     if (among && !areAmong(topics.selector, among)) continue
     const track = trackOf(forLags, topics)
-    const record = reading('cursors', key, of, () => decodeCursor(of, value))
-    if (record.report !== undefined) continue
+    const record = (await readCursor(store, key, value))?.record
+    if (record === undefined || record.report !== undefined) continue
     const counts = await recount(forRecounts, topics, name, record)
     const counted = counts?.record ?? record
     const delivered = await track.delivered(counted)

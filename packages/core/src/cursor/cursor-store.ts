@@ -7,11 +7,20 @@ import type { EventReference } from '../api/cursor-api.js'
 import type { AppendPart } from '../append/append-part.js'
 import type { Committer } from '../append/committer.js'
 import { isGoetheError } from '../errors.js'
+import { unsettledRows } from '../format/cursor-deltas.js'
 import { decodeCursor, encodeCursor, featuresOfCursor, newCursor } from '../format/cursor-entry.js'
 import { type CursorRecord, hasManyRanges } from '../format/cursor-record.js'
 import { queueBytesPerPayload } from '../limits.js'
-import { cursorStatesMax } from '../tuning.js'
+import { cursorStatesMax, wholeCursorRowsMax } from '../tuning.js'
 import { type LogAccess, incompleteImportError } from '../log-access.js'
+import {
+  type StoredCursor,
+  type StoredDeltas,
+  deleteDeltas,
+  deleteFoundDeltas,
+  putDelta,
+  readCursor,
+} from '../store/cursor-entries.js'
 import type { Store, StoreOperation } from '../store/store.js'
 import type { StoreFormat } from '../store/store-format.js'
 import { reading } from '../store/stored-entry.js'
@@ -25,6 +34,8 @@ interface CursorState {
   readonly consumer: string
   /** The record after the last commit, or after the one in preparation. */
   record: CursorRecord
+  /** The deltas that the last write of the cursor has left. */
+  deltas: StoredDeltas | undefined
 }
 
 /** Dead letters that go back to the consumer of a cursor. */
@@ -98,10 +109,17 @@ export class CursorStore {
 
   /** The stored record, or undefined when there is no such cursor. */
   async read(topic: string, consumer: string): Promise<CursorRecord | undefined> {
+    return (await this.#readStored(topic, consumer))?.record
+  }
+
+  /** Like `read`, without the cost of the lists. */
+  async position(
+    topic: string,
+    consumer: string,
+  ): Promise<Pick<CursorRecord, 'id' | 'sequence' | 'updatedAt'> | undefined> {
     const key = this.#key(topic, consumer)
     const bytes = await this.#store.get(key)
-    const record = bytes && reading('cursors', key, topic, () => decodeCursor(topic, bytes))
-    return record && withIds(this.#store, topic, record)
+    return bytes && reading('cursors', key, topic, () => decodeCursor(topic, bytes))
   }
 
   /**
@@ -242,6 +260,8 @@ export class CursorStore {
 
   async #delete(topic: string, consumer: string, onTurn?: () => void): Promise<void> {
     if (this.#access.isImporting) throw incompleteImportError()
+    const key = this.#key(topic, consumer)
+    let deletions: StoreOperation[] = []
     await this.#committer.commit({
       parts: [],
       bytes: queueBytesPerPayload,
@@ -251,11 +271,12 @@ export class CursorStore {
         await this.#load(topic, consumer).catch((error: unknown) => {
           if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
         })
+        if (this.#format.has('fields')) deletions = await deleteFoundDeltas(this.#store, key)
       },
       operations: () => {
         onTurn?.()
         this.forget(topic, consumer)
-        return [{ type: 'del', key: this.#key(topic, consumer) }]
+        return [{ type: 'del', key }, ...deletions]
       },
       effect: () => 'change',
     })
@@ -322,14 +343,31 @@ export class CursorStore {
     }
   }
 
-  #put({ topic, consumer, record }: CursorState): StoreOperation[] {
+  #put(state: CursorState): StoreOperation[] {
+    const { topic, consumer, record, deltas } = state
+    const { keyspaces } = this.#store
     const key = this.#key(topic, consumer)
+    if (this.#usesDeltas(record)) {
+      const put = putDelta(keyspaces, key, record, deltas)
+      state.deltas = put.deltas
+      const needed = [...featuresOfCursor(topic, record), 'fields' as const]
+      return [...needed.flatMap((feature) => this.#format.add(feature)), ...put.operations]
+    }
+    state.deltas = undefined
     const hasBits = hasManyRanges(record) && this.#format.refusal('attributes') === undefined
-    const features = hasBits ? (['attributes'] as const) : featuresOfCursor(topic, record)
+    const features = featuresOfCursor(topic, record)
+    if (hasBits) features.push('attributes')
     return [
       ...features.flatMap((feature) => this.#format.add(feature)),
       { type: 'put', key, value: encodeCursor(topic, record, hasBits) },
+      ...deleteDeltas(keyspaces, key, deltas),
     ]
+  }
+
+  /** An import deletes all deltas, so none may build on them meanwhile. */
+  #usesDeltas(record: CursorRecord): boolean {
+    if (unsettledRows(record) <= wholeCursorRowsMax || this.#access.isImporting) return false
+    return this.#format.refusal('fields') === undefined
   }
 
   /** The key under which a cursor is stored. */
@@ -350,10 +388,19 @@ export class CursorStore {
   }
 
   async #readState(topic: string, consumer: string, name: string): Promise<CursorState> {
-    const record = (await this.read(topic, consumer)) ?? this.#newRecord(topic, name)
-    const state = { topic, consumer, record }
+    const stored = await this.#readStored(topic, consumer)
+    const record = stored?.record ?? this.#newRecord(topic, name)
+    const state = { topic, consumer, record, deltas: stored?.deltas }
     this.#states.set(name, state)
     return state
+  }
+
+  async #readStored(topic: string, consumer: string): Promise<StoredCursor | undefined> {
+    const key = this.#key(topic, consumer)
+    const bytes = await this.#store.get(key)
+    const stored = bytes && (await readCursor(this.#store, key, bytes))
+    if (stored === undefined) return undefined
+    return { record: await withIds(this.#store, topic, stored.record), deltas: stored.deltas }
   }
 
   #newRecord(topic: string, name: string): CursorRecord {

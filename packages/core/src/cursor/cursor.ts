@@ -162,7 +162,7 @@ export class Cursor implements CursorApi {
 
   async position(options?: ConsistencyOptions): Promise<CursorPosition | undefined> {
     await this.#begins(options)
-    const record = await this.#context.cursors.read(this.topic, this.consumer)
+    const record = await this.#context.cursors.position(this.topic, this.consumer)
     if (record === undefined || record.updatedAt === 0n) return undefined
     const { id, sequence, updatedAt } = record
     return withJson({ id, sequence, updatedAt: dateOf(updatedAt) })

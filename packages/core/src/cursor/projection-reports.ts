@@ -16,12 +16,10 @@ import {
 import { type CheckedReport, checkInstance, checkReport } from '../arguments/projection-report.js'
 import type { Clock } from '../clock.js'
 import { GoetheError, isGoetheError } from '../errors.js'
+import { allTopics } from '../arguments/cursor-topics.js'
+import { decodeCursor } from '../format/cursor-entry.js'
 import type { CursorRecord } from '../format/cursor-record.js'
-import {
-  decodeLogCursorRecord,
-  encodeLogCursorRecord,
-  newLogCursorRecord,
-} from '../format/log-cursor-record.js'
+import { encodeLogCursorRecord, newLogCursorRecord } from '../format/log-cursor-record.js'
 import type { StoredError, StoredReport } from '../format/projection-record.js'
 import { isRedacted } from '../format/redaction-mark.js'
 import { lowerVersionMs, projectionsMax, queueBytesPerPayload } from '../limits.js'
@@ -352,7 +350,7 @@ function keyOfEvent(event: FailedEvent | undefined): string {
 }
 
 function entryOf(key: Uint8Array, value: Uint8Array): ReportEntry | undefined {
-  const record = decoded(() => decodeLogCursorRecord(value))
+  const record = decoded(() => decodeCursor(allTopics, value))
   if (record instanceof Error || record.report === undefined) return undefined
   // Earlier versions have stored queries of any size.
   const report = { ...record.report, query: reportedQuery(record.report.query) }

@@ -1,5 +1,6 @@
 /** The values of `cursors` entries: cursors of one topic and cursors over several have different records. */
 import { isOverSeveral, listMark } from '../arguments/cursor-topics.js'
+import { decodeWithTaggedFields, encodeWithTaggedFields, hasTaggedFields } from './cursor-fields.js'
 import {
   type CursorRecord,
   decodeCursorRecord,
@@ -19,14 +20,18 @@ export function encodeCursor(
   record: CursorRecord,
   mayHaveBits = false,
 ): Uint8Array {
-  return isOverSeveral(topics)
+  const fixed = isOverSeveral(topics)
     ? encodeLogCursorRecord(record)
     : encodeCursorRecord(record, mayHaveBits)
+  return encodeWithTaggedFields(fixed, record)
 }
 
-/** Throws RecordError if the bytes are damaged. */
+/** Throws RecordError if the bytes are damaged. A result with `deltas` lacks its lists. */
 export function decodeCursor(topics: string, bytes: Uint8Array): CursorRecord {
-  return isOverSeveral(topics) ? decodeLogCursorRecord(bytes) : decodeCursorRecord(bytes)
+  return decodeWithTaggedFields(
+    bytes,
+    isOverSeveral(topics) ? decodeLogCursorRecord : decodeCursorRecord,
+  )
 }
 
 /** Whether earlier programs cannot read the record of a cursor. */
@@ -38,8 +43,10 @@ function needsLogCursors(topics: string, { replays, acknowledged }: CursorRecord
 
 /** The features that a log needs to store a cursor. */
 export function featuresOfCursor(topics: string, record: CursorRecord): LogFeature[] {
-  if (topics.startsWith(listMark)) return ['attributes', 'lists']
-  return needsLogCursors(topics, record) ? ['attributes'] : []
+  const features: LogFeature[] = needsLogCursors(topics, record) ? ['attributes'] : []
+  if (topics.startsWith(listMark)) features.push('lists')
+  if (hasTaggedFields(record)) features.push('fields')
+  return features
 }
 
 export function newCursor(topics: string): CursorRecord {

@@ -45,6 +45,17 @@ export interface CursorRecord {
   workers?: number | undefined
   /** Only in a record over all topics that stands for a projection, and for no cursor. */
   report?: StoredReport | undefined
+  /** Only in a head, whose lists are empty: `store/cursor-entries.ts` reads them from the deltas. */
+  deltas?: DeltaChain | undefined
+}
+
+/** What the head of a record says about its deltas (see cursor-deltas.ts). */
+export interface DeltaChain {
+  readonly count: number
+  /** The `contentHash` of all of them. A new chain uses the same keys, and only this tells the two apart. */
+  readonly hash: number
+  /** The `storedAt` of the postponed events. */
+  readonly postponedAt: bigint
 }
 
 export const newCursorRecord: CursorRecord = {

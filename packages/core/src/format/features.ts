@@ -75,6 +75,13 @@ const table = {
     isExported: true,
     isOptional: false,
   },
+  fields: {
+    bit: 256,
+    content: 'cursors with tagged fields, such as those with many delayed events',
+    isReplicated: true,
+    isExported: true,
+    isOptional: false,
+  },
 } as const
 
 /** The name of a feature of the stored format. */

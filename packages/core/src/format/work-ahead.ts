@@ -42,12 +42,15 @@ export function writeWorkAhead(writer: RecordWriter, { storedAt, open, spans }: 
     .id(storedAt)
     .number(open === undefined ? 0 : open + 1)
     .number(spans.length)
-  for (const { to, attempts, acknowledged, delayMs, isOverdue } of spans) {
-    writer.id(to)
-    if (attempts === undefined) writer.number(0).number(acknowledged)
-    else if (delayMs === 0 && !isOverdue) writer.number(attempts * 2 + 1)
-    else writer.number(attempts * 2 + 2).number(delayMs)
-  }
+  for (const span of spans) writeSpan(writer, span)
+}
+
+export function writeSpan(writer: RecordWriter, span: StoredSpan): void {
+  const { to, attempts, acknowledged, delayMs, isOverdue } = span
+  writer.id(to)
+  if (attempts === undefined) writer.number(0).number(acknowledged)
+  else if (delayMs === 0 && !isOverdue) writer.number(attempts * 2 + 1)
+  else writer.number(attempts * 2 + 2).number(delayMs)
 }
 
 export function readWorkAhead(reader: RecordReader): WorkAhead {
@@ -57,7 +60,7 @@ export function readWorkAhead(reader: RecordReader): WorkAhead {
   return { storedAt, open: open === 0 ? undefined : open - 1, spans }
 }
 
-function readSpan(reader: RecordReader): StoredSpan {
+export function readSpan(reader: RecordReader): StoredSpan {
   const to = reader.id()
   const state = reader.number()
   if (state === 0) return { to, attempts: undefined, acknowledged: reader.number(), delayMs: 0 }

@@ -124,7 +124,7 @@ export class Positions {
         return idOf(found) - back
       }
       case 'cursor': {
-        const record = await this.#context.cursors.read(state.topic, position.consumer)
+        const record = await this.#context.cursors.position(state.topic, position.consumer)
         // A forward read gets the events that are not handled yet, a reverse read those that are.
         return record === undefined ? 0n : record.id + (reverse ? 0n : 1n)
       }

@@ -3,6 +3,7 @@ import { GoetheError } from '../errors.js'
 import { featuresOf, formatOf, isKnownFormat } from '../format/features.js'
 import { RecordReader, RecordWriter } from '../format/record.js'
 import { isSpanEntry } from '../history/span-entries.js'
+import { isDeltaEntry } from '../store/cursor-entries.js'
 import { type TimeIndexMeta, formatOperation, randomLogId } from '../store/meta.js'
 import { isPackEntry } from '../store/pack-entries.js'
 import { newFormat } from '../store/store-format.js'
@@ -39,7 +40,7 @@ export async function writeMeta(
   for await (const remnant of remains.scan(meta.range())) {
     const name = meta.text(remnant.key)
     if (!exists(remnant) || rebuilt.has(name) || isErasureEntry(name) || isPackEntry(name)) continue
-    if (isScheduleEntry(name) || isSpanEntry(name)) continue
+    if (isScheduleEntry(name) || isSpanEntry(name) || isDeltaEntry(name)) continue
     const isIntact = (await entry(rebuild, name)) !== undefined
     if (isIntact) await target.put(remnant.key, await remnant.read())
     else report.unknown.push({ message: `The meta entry '${name}' is lost` })

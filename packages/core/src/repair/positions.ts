@@ -3,13 +3,14 @@ import type { EventReference } from '../api/cursor-api.js'
 import { isOverSeveral, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { selects } from '../arguments/position.js'
 import { Block } from '../format/block.js'
-import { decodeCursor, encodeCursor, featuresOfCursor } from '../format/cursor-entry.js'
+import { encodeCursor, featuresOfCursor } from '../format/cursor-entry.js'
 import { type CursorRecord, newCursorRecord } from '../format/cursor-record.js'
 import { ProducerResults } from '../format/producers.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import { appendId, within } from '../store/keyspace.js'
 import { type Gap, idsOf } from './block-chain.js'
 import type { Rebuild } from './rebuild.js'
+import { remainingCursor } from './remaining-cursor.js'
 import { type Remnant, decodeRemnant, exists } from './remains.js'
 
 export async function copyProducers(rebuild: Rebuild): Promise<void> {
@@ -32,9 +33,16 @@ export async function copyCursors(rebuild: Rebuild, gaps: readonly Gap[]): Promi
   for await (const remnant of remains.scan(keyspaces.cursors.range())) {
     if (!exists(remnant)) continue
     const { topic, name } = keyspaces.cursors.names(remnant.key)
-    const stored = await decodeRemnant(remnant, (bytes) => decodeCursor(topic, bytes))
-    noteLoss(rebuild, remnant, stored !== undefined, topic, `The cursor of '${name}'`)
-    if (stored === undefined) continue
+    const left = await remainingCursor(rebuild, remnant)
+    noteLoss(rebuild, remnant, left !== undefined, topic, `The cursor of '${name}'`)
+    if (left === undefined) continue
+    const stored = left.record
+    if (left.deltas === 'lost') {
+      const message =
+        `The cursor of '${name}' has lost its acknowledgements, delays and replayed dead letters. ` +
+        'It gets all events after its position again'
+      rebuild.report.unknown.push({ topic, message })
+    }
     if (isOverSeveral(topic)) noteGuesses(rebuild, gaps, { topic, name }, stored)
     const cursor = isOverSeveral(topic)
       ? stored
@@ -42,9 +50,12 @@ export async function copyCursors(rebuild: Rebuild, gaps: readonly Gap[]): Promi
     if (cursor === undefined) continue
     const needed = featuresOfCursor(topic, cursor)
     for (const feature of needed) features.add(feature)
+    const isUnchanged = cursor === stored && left.deltas === 'none'
     await target.put(
       remnant.key,
-      cursor === stored ? await remnant.read() : encodeCursor(topic, cursor, needed.length > 0),
+      isUnchanged
+        ? await remnant.read()
+        : encodeCursor(topic, cursor, needed.includes('attributes')),
     )
   }
 }

@@ -1,11 +1,11 @@
 /** Collects what any entry of the remains mentions: topics, blocks and ids. A temporary store keeps them. */
 import { isOverSeveral } from '../arguments/cursor-topics.js'
 import { decodeCommit } from '../format/commit-record.js'
-import { decodeCursor } from '../format/cursor-entry.js'
 import { appendId, trailingId } from '../store/keyspace.js'
 import type { BatchWriter } from '../store/batch-writer.js'
 import { correctKey, isTopicName } from './damaged-keys.js'
 import type { Rebuild } from './rebuild.js'
+import { remainingCursor } from './remaining-cursor.js'
 import { decodeRemnant, exists } from './remains.js'
 
 const idMax = 2n ** 64n - 1n
@@ -36,7 +36,7 @@ export class Survey {
     await this.#scratch.flush()
     for await (const remnant of remains.scan(cursors.range())) {
       const { topic } = cursors.names(remnant.key)
-      const record = await decodeRemnant(remnant, (bytes) => decodeCursor(topic, bytes))
+      const record = (await remainingCursor(rebuild, remnant))?.record
       if (record !== undefined) this.noteId(record.ahead?.spans.at(-1)?.to ?? record.id)
       if (!isOverSeveral(topic)) await this.#noteTopic(topic)
     }

@@ -1,12 +1,12 @@
 /** What other entries tell about a topic whose record or blocks may be lost. */
 import type { EventReference } from '../api/cursor-api.js'
 import { Block } from '../format/block.js'
-import { decodeCursorRecord } from '../format/cursor-record.js'
 import { decodeTimeIndexEntry } from '../format/time-index-entry.js'
 import { ProducerResults } from '../format/producers.js'
 import type { TopicRecord } from '../format/topic-record.js'
 import { trailingId, within } from '../store/keyspace.js'
 import type { Rebuild } from './rebuild.js'
+import { remainingCursor } from './remaining-cursor.js'
 import { type Remnant, decodeRemnant, exists, lastIn } from './remains.js'
 
 /** A deletion removes the record together with the last entry of the time index, and an append writes that entry. */
@@ -30,10 +30,11 @@ export async function topicExists(
 
 /** Yields events that the time index, the producers and the cursors name. The id is 0 if they lack it. */
 export async function* namedEvents(
-  { remains, keyspaces }: Rebuild,
+  rebuild: Rebuild,
   topic: string,
   createdId: bigint,
 ): AsyncGenerator<EventReference, void, undefined> {
+  const { remains, keyspaces } = rebuild
   const { index, producers, cursors } = keyspaces
   for await (const remnant of remains.scan(within(index.topicPrefix(topic)))) {
     const entry = await decodeRemnant(remnant, decodeTimeIndexEntry)
@@ -46,7 +47,7 @@ export async function* namedEvents(
     yield { id: firstId + BigInt(count - 1), sequence: firstSequence + count - 1 }
   }
   for await (const remnant of remains.scan(within(cursors.topicPrefix(topic)))) {
-    const cursor = await decodeRemnant(remnant, decodeCursorRecord)
+    const cursor = (await remainingCursor(rebuild, remnant))?.record
     if (cursor === undefined || (cursor.sequence > 0 && cursor.id < createdId)) continue
     yield cursor
     for (const { to, toId } of cursor.acknowledged.slice(-1)) yield { id: toId, sequence: to }

@@ -10,6 +10,7 @@ import { decodeCursor } from '../format/cursor-entry.js'
 import type { Reader } from '../read/reader.js'
 import { findSequence, idOf } from '../read/time-index.js'
 import type { TopicStates } from '../state/topic-state.js'
+import { loadCursor } from '../store/cursor-entries.js'
 import { within } from '../store/keyspace.js'
 import type { Store } from '../store/store.js'
 import { decoded, reading } from '../store/stored-entry.js'
@@ -74,12 +75,15 @@ export async function firstReplayHold(
   // Any cursor may have dead letters of this topic, but only after a replay.
   if ((await store.get(cursors.nameKey(topic, replayConsumer))) === undefined) return undefined
   const state = await states.load(topic)
+  const isOfTopic = (replays: { topic: string }): boolean => replays.topic === topic
   let first: Hold | undefined
   for await (const [key, value] of store.scan(cursors.range())) {
     const { topic: of, name } = cursors.names(key)
-    const record = decoded(() => decodeCursor(of, value))
-    if (record instanceof Error) continue
-    const { firstId = 0n, ahead } = record.replays?.find((replays) => replays.topic === topic) ?? {}
+    const head = decoded(() => decodeCursor(of, value))
+    if (head instanceof Error || !head.replays?.some(isOfTopic)) continue
+    const cursor = await loadCursor(store, key, value)
+    if (cursor === undefined || cursor instanceof Error) continue
+    const { firstId = 0n, ahead } = cursor.record.replays?.find(isOfTopic) ?? {}
     const spans = ahead?.spans ?? []
     const open = spans.findIndex(
       ({ to, attempts }) => attempts !== undefined && to > state.trimmed.sequence,

@@ -31,6 +31,7 @@ import { exportVersionOf } from '../../format/features.js'
 import { dateOf } from '../../clock.js'
 import { lostMark } from '../../format/lost-mark.js'
 import { blocksOfCommit } from '../../store/commit-blocks.js'
+import { exportedCursor } from './exported-cursor.js'
 import { deletionFrames } from './exported-deletions.js'
 import { ExportMarks } from './export-marks.js'
 import { redactionsPrefix } from '../../store/erasure-records.js'
@@ -62,6 +63,8 @@ interface StoredRecord {
   topic: string
   name: string
   value: Uint8Array
+  /** Why the record cannot be read, although its value may be intact. */
+  cause?: Error | undefined
 }
 
 /** See `EventLog.exportTo`. */
@@ -284,8 +287,10 @@ class Exporter {
 
   async *#records(): AsyncGenerator<StoredRecord> {
     const { cursors, producers } = this.#store.keyspaces
-    for await (const [key, value] of this.#scan(cursors.range()))
-      yield { type: 'cursor', value, ...cursors.names(key) }
+    for await (const [key, value] of this.#scan(cursors.range())) {
+      const cursor = await exportedCursor(this.#store, this.#snapshot, key, value)
+      if (cursor !== undefined) yield { type: 'cursor', ...cursor, ...cursors.names(key) }
+    }
     for await (const [key, value] of this.#scan(producers.range()))
       yield { type: 'producer', value, ...producers.names(key) }
     for await (const [stored, value] of this.#scan(waitingRange(this.#store))) {
@@ -439,8 +444,9 @@ function lostRedaction(cause: GoetheError): GoetheError {
   )
 }
 
-function damageOf({ type, topic, name, value }: StoredRecord): GoetheError | undefined {
-  const cause = decoded(() => new RecordReader(value))
+function damageOf(record: StoredRecord): GoetheError | undefined {
+  const { type, topic, name, value } = record
+  const cause = record.cause ?? decoded(() => new RecordReader(value))
   if (!(cause instanceof Error)) return undefined
   const owner = type === 'waiting' ? 'the waiting event' : type
   const message = `The record of ${owner} '${name}' in '${topic}' is damaged: ${cause.message}`

@@ -13,6 +13,7 @@ import {
 import type { ImportBatch } from './import-batch.js'
 import type { TopicsPlan } from './import-topics.js'
 import { WaitingImport } from './import-waiting.js'
+import { allDeltas, cursorOfDelta } from '../../store/cursor-entries.js'
 import { type Keyspace, compareBytes } from '../../store/keyspace.js'
 import { ProducerResults } from '../../format/producers.js'
 import type { Store } from '../../store/store.js'
@@ -102,6 +103,7 @@ export class RecordsImport {
   /** Removes all records that the export lacks. Call it after the export's last record. */
   async end(): Promise<void> {
     await this.#cursors.finish(this.#remove)
+    await this.#removeDeltas()
     await this.#producers.finish(this.#remove)
     await this.waiting.end()
   }
@@ -121,6 +123,16 @@ export class RecordsImport {
     if (value !== undefined && compareBytes(value, bytes) === 0) return
     this.#batch.add({ type: 'put', key, value: bytes.slice() }, key.length + bytes.length)
     if (value !== undefined) this.#eraseReport(key)
+  }
+
+  /** The cursors of an export are whole. So only a cursor that it leaves out still needs its deltas. */
+  async #removeDeltas(): Promise<void> {
+    const { store } = this.#context
+    const { keyspaces } = store
+    for await (const [key] of store.scan(allDeltas(keyspaces), { keysOnly: true })) {
+      const { topic, name } = keyspaces.cursors.names(cursorOfDelta(keyspaces, key))
+      if (!this.#isLeftOut('cursor', topic, name)) this.#batch.add({ type: 'del', key }, key.length)
+    }
   }
 
   /** The exported log may have erased the error message in a report that this log had. */

@@ -8,6 +8,7 @@ import { planTrim } from './trim-plan.js'
 import { firstHold, firstReplayHold } from '../trim-holds.js'
 import { GoetheError } from '../../errors.js'
 import type { Effect } from '../../history/span-writer.js'
+import { deltasPrefix } from '../../store/cursor-entries.js'
 import { noteDeletion } from '../../store/deletion-notes.js'
 import { within } from '../../store/keyspace.js'
 import { producerExpiryMs, queueBytesPerPayload } from '../../limits.js'
@@ -236,6 +237,7 @@ async function remains(
     state.eventsPrefix,
     state.timeIndexPrefix,
     cursors.topicPrefix(state.topic),
+    deltasPrefix(store.keyspaces, state.topic),
     producers.topicPrefix(state.topic),
     redactionsPrefix(store, state.topic),
     lettersPrefix(store, state.topic),

@@ -1,8 +1,8 @@
 import type { VerifyStep } from '../../api/upkeep-api.js'
 import { isOverSeveral } from '../../arguments/cursor-topics.js'
 import { Block } from '../../format/block.js'
-import { decodeCursor } from '../../format/cursor-entry.js'
 import type { CursorRecord } from '../../format/cursor-record.js'
+import { loadCursor } from '../../store/cursor-entries.js'
 import { trailingId } from '../../store/keyspace.js'
 import { type VerifyReads, problem } from './verify-reads.js'
 import { decoded } from '../../store/stored-entry.js'
@@ -12,10 +12,12 @@ export function checkCursors(reads: VerifyReads): AsyncGenerator<VerifyStep> {
   const { cursors } = reads.keyspaces
   return reads.each(cursors, 'cursors', async ([key, value]) => {
     const { topic, name } = cursors.names(key)
-    const record = decoded(() => decodeCursor(topic, value))
-    if (record instanceof Error) {
-      return [problem('cursors', topic, key, `The cursor cannot be read: ${record.message}`)]
+    const cursor = await loadCursor(reads, key, value)
+    if (cursor === undefined) return []
+    if (cursor instanceof Error) {
+      return [problem('cursors', topic, key, `The cursor cannot be read: ${cursor.message}`)]
     }
+    const { record } = cursor
     const message = isOverSeveral(topic)
       ? await problemOverSeveral(reads, record)
       : await problemInTopic(reads, topic, record)
