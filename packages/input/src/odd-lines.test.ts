@@ -458,3 +458,51 @@ async function read(
     return { events, said: said + (error as Error).message, hasStopped: true }
   }
 }
+
+test.each<[string, object]>([
+  [',item,price\n0,Faust,3\n', { index: '0', item: 'Faust', price: '3' }],
+  ['\titem\tprice\n0\tFaust\t3\n', { index: '0', item: 'Faust', price: '3' }],
+  ['"","item"\n"1","Faust"\n', { index: '1', item: 'Faust' }],
+  [',index\n0,7\n', { _index: '0', index: '7' }],
+  [',,item,price\na,0,Faust,3\n', { level_0: 'a', level_1: '0', item: 'Faust', price: '3' }],
+])('the labels of rows that pandas and R write get a name and a note: %j', async (text, row) => {
+  const { events, said } = await read('t.csv', `${text}${text.split('\n')[1]}\n`, 7)
+  expect(events).toEqual([row, row].map((one) => JSON.stringify(one)))
+  expect(said.match(/Column 1 of t.csv has no name/g)).toHaveLength(1)
+})
+
+test('an empty first column stays out of the events', async () => {
+  expect(await read('t.csv', ',item\n,Faust\n,Egmont\n', 7)).toMatchObject({
+    events: ['{"item":"Faust"}', '{"item":"Egmont"}'],
+    said: '',
+  })
+})
+
+test.each([',Report,\na,b,c\nd,e,f\n', ',,Report\na,b,c\nd,e,f\n', 'a,,c\n1,2,3\n'])(
+  'a value in another column without a name stops the table: %j',
+  async (text) => {
+    const { events, said } = await read('t.csv', text, Infinity)
+    expect(events).toEqual([])
+    expect(said).toContain('which has no name')
+  },
+)
+
+test.each([
+  '2024-03-01T11:00:00Z,7,total',
+  '01.03.2024 11:00,,Order total',
+  '1709290800000,7,sum',
+  ',2024-03-01 11:00:00,7',
+  '2024-03-01,node-1,wrong total',
+  'anna,7,total of 3 sectors remapped',
+])('the row %s is no total', async (row) => {
+  const { events, said } = await read('t.csv', `a,b,c\nx,y,z\nx,y,z\n${row}\nx,y,z\n`, Infinity)
+  expect({ count: events.length, said }).toEqual({ count: 4, said: '' })
+})
+
+test.each(['2024-03-01,Total,12', 'all,Total for March 2024,EUR 12', 'Total of all our shops,,12'])(
+  'the row %s is a total',
+  async (row) => {
+    const { said } = await read('t.csv', `a,b,c\nx,y,1\nx,y,2\n${row}\n`, Infinity)
+    expect(said).toContain('Line 4 of t.csv looks like a row of totals')
+  },
+)

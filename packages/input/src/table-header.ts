@@ -20,6 +20,21 @@ export function whyNoHeader(
   return remark === 'a comment' && namesAll ? undefined : remark
 }
 
+/**
+ * Returns names for the first columns if the header has none for them. pandas and R write the labels of the rows there.
+ * Several empty cells before a single name rather indent a title.
+ */
+export function indexNamesOf(header: readonly string[]): string[] {
+  const names = header.map((name) => name.trim())
+  const count = names.findIndex((name) => name !== '')
+  if (count > 1 && names.filter((name) => name !== '').length === 1) return []
+  return Array.from({ length: count }, (_, column) => {
+    let name = count === 1 ? 'index' : `level_${column}`
+    while (names.includes(name)) name = `_${name}`
+    return name
+  })
+}
+
 /** Some programs end each row with a delimiter, but not the header. */
 export function withUsedColumns(sample: string, shape: TableShape): TableShape {
   const rows = rowsOf(sample, [shape.delimiter], true)

@@ -7,7 +7,14 @@ import type { InputRecord } from './input-record.js'
 import { lineBytesMax } from './lines.js'
 import { lookAhead, withoutFirst } from './look-ahead.js'
 import { type TableShape, columnsOfTable, shapeOfTable } from './table-delimiter.js'
-import { isBlank, isSpaced, leadingCellOf, whyNoHeader, withUsedColumns } from './table-header.js'
+import {
+  indexNamesOf,
+  isBlank,
+  isSpaced,
+  leadingCellOf,
+  whyNoHeader,
+  withUsedColumns,
+} from './table-header.js'
 import {
   completeRowsOf,
   hasEnoughData,
@@ -137,6 +144,9 @@ class Table {
   readonly #shape: TableShape
   /** The column names as JSON, each with a colon. Undefined for a column without a name. */
   #names: readonly (string | undefined)[] | undefined
+  /** The names that the first columns get if the header has none for them. */
+  #indexNames: readonly string[] = []
+  readonly #notedColumns = new Set<number>()
   /** How many lines were read so far. */
   #lines: number
   readonly #lineEnd: string
@@ -199,6 +209,7 @@ class Table {
       )
     } else {
       this.#names = namesOf(record, place)
+      this.#indexNames = indexNamesOf(record)
       if (record.some(hasLineBreak)) {
         this.#longHeader = place
         this.notes.push(`${place}, the header, has a line break within a column name`)
@@ -283,6 +294,7 @@ class Table {
       const name = names[column]
       if (name !== undefined) return [name + JSON.stringify(value)]
       if (value.trim() === '') return []
+      if (column < this.#indexNames.length) return [this.#indexMember(column, value)]
       return this.#refuse(
         record,
         place,
@@ -291,6 +303,15 @@ class Table {
       )
     })
     return Buffer.from(`{${members.join(',')}}`)
+  }
+
+  #indexMember(column: number, value: string): string {
+    const name = JSON.stringify(this.#indexNames[column])
+    if (!this.#notedColumns.has(column)) {
+      this.#notedColumns.add(column)
+      this.notes.push(`Column ${column + 1} of ${this.#name} has no name, so it is read as ${name}`)
+    }
+    return `${name}:${JSON.stringify(value)}`
   }
 
   /** Throws for a row with too few or too many values, and says what the row seems to be. */

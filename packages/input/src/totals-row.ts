@@ -15,6 +15,13 @@ const anyWord = new RegExp(stem, 'iu')
 /** An amount has at most three letters in a row, as in `US$ 3`, `3 NZD` or `3h 20m`. */
 const longWord = /\p{L}{4}/u
 
+/** A date with a time of day, or UNIX time. Totals may have a day, but they happen at no moment. */
+const moment = /\d(?:[-./]\d\d?[-./]| \p{L}{3,9} )\d{1,4},?[T ]\d\d?:\d\d|^1\d{9}(?:\d{3}){1,3}$/u
+const day = /^\d{1,4}[-./]\d\d?[-./]\d{4}$|^\d{4}[-./]\d\d[-./]\d\d$/
+
+/** In a full row, a cell with more words is a sentence, such as `total of 3 sectors remapped`. */
+const labelWordsMax = 4
+
 /** A few rows may follow the totals, such as a tax. */
 const lastRowsMax = 3
 /** So many rows show what is usual in a table. */
@@ -92,16 +99,32 @@ export class TotalsRow {
 
 /** Returns what a row has in common with totals: each label with its column, and bare amounts by their pattern. */
 function signsOf(cells: readonly string[]): string[] {
-  const labels: string[] = []
+  const signs = isBare(cells) ? [cells.map(kindOf).join()] : []
   cells.forEach((cell, column) => {
     const text = cell.trim()
     const isLabel =
       text.length <= labelLengthMax &&
       anyWord.test(text) &&
       (label.test(text) || label.test(text.replace(unit, '')))
-    if (isLabel) labels.push(`${column} ${text}`)
+    if (isLabel && !isOrdinaryText(text, cells)) signs.push(`${column} ${text}`)
   })
-  return isBare(cells) ? [cells.map(kindOf).join(), ...labels] : labels
+  return signs.length > 0 && cells.some(isMoment) ? [] : signs
+}
+
+/** In a row that fills all its cells, a label must be short, and stand beside an amount. */
+function isOrdinaryText(text: string, cells: readonly string[]): boolean {
+  if (cells.length === 1 || cells.some((cell) => kindOf(cell) === 'empty')) return false
+  return text.replace(unit, '').trim().split(/\s+/).length > labelWordsMax || !cells.some(isAmount)
+}
+
+/** An amount may have a sign or a currency before its digits, but no name, as `node-1` has. */
+function isAmount(cell: string): boolean {
+  const text = cell.trim()
+  return /^[^\p{L}\d]*(?:\p{L}{1,3}[^\p{L}\d-]*)?\d/u.test(text.slice(0, 20)) && !day.test(text)
+}
+
+function isMoment(cell: string): boolean {
+  return cell.length <= labelLengthMax && moment.test(cell.trim())
 }
 
 /** Whether a row has only amounts behind an empty cell. */
