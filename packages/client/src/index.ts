@@ -14,6 +14,7 @@ export {
   type DecideResult,
   type Decision,
   type FoldOptions,
+  type FoldResult,
   type Snapshot,
   decide,
   fold,

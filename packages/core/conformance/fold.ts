@@ -52,6 +52,38 @@ export function foldTests({ group, test }: Suite): void {
       assertEqual(await state(), 'ac')
     })
 
+    for (const cache of [undefined, 'account']) {
+      const name = cache === undefined ? 'a result' : 'a result with a kept state'
+      test(`${name} says that a trim has taken events of its snapshot`, async ({ log }) => {
+        const options = { cache, ...statement().options }
+        await log.append('ledger', ['other', entry('a'), entry('b')])
+        const account = { snapshot: await fold(log, 'ledger', options), ...options }
+        const outcome = async (given = account) => {
+          const { state, snapshotDropped } = await fold(log, 'ledger', given)
+          return [state, snapshotDropped]
+        }
+        await log.trim('ledger', { before: 2 })
+        assertEqual(await outcome(), ['ab', undefined])
+        await log.trim('ledger', { before: 3 })
+        for (const _ of [1, 2]) assertEqual(await outcome(), ['b', 'eventsGone'])
+        const decided = await decide(log, 'ledger', account, () => entry('c'))
+        assertEqual([decided.state, decided.snapshotDropped], ['b', 'eventsGone'])
+        assertEqual(await outcome({ ...account, snapshot: decided }), ['bc', undefined])
+      })
+    }
+
+    test('a result tells a redaction from a trim of its second topic', async ({ log }) => {
+      const options = { in: '*', ...statement().options }
+      await log.append('ledger', entry('a'))
+      await log.append('fees', ['b', 'c', 'd'].map(entry))
+      const account = { snapshot: await fold(log, 'ledger', options), ...options }
+      await log.append('savings', entry('e'))
+      await log.redact('fees', { match: { tags: ['entry:d'] }, reason: 'asked' })
+      assertEqual((await fold(log, 'ledger', account)).snapshotDropped, 'unconfirmed')
+      await log.trim('fees', { before: 2 })
+      assertEqual((await fold(log, 'ledger', account)).snapshotDropped, 'eventsGone')
+    })
+
     test('a decision to append nothing folds a long history once', async ({ log }) => {
       const { options, folded } = statement()
       for (const count of [2100, 1000])

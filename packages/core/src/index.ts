@@ -85,6 +85,7 @@ export type {
   DecisionLog,
   FoldLog,
   FoldOptions,
+  FoldResult,
   Snapshot,
 } from './api/decision-api.js'
 export type {

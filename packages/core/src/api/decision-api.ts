@@ -21,6 +21,18 @@ export interface Snapshot<State> {
   position: string
 }
 
+/** What `fold` returns. It can serve as the snapshot of a later call. */
+export interface FoldResult<State> extends Snapshot<State> {
+  /**
+   * Present if the call has dropped its `snapshot`, so that the state has only the events that the log has now.
+   *
+   * - `eventsGone`: the log lacks the first events of the snapshot, usually after a trim or a deletion.
+   * - `unconfirmed`: the log has those, but a redaction or another history may have changed later ones, or the
+   *   server cannot tell.
+   */
+  snapshotDropped?: 'eventsGone' | 'unconfirmed'
+}
+
 /** Selects events, and says how to fold them into a state. */
 export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
   /** Default: all events. */
@@ -37,8 +49,8 @@ export interface FoldOptions<State, Event = LogEvent, Match = EventQuery> {
    */
   cache?: string | undefined
   /**
-   * An earlier result from which the fold continues. It is ignored if the log may have lost one of its events.
-   * Default: none.
+   * An earlier result from which the fold continues. The call drops it if the log may have lost one of its events,
+   * and its result then has `snapshotDropped`. Default: none.
    */
   snapshot?: Readonly<Snapshot<State>> | undefined
   /**
@@ -108,4 +120,6 @@ export interface DecideResult<State, Event = Payload | NewEvent> {
   otherReceipts?: Receipt[]
   /** The position of `state`. Present if you pass `cache` or `snapshot`, even `snapshot: undefined`. */
   position?: string
+  /** As in the result of `fold`. The callback has then decided on a state without the snapshot. */
+  snapshotDropped?: 'eventsGone' | 'unconfirmed'
 }

@@ -6,7 +6,7 @@
  * head of the events decides (see `Place`).
  */
 import type { AppendOptions } from '../api/append-api.js'
-import type { DecidedWrite, FoldLog, FoldOptions } from '../api/decision-api.js'
+import type { DecidedWrite, FoldLog, FoldOptions, FoldResult } from '../api/decision-api.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { Consistency, EventReader, ReadTopics } from '../api/read-api.js'
 import { checkAwaited } from '../arguments/awaited-log.js'
@@ -19,7 +19,7 @@ import type { Reader, RemovalFeed } from '../read/reader.js'
 import { eachEvent } from './each-event.js'
 import { KeptStates, isErasedAfter } from './kept-states.js'
 import { type OwnOptions, ownOptions } from './own-options.js'
-import { placeOf, positionOf } from './place.js'
+import { type Place, placeOf, positionOf } from './place.js'
 import { copyState } from './state-copy.js'
 import { type Start, Tally } from './tally.js'
 import { keyOfQuery } from './turn-keys.js'
@@ -32,6 +32,7 @@ export class Basis<State> {
   readonly key: string
   /** True if the state has everything that was acknowledged before the call began. */
   isCurrent = false
+  snapshotDropped: FoldResult<State>['snapshotDropped']
   readonly #log: FoldLog
   readonly #topic: string
   readonly #definition: Pick<FoldOptions<State>, 'initial' | 'evolve'>
@@ -43,6 +44,7 @@ export class Basis<State> {
   /** The feed's mark before the first read, or before the last version. */
   #mark = 0
   #tally!: Tally<State>
+  #snapshotHead: Pick<Place, 'headCount' | 'headId'> | undefined
 
   /** Throws ArgumentError for wrong topics, a wrong query or a wrong signal. Reads nothing yet. */
   constructor(log: FoldLog, topic: string, options: FoldOptions<State>, readsMax: number) {
@@ -96,12 +98,16 @@ export class Basis<State> {
     const states = cache === undefined ? undefined : KeptStates.of(this.#log, this.#feed, clock)
     const key = states?.keyOf(this.#log, this.#definition, `${cache}\u0000${this.#query}`) ?? ''
     const erasure = states?.lastErasure
-    const start =
-      states?.get<State>(key) ?? (place && { state: copyState(snapshot.state).state, place })
+    this.#snapshotHead = place && { headCount: place.headCount, headId: place.headId }
+    const kept = states?.get<State>(key)
+    const start = kept ?? (place && { state: copyState(snapshot.state).state, place })
     if (start !== undefined) this.#begin(start)
     if (start?.place.version === undefined || !(await this.#advance(consistency))) {
       states?.delete(key)
       await this.#foldAll()
+    } else if (kept !== undefined && (await this.#lacksSnapshotHead())) {
+      // An earlier call has folded the kept state after the removal.
+      this.snapshotDropped = 'eventsGone'
     }
     // A decision then meets the events that come during its callback, whether a state was kept or not.
     if (this.#tally.place.version !== undefined) this.isCurrent = false
@@ -161,7 +167,10 @@ export class Basis<State> {
   async #foldAll(firstRead = 1, asked?: Version): Promise<void> {
     for (let reads = firstRead; reads <= this.#readsMax; reads++, asked = undefined) {
       this.#begin().place.version = asked ?? (await this.#version())
-      if (await this.#advance('linearizable', reads)) return
+      if (!(await this.#advance('linearizable', reads))) continue
+      if (this.#snapshotHead !== undefined)
+        this.snapshotDropped = (await this.#lacksSnapshotHead()) ? 'eventsGone' : 'unconfirmed'
+      return
     }
     throw new GoetheError(
       'GOETHE_CONFLICT',
@@ -274,10 +283,18 @@ export class Basis<State> {
     return (await this.#headIdNow(consistency)) === this.#tally.place.headId
   }
 
-  /** The id with which the head ends if it is read again; 0n if the log has too few events. */
-  async #headIdNow(consistency: Consistency): Promise<bigint> {
+  /** True if the state lacks first events that the snapshot has. */
+  async #lacksSnapshotHead(): Promise<boolean> {
+    const head = this.#snapshotHead
+    if (head === undefined) return false
+    const { headCount, headId } = this.#tally.place
+    if (headCount === head.headCount) return headId !== head.headId
+    return (await this.#headIdNow('linearizable', head.headCount)) !== head.headId
+  }
+
+  /** The id with which a head ends if it is read again; 0n if the log has too few events. */
+  async #headIdNow(consistency: Consistency, limit = this.#tally.place.headCount): Promise<bigint> {
     const { match, signal } = this.options
-    const limit = this.#tally.place.headCount
     let [count, headId] = [0, 0n]
     if (limit === 0) return headId
     await eachEvent(this.#log.read(this.topics, { match, limit, consistency, signal }), {

@@ -178,6 +178,8 @@ class Command<State> {
     const result: DecideResult<State> = { state: this.#basis.state, events, receipt, attempts }
     if (this.#options.idempotencyKey !== undefined) result.repeated = receipt?.repeated === true
     if (this.#resumes) result.position = this.#basis.position
+    const { snapshotDropped } = this.#basis
+    if (snapshotDropped !== undefined) result.snapshotDropped = snapshotDropped
     return result
   }
 

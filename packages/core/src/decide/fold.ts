@@ -1,4 +1,4 @@
-import type { FoldLog, FoldOptions, Snapshot } from '../api/decision-api.js'
+import type { FoldLog, FoldOptions, FoldResult } from '../api/decision-api.js'
 import type {
   AnyQuery,
   EventTypeOf,
@@ -24,13 +24,14 @@ export function fold<Log extends FoldLog, State, const Match extends AnyQuery = 
     Matching<StoredEventOf<Log>, Match>,
     KnownQuery<Match, EventTypeOf<Log>>
   >,
-): Promise<Snapshot<State>>
+): Promise<FoldResult<State>>
 export async function fold<State>(
   log: FoldLog,
   topic: string,
   options: FoldOptions<State>,
-): Promise<Snapshot<State>> {
+): Promise<FoldResult<State>> {
   const basis = new Basis(log, topic, options, checkFold(topic, options).attemptsMax)
   await basis.resume('linearizable')
-  return { state: basis.state, position: basis.position }
+  const { state, position, snapshotDropped } = basis
+  return snapshotDropped === undefined ? { state, position } : { state, position, snapshotDropped }
 }
