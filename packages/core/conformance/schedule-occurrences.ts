@@ -10,6 +10,13 @@ const everyMs = 3_600_000
 const hourly = { key: 'k', everyMs }
 const leapDays = { cron: '30 2 29 2 *', timeZone: 'Asia/Tokyo' }
 
+const yearMs = 365 * 24 * everyMs
+
+declare const console: { warn(message: string): void }
+
+/** A process warns once of each time zone, so this list serves all runs of the suite. */
+const warnings: string[] = []
+
 async function waiting(log: EventLogApi): Promise<WaitingEvent> {
   return (await log.scheduled('a', { consistency: 'linearizable' }))[0]!
 }
@@ -53,6 +60,47 @@ export function recurrenceTests({ test }: Suite): void {
     assertEqual((await waiting(log)).at.toJSON(), first.at.toJSON())
     await log.schedule('a', 'new', { key: 'k', cron: leapDays.cron })
     assertEqual((await waiting(log)).at.toJSON().slice(5, 16), '02-29T02:30')
+  })
+
+  for (const isFirstStart of [true, false]) {
+    test(
+      `a recurrence starts anew after ${isFirstStart ? 'its first' : 'a later'} start with a clock that was ahead`,
+      { needs: ['clock'] },
+      async ({ log, clock }) => {
+        const start = clock.now()
+        const nextHour = async (): Promise<number> => {
+          await log.schedule('a', 'due', hourly)
+          return ((await waiting(log)).at.getTime() - Number(start / 1_000_000n)) / everyMs
+        }
+        if (!isFirstStart) await nextHour()
+        clock.advance(yearMs)
+        await nextHour()
+        if (!isFirstStart) await appended(log, 'a', 1)
+        clock.set(start)
+        assertEqual(await nextHour(), 1)
+        // The trace of the wrong clock stays, but later starts keep the time again.
+        for (const _ of [1, 2, 3]) await log.runScheduled('a', (await waiting(log)).position)
+        assertEqual(await nextHour(), 4)
+        const { length } = await eventsOf(log, 'a')
+        clock.advance(4 * everyMs)
+        await appended(log, 'a', length + 1)
+      },
+    )
+  }
+
+  test('an abbreviation of a time zone gets a warning that names its zone', async ({ log }) => {
+    const { warn } = console
+    console.warn = (message) => void warnings.push(message)
+    try {
+      await log.schedule('a', 'due', { key: 'k', cron: '0 9 29 2 *', timeZone: 'BST' })
+    } finally {
+      console.warn = warn
+    }
+    assertEqual((await waiting(log)).at.toJSON().slice(11, 16), '03:00')
+    assert(
+      warnings.some((warning) => warning.includes("'BST' for Asia/Dhaka")),
+      'no warning names Asia/Dhaka',
+    )
   })
 
   test('an unless on other topics keeps the next time, but not the position', async ({ log }) => {

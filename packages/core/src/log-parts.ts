@@ -179,6 +179,7 @@ export class LogParts {
       format,
       time: options.scheduleClock,
       timer: this.dueTimer,
+      lastId: () => this.feed.lastId,
     })
   }
 

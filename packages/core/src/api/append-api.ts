@@ -79,7 +79,8 @@ export interface ConflictingEvents {
 export interface ScheduleOptions {
   /**
    * Names the event within its topic while it waits, in 1 to 255 bytes. It replaces a waiting event with the
-   * same key. With the same `cron` and `timeZone`, or the same `everyMs`, it keeps that event's time.
+   * same key. With the same `cron` and `timeZone`, or the same `everyMs`, it keeps that event's time, unless a clock
+   * that was more than a day ahead has set it.
    */
   readonly key: string
   /** When the event is due. An event whose time has passed is appended at once. */
@@ -88,7 +89,7 @@ export interface ScheduleOptions {
   readonly delayMs?: number | undefined
   /** Repeats the event by a pattern, such as '30 2 * * *'. `metadata.occurrence` has the time of each occurrence. */
   readonly cron?: string | undefined
-  /** The time zone of `cron`, such as 'Europe/Berlin'. Default: 'UTC'. */
+  /** The time zone of `cron`, such as 'Europe/Berlin'. An abbreviation such as 'BST' causes a warning. Default: 'UTC'. */
   readonly timeZone?: string | undefined
   /**
    * Repeats the event at this interval of at least 1,000 milliseconds. The first occurrence comes after one

@@ -12,6 +12,7 @@ import type { Recurrence } from '../api/schedule-api.js'
 import { checkOptions } from '../arguments/arguments.js'
 import { checkLabel } from '../arguments/event-label.js'
 import { itemsOf } from '../arguments/event-query.js'
+import { warnOfMisleadingZone } from '../arguments/misleading-zone.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { topicsArgument } from '../arguments/position.js'
 import { ArgumentError } from '../errors.js'
@@ -129,7 +130,10 @@ function checkAt(at: Date): number {
 function checkRecurrence({ cron, timeZone, everyMs }: Recurrence): Recurrence | undefined {
   if (cron !== undefined) {
     checkLabel("'cron'", cron)
-    if (timeZone !== undefined) checkLabel("'timeZone'", timeZone)
+    if (timeZone !== undefined) {
+      checkLabel("'timeZone'", timeZone)
+      warnOfMisleadingZone(timeZone)
+    }
     return { cron, timeZone: timeZone ?? 'UTC' }
   }
   if (timeZone !== undefined) throw new ArgumentError("'timeZone' needs 'cron'")

@@ -29,12 +29,14 @@ import { ruleOf } from './calendar.js'
 import type { DueTimer } from './due-timer.js'
 import { type FirstTimes, checkRecurring } from './occurrence.js'
 import type { ScheduleClock } from './schedule-clock.js'
+import { isFromWrongClock } from './wrong-clock.js'
 
 interface WriterContext {
   store: Store
   format: StoreFormat
   time: ScheduleClock
   timer: DueTimer
+  lastId(): bigint
 }
 
 /** When an event is due, and by which rule it comes again. */
@@ -138,16 +140,26 @@ export class ScheduleWriter {
     if (recurrence === undefined)
       return { atMs: atMs ?? nowMs + delayMs!, order: ++this.#lastOrder }
     const rule = ruleOf(recurrence)
-    if (former?.rule === rule) {
+    const first = (): number => {
+      const firstMs = firstTimes?.get(rule) ?? nowMs
+      if (firstMs > nowMs) return firstMs
+      return this.#context.timer.calendar.next(recurrence, nowMs) ?? scheduleTimeMsMax
+    }
+    if (
+      former?.rule === rule &&
+      !(this.#isFromWrongClock(former, nowMs) && first() < former.atMs)
+    ) {
       if (JSON.stringify(former.unless?.in) === JSON.stringify(unless?.in)) return former
       // A server checks the right to read these topics before it runs a position, so other topics need another position.
       this.#lastOrder = Math.max(this.#lastOrder, former.order)
       return { atMs: former.atMs, order: ++this.#lastOrder }
     }
-    let firstMs = firstTimes?.get(rule) ?? nowMs
-    if (firstMs <= nowMs)
-      firstMs = this.#context.timer.calendar.next(recurrence, nowMs) ?? scheduleTimeMsMax
-    return { atMs: firstMs, order: ++this.#lastOrder }
+    return { atMs: first(), order: ++this.#lastOrder }
+  }
+
+  #isFromWrongClock({ atMs, order }: WaitingTime, nowMs: number): boolean {
+    const lastIdMs = Number(this.#context.lastId() / 1_000_000n)
+    return isFromWrongClock({ atMs, scheduledMs: order / 1000, lastIdMs, nowMs })
   }
 
   /** Returns the place that the event had. */
