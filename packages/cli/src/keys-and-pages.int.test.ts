@@ -27,3 +27,19 @@ test('a read from before:ID goes backwards', async () => {
   const from = `before:${String(receipt!['lastId'])}`
   expect((await goethe('read', 'a', '--from', from, '--payloads')).stdout).toBe('2\n1\n')
 })
+
+test.each([
+  ['before:2', "start there and set 'reverse'"],
+  ['before:1767225600123', '17 digits or more'],
+  ['after:2', 'pass seq:3'],
+  ['after:1767225600123', '17 digits or more'],
+])('a read from %s is refused, because that is no id', async (from, advice) => {
+  await goethe('append', 'a', '1', '2', '3')
+  const { stdout, stderr } = await goethe('read', 'a', '--from', from)
+  expect(stdout).toBe('')
+  expect(stderr).toContain(advice)
+})
+
+test('the help says how a command works beside a program', async () => {
+  expect((await goethe('--help')).stdout).toContain('shared: true')
+})

@@ -51,7 +51,8 @@ export async function program(shell: Shell, args: readonly string[]): Promise<Co
     details: [
       `Choose the log with --data DIRECTORY (or GOETHE_DATA), or with --server goethe://HOST:PORT (or
 GOETHE_SERVER, with GOETHE_TOKEN). The default is ${defaultServer}.
-Only one process at a time can open a directory. To share a log between processes, run goethe serve.
+A command can work beside a running program if that opened the directory with { shared: true }.
+Otherwise, one process at a time can open a directory. For other machines, run goethe serve.
 
 On a terminal, commands print tables and text; otherwise, they print one JSON object per line. --text
 and --json override this. NO_COLOR turns colours off.`,

@@ -6,6 +6,7 @@ import {
   trimPositionOfText,
 } from '@goethe/core/contract'
 import { startOfText } from '@goethe/core/internal'
+import { InvalidArgumentError } from 'commander'
 import { valueOfText } from './parsed-text.js'
 
 /** Describes all forms of positions, for the help of every command that takes one. */
@@ -15,19 +16,28 @@ export const positionHelp = `Positions:
   -5m, -1h30m, -7d     a time before now (ms, s, min, h, d, w); now is valid, too
   seq:42, or 42        the event with this sequence (single topic only)
   1767225600123456789  the event with this id
-  after:ID             after the event with this id
+  after:ID             after the event with this id, which has 17 digits or more
   cursor:NAME          after the last event that this consumer committed (single topic only)
   If a position has no event, reading starts at the next event (with --reverse, the previous one).
   All forms of dates and durations: docs/values.md`
 
 /** Returns a parser for positions. Relative times count from `now`. */
 export function positionParser(now: () => Date = () => new Date()): (text: string) => Position {
-  return (text) => valueOfText(positionOfText(text, nanoseconds(now())))
+  return (text) => valueOfText(positionOfText(withWholeId(text), nanoseconds(now())))
 }
 
 /** Parses where a read begins. */
 export function parseStart(text: string): ReadOptions['from'] {
-  return valueOfText(startOfText(text, nanoseconds(new Date())))
+  return valueOfText(startOfText(withWholeId(text), nanoseconds(new Date())))
+}
+
+/** A sequence behind `after:` would be an id of 1970, after which all events come. */
+function withWholeId(text: string): string {
+  const digits = /^after:(?!0$)(\d{1,16})$/.exec(text)?.[1]
+  if (digits === undefined) return text
+  throw new InvalidArgumentError(
+    `It must be after:ID with an event's id of 17 digits or more. For the event after sequence ${digits}, pass seq:${BigInt(digits) + 1n}.`,
+  )
 }
 
 /** Like `positionParser`, for the position before which events are removed. */

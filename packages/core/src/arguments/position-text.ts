@@ -46,7 +46,16 @@ export function positionOfText(text: string, now: bigint): ParsedText<Position> 
 /** Parses where a read begins: a position, or `before:ID`. */
 export function startOfText(text: string, now: bigint): ParsedText<ReadOptions['from']> {
   if (!text.startsWith('before:')) return positionOfText(text, now)
-  const id = eventIdOfText(text.slice('before:'.length))
+  const digits = text.slice('before:'.length)
+  // A sequence would be an id of 1970, before which no event comes.
+  if (!/^(0|\d{17,})$/.test(digits)) {
+    return {
+      expected:
+        "before:ID with an event's id of 17 digits or more. To read backwards from a sequence or a time, " +
+        "start there and set 'reverse'",
+    }
+  }
+  const id = eventIdOfText(digits)
   return 'value' in id ? { value: { before: id.value } } : id
 }
 

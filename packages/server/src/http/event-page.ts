@@ -92,9 +92,11 @@ async function* pageText(
 
 /** Returns the position at which the next page begins. */
 function nextOf({ id }: LogEvent, { from, reverse }: ReadOptions): string {
-  if (isBefore(from)) return `before:${id}`
-  if (reverse !== true) return `after:${id}`
-  // A number with few digits would be parsed as a sequence. Imported events of early 1970 have such
-  // short ids.
-  return String(id - 1n).padStart(17, '0')
+  if (isBefore(from)) return `before:${digitsOf(id)}`
+  return reverse === true ? digitsOf(id - 1n) : `after:${id}`
+}
+
+/** A number with few digits would count as a sequence. Imported events of early 1970 have such short ids. */
+function digitsOf(id: bigint): string {
+  return String(id).padStart(17, '0')
 }
