@@ -18,6 +18,7 @@ export interface Mutant {
 export const otherPromises: readonly string[] = [
   'Rights are checked',
   'Readers get the declared shape',
+  'Input is not taken for something else',
 ]
 
 /** Returns the source with the bug. Throws unless the edit fits in exactly one place. */
