@@ -90,7 +90,7 @@ export default defineConfig({
     maxWorkers: availableParallelism() + 2,
     // Little of what a test creates outlives it, and the other workers keep the other cores busy.
     execArgv: ['--max-semi-space-size=64', '--initial-old-space-size=400', '--single-threaded-gc'],
-    setupFiles: ['packages/core/tests-support/set-up.ts', 'scripts/hold-warnings.mjs'],
+    setupFiles: ['packages/core/tests-support/set-up.ts', 'scripts/explain-failures.mjs'],
     // Each process that a test starts would read these certificates first. Only npm needs them.
     env: {
       NODE_EXTRA_CA_CERTS: '',

@@ -81,7 +81,9 @@ function failuresIn({ name, status, assertionResults }) {
   if (failed.length === 0) return status === 'failed' ? [`${path}: could not be run`] : []
   return failed.map((/** @type {any} */ test) => {
     const [line = ''] = String(test.failureMessages[0] ?? '').split('\n')
-    return `${path}: ${test.fullName}: ${line}`
+    // Vitest reports a timeout with the stack of a placeholder.
+    const message = line.includes('STACK_TRACE_ERROR') ? 'it did not end in time' : line
+    return `${path}: ${test.fullName}: ${message}`
   })
 }
 
