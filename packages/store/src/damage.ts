@@ -24,6 +24,11 @@ export function damagedAt(path: string, offset: number, what: string): string {
   return `${path} is damaged at offset ${offset}: ${what}`
 }
 
+/** Describes a table that was damaged when LevelDB compacted it. */
+export function copiedDamage(directory: string, table: string): string {
+  return `LevelDB has copied the damaged table ${table} into the other tables in ${directory}`
+}
+
 export function missing(path: string): string {
   return `The store is damaged: ${path} is missing`
 }

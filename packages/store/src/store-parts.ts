@@ -5,6 +5,7 @@ import type { JournalEntries } from './write/journal-entries.js'
 import type { LiveManifest } from './leveldb/live-manifest.js'
 import type { OpenTables } from './leveldb/open-tables.js'
 import type { ReadGuard } from './leveldb/read-guard.js'
+import type { ReplacedTables } from './leveldb/replaced-tables.js'
 import type { PinnedDirectory } from './directory/pinned-directory.js'
 import type { Pointers } from './format/pointer.js'
 import type { Segments } from './segments/segments.js'
@@ -21,6 +22,7 @@ export interface StoreParts {
   readonly tables: OpenTables
   readonly manifest: LiveManifest
   readonly guard: ReadGuard
+  readonly replaced: ReplacedTables
   readonly events: DerivedIndex
   readonly segments: Segments
   readonly pointers: Pointers

@@ -51,6 +51,15 @@ it('a planned run keeps its time', async () => {
   expect(runs).toEqual([2])
 })
 
+it('a postponed run waits for the whole delay again', async () => {
+  const { job, runs, pass } = setUp(async () => undefined)
+  job.postpone(2000)
+  await pass(1)
+  job.postpone(2000)
+  await pass(5)
+  expect(runs).toEqual([3])
+})
+
 it('close waits for the run in progress, and no other begins', async () => {
   let end!: () => void
   const { job, runs, pass } = setUp(() => new Promise<void>((resolve) => (end = resolve)))

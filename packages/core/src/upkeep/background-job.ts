@@ -60,6 +60,13 @@ export class BackgroundJob {
     this.#cancelTimer ??= this.#context.clock.setTimer(begin, delayMs, kind)
   }
 
+  /** Runs the work after a delay, instead of the run that is planned. */
+  postpone(delayMs: number): void {
+    this.#cancelTimer?.()
+    this.#cancelTimer = undefined
+    this.beginIn(delayMs)
+  }
+
   /** Drops the runs that have not begun. */
   cancel(): void {
     this.#cancelTimer?.()

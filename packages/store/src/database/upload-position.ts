@@ -136,8 +136,10 @@ export class UploadPosition {
         backlog.next = { ...backlog.next!, position, note, isLapsed: undefined }
       return { snapshot: level.snapshot(), position, generation: segments.readers.enter() }
     })
+    let closed: Promise<void> | undefined
+    // A second `leave` would count for another reader, whose segments could then be deleted.
     const close = (): Promise<void> =>
-      snapshot.close().finally(() => segments.readers.leave(generation))
+      (closed ??= snapshot.close().finally(() => segments.readers.leave(generation)))
     try {
       await (note === undefined ? writer.sync() : this.change({}))
     } catch (error) {

@@ -3,7 +3,7 @@
  * run, so recovery derives the rest from the groups that it repeats. Nothing exists only here. If something goes wrong, the
  * store discards the index and builds it again.
  */
-import { Serial } from '@goethe/core/contract'
+import { Serial, assert } from '@goethe/core/contract'
 import type { Place } from '../format/pointer.js'
 import { startsWith } from '../format/written-once.js'
 import { BlockPostings, idBytes } from './block-postings.js'
@@ -24,6 +24,8 @@ export interface DerivedIndexOptions {
   onFull(): void
   /** Called when runs were added or discarded. */
   onChange(): void
+  /** Called when a checkpoint could write no run, but not again until one could. */
+  onFailure(error: unknown): void
 }
 
 /** They take 6 MiB, and about as much for their lists. */
@@ -56,6 +58,7 @@ export class DerivedIndex {
   /** No block has a higher id, so a write of a higher one replaces nothing. */
   #lastId = 0n
   #discards = 0
+  #hasFlushFailed = false
 
   constructor(options: DerivedIndexOptions) {
     this.#options = options
@@ -134,6 +137,10 @@ export class DerivedIndex {
 
   /** Takes the stored block that follows `builtTo`. */
   extend(key: Uint8Array, value: Uint8Array, place: Place | undefined): void {
+    assert(
+      this.#builtTo !== undefined && Buffer.compare(key, this.#builtTo) > 0,
+      'the build of the event index takes each block once, in the order of the keys',
+    )
     if (this.isBlockKey(key))
       this.#derive(this.#blocks.nameOf(key, this.prefix.length), value, place)
     this.#builtTo = Uint8Array.from(key)
@@ -162,7 +169,10 @@ export class DerivedIndex {
         try {
           // An earlier checkpoint may have failed, or a later one may have been faster.
           while (this.#recent.includes(last)) await this.#flush(this.#recent[0]!)
-        } catch {
+          this.#hasFlushFailed = false
+        } catch (error) {
+          if (!this.#hasFlushFailed) this.#options.onFailure(error)
+          this.#hasFlushFailed = true
           // On a full disk, the checkpoint matters more: it frees space. The next one tries again.
           if (this.#recent.length > frozenMax) this.discard()
         }
@@ -174,6 +184,10 @@ export class DerivedIndex {
     const all = this.#runs
     const first = all.indexOf(inputs[0]!)
     if (first < 0) return
+    assert(
+      inputs.every((run, at) => run === all[first + at]),
+      'a merge takes consecutive runs',
+    )
     const lists = dropsRemovals ? [] : inputs.map(({ removals }) => removals)
     const run = await this.files.create(
       inputs.reduce((sum, { facts }) => sum + facts.postings, 0),

@@ -396,6 +396,7 @@ it('an earlier checkpoint that ends last does not vouch for the run of a later o
     folder: { address: () => folder.path },
     onFull() {},
     onChange() {},
+    onFailure() {},
   })
   index.beginEmpty()
   const note = (id: string) =>

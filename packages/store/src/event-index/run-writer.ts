@@ -1,9 +1,11 @@
 /** Writes a run. */
 import { randomInt } from 'node:crypto'
+import { assert } from '@goethe/core/contract'
 import { syncFile, writeParts } from '../system/files.js'
 import {
   allBlocks,
   compareIds,
+  comparePostings,
   copyId,
   field,
   postingWords,
@@ -30,6 +32,8 @@ export class RunWriter {
   readonly #head = new Uint32Array(footerField.fences)
   readonly #fences: Uint32Array
   readonly #buffer: Uint32Array
+  /** The label and the id of the last posting. */
+  readonly #last = new Uint32Array(field.blockId)
   #at = 0
   #writtenPages = 0
   #postings = 0
@@ -48,6 +52,10 @@ export class RunWriter {
   add(words: Uint32Array, at: number): boolean {
     const buffer = this.#buffer
     const head = this.#head
+    assert(comparePostings(this.#last, 0, words, at) <= 0, 'the postings of a run ascend')
+    assert(this.#at < buffer.length, 'a full buffer of postings is written before the next one')
+    this.#last[field.label] = words[at + field.label]!
+    copyId(words, at + field.id, this.#last, field.id)
     for (let word = 0; word < postingWords; word++) buffer[this.#at + word] = words[at + word]!
     if (this.#postings % pagePostings === 0)
       this.#fences.set(words.subarray(at, at + fenceWords), this.#pages * fenceWords)

@@ -80,8 +80,10 @@ export interface StoreState {
   readonly mended?: { readonly manifest: string; readonly offset: number } | undefined
   /** True from a crash until the bytes in use are counted again. */
   readonly mustCount?: true | undefined
-  /** True if a table was damaged, so that the next opening checks all of them first. */
+  /** True if a table was damaged, or until all are checked. The next opening then checks all of them first. */
   readonly mustCheck?: true | undefined
+  /** The name of a table that was damaged when LevelDB compacted it; see `replaced-tables.ts`. */
+  readonly copiedDamage?: string | undefined
   /** The upload position. Its name is part of the stored format. */
   readonly hold?: UploadState | undefined
   readonly events?: EventIndexState | undefined

@@ -5,6 +5,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import type { ClassicLevel } from 'classic-level'
+import { levelZeroTablesMax } from './due-compaction.js'
 import { levelFilesIn } from './file-names.js'
 
 type Level = ClassicLevel<Uint8Array, Uint8Array>
@@ -18,9 +19,6 @@ export type KeyRange = readonly [start: Uint8Array, end: Uint8Array]
 const noKeys: KeyRange = [Uint8Array.of(255), Uint8Array.of(0)]
 
 const attemptsMax = 5
-
-/** LevelDB compacts level 0 into level 1 when it has this many tables. */
-const levelZeroTablesMax = 4
 
 /** True if the table of the next flush may make LevelDB compact by itself. */
 export function flushMayCompact(level: Level): boolean {

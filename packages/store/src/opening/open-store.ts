@@ -14,11 +14,13 @@ import { LiveManifest } from '../leveldb/live-manifest.js'
 import { replaceLock, unlockedAddress } from '../leveldb/lock-file.js'
 import { OpenTables } from '../leveldb/open-tables.js'
 import { ReadGuard } from '../leveldb/read-guard.js'
+import { ReplacedTables } from '../leveldb/replaced-tables.js'
 import { lostKeys } from '../upkeep/lost-keys.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { Pointers } from '../format/pointer.js'
 import { recover } from './recovery.js'
 import { replay } from './replay.js'
+import { warnOfFailure } from '../system/failure-warning.js'
 import { SpareDescriptors } from '../system/spare-descriptors.js'
 import { SplitKeys } from '../write/split-keys.js'
 import type { StoreParts } from '../store-parts.js'
@@ -75,7 +77,8 @@ export async function openStore(
   { createIfMissing, errorIfExists }: OpenFlags,
 ): Promise<OpenStore> {
   const address = unlockedAddress(directory)
-  const { state, segments, end, hasUnchecked, splits } = await recover(directory, checkedTableBytes)
+  const recovered = await recover(directory, checkedTableBytes)
+  const { state, segments, end, hasUnchecked, splits } = recovered
   if (state.hold?.isIncomplete && !ownsHold) {
     await segments.close()
     throw new GoetheError(
@@ -99,6 +102,8 @@ export async function openStore(
     folder: segments,
     onFull: () => upkeep.noteEventIndexFull(),
     onChange: () => upkeep.noteEventIndexChange(),
+    onFailure: (error) =>
+      warnOfFailure('write the event index', directory.path, directory.explain(error)),
   })
   const tables = new OpenTables(level)
   const guard = new ReadGuard({
@@ -106,10 +111,12 @@ export async function openStore(
     loop: settings.loop,
     onDamage: (finding) => upkeep.stopForTable(finding),
   })
+  const replaced = new ReplacedTables(directory)
   const manifest: LiveManifest = new LiveManifest({
     onWritten: () => upkeep.noteCompaction(),
     onRead(listed, fresh) {
       guard.follow(listed)
+      replaced.follow(listed.values())
       parts.splitKeys.add(fresh)
     },
   })
@@ -119,6 +126,7 @@ export async function openStore(
     tables,
     manifest,
     guard,
+    replaced,
     events,
     segments,
     pointers,
@@ -146,18 +154,20 @@ export async function openStore(
   const upkeep: Upkeep = new Upkeep(parts, state, onDamage)
   let indexLock: DirectoryLock | undefined
   try {
+    // LevelDB may compact as soon as it opens.
+    replaced.follow(recovered.tables)
     await level.open({ createIfMissing, errorIfExists })
     indexLock = replaceLock(directory)
     // LevelDB writes this file anew at each opening, and never in between.
     directory.pin('CURRENT')
     segments.pinCurrent()
+    await manifest.start(address)
     if (!hasUnchecked) await tables.openAll()
     await events.open(state.events, state.flushed.group)
     await replay(segments, state.flushed, (segment, groups) =>
       writer.repeat(segment, groups, parts.values),
     )
     parts.splitKeys.add(splits)
-    await manifest.start(address)
     await parts.splitKeys.mend()
     if (provenLog(state) === undefined) {
       const problem = await lostKeys(parts, comparedSegments)
@@ -166,12 +176,13 @@ export async function openStore(
     if (events.builtTo !== undefined && !hasUnchecked && !(await hasBlocks(parts)))
       events.beginEmpty()
   } catch (error) {
-    await closeFiles({ ...parts, indexLock }).catch(() => undefined)
+    await closeFiles({ ...parts, upkeep, indexLock }).catch(() => undefined)
     throw error
   }
   parts.spares.refill()
   upkeep.start()
   if (hasUnchecked) upkeep.checkRest(() => tables.openAll())
+  else if (state.mustCheck) upkeep.noteAllChecked()
   return { ...parts, upkeep, directReads: new DirectReads(parts), indexLock }
 }
 
@@ -187,13 +198,17 @@ export async function closeFiles({
   watermark,
   manifest,
   guard,
+  replaced,
   spares,
+  upkeep,
   indexLock,
-}: StoreParts & Pick<OpenStore, 'indexLock'>): Promise<void> {
+}: Omit<OpenStore, 'directReads'>): Promise<void> {
   manifest.close()
   spares.close()
   await events.close()
   await level.close()
+  await upkeep.checkLastCompactions()
+  replaced.close()
   guard.close()
   indexLock?.release()
   await segments.close()

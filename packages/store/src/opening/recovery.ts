@@ -6,13 +6,14 @@ import { randomBytes } from 'node:crypto'
 import { truncate } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { isReadLater } from '@goethe/core/internal'
-import { damageError, missing } from '../damage.js'
+import { copiedDamage, damageError, missing } from '../damage.js'
 import {
   type LevelFiles,
   checkLevelFiles,
   checkTables,
   listLevelFiles,
 } from '../leveldb/check-files.js'
+import { isCompactionDue } from '../leveldb/due-compaction.js'
 import { textOfKey } from '../keys.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { markBytes } from '../format/pointer.js'
@@ -24,6 +25,7 @@ import {
   provenLog,
   readState,
   stateName,
+  writeState,
 } from '../format/store-state.js'
 import { type Reached, readWatermark, watermarkName } from '../segments/watermark.js'
 
@@ -34,6 +36,7 @@ export interface Recovered {
   readonly end: Position
   /** True if some tables were not checked: the older ones of very many, or those that the log reads later. */
   readonly hasUnchecked: boolean
+  readonly tables: LevelFiles['tables']
   /** LevelDB forgets these when it opens. */
   readonly splits: LevelFiles['splits']
 }
@@ -47,38 +50,57 @@ export async function recover(
   const found = await readState(join(location, 'segments'))
   const reached = await readWatermark(location)
   if (reached !== undefined) checkState(location, found, reached)
+  if (found?.copiedDamage) throw damageError(copiedDamage(location, found.copiedDamage))
   const state = found ?? newState()
   const segments = await Segments.open(directory, state, found === undefined)
   try {
     if (found === undefined) {
       await checkLevelFiles(location)
-      const splits = ((await listLevelFiles(location)) as LevelFiles | undefined)?.splits ?? []
-      return { state, segments, end: state.flushed, hasUnchecked: false, splits }
+      const { tables = [], splits = [] } = ((await listLevelFiles(location)) ??
+        {}) as Partial<LevelFiles>
+      return { state, segments, end: state.flushed, hasUnchecked: false, tables, splits }
     }
     const files = await levelFilesFor(location, state)
     const ending = await findEnd(segments, state.flushed, reached?.durable ?? 0)
     if (state.isClean && ending.position.group > state.flushed.group) throw outdated(location)
-    let bytes = 0
-    const tables = files.tables.filter(
-      (table) =>
-        state.mustCheck ||
-        (!isReadLater(textOfKey(table.smallest), textOfKey(table.largest)) &&
-          (bytes += table.bytes) <= checkedTableBytes),
-    )
+    const tables = state.mustCheck ? files.tables : urgentTables(files, checkedTableBytes)
+    const hasUnchecked = tables.length < files.tables.length
     await checkTables({ ...files, tables })
     await cutToEnd(segments, ending)
     if (!state.isClean) await emptyLogs(location, files, state)
     return {
-      state,
+      state: hasUnchecked ? await noteUnchecked(segments, state) : state,
       segments,
       end: ending.position,
+      tables: files.tables,
       splits: files.splits.filter(({ offset }) => !isMended(state, files, offset)),
-      hasUnchecked: tables.length < files.tables.length,
+      hasUnchecked,
     }
   } catch (error) {
     await segments.close()
     throw error
   }
+}
+
+/** The newest tables. Those that the log reads later can wait, unless LevelDB will compact as soon as it opens. */
+function urgentTables({ tables }: LevelFiles, bytesMax: number): LevelFiles['tables'] {
+  const isDue = isCompactionDue(tables)
+  let bytes = 0
+  return tables.filter(
+    (table) =>
+      (isDue || !isReadLater(textOfKey(table.smallest), textOfKey(table.largest))) &&
+      (bytes += table.bytes) <= bytesMax,
+  )
+}
+
+/** A damaged table can end the process before its check. The next opening must then report it, and not end too. */
+async function noteUnchecked(segments: Segments, state: StoreState): Promise<StoreState> {
+  const noted: StoreState = { ...state, mustCheck: true }
+  // A store on a full disk must still open.
+  return writeState(segments.address(), noted).then(
+    () => noted,
+    () => state,
+  )
 }
 
 function checkState(location: string, state: StoreState | undefined, reached: Reached): void {

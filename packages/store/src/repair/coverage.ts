@@ -112,6 +112,8 @@ function reportUnknown(
   { isWhole, isForgetful, unbrokenFrom, applied, flushed }: Coverage,
 ): void {
   const reached = logs.length > 0 ? flushed : applied
+  const copied = state?.copiedDamage
+  if (copied) original.noteDamage(copied, 'LevelDB has copied its damage into other tables')
   if (exist && state?.isClean !== true) {
     if (isTorn || unbrokenFrom === Infinity)
       original.noteUnknown('segments', 'The last writes may be lost')
@@ -119,6 +121,7 @@ function reportUnknown(
       original.noteUnknown('segments', 'Some recent writes may be lost')
   }
   if (isWhole) return
+  if (copied) original.noteUnknown(copied, 'Its entries may be lost or changed')
   for (const { file, from, to } of holes) {
     const bounds = `${from ? describeKey(from) : 'the first'} to ${to ? describeKey(to) : 'the last'}`
     original.noteUnknown(file, `Entries with keys from ${bounds} may be lost`)

@@ -1,3 +1,5 @@
+import { assert } from '@goethe/core/contract'
+
 /** Knows who reads values, so that no file disappears below a reader. */
 export class ReaderCounts {
   #generation = 0
@@ -13,6 +15,7 @@ export class ReaderCounts {
   }
 
   leave(generation: number): void {
+    assert(this.#counts.has(generation), 'a reader of the segments leaves once')
     const count = this.#counts.get(generation)! - 1
     if (count > 0) this.#counts.set(generation, count)
     else {

@@ -2,7 +2,9 @@
 import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GoetheError, type SegmentSpace } from '@goethe/core'
+import { assert } from '@goethe/core/contract'
 import { damageError, missing } from '../damage.js'
+import { warnOfFailure } from '../system/failure-warning.js'
 import { closeFile, hasCode, openFile, syncDirectory, unlessMissing } from '../system/files.js'
 import { Pace } from '../system/pace.js'
 import type { PinnedDirectory } from '../directory/pinned-directory.js'
@@ -40,6 +42,7 @@ export class Segments {
   #reclaimedBytes = 0
   /** Calls of `remove` whose files wait for readers, or are being deleted. */
   #deletions = 0
+  #hasDeletionFailed = false
   /** The current segment, and earlier ones whose end may not be durable. */
   readonly #unsynced = new Set<Segment>()
   /** Segments that only earlier readers still need. */
@@ -251,6 +254,10 @@ export class Segments {
    * until the readers have ended that began before.
    */
   async remove(segments: readonly Segment[], forget: () => Promise<void>): Promise<void> {
+    assert(
+      segments.every((segment) => segment !== this.#current && this.has(segment.number)),
+      'a segment is freed once, and only after its last write',
+    )
     for (const segment of segments) {
       this.#segments.delete(segment.number)
       this.#reclaimedBytes += segment.end
@@ -261,10 +268,14 @@ export class Segments {
     await forget()
     this.#deletions++
     this.readers.afterAll(async () => {
-      await Promise.allSettled(
+      const results = await Promise.allSettled(
         detached.map((segment) => this.walkInTurn(segment, () => this.#delete(segment))),
       )
       this.#deletions--
+      const failed = results.find((result) => result.status === 'rejected')
+      if (failed !== undefined && !this.#hasDeletionFailed)
+        warnOfFailure('delete a segment', this.#store.path, this.#store.explain(failed.reason))
+      this.#hasDeletionFailed = failed !== undefined
     })
     await this.readers.settled()
   }

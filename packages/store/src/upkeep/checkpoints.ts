@@ -1,7 +1,7 @@
 /** Keeps the file `state`. Its checkpoint moves only when LevelDB has proven that its tables reach it. */
 import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { Serial } from '@goethe/core/contract'
+import { Serial, assert } from '@goethe/core/contract'
 import { hasCode, syncDirectory } from '../system/files.js'
 import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
 import type { Compaction } from '../leveldb/compacted-tables.js'
@@ -9,28 +9,26 @@ import { type KeyRange, flushLevel, flushMayCompact } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'
 import { type StoreState, writeState } from '../format/store-state.js'
 
+/** Both reject if a compaction gives damage a valid checksum. */
+interface CompactionChecks {
+  before(compaction: Compaction): Promise<void>
+  /** Checks the compactions that have ended. */
+  after(): Promise<void>
+}
+
 export class Checkpoints {
   readonly #parts: StoreParts
-  readonly #expectIntact: (compaction: Compaction) => Promise<void>
+  readonly #checks: CompactionChecks
   readonly #writes = new Serial()
   #state: StoreState
   #begun = 0
   #stored = 0
 
-  /** `expectIntact` rejects if a compaction would give damage a valid checksum. */
-  constructor(
-    parts: StoreParts,
-    state: StoreState,
-    expectIntact: (compaction: Compaction) => Promise<void>,
-  ) {
+  constructor(parts: StoreParts, state: StoreState, checks: CompactionChecks) {
     this.#parts = parts
-    this.#expectIntact = expectIntact
+    this.#checks = checks
     // A replay may repeat writes that the tables have, and then counts their bytes wrongly.
-    this.#state = {
-      ...state,
-      mustCount: state.isClean ? state.mustCount : true,
-      mustCheck: undefined,
-    }
+    this.#state = { ...state, mustCount: state.isClean ? state.mustCount : true }
   }
 
   get state(): StoreState {
@@ -57,7 +55,7 @@ export class Checkpoints {
   /** Has LevelDB write its buffer to a table and compact a range, and stores the place that the tables reach. */
   async make(range?: KeyRange, changes: Partial<StoreState> = {}): Promise<void> {
     const { writer, level, segments, watermark, splitKeys, events } = this.#parts
-    if (range !== undefined || flushMayCompact(level)) await this.#expectIntact(range ?? 'level 0')
+    if (range !== undefined || flushMayCompact(level)) await this.#checks.before(range ?? 'level 0')
     let turn = 0
     let writeRun: () => Promise<void>
     const { result: firstLog, ...reached } = await writer.flush(
@@ -73,12 +71,15 @@ export class Checkpoints {
       },
     )
     await splitKeys.mend()
+    // The caller may free or erase what LevelDB no longer points to.
+    await this.#checks.after()
     // A directory without segments stays one that ClassicLevel can use.
     if (segments.current === undefined) return
     const { group } = reached.flushed
     await this.#writes.run(async () => {
       // Two flushes may run at the same time, and the earlier one may end last.
       if (turn < this.#stored) return this.#write(changes)
+      assert(group >= this.#state.flushed.group, 'the checkpoint never moves back')
       await this.#write({ ...reached, proof: { group, firstLog }, ...changes })
       this.#stored = turn
       watermark.noteCheckpoint(group)

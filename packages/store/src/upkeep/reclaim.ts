@@ -4,6 +4,7 @@
  * only while too much space is unused; see `unusedMax`. The emptiest go first, a few at a time, so that
  * freeing space needs little of it.
  */
+import { assert } from '@goethe/core/contract'
 import { freeBytesIn } from '../system/files.js'
 import { copyMark } from '../segments/upload-backlog.js'
 import { type PlacedValue, usedAmong, usedIn, valuesIn } from './large-values.js'
@@ -76,6 +77,11 @@ export class Reclaim {
       else this.#kept.set(segment, segment.live)
     }
     await this.#checkpoints.make()
+    const { flushed } = this.#checkpoints.state
+    assert(
+      emptied.every(({ number }) => number < flushed.segment),
+      'no segment is freed that the recovery from a crash needs',
+    )
     await segments.remove(emptied, forget)
     return 'more'
   }

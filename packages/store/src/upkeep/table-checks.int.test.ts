@@ -1,13 +1,13 @@
 import { hash } from 'node:crypto'
 import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { EventLog } from '@goethe/core'
+import { BackgroundJob } from '@goethe/core/internal'
 import { expect, it, vi } from 'vitest'
 import { tempFolder } from '../../../core/tests-support/temp-folder.js'
 import { SegmentLevel } from '../index.js'
 import { type LevelFiles, listLevelFiles } from '../leveldb/check-files.js'
 import { compactedTables } from '../leveldb/compacted-tables.js'
 import { PlainLevel } from '../database/plain-level.js'
-import { BackgroundJob } from './background-job.js'
 
 type Store = SegmentLevel<Uint8Array, Uint8Array> | PlainLevel
 

@@ -3,7 +3,7 @@
  * keys, and its next compaction gives that state a valid checksum.
  */
 import type { GoetheError } from '@goethe/core'
-import { damagedTableError } from '../damage.js'
+import { copiedDamage, damagedTableError } from '../damage.js'
 import type { TableCheck } from '../leveldb/check-files.js'
 import type { Compaction } from '../leveldb/compacted-tables.js'
 import { verifyPinnedLevel } from '../leveldb/verify-pinned.js'
@@ -34,16 +34,33 @@ export class TableChecks {
    * With a compaction, it checks only those that it would rewrite.
    */
   async expectIntact(compacted?: Compaction): Promise<void> {
+    if (compacted !== undefined) this.parts.replaced.expect(compacted)
     const damage = this.#damage ?? (await this.#check(compacted ? { compacted } : {}))
     if (damage !== undefined) throw this.parts.writer.distrust(damage)
+    await this.expectReplacedIntact()
+  }
+
+  /** Rejects with GOETHE_CORRUPT if a compaction has copied damage. Only the state can tell later openings of that. */
+  async expectReplacedIntact(): Promise<void> {
+    const { directory, manifest, replaced, segments } = this.parts
+    await manifest.read()
+    const table = await replaced.check()
+    if (table === undefined) return
+    const damage = this.#distrust(copiedDamage(directory.path, table))
+    if (segments.current !== undefined && this.checkpoints.state.copiedDamage === undefined)
+      await this.checkpoints.store({ copiedDamage: table })
+    throw damage
+  }
+
+  /** Lets the next opening leave out some tables again, unless one may be damaged. */
+  async trustNextOpening(): Promise<void> {
+    if (this.#damage !== undefined || this.parts.writer.failure !== undefined) return
+    if (this.checkpoints.state.mustCheck) await this.checkpoints.store({ mustCheck: undefined })
   }
 
   /** Damage stops reads and writes, and each later opening. */
   async stop(finding: string): Promise<GoetheError> {
-    const { directory, writer } = this.parts
-    directory.check()
-    const damage = writer.distrust(damagedTableError(finding))
-    this.onDamage(damage)
+    const damage = this.#distrust(finding)
     await this.noteDamage(damage)
     return damage
   }
@@ -54,8 +71,19 @@ export class TableChecks {
     await this.#checkAtNextOpening()
   }
 
+  #distrust(finding: string): GoetheError {
+    const { directory, writer } = this.parts
+    directory.check()
+    const damage = writer.distrust(damagedTableError(finding))
+    this.#damage ??= damage
+    this.onDamage(damage)
+    return damage
+  }
+
   /** Makes the next opening check all tables first, so that it corrects the damage or refuses the store. */
   async #checkAtNextOpening(): Promise<void> {
+    // A write of `trustNextOpening` may be under way.
+    await this.checkpoints.settled()
     if (this.parts.segments.current === undefined || this.checkpoints.state.mustCheck) return
     await this.checkpoints.store({ mustCheck: true })
   }

@@ -1,14 +1,15 @@
 /** Decides when an open store makes checkpoints, frees space, and erases. */
 import { GoetheError } from '@goethe/core'
 import { Serial } from '@goethe/core/contract'
+import type { BackgroundJob } from '@goethe/core/internal'
 import type { FileProblem } from '../damage.js'
 import type { KeyRange } from '../leveldb/flush.js'
 import type { StoreParts } from '../store-parts.js'
 import { type StoreState, provenLog } from '../format/store-state.js'
-import { BackgroundJob } from './background-job.js'
 import { Checkpoints } from './checkpoints.js'
 import { type ErasureOptions, erase } from './erasure.js'
 import { EventIndexUpkeep } from './event-index-upkeep.js'
+import { Jobs } from './jobs.js'
 import { type Occasion, Reclaim } from './reclaim.js'
 import { recount } from './recount.js'
 import { TableChecks } from './table-checks.js'
@@ -41,19 +42,20 @@ export class Upkeep {
   readonly #index: EventIndexUpkeep
   readonly #reclaiming = new Serial()
   readonly #closing = new AbortController()
-  readonly #jobs: BackgroundJob[] = []
+  readonly #jobs: Jobs
   /** What callers wait for, and the work that holds a snapshot. */
   readonly #calls = new Set<Promise<unknown>>()
-  readonly #checkpointJob = this.#job(() => this.#checkpoint())
-  readonly #spaceJob = this.#job(() => this.#free('busy'))
-  readonly #quietJob = this.#job(() => this.#freeIfQuiet())
-  readonly #reserveJob = this.#job(() => this.#watchReserve())
-  readonly #erasureJob = this.#job(() => this.#eraseStored())
-  readonly #journalJob = this.#job(() => this.#followJournal())
-  readonly #splitsJob = this.#job(() => this.#parts.splitKeys.mend())
-  readonly #tablesJob = this.#job(() => this.#passTables())
-  readonly #buildJob = this.#job(() => this.#index.build())
-  readonly #mergeJob = this.#job(() => this.#index.merge())
+  readonly #checkpointJob: BackgroundJob
+  readonly #spaceJob: BackgroundJob
+  readonly #quietJob: BackgroundJob
+  readonly #reserveJob: BackgroundJob
+  readonly #erasureJob: BackgroundJob
+  readonly #journalJob: BackgroundJob
+  readonly #splitsJob: BackgroundJob
+  readonly #replacedJob: BackgroundJob
+  readonly #tablesJob: BackgroundJob
+  readonly #buildJob: BackgroundJob
+  readonly #mergeJob: BackgroundJob
   #isStarted = false
   #unusedBytes = 0
   /** The first segment that the journal needed at the last look. */
@@ -65,12 +67,25 @@ export class Upkeep {
 
   constructor(parts: StoreParts, state: StoreState, onDamage: (error: GoetheError) => void) {
     this.#parts = parts
-    this.checkpoints = new Checkpoints(parts, state, (compaction) =>
-      this.#tables.expectIntact(compaction),
-    )
+    this.checkpoints = new Checkpoints(parts, state, {
+      before: (compaction) => this.#tables.expectIntact(compaction),
+      after: () => this.#tables.expectReplacedIntact(),
+    })
     this.#reclaim = new Reclaim(parts, this.checkpoints)
     this.#tables = new TableChecks(parts, this.checkpoints, this.#closing.signal, onDamage)
     this.#index = new EventIndexUpkeep(parts, this.checkpoints, this.#tables, this.#closing.signal)
+    const jobs = (this.#jobs = new Jobs(parts))
+    this.#checkpointJob = jobs.add('make a checkpoint', () => this.#checkpoint())
+    this.#spaceJob = jobs.add('free space', () => this.#free('busy'))
+    this.#quietJob = jobs.add('free space', () => this.#freeIfQuiet())
+    this.#reserveJob = jobs.add('keep its reserve of disk space', () => this.#watchReserve())
+    this.#erasureJob = jobs.add('erase removed values', () => this.#eraseStored())
+    this.#journalJob = jobs.add('follow the journal', () => this.#followJournal())
+    this.#splitsJob = jobs.add('follow a compaction', () => parts.splitKeys.mend())
+    this.#replacedJob = jobs.add('check a compaction', () => this.#tables.expectReplacedIntact())
+    this.#tablesJob = jobs.add('check its tables', () => this.#passTables())
+    this.#buildJob = jobs.add('build the event index', () => this.#index.build())
+    this.#mergeJob = jobs.add('merge the event index', () => this.#index.merge())
   }
 
   /** Continues what the last process has left undone. */
@@ -78,10 +93,10 @@ export class Upkeep {
     this.#isStarted = true
     const { mustErase, mustCount } = this.checkpoints.state
     if (mustErase) this.#erasureJob.begin()
-    if (mustCount) this.#job(() => this.#recount()).begin()
+    if (mustCount) this.#jobs.add('count the bytes in use', () => this.#recount()).begin()
     // The segments do not have the keys that the opening has mended.
     if (this.#parts.splitKeys.repairs > 0) this.begin()
-    this.#splitsJob.begin()
+    this.noteCompaction()
     this.#spaceJob.beginIn(unusedDelayMs)
     this.#tablesJob.beginIn(tablePassMs)
     if (this.#parts.reserveBytes > 0) this.#reserveJob.beginIn(reserveCheckMs)
@@ -89,9 +104,17 @@ export class Upkeep {
 
   /** Checks all tables in the background, because the opening has left some out. */
   checkRest(onIntact: () => Promise<void>): void {
-    this.#job(async () => {
-      if (await this.#tables.checkAll({ isSlow: false })) await onIntact()
-    }).beginIn(tableCheckDelayMs)
+    const check = async (): Promise<void> => {
+      if (!(await this.#tables.checkAll({ isSlow: false }))) return
+      await onIntact()
+      await this.#tables.trustNextOpening()
+    }
+    this.#jobs.add('check its tables', check).beginIn(tableCheckDelayMs)
+  }
+
+  /** The opening has checked all tables, so the next one need not. */
+  noteAllChecked(): void {
+    this.#jobs.add('write its state', () => this.#tables.trustNextOpening()).begin()
   }
 
   checkTables(): Promise<void> {
@@ -140,13 +163,13 @@ export class Upkeep {
   /** Frees the space of deleted values also if nothing more is written. */
   noteUnused(bytes: number): void {
     this.#unusedBytes += bytes
-    if (!this.#isStarted) return
-    this.#spaceJob.beginIn(unusedDelayMs)
-    this.#spaceJob.postpone()
+    if (this.#isStarted) this.#spaceJob.postpone(unusedDelayMs)
   }
 
   noteCompaction(): void {
-    if (this.#isStarted) this.#splitsJob.begin()
+    if (!this.#isStarted) return
+    this.#splitsJob.begin()
+    this.#replacedJob.begin()
   }
 
   /** Frees and erases the segments that the journal no longer needs. */
@@ -188,29 +211,37 @@ export class Upkeep {
     const { directory, writer, segments, segmentBytes } = this.#parts
     await writer.close()
     directory.look()
+    const warn = (name: string) => (error: unknown) => this.#jobs.warn(name, error)
     // A command that trims a directory closes it at once.
-    if (this.#unusedBytes >= segmentBytes / 16) await this.#free('busy').catch(nothing)
-    if (this.#seenGroup !== undefined) await this.#free('quiet', closingStepsMax).catch(nothing)
+    if (this.#unusedBytes >= segmentBytes / 16) await this.#free('busy').catch(warn('free space'))
+    if (this.#seenGroup !== undefined)
+      await this.#free('quiet', closingStepsMax).catch(warn('free space'))
     this.#closing.abort(
       new GoetheError('GOETHE_CLOSED', `The store in ${directory.path} is closed`),
     )
-    await Promise.all(this.#jobs.map((job) => job.ended()))
+    await this.#jobs.close()
     await Promise.allSettled(this.#calls)
     const { state } = this.checkpoints
     if (state.isClean && provenLog(state) !== undefined) return
     if (writer.failure !== undefined || segments.current === undefined) return
     await writer.sync()
-    if (this.#seenGroup !== undefined) await this.#index.mergeAtClosing().catch(nothing)
+    if (this.#seenGroup !== undefined)
+      await this.#index.mergeAtClosing().catch(warn('merge the event index'))
     // The segments have everything, so without a checkpoint the next opening only takes longer.
     await this.checkpoints
       .make(undefined, { isClean: true, mended: this.#parts.splitKeys.mended })
-      .catch(nothing)
+      .catch(warn('make a checkpoint'))
   }
 
-  #job(work: () => Promise<unknown>): BackgroundJob {
-    const job = new BackgroundJob(this.#closing.signal, work)
-    this.#jobs.push(job)
-    return job
+  /** Call it when LevelDB has closed, and so has ended its last compaction. It never rejects. */
+  async checkLastCompactions(): Promise<void> {
+    try {
+      await this.#tables.expectReplacedIntact()
+      if (this.#isStarted) await this.#tables.trustNextOpening()
+    } catch (error) {
+      // A failed opening has an error of its own.
+      if (this.#isStarted) this.#jobs.warn('check a compaction', error)
+    }
   }
 
   /** Work that began late in a closing could change files after it, when another store may have them. */
@@ -307,5 +338,3 @@ export class Upkeep {
     await this.checkpoints.store({ mustErase: eraseBefore !== undefined, eraseBefore })
   }
 }
-
-function nothing(): void {}

@@ -1,4 +1,5 @@
 /** Writes to LevelDB what the segments have: small values, and pointers to large ones. */
+import { assert } from '@goethe/core/contract'
 import type { ClassicLevel } from 'classic-level'
 import { LevelView, type ViewedLevel } from '../leveldb/level-view.js'
 import { textOfKey } from '../keys.js'
@@ -205,6 +206,8 @@ export class LevelWriter {
     // After a failure, nobody knows what LevelDB has.
     if (this.#hasFailed) return
     try {
+      const { position } = some.at(-1)!
+      assert(position.group >= this.#applied.group, 'LevelDB gets the groups in their order')
       const entries: LevelEntry[] = []
       for (const one of some) for (const entry of one.entries) entries.push(entry)
       const { segments, spares, flushBytes, onFull } = this.#options
@@ -215,7 +218,7 @@ export class LevelWriter {
       if (isFull || this.#flushes > 0) await spares.retry(() => segments.sync())
       await spares.retry(() => this.#write(entries))
       this.#pending.drop(entries.length)
-      this.#applied = some.at(-1)!.position
+      this.#applied = position
     } catch (cause) {
       this.#hasFailed = true
       this.#options.onFailure(cause)

@@ -9,7 +9,7 @@
  * and the store has it do so before (`flush`).
  */
 import { GoetheError } from '@goethe/core'
-import { mapped } from '@goethe/core/contract'
+import { assert, mapped } from '@goethe/core/contract'
 import {
   BatchGroups,
   type BatchGroupsOptions,
@@ -81,6 +81,7 @@ export class Writer {
   readonly #groups: BatchGroups
   #waiting: (Write | Task)[] = []
   #isWriting = false
+  #isInTask = false
   #hasWritten = false
   /** The number of the last written group, and of the last one that is known to be durable. */
   #group: number
@@ -223,6 +224,7 @@ export class Writer {
 
   /** Writes a batch within a task of `exclusively`. */
   async writeExclusive(operations: readonly WriteOperation[]): Promise<void> {
+    assert(this.#isInTask, 'only a task of the writer writes past its queue')
     await new Promise<void>((resolve, reject) => {
       void this.#write([{ operations, sync: false, resolve, reject }])
     })
@@ -242,6 +244,7 @@ export class Writer {
     await this.sync()
     const flushed = await this.exclusively(async () => {
       if (this.#failure !== undefined) throw this.#failure
+      assert(this.applied.group === this.#group, 'LevelDB has all groups at a checkpoint')
       this.#level.beginFlush()
       onPlace()
       return { flushed: this.#level.applied, segments: segments.facts }
@@ -249,6 +252,10 @@ export class Writer {
     let isWritten = false
     try {
       await this.sync()
+      assert(
+        flushed.flushed.group <= this.#durable,
+        'LevelDB writes only durable groups to a table',
+      )
       const result = await writeTable()
       isWritten = true
       return { ...flushed, result }
@@ -313,7 +320,9 @@ export class Writer {
       if ('run' in first!) {
         this.#waiting.shift()
         await this.#level.settled()
+        this.#isInTask = true
         await first.run()
+        this.#isInTask = false
       } else await this.#write(this.#take())
     }
     this.#isWriting = false
@@ -364,6 +373,12 @@ export class Writer {
         await segment.cut(begin).catch(nothing)
         throw error
       }
+      const { offset, number } = encoded[0]!.start
+      assert(
+        segment === segments.current && offset === begin && segment.end === begin + bytes,
+        'a write lies at the end of the current segment, where its pointers lead',
+      )
+      assert(number === this.#group + 1, 'the numbers of groups have no gaps')
       const entries: LevelEntry[] = []
       for (const { operations, group, start } of encoded)
         this.#groups.noteWritten(operations, group, start, entries)
