@@ -149,6 +149,15 @@ export function abortedError(signal: { readonly reason?: unknown }): GoetheError
   })
 }
 
+export function closedError(): GoetheError {
+  return new GoetheError('GOETHE_CLOSED', 'The log is closed; open it again')
+}
+
+export function topicNotFoundError(topic: string): GoetheError {
+  const message = `There is no topic '${topic}'; check the name`
+  return new GoetheError('GOETHE_TOPIC_NOT_FOUND', message, { details: { topic } })
+}
+
 /** Creates the error for damaged data of a log, which also names the way out. */
 export function damageError(problem: string, options?: GoetheErrorOptions): GoetheError {
   const advice = 'goethe repair'

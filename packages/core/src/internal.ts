@@ -23,7 +23,7 @@ export {
 export { scheduleEntryFields } from './append/schedule-check.js'
 export { erasing } from './decide/own-erasure.js'
 export { checkRunScheduled } from './schedule/waiting-list.js'
-export { appendEntryFields, appendOptionNames } from './append/append-validator.js'
+export { appendEntryFields, appendOptionNames } from './append/append-check.js'
 export { newEventFields } from './append/new-event.js'
 export { plainCopy } from './arguments/plain-copy.js'
 export { checkDescribeConsumer } from './consumer/consumer-options.js'

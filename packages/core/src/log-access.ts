@@ -1,5 +1,5 @@
 /** Tells whether a log is open and takes writes. Every operation checks this first. */
-import { GoetheError } from './errors.js'
+import { GoetheError, closedError } from './errors.js'
 import type { ImportMeta } from './store/meta.js'
 
 export class LogAccess {
@@ -104,8 +104,4 @@ export function incompleteImportError(): GoetheError {
     'GOETHE_IMPORT_INCOMPLETE',
     'An import into this log is incomplete; call importFrom() with the same export again',
   )
-}
-
-export function closedError(): GoetheError {
-  return new GoetheError('GOETHE_CLOSED', 'The log is closed; open it again')
 }

@@ -1,5 +1,5 @@
 /** Starts and stops the parts of a log, in the order in which they need each other. */
-import { closedError } from './log-access.js'
+import { closedError } from './errors.js'
 import type { LogParts } from './log-parts.js'
 import type { CheckedOptions } from './options.js'
 

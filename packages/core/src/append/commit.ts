@@ -27,7 +27,8 @@ import { GoetheError, assert } from '../errors.js'
 import { conflict, meets } from './expectation.js'
 import { type BlockLabels, commitKey, encodeCommitLabels } from '../labels/label-records.js'
 import { intervalStart } from '../format/time-index-entry.js'
-import { conflictWith } from './conflicts.js'
+import { isSameContent } from './part-keys.js'
+import { conflictWith, keyConflict, partlyRepeated } from './refusals.js'
 import { FreshEvents } from './fresh-events.js'
 import { letterNotes } from '../store/erasure-records.js'
 import type { Keyspaces } from '../store/keyspace.js'
@@ -41,7 +42,7 @@ import type { StoreOperation } from '../store/store.js'
 import { type OpenBlock, type Placed, TopicDraft, type TopicHead } from './topic-draft.js'
 import { encodeTopicRecord, nothingTrimmed } from '../format/topic-record.js'
 import type { TopicState } from '../state/topic-state.js'
-import { type KeyUse, isSameContent, keyConflict } from './used-keys.js'
+import type { KeyUse } from './used-keys.js'
 
 export type Outcome = Receipt[] | GoetheError
 
@@ -201,14 +202,7 @@ class Planner {
       )
     }
     if (repeats.length === 0) return undefined
-    if (repeats.length === parts.length) return repeats
-    return {
-      error: new GoetheError(
-        'GOETHE_PRODUCER_SEQUENCE',
-        'Only some parts of this appendAll were appended before; retry exactly the same parts with ' +
-          'the same producer sequences',
-      ),
-    }
+    return repeats.length === parts.length ? repeats : { error: partlyRepeated() }
   }
 
   /** The result of a call whose idempotency key was used, or that only looks the key up. */

@@ -4,7 +4,8 @@
  */
 import type { AppendPart, CheckedConflict } from './append-part.js'
 import { readsTopic } from '../arguments/position.js'
-import { GoetheError } from '../errors.js'
+import type { GoetheError } from '../errors.js'
+import { conflictWith, deletedSince } from './refusals.js'
 import type { LabelAges } from '../state/label-ages.js'
 import type { LogEvent } from '../api/log-event.js'
 import { type EventIndex, isDirect, surelyLacks } from '../store/event-index.js'
@@ -103,28 +104,4 @@ export class Conflicts {
     const isYounger = createdId === undefined || createdId > unless.after
     return isYounger && readsTopic(unless.selector, topic)
   }
-}
-
-function deletedSince(topic: string, after: bigint): GoetheError {
-  return new GoetheError(
-    'GOETHE_CONFLICT',
-    `Topic '${topic}' was deleted after event ${after}: read it, and decide again`,
-    { details: { topic } },
-  )
-}
-
-/** Creates the error for an append that an event prevents. */
-export function conflictWith(
-  appendedTo: string,
-  event: Pick<LogEvent, 'topic' | 'type'> & { readonly id?: bigint },
-): GoetheError {
-  const { topic, type, id } = event
-  const which = id === undefined ? 'An event' : `Event ${id}`
-  const described = type === undefined ? '' : ` of type '${type}'`
-  return new GoetheError(
-    'GOETHE_CONFLICT',
-    `${which}${described} in topic '${topic}' prevents this append to '${appendedTo}': read it, and ` +
-      'decide again',
-    { details: { topic } },
-  )
 }

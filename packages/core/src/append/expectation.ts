@@ -1,5 +1,6 @@
 import type { Expectation } from '../api/append-api.js'
-import { GoetheError } from '../errors.js'
+import type { GoetheError } from '../errors.js'
+import { unmetExpectation } from './refusals.js'
 import type { TopicDraft } from './topic-draft.js'
 
 /**
@@ -19,17 +20,5 @@ export function conflict(expect: Expectation, draft: TopicDraft): GoetheError {
   const { lastId } = draft
   // A later append of the same commit may have created the topic.
   const lastSequence = expect === 'exists' ? 0 : draft.lastSequence
-  const actual =
-    lastSequence === 0 ? 'it is empty' : `its last event is ${lastId} (sequence ${lastSequence})`
-  return new GoetheError(
-    'GOETHE_CONFLICT',
-    `Topic '${topic}' was expected ${describeExpectation(expect)}, but ${actual}; read the topic and decide again`,
-    { details: { topic, lastId: lastSequence === 0 ? undefined : lastId, lastSequence } },
-  )
-}
-
-function describeExpectation(expect: Expectation): string {
-  if (expect === 'empty') return 'to be empty'
-  if (expect === 'exists') return 'to exist'
-  return typeof expect === 'number' ? `at sequence ${expect}` : `at event ${expect}`
+  return unmetExpectation(topic, expect, lastId, lastSequence)
 }

@@ -49,6 +49,11 @@ export function contentOfTags(tags: readonly string[]): KeyContent & { count: nu
   return { shape, digest, count: Number.parseInt(shape.slice(1), 10) }
 }
 
+/** After a redaction, only the numbers of events and parts are left to compare. */
+export function isSameContent(first: KeyContent, next: KeyContent): boolean {
+  return first.digest === undefined ? first.shape === next.shape : first.digest === next.digest
+}
+
 function hashOf(text: string, bytes: number): string {
   return base64(sha256(bytesOfText(text)).slice(0, bytes)).replaceAll('=', '')
 }

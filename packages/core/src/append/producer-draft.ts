@@ -1,11 +1,7 @@
 import type { GoetheError } from '../errors.js'
 import { producerResultsMax } from '../limits.js'
-import {
-  type ProducerResult,
-  ProducerResults,
-  sequenceError,
-  sequenceRefusal,
-} from '../format/producers.js'
+import { type ProducerResult, ProducerResults } from '../format/producers.js'
+import { sequenceRefusal, unorderedParts } from './refusals.js'
 import type { Placed } from './topic-draft.js'
 
 /** A producer's appends within one commit. */
@@ -30,14 +26,7 @@ export class ProducerDraft {
       before ?? this.#taken.at(-1)?.producerSequence ?? this.#stored.last?.producerSequence
     if (last === undefined || sequence === last + 1) return 'new'
     const { topic, producerId } = this
-    if (before !== undefined) {
-      return sequenceError(
-        topic,
-        producerId,
-        before + 1,
-        `the parts of one appendAll need successive sequences, but ${sequence} follows ${before}`,
-      )
-    }
+    if (before !== undefined) return unorderedParts(topic, producerId, sequence, before)
     const taken = this.#taken.find(({ producerSequence }) => producerSequence === sequence)
     const dropped = this.#stored.count + this.#taken.length - producerResultsMax
     return (

@@ -3,7 +3,6 @@
  * once that a key is new. Otherwise the log reads before it plans the commit.
  */
 import type { LogEvent } from '../api/log-event.js'
-import { GoetheError } from '../errors.js'
 import { type EventIndex, surelyLacks } from '../store/event-index.js'
 import type { AppendPart, CheckedConflict, KeyContent, PartKey } from './append-part.js'
 import { contentOfTags } from './part-keys.js'
@@ -80,19 +79,4 @@ export class UsedKeys {
       placed: { part, firstId, firstSequence, count, repeated: true },
     })
   }
-}
-
-/** After a redaction, only the numbers of events and parts are left to compare. */
-export function isSameContent(first: KeyContent, next: KeyContent): boolean {
-  return first.digest === undefined ? first.shape === next.shape : first.digest === next.digest
-}
-
-/** The message lacks the key, because servers log messages. */
-export function keyConflict(topic: string, idempotencyKey: string): GoetheError {
-  return new GoetheError(
-    'GOETHE_CONFLICT',
-    `An append to topic '${topic}' has used this idempotency key for other content: repeat that append ` +
-      'exactly, or use a new key',
-    { details: { topic, idempotencyKey } },
-  )
 }

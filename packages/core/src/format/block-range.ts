@@ -50,6 +50,14 @@ export class BlockRange {
     return this.picked === undefined ? this.to - this.from : this.picked.length
   }
 
+  get heldBytes(): number {
+    return this.block.bytes.length
+  }
+
+  get isShared(): boolean {
+    return this.block.isShared
+  }
+
   /** The first `count` of these events. */
   first(count: number): BlockRange {
     const { block, from, to, picked } = this

@@ -3,7 +3,6 @@
  * the append also stores the producer's last results, so that the log can answer a retry with the
  * first result.
  */
-import { GoetheError } from '../errors.js'
 import { producerResultsMax } from '../limits.js'
 import { RecordReader, RecordWriter, idBytes } from './record.js'
 
@@ -90,31 +89,4 @@ export class ProducerResults {
       count: reader.number(),
     }
   }
-}
-
-/** Creates the error for a sequence that is neither the next one nor has a known result. */
-export function sequenceRefusal(
-  topic: string,
-  producerId: string,
-  sequence: number,
-  expected: number,
-): GoetheError {
-  const why =
-    sequence > expected
-      ? `sequence ${expected} must be appended before ${sequence}`
-      : `sequence ${sequence} was appended long ago and its result is no longer remembered; the next new append must have sequence ${expected}`
-  return sequenceError(topic, producerId, expected, why)
-}
-
-export function sequenceError(
-  topic: string,
-  producerId: string,
-  expectedSequence: number,
-  why: string,
-): GoetheError {
-  return new GoetheError(
-    'GOETHE_PRODUCER_SEQUENCE',
-    `Producer '${producerId}' of topic '${topic}': ${why}`,
-    { details: { topic, expectedSequence } },
-  )
 }

@@ -4,15 +4,11 @@
  */
 import type { TopicSelector } from '../api/read-api.js'
 import type { HistogramBucket, HistogramOptions } from '../api/topic-api.js'
-import { checkOptions } from '../arguments/arguments.js'
+import { type HistogramRange, checkHistogram } from '../arguments/histogram-options.js'
 import { dateOf } from '../clock.js'
-import { textOfDuration } from '../text/duration-text.js'
-import { ArgumentError } from '../errors.js'
 import { type TimeIndexEntry, intervalStart } from '../format/time-index-entry.js'
 import { nothingTrimmed } from '../format/topic-record.js'
-import { intervalMs } from '../api/interval.js'
 import { trailingId, within } from '../store/keyspace.js'
-import { checkIdOrTime, checkSelector } from '../arguments/position.js'
 import type { Store } from '../store/store.js'
 import { timeIndexEntryBefore, readTimeIndexEntry } from './time-index.js'
 import { statesOf, topicRecords } from './topic-catalog.js'
@@ -20,10 +16,6 @@ import type { TopicState, TopicStates } from '../state/topic-state.js'
 import { checkIdUnit } from './id-units.js'
 
 const nanosecondsPerMs = 1_000_000n
-const dayMs = 86_400_000
-const weekMs = 7 * dayMs
-/** Monday, 5 January 1970. */
-const firstMondayMs = 4 * dayMs
 
 /** The buckets by their start in milliseconds. */
 type Buckets = Map<number, HistogramBucket>
@@ -36,14 +28,7 @@ export async function histogramOf(
   topics: TopicSelector,
   options: HistogramOptions,
 ): Promise<HistogramBucket[]> {
-  checkOptions(options, ['from', 'to', 'interval'])
-  const selector = checkSelector(topics)
-  const range: HistogramRange = {
-    from: options.from === undefined ? 0n : checkIdOrTime('from', options.from),
-    to: options.to === undefined ? 2n ** 63n : checkIdOrTime('to', options.to),
-    intervalNs: BigInt(indexIntervalMs) * nanosecondsPerMs,
-    bucketStart: bucketStartOf(options.interval, indexIntervalMs),
-  }
+  const { selector, ...range } = checkHistogram(topics, options, indexIntervalMs)
   for (const id of [range.from, range.to]) await checkIdUnit(store, id)
   const buckets: Buckets = new Map()
   if (selector.type === 'topic') {
@@ -56,45 +41,6 @@ export async function histogramOf(
     }
   }
   return [...buckets.values()].sort((a, b) => a.start.getTime() - b.start.getTime())
-}
-
-/**
- * Returns a function that finds the start of a time's bucket. Throws ArgumentError if the time index is
- * too coarse for the interval.
- */
-function bucketStartOf(
-  interval: HistogramOptions['interval'],
-  indexIntervalMs: number,
-): (ms: number) => number {
-  if (interval === 'month' || interval === 'year') {
-    if (dayMs % indexIntervalMs !== 0) {
-      throw new ArgumentError(`Buckets by ${interval} need an index interval that divides a day`)
-    }
-    return (ms) => {
-      const date = new Date(ms)
-      return Date.UTC(date.getUTCFullYear(), interval === 'month' ? date.getUTCMonth() : 0)
-    }
-  }
-  const width = interval === undefined ? indexIntervalMs : intervalMs(interval)
-  if (width % indexIntervalMs !== 0) {
-    throw new ArgumentError(
-      `'interval' must be a multiple of the index interval (${textOfDuration(indexIntervalMs)}); got ` +
-        `'${interval}'`,
-    )
-  }
-  // Weeks start on Mondays, unless an index interval would then belong to two weeks.
-  const isWeeks = width % weekMs === 0 && firstMondayMs % indexIntervalMs === 0
-  const offset = isWeeks ? firstMondayMs - weekMs : 0
-  // The first week starts before 1970, but no event is that old.
-  return (ms) => Math.max(ms - ((ms - offset) % width), 0)
-}
-
-/** The range in UNIX nanoseconds, and the function that assigns times to buckets. */
-interface HistogramRange {
-  from: bigint
-  to: bigint
-  intervalNs: bigint
-  bucketStart(ms: number): number
 }
 
 /** Adds a topic's events to the buckets. */

@@ -2,7 +2,7 @@ import type { CheckedQuery } from '../arguments/event-query.js'
 import type { CheckedTopics } from '../arguments/position.js'
 import type { EventReader } from '../api/read-api.js'
 import { ownEvents } from '../format/own-events.js'
-import { BlockRange } from '../format/block-range.js'
+import type { BlockRange } from '../format/block-range.js'
 import type { LogEvent } from '../api/log-event.js'
 import { damagedRangeOf } from '../errors.js'
 import { foldBufferBytesMax, foldBufferEventsMax } from '../tuning.js'
@@ -22,10 +22,28 @@ export interface ReaderBounds {
   to: bigint | undefined
 }
 
-/** The source of the blocks for one iteration: the embedded log's store, or a server. */
-export interface RangeSource {
+/** Events in ascending order, which a reader cuts to its bounds: a part of a block, or a page of rows. */
+export interface EventRange<Self> {
+  readonly count: number
+  readonly lastId: bigint
+  /** The bytes that stay in memory while a program keeps the events. */
+  readonly heldBytes: number
+  /** True if the log keeps the events or their bytes. Readers then get copies. */
+  readonly isShared: boolean
+  events(): LogEvent[]
+  within(firstId: bigint, lastId: bigint): Self
+  matching(query: CheckedQuery): Self
+  withoutCopies(topics: CheckedTopics): Self
+  first(count: number): Self
+  last(count: number): Self
+}
+
+interface AnyRange extends EventRange<AnyRange> {}
+
+/** The source of the events for one iteration: the embedded log's store, a server, or a database. */
+export interface RangeSource<Range = BlockRange> {
   /** Returns at least one range, or undefined at the end. */
-  next(): Promise<BlockRange[] | undefined>
+  next(): Promise<Range[] | undefined>
   close(): Promise<void>
   /** True if the ranges that it returned last may have events that were erased since. */
   readonly isStale?: boolean
@@ -36,7 +54,7 @@ export interface RangeSource {
 }
 
 /** Opens the source for one iteration; rejects if the position cannot be found. */
-export type OpenSource = () => Promise<RangeSource>
+export type OpenSource<Range = BlockRange> = () => Promise<RangeSource<Range>>
 
 /** Takes the events of a long read in parts. Removals may overtake such a read, and it does not begin again. */
 export interface Drain {
@@ -58,16 +76,19 @@ export interface RemovalFeed {
 /** Small blocks are joined into arrays of up to this many events. */
 const batchEvents = 256
 
-export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Event> {
+export class Reader<
+  Event extends LogEvent = LogEvent,
+  Range extends EventRange<Range> = BlockRange,
+> implements EventReader<Event> {
   /** True once `blocks` has ended after a trim has overtaken it. Its blocks may have a gap. */
   hasTornBlocks?: boolean
   /** Only for `decide` and `fold`. */
   removals?: RemovalFeed
-  readonly #open: OpenSource
+  readonly #open: OpenSource<Range>
   readonly #bounds: ReaderBounds
   readonly #running = new Set<{ return?(): Promise<unknown> }>()
 
-  constructor(open: OpenSource, bounds: ReaderBounds, _unused?: unknown) {
+  constructor(open: OpenSource<Range>, bounds: ReaderBounds, _unused?: unknown) {
     this.#open = open
     this.#bounds = bounds
   }
@@ -89,7 +110,7 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
   }
 
   /** Returns the stored blocks, with the part of each that belongs to the read. */
-  async *blocks(): AsyncGenerator<BlockRange[]> {
+  async *blocks(): AsyncGenerator<Range[]> {
     const ranges = this.#ranges()
     try {
       for (let next = await ranges.next(); next !== undefined; next = await ranges.next()) {
@@ -121,7 +142,7 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
         const count = all.length
         for (const range of next) {
           addEvents(all, range, this.#bounds.reverse)
-          bytes += range.block.bytes.length
+          bytes += range.heldBytes
           if (
             drain?.take !== undefined &&
             (all.length > foldBufferEventsMax || bytes > foldBufferBytesMax)
@@ -147,35 +168,35 @@ export class Reader<Event extends LogEvent = LogEvent> implements EventReader<Ev
     return new BatchIterator(this.#ranges(), this.#bounds.reverse, handedOut, onEnd)
   }
 
-  #ranges(): BoundedRanges {
+  #ranges(): BoundedRanges<Range> {
     return new BoundedRanges(this.#open, this.#bounds)
   }
 }
 
-function addEvents(all: LogEvent[], range: BlockRange, reverse: boolean): void {
-  const events = range.block.isShared ? ownEvents(range.events()) : range.events()
+function addEvents(all: LogEvent[], range: AnyRange, reverse: boolean): void {
+  const events = range.isShared ? ownEvents(range.events()) : range.events()
   if (reverse) for (let at = events.length - 1; at >= 0; at--) all.push(events[at]!)
   else for (let at = 0; at < events.length; at++) all.push(events[at]!)
 }
 
 /** The ranges of a source within the bounds of a read. */
-class BoundedRanges {
-  readonly #open: OpenSource
+class BoundedRanges<Range extends EventRange<Range>> {
+  readonly #open: OpenSource<Range>
   readonly #bounds: ReaderBounds
-  #source: RangeSource | undefined
+  #source: RangeSource<Range> | undefined
   #left: number
   #ended = false
   #hasReachedEnd = false
   /** Set when the source has ended by itself. */
   wasTorn = false
 
-  constructor(open: OpenSource, bounds: ReaderBounds) {
+  constructor(open: OpenSource<Range>, bounds: ReaderBounds) {
     this.#open = open
     this.#bounds = bounds
     this.#left = bounds.limit
   }
 
-  async next(): Promise<BlockRange[] | undefined> {
+  async next(): Promise<Range[] | undefined> {
     while (!this.#ended && !this.#hasReachedEnd && this.#left > 0) {
       try {
         this.#source ??= await this.#open()
@@ -221,10 +242,10 @@ class BoundedRanges {
     this.#hasReachedEnd = false
   }
 
-  #bound(ranges: BlockRange[]): BlockRange[] {
+  #bound(ranges: Range[]): Range[] {
     const { to, reverse, limit, match, withoutCopiesIn } = this.#bounds
     if (to === undefined && limit === Infinity && match === undefined) return ranges
-    const bounded: BlockRange[] = []
+    const bounded: Range[] = []
     for (const range of ranges) {
       let part =
         to === undefined
@@ -245,17 +266,22 @@ class BoundedRanges {
 }
 
 class BatchIterator implements AsyncIterableIterator<LogEvent[]> {
-  readonly #ranges: BoundedRanges
+  readonly #ranges: BoundedRanges<AnyRange>
   readonly #reverse: boolean
   readonly #handedOut: boolean
   readonly #onEnd: (() => void) | undefined
-  #pending: BlockRange[] = []
+  #pending: AnyRange[] = []
   #at = 0
   /** Overlapping calls of next() are answered one after the other. */
   #turn: Promise<unknown> | undefined
 
   /** `handedOut`: callers receive the arrays and may change them, so they get copies. */
-  constructor(ranges: BoundedRanges, reverse: boolean, handedOut: boolean, onEnd?: () => void) {
+  constructor(
+    ranges: BoundedRanges<AnyRange>,
+    reverse: boolean,
+    handedOut: boolean,
+    onEnd?: () => void,
+  ) {
     this.#ranges = ranges
     this.#reverse = reverse
     this.#handedOut = handedOut
@@ -320,7 +346,7 @@ class BatchIterator implements AsyncIterableIterator<LogEvent[]> {
     const from = this.#at
     const events = this.#joined()
     for (let at = from; at < this.#at; at++) {
-      if (this.#pending[at]!.block.isShared) return ownEvents(events)
+      if (this.#pending[at]!.isShared) return ownEvents(events)
     }
     return events
   }
@@ -338,7 +364,7 @@ class BatchIterator implements AsyncIterableIterator<LogEvent[]> {
     return events
   }
 
-  #events(range: BlockRange): LogEvent[] {
+  #events(range: AnyRange): LogEvent[] {
     const events = range.events()
     // All readers of a block share the array of its decoded events, so it must not change.
     if (this.#reverse) return events.slice().reverse()

@@ -1,9 +1,7 @@
-import type { TopicDescription, TopicsOptions } from '../api/topic-api.js'
-import { checkOptions, checkPageLimit } from '../arguments/arguments.js'
+import type { TopicDescription } from '../api/topic-api.js'
 import { dateOf } from '../clock.js'
-import { ArgumentError, GoetheError, damagedRangeOf } from '../errors.js'
+import { damagedRangeOf, topicNotFoundError } from '../errors.js'
 import { type KeyRange, compareBytes } from '../store/keyspace.js'
-import { describeValue, nameBytes } from '../arguments/names.js'
 import { type TopicRecord, decodeTopicRecord } from '../format/topic-record.js'
 import type { Store } from '../store/store.js'
 import { reading } from '../store/stored-entry.js'
@@ -69,15 +67,7 @@ export async function* statesOf(
 /** Returns the state of a topic. Rejects with GOETHE_TOPIC_NOT_FOUND if it does not exist. */
 export async function existingTopic(states: TopicStates, topic: string): Promise<TopicState> {
   const state = await states.load(topic)
-  if (state.record === undefined) {
-    throw new GoetheError(
-      'GOETHE_TOPIC_NOT_FOUND',
-      `There is no topic '${topic}'; check the name`,
-      {
-        details: { topic },
-      },
-    )
-  }
+  if (state.record === undefined) throw topicNotFoundError(topic)
   return state
 }
 
@@ -122,26 +112,4 @@ async function readFirst(store: Store, state: TopicState): Promise<FirstEvent | 
   // Otherwise the block may have lost its trimmed events meanwhile.
   if (state.trimmed === trimmed) state.first = first
   return first
-}
-
-/** Throws ArgumentError for invalid options of `topics`. */
-export function checkTopics(options: TopicsOptions): {
-  prefix: string
-  after: string | undefined
-  limit: number
-  trimmedAfter?: bigint | undefined
-  deletedAfter?: bigint | undefined
-} {
-  checkOptions(options, ['prefix', 'after', 'limit', 'trimmedAfter', 'deletedAfter'])
-  const { prefix = '', after, trimmedAfter, deletedAfter } = options
-  if (prefix !== '') nameBytes('topic', prefix)
-  if (after !== undefined) nameBytes('topic', after)
-  for (const [name, id] of Object.entries({ trimmedAfter, deletedAfter })) {
-    if (id === undefined || (typeof id === 'bigint' && BigInt.asUintN(64, id) === id)) continue
-    throw new ArgumentError(`'${name}' must be the id of an event; got ${describeValue(id)}`)
-  }
-  if (trimmedAfter !== undefined && deletedAfter !== undefined) {
-    throw new ArgumentError("Set either 'trimmedAfter' or 'deletedAfter', not both")
-  }
-  return { prefix, after, trimmedAfter, deletedAfter, limit: checkPageLimit(options.limit) }
 }

@@ -7,10 +7,9 @@ import { onAbort } from '../../api/abort-signal.js'
 import type { ErasureOptions } from '../../api/upkeep-api.js'
 import type { Committer } from '../../append/committer.js'
 import { beyondAllIds } from '../../arguments/position.js'
-import { GoetheError, abortedError, isGoetheError } from '../../errors.js'
+import { GoetheError, abortedError, isGoetheError, closedError } from '../../errors.js'
 import { closingErasureMs, labelBytesMax, nameBytesMax } from '../../limits.js'
 import { compactionDelayMs } from '../../tuning.js'
-import { closedError } from '../../log-access.js'
 import {
   type EventSpan,
   type PendingErasure,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkAppend } from './append-validator.js'
+import { checkAppend } from './append-check.js'
 
 test.each([{ item: 'Faust' }, [{ item: 'Faust' }]])(
   'the error for the plain object in %j names the field for it',

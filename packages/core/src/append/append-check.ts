@@ -1,0 +1,176 @@
+/** Checks the arguments of `append` and `appendAll`, and turns them into parts. */
+import type {
+  AppendAllOptions,
+  AppendConditions,
+  AppendEntry,
+  Expectation,
+  IdempotencyOptions,
+  NewEvent,
+  Payload,
+  ProducerSequence,
+} from '../api/append-api.js'
+import { checkBoolean, checkOptions } from '../arguments/arguments.js'
+import { checkLabel } from '../arguments/event-label.js'
+import { describeValue, nameBytes } from '../arguments/names.js'
+import { plainCopy } from '../arguments/plain-copy.js'
+import { atMostBeyond } from '../arguments/position.js'
+import { nanoseconds } from '../clock.js'
+import { ArgumentError } from '../errors.js'
+import { queueBytesPerPayload } from '../limits.js'
+import type { AppendPart } from './append-part.js'
+import { checkConflict } from './conflict-check.js'
+import { checkEvents } from './new-event.js'
+import { bytesOfChanges, checkScheduleChanges } from './schedule-check.js'
+
+const conditionNames = [
+  'expect',
+  'unless',
+  'producer',
+  'time',
+  'keepRecords',
+  'schedule',
+  'unschedule',
+]
+const callOptionNames = ['idempotencyKey', 'fingerprint', 'signal']
+export const appendOptionNames = [...conditionNames, ...callOptionNames]
+export const appendEntryFields = ['topic', 'payloads', ...conditionNames]
+
+const noEvents = { payloads: [], attributes: undefined } as const
+
+/** Throws ArgumentError for wrong arguments; does not check the topic's name. */
+export function checkAppend(
+  topic: string,
+  events: Payload | NewEvent | readonly (Payload | NewEvent)[],
+  options: (AppendConditions & IdempotencyOptions) | undefined,
+): AppendPart {
+  const isKeyed = hasKey(options)
+  const part = checkPart(topic, events, options, isKeyed)
+  if (isKeyed) checkKey([part], options!)
+  return part
+}
+
+function checkPart(
+  topic: string,
+  events: Payload | NewEvent | readonly (Payload | NewEvent)[],
+  conditions: AppendConditions | undefined,
+  isKeyed: boolean,
+): AppendPart {
+  const changes =
+    conditions?.schedule === undefined && conditions?.unschedule === undefined
+      ? undefined
+      : checkScheduleChanges(topic, conditions.schedule, conditions.unschedule)
+  const hasNone = (isKeyed || changes !== undefined) && Array.isArray(events) && events.length === 0
+  const { payloads, attributes } = hasNone ? noEvents : checkEvents(events, conditions?.keepRecords)
+  if (conditions === undefined) {
+    return {
+      topic,
+      payloads,
+      attributes,
+      expect: undefined,
+      unless: undefined,
+      producer: undefined,
+      time: undefined,
+    }
+  }
+  checkOptions(conditions, appendOptionNames)
+  const { expect, unless, producer, time, keepRecords } = conditions
+  const part: AppendPart = {
+    topic,
+    payloads,
+    attributes,
+    expect: checkExpectation(expect),
+    unless: unless === undefined ? undefined : checkConflict(topic, unless),
+    producer: checkProducer(producer),
+    time: checkTime(time),
+  }
+  if (checkBoolean('keepRecords', keepRecords)) part.keepRecords = true
+  if (changes !== undefined) part.changes = changes
+  return part
+}
+
+/** Throws ArgumentError for wrong arguments. */
+export function checkAppendAll(
+  entries: readonly AppendEntry[],
+  options?: AppendAllOptions,
+): AppendPart[] {
+  checkOptions(options, callOptionNames)
+  const isKeyed = hasKey(options)
+  if (!Array.isArray(entries) || entries.length === 0) {
+    throw new ArgumentError('appendAll() needs an array with at least one { topic, payloads }')
+  }
+  const parts = (entries as AppendEntry[]).map((entry) => {
+    checkOptions(entry, appendEntryFields)
+    const { topic, payloads, ...conditions } = plainCopy(entry, appendEntryFields)
+    nameBytes('topic', topic)
+    return checkPart(topic, payloads, conditions, isKeyed)
+  })
+  const producers = parts.filter(({ producer }) => producer !== undefined)
+  if (producers.length > 0 && producers.length < parts.length) {
+    throw new ArgumentError('Either all parts of an appendAll must have a producer, or none')
+  }
+  if (isKeyed) checkKey(parts, options!)
+  return parts
+}
+
+/** About how many bytes a part takes while it waits for its write. */
+export function bytesOfPart({ payloads, attributes, changes }: AppendPart): number {
+  let bytes = payloads.length * queueBytesPerPayload
+  for (const payload of payloads) bytes += payload.length
+  for (const own of attributes ?? []) if (own !== undefined) bytes += own.size
+  return changes === undefined ? bytes : bytes + bytesOfChanges(changes)
+}
+
+function hasKey(options: IdempotencyOptions | undefined): boolean {
+  return options?.idempotencyKey !== undefined
+}
+
+/** Gives the first part the key of the call. */
+function checkKey(parts: AppendPart[], { idempotencyKey, fingerprint }: IdempotencyOptions): void {
+  checkLabel("'idempotencyKey'", idempotencyKey)
+  if (fingerprint !== undefined) checkLabel("'fingerprint'", fingerprint)
+  if (parts[0]!.producer) throw new ArgumentError("Pass either 'idempotencyKey' or 'producer'")
+  if (parts.some(({ changes }) => changes) && !parts.some(({ payloads }) => payloads.length > 0)) {
+    throw new ArgumentError(
+      "An append with 'idempotencyKey' and schedules needs at least one event",
+    )
+  }
+  parts[0]!.idempotency = { idempotencyKey: idempotencyKey!, fingerprint }
+}
+
+function checkExpectation(expect: Expectation | undefined): Expectation | undefined {
+  if (expect === undefined || expect === 'empty' || expect === 'exists') return expect
+  if (typeof expect === 'bigint' && expect >= 0n) return atMostBeyond(expect)
+  if (typeof expect === 'number' && Number.isSafeInteger(expect) && expect >= 0) return expect
+  throw new ArgumentError(
+    `'expect' must be 'empty', 'exists', the last event's id (bigint) or its sequence (number); got ` +
+      describeValue(expect),
+  )
+}
+
+function checkProducer(producer: ProducerSequence | undefined): ProducerSequence | undefined {
+  if (producer === undefined) return undefined
+  checkOptions(producer, ['id', 'sequence', 'forgetEarlier'])
+  const { id, sequence } = producer
+  nameBytes('producer id', id)
+  if (!Number.isSafeInteger(sequence) || sequence < 0) {
+    throw new ArgumentError(
+      `A producer's sequence must be a whole number from 0; got ${describeValue(sequence)}`,
+    )
+  }
+  const forgetEarlier = checkBoolean('forgetEarlier', producer.forgetEarlier)
+  return forgetEarlier ? { id, sequence, forgetEarlier } : { id, sequence }
+}
+
+function checkTime(time: Date | bigint | undefined): bigint | undefined {
+  if (time === undefined) return undefined
+  if (typeof time === 'bigint' && time >= 0n) return atMostBeyond(time)
+  if (time instanceof Date && time.getTime() >= 0) return atMostBeyond(nanoseconds(time))
+  throw new ArgumentError(
+    `'time' must be a Date or UNIX nanoseconds (bigint), from 1970 on; got ` +
+      (time instanceof Date ? describeDate(time) : describeValue(time)),
+  )
+}
+
+function describeDate(time: Date): string {
+  return Number.isNaN(time.getTime()) ? 'Invalid Date' : time.toISOString()
+}

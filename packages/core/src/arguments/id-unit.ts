@@ -1,0 +1,22 @@
+/** Recognizes a bigint that is a time in the wrong unit, such as `BigInt(Date.now())`. As an id, it is in 1970. */
+import { ArgumentError } from '../errors.js'
+
+const secondsMin = BigInt(Date.UTC(2005, 0, 1) / 1000)
+const secondsMax = BigInt(Date.UTC(2100, 0, 1) / 1000)
+const units = { seconds: 1n, milliseconds: 1000n, microseconds: 1_000_000n }
+
+/** Ids from here on cannot be mistaken: 17 February 1970. */
+export const plainIdMin: bigint = secondsMax * units.microseconds
+
+/** Returns the error for a doubtful id. A log throws it unless one of its topics began before `plainIdMin`. */
+export function unitMistake(id: bigint | undefined): ArgumentError | undefined {
+  // Whole milliseconds come from a Date.
+  if (id === undefined || id >= plainIdMin || id % 1_000_000n === 0n) return undefined
+  const unit = Object.entries(units).find(([, perSecond]) => {
+    return id >= secondsMin * perSecond && id < secondsMax * perSecond
+  })
+  if (unit === undefined) return undefined
+  return new ArgumentError(
+    `A bigint must be an id in UNIX nanoseconds, but ${id} looks like ${unit[0]}; pass a time as a Date`,
+  )
+}

@@ -1,0 +1,65 @@
+/**
+ * What an engine needs to implement `EventLogApi`: the contract that every log shares, without the engine on
+ * abstract-level. These names may change in any version: applications must not use them.
+ */
+
+// The API and its errors
+export type * from './api/api.js'
+export type * from './api/append-api.js'
+export type * from './api/consumer-api.js'
+export type * from './api/cursor-api.js'
+export type * from './api/dead-letter-api.js'
+export type * from './api/history-api.js'
+export type * from './api/projection-api.js'
+export type * from './api/read-api.js'
+export type * from './api/schedule-api.js'
+export type * from './api/topic-api.js'
+export type * from './api/upkeep-api.js'
+export * from './api/abort-signal.js'
+export * from './api/event-attributes.js'
+export * from './api/interval.js'
+export * from './api/log-event.js'
+export * from './api/result-json.js'
+export * from './errors.js'
+export * from './limits.js'
+
+// Time and background work
+export * from './backoff.js'
+export * from './caller-stack.js'
+export * from './clock.js'
+
+// Checks of arguments
+export * from './arguments/arguments.js'
+export * from './arguments/consistency.js'
+export * from './arguments/event-query.js'
+export * from './arguments/histogram-options.js'
+export * from './arguments/history-options.js'
+export * from './arguments/history-point.js'
+export * from './arguments/id-unit.js'
+export * from './arguments/names.js'
+export * from './arguments/position.js'
+export * from './arguments/topics-options.js'
+
+// Appends
+export type * from './append/append-part.js'
+export * from './append/append-check.js'
+export * from './append/append-receipt.js'
+export * from './append/part-keys.js'
+export * from './append/refusals.js'
+export * from './format/key-tags.js'
+
+// Reads and decisions
+export * from './decide/decide.js'
+export * from './decide/fold.js'
+export * from './format/dead-letter-origin.js'
+export * from './read/read-options.js'
+export * from './read/reader.js'
+
+// Cursors and consumers
+export * from './consumer/permanent-error.js'
+
+// Scheduled events and reports of projections
+export * from './append/schedule-check.js'
+
+// Removals
+export * from './arguments/erasure-options.js'
