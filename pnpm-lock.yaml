@@ -20,6 +20,9 @@ importers:
       fs-native-extensions:
         specifier: 1.4.5
         version: 1.4.5
+      pg:
+        specifier: '>=8.11'
+        version: 8.23.1
 
   bench:
     devDependencies:
@@ -71,6 +74,9 @@ importers:
       '@goethe/extensions':
         specifier: workspace:^
         version: link:../packages/extensions
+      '@goethe/postgres':
+        specifier: workspace:^
+        version: link:../packages/postgres
       '@goethe/projections':
         specifier: workspace:^
         version: link:../packages/projections
@@ -639,6 +645,28 @@ importers:
         specifier: 20.19.43
         version: 20.19.43
 
+  packages/postgres:
+    dependencies:
+      '@goethe/core':
+        specifier: workspace:^
+        version: link:../core
+      events:
+        specifier: ^3.3.0
+        version: 3.3.0
+    devDependencies:
+      '@electric-sql/pglite':
+        specifier: 0.6.4
+        version: 0.6.4
+      '@types/pg':
+        specifier: 8.23.1
+        version: 8.23.1
+      pg:
+        specifier: 8.23.1
+        version: 8.23.1
+      typed-emitter:
+        specifier: 2.1.0
+        version: 2.1.0
+
   packages/projections:
     dependencies:
       '@goethe/core':
@@ -1193,6 +1221,9 @@ packages:
     resolution: {integrity: sha512-mYuErUvlUpRCWIHlkkaKltImMGYl9La2VRMhq9ic6uz7uaW/fUqSiiKnzrzrdKa0g1khUjeTGuhIfwVKgd1J2Q==}
     engines: {node: '>=18.0.0'}
     hasBin: true
+
+  '@electric-sql/pglite@0.6.4':
+    resolution: {integrity: sha512-iRuBmkwJ0/vjJ9YQDJC1kk5s1eZI+hiNE9bvLXF7FaO0nvLyYc31l4sek+oDmBkBYz8rJp/XK6gg3SnTdNs0vQ==}
 
   '@emnapi/core@2.0.0-beta.2':
     resolution: {integrity: sha512-MzCVoWtcg4Pm2B3je5mMvYMvj3MmBKw+fU7vbsJc9/iT8ip6/eYIHo/Dsm/mr+wsHB6SEyJDuxB09Yy6r/8+4A==}
@@ -5053,6 +5084,8 @@ snapshots:
       - jsdom
       - msw
       - vite
+
+  '@electric-sql/pglite@0.6.4': {}
 
   '@emnapi/core@2.0.0-beta.2':
     dependencies:

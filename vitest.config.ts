@@ -6,6 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { consolePageForTests } from './scripts/console-page.mjs'
 import { root } from './scripts/run.mjs'
 import { sourcePaths } from './scripts/source-paths.mjs'
+import { sqlForTests } from './scripts/sql-module.mjs'
 import { filesIn } from './scripts/unless-done.mjs'
 
 // Marks of test files, the longest first: a long one begun last would leave the other cores idle.
@@ -50,7 +51,7 @@ const loadedByNode = (files: RegExp) => ({
 })
 
 // Tests of the packages run against sources, so that they need no build.
-const onSources = { resolve: { alias: sourcePaths }, plugins: [consolePageForTests] }
+const onSources = { resolve: { alias: sourcePaths }, plugins: [consolePageForTests, sqlForTests] }
 
 export default defineConfig({
   test: {

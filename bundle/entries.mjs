@@ -17,6 +17,9 @@ export const additions = {
   testing: '../packages/core/src/testing.ts',
 }
 
+/** The log in PostgreSQL. It loads no native code and no server. */
+export const postgres = { postgres: '../packages/postgres/src/index.ts' }
+
 export const web = { web: '../packages/client/src/web/index.ts' }
 
-export const entries = { ...forNode, ...additions, ...web }
+export const entries = { ...forNode, ...additions, ...postgres, ...web }

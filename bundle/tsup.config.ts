@@ -3,9 +3,14 @@ import { type Options, defineConfig } from 'tsup'
 import manifest from '../package.json' with { type: 'json' }
 import { classNames } from '../scripts/class-names.mjs'
 import { consolePage } from '../scripts/console-page.mjs'
-import { additions, forNode, web } from './entries.mjs'
+import { additions, forNode, postgres, web } from './entries.mjs'
 
-const shared: Options = { format: 'esm', plugins: [classNames], removeNodeProtocol: false }
+const shared: Options = {
+  format: 'esm',
+  plugins: [classNames],
+  removeNodeProtocol: false,
+  loader: { '.sql': 'text' },
+}
 
 const node: Options = {
   ...shared,
@@ -35,7 +40,7 @@ export default defineConfig([
   { ...node, entry: { ...forNode, main: '../packages/cli/src/main.ts' } },
   // By itself it loads only what it needs, as it runs every few seconds.
   { ...node, entry: { 'health-check': 'health-check.ts' }, splitting: false },
-  { ...portable, entry: additions },
+  { ...portable, entry: { ...additions, ...postgres } },
   // These files import nothing, so a page can load them as they are.
   { ...portable, entry: { ...web, 'core-browser': forNode.core }, splitting: false },
 ])

@@ -23,6 +23,7 @@ export function packageConfig(
     platform: portable ? 'neutral' : 'node',
     clean: ['**/*', ...Object.keys(beside).map((name) => `!${name}.js*`)],
     sourcemap: true,
+    loader: { '.sql': 'text' },
     plugins: [classNames],
     esbuildPlugins,
     removeNodeProtocol: false,

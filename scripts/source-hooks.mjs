@@ -8,6 +8,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { transform, version } from 'esbuild'
 import { pageModule, pageSource } from './console-page.mjs'
 import { sourcePaths } from './source-paths.mjs'
+import { sqlModule } from './sql-module.mjs'
 import { cacheFolder } from './unless-done.mjs'
 
 /** Each worker loads the sources, and only the first one has to compile them. */
@@ -24,6 +25,10 @@ export function resolve(specifier, context, next) {
 
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, next) {
+  if (url.endsWith('.sql')) {
+    const source = sqlModule(readFileSync(fileURLToPath(url), 'utf8'))
+    return { format: 'module', source, shortCircuit: true }
+  }
   // The sources import their manifests by name, as bundlers allow.
   const isManifest = url.endsWith('/package.json') && context.importAttributes.type === undefined
   if (!url.endsWith('.ts') && !isManifest) return next(url, context)

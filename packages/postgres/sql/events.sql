@@ -1,0 +1,138 @@
+-- Events, and the marks up to which readers see them. An append only inserts rows. It updates no head
+-- row, so an old snapshot elsewhere in the database does not slow it down.
+
+create table goethe.stored_events (
+  -- The time of receipt in UNIX nanoseconds.
+  id bigint primary key,
+  sequence bigint not null,
+  -- The payload bytes that were appended to the topic, up to and including this event.
+  topic_bytes bigint not null,
+  topic text collate "C" not null,
+  type text collate "C",
+  -- The event's own tags, and then the hidden ones of an idempotency key, which begin with a control character.
+  tags text[] collate "C" not null,
+  -- JSON. It is text, because jsonb would reorder its members and refuse some strings.
+  metadata text,
+  payload bytea not null,
+  -- Only for a dead letter: the topic and the id of its event, then those of that event's event, and so on.
+  origin_topics text[] collate "C",
+  origin_ids bigint[]
+);
+create index on goethe.stored_events (topic, id);
+create index on goethe.stored_events (type, id) where type is not null;
+
+-- A GIN index would insert faster, but it cannot find the next event after an id without reading all of them.
+create table goethe.tags (
+  tag text collate "C",
+  id bigint,
+  primary key (tag, id)
+);
+
+create table goethe.topics (
+  topic text collate "C" primary key,
+  first_id bigint not null,
+  -- The id, the sequence and `topic_bytes` of the last event that was trimmed.
+  trimmed_id bigint not null default 0,
+  trimmed_sequence bigint not null default 0,
+  trimmed_bytes bigint not null default 0,
+  -- { ageMs, bytes, count }, or null if the topic keeps all events.
+  retention jsonb
+);
+
+-- One row for each topic that has lost events, or their content. It outlives its topic.
+create table goethe.removals (
+  topic text collate "C" primary key,
+  -- The number of the topic's last trim, redaction or deletion. The whole log shares these numbers.
+  number bigint not null,
+  -- The highest id that a trim or a deletion has removed from the topic.
+  removed_id bigint not null default 0,
+  -- For the topic's last deletion: its last id, and the last id of the log at that time.
+  deleted_id bigint,
+  deleted_at_id bigint
+);
+create index on goethe.removals (number);
+
+-- A visible mark proves that all events up to its id are durable. Readers stop at the highest one.
+create table goethe.marks (
+  id bigint,
+  number bigint generated always as identity,
+  primary key (id, number)
+);
+insert into goethe.marks (id) values (0);
+
+create function goethe.last_mark() returns bigint language plpgsql stable as $$
+begin
+  return (select id from goethe.marks order by id desc limit 1);
+end $$;
+
+-- The highest id that the log has given out. A removal sets a mark first, so the id survives its event.
+create function goethe.last_id() returns bigint language plpgsql stable as $$
+begin
+  return greatest(
+    (select id from goethe.stored_events order by id desc limit 1),
+    (select id from goethe.marks order by id desc limit 1));
+end $$;
+
+-- Shows all stored events to readers once this transaction commits. The write-ahead log is one sequence, so that
+-- commit also flushes and replicates the events of other transactions. A mark needs no lock.
+create function goethe.mark() returns void language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+  insert into goethe.marks (id) values (goethe.last_id());
+end $$;
+
+-- Marks the events that a process has left behind when it died between its two commits.
+create function goethe.mark_left_events(request jsonb) returns jsonb language plpgsql
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+  if goethe.last_id() > goethe.last_mark() then perform goethe.mark(); end if;
+  return null;
+end $$;
+
+-- The last event of a topic up to an id, even if it was trimmed. All is 0 if there has been none.
+create function goethe.topic_end(of_topic text, through bigint, out id bigint, out sequence bigint, out bytes bigint)
+language plpgsql stable as $$
+begin
+  select e.id, e.sequence, e.topic_bytes into id, sequence, bytes from goethe.stored_events e
+    where (e.topic, e.id) <= (of_topic, through) and e.topic >= of_topic
+    order by e.topic desc, e.id desc limit 1;
+  if found then return; end if;
+  select t.trimmed_id, t.trimmed_sequence, t.trimmed_bytes into id, sequence, bytes
+    from goethe.topics t where t.topic = of_topic;
+  if not found then id := 0; sequence := 0; bytes := 0; end if;
+end $$;
+
+-- Inserts events at the end of a topic, without any check. The caller holds the lock, and sets a mark afterwards.
+-- The first event gets `first_id`, which must be above `last_id()`. Returns its sequence.
+--
+-- Each event is [type, tags, metadata, offset, length, origin topics, origin ids]. Lists are joined by tabs.
+-- The payloads follow each other in `payloads`, and their offsets count from `shift`.
+create function goethe.store(to_topic text, first_id bigint, events jsonb, payloads bytea, shift int) returns bigint
+language plpgsql as $$
+declare
+  before record := goethe.topic_end(to_topic, first_id);
+begin
+  if before.sequence = 0 then insert into goethe.topics (topic, first_id) values (to_topic, first_id); end if;
+  with stored as (
+    insert into goethe.stored_events
+      (id, sequence, topic_bytes, topic, type, tags, metadata, payload, origin_topics, origin_ids)
+    select first_id + n - 1, before.sequence + n, before.bytes + (e->3)::int + (e->4)::int,
+      to_topic, e->>0, string_to_array(e->>1, E'\t'), e->>2,
+      substr(payloads, shift + (e->3)::int + 1, (e->4)::int),
+      string_to_array(e->>5, E'\t'), string_to_array(e->>6, E'\t')::bigint[]
+    from jsonb_array_elements(events) with ordinality as list (e, n)
+    returning id, tags)
+  insert into goethe.tags select unnest(tags), id from stored;
+  return before.sequence + 1;
+end $$;
+
+-- All that a process needs of an event, except its payload, as one line. No field can contain a tab or a newline.
+create function goethe.line_of(e goethe.stored_events) returns text language sql stable as $$
+  select concat_ws(E'\t', e.id, e.sequence, e.topic, octet_length(e.payload),
+    coalesce(e.type, ''), coalesce(e.metadata, ''), nullif(array_to_string(e.tags, E'\t'), ''))
+$$;
+
+-- The bytes by which an event counts towards the size of a page.
+create function goethe.size_of(e goethe.stored_events) returns int language sql immutable as $$
+  select octet_length(e.payload) + coalesce(octet_length(e.metadata), 0)
+$$;

@@ -1,0 +1,87 @@
+-- The log itself: its identity, its lock, its clock, and the calls that change it.
+--
+-- Functions that search have four settings. With them, each statement has one plan, which does not
+-- depend on statistics. Otherwise `topic = … order by id` could walk the primary key through the
+-- whole log. A function inherits the settings of its caller, so only entry points need them.
+
+create table goethe.log (
+  id uuid primary key default gen_random_uuid(),
+  -- The version of this schema.
+  version int not null,
+  -- Programs that know this version or a later one can use the schema. A migration that only adds
+  -- something leaves it as it is, so two releases can run at once during a deployment.
+  oldest_version int not null,
+  -- The narrowest bucket of a histogram.
+  interval_ms bigint not null default 3600000,
+  tidied_at timestamptz not null default now()
+);
+create unique index log_has_one_row on goethe.log ((true));
+insert into goethe.log (version, oldest_version) values (1, 1);
+
+-- The answers to recent calls. A process that has lost an answer sends the same call again.
+create table goethe.calls (
+  call text collate "C" primary key,
+  answer jsonb not null,
+  at timestamptz not null default clock_timestamp()
+);
+create index on goethe.calls (at);
+
+-- The time in UNIX nanoseconds. A log with a clock of its own, as in tests, sends its time with each request.
+create function goethe.now(request jsonb) returns bigint language sql as $$
+  select coalesce((request->>'now')::bigint, (extract(epoch from clock_timestamp()) * 1e9)::bigint)
+$$;
+
+-- Every change of events takes this lock, and holds it until its transaction ends. A transaction that also
+-- locks the row of a consumer must lock that row first.
+create function goethe.lock_log() returns void language plpgsql as $$
+begin
+  -- Each later statement needs a snapshot that is younger than the lock. An older one would miss conflicts.
+  if current_setting('transaction_isolation') <> 'read committed' then
+    raise 'An append needs the isolation level READ COMMITTED, but this transaction has %',
+      upper(current_setting('transaction_isolation')) using errcode = 'GT002';
+  end if;
+  perform pg_advisory_xact_lock('goethe.log'::regclass::oid::int, 0);
+  perform goethe.continue_history();
+end $$;
+
+-- Makes the commit of this transaction wait for the disk, also if the connection has turned that off.
+create function goethe.commit_durably() returns void language plpgsql as $$
+begin
+  if current_setting('synchronous_commit') = 'off' then
+    perform set_config('synchronous_commit', 'on', true);
+  end if;
+end $$;
+
+-- Runs one of the functions `operation(request jsonb) returns jsonb` in a durable transaction of its own, whatever
+-- the default isolation level is. A call with a name takes effect once, however often a process sends it.
+create procedure goethe.change(operation text, this_call text, request jsonb, inout answer text default null)
+language plpgsql as $$
+begin
+  commit;
+  set transaction isolation level read committed;
+  perform goethe.commit_durably();
+  if this_call is not null then
+    -- The first attempt may still be running.
+    perform pg_advisory_xact_lock('goethe.calls'::regclass::oid::int, hashtext(this_call));
+    -- This writes the row again, so the commit also waits until a standby has the first attempt.
+    update goethe.calls c set at = clock_timestamp() where c.call = this_call returning c.answer into answer;
+  end if;
+  if answer is null then
+    execute format('select coalesce(goethe.%I($1), ''null'')', operation) into answer using request;
+    if this_call is not null then insert into goethe.calls values (this_call, answer::jsonb); end if;
+  end if;
+  commit;
+end $$;
+
+-- What a process needs to know when it opens the log.
+create function goethe.describe_log(request jsonb) returns jsonb language sql stable as $$
+  select jsonb_build_object(
+    'id', id,
+    'intervalMs', interval_ms,
+    'durability', case when current_setting('fsync') = 'on' then 'fsync' else 'os' end)
+  from goethe.log
+$$;
+
+create function goethe.set_interval(request jsonb) returns jsonb language sql as $$
+  update goethe.log set interval_ms = (request->>'intervalMs')::bigint returning to_jsonb(interval_ms)
+$$;

@@ -1,0 +1,23 @@
+-- Deletes the rows that each call leaves behind. Any process does that about once a minute.
+
+create function goethe.is_untidy() returns boolean language plpgsql stable as $$
+begin
+  return (select tidied_at not between now() - interval '1 minute' and now() + interval '1 minute' from goethe.log);
+end $$;
+
+-- Keeps the answers of the last { answerMs }, the last mark and the last change.
+create function goethe.tidy(request jsonb) returns jsonb language plpgsql set jit = off as $$
+declare
+  mark bigint := goethe.last_mark();
+  change bigint := goethe.last_change();
+begin
+  perform goethe.mark_left_events(request);
+  perform from goethe.log for update skip locked;
+  if not found or not goethe.is_untidy() then return null; end if;
+  update goethe.log set tidied_at = now();
+  delete from goethe.calls where at < now() - (request->>'answerMs')::int * interval '1 millisecond';
+  delete from goethe.marks where id < mark;
+  delete from goethe.marks where id = mark and number < (select max(number) from goethe.marks where id = mark);
+  delete from goethe.changes where number < change;
+  return null;
+end $$;

@@ -1,0 +1,65 @@
+-- Lists, describes and counts topics.
+
+-- The names for { prefix, after, limit }, and for one of { trimmedAfter, deletedAfter }.
+create function goethe.list_topics(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  prefix text := request->>'prefix';
+  after text := coalesce(request->>'after', '');
+  count_max int := request->>'limit';
+  trimmed_after bigint := request->>'trimmedAfter';
+  deleted_after bigint := request->>'deletedAfter';
+  mark bigint := goethe.last_mark();
+begin
+  if trimmed_after is null and deleted_after is null then
+    return to_jsonb(array(select t.topic from goethe.topics t
+      where t.topic > after and t.topic >= prefix and t.topic < goethe.prefix_end(prefix) and t.first_id <= mark
+      order by t.topic limit count_max));
+  end if;
+  return to_jsonb(array(select m.topic from goethe.removals m
+    where m.topic > after and m.topic >= prefix and m.topic < goethe.prefix_end(prefix)
+      and (m.deleted_id > deleted_after or (m.removed_id > trimmed_after
+        and (select t.trimmed_id from goethe.topics t where t.topic = m.topic) > trimmed_after))
+    order by m.topic limit count_max));
+end $$;
+
+-- Null if there is no { topic }.
+create function goethe.describe_topic(request jsonb) returns jsonb language plpgsql stable
+set enable_seqscan = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+  mark bigint := goethe.last_mark();
+  t goethe.topics;
+  first_event record;
+  last_event record;
+begin
+  select * into t from goethe.topics where topic = request->>'topic' and first_id <= mark;
+  if not found then return null; end if;
+  first_event := goethe.event_at(t.topic, 0, mark);
+  last_event := goethe.topic_end(t.topic, mark);
+  return jsonb_build_object(
+    'createdId', t.first_id::text,
+    'firstId', first_event.id::text,
+    'firstSequence', t.trimmed_sequence + 1,
+    'lastId', last_event.id::text,
+    'lastSequence', last_event.sequence,
+    'bytes', last_event.bytes - t.trimmed_bytes,
+    'retention', t.retention);
+end $$;
+
+-- [number of the interval, events, bytes] for each interval with events. The request is { topic or prefix, after,
+-- through, intervalNs }. This counts rows, so its cost grows with the range.
+create function goethe.count_by_interval(request jsonb) returns jsonb language plpgsql stable
+set jit = off set plan_cache_mode = force_custom_plan as $$
+declare
+  of_topic text := request->>'topic';
+  prefix text := request->>'prefix';
+  after bigint := request->>'after';
+  through bigint := least((request->>'through')::bigint, goethe.last_mark());
+  width bigint := request->>'intervalNs';
+begin
+  return (select coalesce(jsonb_agg(jsonb_build_array(number, count, bytes) order by number), '[]') from (
+    select e.id / width as number, count(*), sum(octet_length(e.payload)) as bytes from goethe.stored_events e
+    where e.id > after and e.id <= through
+      and (e.topic = of_topic or prefix = '' or (e.topic >= prefix and e.topic < goethe.prefix_end(prefix)))
+    group by 1) intervals);
+end $$;

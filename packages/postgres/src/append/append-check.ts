@@ -1,0 +1,63 @@
+/** Checks an append as every log does, and against the limits of one statement. */
+import {
+  type AppendAllOptions,
+  type AppendEntry,
+  type AppendOptions,
+  type AppendPart,
+  GoetheError,
+  addKeys,
+  bytesOfPart,
+  checkAppend,
+  checkAppendAll,
+  checkSignal,
+  nameBytes,
+  sizeRefusal,
+} from '@goethe/core/engine'
+import { postgresAppendBytesMax, postgresAppendEventsMax } from '../limits.js'
+
+/** Parts that are appended atomically. */
+export interface CheckedAppend {
+  readonly parts: readonly AppendPart[]
+  readonly bytes: number
+}
+
+export function checkOne(
+  topic: string,
+  events: AppendEntry['payloads'],
+  options: AppendOptions | undefined,
+  eventBytesMax: number,
+): CheckedAppend {
+  nameBytes('topic', topic)
+  const part = checkAppend(topic, events, options)
+  checkSignal(options?.signal)
+  return checkParts([part], eventBytesMax)
+}
+
+export function checkAll(
+  entries: readonly AppendEntry[],
+  options: AppendAllOptions | undefined,
+  eventBytesMax: number,
+): CheckedAppend {
+  const parts = checkAppendAll(entries, options)
+  checkSignal(options?.signal)
+  return checkParts(parts, eventBytesMax)
+}
+
+function checkParts(parts: readonly AppendPart[], eventBytesMax: number): CheckedAppend {
+  if (parts[0]!.idempotency !== undefined) addKeys(parts)
+  let bytes = 0
+  let events = 0
+  for (const part of parts) {
+    const refusal = sizeRefusal(part, eventBytesMax)
+    if (refusal !== undefined) throw refusal
+    bytes += bytesOfPart(part)
+    events += part.payloads.length
+  }
+  if (bytes <= postgresAppendBytesMax && events <= postgresAppendEventsMax) return { parts, bytes }
+  throw new GoetheError(
+    'GOETHE_EVENT_TOO_LARGE',
+    `One append to PostgreSQL can have at most ${postgresAppendEventsMax} events and ${postgresAppendBytesMax} ` +
+      `bytes, but this one has ${events} and ${bytes}; split it into several appends`,
+    { details: { topic: parts[0]!.topic } },
+  )
+}

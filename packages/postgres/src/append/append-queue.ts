@@ -1,0 +1,133 @@
+/**
+ * Sends the appends of a process, one call at a time, which keeps their order. Each call takes the appends that
+ * have arrived during the one before.
+ */
+import {
+  type AbortSignalLike,
+  GoetheError,
+  type Receipt,
+  abortedError,
+  isGoetheError,
+  onAbort,
+  rejectionAtCaller,
+} from '@goethe/core/engine'
+import { type LogContext, channelOf } from '../context.js'
+import { nextTurn } from '../next-turn.js'
+import { callBytesMax, callPartsMax } from '../limits.js'
+import type { CheckedAppend } from './append-check.js'
+import { type Outcome, resultOf } from './outcomes.js'
+import { writeRequestOf } from './write-request.js'
+
+interface Waiting extends CheckedAppend {
+  readonly queuedAtMs: number
+  readonly stopListening: (() => void) | undefined
+  resolve(result: Receipt[] | Promise<never>): void
+}
+
+interface Answer {
+  readonly outcomes: readonly Outcome[]
+  readonly isUntidy: boolean
+}
+
+export class AppendQueue {
+  readonly #context: LogContext
+  readonly #onUntidy: () => void
+  /** A set keeps its order, and lets an aborted append leave. */
+  readonly #waiting = new Set<Waiting>()
+  #sending: Promise<void> | undefined
+
+  constructor(context: LogContext, onUntidy: () => void) {
+    this.#context = context
+    this.#onUntidy = onUntidy
+    context.lifecycle.onClose(() => this.#sending)
+  }
+
+  append({ parts, bytes }: CheckedAppend, signal: AbortSignalLike | undefined): Promise<Receipt[]> {
+    return new Promise((resolve) => {
+      this.#context.lifecycle.assertOpen()
+      if (signal?.aborted) throw abortedError(signal)
+      const stopListening =
+        signal && onAbort(signal, () => this.#refuse(waiting, abortedError(signal)))
+      const waiting: Waiting = {
+        parts,
+        bytes,
+        queuedAtMs: performance.now(),
+        stopListening,
+        resolve,
+      }
+      this.#waiting.add(waiting)
+      this.#sending ??= this.#sendAll()
+    })
+  }
+
+  async #sendAll(): Promise<void> {
+    // The callers of one call often append again at once. A turn lets all of them join the next call.
+    for (await nextTurn(); this.#waiting.size > 0; await nextTurn()) {
+      const appends = this.#take()
+      try {
+        await this.#send(appends)
+      } catch (error) {
+        for (const { resolve } of appends) resolve(rejectionAtCaller(copyOf(error)))
+        this.#refuseOverdue(error)
+      }
+    }
+    this.#sending = undefined
+  }
+
+  #take(): Waiting[] {
+    const appends: Waiting[] = []
+    let [parts, bytes] = [0, 0]
+    for (const waiting of this.#waiting) {
+      parts += waiting.parts.length
+      bytes += waiting.bytes
+      if (appends.length > 0 && (parts > callPartsMax || bytes > callBytesMax)) break
+      this.#waiting.delete(waiting)
+      waiting.stopListening?.()
+      appends.push(waiting)
+    }
+    return appends
+  }
+
+  async #send(appends: readonly Waiting[]): Promise<void> {
+    const { database, facts, options, watcher } = this.#context
+    const { request, payloads } = writeRequestOf(appends)
+    const notify = options.listen === undefined ? undefined : channelOf(facts)
+    const values = [database.newCall(), database.textOf({ notify, ...request }), payloads]
+    const [row] = await database.write('call goethe.append($1, $2, $3)', values)
+    const { outcomes, isUntidy } = JSON.parse(row!['answer']!) as Answer
+    for (const [index, { parts, resolve }] of appends.entries()) {
+      const result = resultOf(parts, outcomes[index]!, facts.durability)
+      resolve(Array.isArray(result) ? result : rejectionAtCaller(result))
+    }
+    watcher.poke()
+    if (isUntidy) this.#onUntidy()
+  }
+
+  /** During an outage, an append must not wait for one deadline after the other. */
+  #refuseOverdue(cause: unknown): void {
+    if (
+      !isGoetheError(cause, 'GOETHE_UNAVAILABLE') &&
+      !isGoetheError(cause, 'GOETHE_OUTCOME_UNKNOWN')
+    )
+      return
+    const { deadlineMs } = this.#context.database
+    const message =
+      'The append was not sent, because PostgreSQL did not complete the call before it in time'
+    for (const waiting of this.#waiting) {
+      if (performance.now() - waiting.queuedAtMs < deadlineMs / 2) return
+      this.#refuse(waiting, new GoetheError('GOETHE_UNAVAILABLE', message, { cause }))
+    }
+  }
+
+  #refuse(waiting: Waiting, error: GoetheError): void {
+    this.#waiting.delete(waiting)
+    waiting.stopListening?.()
+    waiting.resolve(rejectionAtCaller(error))
+  }
+}
+
+/** Each caller gets an error of its own, with its own stack. */
+function copyOf(error: unknown): unknown {
+  if (!isGoetheError(error)) return error
+  return new GoetheError(error.code, error.message, { cause: error.cause, details: error.details })
+}

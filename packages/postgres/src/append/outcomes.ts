@@ -1,0 +1,119 @@
+/** Turns the outcome of an append, as `write` in append.sql returns it, into receipts or an error. */
+import {
+  type AppendPart,
+  AppendReceipt,
+  type Durability,
+  GoetheError,
+  type Receipt,
+  conflictWith,
+  contentOfTags,
+  deletedSince,
+  inFuture,
+  isSameContent,
+  keyConflict,
+  partlyRepeated,
+  sequenceRefusal,
+  unmetExpectation,
+  unorderedParts,
+} from '@goethe/core/engine'
+import { isKeyLookUp } from './write-request.js'
+
+type Place = readonly [firstId: string, firstSequence: number, count: number]
+type KeyUse = readonly [lastId: string, lastSequence: number, tags: readonly string[]]
+type ProducerState = readonly [lastSequence: number | null, result: Place | null]
+
+/** Lists have an element for each part. `part` is the index of the part whose condition has failed. */
+export type Outcome =
+  | { readonly stored: readonly Place[] }
+  | { readonly keys: readonly (KeyUse | null)[] }
+  | { readonly producers: readonly ProducerState[] }
+  | { readonly part: number; readonly now: string }
+  | { readonly part: number; readonly end: readonly [id: string, sequence: number] }
+  | {
+      readonly part: number
+      readonly conflict: readonly [id: string, topic: string, type: string | null]
+    }
+  | { readonly part: number; readonly deleted: true }
+
+const nowhere: Place = ['0', 0, 0]
+
+export function resultOf(
+  parts: readonly AppendPart[],
+  outcome: Outcome,
+  durability: Durability,
+): Receipt[] | GoetheError {
+  if ('part' in outcome) return refusalOf(parts[outcome.part]!, outcome)
+  const places =
+    'stored' in outcome
+      ? outcome.stored
+      : 'keys' in outcome
+        ? placesOfKeys(parts, outcome.keys)
+        : placesOfProducers(parts, outcome.producers)
+  if (places instanceof GoetheError) return places
+  const repeated = !('stored' in outcome)
+  return places.map(([firstId, firstSequence, count], index) => {
+    return new AppendReceipt(
+      parts[index]!.topic,
+      BigInt(firstId),
+      firstSequence,
+      count,
+      durability,
+      repeated,
+    )
+  })
+}
+
+function refusalOf(
+  { topic, expect, unless, time }: AppendPart,
+  outcome: Extract<Outcome, { part: number }>,
+): GoetheError {
+  if ('now' in outcome) return inFuture(topic, time! - BigInt(outcome.now))
+  if ('end' in outcome)
+    return unmetExpectation(topic, expect!, BigInt(outcome.end[0]), outcome.end[1])
+  if ('deleted' in outcome) return deletedSince(topic, unless!.after)
+  const [id, ofTopic, type] = outcome.conflict
+  return conflictWith(topic, { id: BigInt(id), topic: ofTopic, type: type ?? undefined })
+}
+
+/** One use is enough for a repetition, because trims may have removed the other parts. */
+function placesOfKeys(
+  parts: readonly AppendPart[],
+  uses: readonly (KeyUse | null)[],
+): Place[] | GoetheError {
+  const isLookUp = isKeyLookUp(parts)
+  const places: Place[] = []
+  for (const [index, use] of uses.entries()) {
+    if (use === null) {
+      places.push(nowhere)
+      continue
+    }
+    const { topic, key } = parts[index]!
+    const [lastId, lastSequence, tags] = use
+    const first = contentOfTags(tags)
+    if (!isLookUp && !isSameContent(first, key!))
+      return keyConflict(topic, parts[0]!.idempotency!.idempotencyKey)
+    const before = first.count - 1
+    places.push([String(BigInt(lastId) - BigInt(before)), lastSequence - before, first.count])
+  }
+  return places
+}
+
+/** At least one part does not have the next sequence of its producer. */
+function placesOfProducers(
+  parts: readonly AppendPart[],
+  states: readonly ProducerState[],
+): Place[] | GoetheError {
+  const places: Place[] = []
+  const taken = new Map<string, number>()
+  for (const [index, [storedLast, result]] of states.entries()) {
+    const { topic, producer } = parts[index]!
+    const { id, sequence } = producer!
+    const before = taken.get(`${topic}:${id}`)
+    const last = before ?? storedLast
+    if (last === null || sequence === last + 1) taken.set(`${topic}:${id}`, sequence)
+    else if (before !== undefined) return unorderedParts(topic, id, sequence, before)
+    else if (result === null) return sequenceRefusal(topic, id, sequence, last + 1)
+    else places.push(result)
+  }
+  return places.length === parts.length ? places : partlyRepeated()
+}

@@ -1,0 +1,88 @@
+/** Turns appends into the request and the payloads of `write` in append.sql. */
+import {
+  type AppendPart,
+  futureTimeMsMax,
+  producerResultsMax,
+  readsTopic,
+} from '@goethe/core/engine'
+import { Payloads, rowOf } from '../database/event-rows.js'
+import { textOfId } from '../database/ids.js'
+import { searchOf } from '../database/search.js'
+import type { CheckedAppend } from './append-check.js'
+
+export interface WriteRequest {
+  readonly request: { parts: object[]; counts: number[]; aheadMsMax: number }
+  readonly payloads: Uint8Array
+}
+
+export function writeRequestOf(appends: readonly CheckedAppend[]): WriteRequest {
+  const payloads = new Payloads()
+  const rows: object[] = []
+  for (const { parts } of appends) {
+    // A call with a key and without events only looks the key up, whatever its conditions say.
+    const isLookUp = isKeyLookUp(parts)
+    const runs = parts[0]!.producer && new ProducerRuns()
+    for (const part of parts) rows.push(rowOfPart(part, payloads, isLookUp, runs))
+  }
+  const counts = appends.map(({ parts }) => parts.length)
+  return {
+    request: { parts: rows, counts, aheadMsMax: futureTimeMsMax },
+    payloads: payloads.joined(),
+  }
+}
+
+export function isKeyLookUp(parts: readonly AppendPart[]): boolean {
+  return parts[0]!.idempotency !== undefined && parts.every(({ payloads }) => payloads.length === 0)
+}
+
+/** The type `part` of append.sql. */
+function rowOfPart(
+  part: AppendPart,
+  payloads: Payloads,
+  isLookUp: boolean,
+  runs: ProducerRuns | undefined,
+): object {
+  const { topic, attributes, producer, time } = part
+  const expect = isLookUp ? undefined : part.expect
+  const unless = isLookUp ? undefined : part.unless
+  const shift = payloads.length
+  const events = part.payloads.map((payload, index) => {
+    const row = rowOf(attributes?.[index], payloads.length - shift, payload.length)
+    payloads.add(payload)
+    return row
+  })
+  const run = runs?.add(part)
+  const mustExist = expect === 'exists'
+  return {
+    topic,
+    events,
+    shift,
+    time: time === undefined ? undefined : textOfId(time),
+    last_sequence: expect === 'empty' ? 0 : typeof expect === 'number' ? expect : undefined,
+    last_id: typeof expect === 'bigint' ? textOfId(expect) : undefined,
+    must_exist: mustExist || undefined,
+    unless: unless && searchOf(unless.selector, unless.query, true),
+    after: unless && textOfId(unless.after),
+    must_outlast: unless && mustExist && unless.after > 0n && readsTopic(unless.selector, topic),
+    key: part.key?.tag,
+    producer: producer?.id,
+    producer_sequence: producer?.sequence,
+    follows: run?.previous,
+    forget_through: run?.forgetThrough,
+  }
+}
+
+/** The parts of one append that have the same topic and producer. */
+class ProducerRuns {
+  readonly #runs = new Map<string, { first: number; last: number }>()
+
+  add({ topic, producer }: AppendPart): { previous: number | undefined; forgetThrough: number } {
+    const { id, sequence, forgetEarlier } = producer!
+    const name = `${topic}:${id}`
+    const { first = sequence, last: previous } = this.#runs.get(name) ?? {}
+    this.#runs.set(name, { first, last: sequence })
+    // A repetition of this append needs the results of all its parts.
+    const forgetThrough = Math.max(forgetEarlier ? first - 1 : -1, sequence - producerResultsMax)
+    return { previous, forgetThrough }
+  }
+}

@@ -1,0 +1,30 @@
+import type { Clock, Durability } from '@goethe/core/engine'
+import type { Database } from './database/database.js'
+import type { Lifecycle } from './lifecycle.js'
+import type { Watcher } from './live/watcher.js'
+import type { Emit } from './log-events.js'
+import type { CheckedOptions } from './options.js'
+
+/** What a process learns when it opens the log. */
+export interface LogFacts {
+  readonly id: string
+  readonly intervalMs: number
+  readonly durability: Durability
+}
+
+/** What all parts of an open log share. */
+export interface LogContext {
+  readonly facts: LogFacts
+  readonly options: CheckedOptions
+  readonly database: Database
+  readonly lifecycle: Lifecycle
+  readonly watcher: Watcher
+  /** For the timers of delays that the database has named. Only the database tells the time itself. */
+  readonly clock: Clock
+  readonly emit: Emit
+}
+
+/** The channel on which the processes of a log notify each other. */
+export function channelOf({ id }: LogFacts): string {
+  return `goethe ${id}`
+}

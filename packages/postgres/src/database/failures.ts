@@ -1,0 +1,95 @@
+/** Turns the errors of PostgreSQL and of its driver into those of the log. */
+import { GoetheError, type GoetheErrorCode, isGoetheError } from '@goethe/core/engine'
+
+/** How long a caller should wait before it tries a call again that the log has given up. */
+const retryDelayMs = 1000
+
+/** Errors that another attempt cannot mend, by the start of their SQLSTATE. */
+const refusals: readonly [start: string, code: GoetheErrorCode, advice: string][] = [
+  ['28', 'GOETHE_UNAUTHENTICATED', 'Check the user and the password'],
+  ['42501', 'GOETHE_FORBIDDEN', 'Grant the rights that docs/postgres.md lists'],
+  ['25006', 'GOETHE_READ_ONLY', 'The database is a replica or read-only; connect to the primary'],
+  ['53100', 'GOETHE_READ_ONLY', "The database's disk is full; make room, and try again"],
+  ['3D000', 'GOETHE_INVALID_STORE', 'Create the database, or correct its name'],
+  ['3F000', 'GOETHE_INVALID_STORE', "The log's schema is gone; open the log again"],
+  ['42P01', 'GOETHE_INVALID_STORE', "The log's schema is incomplete; restore it"],
+  ['42883', 'GOETHE_INVALID_STORE', "The log's schema is incomplete; restore it"],
+  ['2D000', 'GOETHE_INVALID_STORE', 'The pool gave the log a connection with an open transaction'],
+  ['25P02', 'GOETHE_INVALID_STORE', 'The pool gave the log a connection with an open transaction'],
+  ['GT002', 'GOETHE_INVALID_ARGUMENT', 'Use that level, or schedule the event with delayMs: 0'],
+  ['54', 'GOETHE_LIMIT', 'Send less in one call'],
+  ['XX001', 'GOETHE_CORRUPT', 'The database is damaged; restore it from a backup'],
+  ['XX002', 'GOETHE_CORRUPT', 'An index of the database is damaged; rebuild it with REINDEX'],
+]
+
+/**
+ * The starts of SQLSTATEs that may pass: a lost connection, a deadlock, a lack of connections or memory, a timeout,
+ * a shutdown, a failed disk, and an append without its mark.
+ */
+const passing = ['08', '40', '53', '55P03', '57', '58', 'GT003']
+
+/** The messages with which the driver and pgbouncer refuse a login. They have no SQLSTATE of their own. */
+const loginMessages = /SASL|password|no such user|authentication failed/i
+
+/** Errors of TLS and of the address, which the driver reports without an SQLSTATE. */
+const settingMessages = /certificate|does not support SSL|no such database|Invalid URL/i
+
+/** The SQLSTATE of an error from PostgreSQL. Errors of Node.js have a code too, such as EPIPE, but no severity. */
+export function sqlStateOf(error: unknown): string | undefined {
+  const { code, severity } = (error ?? {}) as { code?: unknown; severity?: unknown }
+  return typeof code === 'string' && severity !== undefined ? code : undefined
+}
+
+/** The error for a failure that another attempt cannot mend; undefined if it may pass. The call had no effect. */
+export function refusalOf(error: unknown, wasSent: boolean): GoetheError | undefined {
+  if (isGoetheError(error)) return error
+  const state = sqlStateOf(error)
+  const message = messageOf(error)
+  const refusal = refusals.find(([start]) => state?.startsWith(start))
+  if (refusal !== undefined) return refused(refusal[1], message, refusal[2], error)
+  if (!wasSent && loginMessages.test(message)) {
+    return refused('GOETHE_UNAUTHENTICATED', message, 'Check the user and the password', error)
+  }
+  if (!wasSent && settingMessages.test(message)) {
+    // The error of an invalid URL would show the URL with its password.
+    return refused('GOETHE_INVALID_STORE', message, 'Check the address and its TLS settings')
+  }
+  if (state === undefined || passing.some((start) => state.startsWith(start))) return undefined
+  return refused('GOETHE_INTERNAL', message, 'Please report this bug in Goethe', error)
+}
+
+/** The error for a call that has not succeeded until its deadline. */
+export function lateError(
+  cause: unknown,
+  deadlineMs: number,
+  mayHaveHappened: boolean,
+): GoetheError {
+  const problem = `PostgreSQL did not complete a call within ${deadlineMs} ms: ${messageOf(cause)}`
+  if (!mayHaveHappened) {
+    return new GoetheError('GOETHE_UNAVAILABLE', problem, { cause, details: { retryDelayMs } })
+  }
+  return new GoetheError(
+    'GOETHE_OUTCOME_UNKNOWN',
+    `${problem}. The call may have taken effect; an append with an idempotency key is safe to repeat`,
+    { cause },
+  )
+}
+
+function refused(
+  code: GoetheErrorCode,
+  problem: string,
+  advice: string,
+  cause?: unknown,
+): GoetheError {
+  return new GoetheError(
+    code,
+    `PostgreSQL refused the call: ${problem}. ${advice}`,
+    cause ? { cause } : {},
+  )
+}
+
+/** A host with several addresses fails with one error for each, and without a message. */
+function messageOf(error: unknown): string {
+  if (error instanceof AggregateError) return error.errors.map(messageOf).join('; ')
+  return error instanceof Error ? error.message : String(error)
+}

@@ -1,0 +1,35 @@
+import { type CheckedQuery, type CheckedTopics, itemsOf } from '@goethe/core/engine'
+
+/** The type `search` of search.sql. */
+export interface Search {
+  readonly topics?: readonly string[] | undefined
+  readonly prefix?: string | undefined
+  readonly types?: readonly string[] | undefined
+  readonly tags?: readonly string[] | undefined
+  readonly items?: readonly object[] | undefined
+  readonly skips_copies?: true | undefined
+}
+
+/** With `skipsCopies`, the search leaves out the events for which core's `isCopyWithin` is true. */
+export function searchOf(
+  selector: CheckedTopics,
+  query: CheckedQuery | undefined,
+  skipsCopies: boolean,
+): Search {
+  const items = query === undefined ? [{}] : itemsOf(query)
+  const only = items.length === 1 ? items[0]! : undefined
+  return {
+    topics:
+      selector.type === 'topic'
+        ? [selector.topic]
+        : selector.type === 'list'
+          ? selector.topics
+          : undefined,
+    prefix: selector.type === 'prefix' ? selector.prefix : undefined,
+    types: only?.types,
+    tags: only?.tags,
+    // Each item replaces both fields of the one before.
+    items: only ? undefined : items.map(({ types = null, tags = null }) => ({ types, tags })),
+    skips_copies: (skipsCopies && selector.type !== 'topic') || undefined,
+  }
+}

@@ -1,0 +1,16 @@
+export type { PostgresConnection, PostgresPool } from './database/pool.js'
+export type { PostgresLogEventMap } from './log-events.js'
+export { openPostgresLog } from './open-log.js'
+export type { PostgresLogOptions } from './options.js'
+export type { PostgresLog, PostgresLogStatus } from './postgres-log.js'
+export { type SchemaSqlOptions, schemaSql } from './schema/schema-sql.js'
+
+// With these, a program needs no other entry, and so loads no native code and no server.
+export {
+  ArgumentError,
+  GoetheError,
+  PermanentError,
+  decide,
+  fold,
+  isGoetheError,
+} from '@goethe/core/engine'

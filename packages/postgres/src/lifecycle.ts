@@ -1,0 +1,38 @@
+import { closedError } from '@goethe/core/engine'
+
+/** Tells whether the log is open, and ends its parts when it closes. */
+export class Lifecycle {
+  readonly #enders = new Set<() => unknown>()
+  #isClosed = false
+
+  get isClosed(): boolean {
+    return this.#isClosed
+  }
+
+  assertOpen(): void {
+    if (this.#isClosed) throw closedError()
+  }
+
+  /** Closing calls `end` and waits for it; `end` may still use the database. The returned function unregisters it. */
+  onClose(end: () => unknown): () => void {
+    this.#enders.add(end)
+    return () => this.#enders.delete(end)
+  }
+
+  /** Runs work of several statements, for which closing waits. Rejects if the log is closed. */
+  async finish<Result>(work: () => Promise<Result>): Promise<Result> {
+    this.assertOpen()
+    const running = work()
+    const forget = this.onClose(() => running)
+    try {
+      return await running
+    } finally {
+      forget()
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await Promise.allSettled([...this.#enders].map(async (end) => end()))
+  }
+}

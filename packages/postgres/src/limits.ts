@@ -1,0 +1,30 @@
+/** The limits that only the log in PostgreSQL has. docs/postgres.md lists those that users meet. */
+
+/** A call goes on for this long after failures. That covers a restart and most failovers. */
+export const deadlineMsDefault = 30_000
+
+/** The log must keep an answer much longer than a process may ask for it again. */
+export const deadlineMsMax: number = 5 * 60_000
+export const answerKeptMs: number = 15 * 60_000
+
+/** A process that waits for another one's events asks this often. */
+export const pollIntervalMsDefault = 100
+
+/** An event comes back as base64 in one string, and a string of V8 has at most 512 MiB. */
+export const postgresEventBytesMax: number = 128 * 1024 * 1024
+
+/** One append holds the lock of the whole log, and must fit into one value of jsonb, which has at most 256 MiB. */
+export const postgresAppendBytesMax: number = 200 * 1024 * 1024
+export const postgresAppendEventsMax = 250_000
+
+/** Waiting appends share a call up to these sizes, so that other processes get the lock in between. */
+export const callPartsMax = 1000
+export const callBytesMax: number = 2 * 1024 * 1024
+
+/** A reader holds one page at a time. A page ends with the event that reaches the number of bytes. */
+export const pageEventsMax = 1000
+export const pageBytesMax: number = 1024 * 1024
+
+/** Short reads share a statement, which saves round trips. A few statements use a few cores of the server. */
+export const readsPerStatementMax = 16
+export const readStatementsMax = 4

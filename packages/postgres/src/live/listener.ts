@@ -1,0 +1,79 @@
+/** Keeps one connection that runs `LISTEN`. Notifications are only a hint: if it fails, the poll still finds all. */
+import { GoetheError } from '@goethe/core/engine'
+import type { Client } from 'pg'
+import { loadDriver } from '../database/pool.js'
+
+const reconnectMs = 5000
+
+interface ListenerContext {
+  readonly address: string
+  readonly channel: string
+  onNotification(): void
+  onError(error: GoetheError): void
+}
+
+export class Listener {
+  readonly #context: ListenerContext
+  #client: Promise<Client | undefined> | undefined
+  #failedAtMs = -Infinity
+  #isClosed = false
+
+  constructor(context: ListenerContext) {
+    this.#context = context
+  }
+
+  /** Connects in the background, unless there is a connection or one has just failed. */
+  ensure(): void {
+    if (this.#isClosed || performance.now() - this.#failedAtMs < reconnectMs) return
+    this.#client ??= this.#connect().catch((cause: unknown) => this.#fail(cause))
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    const client = await this.#client
+    keepProcess(client, true)
+    await client?.end()
+  }
+
+  async #connect(): Promise<Client> {
+    const { address, channel, onNotification } = this.#context
+    const { Client } = await loadDriver()
+    const client = new Client({
+      connectionString: address,
+      keepAlive: true,
+      connectionTimeoutMillis: reconnectMs,
+    })
+    let isListening = false
+    client.on('notification', onNotification)
+    client.on('error', (cause) => {
+      if (isListening) this.#fail(cause)
+      isListening = false
+      void client.end()
+    })
+    await client.connect()
+    try {
+      await client.query(`listen "${channel}"`)
+    } catch (error) {
+      await client.end()
+      throw error
+    }
+    isListening = true
+    keepProcess(client, false)
+    return client
+  }
+
+  #fail(cause: unknown): undefined {
+    this.#client = undefined
+    this.#failedAtMs = performance.now()
+    if (this.#isClosed) return
+    const message = `The connection for 'listen' has failed, so the log only polls until it is back: ${String(cause)}`
+    this.#context.onError(new GoetheError('GOETHE_UNAVAILABLE', message, { cause }))
+  }
+}
+
+/** The types of `pg` lack these two methods. */
+function keepProcess(client: Client | undefined, keeps: boolean): void {
+  const handle = client as { ref?(): void; unref?(): void } | undefined
+  if (keeps) handle?.ref?.()
+  else handle?.unref?.()
+}

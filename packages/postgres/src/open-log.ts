@@ -1,0 +1,31 @@
+import type { LogFacts } from './context.js'
+import { Database } from './database/database.js'
+import { type PostgresPool, openPool } from './database/pool.js'
+import { type PostgresLogOptions, checkPostgresOptions } from './options.js'
+import { PostgresLog } from './postgres-log.js'
+import { prepareSchema } from './schema/prepare-schema.js'
+
+/**
+ * Opens the log in a database, and creates it if it is not there. Pass a `Pool` of `pg`, or an address such as
+ * 'postgres://user:password@host/database'. Many processes can do this at once.
+ *
+ * Rejects with GOETHE_UNAUTHENTICATED, GOETHE_FORBIDDEN, GOETHE_READ_ONLY, GOETHE_INVALID_STORE, GOETHE_FORMAT,
+ * and with GOETHE_UNAVAILABLE if the database does not answer until `deadlineMs`.
+ */
+export async function openPostgresLog(
+  source: PostgresPool | string,
+  options?: PostgresLogOptions,
+): Promise<PostgresLog> {
+  const checked = checkPostgresOptions(options)
+  const database = new Database(await openPool(source), checked)
+  try {
+    await prepareSchema(database, checked.createSchema)
+    const stored = await database.ask<LogFacts>('describe_log')
+    const { intervalMs = stored.intervalMs } = checked
+    if (intervalMs !== stored.intervalMs) await database.change('set_interval', { intervalMs })
+    return new PostgresLog(database, { ...stored, intervalMs }, checked)
+  } catch (error) {
+    await database.close()
+    throw error
+  }
+}

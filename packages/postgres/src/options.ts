@@ -1,0 +1,110 @@
+import {
+  ArgumentError,
+  type Clock,
+  type Interval,
+  checkBoolean,
+  checkNumber,
+  checkOptions,
+  describeValue,
+  eventBytesMaxDefault,
+  intervalMs,
+  retentionIntervalMsDefault,
+} from '@goethe/core/engine'
+import { checkAddress } from './database/pool.js'
+import { checkSchemaName } from './database/schema-name.js'
+import {
+  deadlineMsDefault,
+  deadlineMsMax,
+  pollIntervalMsDefault,
+  postgresEventBytesMax,
+} from './limits.js'
+
+/** Options of `openPostgresLog`. */
+export interface PostgresLogOptions {
+  /** The PostgreSQL schema that holds the log and nothing else. Default: 'goethe'. */
+  schema?: string | undefined
+  /** Creates the log if the schema is missing or empty. Turn it off if your migrations run `schemaSql()`. Default: true. */
+  createSchema?: boolean | undefined
+  /** How long a call waits and retries while the database fails, up to five minutes. Default: 30,000. */
+  deadlineMs?: number | undefined
+  /** How often live readers and consumers ask for the events of other processes, in milliseconds. Default: 100. */
+  pollIntervalMs?: number | undefined
+  /**
+   * The address of the database, not of a pooler, for one more connection that runs `LISTEN`. Processes with this
+   * option wake each other at once after an append. They still poll. Default: none.
+   */
+  listen?: string | undefined
+  /** Largest payload, in bytes, up to 128 MiB. Default: 16 MiB. */
+  eventBytesMax?: number | undefined
+  /** Milliseconds between two runs of retention. Default: 60,000. */
+  retentionIntervalMs?: number | undefined
+  index?: {
+    /** The narrowest bucket of a histogram. Default: that of the existing log, '1h' for a new one. */
+    interval?: Interval | undefined
+  }
+  /** For tests: replaces the clock of the database for ids, schedules and timeouts. */
+  clock?: Clock | undefined
+}
+
+export interface CheckedOptions {
+  readonly schema: string
+  readonly createSchema: boolean
+  readonly deadlineMs: number
+  readonly pollIntervalMs: number
+  readonly listen: string | undefined
+  readonly eventBytesMax: number
+  readonly retentionIntervalMs: number
+  readonly intervalMs: number | undefined
+  readonly givenClock: Clock | undefined
+}
+
+const optionNames = [
+  'schema',
+  'createSchema',
+  'deadlineMs',
+  'pollIntervalMs',
+  'listen',
+  'eventBytesMax',
+  'retentionIntervalMs',
+  'index',
+  'clock',
+]
+
+/** Throws ArgumentError for an unknown option or an invalid value. */
+export function checkPostgresOptions(options: PostgresLogOptions = {}): CheckedOptions {
+  checkOptions(options, optionNames)
+  checkOptions(options.index, ['interval'])
+  const { clock, listen, index } = options
+  if (
+    clock !== undefined &&
+    (typeof clock?.now !== 'function' || typeof clock.setTimer !== 'function')
+  ) {
+    throw new ArgumentError(`'clock' must have now() and setTimer(); got ${describeValue(clock)}`)
+  }
+  if (listen !== undefined) checkAddress(listen)
+  return {
+    schema: checkSchemaName(options.schema),
+    createSchema: checkBoolean('createSchema', options.createSchema ?? true),
+    deadlineMs: checkNumber('deadlineMs', options.deadlineMs, {
+      default: deadlineMsDefault,
+      min: 1,
+      max: deadlineMsMax,
+    }),
+    pollIntervalMs: checkNumber('pollIntervalMs', options.pollIntervalMs, {
+      default: pollIntervalMsDefault,
+      min: 1,
+    }),
+    listen,
+    eventBytesMax: checkNumber('eventBytesMax', options.eventBytesMax, {
+      default: eventBytesMaxDefault,
+      min: 1,
+      max: postgresEventBytesMax,
+    }),
+    retentionIntervalMs: checkNumber('retentionIntervalMs', options.retentionIntervalMs, {
+      default: retentionIntervalMsDefault,
+      min: 1,
+    }),
+    intervalMs: index?.interval === undefined ? undefined : intervalMs(index.interval),
+    givenClock: clock,
+  }
+}

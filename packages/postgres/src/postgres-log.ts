@@ -1,0 +1,161 @@
+import { EventEmitter } from 'events'
+import type TypedEmitter from 'typed-emitter'
+import type {
+  AppendAllOptions,
+  AppendEntry,
+  AppendOptions,
+  ConsistencyOptions,
+  Durability,
+  EventOf,
+  EventReader,
+  EventShape,
+  HistogramBucket,
+  HistogramOptions,
+  HistoryOptions,
+  HistoryResult,
+  LogEvent,
+  NewEvent,
+  Payload,
+  Position,
+  ReadOptions,
+  ReadTopics,
+  Receipt,
+  SeekOptions,
+  TopicDescription,
+  TopicSelector,
+  TopicsOptions,
+} from '@goethe/core/engine'
+import { withJson } from '@goethe/core/engine'
+import { checkAll, checkOne } from './append/append-check.js'
+import type { LogContext, LogFacts } from './context.js'
+import type { Database } from './database/database.js'
+import type { Emit, PostgresLogEventMap } from './log-events.js'
+import { LogParts } from './log-parts.js'
+import type { CheckedOptions } from './options.js'
+import { historyOf } from './read/history.js'
+import { describeTopic, histogramOf, listTopics } from './read/topics.js'
+
+const TypedEventEmitter = EventEmitter as unknown as new () => TypedEmitter<PostgresLogEventMap>
+
+export interface PostgresLogStatus {
+  id: string
+  /** The last id that readers can see. */
+  lastId: bigint
+  /** 'os' if the server runs with `fsync = off`. */
+  durability: Durability
+  indexIntervalMs: number
+}
+
+/**
+ * An event log in a schema of PostgreSQL; `openPostgresLog` opens it. Any number of processes can use one log, and
+ * none of them is its owner. `EventLogApi` describes the methods.
+ *
+ * A call retries after a lost connection. If the database stays away until `deadlineMs`, the call rejects with
+ * GOETHE_UNAVAILABLE if it had no effect, and with GOETHE_OUTCOME_UNKNOWN if it may have had one.
+ */
+export class PostgresLog extends TypedEventEmitter {
+  /** Identifies this log; it never changes. */
+  readonly id: string
+  readonly #parts: LogParts
+  #closed: Promise<void> | undefined
+
+  /** @internal */
+  constructor(database: Database, facts: LogFacts, options: CheckedOptions) {
+    super()
+    this.id = facts.id
+    const emit: Emit = (name, ...values) => {
+      // Node.js would throw an `error` that nobody listens to. A listener that throws must not stop the log's work.
+      if (this.listenerCount(name) > 0) queueMicrotask(() => this.emit(name, ...values))
+    }
+    this.#parts = new LogParts(database, facts, options, emit)
+  }
+
+  async append(
+    topic: string,
+    payloads: Payload | NewEvent | readonly (Payload | NewEvent)[],
+    options?: AppendOptions,
+  ): Promise<Receipt> {
+    const { appends, context } = this.#parts
+    const checked = checkOne(topic, payloads, options, context.options.eventBytesMax)
+    return (await appends.append(checked, options?.signal))[0]!
+  }
+
+  async appendAll(entries: readonly AppendEntry[], options?: AppendAllOptions): Promise<Receipt[]> {
+    const { appends, context } = this.#parts
+    const checked = checkAll(entries, options, context.options.eventBytesMax)
+    return await appends.append(checked, options?.signal)
+  }
+
+  read<Shape extends EventShape = never>(
+    topics: ReadTopics,
+    options: ReadOptions = {},
+  ): EventReader<EventOf<Shape>> {
+    return this.#open.readers.read(topics, options) as EventReader<EventOf<Shape>>
+  }
+
+  async seek(
+    topic: string,
+    position: Position,
+    options: SeekOptions = {},
+  ): Promise<LogEvent | undefined> {
+    return await this.#open.readers.seek(topic, position, options)
+  }
+
+  async topics(options: TopicsOptions = {}): Promise<string[]> {
+    return await listTopics(this.#context.database, options)
+  }
+
+  async describe(topic: string, options?: ConsistencyOptions): Promise<TopicDescription> {
+    return await describeTopic(this.#context.database, topic, options)
+  }
+
+  async histogram(
+    topics: TopicSelector,
+    options: HistogramOptions = {},
+  ): Promise<HistogramBucket[]> {
+    const { context, readers } = this.#open
+    return await histogramOf(context, readers.positions, topics, options)
+  }
+
+  async history(options?: HistoryOptions): Promise<HistoryResult> {
+    return await historyOf(this.#context.database, options)
+  }
+
+  /** Asks the database for the state of the log. */
+  async status(): Promise<PostgresLogStatus> {
+    const { context, readers } = this.#open
+    const { id, durability, intervalMs } = context.facts
+    return withJson({
+      id,
+      lastId: await readers.positions.lastId(),
+      durability,
+      indexIntervalMs: intervalMs,
+    })
+  }
+
+  /** Finishes the accepted work, and ends readers and consumers. A pool of the application stays open. Idempotent. */
+  close(): Promise<void> {
+    return (this.#closed ??= this.#close())
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
+  async #close(): Promise<void> {
+    const { lifecycle, database } = this.#parts.context
+    await lifecycle.close()
+    await database.close()
+    this.emit('close')
+  }
+
+  /** Throws GOETHE_CLOSED after `close`. */
+  get #open(): LogParts {
+    this.#parts.context.lifecycle.assertOpen()
+    return this.#parts
+  }
+
+  get #context(): LogContext {
+    return this.#open.context
+  }
+}

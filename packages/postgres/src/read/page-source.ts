@@ -1,0 +1,190 @@
+/**
+ * The events of one iteration of a read, page by page.
+ *
+ * A read without `follow` ends at the mark that its first page has seen. Each page has a snapshot of its own, so a
+ * trim can take events between two pages. The later page reports that, and `toArray` then begins again. A live
+ * read waits for the watcher at the end, and goes on through an outage of the database.
+ */
+import {
+  type AbortSignalLike,
+  type CheckedTopics,
+  type LogEvent,
+  type RangeSource,
+  abortedError,
+  isGoetheError,
+  onAbort,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import type { Search } from '../database/search.js'
+import { pageEventsMax } from '../limits.js'
+import { PageRange } from './page-range.js'
+import type { Page, Pages } from './pages.js'
+
+export interface SourceContext extends LogContext {
+  readonly pages: Pages
+  /** Counts the redactions and deletions of this process. */
+  readonly erasures: { count: number }
+}
+
+export interface SourceOptions {
+  readonly topics: CheckedTopics
+  readonly search: Search
+  /** The read has the ids above `after`, up to and including `through`. */
+  readonly after: bigint
+  readonly through: bigint
+  /** The read skips events until one has this sequence. */
+  readonly awaitedSequence: number | undefined
+  readonly limit: number
+  readonly backwards: boolean
+  readonly follow: boolean
+  readonly signal: AbortSignalLike | undefined
+  /** Called with whether the first page was the whole read. */
+  onFirstPage?(isWhole: boolean): void
+}
+
+export class PageSource implements RangeSource<PageRange> {
+  isTorn = false
+  readonly #context: SourceContext
+  readonly #options: SourceOptions
+  #after: bigint
+  #through: bigint
+  #awaitedSequence: number | undefined
+  #left: number
+  #removal: string | undefined
+  #erasures = 0
+  #isAtEnd = false
+  #isClosed = false
+  /** Ends the wait in progress. */
+  #interrupt: (() => void) | undefined
+
+  constructor(context: SourceContext, options: SourceOptions) {
+    this.#context = context
+    this.#options = options
+    this.#after = options.after
+    this.#through = options.through
+    this.#awaitedSequence = options.awaitedSequence
+    this.#left = options.limit
+  }
+
+  get isStale(): boolean {
+    return this.#erasures !== this.#context.erasures.count
+  }
+
+  rewind(id: bigint): void {
+    if (this.#options.backwards) this.#through = id
+    else this.#after = id - 1n
+    this.#erasures = this.#context.erasures.count
+    this.#isAtEnd = false
+    this.#left = this.#options.limit
+  }
+
+  async next(): Promise<PageRange[] | undefined> {
+    const { follow, backwards } = this.#options
+    for (;;) {
+      if (!this.#mayGoOn()) return undefined
+      if (this.#isAtEnd) {
+        if (!follow || this.#after >= this.#through) return undefined
+        await this.#waitForEvents()
+        continue
+      }
+      const page = await this.#fetch()
+      if (!this.#mayGoOn()) return undefined
+      const events = page === undefined ? [] : this.#take(page)
+      if (events.length > 0)
+        return [new PageRange(backwards ? events.reverse() : events, page!.bytes)]
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#interrupt?.()
+  }
+
+  /** Throws if the signal has fired or the log is closed. */
+  #mayGoOn(): boolean {
+    const { signal } = this.#options
+    if (this.#isClosed) return false
+    if (signal?.aborted) throw abortedError(signal)
+    this.#context.lifecycle.assertOpen()
+    return true
+  }
+
+  /** Resolves to undefined if the wait was interrupted, or if a live read has to try again. */
+  async #fetch(): Promise<Page | undefined> {
+    const { pages, erasures, emit } = this.#context
+    const { search, backwards, follow } = this.#options
+    this.#erasures = erasures.count
+    const needed = this.#awaitedSequence === undefined && this.#left > 0 ? this.#left : Infinity
+    const page = pages.fetch({
+      search,
+      after: this.#after,
+      through: this.#through,
+      countMax: Math.min(needed, pageEventsMax),
+      backwards,
+      removal: this.#removal,
+    })
+    try {
+      return await this.#unlessInterrupted(page)
+    } catch (error) {
+      if (!follow || !isGoetheError(error, 'GOETHE_UNAVAILABLE')) throw error
+      emit('error', error)
+      return undefined
+    }
+  }
+
+  /** Moves behind a page, and returns its events for the reader. */
+  #take({ events, isFull, through, removal, isTorn }: Page): LogEvent[] {
+    const { backwards, follow, onFirstPage } = this.#options
+    if (this.#removal === undefined && !follow) {
+      onFirstPage?.(!isFull || events.length === this.#left)
+      this.#through = through
+      this.#removal = removal
+    }
+    this.isTorn ||= isTorn
+    this.#isAtEnd = !isFull
+    if (isFull && backwards) this.#through = events.at(-1)!.id - 1n
+    else if (isFull) this.#after = events.at(-1)!.id
+    else if (follow && through > this.#after) this.#after = through
+    const reached = this.#skipEarly(events)
+    this.#left -= reached.length
+    return reached
+  }
+
+  #skipEarly(events: LogEvent[]): LogEvent[] {
+    const awaited = this.#awaitedSequence
+    if (awaited === undefined) return events
+    const index = events.findIndex(({ sequence }) => sequence >= awaited)
+    if (index === -1) return []
+    this.#awaitedSequence = undefined
+    return events.slice(index)
+  }
+
+  async #waitForEvents(): Promise<void> {
+    const wait = this.#context.watcher.wait({
+      events: { topics: this.#options.topics, after: this.#after },
+    })
+    try {
+      const news = await this.#unlessInterrupted(wait.news)
+      if (news === undefined) return
+      this.#after = news.after
+      this.#isAtEnd = false
+    } finally {
+      wait.cancel()
+    }
+  }
+
+  /** Resolves to undefined as soon as the read is closed or aborted. */
+  async #unlessInterrupted<Value>(pending: Promise<Value>): Promise<Value | undefined> {
+    const { signal } = this.#options
+    const stopListening = signal && onAbort(signal, () => this.#interrupt?.())
+    try {
+      return await new Promise<Value | undefined>((resolve, reject) => {
+        this.#interrupt = () => resolve(undefined)
+        pending.then(resolve, reject)
+      })
+    } finally {
+      this.#interrupt = undefined
+      stopListening?.()
+    }
+  }
+}

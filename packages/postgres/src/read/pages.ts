@@ -1,0 +1,124 @@
+/** Fetches pages of events. Short reads that wait at the same time share a statement. */
+import { type LogEvent, isGoetheError } from '@goethe/core/engine'
+import type { Row } from '../database/attempt.js'
+import type { Database } from '../database/database.js'
+import { eventsOf } from '../database/event-rows.js'
+import { textOfId } from '../database/ids.js'
+import type { Search } from '../database/search.js'
+import { pageBytesMax, readStatementsMax, readsPerStatementMax } from '../limits.js'
+import { nextTurn } from '../next-turn.js'
+
+export interface PageRequest {
+  readonly search: Search
+  /** The page has ids above `after`, up to and including `through`. */
+  readonly after: bigint
+  readonly through: bigint
+  readonly countMax: number
+  readonly backwards: boolean
+  /** The `removal` of the reader's first page. */
+  readonly removal?: string | undefined
+}
+
+export interface Page {
+  /** In the direction of the read. */
+  readonly events: LogEvent[]
+  readonly bytes: number
+  /** False if the range has no more events. */
+  readonly isFull: boolean
+  /** The request's `through`, or the last mark if that is lower. */
+  readonly through: bigint
+  /** See `read` in read.sql. */
+  readonly removal: string
+  readonly isTorn: boolean
+}
+
+interface Waiting {
+  readonly request: PageRequest
+  resolve(page: Page): void
+  reject(error: unknown): void
+}
+
+export class Pages {
+  readonly #database: Database
+  readonly #short = new Set<Waiting>()
+  #statements = 0
+  #isPlanned = false
+
+  constructor(database: Database) {
+    this.#database = database
+  }
+
+  fetch(request: PageRequest): Promise<Page> {
+    return new Promise((resolve, reject) => {
+      const waiting = { request, resolve, reject }
+      if (mayBeLong(request)) return void this.#send([waiting])
+      this.#short.add(waiting)
+      void this.#sendShort()
+    })
+  }
+
+  async #sendShort(): Promise<void> {
+    if (this.#isPlanned) return
+    this.#isPlanned = true
+    await nextTurn()
+    this.#isPlanned = false
+    while (this.#short.size > 0 && this.#statements < readStatementsMax) {
+      const reads: Waiting[] = []
+      for (const waiting of this.#short) {
+        this.#short.delete(waiting)
+        if (reads.push(waiting) === readsPerStatementMax) break
+      }
+      this.#statements++
+      void this.#send(reads).then(() => {
+        this.#statements--
+        if (this.#short.size > 0) void this.#sendShort()
+      })
+    }
+  }
+
+  async #send(reads: readonly Waiting[]): Promise<void> {
+    const requests = reads.map(({ request }) => ({
+      search: request.search,
+      after: textOfId(request.after),
+      through: textOfId(request.through),
+      count_max: request.countMax,
+      bytes_max: pageBytesMax,
+      backwards: request.backwards,
+      removal: request.removal,
+    }))
+    try {
+      const rows = await this.#database.read('select * from goethe.read($1)', [
+        JSON.stringify(requests),
+      ])
+      for (const [index, { request, resolve }] of reads.entries())
+        resolve(pageOf(request, rows[index]!))
+    } catch (error) {
+      for (const { reject } of reads) reject(error)
+      if (!isGoetheError(error, 'GOETHE_UNAVAILABLE')) return
+      // During an outage, a read must not wait for one deadline after the other.
+      for (const { reject } of this.#short) reject(error)
+      this.#short.clear()
+    }
+  }
+}
+
+/** A later page, or a search that may walk the whole log, must not delay the reads of entities. */
+function mayBeLong({ search, removal }: PageRequest): boolean {
+  return (
+    removal !== undefined ||
+    (search.prefix !== undefined && search.tags === undefined && search.items === undefined)
+  )
+}
+
+function pageOf({ countMax }: PageRequest, row: Row): Page {
+  const events = eventsOf(row['lines']!, row['payloads']!)
+  const bytes = Number(row['bytes'] ?? 0)
+  return {
+    events,
+    bytes,
+    isFull: events.length === countMax || bytes >= pageBytesMax,
+    through: BigInt(row['through']!),
+    removal: row['removal']!,
+    isTorn: row['is_torn'] !== null,
+  }
+}

@@ -1,0 +1,75 @@
+/** Finds the ids that positions name. */
+import { type CheckedPosition, checkNoTime, plainIdMin, unitMistake } from '@goethe/core/engine'
+import type { Database } from '../database/database.js'
+import { idMax } from '../database/ids.js'
+
+/** Where a read begins. */
+export interface Start {
+  /** Forwards, the lowest id of the read. Backwards, the highest. */
+  readonly id: bigint
+  /** Set if the topic has not reached the sequence. A live read then skips the events before it. */
+  readonly awaitedSequence?: number | undefined
+}
+
+interface FoundSequence {
+  readonly id: string | null
+  readonly sequence: number | null
+  readonly lastSequence: number
+  readonly mark: string
+}
+
+export class Positions {
+  readonly #database: Database
+
+  constructor(database: Database) {
+    this.#database = database
+  }
+
+  /** A sequence and a cursor need the `topic`. */
+  async startOf(
+    topic: string | undefined,
+    position: CheckedPosition,
+    backwards: boolean,
+  ): Promise<Start> {
+    switch (position.type) {
+      case 'start':
+        return { id: 0n }
+      case 'end':
+        return { id: backwards ? idMax : (await this.lastId()) + 1n }
+      case 'id':
+        await this.checkUnit(position.id)
+        return { id: position.id }
+      case 'sequence':
+        return this.#startAt(topic!, position.sequence, backwards)
+      case 'cursor': {
+        const request = { topics: topic, consumer: position.consumer }
+        const id = BigInt(
+          (await this.#database.ask<string | null>('cursor_position', request)) ?? 0,
+        )
+        // A forward read gets the events that are not handled yet, a reverse read those that are.
+        return { id: backwards ? id : id + 1n }
+      }
+    }
+  }
+
+  /** The last id that readers may see. */
+  async lastId(): Promise<bigint> {
+    return BigInt((await this.#database.ask<{ mark: string }>('news')).mark)
+  }
+
+  /** Rejects with ArgumentError for a time in the wrong unit. Only a doubtful id costs a round trip. */
+  async checkUnit(id: bigint | undefined): Promise<void> {
+    const mistake = unitMistake(id)
+    if (mistake === undefined) return
+    if (await this.#database.ask<boolean>('began_after', { id: String(plainIdMin) })) throw mistake
+  }
+
+  async #startAt(topic: string, sequence: number, backwards: boolean): Promise<Start> {
+    const found = await this.#database.ask<FoundSequence>('find_sequence', { topic, sequence })
+    checkNoTime(sequence, { topic, lastSequence: found.lastSequence })
+    if (found.id !== null)
+      return { id: BigInt(found.id) - (backwards && found.sequence! > sequence ? 1n : 0n) }
+    const mark = BigInt(found.mark)
+    return backwards ? { id: mark } : { id: mark + 1n, awaitedSequence: sequence }
+  }
+}

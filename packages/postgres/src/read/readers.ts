@@ -1,0 +1,126 @@
+/** Creates readers, and finds single events. */
+import {
+  type AbortSignalLike,
+  type CheckedPosition,
+  type CheckedQuery,
+  type CheckedTopics,
+  type EventReader,
+  type LogEvent,
+  type Position,
+  type ReadOptions,
+  type ReadTopics,
+  Reader,
+  type SeekOptions,
+  checkRead,
+  checkSeek,
+} from '@goethe/core/engine'
+import type { LogContext } from '../context.js'
+import { idMax } from '../database/ids.js'
+import { searchOf } from '../database/search.js'
+import type { PageRange } from './page-range.js'
+import { PageSource, type SourceContext } from './page-source.js'
+import { Pages } from './pages.js'
+import { Positions } from './positions.js'
+
+export interface RangeOptions {
+  readonly match?: CheckedQuery | undefined
+  /** The exclusive end. */
+  readonly to?: bigint | undefined
+  readonly limit: number
+  readonly reverse?: boolean | undefined
+  readonly follow?: boolean | undefined
+  readonly signal?: AbortSignalLike | undefined
+}
+
+class PageReader extends Reader<LogEvent, PageRange> {
+  mayBeTorn = true
+}
+
+export class Readers {
+  readonly positions: Positions
+  readonly #context: SourceContext
+
+  constructor(context: LogContext) {
+    this.positions = new Positions(context.database)
+    this.#context = { pages: new Pages(context.database), erasures: { count: 0 }, ...context }
+  }
+
+  read(topics: ReadTopics, options: ReadOptions): EventReader {
+    const { selector, from, follow, bounds } = checkRead(topics, options)
+    const { match, to, limit, reverse } = bounds
+    return this.readFrom(selector, () => from, {
+      match,
+      to,
+      limit,
+      reverse,
+      follow,
+      signal: options.signal,
+    })
+  }
+
+  /** Each iteration calls `begin` to get its start. */
+  readFrom(
+    topics: CheckedTopics,
+    begin: () => CheckedPosition | Promise<CheckedPosition>,
+    { match, to, limit, reverse = false, follow = false, signal }: RangeOptions,
+  ): EventReader {
+    const open = async (): Promise<PageSource> => {
+      this.#context.lifecycle.assertOpen()
+      const topic = topics.type === 'topic' ? topics.topic : undefined
+      const start = await this.positions.startOf(topic, await begin(), reverse)
+      if (to !== undefined) await this.positions.checkUnit(to)
+      return new PageSource(this.#context, {
+        topics,
+        search: searchOf(topics, match, match !== undefined),
+        after: reverse ? (to ?? 0n) : start.id - 1n,
+        through: reverse ? start.id : to === undefined ? idMax : to - 1n,
+        awaitedSequence: start.awaitedSequence,
+        limit,
+        backwards: reverse,
+        follow,
+        signal,
+        onFirstPage: (isWhole) => (reader.mayBeTorn = !isWhole),
+      })
+    }
+    // The database has applied the query and `to` already.
+    const reader = new PageReader(open, { reverse, limit, to: undefined })
+    return reader
+  }
+
+  async seek(
+    topic: string,
+    position: Position,
+    options: SeekOptions,
+  ): Promise<LogEvent | undefined> {
+    const { from, nearest } = checkSeek(topic, position, options)
+    if (from.type === 'end') return this.#neighbour(topic, idMax, true)
+    const { id, awaitedSequence } = await this.positions.startOf(topic, from, false)
+    if (awaitedSequence !== undefined)
+      return nearest === 'next' ? undefined : this.#neighbour(topic, id - 1n, true)
+    if (nearest === 'previous' && from.type !== 'sequence') return this.#neighbour(topic, id, true)
+    const next = await this.#neighbour(topic, id, false)
+    if (from.type === 'sequence')
+      return nearest === 'previous' && next?.sequence !== from.sequence ? undefined : next
+    if (nearest === 'next') return next
+    const previous = await this.#neighbour(topic, id, true)
+    if (next === undefined || previous === undefined) return next ?? previous
+    return next.id - id <= id - previous.id ? next : previous
+  }
+
+  /** Makes the running reads of this process fetch again what they hold. Call it after a redaction or a deletion. */
+  noteErasure(): void {
+    this.#context.erasures.count++
+  }
+
+  /** The event with this id, or else the next one in that direction. */
+  async #neighbour(topic: string, id: bigint, backwards: boolean): Promise<LogEvent | undefined> {
+    const { events } = await this.#context.pages.fetch({
+      search: { topics: [topic] },
+      after: backwards ? 0n : id - 1n,
+      through: backwards ? id : idMax,
+      countMax: 1,
+      backwards,
+    })
+    return events[0]
+  }
+}

@@ -1,0 +1,49 @@
+/** The SQL that creates a log. */
+import { checkOptions } from '@goethe/core/engine'
+import append from '../../sql/append.sql'
+import events from '../../sql/events.sql'
+import history from '../../sql/history.sql'
+import log from '../../sql/log.sql'
+import read from '../../sql/read.sql'
+import search from '../../sql/search.sql'
+import tidy from '../../sql/tidy.sql'
+import topics from '../../sql/topics.sql'
+import views from '../../sql/views.sql'
+import { checkSchemaName, inSchema } from '../database/schema-name.js'
+
+/** The version that these files create; see the table `log`. */
+export const schemaVersion = 1
+
+/** A file may use the tables and types of those before it. */
+const files = [
+  log,
+  events,
+  history,
+  search,
+  append,
+  read,
+  topics,
+  // Upkeep and the views come last.
+  tidy,
+  views,
+]
+
+export interface SchemaSqlOptions {
+  /** The PostgreSQL schema for the log. Default: 'goethe'. */
+  schema?: string | undefined
+}
+
+/**
+ * Returns the SQL that creates a log, for your own migrations. Run it once, in one transaction. It needs no
+ * superuser and no extension.
+ */
+export function schemaSql(options: SchemaSqlOptions = {}): string {
+  checkOptions(options, ['schema'])
+  const schema = checkSchemaName(options.schema)
+  // `create schema if not exists` would need the right to create schemas even if this one exists.
+  const create = `do $$ begin
+  if to_regnamespace('"${schema}"') is null then create schema "${schema}"; end if;
+end $$;
+`
+  return [create, ...files.map((text) => inSchema(text, schema))].join('\n')
+}

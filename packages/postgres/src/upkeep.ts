@@ -1,0 +1,56 @@
+/** The work that a process does for the log in the background. It never keeps the process alive. */
+import { GoetheError, isGoetheError } from '@goethe/core/engine'
+import type { LogContext } from './context.js'
+import { sqlStateOf } from './database/failures.js'
+import { answerKeptMs } from './limits.js'
+
+const tidyIntervalMs = 60_000
+
+/** Deletes old answers and marks: each minute, and after an append that finds them, for short-lived processes. */
+export class Tidying {
+  readonly #context: LogContext
+  #cancelTimer: (() => void) | undefined
+  #running: Promise<void> | undefined
+
+  constructor(context: LogContext) {
+    this.#context = context
+    this.#plan()
+    context.lifecycle.onClose(() => this.#cancelTimer?.())
+  }
+
+  /** Never rejects. */
+  run(): Promise<void> {
+    return (this.#running ??= this.#tidy().finally(() => (this.#running = undefined)))
+  }
+
+  #plan(): void {
+    const begin = (): void => {
+      this.#plan()
+      void this.run()
+    }
+    this.#cancelTimer = this.#context.database.realClock.setTimer(
+      begin,
+      tidyIntervalMs,
+      'background',
+    )
+  }
+
+  async #tidy(): Promise<void> {
+    const { database, emit } = this.#context
+    try {
+      await database.change('tidy', { answerMs: answerKeptMs })
+    } catch (error) {
+      reportFailure(emit, error)
+    }
+  }
+}
+
+/** Emits the error of background work. A process that may only read leaves that work to others, in silence. */
+export function reportFailure(emit: LogContext['emit'], error: unknown): void {
+  if (!isGoetheError(error)) {
+    const message = `Work in the background failed, and the log will try it again: ${String(error)}`
+    return emit('error', new GoetheError('GOETHE_INTERNAL', message, { cause: error }))
+  }
+  const state = sqlStateOf(error.cause)
+  if (error.code !== 'GOETHE_CLOSED' && state !== '42501' && state !== '25006') emit('error', error)
+}

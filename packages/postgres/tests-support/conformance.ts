@@ -1,0 +1,36 @@
+/** Runs core's conformance suite on a pool. */
+import type { EventLogApi } from '@goethe/core'
+import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
+import { describe, it } from 'vitest'
+import { type PostgresPool, openPostgresLog } from '../src/index.js'
+import { ReusedSchemas } from './reused-schemas.js'
+
+/** The cases that do not apply, by their titles, with the reasons. docs/postgres.md lists them. */
+export const casesLeftOut: Readonly<Record<string, string>> = {}
+
+export function postgresConformance(name: string, pool: () => PostgresPool): void {
+  const schemas = new ReusedSchemas()
+  const open = async (schema: string, options: OpenOptions): Promise<OpenedLog> => {
+    const { clock, eventBytesMax, index = {}, retentionIntervalMs } = options
+    const log = await openPostgresLog(pool(), {
+      schema,
+      clock,
+      eventBytesMax,
+      index,
+      retentionIntervalMs,
+    })
+    return {
+      log: log as unknown as EventLogApi,
+      reopen: (next) => open(schema, next),
+      remove: () => schemas.giveBack(pool(), schema),
+    }
+  }
+  eventLogConformance({
+    name,
+    describe,
+    it: (title, body) => (title in casesLeftOut ? undefined : it(title, body)),
+    open: (options) => open(schemas.take(), options),
+    traits: ['clock', 'reopen'],
+    lacks: ['verify', 'transfer'],
+  })
+}

@@ -1,0 +1,6 @@
+import { packageConfig } from '../../scripts/package-config.mjs'
+
+export default packageConfig(
+  { index: 'src/index.ts' },
+  { portable: true, inlined: ['typed-emitter'] },
+)
