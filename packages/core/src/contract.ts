@@ -15,7 +15,7 @@ export { bytesOfChanges, checkScheduleChanges, optionsToSchedule } from './appen
 export { checkScheduled } from './schedule/waiting-list.js'
 export { WaitingEvent } from './api/waiting-event.js'
 export { AppendReceipt } from './append/append-receipt.js'
-export { checkAppend, checkAppendAll } from './append/append-check.js'
+export { checkAppend, checkAppendAll } from './append/append-validator.js'
 export { checkBoolean, checkNumber, checkOptions, checkSignal } from './arguments/arguments.js'
 export { backoffMs } from './backoff.js'
 export { BoundedCache } from './bounded-cache.js'
@@ -116,7 +116,7 @@ export { checkErasureOptions, checkRedact } from './arguments/erasure-options.js
 export { checkRetention } from './upkeep/trim/retention.js'
 export { Serial } from './serial.js'
 export { sizeOfText, textOfSize } from './text/size-text.js'
-export { checkTopics } from './arguments/topics-options.js'
+export { checkTopics } from './read/topic-catalog.js'
 export { keyspaceNames } from './store/keyspace.js'
 // These names were released here.
 export * from './repair.js'

@@ -80,3 +80,4 @@ export class AppendValidator {
     return bytesOfPart(part)
   }
 }
+export { checkAppend, checkAppendAll }
