@@ -1,6 +1,11 @@
 /** Runs core's conformance suite on a pool. */
 import type { EventLogApi } from '@goethe/core'
-import { type OpenOptions, type OpenedLog, eventLogConformance } from '@goethe/core/conformance'
+import {
+  type OpenOptions,
+  type OpenedLog,
+  type TestFunctions,
+  eventLogConformance,
+} from '@goethe/core/conformance'
 import { describe, it } from 'vitest'
 import { type PostgresPool, openPostgresLog } from '../src/index.js'
 import { ReusedSchemas } from './reused-schemas.js'
@@ -28,9 +33,13 @@ export function postgresConformance(name: string, pool: () => PostgresPool): voi
   eventLogConformance({
     name,
     describe,
-    it: (title, body) => (title in casesLeftOut ? undefined : it(title, body)),
+    it: withoutCasesLeftOut(it),
     open: (options) => open(schemas.take(), options),
     traits: ['clock', 'reopen'],
     lacks: ['verify', 'transfer'],
   })
+}
+
+function withoutCasesLeftOut(declare: TestFunctions['it']): TestFunctions['it'] {
+  return (title, body) => title in casesLeftOut || declare(title, body)
 }
