@@ -66,7 +66,7 @@ async function notedReplays(
   topic: string,
 ): Promise<CursorDescription | undefined> {
   for await (const page of cursorPages(log, topic)) {
-    const noted = page.find(({ consumer }) => consumer === replayConsumer)
+    const noted = page.find((one) => one.topic === topic && one.consumer === replayConsumer)
     if (noted !== undefined) return noted
   }
   return undefined

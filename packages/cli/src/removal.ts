@@ -78,10 +78,15 @@ async function removalOf(
   let through = Math.min(await wantedOf(description), last.sequence)
   let heldBy: string | undefined
   for await (const page of cursorPages(log, topic)) {
-    for (const { consumer, hold, sequence } of page) {
-      if (!hold || sequence >= through) continue
+    for (const cursor of page.filter(({ hold }) => hold)) {
+      // A cursor over several topics stands at an id.
+      const sequence =
+        cursor.topic === topic
+          ? cursor.sequence
+          : ((await log.seek(topic, { after: cursor.id }))?.sequence ?? Infinity) - 1
+      if (sequence >= through) continue
       through = sequence
-      heldBy = consumer
+      heldBy = cursor.consumer
     }
   }
   const count = Math.max(through - first.sequence + 1, 0)

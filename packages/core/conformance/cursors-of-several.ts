@@ -138,7 +138,7 @@ export function cursorOfSeveralTests({ group, test }: Suite): void {
       }
       assertEqual(paged, listed)
       assertEqual((await log.cursors({ topic: '*' })).length, 2)
-      assertEqual((await log.cursors({ topic: 'order-a' })).length, 2)
+      assertEqual((await log.cursors({ topic: 'order-a' })).length, 6)
       for (const { topic, lag } of listed) assertEqual(await log.cursor(topic, 'one').lag(), lag)
     })
 

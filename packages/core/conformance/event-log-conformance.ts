@@ -4,6 +4,7 @@ import { attributeTests } from './attributes.js'
 import { boundaryTests } from './boundaries.js'
 import { callerTests } from './callers.js'
 import { catalogTests } from './catalog.js'
+import { changedConsumerTests } from './changed-consumers.js'
 import { chaosTests } from './chaos.js'
 import { conditionTests } from './conditions.js'
 import { consumerIdleTests } from './consumer-idle.js'
@@ -66,6 +67,7 @@ const parts = [
   consumerIdleTests,
   deadLetterTests,
   failedWorkTests,
+  changedConsumerTests,
   projectionReportTests,
   catalogTests,
   trimTests,

@@ -76,7 +76,7 @@ export {
 export { describeValue, nameBytes } from './arguments/names.js'
 export { eventBytesMaxDefault } from './limits.js'
 export { nearest } from './api/nearest.js'
-export { checkReplay, replayConsumer } from './consumer/replay-dead-letters.js'
+export { checkReplay, replayConsumer } from './arguments/dead-letter-options.js'
 export { ConsumerShell, consumerClosedError } from './consumer/consumer-shell.js'
 export { HandlerLoop } from './consumer/handler-loop.js'
 export { NumberMap } from './consumer/number-map.js'

@@ -75,11 +75,8 @@ import type { LogStatus } from './log-status.js'
 import { nameBytes } from './arguments/names.js'
 import { type OpenedLog, openLog } from './open-log.js'
 import { type CheckedOptions, type EventLogOptions, checkLogOptions } from './options.js'
-import {
-  type OwnReplayOptions,
-  replayDeadLetters,
-  settleDeadLetter,
-} from './consumer/replay-dead-letters.js'
+import { replayDeadLetters, settleDeadLetter } from './consumer/replay-dead-letters.js'
+import type { OwnReplayOptions } from './arguments/dead-letter-options.js'
 import { describeConsumer } from './consumer/consumer-description.js'
 import { checkPosition } from './arguments/position.js'
 import type { OwnErasureOptions } from './upkeep/space/erasures.js'
@@ -336,8 +333,9 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
   }
 
   async replayDeadLetters(topic: string, options?: OwnReplayOptions): Promise<ReplayResult> {
-    const { access, forCursors } = this.#parts
-    return this.#confirmed(await access.edit(() => replayDeadLetters(forCursors, topic, options)))
+    const { access, forCursors, groups } = this.#parts
+    const replay = () => replayDeadLetters(forCursors, groups, topic, options)
+    return this.#confirmed(await access.edit(replay))
   }
 
   async settleDeadLetter(
@@ -346,8 +344,8 @@ export class EventLog extends TypedEventEmitter implements EventLogApi {
     action: DeadLetterAction,
     within?: OwnReplayOptions['within'],
   ): Promise<boolean> {
-    const { access, forCursors } = this.#parts
-    const settle = () => settleDeadLetter(forCursors, topic, id, action, within)
+    const { access, forCursors, groups } = this.#parts
+    const settle = () => settleDeadLetter(forCursors, groups, topic, id, action, within)
     return (await this.#confirmed({ count: await access.edit(settle) })).count === 1
   }
 

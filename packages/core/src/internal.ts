@@ -32,7 +32,7 @@ export { pointOfId, pointOfText, textOfPoint } from './arguments/history-point.j
 export { hasLoss } from './history/losses.js'
 export { type ExportOrigin, originOfExport } from './upkeep/transfer/export-point.js'
 export { busyKeysMax, labelBytesMax, runAckTimeoutMsMin } from './limits.js'
-export { checkSettle } from './consumer/replay-dead-letters.js'
+export { checkSettle } from './arguments/dead-letter-options.js'
 export { checkInstance } from './arguments/projection-report.js'
 export { isPermanent } from './consumer/permanent-error.js'
 export { type EpochName, EpochNames, epochNamesKey } from './store/epoch-names.js'

@@ -46,6 +46,7 @@ import { TopicDescriptions } from './read/topic-descriptions.js'
 import { ErasedTopics } from './state/erased-topics.js'
 import { Erasures } from './upkeep/space/erasures.js'
 import { ProjectionReports } from './cursor/projection-reports.js'
+import { inheritProgress } from './consumer/inheritance.js'
 import { LetterCounts } from './consumer/letter-counts.js'
 
 export class LogParts {
@@ -333,6 +334,7 @@ export class LogParts {
       readOne: (topic, id) => readers.positions.readOne(topic, id),
       placeCursor: (topics, consumer, position, placement) =>
         placeCursor(forCursors, topics, consumer, position, placement),
+      inherit: (workers, heir) => inheritProgress(forCursors, workers, heir),
       onFull: (full) => {
         this.#emitter.emit('consumerFull', full)
       },

@@ -40,6 +40,8 @@ const fields = {
     selects: 0x28,
     knowsPermanent: 0x30,
     nextBytes: 0x38,
+    knowsInheritance: 0x40,
+    warnings: 0x4a,
   },
   delivery: {
     number: 0x08,
@@ -109,6 +111,8 @@ export interface ConsumeReport {
   /** True if the server knows the query and the order that the program wants. */
   selects?: boolean | undefined
   knowsPermanent?: boolean | undefined
+  knowsInheritance?: boolean | undefined
+  warnings?: string[] | undefined
   /** In a heartbeat: the approximate size of the next message, if that is large. */
   nextBytes?: number | undefined
 }
@@ -208,6 +212,9 @@ export function encodeConsumeReport(report: ConsumeReport): Uint8Array {
   if (report.selects === true) size += varintFieldSize(1)
   if (report.knowsPermanent === true) size += varintFieldSize(1)
   size += varintFieldSize(report.nextBytes ?? 0)
+  if (report.knowsInheritance === true) size += varintFieldSize(1)
+  const warnings = (report.warnings ?? []).map((text) => new TextEncoder().encode(text))
+  for (const { length } of warnings) size += bytesFieldSize(length)
   const writer = new MessageWriter(size)
   if (instance.length > 0) writer.bytesField(fields.response.instance, instance)
   for (const [index, delivery] of report.deliveries.entries()) {
@@ -219,6 +226,8 @@ export function encodeConsumeReport(report: ConsumeReport): Uint8Array {
   if (report.selects === true) writer.varintField(fields.response.selects, 1)
   if (report.knowsPermanent === true) writer.varintField(fields.response.knowsPermanent, 1)
   writer.varintField(fields.response.nextBytes, report.nextBytes ?? 0)
+  if (report.knowsInheritance === true) writer.varintField(fields.response.knowsInheritance, 1)
+  for (const bytes of warnings) writer.bytesField(fields.response.warnings, bytes)
   return writer.bytes
 }
 
@@ -275,6 +284,9 @@ export function decodeConsumeReport(bytes: Uint8Array): ConsumeReport {
     else if (tag === fields.response.selects) report.selects = reader.varint() !== 0
     else if (tag === fields.response.knowsPermanent) report.knowsPermanent = reader.varint() !== 0
     else if (tag === fields.response.nextBytes) report.nextBytes = reader.varint()
+    else if (tag === fields.response.knowsInheritance)
+      report.knowsInheritance = reader.varint() !== 0
+    else if (tag === fields.response.warnings) (report.warnings ??= []).push(reader.string())
     else reader.skip(tag)
   }
   return report

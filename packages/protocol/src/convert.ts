@@ -405,8 +405,13 @@ export function trimFromMessage(message: TrimTopicResponse): TrimResult {
   }
 }
 
-export function replayFromMessage({ count, unknown }: ReplayDeadLettersResponse): ReplayResult {
-  return { count: Number(count), unknown: Number(unknown) }
+export function replayFromMessage(response: ReplayDeadLettersResponse): ReplayResult {
+  const { count, unknown, refused, refusalReason: reason } = response
+  return {
+    count: Number(count),
+    unknown: Number(unknown),
+    ...(refused > 0n && { refused: { count: Number(refused), reason } }),
+  }
 }
 
 export function verifyToMessage(step: VerifyStep): VerifyResponse {

@@ -240,7 +240,7 @@ const table = {
       })
     },
     async serve(log, { topic, match, consumer, limit, within }) {
-      const { count, unknown } = await log.replayDeadLetters(topic, {
+      const { count, unknown, refused } = await log.replayDeadLetters(topic, {
         match: queryFromMessage(match),
         ...(consumer !== '' && { consumer }),
         ...(limit !== undefined && { limit: Number(limit) }),
@@ -249,6 +249,8 @@ const table = {
       return create(messages.ReplayDeadLettersResponseSchema, {
         count: BigInt(count),
         unknown: BigInt(unknown),
+        refused: BigInt(refused?.count ?? 0),
+        refusalReason: refused?.reason ?? '',
       })
     },
     result: replayFromMessage,

@@ -16,6 +16,9 @@ import { type World, orCode } from '../world.js'
 /** The delivery or its instance has ended. */
 const tooLate = ['GOETHE_DELIVERY_EXPIRED', 'GOETHE_FENCED', 'GOETHE_CLOSED'] as const
 
+/** The topics of a consumer, and the options that a change of them needs. */
+type Release = { topics: ReadTopics } & Pick<ConsumerOptions, 'inheritProgress' | 'onWarning'>
+
 export class Consumers {
   readonly #works: Work[]
   #replayed = 0
@@ -129,14 +132,31 @@ export class Consumers {
     await this.replay(true)
     checkEqual('Handled work does not come again', 'a second replay', await this.replay(true), 0)
     for (const work of this.#works.filter(({ deliveries }) => deliveries.length > 0)) {
-      const { topics, name, wide: match } = work.consumer
-      const stop = this.#instance(work, { match, ackTimeoutMs: 3_600_000 }, async () => 'ack')
+      const { name, wide: match } = work.consumer
+      const { topics, ...change } = this.#lastRelease(work)
+      const options = { match, ackTimeoutMs: 3_600_000, ...change }
+      const stop = this.#instance(work, options, async () => 'ack', topics)
       const cursor = this.#log.cursor(topics, name, { match })
       if (world.without.includes('idle'))
         await world.until(`${name} has no lag`, async () => (await cursor.lag()) === 0)
-      else await this.#untilIdle(work, () => cursor.lag())
+      else await this.#untilIdle(work, { topics, ...change }, () => cursor.lag())
       await stop()
       world.round.judges.push(() => work.judgeDone())
+    }
+  }
+
+  /** The last release may add a topic. That has no events, so the consumer has the same work to finish. */
+  #lastRelease({ consumer: { topics } }: Work): Release {
+    const { random, without } = this.world
+    const list = [topics].flat()
+    const isList = list.every(
+      (one) => typeof one === 'string' && one !== '*' && one !== deadLetterTopic,
+    )
+    if (!isList || without.includes('inheritProgress') || random.chance(0.5)) return { topics }
+    return {
+      topics: [...(list as string[]), 'added'],
+      inheritProgress: true,
+      onWarning: () => undefined,
     }
   }
 
@@ -157,10 +177,14 @@ export class Consumers {
     checkEqual('Handled work does not come again', 'a second settlement', again, false)
   }
 
-  async #untilIdle({ consumer }: Work, lag: () => Promise<number>): Promise<void> {
+  async #untilIdle(
+    { consumer }: Work,
+    { topics, ...change }: Release,
+    lag: () => Promise<number>,
+  ): Promise<void> {
     const { world } = this
-    const { topics, name, wide: match, orderBy } = consumer
-    await using watcher = this.#log.consumer(topics, name, { match, orderBy })
+    const { name, wide: match, orderBy } = consumer
+    await using watcher = this.#log.consumer(topics, name, { match, orderBy, ...change })
     let isIdle = false
     void world.attempt(`${name} is idle`, async () => {
       await watcher.idle({ waitForRetries: true })
@@ -175,9 +199,10 @@ export class Consumers {
     work: Work,
     options: ConsumerOptions,
     decide: (delivery: Delivery, consumer: ConsumerApi) => Promise<'ack' | 'nack' | undefined>,
+    topics = work.consumer.topics,
   ): () => Promise<void> {
     const { world } = this
-    const { topics, name, orderBy } = work.consumer
+    const { name, orderBy } = work.consumer
     const runs = world.random.chance(0.3)
     const life = world.begin('consumer', name, { topics, orderBy, runs, ...options })
     const consumer = this.#log.consumer(topics, name, { ...options, orderBy })

@@ -25,6 +25,7 @@ interface Options extends LogCommandOptions, MatchOptions {
   exec?: string
   tty?: true
   from?: Exclude<ConsumerOptions['from'], undefined>
+  inheritProgress?: true
   parallel: number
   retryDelay?: number
   ackTimeout: number
@@ -93,6 +94,7 @@ export function consumeCommand(shell: Shell): Command {
       'start position of a new consumer (default: start)',
       positionParser(),
     )
+    .option('--inherit-progress', 'continue from the other topics that this consumer had before')
     .option('-n, --limit <number>', 'stop after this many events', parseCount)
     .option('--drain', 'stop when no events are left instead of waiting for new ones')
     .option(
@@ -119,6 +121,9 @@ Exit code 0 acknowledges the event. After any other exit code, the event is rede
 first time, then after a delay that doubles from about one second to one minute. --retry-delay sets
 one delay for all retries. A slow command or a slow reader of the output keeps its events.
 A server waits at least 15s, whatever --ack-timeout says.`,
+      `With other topics than before, a consumer starts anew at --from and prints a warning. With
+--inherit-progress, it waits until the workers with the earlier topics have stopped. It then skips the
+events that they have finished and handles their backlog. Only added topics start at --from.`,
       `Ctrl-C and SIGTERM wait for running commands. If a second signal or a crash ends goethe, they get
 SIGTERM. With --tty and on Windows, Ctrl-C reaches the commands too, and goethe sends them no signal.`,
       `Once connected, goethe waits through an outage of the server. With --drain, and while it stops, it
@@ -160,6 +165,8 @@ async function consume(
       match,
       orderBy,
       from: options.from,
+      inheritProgress: options.inheritProgress,
+      onWarning: (message) => void shell.notes.line(`goethe: ${escapeControls(message)}`),
       maxInFlight: options.maxInFlight ?? (exec === undefined ? printedInFlight : parallel),
       // A command that runs must keep its event through a short outage, as a handler of `run` does.
       ackTimeoutMs: Math.max(options.ackTimeout, exec === undefined ? 0 : runAckTimeoutMsMin),

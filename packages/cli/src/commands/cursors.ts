@@ -19,7 +19,7 @@ import { isOverSeveral, originOf } from '@goethe/core/contract'
 
 export function cursorsCommand(shell: Shell): Command {
   const command = logCommand('cursors', 'List the consumers with their positions and lag.')
-    .argument('[topic]', 'list only the consumers of this topic')
+    .argument('[topic]', 'list only the consumers that read this topic, alone or with others')
     .argument('[consumer]', 'show the instances and the delayed events of this consumer')
     .action(
       async (
@@ -92,10 +92,15 @@ async function failureText(log: EventLogApi, cursor: CursorDescription): Promise
   return escapeControls(`${consumer} gave up ${plural(failed, 'event')}, now in ${topic}.${reason}`)
 }
 
+/** A consumer of several topics has no sequence. */
+function positionOf({ topic, id, sequence }: CursorDescription): string {
+  return isOverSeveral(topic) ? `id ${id}` : `#${sequence}`
+}
+
 const columns = [
   { title: 'TOPIC', cell: ({ topic }: CursorDescription) => escapeControls(topic) },
   { title: 'CONSUMER', cell: ({ consumer }: CursorDescription) => escapeControls(consumer) },
-  { title: 'POSITION', cell: ({ sequence }: CursorDescription) => `#${sequence}`, right: true },
+  { title: 'POSITION', cell: positionOf, right: true },
   { title: 'LAG', cell: ({ lag }: CursorDescription) => formatCount(lag), right: true },
   {
     title: 'DELAYED',

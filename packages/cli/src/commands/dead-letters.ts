@@ -60,6 +60,8 @@ With --replay, the consumers get the events again, with all their attempts. Othe
 get them, and each event goes back once. The command first prints how many events go back to which
 consumers. Then it asks for confirmation, unless you pass --yes. Without a terminal, --yes is required
 (otherwise, the exit code is ${exitCode.wrongUsage}).`,
+      `A dead letter stays if its consumer was deleted, or if the running workers of its consumer have
+other queries. --replay then prints the reason, and --retry fails with it.`,
     ],
     examples: [
       ['goethe dead-letters mails-failed', 'list what failed, and why'],
@@ -118,6 +120,10 @@ async function replay(
   const result = await log.replayDeadLetters(topic, selection)
   if (isJson(options, output)) return output.json({ topic, ...result })
   await output.line(`${plural(result.count, 'event')} went back`)
+  if (result.refused !== undefined) {
+    const { count, reason } = result.refused
+    await notes.line(`${plural(count, 'event')} stayed. ${escapeControls(reason)}`)
+  }
   if (result.unknown === 0) return
   await notes.line(
     `${plural(result.unknown, 'event')} stayed: they are not dead letters, or you may not change their consumer`,

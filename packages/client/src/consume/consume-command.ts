@@ -52,6 +52,7 @@ export function consumeOpen(
     tellsEnd: true,
     match: queryToMessage(checkQuery(match)),
     orderBy,
+    inheritProgress: options.inheritProgress === true,
     ...(from !== undefined && { from: positionToMessage(from) }),
     ackTimeoutMs: BigInt(ackTimeoutMs),
     ...(retryDelayMs !== undefined && { retryDelayMs: BigInt(retryDelayMs) }),

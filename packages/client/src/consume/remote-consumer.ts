@@ -65,6 +65,7 @@ export class RemoteConsumer extends ConsumerShell {
   readonly #maxInFlight: number
   /** True if the program wants events that match a query, or in an order. */
   readonly #selects: boolean
+  readonly #warn: (message: string) => void
   readonly #waiters = new Fifo<Waiter>()
   readonly #idlePolls = new IdlePolls()
   readonly #deliveries: OpenDeliveries
@@ -113,6 +114,7 @@ export class RemoteConsumer extends ConsumerShell {
     this.#onEnd = onEnd
     this.#maxInFlight = checked.maxInFlight
     this.#selects = checked.match !== undefined || checked.orderBy !== undefined
+    this.#warn = checked.onWarning
     this.#connection = connection
     this.#options = options
     this.#deliveries = new OpenDeliveries(this.#maxInFlight)
@@ -151,7 +153,9 @@ export class RemoteConsumer extends ConsumerShell {
     const request = create(messages.WaitForIdleRequestSchema, { consumer, waitForRetries })
     return this.#idlePolls.wait(async (asking) => {
       try {
-        return (await callUnary(this.#connection, methods.waitForIdle, request, asking)).idle
+        const answer = await callUnary(this.#connection, methods.waitForIdle, request, asking)
+        for (const message of answer.warnings) this.#warn(message)
+        return answer.idle
       } catch (error) {
         throw isUnknownMethod(error) ? unknownToServer('how to wait for an idle consumer') : error
       }
@@ -293,11 +297,16 @@ export class RemoteConsumer extends ConsumerShell {
         this.#fail(unknownToServer("the options 'match' and 'orderBy' of consumers"))
         return
       }
+      if (this.#options.inheritProgress === true && report.knowsInheritance !== true) {
+        this.#fail(unknownToServer("the option 'inheritProgress' of consumers"))
+        return
+      }
       this.#countsBegun = countsBegun === true
       this.#knowsPermanent = report.knowsPermanent === true
       if (instance !== this.#instance) this.#beginInstance(instance)
       this.#stream.attach()
     }
+    for (const message of report.warnings ?? []) this.#warn(message)
     for (const { numbers, error } of settlements) {
       const outcome = error && settlementError(error)
       for (const number of numbers) this.#deliveries.settled(number, outcome)

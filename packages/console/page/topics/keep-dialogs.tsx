@@ -100,7 +100,8 @@ export function DeleteDialog({ topic, description, onClose }: ActionDialogProps)
   const consumers = useAnswer<{ cursors: Cursor[] }>(
     may('consume', topic) ? pathOf(['v1', 'cursors'], { topic }) : undefined,
   )
-  const count = consumers.result?.cursors.length ?? 0
+  // Cursors over several topics outlive the topic.
+  const count = consumers.result?.cursors.filter((cursor) => cursor.topic === topic).length ?? 0
   const remove = async (): Promise<void> => {
     await call(pathOf(['v1', 'topics', topic]), { method: 'DELETE' })
     location.hash = '#/topics'

@@ -135,14 +135,14 @@ export interface EventLogApi {
   /**
    * Redelivers the events of a dead-letter topic, each only to the consumer that failed on it. Their attempts
    * start again from 1. Each dead letter is replayed once, however often you call this. If the event fails
-   * again, it becomes a new dead letter. Rejects with GOETHE_LIMIT if a consumer has too many of them to handle,
-   * and as `trim` does.
+   * again, or no worker wants it, it becomes a new dead letter. See also `ReplayResult.refused`. Rejects with
+   * GOETHE_LIMIT if a consumer has too many of them to handle, and as `trim` does.
    */
   replayDeadLetters(topic: string, options?: ReplayOptions): Promise<ReplayResult>
   /**
    * Retries or discards the dead letter with this id. It stays in its topic, but no longer counts as failed, and
    * replays skip it. Resolves with false if it was settled before, or if there is no such dead letter. Rejects
-   * as `replayDeadLetters` does.
+   * with GOETHE_CONFLICT if no worker could take a retry, and as `replayDeadLetters` does.
    */
   settleDeadLetter(topic: string, id: bigint, action: DeadLetterAction): Promise<boolean>
   /** Counts the instances of a consumer, and lists its events that wait for a retry. In a cluster, the leader answers. */

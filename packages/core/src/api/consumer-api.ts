@@ -18,6 +18,15 @@ export interface ConsumerOptions {
   orderBy?: string | undefined
   /** Where a consumer without a stored position starts. Default: 'start'. */
   from?: Exclude<Position, { cursor: string }> | undefined
+  /**
+   * Continues from the cursors that this name has with other topics, if they share a topic with this consumer. Their
+   * finished events do not come again, and their backlog and dead letters move here. Added topics start at `from`. The
+   * consumer first waits until the workers of those cursors have stopped. It deletes each cursor whose topics it has
+   * taken over completely. Default: false, so that other topics start anew at `from`, with a warning.
+   */
+  inheritProgress?: boolean | undefined
+  /** Gets the warnings of the log about this consumer, each of them once. Default: prints them with `console.warn`. */
+  onWarning?: ((message: string) => void) | undefined
   /** Maximum number of unacknowledged deliveries of this instance, 1 to 10,000. Default: 256. */
   maxInFlight?: number | undefined
   /**

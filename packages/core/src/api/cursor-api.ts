@@ -76,14 +76,17 @@ export interface CursorApi {
   lag(options?: ConsistencyOptions): Promise<number>
   /** The committed position, or undefined when nothing was committed yet. */
   position(options?: ConsistencyOptions): Promise<CursorPosition | undefined>
-  /** Deletes the cursor and fences its owner. Does nothing if there is no cursor. */
+  /**
+   * Deletes the cursor and fences its owner. Replayed dead letters that it has not handled count as failed again. Does
+   * nothing if there is no cursor.
+   */
   delete(): Promise<void>
 }
 
 export interface CursorsOptions {
   /**
-   * Lists the cursors of this topic only, without those that read it together with other topics.
-   * Default: all cursors.
+   * Lists only the cursors that read this topic, including those of lists, prefixes and all topics. A name that stands
+   * for several topics selects the cursors with exactly this name. Default: all cursors.
    */
   topic?: string | undefined
   /** Cursors in one page, 1 to 10,000. Default: 1,000. */

@@ -19,6 +19,11 @@ export interface ReplayResult {
   count: number
   /** Number of events that were not replayed, because they name no consumer. */
   unknown: number
+  /**
+   * The dead letters that stay because no worker could take them: their consumer has no cursor any more, or its running
+   * workers have other queries. `reason` explains the first of them. Missing if there are none.
+   */
+  refused?: { count: number; reason: string }
 }
 
 /**

@@ -12,7 +12,13 @@ import type { ReadTopics, TopicSelector } from '../api/read-api.js'
 import { ArgumentError } from '../errors.js'
 import { listNameBytesMax } from '../limits.js'
 import { bytesOfText } from '../text/utf8.js'
-import { type CheckedTopics, checkReadTopics, isTopicList, selects } from './position.js'
+import {
+  type CheckedTopics,
+  checkReadTopics,
+  isTopicList,
+  readsTopic,
+  selects,
+} from './position.js'
 
 export interface CursorTopics {
   readonly name: string
@@ -63,6 +69,14 @@ export function describeTopics(name: string): string {
   const topics = topicsOfCursor(name)
   if (isTopicList(topics)) return `topics '${topics.join("', '")}'`
   return typeof topics === 'string' ? `topic '${topics}'` : `topics '${topics.prefix}*'`
+}
+
+/** Whether there can be a topic that both select. */
+export function shareTopic(one: CheckedTopics, other: CheckedTopics): boolean {
+  if (one.type === 'topic') return readsTopic(other, one.topic)
+  if (one.type === 'list') return one.topics.some((topic) => readsTopic(other, topic))
+  if (other.type !== 'prefix') return shareTopic(other, one)
+  return one.prefix.startsWith(other.prefix) || other.prefix.startsWith(one.prefix)
 }
 
 /** Whether all topics of a cursor are among the allowed ones. */

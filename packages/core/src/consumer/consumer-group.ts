@@ -15,6 +15,7 @@
  * instance may reserve events ahead of time.
  */
 import type { NackOptions } from '../api/consumer-api.js'
+import type { LogEvent } from '../api/log-event.js'
 import type { CursorTopics } from '../arguments/cursor-topics.js'
 import { fencedError } from '../cursor/cursor-session.js'
 import type { GivenBack } from '../cursor/cursor-store.js'
@@ -130,6 +131,16 @@ export class ConsumerGroup {
   /** True if the group has ended without a fault, so that another one may go on. */
   get hasMadeWay(): boolean {
     return this.#hasMadeWay
+  }
+
+  /** True once the group has taken over its cursor. */
+  get hasCursor(): boolean {
+    return this.#cursor.isOwned
+  }
+
+  /** True if the group knows all its queries, and none of them matches the event. */
+  rejects(event: LogEvent): boolean {
+    return this.hasCursor && this.#wanted.whoWants(event) === 'nobody'
   }
 
   get instanceCount(): number {

@@ -9,6 +9,7 @@ import { cursorPreview } from './cursor-preview.js'
 import type { GoetheError } from '../errors.js'
 import type { InstanceOptions } from './group-instance.js'
 import type { WatchedConsumer } from './idle-watcher.js'
+import type { Heir, RunningWorkers } from './inheritance.js'
 import { RunningHandlers, waitForHandlers } from './running-handlers.js'
 import type { LogEvent } from '../api/log-event.js'
 import type { CheckedPosition } from '../arguments/position.js'
@@ -16,8 +17,9 @@ import type { Redactor } from '../format/redaction-mark.js'
 
 interface GroupsContext extends Omit<
   GroupContext,
-  'elapsedMs' | 'onFull' | 'onNarrowed' | 'onDelayed' | 'onDeadLetter' | 'onEnd'
+  'elapsedMs' | 'onFull' | 'onNarrowed' | 'onDelayed' | 'onDeadLetter' | 'onEnd' | 'inherit'
 > {
+  inherit(workers: RunningWorkers, heir: Heir): Promise<void>
   onFull(full: { topic: string; consumer: string; held: number; retries: number }): void
   onNarrowed(narrowed: { topic: string; consumer: string; after: bigint }): void
   onDeadLetter(dead: {
@@ -30,7 +32,7 @@ interface GroupsContext extends Omit<
 }
 
 /** The consumers of a log that have instances in this process. */
-export class ConsumerGroups {
+export class ConsumerGroups implements RunningWorkers {
   readonly handlers = new RunningHandlers()
   readonly errors = new AttemptErrors()
   readonly #context: GroupsContext
@@ -40,6 +42,10 @@ export class ConsumerGroups {
   readonly #endings = new Map<string, Promise<unknown>>()
   /** Groups that only look at the cursor of a consumer without instances, with the name of that consumer. */
   readonly #previews = new Map<ConsumerGroup, string>()
+  /** The last inheritance of each consumer. A preview that has made way may still be moving dead letters. */
+  readonly #inheritances = new Map<string, Promise<void>>()
+  /** Wake the groups that wait for the workers of others to stop. */
+  readonly #endWaits: (() => void)[] = []
   #closed: GoetheError | undefined
 
   constructor(context: GroupsContext) {
@@ -57,6 +63,7 @@ export class ConsumerGroups {
     const context: GroupContext = {
       ...this.#context,
       elapsedMs: this.#elapsedMs,
+      inherit: (heir) => this.#inherit(group, heir),
       onFull: (inFlight, retries) => {
         this.#context.onFull({ topic, consumer, held: inFlight, retries })
       },
@@ -71,6 +78,7 @@ export class ConsumerGroups {
         if (this.#groups.get(name) === group) this.#groups.delete(name)
         const ending = Promise.allSettled([this.#endings.get(name), stored]).then(() => {
           if (this.#endings.get(name) === ending) this.#endings.delete(name)
+          this.#noteEnd()
         })
         this.#endings.set(name, ending)
       },
@@ -104,7 +112,14 @@ export class ConsumerGroups {
       onNarrowed: () => undefined,
       onDeadLetter: () => undefined,
       onDelayed: () => undefined,
-      onEnd: () => void this.#previews.delete(group),
+      // Only a program that names a start relies on it from now on; see `cursorPreview`.
+      inherit: async (heir) => {
+        if (heir.asks || from.type !== 'start') await this.#inherit(group, heir)
+      },
+      onEnd: () => {
+        this.#previews.delete(group)
+        this.#noteEnd()
+      },
     }
     const previewing = { ...context, ...cursorPreview(context, options.match === undefined) }
     const group = new ConsumerGroup(previewing, topics, consumer, from)
@@ -116,6 +131,20 @@ export class ConsumerGroups {
   /** `name` is that of the consumer with its topics. */
   instancesOf(name: string): number {
     return this.#groups.get(name)?.instanceCount ?? 0
+  }
+
+  areAt(topics: string, consumer: string): boolean {
+    const name = `${topics}:${consumer}`
+    return this.#groups.get(name)?.hasCursor === true || this.#endings.has(name)
+  }
+
+  nextEnd(): Promise<void> {
+    return new Promise((resolve) => this.#endWaits.push(resolve))
+  }
+
+  /** True if the consumer has workers, and none of its queries matches the event. */
+  rejects(topics: string, consumer: string, event: LogEvent): boolean {
+    return this.#groups.get(`${topics}:${consumer}`)?.rejects(event) === true
   }
 
   /** Redacts the events that consumers have in memory: all consumers, or those that read one of these topics. */
@@ -137,5 +166,24 @@ export class ConsumerGroups {
     this.#closed = reason
     const groups = [...this.#groups.values(), ...this.#previews.keys()]
     await Promise.all(groups.map((group) => group.end(reason)))
+  }
+
+  /** Rejects if the group has ended meanwhile, because it must not store a position then. */
+  async #inherit(group: ConsumerGroup, heir: Omit<Heir, 'isOver'>): Promise<void> {
+    const isOver = (): boolean => group.failure !== undefined
+    const name = `${heir.topics.name}:${heir.consumer}`
+    const inherit = (): Promise<void> => this.#context.inherit(this, { isOver, ...heir })
+    const turn = this.#inheritances.get(name)?.then(inherit, inherit) ?? inherit()
+    this.#inheritances.set(name, turn)
+    try {
+      await turn
+    } finally {
+      if (this.#inheritances.get(name) === turn) this.#inheritances.delete(name)
+    }
+    if (isOver()) throw group.failure as Error
+  }
+
+  #noteEnd(): void {
+    for (const wake of this.#endWaits.splice(0)) wake()
   }
 }

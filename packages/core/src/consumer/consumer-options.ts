@@ -8,11 +8,15 @@ import { ArgumentError } from '../errors.js'
 import { describeValue, nameBytes } from '../arguments/names.js'
 import { type CheckedPosition, checkPosition } from '../arguments/position.js'
 import type { AbortSignalLike } from '../api/abort-signal.js'
+import { warnOnce } from './consumer-warnings.js'
 import type { InstanceOptions } from './group-instance.js'
 
 export const ackTimeoutMsDefault = 30_000
 
 export interface ConsumerSettings extends InstanceOptions {
+  inheritProgress: boolean
+  /** Reports each warning once. */
+  onWarning(message: string): void
   signal: AbortSignalLike | undefined
 }
 
@@ -32,6 +36,8 @@ export function checkConsumerOptions(
     'match',
     'orderBy',
     'from',
+    'inheritProgress',
+    'onWarning',
     'maxInFlight',
     'ackTimeoutMs',
     'retryDelayMs',
@@ -42,7 +48,10 @@ export function checkConsumerOptions(
   ])
   checkSignal(options.signal)
   if (options.orderBy !== undefined) checkOrder(options.orderBy)
-  const { deadLetter, maxAttempts } = options
+  const { deadLetter, maxAttempts, onWarning } = options
+  if (onWarning !== undefined && typeof onWarning !== 'function') {
+    throw new ArgumentError(`'onWarning' must be a function; got ${describeValue(onWarning)}`)
+  }
   if (deadLetter !== undefined) {
     nameBytes('topic', deadLetter)
     if (deadLetter === topics.name) {
@@ -61,6 +70,8 @@ export function checkConsumerOptions(
       options.from === undefined ? 'start' : options.from,
       topics.selector.type === 'topic',
     ),
+    inheritProgress: checkBoolean('inheritProgress', options.inheritProgress),
+    onWarning: warnOnce(onWarning),
     match: checkQuery(options.match),
     orderBy: options.orderBy,
     maxInFlight: checkNumber('maxInFlight', options.maxInFlight, {

@@ -1,4 +1,5 @@
 /** Gives each event of a consumer to an instance that waits and wants it. */
+import { unwantedEventText } from '../arguments/dead-letter-refusals.js'
 import { matchesEvent } from '../arguments/event-match.js'
 import { isRedacted } from '../format/redaction-mark.js'
 import { ReplayProgress } from './replay-progress.js'
@@ -119,6 +120,8 @@ export class Dispatcher {
     const isBegun = attempt > 1 || this.#group.wanted.interrupted.ids.has(event.id)
     // A redacted event may have lost the tags by which any instance could want it.
     const isOwed = (isBegun || isReplay) && !isRedacted(event.attributes)
+    // A replayed dead letter returns to its topic, also if the consumer has no `deadLetter` any more.
+    const letterTopic = isReplay ? task.topic : deadLetter
     // An error while storing ends the group.
     if (who === 'nobody' && !isOwed) {
       this.#group.source.settle(this.#group.cursor(), task)
@@ -126,9 +129,9 @@ export class Dispatcher {
         .cursor()
         .storeAttempts()
         .catch(() => undefined)
-    } else if (who === 'nobody' && !isReplay && deadLetter !== undefined) {
-      const why = 'No instance of the consumer has a query that matches it any more'
-      this.#group.bury(next, deadLetter, Math.max(attempt - 1, 1), why).catch(() => undefined)
+    } else if (who === 'nobody' && letterTopic !== undefined) {
+      const attempts = Math.max(attempt - 1, 1)
+      this.#group.bury(next, letterTopic, attempts, unwantedEventText).catch(() => undefined)
     } else this.#group.unsettled.park(next)
     return true
   }

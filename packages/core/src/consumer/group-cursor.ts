@@ -13,8 +13,11 @@ import type { Placement } from '../cursor/cursor-placement.js'
 import type { CursorRecord } from '../format/cursor-record.js'
 import { checkSession, fencedError } from '../cursor/cursor-session.js'
 import type { CursorStore, GivenBack } from '../cursor/cursor-store.js'
+import { hasNoPosition } from '../cursor/namesakes.js'
 import { isGoetheError } from '../errors.js'
+import { finishedTest, inheritedAfter } from '../format/inherited-work.js'
 import type { GroupInstance } from './group-instance.js'
+import type { Heir } from './inheritance.js'
 import { passedStoreMs } from '../tuning.js'
 import { LogProgress } from './log-progress.js'
 import type { CheckedPosition } from '../arguments/position.js'
@@ -36,11 +39,8 @@ export interface GroupCursorContext {
     position: CheckedPosition,
     placement: Placement,
   ): Promise<CursorRecord>
-}
-
-/** True for a record that only has a session or settings so far. */
-export function hasNoPosition({ updatedAt, sequence }: CursorRecord): boolean {
-  return updatedAt === 0n && sequence === 0
+  /** See `inheritProgress`. */
+  inherit(heir: Omit<Heir, 'isOver'>): Promise<void>
 }
 
 export class GroupCursor {
@@ -54,6 +54,8 @@ export class GroupCursor {
   #session: number | undefined
   #progress: Progress
   #replays = new ReplayProgress()
+  /** Tells whether the consumer has finished an event while it had other topics. */
+  #isInherited: ReturnType<typeof finishedTest>
   /** Dead letters that went back before the group has taken over the cursor. */
   readonly #given: GivenBack[] = []
   #storing: Promise<void> | undefined
@@ -151,8 +153,25 @@ export class GroupCursor {
   async #takeOver(from: CheckedPosition): Promise<CursorRecord> {
     const { cursors, clock, placeCursor } = this.#context
     const { name } = this.#topics
-    const stored = await cursors.read(name, this.#consumer)
-    const isNew = stored === undefined || hasNoPosition(stored)
+    const hasPosition = async (): Promise<boolean> => {
+      const stored = await cursors.read(name, this.#consumer)
+      return stored !== undefined && !hasNoPosition(stored)
+    }
+    let isNew = !(await hasPosition())
+    const asks = [...this.#instances].some(({ options }) => options.inheritProgress)
+    if (isNew || asks) {
+      const warn = (message: string): void => {
+        for (const { options } of this.#instances) options.onWarning?.(message)
+      }
+      await this.#context.inherit({
+        topics: this.#topics,
+        consumer: this.#consumer,
+        from,
+        asks,
+        warn,
+      })
+      isNew = !(await hasPosition())
+    }
     const record = isNew
       ? await placeCursor(this.#topics, this.#consumer, from, (before, place) => ({
           ...before,
@@ -168,6 +187,7 @@ export class GroupCursor {
         }))
     this.#session = record.session
     this.#progress = this.#newProgress(record)
+    this.#isInherited = finishedTest(record.inherited)
     this.#replays = new ReplayProgress(record.replays, clock.now(), this.#context.elapsedMs())
     for (const given of this.#given.splice(0)) this.#replays.give(given)
     if (!this.#isOver) this.#onWorkers(record.workers)
@@ -193,9 +213,9 @@ export class GroupCursor {
     this.#stopTimer ??= this.#context.clock.setTimer(store, passedStoreMs, 'background')
   }
 
-  /** See `WantedEvents.isSurplus`. */
+  /** True for an event that the consumer has inherited as finished; see also `WantedEvents.isSurplus`. */
   isSurplus(event: LogEvent): boolean {
-    return this.#wanted.isSurplus(event)
+    return this.#isInherited?.(event) === true || this.#wanted.isSurplus(event)
   }
 
   /** True while `storeLater` waits. */
@@ -244,6 +264,7 @@ export class GroupCursor {
       const [now, nowMs] = [clock.now(), elapsedMs()]
       const changed = this.#progress.record(record, now, nowMs)
       changed.queries = this.#wanted.toRecord(changed)
+      changed.inherited &&= inheritedAfter(changed.inherited, changed.id)
       if (record.replays === undefined) return changed
       return { ...changed, replays: this.#replays.record(now, nowMs) }
     }

@@ -14,6 +14,8 @@ export interface InstanceOptions extends RetryDelays {
   match: CheckedQuery | undefined
   /** See `ConsumerOptions`. */
   orderBy: string | undefined
+  inheritProgress?: boolean
+  onWarning?(message: string): void
 }
 
 /** One instance of a consumer, as its group sees it. */

@@ -3,19 +3,24 @@
  * so the counts follow trims, restores and replicas. It reads each topic once, and then its new events.
  * A count that has spent its budget goes on at the next call.
  */
+import { replayConsumer } from '../arguments/dead-letter-options.js'
 import type { CursorContext } from '../cursor/cursor-context.js'
 import type { FailedWork } from '../cursor/cursor-list.js'
+import type { LetterReference } from '../cursor/letter-notes.js'
+import { Namesakes } from '../cursor/namesakes.js'
 import { ReadBudget, endsCount } from '../cursor/read-budget.js'
-import { damagedRangeOf } from '../errors.js'
+import { damagedRangeOf, isGoetheError } from '../errors.js'
 import { newCursorRecord } from '../format/cursor-record.js'
 import { originOf, topicsOf } from '../format/dead-letter-origin.js'
 import { SequenceRanges } from '../format/sequence-ranges.js'
 import { countedLettersMax, listedLagStepsMax } from '../limits.js'
 import { Serial } from '../serial.js'
 import { deadLetterTopics } from '../store/erasure-records.js'
-import { replayConsumer } from './replay-dead-letters.js'
+import { ownerOf } from './letter-owners.js'
 
+/** The dead letters that one cursor has made of the events of one topic. */
 interface Count {
+  readonly origin: LetterReference['origin']
   readonly count: number
   readonly topic: string
   readonly lastId: bigint
@@ -56,7 +61,7 @@ export class LetterCounts {
         if (hadBudget && budget.isSpent) this.#spentAt.set(topic, ++this.#calls)
       }
       this.#tallies = tallies
-      return sumOf(tallies.values())
+      return sumOf(new Namesakes(this.#context), tallies.values())
     })
   }
 
@@ -96,6 +101,7 @@ export class LetterCounts {
       trimmed.sequence,
       noted.sequence,
       noted.session,
+      noted.updatedAt,
       wentBack,
     ].join()
     const known = tallies.get(topic) ?? this.#tallies.get(topic)
@@ -114,17 +120,30 @@ export class LetterCounts {
       budget.letDamagePass()
       const origin = originOf(event)
       if (origin === undefined || returned.has(sequence)) continue
-      const name = `${topicsOf(origin)}:${origin.consumer}`
+      const { consumer, consumerTopics } = origin
+      const name = `${topicsOf(origin)}:${consumer}:${origin.topic}`
       const count = (tally.counts.get(name)?.count ?? 0) + 1
-      tally.counts.set(name, { count, topic, lastId: id, lastSequence: sequence })
+      tally.counts.set(name, {
+        origin: { topic: origin.topic, consumer, consumerTopics },
+        count,
+        topic,
+        lastId: id,
+        lastSequence: sequence,
+      })
     }
   }
 }
 
-function sumOf(tallies: Iterable<Tally>): FailedWork {
+/** Adds up the counts by the cursors that own the dead letters today. */
+async function sumOf(namesakes: Namesakes, tallies: Iterable<Tally>): Promise<FailedWork> {
   const sums = new Map<string, Count>()
   for (const { counts } of tallies) {
-    for (const [name, one] of counts) {
+    for (const one of counts.values()) {
+      const owner = await ownerOf(namesakes, one.origin).catch((error: unknown) => {
+        // A damaged cursor must not hide the other consumers.
+        if (!isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+      })
+      const name = `${owner ?? topicsOf(one.origin)}:${one.origin.consumer}`
       const other = sums.get(name)
       const newer = other !== undefined && other.lastId > one.lastId ? other : one
       sums.set(name, { ...newer, count: one.count + (other?.count ?? 0) })

@@ -5,63 +5,44 @@
  * event for everybody else who reads the topic. A cursor in the dead-letter topic notes which dead
  * letters went back, in the same atomic write, so that none goes back twice.
  */
-import type { DeadLetterAction, ReplayOptions, ReplayResult } from '../api/dead-letter-api.js'
-import type { EventReader, TopicSelector } from '../api/read-api.js'
+import type { DeadLetterAction, ReplayResult } from '../api/dead-letter-api.js'
 import type { LogEvent } from '../api/log-event.js'
-import { checkNumber, checkOptions, checkSignal } from '../arguments/arguments.js'
-import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
-import { describeValue, nameBytes } from '../arguments/names.js'
+import type { TopicSelector } from '../api/read-api.js'
 import { areAmong, checkCursorTopics } from '../arguments/cursor-topics.js'
-import { type CheckedPosition, type CheckedSelector, checkPosition } from '../arguments/position.js'
-import type { Clock } from '../clock.js'
-import type { CursorStore, GivenLetter } from '../cursor/cursor-store.js'
-import { ArgumentError, GoetheError } from '../errors.js'
+import {
+  type OwnReplayOptions,
+  checkReplay,
+  checkSettle,
+  replayConsumer,
+} from '../arguments/dead-letter-options.js'
+import {
+  forbiddenLetterError,
+  noConsumerReason,
+  noWorkerReason,
+  refusedRetryError,
+} from '../arguments/dead-letter-refusals.js'
+import type { CheckedPosition } from '../arguments/position.js'
+import type { CursorContext } from '../cursor/cursor-context.js'
+import type { GivenLetter } from '../cursor/cursor-store.js'
+import type { LetterReference, TopicLetters } from '../cursor/letter-notes.js'
+import { Namesakes, hasNoPosition } from '../cursor/namesakes.js'
+import { GoetheError } from '../errors.js'
 import type { CursorRecord } from '../format/cursor-record.js'
+import { originOf, topicsOf } from '../format/dead-letter-origin.js'
+import { isRedacted } from '../format/redaction-mark.js'
 import { SequenceRanges } from '../format/sequence-ranges.js'
 import { replaysMax } from '../limits.js'
-import { originOf, topicsOf } from '../format/dead-letter-origin.js'
-import type { TopicStates } from '../state/topic-state.js'
+import { ownerOf } from './letter-owners.js'
 import { ReplayProgress } from './replay-progress.js'
 
-/** The consumer of a dead-letter topic whose cursor notes what went back. */
-export const replayConsumer = 'dead-letter-replay'
-
-interface ReplayContext {
-  clock: Clock
-  cursors: CursorStore
-  states: TopicStates
-  readOne(topic: string, id: bigint): Promise<LogEvent | undefined>
-  readFrom(
-    topics: CheckedSelector,
-    begin: () => Promise<CheckedPosition>,
-    options: Pick<ReplayOptions, 'signal'> & { match?: CheckedQuery | undefined },
-  ): EventReader
-}
-
-/** Options that only an embedded log has. */
-export interface OwnReplayOptions extends ReplayOptions {
-  /**
-   * Replays only for consumers whose topics are all among these. For servers, whose callers may not change all
-   * consumers.
-   */
-  within?: readonly TopicSelector[] | undefined
-}
-
-/** Throws ArgumentError for invalid options of `replayDeadLetters`. */
-export function checkReplay(
-  topic: string,
-  options: OwnReplayOptions = {},
-): { match: CheckedQuery | undefined; limit: number } {
-  nameBytes('topic', topic)
-  checkOptions(options, ['match', 'consumer', 'limit', 'within', 'signal'])
-  checkSignal(options.signal)
-  if (options.consumer !== undefined) nameBytes('consumer', options.consumer)
-  const limit = checkNumber('limit', options.limit, { default: Infinity, min: 0 })
-  return { match: checkQuery(options.match), limit }
+interface RunningQueries {
+  /** True if the consumer has workers, and none of its queries matches the event. */
+  rejects(topics: string, consumer: string, event: LogEvent): boolean
 }
 
 export async function replayDeadLetters(
-  context: ReplayContext,
+  context: CursorContext,
+  queries: RunningQueries,
   topic: string,
   options: OwnReplayOptions = {},
 ): Promise<ReplayResult> {
@@ -74,31 +55,24 @@ export async function replayDeadLetters(
   const result: ReplayResult = { count: 0, unknown: 0 }
   const reader = context.readFrom({ type: 'topic', topic }, begin, { match, signal })
   for await (const events of reader.batches()) {
-    const letters = lettersOf(events, match !== undefined)
-    const known = letters.filter(({ consumer }) => isWithin(consumer, options.within))
+    const letters = await lettersOf(context, queries, events, match !== undefined)
+    const known = letters.filter((letter) => isWithin(letter, options.within))
     result.unknown += events.length - known.length
     const wanted = known.filter(({ consumer }) => {
       return options.consumer === undefined || options.consumer === consumer.consumer
     })
-    result.count += await giveBack(context, topic, wanted, limit - result.count)
+    const { count, refusals } = await giveBack(context, topic, wanted, limit - result.count)
+    result.count += count
+    for (const reason of refusals) (result.refused ??= { count: 0, reason }).count++
     if (result.count === limit) break
   }
   return result
 }
 
-/** Throws ArgumentError for invalid arguments of `settleDeadLetter`. */
-export function checkSettle(topic: string, id: bigint, action: DeadLetterAction): void {
-  nameBytes('topic', topic)
-  if (typeof id !== 'bigint')
-    throw new ArgumentError(`The id must be a bigint; got ${describeValue(id)}`)
-  checkPosition(id, true)
-  if (action === 'retry' || action === 'discard') return
-  throw new ArgumentError(`The action must be 'retry' or 'discard'; got ${describeValue(action)}`)
-}
-
 /** Resolves with 1 if this call has settled the dead letter, and otherwise with 0. */
 export async function settleDeadLetter(
-  context: ReplayContext,
+  context: CursorContext,
+  queries: RunningQueries,
   topic: string,
   id: bigint,
   action: DeadLetterAction,
@@ -106,14 +80,22 @@ export async function settleDeadLetter(
 ): Promise<number> {
   checkSettle(topic, id, action)
   const event = await context.readOne(topic, id)
-  const letters = lettersOf(event?.id === id ? [event] : [], true)
-  if (letters.some(({ consumer }) => !isWithin(consumer, within))) {
-    throw new GoetheError(
-      'GOETHE_FORBIDDEN',
-      "This identity has no right 'admin' on the topics of the dead letter's consumer; ask the operator for it",
-    )
-  }
-  return giveBack(context, topic, letters, 1, action)
+  const letters = await lettersOf(context, queries, event?.id === id ? [event] : [], true)
+  if (letters.some((letter) => !isWithin(letter, within))) throw forbiddenLetterError()
+  const { count, refusals } = await giveBack(context, topic, letters, 1, action)
+  if (refusals[0] !== undefined) throw refusedRetryError(topic, refusals[0])
+  return count
+}
+
+/** Gives withdrawn dead letters to the cursors that own them now. */
+export async function giveBackAgain(
+  context: CursorContext,
+  { topic, letters }: TopicLetters,
+): Promise<void> {
+  const namesakes = new Namesakes(context)
+  const owned: DeadLetter[] = []
+  for (const letter of letters) owned.push(await withOwner(namesakes, letter, letter.sequence - 1))
+  await giveBack(context, topic, owned, Infinity)
 }
 
 /** A consumer by its cursor. */
@@ -122,43 +104,69 @@ interface ConsumerName {
   readonly consumer: string
 }
 
-interface DeadLetter extends GivenLetter {
+interface DeadLetter extends GivenLetter, LetterReference {
+  /** The cursor that owns it, or else the deleted one that gave it up. */
   readonly consumer: ConsumerName
+  /** True if the running workers of that cursor do not want it. */
+  isUnwanted: boolean
 }
 
 /** The dead letters among some events of a topic. `areSelected`: others may be between them. */
-function lettersOf(events: readonly LogEvent[], areSelected: boolean): DeadLetter[] {
+async function lettersOf(
+  context: CursorContext,
+  queries: RunningQueries,
+  events: readonly LogEvent[],
+  areSelected: boolean,
+): Promise<DeadLetter[]> {
+  const namesakes = new Namesakes(context)
   const letters: DeadLetter[] = []
-  /** The last dead letter of each consumer. */
+  /** The last dead letter of each name, because cursors with the same name may take each other's. */
   const before = new Map<string, number>()
   for (const event of events) {
     const origin = originOf(event)
     if (origin === undefined) continue
     const { id, sequence } = event
-    const consumer = { topic: topicsOf(origin), consumer: origin.consumer }
-    const name = nameOf(consumer)
-    const after = areSelected ? sequence - 1 : (before.get(name) ?? events[0]!.sequence - 1)
-    before.set(name, sequence)
-    letters.push({ id, sequence, after, consumer })
+    const { consumer } = origin
+    const after = areSelected ? sequence - 1 : (before.get(consumer) ?? events[0]!.sequence - 1)
+    before.set(consumer, sequence)
+    const letter = await withOwner(namesakes, { id, sequence, origin }, after)
+    // A redacted event may have lost the tags by which any worker could want it.
+    letter.isUnwanted =
+      !isRedacted(event.attributes) && queries.rejects(letter.consumer.topic, consumer, event)
+    letters.push(letter)
   }
   return letters
 }
 
-/** Gives back those that did not go back before, up to `limit`. Returns their number. */
+async function withOwner(
+  namesakes: Namesakes,
+  { id, sequence, origin }: LetterReference,
+  after: number,
+): Promise<DeadLetter> {
+  const topic = (await ownerOf(namesakes, origin)) ?? topicsOf(origin)
+  const consumer = { topic, consumer: origin.consumer }
+  return { id, sequence, origin, after, consumer, isUnwanted: false }
+}
+
+/**
+ * Gives back those that did not go back before, up to `limit`. Returns their number, and the reason for each one that
+ * stays because no worker could take it.
+ */
 async function giveBack(
-  { clock, cursors, states }: ReplayContext,
+  { clock, cursors, states }: CursorContext,
   topic: string,
   letters: readonly DeadLetter[],
   limit: number,
   action: DeadLetterAction = 'retry',
-): Promise<number> {
-  if (letters.length === 0) return 0
+): Promise<{ count: number; refusals: string[] }> {
+  const refusals: string[] = []
+  if (letters.length === 0) return { count: 0, refusals }
   // A discarded one is noted like the others, but no consumer gets it.
   const retried = action === 'retry' ? letters : []
   const consumers = [
     ...new Map(retried.map(({ consumer }) => [nameOf(consumer), consumer])).values(),
   ]
-  let fresh: readonly DeadLetter[] = []
+  const fresh: DeadLetter[] = []
   const tell = (isStored: boolean): void => {
     for (const consumer of consumers) {
       const own = fresh.filter((letter) => nameOf(letter.consumer) === nameOf(consumer))
@@ -176,7 +184,13 @@ async function giveBack(
       if (kept === undefined || id < kept.createdId || id <= kept.trimmed.id) return false
       return sequence > noted!.sequence && !ranges.has(sequence)
     }
-    fresh = letters.filter(isNew).slice(0, limit)
+    const gone = new Set(consumers.filter((_, index) => hasNoPosition(records[index]!)).map(nameOf))
+    for (const letter of letters.filter(isNew)) {
+      if (fresh.length === limit) break
+      const refusal = action === 'retry' ? refusalOf(letter, gone) : undefined
+      if (refusal === undefined) fresh.push(letter)
+      else refusals.push(refusal)
+    }
     const now = clock.now()
     const changed = records.map((record, index) => {
       const name = nameOf(consumers[index]!)
@@ -184,18 +198,27 @@ async function giveBack(
       return own.length === 0 ? record : withReplays(record, topic, own, now)
     })
     tell(false)
-    return [withNoted(noted!, ranges, fresh, now), ...changed]
+    return [fresh.length === 0 ? noted! : withNoted(noted!, ranges, fresh, now), ...changed]
   })
   tell(true)
-  return fresh.length
+  return { count: fresh.length, refusals }
+}
+
+/** `gone` has the names of the consumers without a cursor. */
+function refusalOf(
+  { consumer, origin, isUnwanted }: DeadLetter,
+  gone: ReadonlySet<string>,
+): string | undefined {
+  if (gone.has(nameOf(consumer))) return noConsumerReason(consumer.consumer, origin.topic)
+  return isUnwanted ? noWorkerReason(consumer.consumer, consumer.topic) : undefined
 }
 
 function nameOf({ topic, consumer }: ConsumerName): string {
   return `${topic}:${consumer}`
 }
 
-function isWithin({ topic }: ConsumerName, within: readonly TopicSelector[] | undefined): boolean {
-  return within === undefined || areAmong(checkCursorTopics(topic).selector, within)
+function isWithin({ consumer }: DeadLetter, within: readonly TopicSelector[] | undefined): boolean {
+  return within === undefined || areAmong(checkCursorTopics(consumer.topic).selector, within)
 }
 
 /** Adds dead letters to those that a consumer has to handle. */

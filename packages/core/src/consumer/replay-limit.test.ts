@@ -7,6 +7,7 @@ it('a consumer gets back as many dead letters as it may have, and more once it h
   await using log = await EventLog.open(new MemoryLevel())
   const deadLetter = { topic: 'mails', id: '1', sequence: 1, attempts: 1, consumer: 'mailer' }
   const letters = Array<object>(10_000).fill({ metadata: { deadLetter } })
+  await log.cursor('mails', 'mailer').seek('end')
   for (let count = 0; count <= replaysMax; count += letters.length) {
     await log.append('mails-failed', letters, { keepRecords: true })
   }

@@ -6,15 +6,19 @@ import {
   checkCursorTopics,
   isOverSeveral,
   nameOfPrefix,
+  topicsOfCursor,
 } from '../arguments/cursor-topics.js'
 import { dateOf } from '../clock.js'
 import { readCursor } from '../store/cursor-entries.js'
 import { type KeyRange, compareBytes, within } from '../store/keyspace.js'
 import { nameBytes } from '../arguments/names.js'
+import { selects } from '../arguments/position.js'
+import type { Store } from '../store/store.js'
 import { lagOf } from './track.js'
 import { trackOf } from './track-of.js'
 import type { CursorContext } from './cursor-context.js'
 import { countDelayed, recount } from './delayed-events.js'
+import { areReleased } from './letter-notes.js'
 import { ReadBudget } from './read-budget.js'
 import { countedEventsMax, listedLagStepsMax } from '../limits.js'
 
@@ -27,7 +31,10 @@ export interface OwnCursorsOptions extends CursorsOptions {
   prefix?: string | undefined
   /** Lists only cursors over all topics with a prefix, if the prefix starts with this. @deprecated Use `among`. */
   over?: string | undefined
-  /** Lists only cursors over several topics, if each topic is among these. */
+  /**
+   * Lists a cursor over several topics only if each of its topics is among these. Without `topic`, it lists no
+   * cursor of a single topic.
+   */
   among?: readonly TopicSelector[] | undefined
 }
 
@@ -47,35 +54,30 @@ export async function listCursors(
   if (prefix !== '') nameBytes('topic', prefix)
   const { store } = context
   const { cursors } = store.keyspaces
-  const start = over === undefined ? prefix : nameOfPrefix(over)
-  const range: KeyRange =
-    topic === undefined
-      ? cursors.rangeOf(among ? nameOfPrefix('') : start)
-      : within(cursors.topicPrefix(topic))
-  if (after !== undefined) {
-    const gt = cursors.nameKey(after.topic, after.consumer)
-    // An `after` that lies before the range excludes none of its cursors.
-    if (compareBytes(gt, range.gte!) >= 0) {
-      delete range.gte
-      range.gt = gt
-    }
-  }
+  const one = topic === undefined || isOverSeveral(topic) ? undefined : topic
+  const start = among ? nameOfPrefix('') : over === undefined ? prefix : nameOfPrefix(over)
+  const ranges: KeyRange[] = [
+    topic === undefined ? cursors.rangeOf(start) : within(cursors.topicPrefix(topic)),
+  ]
+  if (one !== undefined && among?.length !== 0) ranges.push(cursors.rangeOf(nameOfPrefix('')))
+  const afterKey = after && cursors.nameKey(after.topic, after.consumer)
   const found: CursorDescription[] = []
   // A consumer's lag is exact, so no budget can end its count.
   const forLags: CursorContext = { largeBlocks: new Map(), ...context }
   const forRetries = new ReadBudget(context, listedLagStepsMax).context
   const forRecounts = new ReadBudget(context, countedEventsMax)
-  for await (const [key, value] of store.scan(range)) {
+  for await (const [key, value] of scanAfter(store, ranges, afterKey)) {
     const { topic: of, name } = cursors.names(key)
     // Names of several topics start with '*', as those of single topics may.
-    if (topic === undefined ? prefix !== '' && isOverSeveral(of) : of !== topic) continue
+    if (topic === undefined && prefix !== '' && isOverSeveral(of)) continue
+    if (topic !== undefined && of !== topic && !(one && selects(topicsOfCursor(of), one))) continue
     // Reads from memory would keep timers and sockets waiting.
     await store.root.dueTurn?.()
     const topics = checkCursorTopics(of)
-    if (among && !areAmong(topics.selector, among)) continue
+    if (among && of !== topic && !areAmong(topics.selector, among)) continue
     const track = trackOf(forLags, topics)
     const record = (await readCursor(store, key, value))?.record
-    if (record === undefined || record.report !== undefined) continue
+    if (record === undefined || record.report !== undefined || areReleased(name, record)) continue
     const counts = await recount(forRecounts, topics, name, record)
     const counted = counts?.record ?? record
     const delivered = await track.delivered(counted)
@@ -99,6 +101,19 @@ export async function listCursors(
   if (found.length === 0) return found
   const failed = await failedWork()
   return found.map((cursor) => ({ ...cursor, ...failed.get(`${cursor.topic}:${cursor.consumer}`) }))
+}
+
+/** Yields the entries of separate ranges in the order of their keys, from behind the key `after` on. */
+async function* scanAfter(
+  store: Store,
+  ranges: readonly KeyRange[],
+  after: Uint8Array | undefined,
+): AsyncGenerator<readonly [Uint8Array, Uint8Array]> {
+  for (const { gte, ...end } of ranges.toSorted((a, b) => compareBytes(a.gte!, b.gte!))) {
+    // An `after` that lies before the range excludes none of its cursors.
+    const isInside = after !== undefined && compareBytes(after, gte!) >= 0
+    yield* store.scan(isInside ? { gt: after, ...end } : { gte: gte!, ...end })
+  }
 }
 
 /** Throws ArgumentError for invalid options of `cursors`. */

@@ -253,9 +253,17 @@ export class CursorStore {
     return record
   }
 
-  /** Deletes a cursor and fences its owner. Calls `onTurn` between the earlier changes and the later ones. */
-  delete(topic: string, consumer: string, onTurn?: () => void): Promise<void> {
-    return this.inTurn(topic, consumer, undefined, () => this.#delete(topic, consumer, onTurn))
+  /**
+   * Deletes a cursor and fences its owner, once `prepared` has resolved. Calls `onTurn` between the earlier changes and
+   * the later ones.
+   */
+  delete(
+    topic: string,
+    consumer: string,
+    onTurn?: () => void,
+    prepared?: Promise<unknown>,
+  ): Promise<void> {
+    return this.inTurn(topic, consumer, prepared, () => this.#delete(topic, consumer, onTurn))
   }
 
   async #delete(topic: string, consumer: string, onTurn?: () => void): Promise<void> {

@@ -10,6 +10,9 @@ import { checkNumber, checkOptions } from '../arguments/arguments.js'
 import { dateOf } from '../clock.js'
 import { checkConsistencyOptions } from '../arguments/consistency.js'
 import { type CursorTopics, describeTopics } from '../arguments/cursor-topics.js'
+import { replayConsumer } from '../arguments/dead-letter-options.js'
+import { notesMovedBackError } from '../arguments/dead-letter-refusals.js'
+import { deleteCursor } from './cursor-deletion.js'
 import { heldQueries } from './held-queries.js'
 import { type CheckedQuery, checkQuery } from '../arguments/event-query.js'
 import {
@@ -171,12 +174,10 @@ export class Cursor implements CursorApi {
   async delete(): Promise<void> {
     this.#context.assertOpen()
     const giveUp = (): void => void (this.#session = undefined)
-    await this.#context.cursors
-      .delete(this.topic, this.consumer, giveUp)
-      .catch((error: unknown) => {
-        giveUp()
-        throw error
-      })
+    await deleteCursor(this.#context, this.topic, this.consumer, giveUp).catch((error: unknown) => {
+      giveUp()
+      throw error
+    })
   }
 
   /** See `Track.find`. A log need not look up an event that it has returned itself. */
@@ -255,15 +256,26 @@ export class Cursor implements CursorApi {
       ...before,
       ...newCursor(this.topic),
       ...place,
+      ...this.#keptNotes(before, place),
       updatedAt: clock.now(),
       session: this.#context.guard.nextSession(before),
       ...this.#holding({ ...newCursor(this.topic), hold: before.hold }, match),
       postponed: undefined,
+      // The consumer delivers all events from here on, and does not inherit from the same cursors again.
+      inherited: before.inherited && { ...before.inherited, finished: [] },
     })
     return placeCursor(this.#context, this.#of, this.consumer, position, placement, {
       onAccepted: this.#own,
       onStored: () => cursors.tell(this.topic, this.consumer, 'moved'),
     })
+  }
+
+  /** No move of the cursor `dead-letter-replay` forgets that a dead letter was retried or discarded. */
+  #keptNotes(before: CursorRecord, place: EventReference): Partial<CursorRecord> {
+    if (this.consumer !== replayConsumer || !this.#isOfOneTopic) return {}
+    if (place.sequence < before.sequence) throw notesMovedBackError(this.topic)
+    const { id, sequence, acknowledged } = this.#track.moved(before, place)
+    return { id, sequence, acknowledged }
   }
 
   /** What the cursor holds for a new owner: all events, unless the owner reads with a query. */

@@ -4,6 +4,7 @@
  * Releases up to 0.4 cannot read such a record, so it needs the feature `fields`.
  */
 import type { CursorRecord } from './cursor-record.js'
+import { readInheritedWork, writeInheritedWork } from './inherited-work.js'
 import { RecordReader, RecordWriter } from './record.js'
 
 interface TaggedField {
@@ -24,6 +25,12 @@ const fields: readonly TaggedField[] = [
     read: (reader) => ({
       deltas: { count: reader.number(), hash: reader.number(), postponedAt: reader.id() },
     }),
+  },
+  {
+    tag: 2,
+    name: 'inherited',
+    write: (writer, { inherited }) => writeInheritedWork(writer, inherited!),
+    read: (reader) => ({ inherited: readInheritedWork(reader) }),
   },
 ]
 

@@ -1,5 +1,6 @@
 import { readAcknowledged, writeAcknowledged } from './acknowledged-bits.js'
 import { type StoredQuery, queriesToStore, readQueries, writeQueries } from './cursor-queries.js'
+import type { InheritedWork } from './inherited-work.js'
 import type { PostponedRecord } from './postponed-events.js'
 import { RecordReader, RecordWriter } from './record.js'
 import { type StoredReplays, readReplays, writeReplays } from './replay-record.js'
@@ -43,6 +44,8 @@ export interface CursorRecord {
   queries?: readonly StoredQuery[] | undefined
   /** How many workers an ordered consumer waits for after a restart of the log; undefined for none. */
   workers?: number | undefined
+  /** What the consumer has taken over from cursors with its name and other topics; undefined for nothing. */
+  inherited?: InheritedWork | undefined
   /** Only in a record over all topics that stands for a projection, and for no cursor. */
   report?: StoredReport | undefined
   /** Only in a head, whose lists are empty: `store/cursor-entries.ts` reads them from the deltas. */

@@ -1,7 +1,7 @@
 /** What the metadata of a dead letter says about its event. */
-import { checkCursorTopics } from '../arguments/cursor-topics.js'
+import { checkCursorTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
 import { nameBytes } from '../arguments/names.js'
-import type { CheckedTopics } from '../arguments/position.js'
+import { type CheckedTopics, selects } from '../arguments/position.js'
 import type { DeadLetterOrigin } from '../api/dead-letter-api.js'
 import { EventAttributes } from '../api/event-attributes.js'
 import { LogEvent } from '../api/log-event.js'
@@ -76,14 +76,17 @@ export function isCopyWithin(
 }
 
 /** The name of the topics of the consumer that gave an event up. */
-export function topicsOf({ topic, consumerTopics }: DeadLetterOrigin): string {
+export function topicsOf({
+  topic,
+  consumerTopics,
+}: Pick<DeadLetterOrigin, 'topic' | 'consumerTopics'>): string {
   return consumerTopics ?? topic
 }
 
-/** Whether this consumer gave an event up; `topics` is the name of its topics. */
+/** Whether a consumer with this name gave an event of these topics up, even if it had other topics then. */
 export function isOf(event: LogEvent, topics: string, consumer: string): boolean {
   const origin = originOf(event)
-  return origin !== undefined && origin.consumer === consumer && topicsOf(origin) === topics
+  return origin?.consumer === consumer && selects(topicsOfCursor(topics), origin.topic)
 }
 
 /** The event as it was before the consumer gave it up; undefined if this is no dead letter. */

@@ -1,10 +1,11 @@
 /** Finds the events that a trim must keep, because a consumer has yet to handle them. */
 import { allTopics, topicsOfCursor } from '../arguments/cursor-topics.js'
+import { replayConsumer } from '../arguments/dead-letter-options.js'
 import { anyOf } from '../arguments/event-match.js'
 import type { CheckedQuery } from '../arguments/event-query.js'
 import { type CheckedSelector, selects } from '../arguments/position.js'
-import { replayConsumer } from '../consumer/replay-dead-letters.js'
 import { HashedQuery, hashedLabels } from '../cursor/hashed-query.js'
+import { areReleased } from '../cursor/letter-notes.js'
 import { isGoetheError } from '../errors.js'
 import { decodeCursor } from '../format/cursor-entry.js'
 import type { Reader } from '../read/reader.js'
@@ -73,7 +74,10 @@ export async function firstReplayHold(
 ): Promise<Hold | undefined> {
   const { cursors } = store.keyspaces
   // Any cursor may have dead letters of this topic, but only after a replay.
-  if ((await store.get(cursors.nameKey(topic, replayConsumer))) === undefined) return undefined
+  const bytes = await store.get(cursors.nameKey(topic, replayConsumer))
+  if (bytes === undefined) return undefined
+  const notes = decoded(() => decodeCursor(topic, bytes))
+  if (!(notes instanceof Error) && areReleased(replayConsumer, notes)) return undefined
   const state = await states.load(topic)
   const isOfTopic = (replays: { topic: string }): boolean => replays.topic === topic
   let first: Hold | undefined

@@ -231,11 +231,12 @@ class AuthorizedLog implements ServedLog {
   }
 
   async #cursors({ topic, ...options }: OwnCursorsOptions): Promise<CursorDescription[]> {
-    if (topic === undefined) {
-      return cursorsWithin(this.#log, patternsOf(this.#grants, seesCursors), options)
-    }
+    const patterns = patternsOf(this.#grants, seesCursors)
+    if (topic === undefined) return cursorsWithin(this.#log, patterns, options)
     this.#checkWork(checkCursorTopics(topic).selector)
-    return this.#log.cursors({ topic, ...options })
+    // The name of a cursor over several topics tells of all of them.
+    const among = patterns.map((one) => ('topic' in one ? one.topic : one))
+    return this.#log.cursors({ topic, ...options, among })
   }
 
   async trim(topic: string, options: TrimOptions): Promise<TrimResult> {

@@ -14,6 +14,8 @@ test('dead letters go back only to consumers that the caller may administer', as
     { ...origin, topic: 'mails', consumerTopics: '*' },
     { ...origin, topic: 'mails', consumerTopics: '*:mails' },
   ]
+  for (const topics of ['mails', 'payments', '*', '*:mails'])
+    await log.cursor(topics, 'worker').seek('end')
   const letters = origins.map((deadLetter) => ({ metadata: { deadLetter }, payload: 'x' }))
   await log.append('mails-failed', letters, { keepRecords: true })
   const grants: Grant[] = [{ topics: 'mails*', rights: ['admin'] }]

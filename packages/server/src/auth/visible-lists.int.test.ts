@@ -107,7 +107,7 @@ describe('lists of an identity', () => {
   test('the cursors of one topic are refused alike whether the topic exists or not', async () => {
     const mine = authorized(log, { name: 'me', grants: [{ topics: 'b', rights: ['consume'] }] })
     expect(await mine.cursors({ topic: 'b' })).toHaveLength(
-      (await log.cursors({ topic: 'b' })).length,
+      (await log.cursors({ topic: 'b' })).filter(({ topic }) => topic === 'b').length,
     )
     for (const topic of ['a', 'nowhere']) {
       const error = await mine.cursors({ topic }).catch((reason: unknown) => reason)

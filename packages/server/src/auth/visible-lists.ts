@@ -54,7 +54,9 @@ export async function cursorsWithin(
     .map((pattern) => common(pattern, prefix))
     .filter((pattern) => pattern !== undefined)
     .map((pattern): { pattern: OwnCursorsOptions; start: string } => {
-      return { pattern, start: 'topic' in pattern ? `${pattern.topic}:` : pattern.prefix }
+      if ('prefix' in pattern) return { pattern, start: pattern.prefix }
+      // The cursors over several topics have their own range.
+      return { pattern: { topic: pattern.topic, among: [] }, start: `${pattern.topic}:` }
     })
   // The prefix '' has all cursors, and a caller that asks for a prefix wants those of its topics.
   if (prefix === '' && ranges.length > 0 && ranges.every(({ start }) => start !== '')) {

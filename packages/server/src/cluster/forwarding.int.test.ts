@@ -172,6 +172,7 @@ describe('a write that reaches a follower', () => {
       metadata: { deadLetter: { ...origin, topic } },
     }))
     await log.append('mails-failed', failed, { keepRecords: true })
+    for (const topic of ['mails', 'payments']) await leading.cursor(topic, 'mailer').seek('end')
     const within = [{ prefix: 'mails' }]
     const { id } = (await log.seek('mails-failed', 2))!
     await expect(log.settleDeadLetter('mails-failed', id, 'retry', within)).rejects.toThrow(

@@ -10,12 +10,20 @@ import type { ServedLog } from '../store/served-log.js'
 export async function pollIdle(
   log: ServedLog,
   { topics, consumer }: { topics: TopicSelector; consumer: string },
-  { from, match, orderBy }: ConsumerOptions,
+  { from, inheritProgress, match, orderBy }: ConsumerOptions,
   waitForRetries: boolean,
-): Promise<boolean> {
-  const instance = log.consumer(topics, consumer, { from, match, orderBy })
+): Promise<{ idle: boolean; warnings: string[] }> {
+  const warnings: string[] = []
+  const onWarning = (message: string): void => void warnings.push(message)
+  const instance = log.consumer(topics, consumer, {
+    from,
+    inheritProgress,
+    match,
+    orderBy,
+    onWarning,
+  })
   try {
-    return await endsSoon((signal) => instance.idle({ waitForRetries, signal }))
+    return { idle: await endsSoon((signal) => instance.idle({ waitForRetries, signal })), warnings }
   } finally {
     await instance.close()
   }

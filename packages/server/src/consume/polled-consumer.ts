@@ -34,6 +34,8 @@ interface Request {
 }
 
 export class PolledConsumer implements Watched {
+  /** The warnings of the log that go with the next answer. */
+  readonly warnings: string[] = []
   readonly id = randomUUID()
   readonly #consumer: ServedConsumer
   readonly #clock: Clock

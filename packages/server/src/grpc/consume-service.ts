@@ -14,6 +14,7 @@ import { type StreamCall, streamHeaders, write } from './grpc-stream.js'
 import { startHeartbeats } from './heartbeats.js'
 import { incoming } from './incoming.js'
 import { admitWhileOpen } from './received-message.js'
+import type { StreamedConsumer } from './streamed-consumer.js'
 import type { StreamedConsumers } from './streamed-consumers.js'
 import { pollIdle } from '../consume/idle-poll.js'
 import type { ServedLog } from '../store/served-log.js'
@@ -36,10 +37,14 @@ export async function consume(
     const refusal = call.context.refusal()
     if (refusal !== undefined) throw refusal
   }
-  const consumer =
+  const onWarning = (message: string): void => {
+    call.context.logger.warn({ topic: open.topic, consumer: open.consumer }, message)
+    consumer.warn(message)
+  }
+  const consumer: StreamedConsumer =
     known ??
     consumers.add(
-      call.log.consumer(open.topic, open.consumer, optionsOf(open)),
+      call.log.consumer(open.topic, open.consumer, { onWarning, ...optionsOf(open) }),
       open,
       call.identity,
     )
@@ -94,8 +99,8 @@ export async function waitForIdle(
 ): Promise<messages.WaitForIdleResponse> {
   const open = notEmpty(request.consumer, 'The consumer')
   const name = { topics: open.topic, consumer: open.consumer }
-  const idle = await pollIdle(log, name, optionsOf(open), request.waitForRetries)
-  return create(messages.WaitForIdleResponseSchema, { idle })
+  const answer = await pollIdle(log, name, optionsOf(open), request.waitForRetries)
+  return create(messages.WaitForIdleResponseSchema, answer)
 }
 
 /** Counts 32 bytes for the numbers of each delivery. */
@@ -128,6 +133,7 @@ function optionsOf(open: messages.ConsumeOpen): ConsumerOptions {
   const start = positionFromMessage(from) as ConsumerOptions['from']
   return {
     match: queryFromMessage(match),
+    inheritProgress: open.inheritProgress,
     ...(orderBy !== '' && { orderBy }),
     ...(start !== undefined && { from: start }),
     ...(maxInFlight > 0 && { maxInFlight }),

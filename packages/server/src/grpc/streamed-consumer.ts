@@ -117,6 +117,7 @@ export class StreamedConsumer implements Watched {
     this.#report.countsBegun = tellsBegun
     this.#report.selects = selects
     this.#report.knowsPermanent = true
+    this.#report.knowsInheritance = true
     for (const number of this.#deliveries.after(Number(received))) {
       this.#report.deliveries.push(this.#message(number, this.#deliveries.get(number)!))
     }
@@ -125,6 +126,12 @@ export class StreamedConsumer implements Watched {
       this.#fail = reject
       if (this.#failure !== undefined) reject(this.#failure as Error)
     })
+  }
+
+  /** Sends a warning of the log to the program, if that is connected. */
+  warn(message: string): void {
+    this.#report.warnings = [...(this.#report.warnings ?? []), message]
+    this.#flush()
   }
 
   /** True while reports go to this connection and not to a later one. */
@@ -407,8 +414,8 @@ function emptyReport(): ConsumeReport {
   return { instance: '', deliveries: [], settlements: [] }
 }
 
-function isEmpty({ instance, deliveries, settlements }: ConsumeReport): boolean {
-  return instance === '' && deliveries.length === 0 && settlements.length === 0
+function isEmpty({ instance, deliveries, settlements, warnings }: ConsumeReport): boolean {
+  return instance === '' && deliveries.length === 0 && settlements.length === 0 && !warnings
 }
 
 function tooManyNumbers(count: number): GoetheError {

@@ -41,6 +41,7 @@ interface TakeQuery {
   tag?: string[]
   orderBy?: string
   from?: string
+  inheritProgress?: boolean
   ackTimeoutMs?: number
   retryDelayMs?: number
   retryDelayMsMax?: number
@@ -210,9 +211,10 @@ function idleRoute(app: FastifyInstance, { clock }: ServerContext): void {
       const { query, params } = request
       const name = { topics: selectorOf(query), consumer: params.consumer }
       const from = query.from === undefined ? undefined : startOf(query.from, clock.now())
-      const options = { from, match: matchOf(query), orderBy: query.orderBy }
-      const idle = await pollIdle(logOf(request), name, options, query.waitForRetries)
-      return sendJson(reply, toJson({ idle }))
+      const { orderBy, inheritProgress } = query
+      const options = { from, inheritProgress, match: matchOf(query), orderBy }
+      const { idle, warnings } = await pollIdle(logOf(request), name, options, query.waitForRetries)
+      return sendJson(reply, toJson({ idle, ...(warnings.length > 0 && { warnings }) }))
     },
   )
 }
@@ -333,7 +335,9 @@ async function take(
     taken.map(({ delivery }) => delivery.event),
   )
   const deliveries = taken.map((one) => deliveryJson(consumer, one, query.payload))
-  return sendJson(reply, `{"deliveries":[${deliveries.join(',')}]}`)
+  const warnings = consumer.warnings.splice(0)
+  const more = warnings.length === 0 ? '' : `,"warnings":${JSON.stringify(warnings)}`
+  return sendJson(reply, `{"deliveries":[${deliveries.join(',')}]${more}}`)
 }
 
 /** `take` may have the body of `busy`. It has no schema, because released servers ignore any body. */
@@ -345,7 +349,7 @@ function busyKeysOf(body: unknown): string[] {
 
 /** Returns the instance for the request. Also checks its options, and the rights of the caller. */
 function instanceOf(
-  { clock }: ServerContext,
+  { clock, logger }: ServerContext,
   consumers: PolledConsumers,
   request: TakeRequest,
   topics: TopicSelector,
@@ -360,6 +364,7 @@ function instanceOf(
     retryDelayMsMax,
     maxAttempts,
     deadLetter,
+    inheritProgress: request.query.inheritProgress,
   }
   const options: ConsumerOptions = {
     ...behaviour,
@@ -367,6 +372,10 @@ function instanceOf(
     from: from === undefined ? undefined : startOf(from, clock.now()),
     // Programs limit what they take, and all with the same options share the instance.
     maxInFlight: maxInFlight ?? 10_000,
+    onWarning: (message) => {
+      logger.warn({ topic: opening.topic, consumer: name }, message)
+      polled.warnings.push(message)
+    },
   }
   const opening = {
     topic: checkCursorTopics(topics).name,
@@ -375,7 +384,7 @@ function instanceOf(
   }
   const consumer = logOf(request).consumer(topics, name, options)
   const key = JSON.stringify([types, tag, match, from, behaviour, maxInFlight])
-  return consumers.open(
+  const polled: PolledConsumer = consumers.open(
     consumer,
     key,
     opening,
@@ -383,6 +392,7 @@ function instanceOf(
     instance,
     orderBy !== undefined,
   )
+  return polled
 }
 
 function startOf(text: string, now: bigint): ConsumerOptions['from'] {

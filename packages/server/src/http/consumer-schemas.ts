@@ -12,6 +12,13 @@ import {
 
 const milliseconds = { type: 'integer', minimum: 0 }
 
+const warnings = {
+  type: 'array',
+  items: { type: 'string' },
+  description:
+    'What the operator should know, such as that changed topics start anew. Missing if none',
+}
+
 const instanceName = { type: 'string', minLength: 1, maxLength: 100 }
 
 /** How a program takes events, and how the consumer behaves for it. */
@@ -40,6 +47,11 @@ export const takeProperties = {
       "this name: 'customer' for customer:4",
   },
   from: { ...position, description: `Where a new consumer starts. ${positionHelp}` },
+  inheritProgress: {
+    type: 'boolean',
+    description:
+      'Continues from the cursors that this name has with other topics, once their workers have stopped',
+  },
   ackTimeoutMs: {
     ...milliseconds,
     minimum: 1,
@@ -142,6 +154,7 @@ export const busyBody = object(
 )
 
 export const deliveriesSchema = object({
+  warnings,
   deliveries: {
     type: 'array',
     items: object({
@@ -168,6 +181,7 @@ export const idleProperties = {
   tag: takeProperties.tag,
   orderBy: takeProperties.orderBy,
   from: takeProperties.from,
+  inheritProgress: takeProperties.inheritProgress,
   waitForRetries: {
     type: 'boolean',
     default: false,
@@ -177,4 +191,5 @@ export const idleProperties = {
 
 export const idleSchema = object({
   idle: { type: 'boolean', description: 'False if the consumer was busy all the time; ask again' },
+  warnings,
 })

@@ -32,6 +32,7 @@ import {
   cursorSeekBody,
   cursorsQuery,
   replayBody,
+  replaySchema,
   settleLetterBody,
   workQuery,
   workSchema,
@@ -187,7 +188,7 @@ function failedWorkRoutes(app: FastifyInstance): void {
         tags,
         params: topicParams,
         body: replayBody,
-        response: answers(object({ count: { type: 'integer' }, unknown: { type: 'integer' } })),
+        response: answers(replaySchema),
       },
     },
     async (request, reply) => {

@@ -2,7 +2,10 @@
 import { count, idSchema, matchProperty, object, position, queryItem } from './schemas.js'
 
 export const cursorsQuery = object({
-  topic: { type: 'string' },
+  topic: {
+    type: 'string',
+    description: 'Only the cursors that read this topic, alone or with others',
+  },
   limit: { type: 'integer', minimum: 1, maximum: 10_000 },
   afterTopic: { type: 'string', description: 'The last cursor of the previous page' },
   afterConsumer: { type: 'string' },
@@ -74,6 +77,15 @@ export const settleLetterBody = object(
 )
 
 export const workQuery = object({ limit: { type: 'integer', minimum: 0, maximum: 1000 } })
+
+export const replaySchema = object({
+  count,
+  unknown: count,
+  refused: {
+    ...object({ count, reason: { type: 'string' } }),
+    description: 'The dead letters that stay because no worker could take them. Missing if none',
+  },
+})
 
 export const workSchema = object({
   instances: count,

@@ -12,6 +12,9 @@ test('dead letters go back to their consumers once', async () => {
   expect(await replay({ limit: -1 })).toMatchObject({ code: 'GOETHE_INVALID_ARGUMENT' })
   expect(await replay({ consumer: 'other' })).toEqual({ count: 0, unknown: 1 })
   expect(await replay({ match: { types: ['Sent'] } })).toEqual({ count: 0, unknown: 0 })
+  const refused = { count: 1, reason: expect.stringContaining("no consumer 'mailer'") }
+  expect(await replay({})).toEqual({ count: 0, unknown: 1, refused })
+  await server.send('POST', '/v1/topics/mails/cursors/mailer/seek', { to: 'end' })
   expect(await replay({})).toEqual({ count: 1, unknown: 1 })
   expect(await replay({})).toEqual({ count: 0, unknown: 1 })
 })

@@ -62,10 +62,16 @@ interface DeliveryJson {
   event: EventJson
 }
 
+/** The answers to a take and to a wait for an idle consumer may have warnings. */
+interface Warned {
+  warnings?: string[]
+}
+
 export class WebConsumer extends ConsumerShell {
   readonly #requests: Requests
   readonly #options: ConsumerOptions
   readonly #ackTimeoutMs: number
+  readonly #warn: (message: string) => void
   readonly #path: string
   /** Says which events the instance wants. */
   readonly #wanted: Query
@@ -124,6 +130,7 @@ export class WebConsumer extends ConsumerShell {
     const { signal, orderBy, retryDelayMs, retryDelayMsMax, maxAttempts, deadLetter } = options
     this.#options = { signal, maxAttempts, deadLetter }
     this.#ackTimeoutMs = checked.ackTimeoutMs
+    this.#warn = checked.onWarning
     this.#onEnd = onEnd
     this.#actions = new ActionSender(requests, this.#leaving.signal, this.#ackTimeoutMs)
     this.#path = `/consumers/${pathPart(consumer)}/`
@@ -133,6 +140,8 @@ export class WebConsumer extends ConsumerShell {
         : topicsQuery(checked.topics.selector)),
       match: matchText(checked.match),
       from: positionText(checked.from),
+      // Released servers refuse the parameter.
+      inheritProgress: checked.inheritProgress || undefined,
       orderBy,
     }
     this.#settings = {
@@ -174,7 +183,9 @@ export class WebConsumer extends ConsumerShell {
     const query = { ...this.#wanted, waitForRetries }
     const request = { method: 'POST', path: `${this.#path}idle`, query } as const
     return this.#idlePolls.wait(async (asking) => {
-      return (await this.#requests.call<{ idle: boolean }>(request, asking)).idle
+      const answer = await this.#requests.call<Warned & { idle: boolean }>(request, asking)
+      for (const message of answer.warnings ?? []) this.#warn(message)
+      return answer.idle
     }, signal)
   }
 
@@ -259,7 +270,7 @@ export class WebConsumer extends ConsumerShell {
         number: this.#numbersTakes ? ++this.#number : undefined,
         waitMs,
       })
-      const { deliveries } = await requests.answer<{ deliveries: DeliveryJson[] }>(request, {
+      const answer = await requests.answer<Warned & { deliveries: DeliveryJson[] }>(request, {
         deadline: requests.deadline() + lostMs,
         signal: asking.signal,
         waitMs: lostMs,
@@ -272,7 +283,8 @@ export class WebConsumer extends ConsumerShell {
           this.#aheadSinceMs = Math.min(requests.options.nowMs(), sentMs + waitMs)
         },
       })
-      return deliveries
+      for (const message of answer.warnings ?? []) this.#warn(message)
+      return answer.deliveries
     } catch (error) {
       if (!asking.signal.aborted) throw error
     } finally {

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file goethe/v1/consume.proto.
  */
 export const file_goethe_v1_consume: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxItoBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSKtAwoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIEhEKCXRlbGxzX2VuZBgQIAEoCEIRCg9fcmV0cnlfZGVsYXlfbXNCFQoTX3JldHJ5X2RlbGF5X21zX21heCJcCgROYWNrEg4KBm51bWJlchgBIAEoBBIVCghkZWxheV9tcxgCIAEoBEgAiAEBEg0KBWVycm9yGAMgASgJEhEKCXBlcm1hbmVudBgEIAEoCEILCglfZGVsYXlfbXMi4AEKD0NvbnN1bWVSZXNwb25zZRIQCghpbnN0YW5jZRgBIAEoCRInCgpkZWxpdmVyaWVzGAIgAygLMhMuZ29ldGhlLnYxLkRlbGl2ZXJ5EioKC3NldHRsZW1lbnRzGAMgAygLMhUuZ29ldGhlLnYxLlNldHRsZW1lbnQSFAoMY291bnRzX2JlZ3VuGAQgASgIEg8KB3NlbGVjdHMYBSABKAgSFwoPa25vd3NfcGVybWFuZW50GAYgASgIEhcKCm5leHRfYnl0ZXMYByABKARIAIgBAUINCgtfbmV4dF9ieXRlcyKXAQoIRGVsaXZlcnkSDgoGbnVtYmVyGAEgASgEEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEEg8KB2F0dGVtcHQYBCABKA0SDwoHcGF5bG9hZBgFIAEoDBIMCgR0eXBlGAYgASgJEgwKBHRhZ3MYByADKAkSEAoIbWV0YWRhdGEYCCABKAkSDQoFdG9waWMYCSABKAkiPgoKU2V0dGxlbWVudBIPCgdudW1iZXJzGAEgAygEEh8KBWVycm9yGAIgASgLMhAuZ29ldGhlLnYxLkVycm9yIqMBChhSZXBsYXlEZWFkTGV0dGVyc1JlcXVlc3QSDQoFdG9waWMYASABKAkSIwoFbWF0Y2gYAiADKAsyFC5nb2V0aGUudjEuUXVlcnlJdGVtEhAKCGNvbnN1bWVyGAMgASgJEhIKBWxpbWl0GAQgASgESACIAQESIwoGd2l0aGluGAUgAygLMhMuZ29ldGhlLnYxLlNlbGVjdG9yQggKBl9saW1pdCI7ChlSZXBsYXlEZWFkTGV0dGVyc1Jlc3BvbnNlEg0KBWNvdW50GAEgASgEEg8KB3Vua25vd24YAiABKAQiWAoSV2FpdEZvcklkbGVSZXF1ZXN0EigKCGNvbnN1bWVyGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEhgKEHdhaXRfZm9yX3JldHJpZXMYAiABKAgiIwoTV2FpdEZvcklkbGVSZXNwb25zZRIMCgRpZGxlGAEgASgIImoKF1NldHRsZURlYWRMZXR0ZXJSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEg8KB2Rpc2NhcmQYAyABKAgSIwoGd2l0aGluGAQgAygLMhMuZ29ldGhlLnYxLlNlbGVjdG9yIisKGFNldHRsZURlYWRMZXR0ZXJSZXNwb25zZRIPCgdzZXR0bGVkGAEgASgIIlgKF0Rlc2NyaWJlQ29uc3VtZXJSZXF1ZXN0Eg0KBXRvcGljGAEgASgJEhAKCGNvbnN1bWVyGAIgASgJEhIKBWxpbWl0GAMgASgNSACIAQFCCAoGX2xpbWl0IoEBChhEZXNjcmliZUNvbnN1bWVyUmVzcG9uc2USEQoJaW5zdGFuY2VzGAEgASgNEigKB2RlbGF5ZWQYAiADKAsyFy5nb2V0aGUudjEuRGVsYXllZEV2ZW50EigKB2hhbmRsZWQYAyADKAsyFy5nb2V0aGUudjEuSGFuZGxlZFJhbmdlIigKDEhhbmRsZWRSYW5nZRIMCgRmcm9tGAEgASgEEgoKAnRvGAIgASgEIocBCgxEZWxheWVkRXZlbnQSDQoFdG9waWMYASABKAkSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSEAoIYXR0ZW1wdHMYBCABKAQSGgoSbmV4dF9hdHRlbXB0X2F0X21zGAUgASgEEhIKBWVycm9yGAYgASgJSACIAQFCCAoGX2Vycm9yYgZwcm90bzM", [file_goethe_v1_error, file_goethe_v1_read]);
+  fileDesc("Chdnb2V0aGUvdjEvY29uc3VtZS5wcm90bxIJZ29ldGhlLnYxItoBCg5Db25zdW1lUmVxdWVzdBIkCgRvcGVuGAEgASgLMhYuZ29ldGhlLnYxLkNvbnN1bWVPcGVuEg4KBmNyZWRpdBgCIAEoDRIMCgRhY2tzGAMgAygEEh4KBW5hY2tzGAQgAygLMg8uZ29ldGhlLnYxLk5hY2sSDwoHZXh0ZW5kcxgFIAMoBBIQCghyZWxlYXNlcxgGIAMoBBINCgViZWd1bhgHIAEoBBIPCgdhd2FpdGVkGAggASgEEiEKBGJ1c3kYCSABKAsyEy5nb2V0aGUudjEuQnVzeUtleXMiGAoIQnVzeUtleXMSDAoEa2V5cxgBIAMoCSLHAwoLQ29uc3VtZU9wZW4SDQoFdG9waWMYASABKAkSEAoIY29uc3VtZXIYAiABKAkSIQoEZnJvbRgDIAEoCzITLmdvZXRoZS52MS5Qb3NpdGlvbhIVCg1tYXhfaW5fZmxpZ2h0GAQgASgNEhYKDmFja190aW1lb3V0X21zGAUgASgEEhQKDG1heF9hdHRlbXB0cxgGIAEoBBITCgtkZWFkX2xldHRlchgHIAEoCRIQCghpbnN0YW5jZRgIIAEoCRIQCghyZWNlaXZlZBgJIAEoBBITCgt0ZWxsc19iZWd1bhgKIAEoCBIbCg5yZXRyeV9kZWxheV9tcxgLIAEoBEgAiAEBEh8KEnJldHJ5X2RlbGF5X21zX21heBgMIAEoBEgBiAEBEiMKBW1hdGNoGA0gAygLMhQuZ29ldGhlLnYxLlF1ZXJ5SXRlbRIQCghvcmRlcl9ieRgOIAEoCRIVCg1lbmRzX3dpdGhfbG9nGA8gASgIEhEKCXRlbGxzX2VuZBgQIAEoCBIYChBpbmhlcml0X3Byb2dyZXNzGBEgASgIQhEKD19yZXRyeV9kZWxheV9tc0IVChNfcmV0cnlfZGVsYXlfbXNfbWF4IlwKBE5hY2sSDgoGbnVtYmVyGAEgASgEEhUKCGRlbGF5X21zGAIgASgESACIAQESDQoFZXJyb3IYAyABKAkSEQoJcGVybWFuZW50GAQgASgIQgsKCV9kZWxheV9tcyKNAgoPQ29uc3VtZVJlc3BvbnNlEhAKCGluc3RhbmNlGAEgASgJEicKCmRlbGl2ZXJpZXMYAiADKAsyEy5nb2V0aGUudjEuRGVsaXZlcnkSKgoLc2V0dGxlbWVudHMYAyADKAsyFS5nb2V0aGUudjEuU2V0dGxlbWVudBIUCgxjb3VudHNfYmVndW4YBCABKAgSDwoHc2VsZWN0cxgFIAEoCBIXCg9rbm93c19wZXJtYW5lbnQYBiABKAgSFwoKbmV4dF9ieXRlcxgHIAEoBEgAiAEBEhkKEWtub3dzX2luaGVyaXRhbmNlGAggASgIEhAKCHdhcm5pbmdzGAkgAygJQg0KC19uZXh0X2J5dGVzIpcBCghEZWxpdmVyeRIOCgZudW1iZXIYASABKAQSCgoCaWQYAiABKAYSEAoIc2VxdWVuY2UYAyABKAQSDwoHYXR0ZW1wdBgEIAEoDRIPCgdwYXlsb2FkGAUgASgMEgwKBHR5cGUYBiABKAkSDAoEdGFncxgHIAMoCRIQCghtZXRhZGF0YRgIIAEoCRINCgV0b3BpYxgJIAEoCSI+CgpTZXR0bGVtZW50Eg8KB251bWJlcnMYASADKAQSHwoFZXJyb3IYAiABKAsyEC5nb2V0aGUudjEuRXJyb3IiowEKGFJlcGxheURlYWRMZXR0ZXJzUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIjCgVtYXRjaBgCIAMoCzIULmdvZXRoZS52MS5RdWVyeUl0ZW0SEAoIY29uc3VtZXIYAyABKAkSEgoFbGltaXQYBCABKARIAIgBARIjCgZ3aXRoaW4YBSADKAsyEy5nb2V0aGUudjEuU2VsZWN0b3JCCAoGX2xpbWl0ImQKGVJlcGxheURlYWRMZXR0ZXJzUmVzcG9uc2USDQoFY291bnQYASABKAQSDwoHdW5rbm93bhgCIAEoBBIPCgdyZWZ1c2VkGAMgASgEEhYKDnJlZnVzYWxfcmVhc29uGAQgASgJIlgKEldhaXRGb3JJZGxlUmVxdWVzdBIoCghjb25zdW1lchgBIAEoCzIWLmdvZXRoZS52MS5Db25zdW1lT3BlbhIYChB3YWl0X2Zvcl9yZXRyaWVzGAIgASgIIjUKE1dhaXRGb3JJZGxlUmVzcG9uc2USDAoEaWRsZRgBIAEoCBIQCgh3YXJuaW5ncxgCIAMoCSJqChdTZXR0bGVEZWFkTGV0dGVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIKCgJpZBgCIAEoBhIPCgdkaXNjYXJkGAMgASgIEiMKBndpdGhpbhgEIAMoCzITLmdvZXRoZS52MS5TZWxlY3RvciIrChhTZXR0bGVEZWFkTGV0dGVyUmVzcG9uc2USDwoHc2V0dGxlZBgBIAEoCCJYChdEZXNjcmliZUNvbnN1bWVyUmVxdWVzdBINCgV0b3BpYxgBIAEoCRIQCghjb25zdW1lchgCIAEoCRISCgVsaW1pdBgDIAEoDUgAiAEBQggKBl9saW1pdCKBAQoYRGVzY3JpYmVDb25zdW1lclJlc3BvbnNlEhEKCWluc3RhbmNlcxgBIAEoDRIoCgdkZWxheWVkGAIgAygLMhcuZ29ldGhlLnYxLkRlbGF5ZWRFdmVudBIoCgdoYW5kbGVkGAMgAygLMhcuZ29ldGhlLnYxLkhhbmRsZWRSYW5nZSIoCgxIYW5kbGVkUmFuZ2USDAoEZnJvbRgBIAEoBBIKCgJ0bxgCIAEoBCKHAQoMRGVsYXllZEV2ZW50Eg0KBXRvcGljGAEgASgJEgoKAmlkGAIgASgGEhAKCHNlcXVlbmNlGAMgASgEEhAKCGF0dGVtcHRzGAQgASgEEhoKEm5leHRfYXR0ZW1wdF9hdF9tcxgFIAEoBBISCgVlcnJvchgGIAEoCUgAiAEBQggKBl9lcnJvcmIGcHJvdG8z", [file_goethe_v1_error, file_goethe_v1_read]);
 
 /**
  * The first message has `open`; every message may grant credit and settle deliveries. The last
@@ -237,6 +237,13 @@ export type ConsumeOpen = Message<"goethe.v1.ConsumeOpen"> & {
    * @generated from field: bool tells_end = 16;
    */
   tellsEnd: boolean;
+
+  /**
+   * Continues from the cursors that this name has with other topics, once their workers have stopped.
+   *
+   * @generated from field: bool inherit_progress = 17;
+   */
+  inheritProgress: boolean;
 };
 
 /**
@@ -337,6 +344,20 @@ export type ConsumeResponse = Message<"goethe.v1.ConsumeResponse"> & {
    * @generated from field: optional uint64 next_bytes = 7;
    */
   nextBytes?: bigint | undefined;
+
+  /**
+   * In the first message: true if the server knows `inherit_progress`.
+   *
+   * @generated from field: bool knows_inheritance = 8;
+   */
+  knowsInheritance: boolean;
+
+  /**
+   * What the operator of the program should know, such as that changed topics start anew.
+   *
+   * @generated from field: repeated string warnings = 9;
+   */
+  warnings: string[];
 };
 
 /**
@@ -504,6 +525,18 @@ export type ReplayDeadLettersResponse = Message<"goethe.v1.ReplayDeadLettersResp
    * @generated from field: uint64 unknown = 2;
    */
   unknown: bigint;
+
+  /**
+   * Number of dead letters that stay because no worker could take them, and the reason for the first one.
+   *
+   * @generated from field: uint64 refused = 3;
+   */
+  refused: bigint;
+
+  /**
+   * @generated from field: string refusal_reason = 4;
+   */
+  refusalReason: string;
 };
 
 /**
@@ -518,7 +551,8 @@ export const ReplayDeadLettersResponseSchema: GenMessage<ReplayDeadLettersRespon
  */
 export type WaitForIdleRequest = Message<"goethe.v1.WaitForIdleRequest"> & {
   /**
-   * The consumer, as its instances open it. `topic`, `consumer`, `from`, `match` and `order_by` count.
+   * The consumer, as its instances open it. `topic`, `consumer`, `from`, `inherit_progress`, `match` and
+   * `order_by` count.
    *
    * @generated from field: goethe.v1.ConsumeOpen consumer = 1;
    */
@@ -549,6 +583,13 @@ export type WaitForIdleResponse = Message<"goethe.v1.WaitForIdleResponse"> & {
    * @generated from field: bool idle = 1;
    */
   idle: boolean;
+
+  /**
+   * See ConsumeResponse.
+   *
+   * @generated from field: repeated string warnings = 2;
+   */
+  warnings: string[];
 };
 
 /**

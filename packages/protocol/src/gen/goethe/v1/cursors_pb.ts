@@ -352,7 +352,7 @@ export const DeleteCursorResponseSchema: GenMessage<DeleteCursorResponse> = /*@_
  */
 export type ListCursorsRequest = Message<"goethe.v1.ListCursorsRequest"> & {
   /**
-   * Lists the cursors of this topic only. Empty: of all topics.
+   * Lists only the cursors that read this topic, alone or with others. Empty: all cursors.
    *
    * @generated from field: string topic = 1;
    */

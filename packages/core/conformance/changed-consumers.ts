@@ -1,0 +1,417 @@
+/** What happens to the work of a consumer when a new release changes its topics or its query. */
+import type { EventLogApi } from '../src/api/api.js'
+import type { ConsumerApi, ConsumerOptions } from '../src/api/consumer-api.js'
+import type { ReadTopics } from '../src/api/read-api.js'
+import { assert, assertEqual, assertRejects, assertThrowsArgumentError } from './assert.js'
+import type { Suite } from './suite.js'
+import {
+  appendTexts,
+  assertSound,
+  eventsOf,
+  iterate,
+  nextOf,
+  range,
+  takeFrom,
+  texts,
+} from './support.js'
+
+const dead = { maxAttempts: 1, deadLetter: 'unsent' }
+const inherits = { inheritProgress: true }
+
+export function changedConsumerTests(suite: Suite): void {
+  suite.group('a consumer with other topics', () => {
+    warningTests(suite)
+    inheritanceTests(suite)
+    rolloutTests(suite)
+  })
+  suite.group('the dead letters of a changed consumer', () => {
+    unwantedLetterTests(suite)
+    movedLetterTests(suite)
+    settledLetterTests(suite)
+  })
+  suite.test('the cursors of a topic include lists, prefixes and all topics', async ({ log }) => {
+    const others = [['b', 'c'], { prefix: 'b' }, 'ab']
+    for (const topic of ['a', '!']) await appendTexts(log, topic, 'one')
+    for (const topics of ['a', '!', ['!', 'a'], { prefix: 'a' }, '*', ...others])
+      await log.cursor(topics, 'reader').seek('start')
+    const pagesOf = async (topic: string): Promise<string[]> => {
+      const names: string[] = []
+      for (let [last] = await log.cursors({ topic, limit: 1 }); last !== undefined;) {
+        names.push(last.topic)
+        ;[last] = await log.cursors({ topic, limit: 1, after: last })
+      }
+      return names
+    }
+    assertEqual(await pagesOf('a'), ['*::!:a', '*:a', '*', 'a'])
+    assertEqual(await pagesOf('!'), ['!', '*::!:a', '*'])
+    assertEqual(await pagesOf('*:a'), ['*:a'])
+  })
+}
+
+function warningTests({ test }: Suite): void {
+  test('starts anew, and warns once', async ({ log }) => {
+    await appendTexts(log, 'videos', 'v1')
+    assertEqual(await work(log, 'videos'), { handled: ['v1'], warnings: [] })
+    for (const topics of [['videos', 'digests'], { prefix: 'vid' }, '*']) {
+      const { handled, warnings } = await work(log, topics)
+      assertEqual([handled, warnings.length], [['v1'], 1])
+      assert(warnings[0]!.includes('inheritProgress'), 'The warning must name the option')
+      assertEqual(await work(log, topics), { handled: [], warnings: [] })
+    }
+  })
+
+  test('warns a program that first waits until it is idle', async ({ log }) => {
+    await work(log, ['videos', 'digests'])
+    const warnings: string[] = []
+    const onWarning = (message: string): void => void warnings.push(message)
+    await log.consumer('videos', 'mailer', { from: 'end', onWarning }).idle()
+    assertEqual(warnings.length, 1)
+  })
+
+  test('does not warn of other names, or of topics that it does not share', async ({ log }) => {
+    await work(log, ['mails', 'texts'])
+    await work(log, { prefix: 'order-' })
+    await log.cursor('videos', 'archive').seek('start')
+    assertEqual((await work(log, ['videos', 'digests'])).warnings, [])
+    assertEqual((await work(log, { prefix: 'orders' })).warnings, [])
+  })
+
+  test('refuses wrong options', async ({ log }) => {
+    for (const wrong of [{ inheritProgress: 'videos' }, { onWarning: 'log' }] as object[])
+      assertThrowsArgumentError(() => log.consumer('videos', 'mailer', wrong))
+  })
+}
+
+function inheritanceTests({ test }: Suite): void {
+  const changes: [ReadTopics, ReadTopics][] = [
+    ['videos', ['videos', 'digests']],
+    [['videos', 'clips'], '*'],
+    [{ prefix: 'vid' }, ['videos', 'digests']],
+  ]
+  for (const [before, after] of changes) {
+    for (const from of ['start', 'end'] as const) {
+      const change = `${JSON.stringify(before)} to ${JSON.stringify(after)}, from the ${from}`
+      test(`inherits the backlog and no finished event: ${change}`, async ({ log }) => {
+        await appendInTurns(log, 6)
+        await acknowledge(log, before, 5, ['v1', 'v3', 'v5'])
+        const open = ['d1', 'v2', 'd2', 'd3', 'v4', 'd4', 'd5', 'v6', 'd6']
+        assertEqual(await work(log, after, { ...inherits, from }), {
+          handled: from === 'start' ? open : ['v2', 'v4', 'v6'],
+          warnings: [],
+        })
+        await appendTexts(log, 'digests', 'd7')
+        assertEqual((await work(log, after)).handled, ['d7'])
+        assertEqual(await log.cursor(after, 'mailer').lag(), 0)
+        await assertSound(log)
+      })
+    }
+  }
+
+  test('keeps what it has inherited, also without the option', { needs: ['reopen'] }, async (s) => {
+    await appendInTurns(s.log, 4)
+    await acknowledge(s.log, 'videos', 4, ['v1', 'v2', 'v4'])
+    const topics = ['videos', 'digests']
+    await acknowledge(s.log, topics, 1, ['d1'], { ...inherits, maxInFlight: 1 })
+    await s.reopen()
+    assertEqual(await namesOf(s.log), ['*::digests:videos'])
+    assertEqual((await work(s.log, topics)).handled.sort(), ['d2', 'd3', 'd4', 'v3'])
+  })
+
+  test('passes on what it has inherited and not reached', async ({ log }) => {
+    await appendInTurns(log, 4)
+    await work(log, 'videos')
+    await acknowledge(log, ['videos', 'digests'], 1, ['d1'], { ...inherits, maxInFlight: 1 })
+    assertEqual((await work(log, '*', inherits)).handled, ['d2', 'd3', 'd4'])
+  })
+
+  test('inherits after it has started anew by mistake', async ({ log }) => {
+    await appendInTurns(log, 3)
+    await work(log, 'videos')
+    const topics = ['videos', 'digests']
+    await acknowledge(log, topics, 2, ['v1', 'd1'], { onWarning: () => undefined })
+    assertEqual((await work(log, topics, inherits)).handled, ['d2', 'd3'])
+  })
+
+  test('merges and splits consumers, and keeps their hold', async ({ log }) => {
+    await appendInTurns(log, 2)
+    await log.cursor('digests', 'mailer', { hold: true }).seek('start')
+    await acknowledge(log, 'videos', 1, ['v1'])
+    await acknowledge(log, 'digests', 2, ['d2'])
+    assertEqual((await work(log, ['videos', 'digests'], inherits)).handled, ['d1', 'v2'])
+    assertEqual(
+      (await log.cursors()).map(({ hold }) => hold),
+      [true],
+    )
+    await appendTexts(log, 'videos', 'v3')
+    await appendTexts(log, 'digests', 'd3')
+    assertEqual((await work(log, 'videos', inherits)).handled, ['v3'])
+    assertEqual((await work(log, 'digests', inherits)).handled, ['d3'])
+  })
+
+  test('gets all events again after a seek', async ({ log }) => {
+    await appendInTurns(log, 3)
+    await acknowledge(log, ['videos', 'digests'], 6, ['v2', 'v3'])
+    await acknowledge(log, 'videos', 1, [], inherits)
+    await log.cursor('videos', 'mailer').seek('start')
+    assertEqual((await work(log, 'videos', inherits)).handled, ['v1', 'v2', 'v3'])
+  })
+
+  test('gets the events of a topic that was deleted and created again', async ({ log }) => {
+    await appendInTurns(log, 2)
+    await acknowledge(log, 'videos', 2, ['v2'])
+    await acknowledge(log, ['videos', 'digests'], 1, [], { ...inherits, maxInFlight: 1 })
+    await log.deleteTopic('videos')
+    await appendTexts(log, 'videos', 'n1', 'n2')
+    assertEqual((await work(log, ['videos', 'digests'])).handled, ['d1', 'd2', 'n1', 'n2'])
+  })
+}
+
+function rolloutTests({ test }: Suite): void {
+  test('waits for the workers with the earlier topics, and says so', async ({ log }) => {
+    await appendTexts(log, 'videos', 'v1')
+    const earlier = log.consumer('videos', 'mailer')
+    const deliveries = iterate(earlier)
+    await (await nextOf(deliveries)).ack()
+    let onWarning!: (message: string) => void
+    const warned = new Promise<string>((resolve) => (onWarning = resolve))
+    const later = log.consumer(['videos', 'digests'], 'mailer', { ...inherits, onWarning })
+    const idle = later.idle()
+    assert(
+      (await Promise.race([warned, idle.then(() => '')])).includes('have stopped'),
+      'It must wait',
+    )
+    const next = nextOf(iterate(later))
+    await appendTexts(log, 'videos', 'v2')
+    await appendTexts(log, 'digests', 'd1')
+    await (await nextOf(deliveries)).ack()
+    await earlier.close()
+    assertEqual((await next).event.text(), 'd1')
+    await (await next).ack()
+    await idle
+  })
+
+  test('repeats nothing after a rollback, or after the next rollout', async ({ log }) => {
+    await appendInTurns(log, 1)
+    await work(log, 'videos')
+    const topics = ['videos', 'digests']
+    for (const round of [2, 3]) {
+      assertEqual((await work(log, topics, inherits)).handled, [`d${round - 1}`])
+      await appendTexts(log, 'videos', `v${round}`)
+      await appendTexts(log, 'digests', `d${round}`)
+      assertEqual(await work(log, 'videos'), { handled: [`v${round}`], warnings: [] })
+    }
+  })
+}
+
+function unwantedLetterTests({ test }: Suite): void {
+  const mails = { match: { types: ['Mail'] }, orderBy: 'topic' }
+  const giveUpFax = async (log: EventLogApi): Promise<void> => {
+    await log.append('messages', { type: 'Fax', payload: 'fax' })
+    await giveUp(log, 'messages', { match: { types: ['Fax'] } })
+  }
+
+  test('stay while the running workers do not want them', async ({ log }) => {
+    await giveUpFax(log)
+    await log.append('messages', { type: 'Mail', payload: 'mail' })
+    await (await nextOf(iterate(log.consumer('messages', 'mailer', { ...mails, ...dead })))).ack()
+    await assertStay(log, 1, 'has a query that matches')
+    assertEqual(await failedOf(log), [['messages', 1]])
+  })
+
+  for (const [how, options] of [
+    ['with', dead],
+    ['without', {}],
+  ] as const) {
+    test(`return to their topic if the next worker, ${how} deadLetter, does not want them`, async ({
+      log,
+    }) => {
+      await giveUpFax(log)
+      assertEqual(await log.replayDeadLetters('unsent'), { count: 1, unknown: 0 })
+      await log.append('messages', { type: 'Mail', payload: 'mail' })
+      assertEqual((await work(log, 'messages', { ...mails, ...options })).handled, ['mail'])
+      const letters = await eventsOf(log, 'unsent')
+      const { error } = letters[1]!.metadata!['deadLetter'] as { error: string }
+      assertEqual(texts(letters), ['fax', 'fax'])
+      assert(error.includes('has a query that matches'), 'The dead letter must give the reason')
+      assertEqual(await failedOf(log), [['messages', 1]])
+      await log.replayDeadLetters('unsent')
+      assertEqual((await work(log, 'messages')).handled, ['fax'])
+    })
+  }
+
+  test('stay while their consumer has no cursor', async ({ log }) => {
+    await appendTexts(log, 'mails', 'a', 'b', 'c')
+    await giveUp(log, 'mails')
+    await log.cursor('mails', 'mailer').delete()
+    const [first] = await eventsOf(log, 'unsent')
+    assertEqual(await log.settleDeadLetter('unsent', first!.id, 'discard'), true)
+    await assertStay(log, 2, "no consumer 'mailer'")
+    assertEqual(await namesOf(log), ['unsent'])
+    await work(log, 'mails', { from: 'end' })
+    assertEqual(await log.replayDeadLetters('unsent'), { count: 2, unknown: 0 })
+    assertEqual((await work(log, 'mails')).handled, ['b', 'c'])
+  })
+}
+
+function movedLetterTests({ test }: Suite): void {
+  test('go to the cursor with the same name that reads their topic', async ({ log }) => {
+    await appendTexts(log, 'mails', 'mail')
+    await appendTexts(log, 'texts', 'text')
+    await giveUp(log, ['mails', 'texts'])
+    await log.cursor(['mails', 'texts'], 'mailer').delete()
+    await work(log, ['mails', 'pushes'], { from: 'end' })
+    assertEqual(await failedOf(log), [['*::mails:pushes', 1]])
+    const { count, refused } = await log.replayDeadLetters('unsent')
+    assertEqual([count, refused?.count], [1, 1])
+    assertEqual((await work(log, ['mails', 'pushes'])).handled, ['mail'])
+  })
+
+  test('stay apart while two cursors have the same name', async ({ log }) => {
+    await appendTexts(log, 'mails', 'a')
+    await giveUp(log, 'mails')
+    await giveUp(log, '*')
+    await appendTexts(log, 'mails', 'b')
+    await giveUp(log, 'mails')
+    await log.settleDeadLetter('unsent', (await eventsOf(log, 'unsent'))[0]!.id, 'discard')
+    await log.replayDeadLetters('unsent')
+    assertEqual((await work(log, 'mails')).handled, ['b'])
+    assertEqual((await work(log, '*')).handled.sort(), ['a', 'b'])
+  })
+
+  test('move with inheritProgress, whether they went back or not', async ({ log }) => {
+    await appendTexts(log, 'texts', 'text')
+    await appendTexts(log, 'mails', 'replayed', 'failed')
+    await giveUp(log, ['mails', 'texts'])
+    await log.replayDeadLetters('unsent', { limit: 2 })
+    const topics = ['mails', 'pushes']
+    assertEqual((await work(log, topics, inherits)).handled, ['replayed'])
+    assertEqual(await failedOf(log), [['*::mails:pushes', 1]])
+    await log.replayDeadLetters('unsent')
+    assertEqual((await work(log, topics)).handled, ['failed'])
+    assertEqual((await work(log, ['mails', 'texts'])).handled, ['text'])
+    await assertSound(log)
+  })
+
+  test('count as failed again if their cursor is deleted before they are handled', async ({
+    log,
+  }) => {
+    await appendTexts(log, 'mails', 'handled', 'open', 'discarded', 'last')
+    await giveUp(log, 'mails')
+    await log.settleDeadLetter('unsent', (await eventsOf(log, 'unsent'))[2]!.id, 'discard')
+    await log.replayDeadLetters('unsent')
+    await acknowledge(log, 'mails', 3, ['handled'])
+    await log.cursor('mails', 'mailer').delete()
+    assertEqual((await work(log, 'mails', { from: 'end' })).handled, [])
+    assertEqual(await failedOf(log), [['mails', 2]])
+    await assertSound(log)
+    await log.replayDeadLetters('unsent')
+    assertEqual((await work(log, 'mails')).handled, ['open', 'last'])
+  })
+}
+
+function settledLetterTests({ test }: Suite): void {
+  test('stay settled after the cursor dead-letter-replay is deleted', async ({ log }) => {
+    await appendTexts(log, 'mails', 'waiting', 'failed', 'discarded')
+    await giveUp(log, 'mails')
+    const [waiting, , discarded] = await eventsOf(log, 'unsent')
+    await log.settleDeadLetter('unsent', waiting!.id, 'retry')
+    await log.settleDeadLetter('unsent', discarded!.id, 'discard')
+    assertEqual((await log.trim('unsent', { before: 2 })).heldBy, 'mailer')
+    await log.cursor('unsent', 'dead-letter-replay').delete()
+    assertEqual(await namesOf(log), ['mails'])
+    assertEqual((await log.trim('unsent', { before: 2 })).count, 1)
+    await assertSound(log)
+    assertEqual(await log.replayDeadLetters('unsent'), { count: 1, unknown: 0 })
+    assertEqual((await log.trim('unsent', { before: 3 })).heldBy, 'mailer')
+    assertEqual((await work(log, 'mails')).handled, ['failed'])
+  })
+
+  test('stay settled after the cursor dead-letter-replay is moved', async ({ log }) => {
+    await appendTexts(log, 'mails', 'passed', 'failed', 'discarded')
+    await giveUp(log, 'mails')
+    await log.settleDeadLetter('unsent', (await eventsOf(log, 'unsent'))[2]!.id, 'discard')
+    const notes = log.cursor('unsent', 'dead-letter-replay')
+    await notes.seek(2)
+    await assertRejects('GOETHE_CONFLICT', notes.seek('start'))
+    await log.replayDeadLetters('unsent')
+    assertEqual((await work(log, 'mails')).handled, ['failed'])
+  })
+}
+
+/** Appends v1, d1, v2, d2 and so on to the topics `videos` and `digests`. */
+async function appendInTurns(log: EventLogApi, count: number): Promise<void> {
+  for (const number of range(1, count)) {
+    await appendTexts(log, 'videos', `v${number}`)
+    await appendTexts(log, 'digests', `d${number}`)
+  }
+}
+
+/** Runs a release of the mailer until it is idle. */
+async function work(
+  log: EventLogApi,
+  topics: ReadTopics,
+  options: ConsumerOptions = {},
+): Promise<{ handled: string[]; warnings: string[] }> {
+  const handled: string[] = []
+  const warnings: string[] = []
+  const onWarning = (message: string): void => void warnings.push(message)
+  const consumer = log.consumer(topics, 'mailer', { onWarning, ...options })
+  await untilIdle(
+    consumer,
+    consumer.run((event) => void handled.push(event.text())),
+  )
+  return { handled, warnings }
+}
+
+/** Makes dead letters of all waiting events. */
+async function giveUp(
+  log: EventLogApi,
+  topics: ReadTopics,
+  options: ConsumerOptions = {},
+): Promise<void> {
+  const consumer = log.consumer(topics, 'mailer', {
+    onWarning: () => undefined,
+    ...dead,
+    ...options,
+  })
+  await untilIdle(
+    consumer,
+    consumer.run((_, delivery) => delivery.nack()),
+  )
+}
+
+async function untilIdle(consumer: ConsumerApi, running: Promise<void>): Promise<void> {
+  await Promise.race([running, consumer.idle()])
+  await consumer.close()
+  await running
+}
+
+/** Takes some events, acknowledges those with these texts, and stops. */
+async function acknowledge(
+  log: EventLogApi,
+  topics: ReadTopics,
+  count: number,
+  finished: readonly string[],
+  options: ConsumerOptions = {},
+): Promise<void> {
+  const consumer = log.consumer(topics, 'mailer', options)
+  for (const { event, ack } of await takeFrom(iterate(consumer), count))
+    if (finished.includes(event.text())) await ack()
+  await consumer.close()
+}
+
+/** Neither a replay nor a retry of the last dead letter gives any back. */
+async function assertStay(log: EventLogApi, staying: number, reason: string): Promise<void> {
+  const { count, refused } = await log.replayDeadLetters('unsent')
+  assertEqual([count, refused?.count, refused?.reason.includes(reason)], [0, staying, true])
+  const { id } = (await eventsOf(log, 'unsent')).at(-1)!
+  await assertRejects('GOETHE_CONFLICT', log.settleDeadLetter('unsent', id, 'retry'))
+}
+
+async function namesOf(log: EventLogApi): Promise<string[]> {
+  return (await log.cursors()).map(({ topic }) => topic)
+}
+
+async function failedOf(log: EventLogApi): Promise<unknown[]> {
+  return (await log.cursors()).flatMap(({ topic, failed }) => (failed ? [[topic, failed]] : []))
+}

@@ -1,0 +1,37 @@
+/** What a consumer tells its program about a change of its topics. Every kind of log gives the same warnings. */
+import { describeTopics } from '../arguments/cursor-topics.js'
+
+declare const console: Record<'warn' | 'error', (...values: unknown[]) => void>
+
+/** The texts name only the consumer's own topics, because its caller may have no right to know of others. */
+export function startsAnewWarning(consumer: string, topics: string): string {
+  return (
+    `Consumer '${consumer}' of ${describeTopics(topics)} starts anew at 'from', although this name has already ` +
+    'worked on some of these events with other topics. It may repeat finished events or skip a backlog. ' +
+    'To continue from the earlier topics, set { inheritProgress: true }, or --inherit-progress in a command'
+  )
+}
+
+export function waitsForWorkersWarning(consumer: string, topics: string): string {
+  return (
+    `Consumer '${consumer}' of ${describeTopics(topics)} inherits the progress that this name has made with ` +
+    'other topics. It delivers no events until the workers with those topics have stopped'
+  )
+}
+
+/** Returns a function that reports each warning once, and never throws. */
+export function warnOnce(
+  onWarning = (message: string): void => console.warn(message),
+): (message: string) => void {
+  const reported = new Set<string>()
+  return (message) => {
+    if (reported.has(message)) return
+    reported.add(message)
+    try {
+      onWarning(message)
+    } catch (error) {
+      // The warning concerns all instances, so the callback of one must not end them.
+      console.error(message, error)
+    }
+  }
+}

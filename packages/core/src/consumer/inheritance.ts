@@ -1,0 +1,170 @@
+/**
+ * Lets a consumer continue from the cursors that its name had with other topics; see `ConsumerOptions.inheritProgress`.
+ * After a crash between the steps, the next start repeats them. A replayed dead letter may then count as failed again.
+ */
+import { type CursorTopics, areAmong } from '../arguments/cursor-topics.js'
+import { type CheckedPosition, topicsArgument } from '../arguments/position.js'
+import type { TopicSelector } from '../api/read-api.js'
+import type { CursorContext } from '../cursor/cursor-context.js'
+import { deleteCursor } from '../cursor/cursor-deletion.js'
+import { placeCursor } from '../cursor/cursor-placement.js'
+import { type TopicLetters, withdrawLetters } from '../cursor/letter-notes.js'
+import { type Namesake, Namesakes, hasNoPosition } from '../cursor/namesakes.js'
+import { isGoetheError } from '../errors.js'
+import type { CursorRecord } from '../format/cursor-record.js'
+import {
+  type FinishedEvents,
+  type FinishedRange,
+  type InheritedWork,
+  inheritedAfter,
+} from '../format/inherited-work.js'
+import { startsAnewWarning, waitsForWorkersWarning } from './consumer-warnings.js'
+import { hasInherited } from './letter-owners.js'
+import { giveBackAgain } from './replay-dead-letters.js'
+
+/** A consumer that is about to take over its cursor. */
+export interface Heir {
+  readonly topics: CursorTopics
+  readonly consumer: string
+  readonly from: CheckedPosition
+  /** True if one of its instances has `inheritProgress`. */
+  readonly asks: boolean
+  warn(message: string): void
+  isOver(): boolean
+}
+
+/** The workers that run in this log. `topics` is the name of their topics. */
+export interface RunningWorkers {
+  /** Whether the consumer has workers, or is storing their last acknowledgements. */
+  areAt(topics: string, consumer: string): boolean
+  /** Resolves when any group has ended. */
+  nextEnd(): Promise<void>
+}
+
+/** Inherits if the consumer should, and otherwise warns if it could. */
+export async function inheritProgress(
+  context: CursorContext,
+  workers: RunningWorkers,
+  heir: Heir,
+): Promise<void> {
+  const { topics, consumer } = heir
+  while (!heir.isOver()) {
+    const sources = await sourcesOf(context, heir)
+    if (sources.length === 0) return
+    const isBusy = (): boolean => sources.some((one) => workers.areAt(one.topics.name, consumer))
+    if (context.cursors.importEnd !== undefined) await context.cursors.importEnd
+    else if (!isBusy()) return inherit(context, heir, sources)
+    while (isBusy() && !heir.isOver()) {
+      heir.warn(waitsForWorkersWarning(consumer, topics.name))
+      await workers.nextEnd()
+    }
+  }
+}
+
+async function sourcesOf(context: CursorContext, heir: Heir): Promise<Namesake[]> {
+  const { topics, consumer, asks } = heir
+  const all = await new Namesakes(context)
+    .all(topics.selector, consumer)
+    .catch((error: unknown) => {
+      // Damage in another cursor must not stop a consumer that does not need it.
+      if (asks || !isGoetheError(error, 'GOETHE_CORRUPT')) throw error
+      return []
+    })
+  const own = all.find((one) => one.topics.name === topics.name)
+  const others = all.filter((one) => one !== own)
+  if (own !== undefined)
+    return asks ? others.filter((one) => covers(topics, one) || !hasInherited(own, one)) : []
+  // After a rollback, the earlier program knows nothing of the option, and its cursor is gone.
+  const returns = others.some(({ record }) =>
+    record.inherited?.sources.some((source) => source.topics === topics.name),
+  )
+  if (asks || returns) return others
+  if (others.length > 0) heir.warn(startsAnewWarning(consumer, topics.name))
+  return []
+}
+
+async function inherit(
+  context: CursorContext,
+  heir: Heir,
+  found: readonly Namesake[],
+): Promise<void> {
+  const { consumer } = heir
+  const withdrawn: TopicLetters[] = []
+  const sources: Namesake[] = []
+  let isStored = false
+  try {
+    for (const { topics } of found) {
+      withdrawn.push(...(await withdrawLetters(context, topics.name, consumer)))
+      const record = await context.cursors.read(topics.name, consumer)
+      if (record !== undefined) sources.push({ topics, record })
+    }
+    isStored = sources.length > 0 && (await storeInheritance(context, heir, sources))
+  } finally {
+    for (const letters of withdrawn) await giveBackAgain(context, letters)
+  }
+  // A cursor with further topics stays, because it alone knows their progress.
+  for (const source of isStored ? sources : [])
+    if (covers(heir.topics, source)) await deleteCursor(context, source.topics.name, consumer)
+}
+
+/** Resolves with false if the group has ended. Another one may own the cursor by then. */
+async function storeInheritance(
+  context: CursorContext,
+  { topics, consumer, from, isOver }: Heir,
+  sources: readonly Namesake[],
+): Promise<boolean> {
+  const names = sources.map((source) => source.topics.name)
+  const finished = sources.flatMap(finishedOf)
+  const starts = sources.map(({ record }) => record.id)
+  const earlierTopics = sources.flatMap((source) => selectorsOf(source.topics))
+  const added: FinishedEvents[] = []
+  if (!areAmong(topics.selector, earlierTopics)) {
+    const { id } = await context.placeBefore(topics.selector, from)
+    starts.push(id)
+    added.push({ topics: topics.name, except: names, ranges: [{ from: 0n, toId: id }] })
+  }
+  const lowest = starts.reduce((one, other) => (one < other ? one : other))
+  const start: CheckedPosition = lowest === 0n ? { type: 'start' } : { type: 'id', id: lowest + 1n }
+  let isStored = false
+  await placeCursor(context, topics, consumer, start, (before, place): CursorRecord => {
+    isStored = !isOver()
+    if (!isStored) return before
+    const isNew = hasNoPosition(before)
+    const placed = isNew ? { ...before, ...place } : before
+    const known = before.inherited ?? { sources: [], finished: [] }
+    const inherited: InheritedWork = {
+      sources: [
+        ...known.sources.filter((source) => !names.includes(source.topics)),
+        ...sources.map((one) => ({ topics: one.topics.name, session: one.record.session })),
+      ],
+      finished: [...known.finished, ...finished, ...(isNew ? added : [])],
+    }
+    return {
+      ...placed,
+      updatedAt: context.clock.now(),
+      hold: before.hold || sources.some(({ record }) => record.hold),
+      inherited: inheritedAfter(inherited, placed.id),
+    }
+  })
+  return isStored
+}
+
+/** The events that a cursor has finished, with those that it has inherited itself. */
+function finishedOf({ topics, record }: Namesake): FinishedEvents[] {
+  const ranges: FinishedRange[] = [{ from: 0n, toId: record.id }]
+  for (const { from, toId } of record.acknowledged) ranges.push({ from: BigInt(from), toId })
+  let after = record.id
+  for (const { to, attempts } of record.ahead?.spans ?? []) {
+    if (attempts === undefined) ranges.push({ from: after + 1n, toId: to })
+    after = to
+  }
+  return [{ topics: topics.name, except: [], ranges }, ...(record.inherited?.finished ?? [])]
+}
+
+function covers(topics: CursorTopics, source: Namesake): boolean {
+  return areAmong(source.topics.selector, selectorsOf(topics))
+}
+
+function selectorsOf({ selector }: CursorTopics): TopicSelector[] {
+  return [topicsArgument(selector)].flat()
+}
