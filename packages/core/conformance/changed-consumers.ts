@@ -132,6 +132,19 @@ function inheritanceTests({ test }: Suite): void {
     assertEqual((await work(log, topics, inherits)).handled, ['d2', 'd3'])
   })
 
+  test('keeps the earlier cursor and warns if it has skipped its backlog by mistake', async ({
+    log,
+  }) => {
+    await appendInTurns(log, 2)
+    await acknowledge(log, 'videos', 1, ['v1'])
+    const topics = ['videos', 'digests']
+    await work(log, topics, { from: 'end' })
+    const { handled, warnings } = await work(log, topics, { ...inherits, from: 'end' })
+    assertEqual([handled, warnings.map((text) => text.includes('backlog'))], [[], [true]])
+    await log.cursor(topics, 'mailer').delete()
+    assertEqual((await work(log, topics, { ...inherits, from: 'end' })).handled, ['v2'])
+  })
+
   test('merges and splits consumers, and keeps their hold', async ({ log }) => {
     await appendInTurns(log, 2)
     await log.cursor('digests', 'mailer', { hold: true }).seek('start')

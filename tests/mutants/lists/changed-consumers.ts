@@ -114,6 +114,15 @@ export const mutants: Mutant[] = [
     title: 'waits for the workers',
   },
   {
+    name: 'a late heir deletes the cursor whose backlog it has skipped',
+    promise,
+    file: 'packages/core/src/consumer/inheritance.ts',
+    before: '!isPassed(other) &&',
+    after: '',
+    tests,
+    title: 'skipped its backlog',
+  },
+  {
     name: 'a rollback starts anew',
     promise,
     file: 'packages/core/src/consumer/inheritance.ts',

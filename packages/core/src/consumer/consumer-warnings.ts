@@ -12,6 +12,14 @@ export function startsAnewWarning(consumer: string, topics: string): string {
   )
 }
 
+export function startedTooLateWarning(consumer: string, topics: string): string {
+  return (
+    `Consumer '${consumer}' of ${describeTopics(topics)} has already started anew at 'from', so it may have skipped ` +
+    'the backlog of its earlier topics. To get that, delete this cursor and start again, which repeats the events ' +
+    'of those topics that it has handled since. To do without it, delete the earlier cursor'
+  )
+}
+
 export function waitsForWorkersWarning(consumer: string, topics: string): string {
   return (
     `Consumer '${consumer}' of ${describeTopics(topics)} inherits the progress that this name has made with ` +

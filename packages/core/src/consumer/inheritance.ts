@@ -18,7 +18,11 @@ import {
   type InheritedWork,
   inheritedAfter,
 } from '../format/inherited-work.js'
-import { startsAnewWarning, waitsForWorkersWarning } from './consumer-warnings.js'
+import {
+  startedTooLateWarning,
+  startsAnewWarning,
+  waitsForWorkersWarning,
+} from './consumer-warnings.js'
 import { hasInherited } from './letter-owners.js'
 import { giveBackAgain } from './replay-dead-letters.js'
 
@@ -72,15 +76,30 @@ async function sourcesOf(context: CursorContext, heir: Heir): Promise<Namesake[]
     })
   const own = all.find((one) => one.topics.name === topics.name)
   const others = all.filter((one) => one !== own)
-  if (own !== undefined)
-    return asks ? others.filter((one) => covers(topics, one) || !hasInherited(own, one)) : []
+  if (own !== undefined) return asks ? laterSources(heir, own, others) : []
   // After a rollback, the earlier program knows nothing of the option, and its cursor is gone.
-  const returns = others.some(({ record }) =>
-    record.inherited?.sources.some((source) => source.topics === topics.name),
-  )
+  const returns = others.some((other) => hasSource(other, topics))
   if (asks || returns) return others
   if (others.length > 0) heir.warn(startsAnewWarning(consumer, topics.name))
   return []
+}
+
+/** The sources of a consumer that already has a position. */
+function laterSources(heir: Heir, own: Namesake, others: readonly Namesake[]): Namesake[] {
+  // Nothing tells which events it has handled, and which ones `from` has skipped. Only the other cursor knows its backlog.
+  const isPassed = (other: Namesake): boolean =>
+    heir.from.type !== 'start' &&
+    other.record.id < own.record.id &&
+    !hasSource(own, other.topics) &&
+    !hasSource(other, own.topics)
+  if (others.some(isPassed)) heir.warn(startedTooLateWarning(heir.consumer, own.topics.name))
+  return others.filter(
+    (other) => !isPassed(other) && (covers(own.topics, other) || !hasInherited(own, other)),
+  )
+}
+
+function hasSource({ record }: Namesake, { name }: CursorTopics): boolean {
+  return record.inherited?.sources.some(({ topics }) => topics === name) === true
 }
 
 async function inherit(
