@@ -38,6 +38,9 @@ importers:
       '@goethe/emmett':
         specifier: workspace:^
         version: link:../packages/emmett
+      '@goethe/postgres':
+        specifier: workspace:^
+        version: link:../packages/postgres
       '@goethe/protocol':
         specifier: workspace:^
         version: link:../packages/protocol
