@@ -26,13 +26,16 @@ export class LevelView {
     private readonly store: ViewedLevel,
     private readonly unwritten?: UnwrittenEntries,
     private readonly snapshot?: AbstractSnapshot,
+    /** That of the guard when the snapshot was made; 0 if it is not known. */
+    private readonly newestTable = 0,
   ) {
     this.#options = snapshot === undefined ? views : { snapshot, ...views }
   }
 
   /** A view that later writes do not change. The caller closes it. */
   frozen(): LevelView {
-    return new LevelView(this.store, this.unwritten, this.store.level.snapshot())
+    const { level, guard } = this.store
+    return new LevelView(this.store, this.unwritten, level.snapshot(), guard.newestTable)
   }
 
   /** Small values, and pointers to large ones. If `provesItself` is true for a key, the caller verifies its value. */
@@ -41,6 +44,7 @@ export class LevelView {
     provesItself?: (key: Bytes) => boolean,
   ): Promise<(Bytes | undefined)[]> {
     const { level, guard } = this.store
+    const newestTable = this.#newestTable
     const stored = await level.getMany(keys, this.#options).catch(async (error: unknown) => {
       if (hasCode(error, 'LEVEL_CORRUPTION')) for (const key of keys) await guard.checkKey(key)
       throw error
@@ -49,7 +53,7 @@ export class LevelView {
     for (let at = 0; at < keys.length; at++) {
       const [key, isFound] = [keys[at]!, stored[at] !== undefined]
       if (isFound && provesItself?.(key) === true) continue
-      if (!guard.confirms(key, isFound, intact)) await guard.checkKey(key)
+      if (!guard.confirms(key, isFound, intact, newestTable)) await guard.checkKey(key, newestTable)
     }
     return this.unwritten?.correct(keys, stored) ?? stored
   }
@@ -72,10 +76,14 @@ export class LevelView {
     await this.snapshot?.close()
   }
 
+  get #newestTable(): number {
+    return this.snapshot === undefined ? this.store.guard.newestTable : this.newestTable
+  }
+
   #open(options: Options): Reads {
     const { level, tables, guard } = this.store
     const own = { ...options, ...this.#options, keys: true }
     const reads = tables.areAll() ? level.iterator(own) : checkedReads(level, own)
-    return new GuardedReads(reads, guard, own)
+    return new GuardedReads(reads, guard, own, this.#newestTable)
   }
 }

@@ -13,7 +13,7 @@ import type { PinnedDirectory } from '../directory/pinned-directory.js'
 import { bloomHash } from './bloom-filter.js'
 import { levelFileName } from './file-names.js'
 import type { ListedTable } from './manifest.js'
-import { type Span, TableLayout, spanBytesMax } from './table-layout.js'
+import { type Span, TableLayout, type Versions, spanBytesMax } from './table-layout.js'
 import { TableLevels } from './table-levels.js'
 
 type Bytes = Uint8Array
@@ -41,21 +41,36 @@ export class ReadGuard {
   readonly #buffer = Buffer.allocUnsafeSlow(spanBytesMax)
   #numbers = new Set<number>()
   #levels = new TableLevels([])
+  #newestTable = 0
 
   constructor(options: ReadGuardOptions) {
     this.#options = options
+  }
+
+  /**
+   * The highest number of a table so far. A read or snapshot that begins now gets the newest version of a key from each
+   * table up to this one. Later tables may have versions that it must pass. The checks take this as `newestTable`.
+   */
+  get newestTable(): number {
+    return this.#newestTable
   }
 
   /** Takes the tables that LevelDB has now. */
   follow(tables: ReadonlyMap<number, ListedTable>): void {
     for (const number of this.#numbers) if (!tables.has(number)) this.#layouts.delete(number)
     this.#numbers = new Set(tables.keys())
+    for (const number of this.#numbers) this.#newestTable = Math.max(this.#newestTable, number)
     this.#levels = new TableLevels(tables.values())
     this.#closeFiles()
   }
 
   /** True if LevelDB's answer for a key was right. After false, `checkKey` must tell. The keys of one read share `intact`. */
-  confirms(key: Bytes, isFound: boolean, intact?: Set<string>): boolean {
+  confirms(
+    key: Bytes,
+    isFound: boolean,
+    intact?: Set<string>,
+    newestTable = this.#newestTable,
+  ): boolean {
     const tables = this.#levels.withKey(key)
     if (tables.length === 0) return true
     const hash = bloomHash(key)
@@ -64,9 +79,10 @@ export class ReadGuard {
       const layout = this.#layouts.get(number) as TableLayout | undefined
       if (layout === undefined) return false
       const spans: Span[] = []
-      layout.addForKey(spans, key, hash, !isFound)
+      layout.addForKey(spans, key, hash, !isFound, versionsIn(number, newestTable))
       // A damaged filter can hide a key. If LevelDB has found one, that matters only if it has several versions.
-      if (spans.length > 0 && isFound && ++holders > 1) return this.confirms(key, false, intact)
+      if (spans.length > 0 && isFound && ++holders > 1)
+        return this.confirms(key, false, intact, newestTable)
       for (const span of spans) {
         if (intact?.has(`${number} ${span.offset}`) === true) continue
         if (!this.#isIntactNow(number, span)) return false
@@ -77,16 +93,21 @@ export class ReadGuard {
   }
 
   /** Rejects with GOETHE_CORRUPT if a search for a key has met damage. */
-  checkKey(key: Bytes): Promise<void> {
-    return this.#check(this.#levels.withKey(key), (layout, spans) =>
-      layout.addForKey(spans, key, bloomHash(key), true),
+  checkKey(key: Bytes, newestTable = 0): Promise<void> {
+    return this.#check(this.#levels.withKey(key), (layout, spans, number) =>
+      layout.addForKey(spans, key, bloomHash(key), true, versionsIn(number, newestTable)),
     )
   }
 
-  /** The same for a scan between two keys, inclusive. */
-  checkRange(low: Bytes | undefined, high: Bytes | undefined, reverse: boolean): Promise<void> {
-    return this.#check(this.#levels.forScan(low, high, reverse), (layout, spans) =>
-      layout.addForRange(spans, low, high, reverse),
+  /** The same for a scan between two keys, inclusive. Without `newestTable`, the scan has passed all versions of `high`. */
+  checkRange(
+    low: Bytes | undefined,
+    high: Bytes | undefined,
+    reverse: boolean,
+    newestTable = 0,
+  ): Promise<void> {
+    return this.#check(this.#levels.forScan(low, high, reverse), (layout, spans, number) =>
+      layout.addForRange(spans, low, high, reverse, versionsIn(number, newestTable)),
     )
   }
 
@@ -96,13 +117,13 @@ export class ReadGuard {
 
   async #check(
     tables: readonly ListedTable[],
-    add: (layout: TableLayout, spans: Span[]) => void,
+    add: (layout: TableLayout, spans: Span[], number: number) => void,
   ): Promise<void> {
     for (const table of tables) {
       const { number } = table
       const spans: Span[] = []
       const layout = (this.#layouts.get(number) as TableLayout) ?? (await this.#load(table))
-      if (layout !== undefined) add(layout, spans)
+      if (layout !== undefined) add(layout, spans, number)
       for (const span of spans) {
         if (this.#options.loop.needsTurn()) await nextTurn()
         if (this.#isIntactNow(number, span)) continue
@@ -181,4 +202,8 @@ export class ReadGuard {
     for (const file of this.#files.values()) closeSync(file)
     this.#files.clear()
   }
+}
+
+function versionsIn(table: number, newestTable: number): Versions {
+  return table <= newestTable ? 'newest' : 'all'
 }

@@ -21,6 +21,9 @@ export interface Span extends BlockPlace {
   isIntact(bytes: Buffer): boolean
 }
 
+/** The versions of a key that a read may have looked at. */
+export type Versions = 'newest' | 'all'
+
 /** The verified content of a block, and where the file has it. */
 interface Copy {
   readonly offset: number
@@ -82,11 +85,21 @@ export class TableLayout {
     return copies + this.#keys.byteLength + this.#offsets.byteLength
   }
 
-  /** Adds the bytes that a search for a key depends on. There are none if the table lacks it, as the filter mostly tells. */
-  addForKey(spans: Span[], key: Uint8Array, hash: number, withFilter: boolean): void {
+  /**
+   * Adds the bytes that a search for a key depends on. There are none if the table lacks it, as the filter mostly tells.
+   * The versions of a key may fill many blocks. The newest comes first, so a search for it needs no others.
+   */
+  addForKey(
+    spans: Span[],
+    key: Uint8Array,
+    hash: number,
+    withFilter: boolean,
+    versions: Versions,
+  ): void {
     const before = spans.length
-    // The versions of a key may go on in the next block.
-    for (let block = this.#blockAt(key, 0); block < this.#count; block++) {
+    const first = this.#blockAt(key, 0)
+    const end = versions === 'newest' ? Math.min(first + 2, this.#count) : this.#count
+    for (let block = first; block < end; block++) {
       if (this.#passesFilter(block, hash, withFilter ? spans : undefined))
         spans.push(this.#blocks(block, block + 1))
       if (this.#compare(block, key) > 0) break
@@ -94,17 +107,22 @@ export class TableLayout {
     if (spans.length > before) this.#addIndex(spans)
   }
 
-  /** Adds the bytes that a scan between two keys depends on, inclusive. It looks at the next entry beyond them too. */
+  /**
+   * Adds the bytes that a scan between two keys depends on, inclusive. It looks at the next entry beyond them too.
+   * `versions` tells how far it has gone in those of `high`.
+   */
   addForRange(
     spans: Span[],
     low: Uint8Array | undefined,
     high: Uint8Array | undefined,
     reverse: boolean,
+    versions: Versions,
   ): void {
     const offsets = this.#offsets
     const begin = low === undefined ? 0 : this.#blockAt(low, 0) - (reverse ? 1 : 0)
+    const last = high === undefined ? Infinity : this.#blockAt(high, versions === 'all' ? 1 : 0)
     // The key of a block in the index may be higher than its last entry.
-    const end = Math.min(high === undefined ? Infinity : this.#blockAt(high, 1) + 2, this.#count)
+    const end = Math.min(last + 2, this.#count)
     for (let first = Math.max(begin, 0); first < end;) {
       let next = first + 1
       while (next < end && offsets[next + 1]! - offsets[first]! <= spanBytesMax) next++
